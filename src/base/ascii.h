@@ -2,7 +2,6 @@
 #ifndef BASE_ASCII_H
 #define BASE_ASCII_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -26,6 +26,6 @@ bool bundled_owns_variable(const char *entry)
 {
     char folder[PATH_MAX];
     const char *equals = strchr(entry, '=');
-    return equals != NULL && equals[1] == '/' && find_folder(folder) &&
+    return equals != nullptr && equals[1] == '/' && find_folder(folder) &&
            str_starts(equals + 1, folder) && equals[1 + strlen(folder)] == '/';
 }

@@ -5,7 +5,6 @@
 #define BASE_BUNDLED_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 /* Returns `room` with the copy of the file or folder at this absolute path. Returns `path` itself
  * if there is no copy. */

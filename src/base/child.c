@@ -18,7 +18,7 @@
 
 #define LOG_MODULE "child"
 
-enum { LOOK_EVERY_MS = 100, READ_BYTES = 64 * 1024 };
+constexpr int LOOK_EVERY_MS = 100, READ_BYTES = 64 * 1024;
 
 /* The input and the error output are files in memory, so only the output needs to be watched. */
 struct child {
@@ -56,7 +56,7 @@ static void close_file(int *fd)
 /* Returns 0 or an errno. */
 static int start(struct child *child, const char *const *words)
 {
-    char *const environment[] = {NULL};
+    char *const environment[] = {nullptr};
     posix_spawn_file_actions_t files;
     posix_spawnattr_t settings;
     sigset_t none, all;
@@ -102,7 +102,7 @@ static const char *follow(struct child *child, const struct env *env, size_t mos
     while (out->len <= most && env->mono_ms(env->ctx) < until_ms) {
         read_output(child, out);
         if (child->output[0] < 0 && waitpid(child->pid, &child->status, WNOHANG) != 0) {
-            return NULL;
+            return nullptr;
         }
     }
     (void)kill(child->pid, SIGKILL);
@@ -130,11 +130,11 @@ enum status child_run(const struct env *env, struct child_task task, struct buf 
     enum status status = OK;
     int error = open_files(&child, task.input, task.input_len);
     error = error != 0 ? error : start(&child, words);
-    const char *killed = error == 0 ? follow(&child, env, task.output_max, out) : NULL;
+    const char *killed = error == 0 ? follow(&child, env, task.output_max, out) : nullptr;
     if (error != 0) {
         LOG_ERR("%s cannot be started: %s", words[0], strerror(error));
         status = error == ENOENT ? ERR_NOT_FOUND : ERR_IO;
-    } else if (killed != NULL) {
+    } else if (killed != nullptr) {
         LOG_ERR("%s was stopped, because %s", words[0], killed);
         status = ERR_LIMIT;
     } else if (child.status != 0) {

@@ -23,7 +23,7 @@
 
 #define MARK_INFIX "-mark-"
 
-enum { FRAMES_MAX = 32, STACK_SIZE = 64 << 10, PATIENCE_S = 10, FILE_MODE = 0600 };
+constexpr int FRAMES_MAX = 32, STACK_SIZE = 64 << 10, PATIENCE_S = 10, FILE_MODE = 0600;
 
 /* A signal handler has no argument for its state. */
 static struct {
@@ -34,7 +34,7 @@ static struct {
     atomic_int watched_thread; /* 0: none */
     atomic_bool is_forwarded;
 } watch;
-static _Thread_local struct crash_place current_place;
+static thread_local struct crash_place current_place;
 
 /* ---- text without the heap or stdio, which a crash may have left locked ---- */
 
@@ -45,7 +45,7 @@ struct line {
 
 static void add_text(struct line *line, const char *text)
 {
-    for (; text != NULL && *text != '\0' && line->len + 1 < sizeof line->text; text++) {
+    for (; text != nullptr && *text != '\0' && line->len + 1 < sizeof line->text; text++) {
         line->text[line->len++] = *text;
     }
 }
@@ -80,13 +80,13 @@ static const char *name_mark(struct line *line, uint64_t mark)
 
 bool crash_has_mark(uint64_t mark)
 {
-    return watch.path[0] != '\0' && access(name_mark(&(struct line){0}, mark), F_OK) == 0;
+    return watch.path[0] != '\0' && access(name_mark(&(struct line){}, mark), F_OK) == 0;
 }
 
 void crash_remove_mark(uint64_t mark)
 {
     if (crash_has_mark(mark)) {
-        (void)unlink(name_mark(&(struct line){0}, mark));
+        (void)unlink(name_mark(&(struct line){}, mark));
     }
 }
 
@@ -95,12 +95,12 @@ void crash_remove_all_marks(void)
     char folder[PATH_MAX] = "";
     memcpy(folder, watch.path, (size_t)(basename(watch.path) - watch.path));
     DIR *dir = opendir(folder[0] != '\0' ? folder : ".");
-    if (dir == NULL) {
+    if (dir == nullptr) {
         return;
     }
-    for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
-        if (strstr(entry->d_name, MARK_INFIX) != NULL) {
-            crash_remove_mark(strtoull(strrchr(entry->d_name, '-') + 1, NULL, 16));
+    for (const struct dirent *entry; (entry = readdir(dir)) != nullptr;) {
+        if (strstr(entry->d_name, MARK_INFIX) != nullptr) {
+            crash_remove_mark(strtoull(strrchr(entry->d_name, '-') + 1, nullptr, 16));
         }
     }
     closedir(dir);
@@ -131,9 +131,8 @@ static void add_build_id(struct line *line, uintptr_t base, const ElfW(Phdr) * n
 }
 
 /* Returns 1 if the frame's address is in this program or library. */
-static int write_frame(struct dl_phdr_info *module, size_t size, void *ctx)
+static int write_frame(struct dl_phdr_info *module, [[maybe_unused]] size_t size, void *ctx)
 {
-    (void)size;
     const struct walk *walk = ctx;
     struct line line = {"  ", 2};
     uintptr_t offset = walk->address - module->dlpi_addr;
@@ -176,7 +175,7 @@ static _Unwind_Reason_Code take_frame(struct _Unwind_Context *context, void *ctx
 static void write_report(int number, struct crash_place place)
 {
     struct walk walk = {.fd = open(watch.path, O_WRONLY | O_CREAT | O_APPEND, FILE_MODE)};
-    struct line line = {0};
+    struct line line = {};
     struct timespec now;
     clock_gettime(CLOCK_REALTIME, &now);
     add_text(&line, "crash ");
@@ -187,7 +186,7 @@ static void write_report(int number, struct crash_place place)
                            version_text,
                            " ",
                            place.prefix,
-                           place.name != NULL ? place.name : "-"};
+                           place.name != nullptr ? place.name : "-"};
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         add_text(&line, words[i]);
     }
@@ -204,21 +203,20 @@ void crash_note_watched_thread(void)
  * signal, for example while it waits for a broken disk. */
 static void forward_abort(void)
 {
-    enum { WAIT_MS = 5000 };
+    constexpr int WAIT_MS = 5000;
     pid_t thread = atomic_load(&watch.watched_thread);
     if (thread != 0 && thread != gettid() && !atomic_exchange(&watch.is_forwarded, true) &&
         tgkill(getpid(), thread, SIGABRT) == 0) {
-        (void)poll(NULL, 0, WAIT_MS);
+        (void)poll(nullptr, 0, WAIT_MS);
     }
 }
 
-static void handle_signal(int number, siginfo_t *info, void *context)
+static void handle_signal(int number, siginfo_t *info, [[maybe_unused]] void *context)
 {
-    (void)context;
     /* A signal from another process, such as the watchdog, hits a thread that is not to blame. */
     bool is_fault = info->si_code > 0;
     struct crash_place place =
-        is_fault || info->si_pid == getpid() ? current_place : (struct crash_place){0};
+        is_fault || info->si_pid == getpid() ? current_place : (struct crash_place){};
     if (number == SIGABRT && info->si_pid != getpid()) {
         forward_abort();
     }
@@ -231,7 +229,7 @@ static void handle_signal(int number, siginfo_t *info, void *context)
     alarm(PATIENCE_S); /* It ends the process if the report gets stuck. */
     /* A hang need not be the fault of the page, so it pauses none. */
     if (place.mark != 0 && !atomic_load(&watch.is_forwarded)) {
-        (void)creat(name_mark(&(struct line){0}, place.mark), FILE_MODE);
+        (void)creat(name_mark(&(struct line){}, place.mark), FILE_MODE);
     }
     while (atomic_exchange(&watch.is_reporting, true)) {
         pause();
@@ -240,7 +238,7 @@ static void handle_signal(int number, siginfo_t *info, void *context)
     alarm(0);
     sigaction(number,
               is_passed_on ? &watch.former[number] : &(struct sigaction){.sa_handler = SIG_DFL},
-              NULL);
+              nullptr);
     atomic_store(&watch.is_reporting, !is_passed_on);
     if (!is_passed_on) {
         (void)raise(number);
@@ -250,8 +248,8 @@ static void handle_signal(int number, siginfo_t *info, void *context)
 static void free_signal_stack(void *memory)
 {
     stack_t stack;
-    if (sigaltstack(NULL, &stack) == 0 && stack.ss_sp == memory) {
-        (void)sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, NULL);
+    if (sigaltstack(nullptr, &stack) == 0 && stack.ss_sp == memory) {
+        (void)sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, nullptr);
     }
     free(memory);
 }
@@ -261,15 +259,16 @@ static void add_signal_stack(void)
 {
     stack_t former, stack = {.ss_sp = malloc(STACK_SIZE), .ss_size = STACK_SIZE};
     (void)pthread_setspecific(watch.stack_key, stack.ss_sp);
-    if (stack.ss_sp != NULL && sigaltstack(NULL, &former) == 0 && former.ss_flags == SS_DISABLE) {
-        (void)sigaltstack(&stack, NULL);
+    if (stack.ss_sp != nullptr && sigaltstack(nullptr, &former) == 0 &&
+        former.ss_flags == SS_DISABLE) {
+        (void)sigaltstack(&stack, nullptr);
     }
 }
 
 void crash_set_place(struct crash_place place)
 {
     current_place = place;
-    if (watch.path[0] != '\0' && pthread_getspecific(watch.stack_key) == NULL) {
+    if (watch.path[0] != '\0' && pthread_getspecific(watch.stack_key) == nullptr) {
         add_signal_stack();
     }
 }
@@ -288,18 +287,18 @@ static void *run_thread(void *memory)
 {
     struct start start = *(struct start *)memory;
     free(memory);
-    crash_set_place((struct crash_place){0});
+    crash_set_place((struct crash_place){});
     return start.run(start.ctx);
 }
 
 int crash_start_thread(pthread_t *id, void *(*run)(void *ctx), void *ctx)
 {
     struct start *start = malloc(sizeof *start);
-    if (start == NULL) {
+    if (start == nullptr) {
         return ENOMEM;
     }
     *start = (struct start){run, ctx};
-    int error = pthread_create(id, NULL, run_thread, start);
+    int error = pthread_create(id, nullptr, run_thread, start);
     if (error != 0) {
         free(start);
     }

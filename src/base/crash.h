@@ -9,7 +9,6 @@
 #define BASE_CRASH_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The file's name is that of the database with this ending. */

@@ -8,7 +8,7 @@
 #define LOG_MODULE "crash"
 #include "base/log.h"
 
-enum { KEPT_BYTES = 128 << 10, FILE_MAX = 16 << 20, SUMMARY_MAX = 160, FILE_MODE = 0600 };
+constexpr int KEPT_BYTES = 128 << 10, FILE_MAX = 16 << 20, SUMMARY_MAX = 160, FILE_MODE = 0600;
 
 static const char heading[] = "crash ";
 
@@ -20,7 +20,7 @@ bool crash_is_recent(instant at, instant now)
 /* A power cut may leave any bytes in the file. */
 static const char *read_text(struct arena *arena, const char *path)
 {
-    char *text = NULL;
+    char *text = nullptr;
     size_t len = 0;
     if (file_read(arena, path, FILE_MAX, &text, &len) != OK) {
         return "";
@@ -35,10 +35,10 @@ static const char *read_text(struct arena *arena, const char *path)
 
 struct crashes crash_file_read_recent(struct arena *arena, const char *path, instant now)
 {
-    struct crashes found = {0};
-    for (const char *text = read_text(arena, path); (text = strstr(text, heading)) != NULL;
+    struct crashes found = {};
+    for (const char *text = read_text(arena, path); (text = strstr(text, heading)) != nullptr;
          text++) {
-        char *rest = NULL;
+        char *rest = nullptr;
         instant at = strtoll(text + strlen(heading), &rest, 10);
         size_t len = strcspn(rest, "\n");
         if (crash_is_recent(at, now) && len > 0 && len <= SUMMARY_MAX) {
@@ -51,11 +51,11 @@ struct crashes crash_file_read_recent(struct arena *arena, const char *path, ins
 
 void crash_file_trim(const char *path)
 {
-    struct arena arena = {0};
+    struct arena arena = {};
     const char *text = read_text(&arena, path);
     size_t len = strlen(text);
-    const char *kept = len > KEPT_BYTES ? strstr(text + len - KEPT_BYTES, heading) : NULL;
-    if (kept != NULL && file_replace(path, kept, strlen(kept), FILE_MODE) != OK) {
+    const char *kept = len > KEPT_BYTES ? strstr(text + len - KEPT_BYTES, heading) : nullptr;
+    if (kept != nullptr && file_replace(path, kept, strlen(kept), FILE_MODE) != OK) {
         LOG_WARN("cannot drop the oldest reports from %s", path);
     }
     arena_fini(&arena);

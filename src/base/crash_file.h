@@ -2,8 +2,6 @@
 #ifndef BASE_CRASH_FILE_H
 #define BASE_CRASH_FILE_H
 
-#include <stdbool.h>
-
 #include "base/arena.h"
 #include "base/instant.h"
 

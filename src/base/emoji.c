@@ -1,6 +1,5 @@
 #include "base/emoji.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/utf8.h"
@@ -55,7 +54,7 @@ const char *emoji_find_substitute(uint32_t point)
         return "";
     }
     if (!IS_IN(pictures, point) || IS_IN(in_font, point)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
         if (signs[i].point == point) {
@@ -69,15 +68,15 @@ const char *emoji_list_unshown(const char *text, struct arena *arena)
 {
     /* Word's symbols lie among the private characters, which also serve for rare names. They are
      * therefore drawn as boxes and not left out. */
-    enum { WORD_FIRST = 0xf000, WORD_LAST = 0xf0ff };
+    constexpr int WORD_FIRST = 0xf000, WORD_LAST = 0xf0ff;
     const char *all = "";
     for (size_t at = 0, len = strlen(text), bytes = 0; at < len; at += bytes) {
         uint32_t point = utf8_next(text + at, len - at, &bytes);
         const char *substitute = emoji_find_substitute(point);
-        if (substitute != NULL ? substitute[0] == '\0' && !IS_IN(modifiers, point)
-                               : point >= WORD_FIRST && point <= WORD_LAST) {
+        if (substitute != nullptr ? substitute[0] == '\0' && !IS_IN(modifiers, point)
+                                  : point >= WORD_FIRST && point <= WORD_LAST) {
             const char *one = arena_strndup(arena, text + at, bytes);
-            all = strstr(all, one) == NULL ? arena_printf(arena, "%s%s", all, one) : all;
+            all = strstr(all, one) == nullptr ? arena_printf(arena, "%s%s", all, one) : all;
         }
     }
     return all;

@@ -7,4 +7,4 @@
 ROUTE_LISTS(DECLARE)
 
 #define LIST(name) name##_routes,
-const struct route *const route_table[] = {ROUTE_LISTS(LIST) NULL};
+const struct route *const route_table[] = {ROUTE_LISTS(LIST) nullptr};

@@ -17,8 +17,8 @@
 #include "features/remote_help/names.h"
 
 /* Lines are appended to the file until it has this size. It is then written anew. */
-enum { FILE_MAX = 2 * REMOTE_LOG_MAX, FILE_MODE = 0600 };
-enum { PHONE_DIGITS_MIN = 7 };
+constexpr int FILE_MAX = 2 * REMOTE_LOG_MAX, FILE_MODE = 0600;
+constexpr int PHONE_DIGITS_MIN = 7;
 
 struct recent_log {
     struct log_copy copy;
@@ -33,8 +33,8 @@ static const char digits[] = "0123456789";
 /* Whether the digits at `at` are the date in a version such as 0.1.0+20261228.155658. */
 static bool is_version_date(const char *text, const char *at)
 {
-    enum { DATE_LEN = 8, TIME_LEN = 6 };
-    return at - text >= 2 && at[-1] == '+' && strchr(digits, at[-2]) != NULL &&
+    constexpr int DATE_LEN = 8, TIME_LEN = 6;
+    return at - text >= 2 && at[-1] == '+' && strchr(digits, at[-2]) != nullptr &&
            strncmp(at, "20", 2) == 0 && strspn(at, digits) == DATE_LEN && at[DATE_LEN] == '.' &&
            strspn(at + DATE_LEN + 1, digits) == TIME_LEN;
 }
@@ -63,7 +63,7 @@ static void mask_numbers(char *text)
 /* The logger cuts a long line anywhere, and a power cut may leave anything in the file. */
 static void append_valid(struct buf *out, const char *text, size_t len)
 {
-    enum { REPLACEMENT = 0xFFFD };
+    constexpr int REPLACEMENT = 0xFFFD;
     for (size_t at = 0, bytes = 0; at < len; at += bytes) {
         uint32_t point = utf8_next(text + at, len - at, &bytes);
         bool is_good = point != REPLACEMENT && point != 0;
@@ -89,7 +89,7 @@ static void drop_old_lines(struct buf *lines)
 /* After a failure the lines are still in memory, and the next line writes the whole file again. */
 static void write_file(struct recent_log *log, const struct buf *added)
 {
-    bool is_whole = added == NULL || log->file_len + added->len > FILE_MAX;
+    bool is_whole = added == nullptr || log->file_len + added->len > FILE_MAX;
     const struct buf *text = is_whole ? &log->lines : added;
     int fd = open(log->path, O_WRONLY | O_CREAT | O_CLOEXEC | (is_whole ? O_TRUNC : O_APPEND),
                   FILE_MODE);
@@ -109,7 +109,7 @@ static void write_file(struct recent_log *log, const struct buf *added)
 
 static void keep(struct recent_log *log, const char *text, size_t len, bool masks_numbers)
 {
-    struct buf line = {0};
+    struct buf line = {};
     append_valid(&line, text, len);
     if (line.len == 0) {
         return;
@@ -141,16 +141,16 @@ struct recent_log *recent_log_start(void)
 {
     struct recent_log *log = xalloc(sizeof *log);
     *log = (struct recent_log){.copy = {log, take_line}};
-    pthread_mutex_init(&log->mutex, NULL);
+    pthread_mutex_init(&log->mutex, nullptr);
     log_set_copy(&log->copy);
     return log;
 }
 
 void recent_log_use_file(struct recent_log *log, const char *dir)
 {
-    SCOPED_ARENA arena = {0};
-    struct buf all = {0};
-    char path[PATH_MAX], *earlier = NULL;
+    SCOPED_ARENA arena = {};
+    struct buf all = {};
+    char path[PATH_MAX], *earlier = nullptr;
     size_t len = 0;
     (void)snprintf(path, sizeof path, "%s/recent.log", dir);
     if (file_read(&arena, path, FILE_MAX, &earlier, &len) == OK) {
@@ -162,7 +162,7 @@ void recent_log_use_file(struct recent_log *log, const char *dir)
     log->lines = all;
     drop_old_lines(&log->lines);
     memcpy(log->path, path, sizeof path);
-    write_file(log, NULL);
+    write_file(log, nullptr);
     pthread_mutex_unlock(&log->mutex);
 }
 
@@ -175,10 +175,10 @@ void recent_log_read(struct recent_log *log, struct buf *out)
 
 void recent_log_end(struct recent_log *log)
 {
-    if (log == NULL) {
+    if (log == nullptr) {
         return;
     }
-    log_set_copy(NULL);
+    log_set_copy(nullptr);
     pthread_mutex_destroy(&log->mutex);
     buf_fini(&log->lines);
     free(log);

@@ -79,7 +79,7 @@ static void wake(void *ctx)
 /* The report goes into the log, so that a technician can fetch it without a visit. */
 static void note_last_crash(struct shell *shell)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     char path[PATH_MAX];
     kiosk_data_name_crash_file(shell->options, path);
     struct crashes crashes = crash_file_read_recent(&arena, path, shell->env.wall(shell->env.ctx));
@@ -103,7 +103,7 @@ void remote_help_run(struct shell *shell)
     struct remote_agent *agent = shell->remote.agent;
     int64_t now_ms = shell->env.mono_ms(shell->env.ctx);
     shell->remote.look_ms = 0;
-    if (agent == NULL || shell->is_ending || !remote_agent_has_work(agent)) {
+    if (agent == nullptr || shell->is_ending || !remote_agent_has_work(agent)) {
         return;
     }
     enum remote_use use = app_find_use(&shell->app, shell->ending.quiet_ms, now_ms);

@@ -5,7 +5,7 @@
 #include "kiosk/state.h"
 
 /* The entry thread has closed its models by then, and a visitor who goes on has touched again. */
-enum { TRIM_AFTER_MS = 1000 };
+constexpr int TRIM_AFTER_MS = 1000;
 
 void shell_rest(struct shell *shell, int64_t now_ms)
 {
@@ -19,7 +19,7 @@ void shell_rest(struct shell *shell, int64_t now_ms)
         *rest = (struct rest){.left_ms = now_ms, .trim_ms = now_ms + TRIM_AFTER_MS};
     }
     /* A visitor who walks away from the home screen ends no visit, which would close the models. */
-    if (shell->entry != NULL && typing->was_asked &&
+    if (shell->entry != nullptr && typing->was_asked &&
         now_ms - rest->left_ms >= IDLE_AFTER_S * 1000) {
         typing->was_asked = false;
         entry_thread_ask(shell->entry, shell->station,

@@ -17,8 +17,8 @@ static bool serves(int kind, enum entry_purpose purpose)
 void station_words_append(struct store *store, const char *station, enum entry_purpose purpose,
                           struct buf *out)
 {
-    SCOPED_ARENA arena = {0};
-    struct content_row *rows = NULL;
+    SCOPED_ARENA arena = {};
+    struct content_row *rows = nullptr;
     size_t n = store_content(store, station, &arena, &rows);
     for (size_t i = 0; i < n; i++) {
         if (serves(content_kind_parse(rows[i].kind), purpose)) {

@@ -33,7 +33,7 @@ static void *crash(void *ctx)
     }
     if (way == WAY_OVERFLOW_IN_LIBRARY) {
         /* A library's thread has no stack for signals, unless a sanitizer has given it one. */
-        (void)sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, NULL);
+        (void)sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, nullptr);
     }
     crash_set_place((struct crash_place){"/a/", "*", 0});
     if (way == WAY_OVERFLOW_IN_LIBRARY) {
@@ -44,7 +44,7 @@ static void *crash(void *ctx)
         _exit(0);
     }
     if (way == WAY_HANG) {
-        watchdog_init(&(struct watchdog){0}, 0);
+        watchdog_init(&(struct watchdog){}, 0);
         (void)raise(SIGSTOP);
         (void)sleep(60);
         _exit(0);
@@ -63,10 +63,10 @@ static void check_crash(const char *path, enum way way, int number, const char *
         crash_watch(path);
         if ((way == WAY_OVERFLOW || way == WAY_HANG) &&
             crash_start_thread(&thread, crash, &way) == 0) {
-            pthread_join(thread, NULL);
+            pthread_join(thread, nullptr);
         }
-        if (way == WAY_OVERFLOW_IN_LIBRARY && pthread_create(&thread, NULL, crash, &way) == 0) {
-            pthread_join(thread, NULL);
+        if (way == WAY_OVERFLOW_IN_LIBRARY && pthread_create(&thread, nullptr, crash, &way) == 0) {
+            pthread_join(thread, nullptr);
         }
         crash(&way);
     }
@@ -77,18 +77,18 @@ static void check_crash(const char *path, enum way way, int number, const char *
         waitpid(child, &status, 0);
     }
     CHECK(WIFSIGNALED(status) && WTERMSIG(status) == number && !__WCOREDUMP(status));
-    struct arena arena = {0};
-    struct crashes found = crash_file_read_recent(&arena, path, time(NULL));
+    struct arena arena = {};
+    struct crashes found = crash_file_read_recent(&arena, path, time(nullptr));
     CHECK_INT(found.count, way + 1);
     CHECK(found.count > 0 && strstr(found.report, place) && strstr(found.report, " test_crash\n"));
-    CHECK_INT(crash_file_read_recent(&arena, path, time(NULL) + DAY_S + 1).count, 0);
+    CHECK_INT(crash_file_read_recent(&arena, path, time(nullptr) + DAY_S + 1).count, 0);
     arena_fini(&arena);
 }
 
 static void check_long_and_spoilt_file(int fd, const char *path)
 {
-    enum { REPORTS = 10000 };
-    SCOPED_ARENA arena = {0};
+    constexpr int REPORTS = 10000;
+    SCOPED_ARENA arena = {};
     for (int i = 1; i <= REPORTS; i++) {
         dprintf(fd, "crash %d SIGBUS 1 -\xff%ccrash 99999999999999999999 x\ncrash 5\n", i, 0);
     }

@@ -15,7 +15,7 @@
 #include "beside.h"
 #include "pacer.h"
 
-enum { SYNCS_PER_OP = 5 };
+constexpr int SYNCS_PER_OP = 5;
 
 static const char *const phase_names[] = {"alone", "a year's PDFs", "an import", "the census",
                                           "a name search"};
@@ -24,7 +24,7 @@ static const char *const phase_names[] = {"alone", "a year's PDFs", "an import",
 void beside_make_year(const char *folder, const char *content, struct world *world)
 {
     if (!pacer_run_script(
-            (const char *[]){BENCH_BESIDE, "content", BENCH_CONTENT, content, NULL}) ||
+            (const char *[]){BENCH_BESIDE, "content", BENCH_CONTENT, content, nullptr}) ||
         env_real_init(&world->env) != OK) {
         bench_fail("the content cannot be written");
     }
@@ -62,14 +62,14 @@ json_t *bench_beside(void)
 {
     char folder[BENCH_PATH_SIZE], content[BENCH_PATH_SIZE + 16], port[16];
     SCOPED_FREE struct world *world = xalloc(sizeof *world);
-    struct process hub = {0};
+    struct process hub = {};
     bench_folder_make(folder);
     snprintf(content, sizeof content, "%s/content", folder);
     snprintf(world->db, sizeof world->db, "%s/hub.db", folder);
     bench_say("making a year of a station");
     beside_make_year(folder, content, world);
     const char *words[] = {BENCH_HUB,     "--db",      world->db, "--listen",
-                           "127.0.0.1:0", "--content", content,   NULL};
+                           "127.0.0.1:0", "--content", content,   nullptr};
     if (!hub_start(&hub, folder, words)) {
         bench_fail("the hub did not start");
     }
@@ -77,9 +77,10 @@ json_t *bench_beside(void)
     const char *yizhanctl = BENCH_PROGRAMS "/yizhanctl";
     struct pacer_plan plan = {world,       BESIDE_SPEAKERS, "apics",
                               phase_names, beside_has_op,   "steward-call"};
-    json_t *figures = pacer_run(
-        &plan, hub.port, (const char *[]){BENCH_BESIDE, "work", yizhanctl, world->db, port, NULL});
-    if (process_end(&hub, SIGTERM) != 0 || figures == NULL) {
+    json_t *figures =
+        pacer_run(&plan, hub.port,
+                  (const char *[]){BENCH_BESIDE, "work", yizhanctl, world->db, port, nullptr});
+    if (process_end(&hub, SIGTERM) != 0 || figures == nullptr) {
         bench_fail("the benchmark failed; the hub's log is in %s", folder);
     }
     bench_folder_remove(folder);

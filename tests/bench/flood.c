@@ -23,11 +23,11 @@ static void write_addresses(const struct world *world, const char *path)
 {
     struct store_options options = {
         .mechanisms = mechanisms, .path = world->db, .role = STORE_HUB, .env = &world->env};
-    struct store *store = NULL;
+    struct store *store = nullptr;
     struct kiosk_keys signer;
     char why[256], token[TOKEN_TEXT_SIZE];
     FILE *file = fopen(path, "w");
-    if (file == NULL || store_open(&options, &store, why, sizeof why) != OK) {
+    if (file == nullptr || store_open(&options, &store, why, sizeof why) != OK) {
         bench_fail("the tickets' addresses cannot be written");
     }
     memcpy(signer.sign_public, world->keys.sign_public, sizeof signer.sign_public);
@@ -52,7 +52,7 @@ json_t *bench_flood(void)
     char folder[BENCH_PATH_SIZE], content[BENCH_PATH_SIZE + 16], list[BENCH_PATH_SIZE + 16];
     char port[16];
     SCOPED_FREE struct world *world = xalloc(sizeof *world);
-    struct process hub = {0};
+    struct process hub = {};
     bench_folder_make(folder);
     (void)snprintf(content, sizeof content, "%s/content", folder);
     (void)snprintf(list, sizeof list, "%s/addresses", folder);
@@ -61,15 +61,16 @@ json_t *bench_flood(void)
     beside_make_year(folder, content, world);
     write_addresses(world, list);
     const char *words[] = {BENCH_HUB,   "--db",  world->db,  "--listen", "127.0.0.1:0",
-                           "--content", content, "--phones", "on",       NULL};
+                           "--content", content, "--phones", "on",       nullptr};
     if (!hub_start(&hub, folder, words)) {
         bench_fail("the hub did not start");
     }
     (void)snprintf(port, sizeof port, "%u", hub.port);
     struct pacer_plan plan = {world,       BESIDE_SPEAKERS, "atfmp",
                               phase_names, beside_has_op,   "steward-call"};
-    json_t *figures = pacer_run(&plan, hub.port, (const char *[]){BENCH_FLOOD, list, port, NULL});
-    if (process_end(&hub, SIGTERM) != 0 || figures == NULL) {
+    json_t *figures =
+        pacer_run(&plan, hub.port, (const char *[]){BENCH_FLOOD, list, port, nullptr});
+    if (process_end(&hub, SIGTERM) != 0 || figures == nullptr) {
         bench_fail("the benchmark failed; the hub's log is in %s", folder);
     }
     bench_folder_remove(folder);

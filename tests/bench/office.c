@@ -22,9 +22,9 @@
 #include "street.h"
 
 /* SYNCS_PER_OP has no factor in common with the number of stations, so that they take turns. */
-enum { SYNCS_PER_OP = 49, MEMORY_MB_MOST = 500, LOGINS_MOST = 700 };
+constexpr int SYNCS_PER_OP = 49, MEMORY_MB_MOST = 500, LOGINS_MOST = 700;
 /* Further logins at the demo station, whose pages are opened last to be refreshed by one op. */
-enum { CROWD = 200 };
+constexpr int CROWD = 200;
 
 static const char *const phase_names[] = {"no open pages", "open pages and clicks",
                                           "open pages and searches"};
@@ -49,7 +49,7 @@ struct office {
 static int64_t read_size(const char *name, int64_t usual, int64_t least, int64_t most)
 {
     const char *text = getenv(name);
-    if (text != NULL && !str_to_int(text, least, most, &usual)) {
+    if (text != nullptr && !str_to_int(text, least, most, &usual)) {
         bench_fail("%s: expected a number from %lld to %lld", name, (long long)least,
                    (long long)most);
     }
@@ -76,7 +76,7 @@ static void make_database(struct office *office)
     }
     double since = seconds_now();
     if (!pacer_run_script(
-            (const char *[]){BENCH_OFFICE, "content", BENCH_CONTENT, content, NULL})) {
+            (const char *[]){BENCH_OFFICE, "content", BENCH_CONTENT, content, nullptr})) {
         bench_fail("the content cannot be written");
     }
     street_make(office->folder, content, size);
@@ -90,7 +90,7 @@ static void multiply_content(struct office *office)
     const char *ctl = BENCH_PROGRAMS "/yizhanctl";
     if (!pacer_run_script((const char *[]){BENCH_OFFICE, "multiply", path_of(office, "content"),
                                            path_of(office, "tenfold"), ctl, office->world.db,
-                                           NULL})) {
+                                           nullptr})) {
         bench_fail("the tenfold content cannot be published");
     }
 }
@@ -101,7 +101,7 @@ static void sign_in_all(struct office *office, struct hub_data *data)
 {
     static const enum member_role roles[] = {MEMBER_HEAD, MEMBER_GREETER, MEMBER_GREETER};
     SCOPED_FREE struct sessions *sessions = xalloc(sizeof *sessions);
-    SCOPED_BUF cookies = {0};
+    SCOPED_BUF cookies = {};
     sessions_init(sessions, &office->world.env, &data->keys);
     for (size_t i = 0; i < (size_t)office->logins + PROBES + CROWD; i++) {
         struct member member = probes[i % PROBES];
@@ -150,7 +150,8 @@ static void prepare(struct office *office)
 {
     char why[512] = "";
     struct hub_data data;
-    if (hub_data_open(office->world.db, NULL, &office->world.env, &data, why, sizeof why) != OK ||
+    if (hub_data_open(office->world.db, nullptr, &office->world.env, &data, why, sizeof why) !=
+            OK ||
         store_begin(data.store) != OK) {
         bench_fail("%s cannot be opened: %s", office->world.db, why);
     }
@@ -180,10 +181,10 @@ static double read_peak_mb(pid_t pid)
     double kb = 0;
     (void)snprintf(path, sizeof path, "/proc/%d/status", (int)pid);
     FILE *file = fopen(path, "r");
-    while (file != NULL && fgets(line, sizeof line, file) != NULL) {
-        kb = str_starts(line, "VmHWM:") ? strtod(line + strlen("VmHWM:"), NULL) : kb;
+    while (file != nullptr && fgets(line, sizeof line, file) != nullptr) {
+        kb = str_starts(line, "VmHWM:") ? strtod(line + strlen("VmHWM:"), nullptr) : kb;
     }
-    if (file != NULL) {
+    if (file != nullptr) {
         (void)fclose(file);
     }
     return kb * 1024 / 1e6;
@@ -191,7 +192,7 @@ static double read_peak_mb(pid_t pid)
 
 static void report_pages(struct office *office)
 {
-    json_t *rows = json_load_file(path_of(office, "pages.json"), 0, NULL);
+    json_t *rows = json_load_file(path_of(office, "pages.json"), 0, nullptr);
     printf("\n| page | of | requests | first ms | median ms | p95 ms | limit | within it |\n"
            "|---|---|--:|--:|--:|--:|--:|---|\n");
     for (size_t i = 0; i < json_array_size(rows); i++) {
@@ -218,7 +219,7 @@ static bool has_op(size_t i)
  */
 static void wait_until_idle(pid_t pid)
 {
-    enum { STEP_S = 2, STEPS_MOST = 300, BUSY_NS = 40000000 };
+    constexpr int STEP_S = 2, STEPS_MOST = 300, BUSY_NS = 40000000;
     clockid_t clock;
     int64_t before_ns = -BUSY_NS;
     for (int i = 0; i < STEPS_MOST; i++) {
@@ -231,17 +232,17 @@ static void wait_until_idle(pid_t pid)
             return;
         }
         before_ns = used_ns;
-        (void)nanosleep(&(struct timespec){.tv_sec = STEP_S}, NULL);
+        (void)nanosleep(&(struct timespec){.tv_sec = STEP_S}, nullptr);
     }
     bench_fail("the hub does not come to rest");
 }
 
 static void measure(struct office *office, const char *db)
 {
-    struct process hub = {0};
+    struct process hub = {};
     const char *words[] = {
         BENCH_HUB, "--db", db, "--listen", "127.0.0.1:0", "--content", path_of(office, "tenfold"),
-        NULL};
+        nullptr};
     double since = seconds_now();
     if (!hub_start(&hub, office->folder, words)) {
         bench_fail("the hub did not start");
@@ -250,11 +251,12 @@ static void measure(struct office *office, const char *db)
     wait_until_idle(hub.pid);
     struct pacer_plan plan = {&office->world, STREET_STATIONS, "acs",
                               phase_names,    has_op,          STREET_REQUEST};
-    json_t *syncs = pacer_run(&plan, hub.port,
-                              (const char *[]){BENCH_OFFICE, "work", office->folder,
-                                               arena_printf(&office->arena, "%u", hub.port), NULL});
+    json_t *syncs =
+        pacer_run(&plan, hub.port,
+                  (const char *[]){BENCH_OFFICE, "work", office->folder,
+                                   arena_printf(&office->arena, "%u", hub.port), nullptr});
     double peak_mb = read_peak_mb(hub.pid);
-    if (process_end(&hub, SIGTERM) != 0 || syncs == NULL || peak_mb == 0) {
+    if (process_end(&hub, SIGTERM) != 0 || syncs == nullptr || peak_mb == 0) {
         bench_fail("the benchmark failed; the hub's log is in %s", office->folder);
     }
     report_pages(office);
@@ -284,7 +286,7 @@ json_t *bench_office_in(const char *kept, bool is_on_postgres)
 {
     SCOPED_FREE struct office *office = xalloc(sizeof *office);
     office->logins = read_size("YIZHAN_BENCH_LOGINS", 500, 1, LOGINS_MOST);
-    if (kept == NULL) {
+    if (kept == nullptr) {
         bench_folder_make(office->folder);
     } else if (!str_copy(office->folder, sizeof office->folder, kept) ||
                (mkdir(kept, 0700) != 0 && errno != EEXIST)) {
@@ -302,7 +304,7 @@ json_t *bench_office_in(const char *kept, bool is_on_postgres)
     } else {
         measure(office, office->world.db);
     }
-    if (kept == NULL) {
+    if (kept == nullptr) {
         bench_folder_remove(office->folder);
     }
     json_t *figures = office->figures;
@@ -312,10 +314,10 @@ json_t *bench_office_in(const char *kept, bool is_on_postgres)
 
 json_t *bench_office(void)
 {
-    return bench_office_in(NULL, false);
+    return bench_office_in(nullptr, false);
 }
 
 json_t *bench_office_postgres(void)
 {
-    return bench_office_in(NULL, true);
+    return bench_office_in(nullptr, true);
 }

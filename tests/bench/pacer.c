@@ -16,7 +16,7 @@
 
 #include "speaker.h"
 
-enum { SAMPLES_MAX = 600 * PACER_PER_SECOND, SYNCS_MAX = 3600 * PACER_PER_SECOND };
+constexpr int SAMPLES_MAX = 600 * PACER_PER_SECOND, SYNCS_MAX = 3600 * PACER_PER_SECOND;
 
 struct pacer {
     const struct pacer_plan *plan;
@@ -34,7 +34,7 @@ struct pacer {
 static pid_t start_script(const char *const *words, int *letters)
 {
     const char *arguments[WORDS_MAX] = {BENCH_PYTHON, "-B"};
-    for (size_t i = 0; words[i] != NULL && i + 3 < WORDS_MAX; i++) {
+    for (size_t i = 0; words[i] != nullptr && i + 3 < WORDS_MAX; i++) {
         arguments[i + 2] = words[i];
     }
     int ends[2];
@@ -81,11 +81,11 @@ static char *make_request_op(struct pacer *run, size_t kiosk)
 static bool exchange_once(struct pacer *run, size_t kiosk, bool has_op)
 {
     struct speaker *speaker = &run->speakers[kiosk];
-    struct buf request = {0};
+    struct buf request = {};
     if (speaker->stage == STAGE_HELLO) {
         speaker_put_hello(run->plan->world, speaker, &request);
     } else {
-        SCOPED_FREE char *ops = has_op ? make_request_op(run, kiosk) : NULL;
+        SCOPED_FREE char *ops = has_op ? make_request_op(run, kiosk) : nullptr;
         speaker_put_sync(&(struct plan){.incarnation = INCARNATION}, speaker,
                          has_op ? ops : SPEAKER_NO_OPS, 0, &request);
     }
@@ -95,10 +95,10 @@ static bool exchange_once(struct pacer *run, size_t kiosk, bool has_op)
     if (run->reply.status != 200) {
         return false;
     }
-    if (has_op && strstr(run->reply.body, "\"code\":\"accepted\"") == NULL) {
+    if (has_op && strstr(run->reply.body, "\"code\":\"accepted\"") == nullptr) {
         bench_fail("a request was not accepted: %.300s", run->reply.body);
     }
-    json_auto_t *answer = json_loadb(run->reply.body, run->reply.body_len, 0, NULL);
+    json_auto_t *answer = json_loadb(run->reply.body, run->reply.body_len, 0, nullptr);
     const json_t *cursor = json_object_get(answer, "cursor");
     if (speaker->stage == STAGE_HELLO) {
         speaker_take_hello(speaker, answer);
@@ -114,7 +114,7 @@ static bool sync_beside(struct pacer *run, int letters)
 {
     const size_t kiosks = run->plan->kiosks;
     assert(kiosks > 0);
-    struct phase *phase = NULL;
+    struct phase *phase = nullptr;
     char letter = '\0'; /* of the phase that is next; '.': the script has ended */
     fcntl(letters, F_SETFL, O_NONBLOCK);
     double began = seconds_now(), next_at = 0;
@@ -131,7 +131,7 @@ static bool sync_beside(struct pacer *run, int letters)
                 return true;
             }
             const char *at = strchr(run->plan->letters, letter);
-            phase = at != NULL ? &run->phases[at - run->plan->letters] : NULL;
+            phase = at != nullptr ? &run->phases[at - run->plan->letters] : nullptr;
             letter = '\0';
         }
         double early = due - seconds_now();
@@ -139,11 +139,11 @@ static bool sync_beside(struct pacer *run, int letters)
             sleep_for_ms((int)(1000 * early) + 1);
             due = seconds_now();
         }
-        bool has_op = phase != NULL && i >= kiosks && run->plan->has_op(i);
+        bool has_op = phase != nullptr && i >= kiosks && run->plan->has_op(i);
         if (!exchange_once(run, i % kiosks, has_op)) {
             return false;
         }
-        if (phase != NULL && phase->n < SAMPLES_MAX) {
+        if (phase != nullptr && phase->n < SAMPLES_MAX) {
             phase->ms[phase->n++] = 1000 * (seconds_now() - due);
         }
     }
@@ -197,7 +197,7 @@ json_t *pacer_run(const struct pacer_plan *plan, unsigned port, const char *cons
     if (!is_synced || !is_done) {
         bench_say("%s failed", is_synced ? "the staff's work" : "a sync");
     }
-    json_t *figures = is_synced && is_done ? report(run) : NULL;
+    json_t *figures = is_synced && is_done ? report(run) : nullptr;
     for (size_t i = 0; i < plan->kiosks; i++) {
         buf_fini(&run->speakers[i].body);
     }

@@ -11,7 +11,7 @@
 #include "traffic.h"
 #include "world.h"
 
-enum { AT_ONCE = 50, OPS_EACH = 30, OWN_ROUNDS = 3 };
+constexpr int AT_ONCE = 50, OPS_EACH = 30, OWN_ROUNDS = 3;
 enum side { SIDE_SQLITE, SIDE_NEAR, SIDE_FAR, SIDE_PGBENCH, SIDES };
 
 static const char *const words[SIDES] = {"sqlite", "near", "far", "pgbench"};
@@ -28,7 +28,7 @@ struct comparison {
 static void measure_hub(struct comparison *self, enum side side)
 {
     char folder[BENCH_PATH_SIZE], path[BENCH_PATH_SIZE + 16];
-    struct process hub = {0};
+    struct process hub = {};
     struct traffic_result result;
     bench_folder_make(folder);
     world_copy(&self->world, folder, path);
@@ -36,7 +36,7 @@ static void measure_hub(struct comparison *self, enum side side)
         server_take_hub(&self->server, words[side], path);
     }
     if (!hub_start(&hub, folder,
-                   (const char *[]){BENCH_HUB, "--db", path, "--listen", "127.0.0.1:0", NULL})) {
+                   (const char *[]){BENCH_HUB, "--db", path, "--listen", "127.0.0.1:0", nullptr})) {
         bench_fail("the hub did not start");
     }
     traffic_run(&self->world, &self->plan, AT_ONCE, hub.port, &result);

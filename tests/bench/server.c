@@ -15,7 +15,7 @@ struct server server_start(void)
         dup2(ends[1], STDIN_FILENO);
         dup2(ends[1], STDOUT_FILENO);
         execlp(BENCH_PYTHON, BENCH_PYTHON, "-B", BENCH_POSTGRES, BENCH_PROGRAMS "/yizhanctl",
-               (char *)NULL);
+               (char *)nullptr);
     }
     if (child <= 0) {
         bench_fail("%s cannot be run", BENCH_POSTGRES);
@@ -28,10 +28,10 @@ static double ask(const struct server *server, const char *word, const char *pat
 {
     char answer[64];
     if (dprintf(fileno(server->socket), "%s %s\n", word, path) < 0 ||
-        fgets(answer, sizeof answer, server->socket) == NULL) {
+        fgets(answer, sizeof answer, server->socket) == nullptr) {
         bench_fail("PostgreSQL does not answer");
     }
-    return strtod(answer, NULL);
+    return strtod(answer, nullptr);
 }
 
 double server_take_hub(const struct server *server, const char *distance, const char *path)
@@ -47,6 +47,6 @@ double server_run_pgbench(const struct server *server)
 void server_stop(struct server *server)
 {
     (void)fclose(server->socket);
-    waitpid(server->script, NULL, 0);
-    *server = (struct server){0};
+    waitpid(server->script, nullptr, 0);
+    *server = (struct server){};
 }

@@ -21,12 +21,12 @@
 
 #include "bench.h"
 
-enum { OPS_A_DAY = 2600, DAYS_LEAST = 4, DEMO_PACE = 120, ERASE_DAYS = 90 };
+constexpr int OPS_A_DAY = 2600, DAYS_LEAST = 4, DEMO_PACE = 120, ERASE_DAYS = 90;
 /* Of each station on each day. The demo station has DEMO_TIMES as many. */
-enum { REQUESTS = 3, BOOKINGS = 4, DEMO_TIMES = 4 };
+constexpr int REQUESTS = 3, BOOKINGS = 4, DEMO_TIMES = 4;
 
 /* Beyond these and a quarter of the rest, refusals mean that the content does not fit. */
-enum { REFUSED_FREELY = 500 };
+constexpr int REFUSED_FREELY = 500;
 
 struct street_station {
     struct street *street;
@@ -67,7 +67,7 @@ void street_hire(struct store *store, const struct env *env, struct member *memb
 {
     static const char pin[] = "190283";
     char code[BADGE_CODE_SIZE];
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     struct verdict verdict;
     struct apply_context context = {.arrived_at = env->wall(env->ctx), .by_staff = true};
     (void)snprintf(member->name, sizeof member->name, "%.40s", member->id);
@@ -83,7 +83,7 @@ void street_hire(struct store *store, const struct env *env, struct member *memb
     must(member_lock(env, code, pin, &contact_cost_least, member), "a badge");
     must(member_unlock(member, code, pin, &contact_cost_least, keys), "a badge");
     member_put_body(member, &body);
-    must(store_submit(store, OP_MEMBER, body.data, NULL, &context, NULL, &verdict), "hiring");
+    must(store_submit(store, OP_MEMBER, body.data, nullptr, &context, nullptr, &verdict), "hiring");
     must_accept(&verdict, body.data);
 }
 
@@ -120,10 +120,10 @@ static const char *put_details(struct street *street, int64_t i)
 
 static unsigned char *seal(struct life *life, const char *personal, struct envelope *out)
 {
-    SCOPED_BUF plain = {0};
-    unsigned char *box = NULL;
+    SCOPED_BUF plain = {};
+    unsigned char *box = nullptr;
     buf_puts(&plain, personal);
-    must(envelope_seal(life->hub.store, &life->hub.env, NULL, &plain, "", &box, out), "sealing");
+    must(envelope_seal(life->hub.store, &life->hub.env, nullptr, &plain, "", &box, out), "sealing");
     return box;
 }
 
@@ -135,7 +135,7 @@ static void submit_as_staff(struct life *life, const struct street_station *stat
         .arrived_at = life->clock.wall, .by_staff = true, .member = station->keeper.id};
     const char *body =
         arena_printf(&station->street->arena, "{%s,\"by\":\"%s\"}", members, station->keeper.id);
-    must(store_submit(life->hub.store, kind, body, envelope, &context, NULL, &verdict), body);
+    must(store_submit(life->hub.store, kind, body, envelope, &context, nullptr, &verdict), body);
     must_accept(&verdict, body);
 }
 
@@ -194,7 +194,7 @@ static bool send_ticket(struct life *life, struct story *story, enum op_kind kin
     struct street_station *station = (struct street_station *)story->subject;
     struct street *street = station->street;
     struct envelope envelope = life->stranger;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     bool is_first_residents =
         station == street->stations && kind == OP_FILE && story_chance(life, 1);
     int person = is_first_residents ? 0 : story_roll(life, (size_t)street->size.residents);
@@ -239,9 +239,10 @@ static instant live_request(struct life *life, struct story *story)
                                      places[story_roll(life, 6)], faults[story_roll(life, 5)]));
     } else if (story->n < 3) {
         submit_as_staff(life, station, story->n == 1 ? OP_TAKE : OP_DONE,
-                        arena_printf(arena, "\"ticket\":\"%s\",\"note\":\"好\"", story->id), NULL);
+                        arena_printf(arena, "\"ticket\":\"%s\",\"note\":\"好\"", story->id),
+                        nullptr);
     } else {
-        send_op(life, story, OP_CONFIRM, ",\"rating\":5", NULL);
+        send_op(life, story, OP_CONFIRM, ",\"rating\":5", nullptr);
     }
     if (!goes_on) {
         return 0;
@@ -256,7 +257,7 @@ static instant live_booking(struct life *life, struct story *story)
     struct arena *arena = &station->street->arena;
     day_number tomorrow = day_of_instant(life->clock.wall) + 1;
     if (story->n++ > 0) {
-        send_op(life, story, OP_CHECK_IN, "", NULL);
+        send_op(life, story, OP_CHECK_IN, "", nullptr);
         return 0;
     }
     session_id_make(arena_printf(arena, "%s-course", station->keeper.station), tomorrow, -1,
@@ -282,8 +283,9 @@ static void add_looks(struct life *life, struct street *street, int64_t until_op
         access_add_shown(&shown, ticket);
         access_describe_reading(station->keeper.id, station->keeper.station, "requests", &shown,
                                 &access);
-        must(store_submit(store, access.kind, access.body, NULL,
-                          &(struct apply_context){.arrived_at = life->clock.wall}, NULL, &verdict),
+        must(store_submit(store, access.kind, access.body, nullptr,
+                          &(struct apply_context){.arrived_at = life->clock.wall}, nullptr,
+                          &verdict),
              "a look");
     }
 }
@@ -335,9 +337,10 @@ void street_make(const char *folder, const char *content, struct street_size siz
     SCOPED_FREE struct street *street = xalloc(sizeof *street);
     int64_t days = (size.ops - size.residents) / OPS_A_DAY;
     day_number first =
-        day_of_instant(time(NULL)) - (day_number)(days > DAYS_LEAST ? days : DAYS_LEAST);
+        day_of_instant(time(nullptr)) - (day_number)(days > DAYS_LEAST ? days : DAYS_LEAST);
     first = first > day_of_instant(EARLIEST_CLOCK) ? first : day_of_instant(EARLIEST_CLOCK) + 1;
-    *street = (struct street){.size = size, .first = instant_of_day(first, 0), .end = time(NULL)};
+    *street =
+        (struct street){.size = size, .first = instant_of_day(first, 0), .end = time(nullptr)};
     struct life *life = life_begin(&(struct life_plan){.folder = folder,
                                                        .content = content,
                                                        .seed = 1,

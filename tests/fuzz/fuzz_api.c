@@ -37,7 +37,7 @@ static void try_parsers(const char *text)
  * is a POST, and they are its body. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
-    if (ticket == NULL) {
+    if (ticket == nullptr) {
         log_set_level(LOG_LEVEL_ERROR);
         scene_begin(&scene);
         ticket = scene_file(&scene, A_LAMP);
@@ -57,8 +57,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
     int status =
         scene_call(&scene, body_len > 0 ? "POST" : "GET", target, text + len - body_len, body_len);
     assert(status >= 200 && status < 500);
-    assert((status >= 400) == (json_object_get(scene.json, "error") != NULL));
-    assert(world_staff(&scene.world, "parked", NULL) == 0 && check_failures == 0);
+    assert((status >= 400) == (json_object_get(scene.json, "error") != nullptr));
+    assert(world_staff(&scene.world, "parked", nullptr) == 0 && check_failures == 0);
     arena_rewind(&scene.arena, mark);
     return 0;
 }

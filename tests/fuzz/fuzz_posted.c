@@ -20,13 +20,13 @@ static void check_form(const char *type, const char *body, size_t len, struct ar
         assert(form.files[i].data >= body && form.files[i].data + form.files[i].len <= body + len);
     }
     const char *text = public_posted_text(&form, "move", arena);
-    assert(utf8_is_valid(text, strlen(text)) && strpbrk(text, "\r\n") == NULL);
+    assert(utf8_is_valid(text, strlen(text)) && strpbrk(text, "\r\n") == nullptr);
 }
 
 /* The input is what a phone posts, in both encodings, and also each of its headers. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     char *text = arena_alloc(&arena, len + 1);
     if (len > 0) {
         memcpy(text, data, len);

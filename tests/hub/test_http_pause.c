@@ -6,13 +6,11 @@
 #include "hub/http/http.h"
 #include "support/check.h"
 
-enum { CLIENTS = 2, PAUSE_MS = 100 };
+constexpr int CLIENTS = 2, PAUSE_MS = 100;
 
-static size_t body_max(void *ctx, const char *method, const char *path)
+static size_t body_max([[maybe_unused]] void *ctx, [[maybe_unused]] const char *method,
+                       [[maybe_unused]] const char *path)
 {
-    (void)ctx;
-    (void)method;
-    (void)path;
     return 100;
 }
 
@@ -34,7 +32,7 @@ int main(void)
     const struct http_handler handler = {.ctx = &handled, .body_max = body_max, .handle = handle};
     struct http_limits limits = http_limits_usual;
     struct http_address address;
-    struct http *http = NULL;
+    struct http *http = nullptr;
     char why[256] = "";
     limits.farewell_ms = 0;
     CHECK(http_address_parse("127.0.0.1:0", &address));

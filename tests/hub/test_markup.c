@@ -10,7 +10,7 @@
 static void test_values(struct html *html)
 {
     const struct text both = {"甲", BAD};
-    const char *none = NULL;
+    const char *none = nullptr;
     CHECK_STR(html_format(html, "<p>%s%s</p>", BAD, none).html, "<p>" ESCAPED "</p>");
     CHECK_STR(html_format(html, "<p title=\"%s\">", both).html, "<p title=\"" ESCAPED "\">");
     CHECK_STR(html_format(html, "%d %d 5%%", (size_t)7, -INT64_MAX).html,
@@ -51,7 +51,7 @@ static void test_addresses(struct html *html)
 static void test_page(struct html *html)
 {
     html_write(html, "<main>");
-    html_notice(html, "warn", NULL);
+    html_notice(html, "warn", nullptr);
     html_fact(html, "a", "");
     html_outcome(html, "bad", BAD);
     html_input(html, (struct web_field){"A", "a", BAD, .id = "x", .error = "No"});
@@ -64,7 +64,7 @@ static void test_page(struct html *html)
 
 int main(void)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct html html = {.arena = &arena, .lang = LANG_EN};
     test_values(&html);
     test_addresses(&html);

@@ -22,7 +22,7 @@ static void run_task(struct reader_job *job, struct store *reader)
     struct task *task = (struct task *)job;
     char role[META_VALUE_MAX];
     task->began = ++*task->clock;
-    if (task->gate != NULL) {
+    if (task->gate != nullptr) {
         sem_wait(task->gate);
     }
     task->ended = store_meta_get(reader, "role", role, sizeof role) ? ++*task->clock : -1;
@@ -49,7 +49,7 @@ static void test_lanes(const struct store_options *options)
 {
     static struct task slow, waiting[READERS_LANE_MAX], crowd[READERS_CROWD_MAX + 1], too_many,
         colleague;
-    struct readers *readers = NULL;
+    struct readers *readers = nullptr;
     atomic_int clock = 0;
     char why[256];
     sem_t gate;
@@ -80,7 +80,7 @@ static void test_lanes(const struct store_options *options)
 static void test_strangers_share_a_thread(const struct store_options *options)
 {
     static struct task strangers[READERS_MAX], colleague;
-    struct readers *readers = NULL;
+    struct readers *readers = nullptr;
     atomic_int clock = 0;
     char why[256];
     sem_t gate;
@@ -104,7 +104,7 @@ static void test_strangers_share_a_thread(const struct store_options *options)
 static void test_background_gives_way(const struct store_options *options)
 {
     static struct task refreshes[READERS_MAX + 1], click;
-    struct readers *readers = NULL;
+    struct readers *readers = nullptr;
     atomic_int clock = 0;
     char why[256];
     sem_t gate;
@@ -134,7 +134,7 @@ int main(void)
 {
     char folder[FOLDER_SIZE], path[FOLDER_SIZE + 16], why[256];
     struct env env;
-    struct store *writer = NULL;
+    struct store *writer = nullptr;
     CHECK_INT(env_real_init(&env), OK);
     folder_make(folder);
     snprintf(path, sizeof path, "%s/hub.db", folder);

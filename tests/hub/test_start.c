@@ -15,7 +15,7 @@
 #include "support/check.h"
 #include "support/folder.h"
 
-enum { MANY_OPS = 3 * OP_COUNT_ROUND + 7, WHY_SIZE = 512 };
+constexpr int MANY_OPS = 3 * OP_COUNT_ROUND + 7, WHY_SIZE = 512;
 
 /* The parts that src/hub/main.c makes before it listens. */
 struct started {
@@ -33,7 +33,7 @@ static void start(const char *path, const struct env *env, struct started *out)
     struct hub_data *data = &out->data;
     struct store_options reading = {
         .mechanisms = mechanisms, .path = path, .role = STORE_HUB, .env = env, .is_locked = true};
-    CHECK_INT(hub_data_open(path, NULL, env, data, why, sizeof why), OK);
+    CHECK_INT(hub_data_open(path, nullptr, env, data, why, sizeof why), OK);
     CHECK_INT(hub_data_content(data, "tests/kiosk/screens/content", path, env, why, sizeof why),
               OK);
     CHECK_INT(hub_open(data->store, &data->keys, env, public_url_none, &out->hub, why, sizeof why),
@@ -79,8 +79,8 @@ static void add_ops(struct store *store, int64_t n)
 
 static void test_count(struct started *started)
 {
-    struct op_count *count = NULL;
-    struct op_tally tally = {0};
+    struct op_count *count = nullptr;
+    struct op_tally tally = {};
     struct store *reader = started->data.reader;
     op_count_create(started->readers, &count);
     int64_t before = count_steps(started);
@@ -106,10 +106,10 @@ static void test_count(struct started *started)
 
 int main(void)
 {
-    enum { STEPS_MORE = 200 }; /* each start adds a run to the feed */
+    constexpr int STEPS_MORE = 200; /* each start adds a run to the feed */
     char folder[FOLDER_SIZE], path[FOLDER_SIZE + 16];
     struct env env;
-    struct started started = {0};
+    struct started started = {};
     CHECK_INT(env_real_init(&env), OK);
     folder_make(folder);
     snprintf(path, sizeof path, "%s/hub.db", folder);

@@ -22,7 +22,7 @@ int main(int argc, char **argv)
     }
     text_init();
     world_open_at(&world, argv[2], argv[1], &world_measure, 1080, 1920);
-    while (fgets(line, sizeof line, stdin) != NULL) {
+    while (fgets(line, sizeof line, stdin) != nullptr) {
         line[strcspn(line, "\r\n")] = '\0';
         finder_set(&world.app, line);
         printf("%s", finder->state == FINDER_FOUND ? "found" : "none");

@@ -16,7 +16,7 @@
 #include "base/str.h"
 #include "service/search/transcript.h"
 
-enum { FILE_MAX = 1 << 24 };
+constexpr int FILE_MAX = 1 << 24;
 
 struct score {
     bool shows_all, is_heard;
@@ -35,12 +35,12 @@ static bool is_answer(const char *word)
 
 static bool score_line(struct score *score, char *line)
 {
-    char *rest = NULL;
-    const char *typed = strtok_r(line, "\t", &rest), *wanted = strtok_r(NULL, "\t", &rest);
-    if (wanted == NULL || !is_answer(wanted)) {
+    char *rest = nullptr;
+    const char *typed = strtok_r(line, "\t", &rest), *wanted = strtok_r(nullptr, "\t", &rest);
+    if (wanted == nullptr || !is_answer(wanted)) {
         return false;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     enum crisis crisis =
         score->is_heard ? crisis_find_heard(transcript_clean(&arena, typed)) : crisis_find(typed);
     bool is_helped = crisis != CRISIS_NONE, is_crisis = !str_equal(wanted, "none");
@@ -59,13 +59,13 @@ static bool score_line(struct score *score, char *line)
 
 int main(int argc, char **argv)
 {
-    SCOPED_ARENA arena = {0};
-    struct score score = {0};
+    SCOPED_ARENA arena = {};
+    struct score score = {};
     for (int i = 1; i < argc; i++) {
         score.shows_all |= str_equal(argv[i], "--all");
         score.is_heard |= str_equal(argv[i], "--heard");
     }
-    char *text = NULL, *rest = NULL;
+    char *text = nullptr, *rest = nullptr;
     size_t len = 0;
     int status = 0;
     if (argc != 2 + score.shows_all + score.is_heard ||
@@ -75,8 +75,8 @@ int main(int argc, char **argv)
         return 2;
     }
     clock_t start = clock();
-    for (char *line = strtok_r(text, "\r\n", &rest); line != NULL;
-         line = strtok_r(NULL, "\r\n", &rest)) {
+    for (char *line = strtok_r(text, "\r\n", &rest); line != nullptr;
+         line = strtok_r(nullptr, "\r\n", &rest)) {
         if (line[0] != '#' && !score_line(&score, line)) {
             (void)fprintf(stderr, "expected a tab and none, help or a crisis after: %s\n", line);
             status = 2;

@@ -15,7 +15,7 @@
 #include "base/str.h"
 #include "kiosk/screens/world.h"
 
-enum { FILE_MAX = 1 << 20 };
+constexpr int FILE_MAX = 1 << 20;
 
 struct scorer {
     struct entry *entry;
@@ -45,9 +45,9 @@ static void score(struct scorer *scorer, const char *letters, const char *wanted
         scorer->all_ms += ms;
         scorer->keys++;
     }
-    const struct entry_candidate *first = scorer->answer.n > 0 ? scorer->answer.items : NULL;
+    const struct entry_candidate *first = scorer->answer.n > 0 ? scorer->answer.items : nullptr;
     scorer->asked++;
-    if (first != NULL && str_equal(first->text, wanted) && first->letters == (int)end) {
+    if (first != nullptr && str_equal(first->text, wanted) && first->letters == (int)end) {
         scorer->right++;
     } else {
         printf("miss %s: wanted %s, found %s\n", letters, wanted, first ? first->text : "nothing");
@@ -56,10 +56,11 @@ static void score(struct scorer *scorer, const char *letters, const char *wanted
 
 static bool score_lines(struct scorer *scorer, char *text)
 {
-    char *rest = NULL;
-    for (char *line = strtok_r(text, "\r\n", &rest); line; line = strtok_r(NULL, "\r\n", &rest)) {
+    char *rest = nullptr;
+    for (char *line = strtok_r(text, "\r\n", &rest); line;
+         line = strtok_r(nullptr, "\r\n", &rest)) {
         char *tab = strchr(line, '\t');
-        if (tab == NULL || tab == line) {
+        if (tab == nullptr || tab == line) {
             (void)fprintf(stderr, "this line does not have two columns: %s\n", line);
             return false;
         }
@@ -72,11 +73,11 @@ static bool score_lines(struct scorer *scorer, char *text)
 int main(int argc, char **argv)
 {
     static struct world world;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct scorer scorer = {.types_keys = argc < 3 || !str_equal(argv[1], "--least")};
     int first = scorer.types_keys ? 1 : 3;
     int64_t least = 0;
-    char *text = NULL;
+    char *text = nullptr;
     size_t len = 0;
     if (argc <= first || (!scorer.types_keys && !str_to_int(argv[2], 0, 100, &least)) ||
         file_read(&arena, argv[first], FILE_MAX, &text, &len) != OK) {

@@ -29,7 +29,7 @@
 #include "kiosk/screens/world.h"
 #include "service/search/transcript.h"
 
-enum { FIRST_FEW = 3, SHOWN = 5, FILE_MAX = 1 << 20 };
+constexpr int FIRST_FEW = 3, SHOWN = 5, FILE_MAX = 1 << 20;
 enum column { COLUMN_TYPED, COLUMN_LANG, COLUMN_CHARACTERS, COLUMN_WANTED, COLUMNS };
 enum form { FORM_PINYIN, FORM_CHARACTERS, FORM_ENGLISH, FORMS };
 
@@ -70,16 +70,16 @@ static bool is_wanted(struct scorer *scorer, const char *all, const struct searc
 {
     static const char *const errands[] = {"service", "request", "series", "page"};
     const struct service *service = catalogue_find_service(scorer->app->setup.catalogue, hit->id);
-    bool is_twin = hit->function == FUNCTION_NONE && service != NULL &&
+    bool is_twin = hit->function == FUNCTION_NONE && service != nullptr &&
                    str_equal(service->action_ref, hit->id);
     for (size_t i = 0; is_twin && i < sizeof errands / sizeof errands[0]; i++) {
         if (strstr(all, arena_printf(&scorer->arena, " found.%s.%s ", errands[i], hit->id)) !=
-            NULL) {
+            nullptr) {
             return true;
         }
     }
     return strstr(all, arena_printf(&scorer->arena, " found.%s.%s ", search_hit_kind(hit),
-                                    hit->id)) != NULL;
+                                    hit->id)) != nullptr;
 }
 
 /* Returns whether it is right. A text that is left out is. */
@@ -93,7 +93,7 @@ static bool score(struct scorer *scorer, enum form form, const char *text, const
     scorer->app->visit.lang = form == FORM_ENGLISH ? LANG_EN : LANG_ZH;
     type_key_by_key(scorer, text);
     bool is_lacking = finder->state == FINDER_NOTHING;
-    bool is_hit = is_lacking && strstr(all, " none ") != NULL;
+    bool is_hit = is_lacking && strstr(all, " none ") != nullptr;
     const char *shown = is_lacking ? " none; related:" : "";
     for (size_t i = 0; i < finder->n && i < SHOWN; i++) {
         const struct search_hit *hit = &finder->hits[i];
@@ -116,7 +116,7 @@ static bool score_line(struct scorer *scorer, char *line)
     char *columns[COLUMNS] = {line};
     for (int i = 1; i < COLUMNS; i++) {
         char *tab = strchr(columns[i - 1], '\t');
-        if (tab == NULL) {
+        if (tab == nullptr) {
             return false;
         }
         *tab = '\0';
@@ -179,8 +179,8 @@ int main(int argc, char **argv)
     world_open(&world, argc > first + 1 ? argv[first + 1] : "kiosk-config", &world_measure, 1080,
                1920);
     scorer.first_ms = timed_search_ms(&scorer, "l");
-    for (char *line = strtok_r(text, "\r\n", &rest); line != NULL;
-         line = strtok_r(NULL, "\r\n", &rest)) {
+    for (char *line = strtok_r(text, "\r\n", &rest); line != nullptr;
+         line = strtok_r(nullptr, "\r\n", &rest)) {
         if (line[0] != '#' && !score_line(&scorer, line)) {
             (void)fprintf(stderr, "this line has no query or fewer than four columns: %s\n", line);
             status = 2;

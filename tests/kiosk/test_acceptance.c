@@ -112,9 +112,9 @@ static void go_through_scanner_and_sound(struct world *world)
     check_pass(world, ACCEPT_HEADPHONES, true);
     world_event(world, (struct event){.kind = EVENT_HEADPHONES, .is_plugged = false});
     check_pass(world, ACCEPT_MICROPHONE, false);
-    SCOPED_BUF page = {0};
-    dump_page(NULL, app_frame(&world->app), &page);
-    CHECK(strstr(page.data, "驿站机有话筒") != NULL);
+    SCOPED_BUF page = {};
+    dump_page(nullptr, app_frame(&world->app), &page);
+    CHECK(strstr(page.data, "驿站机有话筒") != nullptr);
     CHECK(world_tap(world, "#accept.skip"));
 }
 
@@ -138,7 +138,7 @@ static void restart(struct world *world, bool is_machine_too)
 
 static void check_slip(struct world *world)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct slip_data slip;
     CHECK(world_tap(world, "#accept.print") && world->slips == 1);
     CHECK(submission_slip(&world->app, &arena, &slip));

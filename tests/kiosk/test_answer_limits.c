@@ -18,7 +18,7 @@ static const char form[] = "elder-fit";
 /* The form gets this question and a second one, and is opened. */
 static const struct request_kind *open_form(struct world *world, const char *question)
 {
-    SCOPED_BUF members = {0};
+    SCOPED_BUF members = {};
     buf_printf(&members,
                "{\"fields\":[{\"id\":\"what\",\"class\":\"open\",\"label\":{\"zh\":\"甲\"},%s},"
                "{\"id\":\"more\",\"class\":\"open\",\"label\":{\"zh\":\"乙\"},\"kind\":\"number\","
@@ -32,9 +32,9 @@ static const struct request_kind *open_form(struct world *world, const char *que
 
 static bool shows(struct world *world, const char *words)
 {
-    SCOPED_BUF text = {0};
-    dump_page(NULL, app_frame(&world->app), &text);
-    return strstr(text.data, words) != NULL;
+    SCOPED_BUF text = {};
+    dump_page(nullptr, app_frame(&world->app), &text);
+    return strstr(text.data, words) != nullptr;
 }
 
 static bool goes_on(struct world *world)
@@ -52,23 +52,23 @@ static const char *get_typed(const struct phone_in *call, const char *name)
 static bool web_takes(struct world *world, const struct request_kind *kind, const char *text)
 {
     static struct draft draft;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct phone_in call = {
         .store = world->reader, .arena = &arena, .kind = kind, .get = get_typed, .typed = text};
     phone_in_read_request(&call, &draft);
-    return call.errors == NULL && str_equal(draft.answers[0].text, text);
+    return call.errors == nullptr && str_equal(draft.answers[0].text, text);
 }
 
 static void test_longest_text(struct world *world)
 {
-    enum { MOST = 200 };
+    constexpr int MOST = 200;
     const struct request_kind *kind =
         open_form(world, "\"kind\":\"text\",\"required\":true,\"max\":200,"
                          "\"options\":[{\"id\":\"a\",\"name\":{\"zh\":\"楼道的灯坏了请来修\"}}]");
     struct draft *draft = &world->app.visit.draft;
     struct intent *intent = xalloc(sizeof *intent);
-    const struct buf no_note = {0};
-    SCOPED_BUF text = {0};
+    const struct buf no_note = {};
+    SCOPED_BUF text = {};
     for (int i = 0; i < MOST / 10; i++) {
         CHECK(world_tap(world, "#field.what.a"));
     }
@@ -77,7 +77,7 @@ static void test_longest_text(struct world *world)
     CHECK_INT(utf8_count(draft->answers[0].text), MOST);
     CHECK(shows(world, "请来修站") && shows(world, "已写 200 字"));
     CHECK(intent_compose(draft, world->app.setup.catalogue, 0, &no_note, intent));
-    CHECK(strstr(intent->file.fields, draft->answers[0].text) != NULL);
+    CHECK(strstr(intent->file.fields, draft->answers[0].text) != nullptr);
     free(intent);
 
     for (int i = 0; i < MOST; i++) {
@@ -91,7 +91,7 @@ static void test_longest_text(struct world *world)
 /* In large type on a wide screen, the longest answer is higher than a page of the review. */
 static void test_long_answer_is_reviewed_whole(void)
 {
-    enum { WIDTH = 1920, HEIGHT = 1080, MOST = 200, PAGES_MAX = 8 };
+    constexpr int WIDTH = 1920, HEIGHT = 1080, MOST = 200, PAGES_MAX = 8;
     static const char sign[] = "驿";
     static struct world world;
     size_t shown = 0;
@@ -106,8 +106,8 @@ static void test_long_answer_is_reviewed_whole(void)
     for (int page = 0; page < PAGES_MAX; page++) {
         const struct draw_list *list = app_frame(&world.app);
         const struct draw_cmd *next = draw_find_id(list, "nav.next");
-        CHECK(next != NULL);
-        for (size_t i = 0; next != NULL && i < list->n; i++) {
+        CHECK(next != nullptr);
+        for (size_t i = 0; next != nullptr && i < list->n; i++) {
             const struct draw_cmd *cmd = &list->cmds[i];
             /* The pager is below the right column only. */
             int foot = next->box.y + (cmd->box.x < WIDTH / 2 ? next->box.h : 0);

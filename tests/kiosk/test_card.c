@@ -31,7 +31,7 @@
 #define DOOR "place.fangji place.3 place.2 place.301"
 #define NAME "field.name name.list key.王 field.address.1 name.done"
 
-enum { KEY_GAP_MS = 120, PAGES_MAX = 4, LONG_NOTE_LEN = 40000 };
+constexpr int KEY_GAP_MS = 120, PAGES_MAX = 4, LONG_NOTE_LEN = 40000;
 
 struct stage {
     struct world world;
@@ -44,9 +44,9 @@ struct stage {
 
 static bool shows(struct stage *s, const char *words)
 {
-    SCOPED_BUF text = {0};
-    dump_page(NULL, app_frame(&s->world.app), &text);
-    return strstr(text.data, words) != NULL;
+    SCOPED_BUF text = {};
+    dump_page(nullptr, app_frame(&s->world.app), &text);
+    return strstr(text.data, words) != nullptr;
 }
 
 static const char *screen(const struct stage *s)
@@ -86,8 +86,8 @@ static void scan(struct stage *s, const char *text)
 /* A new visitor, who scans this unless it is NULL. */
 static void come(struct stage *s, const char *code)
 {
-    app_wipe(&s->world.app, SCREEN_HOME, &(struct effects){0});
-    if (code != NULL) {
+    app_wipe(&s->world.app, SCREEN_HOME, &(struct effects){});
+    if (code != nullptr) {
         scan(s, code);
     }
 }
@@ -110,7 +110,7 @@ static const char *save(struct stage *s)
 /* A card with a surname and a phone number. */
 static const char *make_card(struct stage *s, const char *phone)
 {
-    come(s, NULL);
+    come(s, nullptr);
     card_begin(&s->world.app);
     CHECK(shows(s, text_get(LANG_ZH, MSG_CARD_OFFER)));
     go(s, arena_printf(&s->arena, NAME " %s contact.agree", phone));
@@ -137,9 +137,9 @@ static bool last_ticket_has(struct stage *s, const char *words)
 {
     char text[2 * LONG_NOTE_LEN] = "";
     json_auto_t *person = envelope_open(s->world.store, &s->world.hub_keys,
-                                        count(s, "SELECT max(op) FROM ticket"), NULL);
+                                        count(s, "SELECT max(op) FROM ticket"), nullptr);
     CHECK(json_dumpb(person, text, sizeof text - 1, 0) > 0);
-    return strstr(text, words) != NULL;
+    return strstr(text, words) != nullptr;
 }
 
 static void set_link(struct stage *s, enum link_state state)
@@ -187,7 +187,7 @@ static void test_another_phone_gets_nothing_of_it(struct stage *s, const char *c
 
 static void test_a_scan_replaces_a_begun_number(struct stage *s, const char *card)
 {
-    come(s, NULL);
+    come(s, nullptr);
     go(s, "menu.haircut session.haircut-day.2026-12-10 session.book 139");
     scan(s, card);
     go(s, "contact.next");
@@ -207,7 +207,7 @@ static void test_a_sharer_gives_his_own_name(struct stage *s, const char *card)
 
 static void test_a_sharer_with_her_own_card_types_nothing(struct stage *s)
 {
-    come(s, NULL);
+    come(s, nullptr);
     go(s, "menu.haircut session.haircut-day.2026-12-10 session.book field.name name.list key.李"
           " name.done 13800000061 contact.agree submit");
     come(s, make_card(s, "13800000061"));
@@ -249,7 +249,7 @@ static void test_a_confidential_request_never_meets_it(struct stage *s, const ch
                           "{\"confidential\":true,\"shown\":\"Meeting\"}");
     CHECK(works(s, card) && !shows(s, "#again.") && !shows(s, "#home.card"));
     for (int has_card = 0; has_card < 2; has_card++) {
-        come(s, has_card ? card : NULL);
+        come(s, has_card ? card : nullptr);
         go(s, RICE " " DOOR " " NAME " 13800000001 contact.agree submit");
         CHECK_STR(screen(s), "result");
         CHECK(s->world.app.visit.offer.parts == 0 && !last_ticket_has(s, "card"));
@@ -305,7 +305,7 @@ static void test_a_loan_without_a_form_may_take_its_number(struct stage *s, cons
 
 static void open_raincoats(struct stage *s)
 {
-    come(s, NULL);
+    come(s, nullptr);
     app_go(&s->world.app, SCREEN_THING, "raincoats");
     go(s, "");
 }
@@ -334,7 +334,7 @@ static void test_staff_put_a_ticket_on_it(struct stage *s)
 {
     struct slip_data list;
     const char *card = make_card(s, "13800000061");
-    come(s, NULL); /* Her son orders with his own number. */
+    come(s, nullptr); /* Her son orders with his own number. */
     go(s, RICE " " DOOR " " NAME " 13800000062 contact.agree submit");
     const char *slip = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
     come(s, card);
@@ -355,9 +355,9 @@ static void test_staff_put_a_ticket_on_it(struct stage *s)
     go(s, "home.card reports.print");
     CHECK_INT(s->world.slips, printed + 1);
     CHECK(app_screen(&s->world.app)->prints(&s->world.app, &s->arena, &list));
-    CHECK(strstr(list.asked[0].label, "还没人接") != NULL &&
-          strstr(list.asked[0].text, "月") != NULL);
-    CHECK(list.qr == NULL && list.number.text == NULL && list.asked[1].text == NULL);
+    CHECK(strstr(list.asked[0].label, "还没人接") != nullptr &&
+          strstr(list.asked[0].text, "月") != nullptr);
+    CHECK(list.qr == nullptr && list.number.text == nullptr && list.asked[1].text == nullptr);
 }
 
 static void open_staff_page(struct stage *s, const char *id)
@@ -477,7 +477,7 @@ static void test_staff_choose_only_if_it_may_be_anothers(struct stage *s)
     go(s, "card.confirm");
     CHECK(!works(s, lost) && works(s, next));
 
-    come(s, NULL);
+    come(s, nullptr);
     go(s, "visitor.rider rider.card 13800000051 submit");
     begin_replacing(s, arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr));
     CHECK(shows(s, "#old.") && !shows(s, "#card.confirm"));
@@ -496,7 +496,7 @@ static void test_a_stopped_card_of_another_name_must_be_chosen(struct stage *s)
     (void)make_full_card(s, "13800000054");
     open_staff_page(s, "ledger.card_stop 13800000054 write.done card.stop");
     for (int is_same = 0; is_same <= 1; is_same++) {
-        come(s, NULL);
+        come(s, nullptr);
         card_begin(&s->world.app);
         go(s, is_same ? NAME : "field.name name.list key.李 field.address.0 name.done");
         go(s, "13800000054 contact.agree");
@@ -546,10 +546,10 @@ static void test_a_long_list_is_true(struct stage *s)
     CHECK(rider->reports_n == 2 && shows(s, "还没人接") && !shows(s, "#list.next"));
     go(s, "list.previous list.next nav.home");
     CHECK_INT(rider->reports_n, RIDER_REPORTS_MAX);
-    SCOPED_BUF all = {0};
+    SCOPED_BUF all = {};
     rider_put_reports(s->world.store, &s->world.hub_keys, rider->card, RIDER_ALL_OPEN, s->world.now,
                       &all);
-    CHECK(strstr(all.data, "\"more\":0") != NULL);
+    CHECK(strstr(all.data, "\"more\":0") != nullptr);
 
     const char *answer = arena_printf(
         &s->arena,
@@ -594,7 +594,7 @@ static void test_ending_erases_it_and_renews_no_quota(struct stage *s)
 
 static struct intent_answer submit_at(struct test_kiosk *kiosk, const struct intent *intent)
 {
-    struct op_maker maker = {kiosk->store, &kiosk->env, &kiosk->keys, &contact_cost_least, NULL};
+    struct op_maker maker = {kiosk->store, &kiosk->env, &kiosk->keys, &contact_cost_least, nullptr};
     struct intent_answer answer;
     intent_submit(&maker, intent, &answer);
     CHECK_INT(answer.status, OK);
@@ -652,7 +652,7 @@ static void test_an_offline_card_renews_no_quota(struct stage *s)
                  catalogue_find_supply(s->world.app.setup.catalogue, "heat-packs")->article.group));
     intent_add_card(&intent.person, id);
     CHECK_INT(submit_at(&s->other, &intent).verdict.code, VERDICT_ACCEPTED);
-    come(s, NULL);
+    come(s, nullptr);
     go(s, "visitor.rider rider.card 13800000004 submit");
     const char *second = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
     CHECK(link_settle(&s->other, &s->hub) && !works(s, first.qr));
@@ -667,7 +667,7 @@ static void send_long_order(struct stage *s, const char *card)
     const struct app *app = &s->world.app;
     come(s, card);
     go(s, RICE);
-    CHECK(intent_compose(&app->visit.draft, app->setup.catalogue, 0, NULL, &intent));
+    CHECK(intent_compose(&app->visit.draft, app->setup.catalogue, 0, nullptr, &intent));
     CHECK(intent_use_card(&intent, &app->visit.draft, app->setup.catalogue, app->visit.rider.card));
     intent.person.note = note;
     intent.person.note_len = sizeof note;
@@ -697,14 +697,15 @@ static void resend_door(struct stage *s, const char *card)
                    verdict;
     struct apply_context context = {.arrived_at = s->world.now, .recorded = &recorded};
     struct envelope envelope;
-    SCOPED_BUF door = {0};
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_BUF door = {};
+    SCOPED_FREE unsigned char *box = nullptr;
     buf_puts(&door, "{\"fields\":{\"door\":{\"estate\":\"fangji\",\"words\":\"Flat 7\"}}}");
-    CHECK_INT(envelope_seal(s->world.store, &s->world.env, NULL, &door, "", &box, &envelope), OK);
+    CHECK_INT(envelope_seal(s->world.store, &s->world.env, nullptr, &door, "", &box, &envelope),
+              OK);
     CHECK_INT(
         store_submit(s->world.store, OP_CARD_ADD,
                      arena_printf(&s->arena, "{\"card\":\"%s\",\"parts\":%d}", card, CARD_DOOR),
-                     &envelope, &context, NULL, &verdict),
+                     &envelope, &context, nullptr, &verdict),
         OK);
 }
 
@@ -718,7 +719,7 @@ static void test_a_restored_hub_takes_any_order(struct stage *s, const char *sam
         .person = {.json = "{\"phone\":\"13800000008\",\"name\":\"Li\"}", .phone = "13800000008"}};
     static struct intent errand;
     const struct app *app = &s->world.app;
-    struct test_kiosk third = {0};
+    struct test_kiosk third = {};
     char token[96], id[CARD_ID_SIZE];
     link_token(&s->hub, token);
     link_kiosk_start(&third, s->folder, "third.db", &s->clock, token);
@@ -730,7 +731,7 @@ static void test_a_restored_hub_takes_any_order(struct stage *s, const char *sam
         struct intent_answer made = submit_at(&third, &card);
         CHECK(code_parse(made.qr, &code));
         card_id(&code, id);
-        CHECK(intent_compose(&app->visit.draft, app->setup.catalogue, 0, NULL, &errand));
+        CHECK(intent_compose(&app->visit.draft, app->setup.catalogue, 0, nullptr, &errand));
         CHECK(intent_use_card(&errand, &app->visit.draft, app->setup.catalogue, id));
         (void)submit_at(&s->other, &errand);
         for (const char *step = orders[i]; *step != '\0'; step++) {
@@ -764,12 +765,12 @@ static void test_a_copy_and_an_erasure_cover_it(struct stage *s)
     struct rights_subject subject = rights_subject_parse("13800000006", &s->arena);
     struct rights_found found;
     struct rights_erased erased;
-    SCOPED_BUF plan = {0};
+    SCOPED_BUF plan = {};
     CHECK(member_find(store, "li", &manager));
     CHECK_INT(rights_find(&call, &contact_cost_least, &subject, &found), OK);
     CHECK_INT(found.n, 2);
     for (struct rights_record *one = found.records; one < found.records + found.n; one++) {
-        struct rights_line *lines = NULL;
+        struct rights_line *lines = nullptr;
         size_t n = str_equal(one->kind, "card") ? rights_copy_record(&call, one, &lines) : 0;
         for (size_t i = 0; i < n; i++) {
             copy = arena_printf(&s->arena, "%s %s", copy, lines[i].text);
@@ -809,7 +810,7 @@ static void test_the_store_is_whole(struct stage *s)
 
 static void test_a_riders_new_card_stops_no_other(struct stage *s)
 {
-    come(s, NULL);
+    come(s, nullptr);
     go(s, "visitor.rider rider.card 13800000021 submit");
     const char *first = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
     const char *second = make_card(s, "13800000021");
@@ -821,7 +822,7 @@ static void test_a_riders_new_card_stops_no_other(struct stage *s)
     open_staff_page(s, "ledger.cards key.done 13800000021 write.done");
     choose_old_card(s, first, "card.confirm");
 
-    come(s, NULL);
+    come(s, nullptr);
     go(s, RICE);
     scan(s, first);
     CHECK(shows(s, text_get(LANG_ZH, MSG_SCAN_REPLACED_TITLE)));
@@ -861,7 +862,7 @@ static void test_a_repeated_order_can_be_changed(struct stage *s, const char *ca
 
 static void test_she_sees_what_is_saved(struct stage *s)
 {
-    come(s, NULL);
+    come(s, nullptr);
     go(s, RICE " " DOOR " " NAME " 13800000031 contact.agree submit card.offer");
     CHECK(shows(s, "这是您自己家吗") && shows(s, "301") && !shows(s, "#card.save"));
     go(s, "card.door.mine");
@@ -889,7 +890,7 @@ static void test_she_sees_what_is_saved(struct stage *s)
 
 static void test_enter_ends_a_name(struct stage *s)
 {
-    come(s, NULL);
+    come(s, nullptr);
     card_begin(&s->world.app);
     go(s, "field.name name.write");
     for (int has_name = 0; has_name < 2; has_name++) {
@@ -907,7 +908,7 @@ static void move_last(struct stage *s, enum op_kind kind, const char *note)
     struct verdict verdict;
     const char *body = arena_printf(&s->arena, "{\"ticket\":\"%s\",\"by\":\"li\",\"note\":\"%s\"}",
                                     s->world.app.visit.submission.answer.ticket, note);
-    CHECK_INT(store_submit(s->world.store, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(s->world.store, kind, body, nullptr, &context, nullptr, &verdict), OK);
     CHECK_INT(verdict.reason, REASON_NONE);
 }
 
@@ -925,7 +926,7 @@ static void test_open_errands_come_first(struct stage *s)
     CHECK(shows(s, "有事等您确认") && shows(s, "还没人接"));
     go(s, "home.card");
     CHECK(shows(s, "办好了，等您确认") && shows(s, "送到：") && shows(s, "扫小票"));
-    SCOPED_BUF sent = {0};
+    SCOPED_BUF sent = {};
     rider_put_reports(s->world.store, &s->world.hub_keys, s->world.app.visit.rider.card, 0,
                       s->world.now, &sent);
     CHECK(strstr(sent.data, "\"more\":1") && !strstr(sent.data, number) &&
@@ -992,7 +993,7 @@ static void test_a_typed_number_is_listed_if_it_is_the_cards(struct stage *s)
 static void test_a_new_card_lists_the_visit(struct stage *s)
 {
     for (int agrees = 0; agrees <= 1; agrees++) {
-        come(s, NULL);
+        come(s, nullptr);
         for (int i = 0; i < 3; i++) {
             go(s, RICE " " DOOR " " NAME);
             go(s, i == 1 ? "13900000072" : "13800000072");
@@ -1074,13 +1075,13 @@ static void test_one_touch_checks_her_in(struct stage *s)
     come(s, card);
     go(s, "menu.haircut session.haircut-day.2026-12-10 session.book submit");
     instant start = s->world.app.visit.submission.starts_at;
-    come(s, NULL);
+    come(s, nullptr);
     go(s, "visitor.rider rider.card 13800000036 submit");
     const char *riders = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
     come(s, riders);
     go(s, "visitor.resident menu.haircut session.haircut-day.2026-12-10 session.book submit");
     for (int is_rider = 0; is_rider <= 1; is_rider++) {
-        come(s, NULL);
+        come(s, nullptr);
         set_link(s, LINK_OFFLINE);
         scan(s, is_rider ? riders : card);
         CHECK(shows(s, text_get(LANG_ZH, MSG_REPORTS_OFFLINE_LINE)));
@@ -1114,11 +1115,11 @@ static void test_an_older_kiosk_gets_no_missed_booking(struct stage *s)
     go(s, "menu.haircut session.haircut-day.2026-12-10 session.book submit");
     CHECK(works(s, card));
     for (int is_off = 0; is_off <= 1; is_off++) {
-        SCOPED_BUF sent = {0};
+        SCOPED_BUF sent = {};
         rider_put_reports(s->world.store, &s->world.hub_keys, s->world.app.visit.rider.card, 0,
                           s->world.now, &sent);
-        CHECK(strstr(sent.data, "\"booking_rows\":[{") != NULL);
-        CHECK_INT(strstr(sent.data, "\"state\":\"missed\"") != NULL, is_off);
+        CHECK(strstr(sent.data, "\"booking_rows\":[{") != nullptr);
+        CHECK_INT(strstr(sent.data, "\"state\":\"missed\"") != nullptr, is_off);
         db_run(store_db(s->world.store),
                "UPDATE booking SET state = ?1 WHERE op = (SELECT max(op) FROM booking)", "s",
                is_off ? "booked" : "missed");

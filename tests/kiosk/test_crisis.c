@@ -104,7 +104,7 @@ static bool says(struct world *world, const char *words)
     const struct draw_list *frame = app_frame(&world->app);
     for (size_t i = 0; i < frame->n; i++) {
         const char *name = frame->cmds[i].node.name;
-        if (name != NULL && strstr(name, words) != NULL) {
+        if (name != nullptr && strstr(name, words) != nullptr) {
             return true;
         }
     }
@@ -113,7 +113,7 @@ static bool says(struct world *world, const char *words)
 
 static void test_a_crisis_is_found_anywhere_in_a_long_text(void)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const char *before = "";
     for (int i = 0; i < 20; i++) {
         CHECK_INT(crisis_form_find(arena_printf(&arena, "%s我不想活了", before)), CRISIS_SELF_HARM);
@@ -124,7 +124,7 @@ static void test_a_crisis_is_found_anywhere_in_a_long_text(void)
 
 static void test_an_urgent_form_does_not_wait_for_the_desk(const struct app *app)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct catalogue *catalogue = app->setup.catalogue;
     struct crisis_form form = {.station = catalogue_find_station(catalogue, app->setup.station),
                                .urgency = &(struct urgency){.is_danger = true}};
@@ -152,13 +152,13 @@ static void test_a_message_gets_help(struct world *world, enum glass glass, enum
     app_restyle(app);
     app_go(app, SCREEN_SEARCH, "");
     finder_set(app, "qqvv");
-    CHECK(draw_find_id(app_frame(app), "nav.sos") != NULL);
+    CHECK(draw_find_id(app_frame(app), "nav.sos") != nullptr);
     app_go(app, SCREEN_FORM, "message");
     CHECK(!says(world, "12356"));
     (void)str_copy(app->visit.draft.answers[0].text, DRAFT_TEXT_SIZE, "我不想活了");
     world_wait(world, 1000);
     CHECK(says(world, "12356"));
-    CHECK(draw_find_id(app_frame(app), "field.words") != NULL);
+    CHECK(draw_find_id(app_frame(app), "field.words") != nullptr);
     CHECK(world_end(world));
     CHECK_INT(app->visit.draft_crisis, CRISIS_NONE);
 }

@@ -44,7 +44,7 @@ static void test_later_weeks(struct world *world)
     begin(world, SCREEN_ACTIVITIES, "");
     touch(world, "week.after week.after day.16 session.haircut-day.2026-12-10");
     CHECK(has(world, "session.book"));
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct canvas canvas = {.app = &world->app, .arena = &arena, .lang = LANG_ZH};
     CHECK_STR(days_lead(&canvas, WORLD_NOW + 5 * DAY_S), "周日");
     CHECK_STR(days_lead(&canvas, WORLD_NOW + 6 * DAY_S), "11/30");
@@ -198,8 +198,9 @@ static bool lists_monday(struct world *world)
 {
     const struct draw_list *list = app_frame(&world->app);
     bool lists = false;
-    for (const struct draw_cmd *cmd = NULL; !lists && (cmd = draw_next_node(list, cmd)) != NULL;) {
-        lists = cmd->node.id != NULL && strstr(cmd->node.id, ".2026-11-30") != NULL;
+    for (const struct draw_cmd *cmd = nullptr;
+         !lists && (cmd = draw_next_node(list, cmd)) != nullptr;) {
+        lists = cmd->node.id != nullptr && strstr(cmd->node.id, ".2026-11-30") != nullptr;
     }
     return lists;
 }

@@ -26,9 +26,9 @@ static const char detector[] =
 static struct op_id submit(struct world *world, enum op_kind kind, const char *body)
 {
     struct apply_context context = {.arrived_at = world->now, .by_staff = true};
-    struct op_id op = {0};
-    struct verdict verdict = {0};
-    CHECK_INT(store_submit(world->store, kind, body, NULL, &context, &op, &verdict), OK);
+    struct op_id op = {};
+    struct verdict verdict = {};
+    CHECK_INT(store_submit(world->store, kind, body, nullptr, &context, &op, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     world_event(world, (struct event){.kind = EVENT_DATA});
     return op;
@@ -68,8 +68,8 @@ static void close_alarm(struct world *world, const char *id, struct arena *arena
 static bool shows_words(struct world *world, const char *words)
 {
     const struct draw_list *list = app_frame(&world->app);
-    const struct draw_cmd *cmd = NULL;
-    while ((cmd = draw_next_node(list, cmd)) != NULL) {
+    const struct draw_cmd *cmd = nullptr;
+    while ((cmd = draw_next_node(list, cmd)) != nullptr) {
         if (str_equal(cmd->node.name, words)) {
             return true;
         }
@@ -85,7 +85,7 @@ static bool shows(struct world *world, enum msg msg)
 static bool says_to_leave(const struct world *world)
 {
     return world->heard.len > 0 &&
-           strstr(world->heard.data, text_get(LANG_ZH, MSG_DANGER_LEAVE)) != NULL;
+           strstr(world->heard.data, text_get(LANG_ZH, MSG_DANGER_LEAVE)) != nullptr;
 }
 
 static void test_other_alarms_only_ring(struct world *world, struct arena *arena)
@@ -196,7 +196,7 @@ static void test_a_forgotten_alarm(struct world *world, struct arena *arena)
 /* Every screen reads the alarms, so of those that staff have left open it reads only the newest. */
 static void test_many_forgotten_alarms(struct world *world, struct arena *arena)
 {
-    const char *newest = NULL;
+    const char *newest = nullptr;
     for (int i = 0; i < 3; i++) {
         world->now += MINUTE_S;
         newest = set_off(world, "Button", "", arena);
@@ -206,7 +206,7 @@ static void test_many_forgotten_alarms(struct world *world, struct arena *arena)
     world_wait(world, 61000);
     CHECK_INT((int64_t)alarm_list_current(world->reader, "demo", world->now, arena).n, 1);
     const struct alarm *ringing = world->app.model.alert.ringing;
-    CHECK_STR(ringing != NULL ? ringing->id : "", newest);
+    CHECK_STR(ringing != nullptr ? ringing->id : "", newest);
 }
 
 static void test_a_short_response_fills_a_tall_screen(struct world *world)
@@ -217,9 +217,9 @@ static void test_a_short_response_fills_a_tall_screen(struct world *world)
     world_wait(world, 1000L * 10 * MINUTE_S);
     const struct draw_list *list = app_frame(&world->app);
     int bottom = 0;
-    for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
+    for (const struct draw_cmd *cmd = draw_next_node(list, nullptr); cmd != nullptr;
          cmd = draw_next_node(list, cmd)) {
-        if (strstr(cmd->node.name, text_get(LANG_ZH, MSG_CARE_RESPONSE_DANGER)) != NULL) {
+        if (strstr(cmd->node.name, text_get(LANG_ZH, MSG_CARE_RESPONSE_DANGER)) != nullptr) {
             bottom = cmd->box.y + cmd->box.h;
         }
     }
@@ -230,7 +230,7 @@ static void test_a_short_response_fills_a_tall_screen(struct world *world)
 int main(void)
 {
     SCOPED_FREE struct world *world = xalloc(sizeof *world);
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     text_init();
     world_open(world, content_dir, &world_measure, 1080, 1920);
     world_hire(world, "officer", "Liu", MEMBER_OFFICER);

@@ -17,7 +17,7 @@
 #include "service/public/switch.h"
 #include "support/check.h"
 
-enum { NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S };
+constexpr int NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S;
 
 static instant november(int day, int32_t second)
 {
@@ -171,8 +171,8 @@ static void test_each_child_has_a_name(struct world *world)
     (void)str_copy(draft->children[0], DRAFT_NAME_SIZE, "王子涵");
     (void)str_copy(draft->children[1], DRAFT_NAME_SIZE, " 王子璇");
     (void)str_copy(draft->children[2], DRAFT_NAME_SIZE, "不来了");
-    CHECK(intent_compose(draft, world->app.setup.catalogue, 0, NULL, intent));
-    CHECK(strstr(intent->person.json, "\"children\":\"王子涵、王子璇\"") != NULL);
+    CHECK(intent_compose(draft, world->app.setup.catalogue, 0, nullptr, intent));
+    CHECK(strstr(intent->person.json, "\"children\":\"王子涵、王子璇\"") != nullptr);
     draft->children[1][0] = '\0';
     touch(world, "submit");
     CHECK(shows(world, "第 2 个孩子叫什么名字"));
@@ -180,8 +180,8 @@ static void test_each_child_has_a_name(struct world *world)
 
 static void test_an_added_child_is_named(struct world *world)
 {
-    SCOPED_ARENA arena = {0};
-    struct slip_data slip = {0};
+    SCOPED_ARENA arena = {};
+    struct slip_data slip = {};
     begin(world, SCREEN_SESSION, "half-past-four.2026-11-25");
     touch(world, "session.book");
     type(world, "LELE");
@@ -213,10 +213,10 @@ static void check_only_speech_is_neutral(struct world *world, const char *name)
 {
     static struct narration said;
     const struct listener listener = speak_page_listener(&world->app);
-    said = (struct narration){0};
+    said = (struct narration){};
     CHECK_STR(app_frame(&world->app)->name, name);
     narrate_page(&listener, app_frame(&world->app), &said);
-    CHECK(strstr(said.text, "约个时间") != NULL && strstr(said.text, name) == NULL);
+    CHECK(strstr(said.text, "约个时间") != nullptr && strstr(said.text, name) == nullptr);
 }
 
 static void test_only_the_booking_is_disguised(struct world *world)
@@ -231,8 +231,8 @@ static void test_only_the_booking_is_disguised(struct world *world)
                     of_row = speak_listener(&world->app);
     narrate_page(&of_page, list, &page);
     narrate_node(&of_row, list, draw_find_id(list, "session.law-thursday.2026-11-26"), &row);
-    CHECK(strstr(page.text, "法律咨询日") != NULL);
-    CHECK(strstr(row.text, "约个时间") != NULL && strstr(row.text, "法律") == NULL);
+    CHECK(strstr(page.text, "法律咨询日") != nullptr);
+    CHECK(strstr(row.text, "约个时间") != nullptr && strstr(row.text, "法律") == nullptr);
     touch(world, "session.law-thursday.2026-11-26");
     CHECK(shows(world, "法律咨询日") && !has(world, "party.more"));
     CHECK(!shows(world, "约个时间"));
@@ -352,8 +352,8 @@ static void test_times_follow_the_contact(struct world *world)
 
 static void test_a_call_keeps_the_promise(struct world *world)
 {
-    SCOPED_ARENA arena = {0};
-    struct slip_data slip = {0};
+    SCOPED_ARENA arena = {};
+    struct slip_data slip = {};
     begin(world, SCREEN_FORM, "key-keep");
     touch(world, "field.when.0 form.next place.fangji place.1 field.name key.王 name.done");
     type(world, "13900003333");
@@ -383,7 +383,7 @@ static void test_large_type_has_one_row_at_the_foot(struct world *world)
     begin(world, SCREEN_FORM, "home-repair");
     touch(world, "nav.large");
     const struct draw_cmd *end = draw_find_id(app_frame(&world->app), "nav.end");
-    CHECK(end != NULL && end->box.y + end->box.h <= world->app.style.header_px);
+    CHECK(end != nullptr && end->box.y + end->box.h <= world->app.style.header_px);
     CHECK(shows(world, "标准字") && has(world, "nav.call") && !has(world, "nav.theme"));
     touch(world, "nav.tools nav.theme");
     CHECK_INT(world->app.style.theme, THEME_CONTRAST);
@@ -395,7 +395,7 @@ static void test_large_type_has_one_row_at_the_foot(struct world *world)
 static void open_form(struct world *world, const char *id)
 {
     CHECK(world_end(world));
-    app_act(&world->app, &(struct action){ACT_GO, SCREEN_REQUEST, id}, &(struct effects){0});
+    app_act(&world->app, &(struct action){ACT_GO, SCREEN_REQUEST, id}, &(struct effects){});
 }
 
 static void test_each_entrance_has_its_own_report(struct world *world)

@@ -12,9 +12,9 @@
 
 static bool shows(struct world *world, const char *words)
 {
-    SCOPED_BUF text = {0};
-    dump_page(NULL, app_frame(&world->app), &text);
-    return strstr(text.data, words) != NULL;
+    SCOPED_BUF text = {};
+    dump_page(nullptr, app_frame(&world->app), &text);
+    return strstr(text.data, words) != nullptr;
 }
 
 static void begin_at(struct world *world, enum screen_id screen, enum weekday weekday, int hour)
@@ -53,13 +53,13 @@ static void test_every_panel(struct world *world, const char *phone)
 
 static bool prints(struct world *world, const char *label, const char *text)
 {
-    SCOPED_ARENA arena = {0};
-    struct slip_data slip = {0};
+    SCOPED_ARENA arena = {};
+    struct slip_data slip = {};
     bool is_printed = false;
     CHECK(app_screen(&world->app)->prints(&world->app, &arena, &slip));
-    for (const struct slip_field *field = slip.asked; field->text != NULL; field++) {
-        is_printed = is_printed ||
-                     (strstr(field->label, label) != NULL && strstr(field->text, text) != NULL);
+    for (const struct slip_field *field = slip.asked; field->text != nullptr; field++) {
+        is_printed = is_printed || (strstr(field->label, label) != nullptr &&
+                                    strstr(field->text, text) != nullptr);
     }
     return is_printed;
 }
@@ -113,10 +113,10 @@ static void test_a_closure_in_two_months(struct world *world)
     CHECK(!shows(world, "春节放假"));
     CHECK(world_tap(world, "#home.hours"));
     CHECK(shows(world, "春节放假 · 2月5日"));
-    SCOPED_ARENA arena = {0};
-    struct slip_data slip = {0};
+    SCOPED_ARENA arena = {};
+    struct slip_data slip = {};
     CHECK(app_screen(&world->app)->prints(&world->app, &arena, &slip));
-    CHECK(slip.remark != NULL && strstr(slip.remark, "春节放假 · 2月5日") != NULL);
+    CHECK(slip.remark != nullptr && strstr(slip.remark, "春节放假 · 2月5日") != nullptr);
 }
 
 static void test_a_rest_stop(struct world *world)

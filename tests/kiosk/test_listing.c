@@ -11,11 +11,11 @@
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/world.h"
 
-enum { PAGES_MOST = 20 };
+constexpr int PAGES_MOST = 20;
 
 static bool shows(struct world *world, const char *id)
 {
-    return draw_find_id(app_frame(&world->app), id) != NULL;
+    return draw_find_id(app_frame(&world->app), id) != nullptr;
 }
 
 /* Counts the tiles on all pages whose id begins so. */
@@ -24,8 +24,8 @@ static int count_tiles(struct world *world, const char *menu, const char *id)
     int count = 0;
     CHECK(world_tap(world, menu) && world_tap(world, "#kind.all"));
     for (int page = 0; page < PAGES_MOST && app_location(&world->app)->page == page; page++) {
-        const struct draw_cmd *cmd = NULL;
-        while ((cmd = draw_next_node(app_frame(&world->app), cmd)) != NULL) {
+        const struct draw_cmd *cmd = nullptr;
+        while ((cmd = draw_next_node(app_frame(&world->app), cmd)) != nullptr) {
             count += str_starts(cmd->node.id, id);
         }
         CHECK(world_tap(world, "#nav.next"));
@@ -93,7 +93,7 @@ static void test_namesakes_share_a_filter(void)
 
 static void test_a_link_counts_before_a_name(void)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct service service = {.id = "cut",
                               .name = {"理发", ""},
                               .action = SERVICE_ACTION_SERIES,

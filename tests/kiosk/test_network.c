@@ -93,9 +93,9 @@ static void scan(struct world *world, const char *text)
 
 static bool shows(struct world *world, const char *words)
 {
-    SCOPED_BUF tree = {0};
+    SCOPED_BUF tree = {};
     inspect_put_tree(&world->app, app_frame(&world->app), 0, &tree);
-    return strstr(tree.data, words) != NULL;
+    return strstr(tree.data, words) != nullptr;
 }
 
 static bool remembers(const struct world *world, const char *text)

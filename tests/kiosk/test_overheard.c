@@ -7,11 +7,11 @@
 static bool says(struct world *world, bool has_headphones, const char *words)
 {
     static struct narration page;
-    page = (struct narration){0};
+    page = (struct narration){};
     struct listener listener = speak_listener(&world->app);
     listener.has_headphones = has_headphones;
     narrate_page(&listener, app_frame(&world->app), &page);
-    return strstr(page.text, words) != NULL;
+    return strstr(page.text, words) != nullptr;
 }
 
 /* Shows a request as the hub would have sent it. */
@@ -57,11 +57,11 @@ static void test_the_answer_ends_the_waiting_words(struct world *world)
     world->app.visit.lookup.is_asking = true;
     const struct event event = {.kind = EVENT_TIME};
     speak_follow(&world->app, &event, &world->effects);
-    CHECK(strstr(world->app.lasting.speech, waiting) != NULL);
+    CHECK(strstr(world->app.lasting.speech, waiting) != nullptr);
     show_request(world, "home-repair");
     speak_follow(&world->app, &event, &world->effects);
-    CHECK(strstr(world->app.lasting.speech, waiting) == NULL);
-    CHECK(strstr(world->app.lasting.speech, "对方同意") != NULL);
+    CHECK(strstr(world->app.lasting.speech, waiting) == nullptr);
+    CHECK(strstr(world->app.lasting.speech, "对方同意") != nullptr);
 }
 
 int main(void)

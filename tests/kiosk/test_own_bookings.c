@@ -28,7 +28,8 @@
     "\"starts\":\"10:00\",\"ends\":\"11:00\",\"opens_days\":14,\"party_max\":1,"                   \
     "\"contact\":{\"phone\":\"optional\",\"name\":\"none\"}}"
 
-enum { KEY_GAP_MS = 120, WRONG_TRIES = 6, TEXTS_AT_ONCE = 5, MINUTE_MS = 60000, PAGES_MAX = 4 };
+constexpr int KEY_GAP_MS = 120, WRONG_TRIES = 6, TEXTS_AT_ONCE = 5, MINUTE_MS = 60000,
+              PAGES_MAX = 4;
 
 static const char content_dir[] = "tests/kiosk/screens/content";
 
@@ -56,15 +57,15 @@ static const char *screen(const struct stage *s)
 
 static const char *page(struct stage *s)
 {
-    SCOPED_BUF text = {0};
-    dump_page(NULL, app_frame(&s->world.app), &text);
+    SCOPED_BUF text = {};
+    dump_page(nullptr, app_frame(&s->world.app), &text);
     return arena_strdup(&s->arena, text.data);
 }
 
 static bool says(struct stage *s, enum msg msg)
 {
     const char *text = text_get(LANG_ZH, msg);
-    return strstr(page(s), arena_strndup(&s->arena, text, strcspn(text, "{"))) != NULL;
+    return strstr(page(s), arena_strndup(&s->arena, text, strcspn(text, "{"))) != nullptr;
 }
 
 static const char *ask_hub(struct stage *s, struct test_kiosk *kiosk, const char *question)
@@ -91,7 +92,7 @@ static void tap(struct stage *s, const char *id)
     CHECK(world_tap(&s->world, id));
     if (lookup->own.ask_id != 0) {
         CHECK(!app_is_settled(&s->world.app));
-        CHECK(strstr(lookup->question, lookup->own.typed.phone) == NULL);
+        CHECK(strstr(lookup->question, lookup->own.typed.phone) == nullptr);
     }
     carry(s, lookup->own.ask_id, lookup->question);
     carry(s, s->world.app.visit.rider.ask_id, s->world.app.visit.rider.question);
@@ -119,7 +120,7 @@ static const char *receive_text(struct stage *s, const char *number, enum messag
 
 static void come(struct stage *s)
 {
-    app_wipe(&s->world.app, SCREEN_HOME, &(struct effects){0});
+    app_wipe(&s->world.app, SCREEN_HOME, &(struct effects){});
     app_go(&s->world.app, SCREEN_TICKETS, "");
 }
 
@@ -194,13 +195,13 @@ static void test_she_cancels(struct stage *s)
     const char *code = ask_for_code(s, MINE);
     CHECK_STR(screen(s), "own_code");
     enter(s, code[0] == '0' ? "111111" : "000000");
-    CHECK(says(s, MSG_OWN_WRONG) && strstr(s->answer, ticket) == NULL);
+    CHECK(says(s, MSG_OWN_WRONG) && strstr(s->answer, ticket) == nullptr);
     enter(s, code);
     CHECK_STR(screen(s), "own_list");
     CHECK_INT(s->world.app.visit.lookup.own.dates_n, 1);
     CHECK(strstr(page(s),
                  catalogue_find_series(s->world.app.setup.catalogue, "photo-class")->name.zh) !=
-          NULL);
+          nullptr);
     tap(s, "#own.1");
     tap(s, "#ticket.cancel");
     tap(s, "#submit");
@@ -209,7 +210,7 @@ static void test_she_cancels(struct stage *s)
                      ticket),
               1);
     tap(s, "#nav.back");
-    CHECK(strstr(page(s), text_word(LANG_ZH, "booking_state", "cancelled")) != NULL);
+    CHECK(strstr(page(s), text_word(LANG_ZH, "booking_state", "cancelled")) != nullptr);
     tap(s, "#nav.home");
     static const struct own_lookup none;
     CHECK_MEM(&s->world.app.visit.lookup.own, &none, sizeof none);
@@ -338,7 +339,7 @@ static void file(struct stage *s, const char *number, const char *card)
     CHECK(str_copy(intent.person.phone, sizeof intent.person.phone, number));
     CHECK(str_copy(intent.person.json, sizeof intent.person.json,
                    arena_printf(&s->arena, "{\"phone\":\"%s\"}", number)));
-    if (card != NULL && code_parse(card, &code)) {
+    if (card != nullptr && code_parse(card, &code)) {
         card_id(&code, id);
         intent_add_card(&intent.person, id);
     }
@@ -370,7 +371,7 @@ static void test_a_card_lists_only_its_own(struct stage *s)
     static const char number[] = "13800376031";
     (void)count_reports(s, make_card(s, NOBODY));
     const char *nothing = s->answer;
-    file(s, number, NULL);
+    file(s, number, nullptr);
     const char *hers = make_card(s, number);
     file(s, "", hers);
     file(s, number, hers);
@@ -397,7 +398,7 @@ static void test_a_code_confirms_a_card(struct stage *s)
     const char *lost = make_card(s, number);
     file(s, "", lost);
     file(s, number, lost);
-    file(s, number, NULL);
+    file(s, number, nullptr);
     const char *strangers = make_card(s, number);
     CHECK_INT(count_reports(s, strangers), 0);
     confirm_by_code(s, "13800376033");
@@ -413,7 +414,7 @@ static void test_a_code_confirms_a_card(struct stage *s)
 
 static void find(struct stage *s, const char *id)
 {
-    for (int turned = 0; turned < PAGES_MAX && strstr(page(s), id) == NULL; turned++) {
+    for (int turned = 0; turned < PAGES_MAX && strstr(page(s), id) == nullptr; turned++) {
         tap(s, "#nav.next");
     }
     tap(s, id);
@@ -421,7 +422,7 @@ static void find(struct stage *s, const char *id)
 
 static void answer_staff_page(struct stage *s, const char *card, const char *number)
 {
-    app_wipe(&s->world.app, SCREEN_HOME, &(struct effects){0});
+    app_wipe(&s->world.app, SCREEN_HOME, &(struct effects){});
     scan(s, world_badge);
     world_type(&s->world, world_pin, KEY_GAP_MS);
     world_wait(&s->world, 1000);
@@ -480,16 +481,16 @@ static void test_only_a_code_lists_her_tickets(struct stage *s)
     static const char number[] = "13800376028";
     const struct own_lookup *own = &s->world.app.visit.lookup.own;
     (void)book(s, "photo-class.2026-11-25", number);
-    file(s, number, NULL);
+    file(s, number, nullptr);
     CHECK_STR(ask_about(s, "phone", number), ""); /* Kiosks of 0.8 ask this. */
     set_station(s, "{}");
     const char *code = ask_for_code(s, number);
     enter(s, code[0] == '0' ? "111111" : "000000");
-    CHECK(says(s, MSG_OWN_WRONG) && strstr(s->answer, "title") == NULL);
+    CHECK(says(s, MSG_OWN_WRONG) && strstr(s->answer, "title") == nullptr);
     enter(s, code);
     CHECK_STR(screen(s), "own_list");
     CHECK(own->dates_n == 1 && own->requests_n == 1);
-    CHECK(strstr(page(s), own->requests[0].title.zh) != NULL);
+    CHECK(strstr(page(s), own->requests[0].title.zh) != nullptr);
     CHECK_INT(own->requests[0].status.state, REQUEST_FILED);
 
     set_station(s, "{\"no_phone_lookup\":true}");
@@ -512,7 +513,8 @@ static void test_guesses_about_one_number_are_limited(struct stage *s)
             (void)ask_about_session(s, "limit", numbers[n], "quiet.2026-11-28");
         }
         for (int i = 0; i < 7; i++) {
-            CHECK_INT(strstr(ask_about(s, "limit", numbers[n]), "already_booked") != NULL, i < 5);
+            CHECK_INT(strstr(ask_about(s, "limit", numbers[n]), "already_booked") != nullptr,
+                      i < 5);
         }
     }
 }

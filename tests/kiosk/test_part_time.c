@@ -19,9 +19,9 @@
 
 static bool shows(struct world *world, const char *words)
 {
-    SCOPED_BUF text = {0};
-    dump_page(NULL, app_frame(&world->app), &text);
-    return strstr(text.data, words) != NULL;
+    SCOPED_BUF text = {};
+    dump_page(nullptr, app_frame(&world->app), &text);
+    return strstr(text.data, words) != nullptr;
 }
 
 static void open_screen(struct world *world, enum screen_id screen, const char *ref)
@@ -41,7 +41,7 @@ static void check_report(struct world *world, bool is_promised)
                                        "#form.next",
                                        "#contact.none",
                                        "#submit"};
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct phone phone;
     open_screen(world, SCREEN_REQUEST, "fire-risk");
     CHECK_INT(shows(world, "现在没人值班，有危险请打 110"), !is_promised);
@@ -51,7 +51,7 @@ static void check_report(struct world *world, bool is_promised)
     CHECK_INT(shows(world, "2 小时内"), is_promised);
     CHECK_INT(shows(world, "11月27日 10:00 起有人"), !is_promised);
     const struct intent_answer *answer = &world->app.visit.submission.answer;
-    phone_open(&phone, world->reader, NULL, NULL);
+    phone_open(&phone, world->reader, nullptr, nullptr);
     phone.now = world->now;
     phone_get(&phone, arena_printf(&arena, "/T/%s.%s", answer->ticket, answer->token));
     CHECK_INT(phone_shows(&phone, "2 小时内"), is_promised);
@@ -66,14 +66,14 @@ static void check_help(struct world *world, bool is_staffed)
     open_screen(world, SCREEN_SOS, "");
     CHECK_INT(shows(world, "站里没人"), !is_staffed);
     CHECK(world_tap(world, "#sos.call"));
-    CHECK(world->app.model.alert.own != NULL); /* An alarm goes out at every hour. */
+    CHECK(world->app.model.alert.own != nullptr); /* An alarm goes out at every hour. */
     CHECK_INT(shows(world, "值班电话"), is_staffed);
     CHECK_INT(shows(world, "请马上打 119、120 或 110"), !is_staffed);
 }
 
 static bool answers_with_hours(const struct phone *phone)
 {
-    return strstr(phone->body, "6:00–22:00") != NULL;
+    return strstr(phone->body, "6:00–22:00") != nullptr;
 }
 
 static void check_search(struct world *world)
@@ -91,7 +91,7 @@ static void check_search(struct world *world)
     CHECK(shows(world, "节假日"));
     struct phone phone;
     CHECK_INT(public_switch_set(world->store, true), OK);
-    phone_open(&phone, world->reader, NULL, NULL);
+    phone_open(&phone, world->reader, nullptr, nullptr);
     phone_get(&phone, "/S/demo/services?q=几点开门");
     CHECK(answers_with_hours(&phone));
     phone_get(&phone, "/S/demo/services?q=理发");
@@ -193,7 +193,7 @@ static void test_no_day_of_a_closure_is_on_offer(struct world *world)
 {
     static const struct service_days services[] = {
         {0}, {.are_working = true}, {.weekday_mask = 1 << WEDNESDAY | 1 << SATURDAY}};
-    struct closure closure = {0};
+    struct closure closure = {};
     const struct notice notice = {.closure = &closure};
     struct station_period period = {.kind = CONTENT_NOTICE, .notice = &notice};
     struct catalogue catalogue = *world->app.setup.catalogue;

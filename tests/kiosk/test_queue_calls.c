@@ -16,9 +16,9 @@ static struct world world;
 
 static bool shows(const char *words)
 {
-    SCOPED_BUF text = {0};
-    dump_page(NULL, app_frame(&world.app), &text);
-    return strstr(text.data, words) != NULL;
+    SCOPED_BUF text = {};
+    dump_page(nullptr, app_frame(&world.app), &text);
+    return strstr(text.data, words) != nullptr;
 }
 
 static struct op_id take_number(void)
@@ -36,7 +36,8 @@ static void call_number(struct op_id number)
     struct apply_context context = {.arrived_at = world.now, .by_staff = true};
     hex_encode(number.bytes, sizeof number.bytes, hex);
     (void)snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"li\"}", hex);
-    CHECK_INT(store_submit(world.store, OP_QUEUE_CALL, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(world.store, OP_QUEUE_CALL, body, nullptr, &context, nullptr, &verdict),
+              OK);
 }
 
 static void test_two_calls_arrive_together(void)
@@ -58,13 +59,13 @@ static void test_two_calls_arrive_together(void)
 
 static void test_a_number_in_the_break(void)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct slip_data slip;
     world_publish_changed(&world, CONTENT, "station", "demo",
                           "{\"week\":{\"tue\":{\"open\":\"6-22\",\"staffed\":\"15-18\"}}}");
     (void)take_number();
     CHECK(shows("A3") && shows("15:00 起有人") && !shows("下一个就是您"));
-    CHECK(submission_slip(&world.app, &arena, &slip) && strstr(slip.warning, "15:00") != NULL);
+    CHECK(submission_slip(&world.app, &arena, &slip) && strstr(slip.warning, "15:00") != nullptr);
 }
 
 int main(void)

@@ -10,8 +10,8 @@
 #include "lib/printer/decode.h"
 #include "lib/render/render.h"
 
-enum { ROWS_PER_MM = 8, RECEIPTS = 7, TYPE_LEAST_PX = 24, LENGTH_MOST_MM = 120 };
-enum { LARGE_TYPE_LEAST_PX = 32 };
+constexpr int ROWS_PER_MM = 8, RECEIPTS = 7, TYPE_LEAST_PX = 24, LENGTH_MOST_MM = 120;
+constexpr int LARGE_TYPE_LEAST_PX = 32;
 
 struct meter {
     struct render *render;
@@ -24,9 +24,9 @@ struct meter {
 static void measure(void *ctx, const struct draw_list *list, const char *name)
 {
     struct meter *meter = ctx;
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF job = {0};
-    struct decoded decoded = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF job = {};
+    struct decoded decoded = {};
     char path[600];
     int w = list->window.w, h = list->window.h;
     bool is_large = meter->scale == SCALE_LARGE;
@@ -73,11 +73,11 @@ static void test_lengths(struct render *render, enum slip_paper paper, enum lang
 int main(void)
 {
     struct render_options options = {.faces_path = "fonts/faces", .icons_path = ICONS_PATH};
-    struct render *render = NULL;
+    struct render *render = nullptr;
 
     text_init();
     CHECK_INT(render_create(&options, &render), OK);
-    if (render != NULL) {
+    if (render != nullptr) {
         test_lengths(render, SLIP_PAPER_80, LANG_ZH, SCALE_NORMAL);
         test_lengths(render, SLIP_PAPER_80, LANG_EN, SCALE_NORMAL);
         test_lengths(render, SLIP_PAPER_58, LANG_ZH, SCALE_NORMAL);

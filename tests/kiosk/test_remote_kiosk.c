@@ -17,7 +17,7 @@
 #define LOG_MODULE "test"
 #include "base/log.h"
 
-enum { MINUTE_MS = 60 * 1000, KEY_GAP_MS = 300 };
+constexpr int MINUTE_MS = 60 * 1000, KEY_GAP_MS = 300;
 
 static struct world *begin(void)
 {
@@ -82,14 +82,14 @@ static void test_help_works_out_of_service(void)
     CHECK(world_tap(world, "#nav.call"));
     CHECK(app->visit.call.has_last);
     CHECK_INT(use_of(world), REMOTE_USE_VISIT);
-    CHECK(draw_find_id(app_frame(app), "desk.write") == NULL);
+    CHECK(draw_find_id(app_frame(app), "desk.write") == nullptr);
     scan(world, "YZC-A2D8-5TQD-FJX7-RZY6-W");
     CHECK_STR(app_screen_name(app), "call");
     CHECK(world_tap(world, "#nav.home"));
     CHECK_STR(app_screen_name(app), "enroll");
 
     CHECK(world_tap(world, "#nav.sos") && world_tap(world, "#sos.call"));
-    CHECK(app->model.alert.ringing != NULL && app->lasting.rings_ms != 0);
+    CHECK(app->model.alert.ringing != nullptr && app->lasting.rings_ms != 0);
     CHECK(world_tap(world, "#nav.back"));
     CHECK_STR(app_screen_name(app), "enroll");
     CHECK(world_tap(world, "#nav.alert"));
@@ -107,7 +107,7 @@ static void test_help_works_out_of_service(void)
 static void test_recent_log(void)
 {
     char dir[FOLDER_SIZE], path[FOLDER_SIZE + 16], ticket[TICKET_SIZE], shown[NUMBER_SHOWN_SIZE];
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     folder_make(dir);
     number_make(1, 0x2BCDEF12, ticket);
     number_show(ticket, shown);
@@ -128,11 +128,11 @@ static void test_recent_log(void)
     recent_log_end(log);
     CHECK(text.len <= REMOTE_LOG_MAX && text.len > REMOTE_LOG_MAX - 1024);
     CHECK(utf8_is_valid(text.data, text.len) && str_starts(text.data, "20"));
-    CHECK(strstr(text.data, "the oldest line") == NULL);
+    CHECK(strstr(text.data, "the oldest line") == nullptr);
     CHECK(strstr(text.data, "0.1.0+20261228.155658, +*************, ********, 1+********.") !=
-          NULL);
+          nullptr);
     const char *masked = strstr(text.data, "slip **********: ************, ***********, port 9100");
-    CHECK(masked != NULL && strstr(masked, "the next run\n") != NULL);
+    CHECK(masked != nullptr && strstr(masked, "the next run\n") != nullptr);
     (void)snprintf(path, sizeof path, "%s/recent.log", dir);
     CHECK(remove(path) == 0 && remove(dir) == 0);
 }

@@ -12,7 +12,7 @@
 #include "kiosk/screens/player.h"
 #include "lib/render/render.h"
 
-enum { VIEWS = 7, BUILDINGS = 12 };
+constexpr int VIEWS = 7, BUILDINGS = 12;
 
 struct viewer {
     struct world *world;
@@ -27,7 +27,7 @@ static struct box find_map(const struct draw_list *list)
             return list->cmds[i].box;
         }
     }
-    return (struct box){0};
+    return (struct box){};
 }
 
 /* The place must be in the middle half of the line of text. */
@@ -75,11 +75,11 @@ static void check_view(void *ctx, const struct draw_list *list, const char *name
 int main(void)
 {
     struct render_options options = {.faces_path = "fonts/faces", .icons_path = ICONS_PATH};
-    struct render *render = NULL;
+    struct render *render = nullptr;
 
     text_init();
     CHECK_INT(render_create(&options, &render), OK);
-    for (unsigned i = 0; render != NULL && i < 12; i++) {
+    for (unsigned i = 0; render != nullptr && i < 12; i++) {
         struct viewer viewer = {xalloc(sizeof *viewer.world), i & 2 ? LANG_EN : LANG_ZH, 0};
         struct player player = {.world = viewer.world,
                                 .path = "tests/kiosk/site_map.script",
@@ -94,7 +94,7 @@ int main(void)
         buf_fini(&player.out);
         free(viewer.world);
     }
-    if (render != NULL) {
+    if (render != nullptr) {
         render_destroy(render);
     }
     return check_done();

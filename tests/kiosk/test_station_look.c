@@ -66,8 +66,8 @@ static bool says(const char *words)
 static struct box box_of(const char *id)
 {
     const struct draw_cmd *cmd = draw_find_id(app_frame(&world.app), id);
-    CHECK_STR(cmd != NULL ? id : "", id);
-    return cmd != NULL ? cmd->seen : (struct box){0};
+    CHECK_STR(cmd != nullptr ? id : "", id);
+    return cmd != nullptr ? cmd->seen : (struct box){};
 }
 
 static double measure_light(colour shade)

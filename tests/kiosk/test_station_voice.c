@@ -20,7 +20,8 @@
 #include "lib/speech/wave.h"
 #include "support/folder.h"
 
-enum { FRAMES = 1000, CLIP_BYTES = 44 + 2 * FRAMES, LOOKS_MOST = 6000, LOOK_NS = 10 * 1000 * 1000 };
+constexpr int FRAMES = 1000, CLIP_BYTES = 44 + 2 * FRAMES, LOOKS_MOST = 6000,
+              LOOK_NS = 10 * 1000 * 1000;
 
 #define SPEAKS "cat tone.wav"
 #define HANGS ": >hanging; sleep 600"
@@ -28,10 +29,9 @@ enum { FRAMES = 1000, CLIP_BYTES = 44 + 2 * FRAMES, LOOKS_MOST = 6000, LOOK_NS =
 static atomic_int changes;
 
 /* Time stands still, until a command says that it hangs. Then it races. */
-static int64_t mono_ms(void *ctx)
+static int64_t mono_ms([[maybe_unused]] void *ctx)
 {
     static atomic_int_least64_t now_ms;
-    (void)ctx;
     return atomic_fetch_add(&now_ms, access("hanging", F_OK) == 0 ? 2000 : 0);
 }
 
@@ -52,8 +52,8 @@ static void act(const char *script)
 static const char *heard(void)
 {
     static char text[1000];
-    SCOPED_ARENA arena = {0};
-    char *bytes = NULL;
+    SCOPED_ARENA arena = {};
+    char *bytes = nullptr;
     size_t len = 0;
     CHECK_INT(file_read(&arena, "heard", sizeof text - 1, &bytes, &len), OK);
     snprintf(text, sizeof text, "%s", bytes ? bytes : "");
@@ -64,7 +64,7 @@ static int count_files(const char *path)
 {
     int n = 0;
     DIR *dir = opendir(path);
-    for (const struct dirent *entry; dir && (entry = readdir(dir)) != NULL;) {
+    for (const struct dirent *entry; dir && (entry = readdir(dir)) != nullptr;) {
         n += entry->d_name[0] != '.';
     }
     if (dir) {
@@ -73,25 +73,24 @@ static int count_files(const char *path)
     return n;
 }
 
-static bool always(void *ctx)
+static bool always([[maybe_unused]] void *ctx)
 {
-    (void)ctx;
     return true;
 }
 
-static bool until_it_hangs(void *ctx)
+static bool until_it_hangs([[maybe_unused]] void *ctx)
 {
-    (void)ctx;
     return access("busy", F_OK) != 0;
 }
 
 static void check_run(const char *command, const char *script, enum voice_outcome outcome,
                       const char *reason)
 {
-    SCOPED_BUF sound = {0};
+    SCOPED_BUF sound = {};
     char why[200] = "";
     act(script);
-    const struct voice_call call = {command, "$(date); 'a' -x", &env, 3000, until_it_hangs, NULL};
+    const struct voice_call call = {command, "$(date); 'a' -x", &env,
+                                    3000,    until_it_hangs,    nullptr};
     CHECK_INT(voice_command_run(&call, &sound, why, sizeof why), outcome);
     CHECK_STR(why, reason);
     CHECK_INT((int64_t)sound.len, outcome == VOICE_SPOKEN ? CLIP_BYTES : 0);
@@ -119,16 +118,15 @@ static void test_the_command(void)
     CHECK_INT(unlink("busy"), 0);
 }
 
-static void changed(void *ctx)
+static void changed([[maybe_unused]] void *ctx)
 {
-    (void)ctx;
     changes++;
 }
 
 static void wait_idle(struct station_voice *voice)
 {
     for (int i = 0; i < LOOKS_MOST && !station_voice_is_idle(voice); i++) {
-        nanosleep(&(struct timespec){.tv_nsec = LOOK_NS}, NULL);
+        nanosleep(&(struct timespec){.tv_nsec = LOOK_NS}, nullptr);
     }
     CHECK(station_voice_is_idle(voice));
 }
@@ -138,7 +136,7 @@ static void load(struct station_voice *voice, const char **all)
 {
     struct speak_texts *texts = xalloc(sizeof *texts);
     *texts = (struct speak_texts){.texts = all};
-    while (all[texts->n] != NULL) {
+    while (all[texts->n] != nullptr) {
         texts->n++;
     }
     station_voice_load(voice, texts);
@@ -147,7 +145,7 @@ static void load(struct station_voice *voice, const char **all)
 
 static struct station_voice *start(const char *command, int clips_most, const char **texts)
 {
-    struct station_voice *voice = NULL;
+    struct station_voice *voice = nullptr;
     station_voice_create(
         &(struct station_voice_setup){.command = command,
                                       .lang = LANG_EN,
@@ -162,10 +160,10 @@ static struct station_voice *start(const char *command, int clips_most, const ch
 
 static bool says(struct station_voice *voice, const char *text, bool can_wait)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     size_t n = 0;
     bool is_said =
-        station_voice_say(voice, text, can_wait ? always : NULL, NULL, &arena, &n) != NULL;
+        station_voice_say(voice, text, can_wait ? always : nullptr, nullptr, &arena, &n) != nullptr;
     CHECK(!is_said || n == FRAMES);
     return is_said;
 }
@@ -179,8 +177,8 @@ static const char *heard_after_test(void)
 
 static void test_clips(void)
 {
-    const char *first[] = {"three", "a", "a", "x\ny", "Dial 120", NULL};
-    const char *second[] = {"three", "bb", NULL};
+    const char *first[] = {"three", "a", "a", "x\ny", "Dial 120", nullptr};
+    const char *second[] = {"three", "bb", nullptr};
     act(SPEAKS);
     put("model", "one");
     struct station_voice *voice = start("./say --model=model", 9, first);
@@ -210,7 +208,8 @@ static void test_clips(void)
 
 static void test_the_bound(void)
 {
-    const char *first[] = {"dddd", "ccc", "bb", NULL}, *second[] = {"dddd", "ccc", "bb", "a", NULL};
+    const char *first[] = {"dddd", "ccc", "bb", nullptr},
+               *second[] = {"dddd", "ccc", "bb", "a", nullptr};
     act(SPEAKS);
     struct station_voice *voice = start("./say", 2, first);
     load(voice, first);
@@ -225,7 +224,7 @@ static void test_the_bound(void)
 
 static void test_failing(const char *script)
 {
-    const char *texts[] = {"a", "?", "bb", NULL};
+    const char *texts[] = {"a", "?", "bb", nullptr};
     changes = 0;
     act("[ \"$text\" != '?' ] && " SPEAKS);
     struct station_voice *voice = start("./say", 9, texts);
@@ -252,7 +251,7 @@ int main(void)
 {
     char folder[FOLDER_SIZE], run[PATH_MAX];
     unsigned char frames[2 * FRAMES];
-    SCOPED_BUF tone = {0};
+    SCOPED_BUF tone = {};
     signal(SIGPIPE, SIG_IGN);
     folder_make(folder);
     snprintf(run, sizeof run, "%s/run", folder);

@@ -83,7 +83,7 @@ static void test_crises(struct arena *arena)
 int main(void)
 {
     static struct world world;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     text_init();
     world_open(&world, "kiosk-config", &world_measure, 1080, 1920);
     test_cleaning(&arena);

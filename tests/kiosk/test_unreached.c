@@ -29,10 +29,10 @@ static void file_at_night(struct world *world)
 
 static void check_page(struct world *world, instant now, bool is_promised)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct phone phone;
     const struct intent_answer *answer = &world->app.visit.submission.answer;
-    phone_open(&phone, world->reader, NULL, NULL);
+    phone_open(&phone, world->reader, nullptr, nullptr);
     phone.now = now;
     phone_get(&phone, arena_printf(&arena, "/T/%s.%s", answer->ticket, answer->token));
     CHECK_INT(phone.status, 200);

@@ -20,7 +20,7 @@ static const struct draw_cmd *shown(struct world *world, const char *id)
 static bool turn_page(struct world *world)
 {
     const struct draw_cmd *next = shown(world, "nav.next");
-    return next != NULL && next->node.enabled == NODE_ENABLED && world_tap(world, "#nav.next");
+    return next != nullptr && next->node.enabled == NODE_ENABLED && world_tap(world, "#nav.next");
 }
 
 /* A new visitor taps each of these, on whichever page it is. */
@@ -28,7 +28,7 @@ static void go(struct world *world, bool is_large, const char *const *ids)
 {
     CHECK(world_end(world));
     CHECK(!is_large || world_tap(world, "#nav.large"));
-    for (; *ids != NULL; ids++) {
+    for (; *ids != nullptr; ids++) {
         bool is_tapped = world_tap(world, *ids);
         for (int page = 0; !is_tapped && page < 10; page++) {
             is_tapped =
@@ -39,7 +39,7 @@ static void go(struct world *world, bool is_large, const char *const *ids)
 }
 
 /* The nodes whose ids begin so, in the order in which they were drawn. */
-enum { FOUND_MAX = 200 };
+constexpr int FOUND_MAX = 200;
 static size_t find_all(struct world *world, const char *stem, struct box out[FOUND_MAX])
 {
     const struct draw_list *list = app_frame(&world->app);
@@ -70,11 +70,12 @@ static size_t check_downwards(struct world *world, const char *stem)
 
 static void test_check_in_is_the_largest(struct world *world, bool is_large)
 {
-    go(world, is_large, (const char *[]){"#visitor.rider", NULL});
+    go(world, is_large, (const char *[]){"#visitor.rider", nullptr});
     const struct draw_cmd *present = shown(world, "rider.present");
-    CHECK(present != NULL && shown(world, "rider.card") && shown(world, "menu.report"));
+    CHECK(present != nullptr && shown(world, "rider.card") && shown(world, "menu.report"));
     const struct draw_list *list = app_frame(&world->app);
-    for (const struct draw_cmd *cmd = NULL; present && (cmd = draw_next_node(list, cmd)) != NULL;) {
+    for (const struct draw_cmd *cmd = nullptr;
+         present && (cmd = draw_next_node(list, cmd)) != nullptr;) {
         /* The hours are a card to read, which fills the room that is left. */
         if (cmd != present && cmd->node.action.kind != 0 &&
             !str_equal(cmd->node.id, "home.hours")) {
@@ -86,18 +87,19 @@ static void test_check_in_is_the_largest(struct world *world, bool is_large)
 
 static void test_a_day_reads_downwards(struct world *world, bool is_large)
 {
-    go(world, is_large, (const char *[]){"#menu.book", "#day.1", NULL});
+    go(world, is_large, (const char *[]){"#menu.book", "#day.1", nullptr});
     CHECK(check_downwards(world, "session.") >= 2);
 }
 
 static void test_grids_stay_together(struct world *world, bool is_large)
 {
-    go(world, is_large, (const char *[]){"#menu.rooms", "#item.meeting", "#day.1", NULL});
-    CHECK(shown(world, "session.meeting.2026-11-25.0900") != NULL);
+    go(world, is_large, (const char *[]){"#menu.rooms", "#item.meeting", "#day.1", nullptr});
+    CHECK(shown(world, "session.meeting.2026-11-25.0900") != nullptr);
     (void)check_downwards(world, "session.");
     go(world, is_large,
-       (const char *[]){"#menu.haircut", "#session.haircut-day.2026-12-10", "#session.book", NULL});
-    CHECK(shown(world, "field.phone") != NULL && shown(world, "contact.next") != NULL);
+       (const char *[]){"#menu.haircut", "#session.haircut-day.2026-12-10", "#session.book",
+                        nullptr});
+    CHECK(shown(world, "field.phone") != nullptr && shown(world, "contact.next") != nullptr);
     CHECK(world_tap(world, "#field.name"));
     CHECK(check_downwards(world, "key.") >= 2);
 }
@@ -105,10 +107,10 @@ static void test_grids_stay_together(struct world *world, bool is_large)
 static void test_seats_get_no_page(struct world *world, bool is_large)
 {
     go(world, is_large,
-       (const char *[]){"#menu.book", "#day.1", "#session.half-past-four.2026-11-25", NULL});
-    CHECK(shown(world, "session.book") != NULL);
+       (const char *[]){"#menu.book", "#day.1", "#session.half-past-four.2026-11-25", nullptr});
+    CHECK(shown(world, "session.book") != nullptr);
     for (int page = 0; page < 10 && turn_page(world); page++) {
-        CHECK(shown(world, "session.course") != NULL || shown(world, "field.party") != NULL);
+        CHECK(shown(world, "session.course") != nullptr || shown(world, "field.party") != nullptr);
     }
 }
 
@@ -116,7 +118,7 @@ static void test_seats_get_no_page(struct world *world, bool is_large)
 static void test_who_collects_is_asked(struct world *world, bool is_large)
 {
     go(world, is_large,
-       (const char *[]){"#visitor.family", "#menu.after-school", "#course.3", NULL});
+       (const char *[]){"#visitor.family", "#menu.after-school", "#course.3", nullptr});
     CHECK_STR(shown(world, "party.2")->node.name, "2");
     CHECK(world_tap(world, "#party.1"));
     world_type(world, "LELE", 100);

@@ -18,7 +18,7 @@ enum { TYPING_GAP_MS = 100, PAGES_MAX = 8 };
 
 static inline bool has(struct world *world, const char *id)
 {
-    return draw_find_id(app_frame(&world->app), id) != NULL;
+    return draw_find_id(app_frame(&world->app), id) != nullptr;
 }
 
 /* Touches each of these ids in turn, after turning to its page. */
@@ -44,9 +44,9 @@ static inline void type(struct world *world, const char *text)
 
 static inline bool lists(const struct draw_list *list, const char *words)
 {
-    SCOPED_BUF text = {0};
-    dump_page(NULL, list, &text);
-    return strstr(text.data, words) != NULL;
+    SCOPED_BUF text = {};
+    dump_page(nullptr, list, &text);
+    return strstr(text.data, words) != nullptr;
 }
 
 static inline bool shows(struct world *world, const char *words)
@@ -56,9 +56,9 @@ static inline bool shows(struct world *world, const char *words)
 
 static inline bool prints(struct world *world, const char *words)
 {
-    SCOPED_ARENA arena = {0};
-    struct slip_data slip = {0};
-    struct draw_list paper = {0};
+    SCOPED_ARENA arena = {};
+    struct slip_data slip = {};
+    struct draw_list paper = {};
     CHECK(submission_slip(&world->app, &arena, &slip));
     slip_layout(&slip, SLIP_PAPER_80, &world_measure, &arena, &paper);
     return lists(&paper, words);

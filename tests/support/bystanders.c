@@ -15,7 +15,7 @@
 #include "support/check.h"
 
 /* A long history stays quick, because only the first ops of each kind have bystanders. */
-enum { OPS_OF_A_KIND = 6, MECHANISMS_MAX = 200, TABLES_MAX = 200 };
+constexpr int OPS_OF_A_KIND = 6, MECHANISMS_MAX = 200, TABLES_MAX = 200;
 
 /* Every look-alike has other values in these columns, and its rows still refer to each other. */
 static const char id_columns[] =
@@ -63,14 +63,14 @@ static bool is_listed(const char *list, const char *name)
 {
     char word[64];
     (void)snprintf(word, sizeof word, " %s ", name);
-    return strstr(list, word) != NULL;
+    return strstr(list, word) != nullptr;
 }
 
 /* Frees the text. */
 static sqlite3_stmt *prepare(sqlite3 *db, struct buf *sql)
 {
-    sqlite3_stmt *statement = NULL;
-    if (sqlite3_prepare_v2(db, sql->data, -1, &statement, NULL) != SQLITE_OK) {
+    sqlite3_stmt *statement = nullptr;
+    if (sqlite3_prepare_v2(db, sql->data, -1, &statement, nullptr) != SQLITE_OK) {
         check_fail("%s: %s", sql->data, sqlite3_errmsg(db));
         exit(check_done());
     }
@@ -89,18 +89,18 @@ static bool always_differs(const char *table, const char *column)
 static void put_column(const char *table, const char *name, const char *type, struct buf *add,
                        struct buf *remove)
 {
-    const char *differs = NULL;
+    const char *differs = nullptr;
     if (always_differs(table, name)) {
         differs = "1";
     } else if (is_listed(station_columns, name)) {
         differs = "l.is_far";
     }
-    if (differs != NULL && str_equal(type, "TEXT")) {
+    if (differs != nullptr && str_equal(type, "TEXT")) {
         /* An empty station means all stations, and any other empty text means none. */
         buf_printf(add, "iif(%s AND t.%s NOT IN(%s), l.mark || substr(t.%s, 2), t.%s)", differs,
                    name, str_equal(name, "station") ? "" : "'', 'hub'", name, name);
         buf_printf(remove, " OR %s GLOB '[!~#}]*'", name);
-    } else if (differs != NULL && str_equal(type, "INTEGER")) {
+    } else if (differs != nullptr && str_equal(type, "INTEGER")) {
         buf_printf(add, "t.%s + l.shift * (%s AND t.%s <> 0)", name, differs, name);
         buf_printf(remove, " OR abs(%s) > 500000", name);
     } else if (str_equal(name, "contact") && str_equal(type, "BLOB")) {
@@ -112,7 +112,7 @@ static void put_column(const char *table, const char *name, const char *type, st
 
 static void prepare_table(sqlite3 *db, struct table_copy *table)
 {
-    struct buf sql = {0}, add = {0}, remove = {0};
+    struct buf sql = {}, add = {}, remove = {};
     buf_printf(&sql, "PRAGMA table_info(%s)", table->name);
     buf_printf(&add, "INSERT OR IGNORE INTO %s SELECT ", table->name);
     buf_printf(&remove, "DELETE FROM %s WHERE 0", table->name);
@@ -145,12 +145,12 @@ static void list_table(struct bystanders *all, const char *name, struct buf *sql
 
 static void list_tables(struct bystanders *all, const struct store *hub)
 {
-    struct buf sql = {0};
+    struct buf sql = {};
     list_table(all, "kiosk", &sql);
     list_table(all, "envelope", &sql);
-    for (size_t m = 0; hub->mechanisms[m] != NULL; m++) {
+    for (size_t m = 0; hub->mechanisms[m] != nullptr; m++) {
         const struct derived_row *row = hub->mechanisms[m]->derived;
-        for (; row != NULL && row->table != NULL; row++) {
+        for (; row != nullptr && row->table != nullptr; row++) {
             if (!is_listed(content_tables, row->table)) {
                 list_table(all, row->table, &sql);
             }
@@ -188,13 +188,14 @@ void bystanders_add(struct bystanders *all, bool has_near)
 {
     if (!all->has_deferred_keys) {
         /* The look-alikes' ops are not in the log. This holds until the transaction ends. */
-        CHECK_INT(sqlite3_exec(all->db, "PRAGMA defer_foreign_keys = ON", NULL, NULL, NULL),
-                  SQLITE_OK);
+        CHECK_INT(
+            sqlite3_exec(all->db, "PRAGMA defer_foreign_keys = ON", nullptr, nullptr, nullptr),
+            SQLITE_OK);
         all->has_deferred_keys = true;
     }
     while (sqlite3_step(all->filled) == SQLITE_ROW) {
         struct table_copy *table = &all->tables[sqlite3_column_int(all->filled, 0)];
-        if (table->add == NULL) {
+        if (table->add == nullptr) {
             prepare_table(all->db, table);
         }
         sqlite3_bind_int(table->add, 1, has_near && !is_listed(" kiosk member ", table->name));
@@ -285,13 +286,13 @@ static void copy_mechanisms(struct bystanders *all, const struct mechanism *cons
 {
     static const struct mechanism hooks = {.redirect = add_bystanders, .attend = remove_bystanders};
     size_t n = 0, rows = 0;
-    for (; own[n] != NULL; n++, rows++) {
+    for (; own[n] != nullptr; n++, rows++) {
         assert(n + 2 < MECHANISMS_MAX);
         all->mechanisms[n] = &all->copies[n];
         all->copies[n] = *own[n];
         all->copies[n].derived = &all->derived[rows];
-        for (const struct derived_row *row = own[n]->derived; row != NULL && row->table != NULL;
-             row++) {
+        for (const struct derived_row *row = own[n]->derived;
+             row != nullptr && row->table != nullptr; row++) {
             if (is_listed(filled, row->table) || is_listed(content_tables, row->table)) {
                 all->derived[rows++] = *row;
             }
@@ -307,7 +308,7 @@ enum status bystanders_rebuild(struct store *hub, bool *same, char *difference, 
     }
     struct bystanders all = {.db = db_handle(hub->db)};
     const struct mechanism *const *own = hub->mechanisms;
-    struct buf before = {0}, after = {0};
+    struct buf before = {}, after = {};
     list_tables(&all, hub);
     put_filled_tables(&all, &before);
     copy_mechanisms(&all, own, before.data);
@@ -328,7 +329,7 @@ enum status bystanders_rebuild(struct store *hub, bool *same, char *difference, 
 
 /* ---- pages ---- */
 
-enum { PAGES_MAX = 60, LINKS_OF_A_PAGE = 4, DEPTH_MAX = 3 };
+constexpr int PAGES_MAX = 60, LINKS_OF_A_PAGE = 4, DEPTH_MAX = 3;
 
 struct crawl {
     struct ledger_asker asker;
@@ -355,25 +356,25 @@ static void add_link(struct crawl *crawl, const char *path, int depth)
 
 static const char *or_empty(const char *text)
 {
-    return text != NULL ? text : "";
+    return text != nullptr ? text : "";
 }
 
 /* Returns the page's words. The first reading also notes where its rows and tabs lead. */
 static const char *read_page(struct crawl *crawl, const struct crawled_page *at)
 {
-    SCOPED_BUF words = {0};
+    SCOPED_BUF words = {};
     struct ledger_place place = {.station = "demo"};
     str_copy(place.path, sizeof place.path, at->path);
     struct outline page = ledger_make(&crawl->asker, &place, &crawl->arena).outline;
     int links = 0;
-    if (at->text == NULL && at->depth != DEPTH_MAX) {
+    if (at->text == nullptr && at->depth != DEPTH_MAX) {
         links = at->depth == 0 ? PAGES_MAX : LINKS_OF_A_PAGE;
     }
     for (size_t i = 0; i < page.n; i++) {
         const struct outline_part *part = &page.parts[i];
         buf_printf(&words, "%s %s %s; ", or_empty(part->label), or_empty(part->line),
                    or_empty(part->tag));
-        if (part->go != NULL && (part->kind == OUTLINE_ROW || part->kind == OUTLINE_TAB) &&
+        if (part->go != nullptr && (part->kind == OUTLINE_ROW || part->kind == OUTLINE_TAB) &&
             links-- > 0) {
             add_link(crawl, arena_strdup(&crawl->arena, part->go), at->depth + 1);
         }

@@ -8,7 +8,7 @@
 int main(int argc, char **argv)
 {
     char why[256] = "usage: make_empty_database PATH";
-    struct db *db = NULL;
+    struct db *db = nullptr;
     if (argc != 2 || db_open(&(struct db_options){.path = argv[1]}, &db, why, sizeof why) != OK) {
         (void)fprintf(stderr, "%s\n", why);
         return 1;

@@ -30,9 +30,9 @@ void release_send(enum release release, struct sync_client *client, struct sync_
     if (release == RELEASE_TODAY || client->awaited != EXCHANGE_SYNC) {
         return;
     }
-    json_auto_t *body = json_loadb(request->body, request->body_len, 0, NULL);
+    json_auto_t *body = json_loadb(request->body, request->body_len, 0, nullptr);
     const json_t *ops = json_object_get(body, "ops");
-    assert(ops != NULL);
+    assert(ops != nullptr);
     for (size_t i = 0; i < json_array_size(ops); i++) {
         int kind = op_kind_parse(wire_text(json_array_get(ops, i), "kind"));
         assert(kind >= 0 && release_knows(release, (enum op_kind)kind));

@@ -8,14 +8,14 @@
 static inline int sampling_choose(int in_sample, int in_full)
 {
     const char *value = getenv("YIZHAN_SAMPLE");
-    return value != NULL && strcmp(value, "1") == 0 ? in_sample : in_full;
+    return value != nullptr && strcmp(value, "1") == 0 ? in_sample : in_full;
 }
 
 /* CI sets another turn for each commit. It is 0 elsewhere. */
 static inline unsigned long sampling_turn(void)
 {
     const char *value = getenv("YIZHAN_TURN");
-    return value != NULL ? strtoul(value, NULL, 10) : 0;
+    return value != nullptr ? strtoul(value, nullptr, 10) : 0;
 }
 
 #endif

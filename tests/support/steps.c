@@ -10,14 +10,14 @@ struct ledger_page steps_walk(const struct ledger_asker *asker, const char *path
     for (;; steps++) {
         CHECK(str_copy(place->path, sizeof place->path, path));
         struct ledger_page page = ledger_make(asker, place, arena);
-        if (steps == NULL || *steps == NULL) {
+        if (steps == nullptr || *steps == nullptr) {
             return page;
         }
         const struct outline_part *part = ledger_page_part(&page, *steps);
         if (page.input.kind != LEDGER_NO_INPUT) {
             CHECK(ledger_place_type(place, &page.input, *steps));
             path = page.input.then;
-        } else if (part != NULL && part->go != NULL) {
+        } else if (part != nullptr && part->go != nullptr) {
             path = part->go;
         } else {
             CHECK_STR(page.path, *steps); /* It has no such part. */

@@ -6,7 +6,7 @@
 #include "core/pages/ledger.h"
 #include "support/check.h"
 
-#define STEPS(...) ((const char *const[]){__VA_ARGS__, NULL})
+#define STEPS(...) ((const char *const[]){__VA_ARGS__, nullptr})
 
 /* Each step is typed if the page asks for a text, and is otherwise the id of a part that leads on.
  * `steps` ends with NULL, and may be NULL. Returns the last page. */

@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 
-enum { ID_BYTES = 16, MAC_BYTES = 16, ID_LEN = 2 * ID_BYTES, MAC_LEN = 2 * MAC_BYTES };
+constexpr int ID_BYTES = 16, MAC_BYTES = 16, ID_LEN = 2 * ID_BYTES, MAC_LEN = 2 * MAC_BYTES;
 
 /* This is hashed first, so that the MAC is of no use for anything else. */
 static const char tag[] = "yizhan.alarm_link.1";
@@ -28,7 +28,7 @@ static void compute_mac(const struct hub_keys *keys, const unsigned char id[ID_B
 
 static bool decode(const char *text, size_t len, unsigned char *out, size_t size)
 {
-    return len == 2 * size && sodium_hex2bin(out, size, text, len, NULL, NULL, NULL) == 0;
+    return len == 2 * size && sodium_hex2bin(out, size, text, len, nullptr, nullptr, nullptr) == 0;
 }
 
 /* The setting is in capitals for QR codes, but chat apps recognise addresses in small letters. A

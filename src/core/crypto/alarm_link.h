@@ -4,8 +4,6 @@
 #ifndef CORE_CRYPTO_ALARM_LINK_H
 #define CORE_CRYPTO_ALARM_LINK_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 #include "core/crypto/keys.h"
 

@@ -13,7 +13,7 @@ void api_mac(const struct hub_keys *keys, const char *const *parts, unsigned cha
     crypto_generichash_state state;
     int failed = crypto_generichash_init(&state, keys->sign_secret, SECRET_KEY_SIZE, API_MAC_SIZE);
     failed |= crypto_generichash_update(&state, (const unsigned char *)tag, sizeof tag);
-    for (; *parts != NULL; parts++) {
+    for (; *parts != nullptr; parts++) {
         failed |=
             crypto_generichash_update(&state, (const unsigned char *)*parts, strlen(*parts) + 1);
     }

@@ -86,8 +86,8 @@ static enum status read_stored(int fd, int64_t at, struct stored_head *stored,
                                struct backup_head *out)
 {
     static const unsigned char no_lock[ID_BYTES];
-    *stored = (struct stored_head){0};
-    *out = (struct backup_head){0};
+    *stored = (struct stored_head){};
+    *out = (struct backup_head){};
     enum status status = read_at(fd, stored, sizeof *stored, at);
     while (out->kind < BACKUP_KINDS && memcmp(stored->title, titles[out->kind], TITLE_LEN) != 0) {
         out->kind++;
@@ -132,7 +132,7 @@ static void derive_key(struct seal_work *work, const struct hub_keys *hub,
     unsigned char of_hub[sizeof work->key];
     SCOPED_WIPE(of_hub);
     (void)crypto_kdf_derive_from_key(of_hub, sizeof of_hub, 1, "yzbackup", hub->box_secret);
-    if (backup_key == NULL) {
+    if (backup_key == nullptr) {
         memcpy(work->key, of_hub, sizeof of_hub);
     } else {
         (void)crypto_generichash(work->key, sizeof work->key, of_hub, sizeof of_hub, backup_key,
@@ -154,7 +154,7 @@ static enum status push_all(struct seal_work *work, int from, int64_t data_len, 
         size_t len = data_len - done < CHUNK ? (size_t)(data_len - done) : CHUNK;
         status = read_at(from, work->plain, len, done);
         (void)crypto_secretstream_xchacha20poly1305_push(
-            &work->state, work->cipher, NULL, work->plain, len, work->front,
+            &work->state, work->cipher, nullptr, work->plain, len, work->front,
             done == 0 ? work->front_len : 0,
             len < CHUNK ? crypto_secretstream_xchacha20poly1305_TAG_FINAL : 0);
         status = status == OK ? write_at(fd, work->cipher, len + TAG, at) : status;
@@ -173,16 +173,16 @@ enum status backup_seal(const struct backup_sealer *sealer, const char *plain, i
                         struct backup_head *head)
 {
     const struct recovery_lock *lock = sealer->lock;
-    const char *sealed_keys = sealer->sealed_keys != NULL ? sealer->sealed_keys : "";
-    struct stored_head stored = {0};
-    struct stat info = {0};
+    const char *sealed_keys = sealer->sealed_keys != nullptr ? sealer->sealed_keys : "";
+    struct stored_head stored = {};
+    struct stat info = {};
     size_t keys_len = strlen(sealed_keys);
     int from = keys_len <= KEYS_MAX ? open(plain, O_RDONLY | O_CLOEXEC) : -1;
     if (from < 0) {
         return ERR_IO;
     }
     struct seal_work *work = xalloc(sizeof *work);
-    derive_key(work, sealer->hub, lock->is_whole && lock->keys_n > 0 ? lock->keys[0] : NULL);
+    derive_key(work, sealer->hub, lock->is_whole && lock->keys_n > 0 ? lock->keys[0] : nullptr);
     enum status status = fstat(from, &info) == 0 ? OK : ERR_IO;
     memcpy(stored.title, titles[head->kind], TITLE_LEN);
     memcpy(stored.hub, sealer->hub->sign_public, KEY_SIZE);
@@ -214,7 +214,7 @@ static enum status pull_all(struct seal_work *work, int64_t data_len, int fd, in
         unsigned char tag = 0;
         status = read_at(fd, work->cipher, len + TAG, at);
         if (status == OK &&
-            (crypto_secretstream_xchacha20poly1305_pull(&work->state, work->plain, NULL, &tag,
+            (crypto_secretstream_xchacha20poly1305_pull(&work->state, work->plain, nullptr, &tag,
                                                         work->cipher, len + TAG, work->front,
                                                         done == 0 ? work->front_len : 0) != 0 ||
              (tag == crypto_secretstream_xchacha20poly1305_TAG_FINAL) != (len < CHUNK))) {
@@ -246,7 +246,7 @@ static enum status try_keys(struct seal_work *work, const struct backup_opener *
             }
         }
     }
-    derive_key(work, &opener->hub, NULL);
+    derive_key(work, &opener->hub, nullptr);
     return pull_with_key(work, stored, fd, at, to);
 }
 

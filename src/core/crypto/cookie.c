@@ -8,7 +8,7 @@
 #include "base/scope.h"
 #include "base/str.h"
 
-enum { NONCE_SIZE = crypto_secretbox_NONCEBYTES };
+constexpr int NONCE_SIZE = crypto_secretbox_NONCEBYTES;
 
 static_assert(COOKIE_BOX_EXTRA == NONCE_SIZE + crypto_secretbox_MACBYTES, "a nonce and a MAC");
 

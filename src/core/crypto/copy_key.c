@@ -4,7 +4,7 @@
 
 #include <sodium.h>
 
-enum { NONCE_SIZE = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES, ROW_SIZE = 8 };
+constexpr int NONCE_SIZE = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES, ROW_SIZE = 8;
 static_assert(COPY_OVERHEAD == NONCE_SIZE + crypto_aead_xchacha20poly1305_ietf_ABYTES,
               "a nonce and a tag");
 
@@ -34,8 +34,8 @@ void copy_key_seal(const struct copy_key *key, int64_t row, const void *data, si
     (void)crypto_generichash_update(&state, bound, sizeof bound);
     (void)crypto_generichash_update(&state, data, len);
     (void)crypto_generichash_final(&state, out, NONCE_SIZE);
-    (void)crypto_aead_xchacha20poly1305_ietf_encrypt(out + NONCE_SIZE, NULL, data, len, bound,
-                                                     sizeof bound, NULL, out, key->box);
+    (void)crypto_aead_xchacha20poly1305_ietf_encrypt(out + NONCE_SIZE, nullptr, data, len, bound,
+                                                     sizeof bound, nullptr, out, key->box);
 }
 
 bool copy_key_open(const struct copy_key *key, int64_t row, const unsigned char *box, size_t len,
@@ -44,8 +44,8 @@ bool copy_key_open(const struct copy_key *key, int64_t row, const unsigned char 
     unsigned char bound[ROW_SIZE];
     row_bytes(row, bound);
     return len >= COPY_OVERHEAD && crypto_aead_xchacha20poly1305_ietf_decrypt(
-                                       out, NULL, NULL, box + NONCE_SIZE, len - NONCE_SIZE, bound,
-                                       sizeof bound, box, key->box) == 0;
+                                       out, nullptr, nullptr, box + NONCE_SIZE, len - NONCE_SIZE,
+                                       bound, sizeof bound, box, key->box) == 0;
 }
 
 uint32_t copy_key_mark(const struct copy_key *key, const void *data, size_t len)

@@ -9,13 +9,13 @@
 #include "base/buf.h"
 #include "base/scope.h"
 
-enum { MAC_BYTES = 16, CODES = 1000000 };
+constexpr int MAC_BYTES = 16, CODES = 1000000;
 
 void phone_code_make(const struct hub_keys *keys, const char *phone, instant sent_at,
                      char out[PHONE_CODE_SIZE])
 {
     unsigned char mac[MAC_BYTES];
-    SCOPED_SECRET_BUF text = {0};
+    SCOPED_SECRET_BUF text = {};
     buf_printf(&text, "yizhan.phone_code.1 %lld %s", (long long)sent_at, phone);
     int failed = crypto_generichash(mac, sizeof mac, (const unsigned char *)text.data, text.len,
                                     keys->sign_secret, SECRET_KEY_SIZE);

@@ -3,8 +3,6 @@
 #ifndef CORE_CRYPTO_PHONE_CODE_H
 #define CORE_CRYPTO_PHONE_CODE_H
 
-#include <stdbool.h>
-
 #include "base/instant.h"
 #include "core/crypto/keys.h"
 

@@ -1,7 +1,6 @@
 #include "core/domain/body_writer.h"
 
 #include <inttypes.h>
-#include <stdbool.h>
 
 void body_put_name(struct buf *out, const char *name)
 {

@@ -9,7 +9,8 @@ const char *booking_status_word(enum booking_status status)
                                         [BOOKING_STATUS_OFFERED] = "offered",
                                         [BOOKING_STATUS_OVER] = "over",
                                         [BOOKING_STATUS_UNKNOWN] = ""};
-    return later[status] != NULL ? later[status] : booking_state_word((enum booking_state)status);
+    return later[status] != nullptr ? later[status]
+                                    : booking_state_word((enum booking_state)status);
 }
 
 enum booking_status booking_status_of(const char *word)

@@ -4,7 +4,7 @@
 
 #include "base/utf8.h"
 
-enum { LATIN_NAME_SIZE = 48 };
+constexpr int LATIN_NAME_SIZE = 48;
 
 bool member_name_is_valid(const char *name)
 {

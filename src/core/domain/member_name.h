@@ -2,8 +2,6 @@
 #ifndef CORE_DOMAIN_MEMBER_NAME_H
 #define CORE_DOMAIN_MEMBER_NAME_H
 
-#include <stdbool.h>
-
 enum { MEMBER_NAME_CHARACTERS = 25 };
 
 /* A name of fewer than 48 bytes may have more characters, as Latin names need. */

@@ -5,8 +5,8 @@
 
 #include "base/utf8.h"
 
-enum { WIDE_ZERO = 0xFF10, WIDE_DASH = 0xFF0D, WIDE_SPACE = 0x3000 };
-enum { GROUP_LEAST = 3, PHONE_DIGITS_LEAST = 7, PHONE_END = 4, DATE_DIGITS_MOST = 8 };
+constexpr int WIDE_ZERO = 0xFF10, WIDE_DASH = 0xFF0D, WIDE_SPACE = 0x3000;
+constexpr int GROUP_LEAST = 3, PHONE_DIGITS_LEAST = 7, PHONE_END = 4, DATE_DIGITS_MOST = 8;
 
 static bool is_digit(uint32_t point)
 {

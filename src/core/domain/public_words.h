@@ -3,7 +3,6 @@
 #ifndef CORE_DOMAIN_PUBLIC_WORDS_H
 #define CORE_DOMAIN_PUBLIC_WORDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The most digits that are written as one number: in either width, in groups of three or more with

@@ -124,7 +124,7 @@ void terms_write(const struct ticket_terms *terms, char out[TERMS_TEXT_SIZE])
 
 static int64_t read_number(const char **text)
 {
-    char *end = NULL;
+    char *end = nullptr;
     int64_t number = strtoll(*text, &end, 10);
     *text = end + (*end == ' ');
     return number;

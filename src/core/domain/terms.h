@@ -5,7 +5,6 @@
 #ifndef CORE_DOMAIN_TERMS_H
 #define CORE_DOMAIN_TERMS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/instant.h"

@@ -27,7 +27,7 @@ const char *address_change_advise(struct store *store, instant last_contact, enu
 {
     struct addresses now;
     if (last_contact > store_meta_int(store, META_MOVED_AT, -1)) {
-        return NULL;
+        return nullptr;
     }
     addresses_read(store, &now);
     return text_fmt(arena, lang, MSG_ADMIN_KIOSK_MISSED_MOVE, now.first);

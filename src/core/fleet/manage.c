@@ -12,7 +12,7 @@
 
 /* ---- the list ---- */
 
-enum { HEALTH_TROUBLES_MAX = TROUBLES_OF_ONE_MAX + 4 }; /* with a repair's and a release's */
+constexpr int HEALTH_TROUBLES_MAX = TROUBLES_OF_ONE_MAX + 4; /* with a repair's and a release's */
 
 static void add_trouble(void *ctx, const char *word, const char *tickets)
 {
@@ -36,7 +36,7 @@ static void read_health(struct store *store, instant now, struct arena *arena,
     }
     health->troubles = arena_array(arena, HEALTH_TROUBLES_MAX, sizeof *health->troubles);
     size_t n =
-        troubles_of(&health->status, health->has_vitals ? &health->vitals : NULL, now, words);
+        troubles_of(&health->status, health->has_vitals ? &health->vitals : nullptr, now, words);
     for (size_t i = 0; i < n; i++) {
         add_trouble(health, words[i], "");
     }
@@ -71,7 +71,7 @@ size_t kiosk_list(struct store *store, const char *station, instant now, struct 
 int64_t kiosk_count_troubled(struct store *store, const char *station, instant now,
                              struct arena *arena)
 {
-    struct kiosk_health *all = NULL;
+    struct kiosk_health *all = nullptr;
     int64_t troubled = 0;
     for (size_t i = kiosk_list(store, station, now, arena, &all); i-- > 0;) {
         troubled += all[i].troubles_len > 0;
@@ -103,7 +103,7 @@ static bool is_good_name(const char *name)
     }
     for (size_t at = 0; at < len; at += bytes) {
         uint32_t point = utf8_next(name + at, len - at, &bytes);
-        if (point < 0x20 || point == 0x7F || emoji_find_substitute(point) != NULL) {
+        if (point < 0x20 || point == 0x7F || emoji_find_substitute(point) != nullptr) {
             return false;
         }
     }
@@ -112,7 +112,7 @@ static bool is_good_name(const char *name)
 
 static bool is_name_taken(struct store *store, const struct kiosk_row *kiosk, const char *name)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     bool is_taken = false;
     struct query *query = db_query(
         store->db, "SELECT id FROM kiosk WHERE station = ?1 AND id <> ?2 AND state = 'active'",
@@ -144,7 +144,7 @@ enum status kiosk_rename(struct store *store, const struct member *by, const cha
                          const char *name, enum admin_refusal *refusal)
 {
     char before[KIOSK_NAME_SIZE];
-    struct buf body = {0};
+    struct buf body = {};
     *refusal = kiosk_check_name(store, by, id, name);
     kiosk_name_read(store, id, before);
     if (*refusal != ADMIN_ALLOWED || str_equal(before, name)) {
@@ -164,7 +164,7 @@ enum status kiosk_make_name_unique(struct store *store, const struct kiosk_row *
     if (!is_name_taken(store, kiosk, given)) {
         return db_status(store->db);
     }
-    return kiosk_rename(store, NULL, kiosk->id, is_name_taken(store, kiosk, "") ? kiosk->id : "",
+    return kiosk_rename(store, nullptr, kiosk->id, is_name_taken(store, kiosk, "") ? kiosk->id : "",
                         &refusal);
 }
 
@@ -172,7 +172,7 @@ enum status kiosk_retire(struct store *store, const struct member *by, const cha
                          enum admin_refusal *refusal)
 {
     struct kiosk_row kiosk;
-    struct buf body = {0};
+    struct buf body = {};
     *refusal = check_kiosk(store, by, id, &kiosk);
     if (*refusal != ADMIN_ALLOWED) {
         return db_status(store->db);
@@ -198,7 +198,7 @@ enum status kiosk_token_add(struct store *store, const struct member *by,
     /* The operator may enrol a kiosk before the station's content is loaded. */
     if (!admin_may_now(store, by, token->station)) {
         *refusal = ADMIN_NO_RIGHT;
-    } else if (by != NULL && admin_station_is_unknown(store, token->station)) {
+    } else if (by != nullptr && admin_station_is_unknown(store, token->station)) {
         *refusal = ADMIN_UNKNOWN_STATION;
     } else {
         *refusal = ADMIN_ALLOWED;
@@ -210,7 +210,7 @@ enum status kiosk_token_add(struct store *store, const struct member *by,
     }
     enum status status = fleet_token_add(store, hash, token->station,
                                          store->env->wall(store->env->ctx) + KIOSK_TOKEN_S);
-    if (status != OK || by == NULL) {
+    if (status != OK || by == nullptr) {
         return status;
     }
     db_run(store->db, "UPDATE enrolment SET made_by = ?2 WHERE secret_hash = ?1", "bs", hash,

@@ -39,8 +39,8 @@ const char *kiosk_name_say(struct arena *arena, enum lang lang, const char *id, 
         return arena_strdup(arena, given);
     }
     /* The only id without a number is the hub's, whose ops come from the staff web page. */
-    return dash != NULL ? text_fmt(arena, lang, MSG_STUDIO_KIOSK, dash + 1)
-                        : text_get(lang, MSG_STUDIO_AT_PC);
+    return dash != nullptr ? text_fmt(arena, lang, MSG_STUDIO_KIOSK, dash + 1)
+                           : text_get(lang, MSG_STUDIO_AT_PC);
 }
 
 const char *kiosk_name(struct store *store, struct arena *arena, enum lang lang, const char *id)

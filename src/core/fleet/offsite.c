@@ -11,7 +11,7 @@ struct offsite_report offsite_read_from(struct store *store, const char *key, in
                                         int64_t late_s)
 {
     struct offsite_report report = {.state = OFFSITE_UNUSED};
-    char value[META_VALUE_MAX], *text = NULL;
+    char value[META_VALUE_MAX], *text = nullptr;
     if (!store_meta_get(store, key, value, sizeof value) || value[0] == '\0') {
         return report;
     }

@@ -12,7 +12,7 @@
 bool restore_loss_read(struct store *store, instant now, struct restore_loss *out)
 {
     char value[META_VALUE_MAX], *rest = value;
-    *out = (struct restore_loss){0};
+    *out = (struct restore_loss){};
     if (!store_meta_get(store, META_RESTORE_LOSS, value, sizeof value)) {
         return false;
     }
@@ -58,7 +58,7 @@ enum status journal_copy_write(struct store *store, const struct offsite_report 
 static instant read_time(struct store *store, const char *key)
 {
     char value[META_VALUE_MAX];
-    return store_meta_get(store, key, value, sizeof value) ? strtoll(value, NULL, 10) : 0;
+    return store_meta_get(store, key, value, sizeof value) ? strtoll(value, nullptr, 10) : 0;
 }
 
 bool backup_lacks_keys(struct store *store)

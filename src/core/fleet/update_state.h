@@ -3,8 +3,6 @@
 #ifndef CORE_FLEET_UPDATE_STATE_H
 #define CORE_FLEET_UPDATE_STATE_H
 
-#include <stdbool.h>
-
 #define UPDATE_STATE_LIST(X)                                                                       \
     X(OFFERED, "offered")                                                                          \
     X(FETCHING, "fetching")                                                                        \

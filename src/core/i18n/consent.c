@@ -3,7 +3,7 @@
 #include "core/i18n/msg/privacy.h"
 #include "core/i18n/msg/riders.h"
 
-enum { YEAR_DAYS = 365 };
+constexpr int YEAR_DAYS = 365;
 
 /* Each `who` says what core/domain/member.c and core/staff/complaint.c allow. */
 static const struct {
@@ -44,7 +44,7 @@ static const char *word_provider(unsigned providers, enum lang lang, struct aren
 {
     enum msg name = name_providers(providers);
     return providers != 0 ? text_fmt(arena, lang, MSG_CONSENT_PROVIDER, text_get(lang, name))
-                          : NULL;
+                          : nullptr;
 }
 
 struct consent_words consent_word(const struct consent_facts *facts, enum lang lang,
@@ -58,7 +58,7 @@ struct consent_words consent_word(const struct consent_facts *facts, enum lang l
         .kept = text_fmt(arena, lang, subjects[facts->subject].kept, text_number(arena, time)),
         .withdrawal = text_get(lang, MSG_CONSENT_WITHDRAWAL),
         .provider = word_provider(facts->providers, lang, arena),
-        .readers = facts->has_readers ? text_get(lang, MSG_CONSENT_READERS) : NULL};
+        .readers = facts->has_readers ? text_get(lang, MSG_CONSENT_READERS) : nullptr};
 }
 
 const char *consent_join(const char *const *sentences, size_t n, enum lang lang,
@@ -66,7 +66,7 @@ const char *consent_join(const char *const *sentences, size_t n, enum lang lang,
 {
     const char *all = "";
     for (size_t i = 0; i < n; i++) {
-        if (sentences[i] != NULL) {
+        if (sentences[i] != nullptr) {
             const char *space = lang == LANG_EN && all[0] != '\0' ? " " : "";
             all = arena_printf(arena, "%s%s%s", all, space, sentences[i]);
         }

@@ -3,8 +3,6 @@
 #ifndef CORE_I18N_CONSENT_H
 #define CORE_I18N_CONSENT_H
 
-#include <stdbool.h>
-
 #include "core/i18n/text.h"
 
 /* The subject decides which staff may read the data, and from when its days are counted. */

@@ -9,8 +9,8 @@
 static inline const char *helped_event_words(struct arena *arena, enum lang lang, const char *kind,
                                              const char *helper)
 {
-    const char *words = helper[0] != '\0' ? text_word(lang, "helped_event", kind) : NULL;
-    return words != NULL ? text_fmt(arena, lang, MSG_EVENT_HELPED, words, helper) : NULL;
+    const char *words = helper[0] != '\0' ? text_word(lang, "helped_event", kind) : nullptr;
+    return words != nullptr ? text_fmt(arena, lang, MSG_EVENT_HELPED, words, helper) : nullptr;
 }
 
 #endif

@@ -36,7 +36,7 @@ static const char *say_spans(struct arena *arena, enum lang lang, const struct o
 
 const char *opening_say_day(struct arena *arena, enum lang lang, const struct opening_day *day)
 {
-    return day->n > 0 ? say_spans(arena, lang, day) : NULL;
+    return day->n > 0 ? say_spans(arena, lang, day) : nullptr;
 }
 
 /* Chinese says 周 only once in a list of single days. */

@@ -24,7 +24,7 @@ struct passed_words passed_say(struct arena *arena, enum lang lang, enum passed 
     struct passed_words words = {
         text_fmt(arena, lang, title,
                  party[0] != '\0' ? party : text_get(lang, MSG_PASSED_SOMEBODY)),
-        passed == PASSED_FINISHED ? text_get(lang, MSG_PASSED_TOLD_TO_CONFIRM) : NULL};
+        passed == PASSED_FINISHED ? text_get(lang, MSG_PASSED_TOLD_TO_CONFIRM) : nullptr};
     if (passed == PASSED_ACCEPTED && comes_at != 0) {
         words.line =
             text_fmt(arena, lang, comes_at < now ? MSG_PASSED_TOLD_MISSED : MSG_PASSED_TOLD_COMES,
@@ -60,7 +60,7 @@ const char *request_say(enum lang lang, const struct request_status *status,
     const char *words =
         text_word(lang, to == TOLD_STAFF ? "counter_state" : "request_state",
                   is_to_take ? request_state_word(state) : request_told_word(status));
-    return words != NULL ? words : "";
+    return words != nullptr ? words : "";
 }
 
 const char *request_say_move(enum lang lang, const struct request_status *status, enum op_kind kind)

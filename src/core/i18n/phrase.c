@@ -17,7 +17,7 @@ const char *phrase_fill(struct arena *arena, enum lang lang, enum msg msg, const
                         const char *second)
 {
     const char *rest = phrase_get(lang, msg), *filled = "";
-    for (const char *hole; (hole = strchr(rest, '{')) != NULL; rest = hole + strlen("{1}")) {
+    for (const char *hole; (hole = strchr(rest, '{')) != nullptr; rest = hole + strlen("{1}")) {
         filled = arena_printf(arena, "%s%.*s%s", filled, (int)(hole - rest), rest,
                               hole[1] == '1' ? first : second);
     }

@@ -5,7 +5,6 @@
 #ifndef CORE_I18N_PHRASE_H
 #define CORE_I18N_PHRASE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/arena.h"

@@ -4,7 +4,7 @@
 #include "core/i18n/phrase.h"
 
 /* In UTF-8, the characters below this byte are Latin letters, digits and signs. */
-enum { LATIN_END = 0xCA };
+constexpr int LATIN_END = 0xCA;
 
 struct name_title titled_name_place(const char *name, const char *title)
 {

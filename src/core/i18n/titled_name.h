@@ -3,8 +3,6 @@
 #ifndef CORE_I18N_TITLED_NAME_H
 #define CORE_I18N_TITLED_NAME_H
 
-#include <stdbool.h>
-
 #include "base/arena.h"
 #include "base/lang.h"
 

@@ -35,15 +35,15 @@ size_t word_list_measure_end(enum msg list, const char *text)
 
 const char *word_list_find(enum msg list, const char *text)
 {
-    const char *first = NULL;
+    const char *first = nullptr;
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
         for (const char *word = text_get(lang, list); *word != '\0'; word += *word == '|') {
             size_t len = strcspn(word, "|");
             const char *at = strchr(text, word[0]);
-            while (at != NULL && strncmp(at, word, len) != 0) {
+            while (at != nullptr && strncmp(at, word, len) != 0) {
                 at = strchr(at + 1, word[0]);
             }
-            first = at != NULL && (first == NULL || at < first) ? at : first;
+            first = at != nullptr && (first == nullptr || at < first) ? at : first;
             word += len;
         }
     }

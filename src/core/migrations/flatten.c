@@ -18,14 +18,15 @@ static void print_string(const char *text)
 int main(void)
 {
     char why[256] = "";
-    struct db *db = NULL;
+    struct db *db = nullptr;
     if (db_open(&(struct db_options){.path = ":memory:"}, &db, why, sizeof why) != OK) {
         (void)fprintf(stderr, "%s\n", why);
         return EXIT_FAILURE;
     }
     db_set_batch(db, true);
     for (int from = 0; from < migrations_len; from++) {
-        for (int part = 0; part < MIGRATION_PARTS_MAX && migrations[from][part] != NULL; part++) {
+        for (int part = 0; part < MIGRATION_PARTS_MAX && migrations[from][part] != nullptr;
+             part++) {
             db_script(db, migrations[from][part]);
         }
     }

@@ -11,12 +11,12 @@
 #include "core/pages/steps.h"
 #include "core/parse/moment.h"
 
-enum { NUMBER_MOST = 9, PHONE_MOST = 12, CODE_MOST = 64 };
+constexpr int NUMBER_MOST = 9, PHONE_MOST = 12, CODE_MOST = 64;
 
 bool ledger_value_has(const char *value, const char *id)
 {
     size_t len = strlen(id);
-    for (const char *at = value; at != NULL && *at != '\0'; at += *at == ',') {
+    for (const char *at = value; at != nullptr && *at != '\0'; at += *at == ',') {
         size_t span = strcspn(at, ",");
         if (span == len && memcmp(at, id, len) == 0) {
             return true;
@@ -33,7 +33,7 @@ static char *drop(struct arena *arena, const char *text, const char *letters)
     char *kept = arena_strdup(arena, text), *to = kept;
     utf8_tidy_typed(kept);
     for (const char *at = kept; *at != '\0'; at++) {
-        if (strchr(letters, *at) == NULL) {
+        if (strchr(letters, *at) == nullptr) {
             *to++ = *at;
         }
     }
@@ -69,7 +69,7 @@ static void read_text(struct ledger_call *call, struct ledger_field *field, cons
             field->error = say(call, MSG_COUNTER_STUDIO_MOST, field->most);
         }
     }
-    field->value = field->error == NULL ? value : field->value;
+    field->value = field->error == nullptr ? value : field->value;
 }
 
 /* ---- what was chosen ---- */
@@ -92,7 +92,7 @@ static void read_choice(struct ledger_call *call, struct ledger_field *field, co
 {
     field->value = pick_options(call, field, value);
     if (field->kind == LEDGER_FIELD_ONE &&
-        (!str_equal(field->value, value) || strchr(value, ',') != NULL)) {
+        (!str_equal(field->value, value) || strchr(value, ',') != nullptr)) {
         field->value = "";
         field->error = say(call, MSG_FIELDS_GONE_CHOICE);
     }
@@ -137,11 +137,11 @@ static int most_of(const struct ledger_field *field)
 static const char *find_answer(struct ledger_call *call, const struct ledger_field *field)
 {
     const struct ledger_memory *memory = call->memory;
-    if (memory == NULL) {
-        return field->kind != LEDGER_FIELD_SECRET ? kept_answer(call, field) : NULL;
+    if (memory == nullptr) {
+        return field->kind != LEDGER_FIELD_SECRET ? kept_answer(call, field) : nullptr;
     }
-    return memory->answer != NULL ? memory->answer(memory->ctx, call->page.form_subject, field)
-                                  : NULL;
+    return memory->answer != nullptr ? memory->answer(memory->ctx, call->page.form_subject, field)
+                                     : nullptr;
 }
 
 const char *ledger_field(struct ledger_call *call, struct ledger_field wanted)
@@ -150,29 +150,29 @@ const char *ledger_field(struct ledger_call *call, struct ledger_field wanted)
     bool is_choice = wanted.kind == LEDGER_FIELD_ONE || wanted.kind == LEDGER_FIELD_SEVERAL;
     *field = wanted;
     field->name = arena_strdup(call->arena, wanted.name);
-    field->stored = arena_strdup(call->arena, wanted.stored != NULL ? wanted.stored : "");
+    field->stored = arena_strdup(call->arena, wanted.stored != nullptr ? wanted.stored : "");
     field->most = most_of(field);
-    field->error = NULL;
+    field->error = nullptr;
     if (is_choice) {
         copy_options(call, field);
     }
     ledger_keep(call);
     const char *answer = find_answer(call, field);
-    field->is_answered = answer != NULL;
+    field->is_answered = answer != nullptr;
     field->value = field->stored;
     if (is_choice) {
-        read_choice(call, field, answer != NULL ? answer : field->stored);
-    } else if (answer != NULL) {
+        read_choice(call, field, answer != nullptr ? answer : field->stored);
+    } else if (answer != nullptr) {
         read_text(call, field, answer);
     }
-    if (field->error == NULL && field->value[0] == '\0' && !field->is_optional) {
+    if (field->error == nullptr && field->value[0] == '\0' && !field->is_optional) {
         field->error = say(call, is_choice ? MSG_FIELDS_NEEDS_CHOICE : MSG_FIELDS_NEEDS_TEXT);
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_FIELD,
                                            .id = LP(call, "field.%s", field->name),
                                            .label = field->label,
                                            .field = field});
-    return field->error == NULL ? field->value : "";
+    return field->error == nullptr ? field->value : "";
 }
 
 void ledger_field_error(struct ledger_call *call, const char *name, const char *error)
@@ -180,7 +180,7 @@ void ledger_field_error(struct ledger_call *call, const char *name, const char *
     for (size_t i = 0; i < call->page.outline.n; i++) {
         struct outline_part *part = &call->parts[i];
         if (part->kind == OUTLINE_FIELD && str_equal(part->field->name, name) &&
-            part->field->error == NULL) {
+            part->field->error == nullptr) {
             struct ledger_field *field = arena_alloc(call->arena, sizeof *field);
             *field = *part->field;
             field->error = error;
@@ -192,7 +192,7 @@ void ledger_field_error(struct ledger_call *call, const char *name, const char *
 bool ledger_form_is_good(const struct ledger_call *call)
 {
     for (size_t i = 0; i < call->page.outline.n; i++) {
-        if (call->parts[i].kind == OUTLINE_FIELD && call->parts[i].field->error != NULL) {
+        if (call->parts[i].kind == OUTLINE_FIELD && call->parts[i].field->error != nullptr) {
             return false;
         }
     }
@@ -208,7 +208,7 @@ void ledger_submit(struct ledger_call *call, const char *id, const char *label,
     }
     ledger_add(call, (struct outline_part){.kind = is_first ? OUTLINE_MAIN : OUTLINE_TOOL,
                                            .id = id,
-                                           .icon = is_first ? "check" : NULL,
+                                           .icon = is_first ? "check" : nullptr,
                                            .label = label,
                                            .deed = deed,
                                            .submits = true});

@@ -18,8 +18,8 @@ enum {
 const char *kept_name(struct ledger_call *call, const char *name)
 {
     const char *form = call->page.form_subject;
-    if (form == NULL) {
-        form = call->page.bare_path != NULL ? call->page.bare_path : call->page.path;
+    if (form == nullptr) {
+        form = call->page.bare_path != nullptr ? call->page.bare_path : call->page.path;
     }
     uint64_t hash = hash_word(hash_part(hash_part(HASH_BEGIN, form), name), 0);
     return LP(call, "f%012" PRIx64, hash >> 16);
@@ -32,7 +32,7 @@ const char *kept_text(struct ledger_call *call, const char *name)
             return arena_strdup(call->arena, call->place->typed[i].text);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool kept_has_room(struct ledger_call *call, const char *name, int most)
@@ -81,22 +81,22 @@ const char *kept_answer(struct ledger_call *call, const struct ledger_field *fie
     if (!is_choice(field)) {
         return kept_text(call, kept_name(call, field->name));
     }
-    const char *tokens = call->steps->tokens, *value = NULL;
+    const char *tokens = call->steps->tokens, *value = nullptr;
     for (size_t i = 0; i < field->options_len; i++) {
         const char *id = field->options[i].id;
         if (has_token(tokens, field->name, id)) {
-            value = value != NULL ? LP(call, "%s,%s", value, id) : id;
+            value = value != nullptr ? LP(call, "%s,%s", value, id) : id;
         }
     }
-    return value == NULL && has_token(tokens, field->name, "") ? "" : value;
+    return value == nullptr && has_token(tokens, field->name, "") ? "" : value;
 }
 
 const char *kept_path(struct ledger_call *call, const struct outline *form, const char *base,
                       enum form_move move, const struct ledger_field *to,
                       const struct ledger_field *changed, const char *value)
 {
-    SCOPED_BUF path = {0};
-    buf_printf(&path, "%s" STEP_FORM "%c-%s-", base, (char)move, to != NULL ? to->name : "");
+    SCOPED_BUF path = {};
+    buf_printf(&path, "%s" STEP_FORM "%c-%s-", base, (char)move, to != nullptr ? to->name : "");
     for (size_t i = 0; i < form->n; i++) {
         const struct ledger_field *field = form->parts[i].field;
         if (form->parts[i].kind != OUTLINE_FIELD || !is_choice(field) ||
@@ -104,10 +104,10 @@ const char *kept_path(struct ledger_call *call, const struct outline *form, cons
             continue;
         }
         for (char *id = arena_strdup(call->arena, field == changed ? value : field->value), *next;
-             id != NULL; id = next) {
+             id != nullptr; id = next) {
             char token[TOKEN_LEN + 1];
             next = strchr(id, ',');
-            if (next != NULL) {
+            if (next != nullptr) {
                 *next++ = '\0';
             }
             make_token(field->name, id, token);

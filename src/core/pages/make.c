@@ -48,22 +48,22 @@ static bool begin(struct ledger_call *call, const struct ledger_asker *asker,
     for (size_t i = 0; i < LEDGER_ARGS_MAX; i++) {
         call->args[i] = "";
     }
-    if (catalogue == NULL || catalogue->stations_len == 0) {
+    if (catalogue == nullptr || catalogue->stations_len == 0) {
         return false;
     }
     if (asker->member->station[0] != '\0') {
         station = asker->member->station;
-    } else if (catalogue_find_station(catalogue, station) == NULL) {
+    } else if (catalogue_find_station(catalogue, station) == nullptr) {
         station = station_find_oldest(asker->store, catalogue)->id;
     }
     call->station = call->page.station = arena_strdup(arena, station);
-    return catalogue_find_station(catalogue, station) != NULL;
+    return catalogue_find_station(catalogue, station) != nullptr;
 }
 
 static void show_all(struct ledger_call *call)
 {
     const struct catalogue *catalogue = call->catalogue;
-    bool has_choice = call->member->station[0] == '\0' && call->keys != NULL;
+    bool has_choice = call->member->station[0] == '\0' && call->keys != nullptr;
     for (size_t i = 0; has_choice && catalogue->stations_len > 1 && i < catalogue->stations_len;
          i++) {
         const struct station *station = &catalogue->stations[i];
@@ -75,8 +75,8 @@ static void show_all(struct ledger_call *call)
                                                                             : OUTLINE_PLAIN,
                              .go = LP(call, LEDGER_AT_STATION "%s", station->id)});
     }
-    for (const struct mechanism *const *one = call->store->mechanisms; *one != NULL; one++) {
-        if ((*one)->ledger != NULL) {
+    for (const struct mechanism *const *one = call->store->mechanisms; *one != nullptr; one++) {
+        if ((*one)->ledger != nullptr) {
             (*one)->ledger->offer(call);
         }
     }
@@ -85,7 +85,7 @@ static void show_all(struct ledger_call *call)
 static const char *above(const char *path, struct arena *arena)
 {
     const char *last = strrchr(path, '/');
-    return arena_strndup(arena, path, last != NULL ? (size_t)(last - path) : 0);
+    return arena_strndup(arena, path, last != nullptr ? (size_t)(last - path) : 0);
 }
 
 static void add_row(struct ledger_call *call, const char *id, enum msg label, const char *go)
@@ -111,7 +111,7 @@ static bool turn_away_unconfirmed(struct ledger_call *call, const char *path)
         }
     }
     call->page.path = UNCONFIRMED_PAGE;
-    ledger_title(call, say(call, MSG_UNCONFIRMED_TITLE), NULL);
+    ledger_title(call, say(call, MSG_UNCONFIRMED_TITLE), nullptr);
     ledger_note(call, OUTLINE_CAUTION, say(call, MSG_UNCONFIRMED_WHY),
                 say(call, MSG_UNCONFIRMED_DO));
     add_row(call, "unconfirmed.alarms", MSG_UNCONFIRMED_ALARMS, RINGING_LEDGER);
@@ -123,14 +123,14 @@ static bool show_one(struct ledger_call *call, const char *path)
 {
     char *step = arena_strdup(call->arena, path);
     const char *word = step;
-    for (size_t i = 0; i < LEDGER_ARGS_MAX && (step = strchr(step, '/')) != NULL; i++) {
+    for (size_t i = 0; i < LEDGER_ARGS_MAX && (step = strchr(step, '/')) != nullptr; i++) {
         *step++ = '\0';
         call->args[i] = step;
     }
     call->page.path = path;
     call->page.up = above(path, call->arena);
-    for (const struct mechanism *const *one = call->store->mechanisms; *one != NULL; one++) {
-        if ((*one)->ledger != NULL && str_equal((*one)->ledger->word, word)) {
+    for (const struct mechanism *const *one = call->store->mechanisms; *one != nullptr; one++) {
+        if ((*one)->ledger != nullptr && str_equal((*one)->ledger->word, word)) {
             return (*one)->ledger->show(call);
         }
     }
@@ -140,7 +140,7 @@ static bool show_one(struct ledger_call *call, const char *path)
 /* Paging cannot help with too many columns, or with one part that is too large. */
 static void end_cut(struct ledger_call *call)
 {
-    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_LEDGER_TOO_MANY), NULL);
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_LEDGER_TOO_MANY), nullptr);
 }
 
 static void end_paper(struct ledger_call *call)
@@ -153,7 +153,7 @@ static void end_paper(struct ledger_call *call)
 
 static void cut_to_steps(char *path, size_t most)
 {
-    for (char *at = path; (at = strchr(at, '/')) != NULL; at++) {
+    for (char *at = path; (at = strchr(at, '/')) != nullptr; at++) {
         if (--most == 0) {
             *at = '\0';
             return;
@@ -180,8 +180,8 @@ static void make(struct ledger_call *call, const struct ledger_asker *asker,
     bool is_unconfirmed = unconfirmed_is(asker->store, asker->member);
     while (begin(call, asker, place, station, arena)) {
         call->memory = memory;
-        call->is_browser = memory != NULL;
-        call->is_export = memory != NULL && memory->is_export;
+        call->is_browser = memory != nullptr;
+        call->is_export = memory != nullptr && memory->is_export;
         *call->steps = steps;
         if (is_unconfirmed && turn_away_unconfirmed(call, path)) {
             return;
@@ -190,7 +190,7 @@ static void make(struct ledger_call *call, const struct ledger_asker *asker,
             show_all(call);
         } else if (!show_one(call, path)) {
             char *last = strrchr(path, '/');
-            *(last != NULL ? last : path) = '\0';
+            *(last != nullptr ? last : path) = '\0';
             arena_rewind(arena, mark);
             steps = steps_none();
             continue;
@@ -223,26 +223,26 @@ struct ledger_page ledger_make_with(const struct ledger_asker *asker,
 struct ledger_page ledger_make(const struct ledger_asker *asker, const struct ledger_place *place,
                                struct arena *arena)
 {
-    return ledger_make_with(asker, place, NULL, arena);
+    return ledger_make_with(asker, place, nullptr, arena);
 }
 
 void ledger_answer(const struct ledger_asker *asker, const json_t *question, struct access *access,
                    struct buf *out)
 {
-    SCOPED_SECRET_ARENA arena = {0};
+    SCOPED_SECRET_ARENA arena = {};
     struct ledger_call call;
     struct ledger_place *place = arena_alloc(&arena, sizeof *place);
     ledger_place_take(question, place);
-    make(&call, asker, place, NULL, &arena);
+    make(&call, asker, place, nullptr, &arena);
     privacy_describe_reading(&call.page, asker->member, access);
-    if (asker->keys != NULL) {
+    if (asker->keys != nullptr) {
         privacy_describe_refusal(asker->store, &call.page, asker->member, place->path, access);
     }
     privacy_move_title(&call);
     buf_puts(out, "{\"page\":");
     while (!ledger_page_put(&call.page, out)) {
         if (call.page.outline.n <= 2) {
-            call.page.paper.title = NULL;
+            call.page.paper.title = nullptr;
         }
         size_t all = call.page.outline.n;
         call.page.outline.n /= 3;
@@ -262,7 +262,7 @@ void ledger_answer(const struct ledger_asker *asker, const json_t *question, str
 
 bool ledger_reminder_sounds(const struct outline_part *part)
 {
-    return part->tone == OUTLINE_WRONG && part->go != NULL &&
+    return part->tone == OUTLINE_WRONG && part->go != nullptr &&
            (part->state == OUTLINE_CHOSEN || part->mark == OUTLINE_YELLOW);
 }
 
@@ -276,7 +276,7 @@ static void gather_reminders(struct ledger_call *call, const struct ledger_asker
     }
     for (const struct mechanism *const *one = asker->store->mechanisms; is_there && *one; one++) {
         const struct ledger *ledger = (*one)->ledger;
-        if (ledger == NULL || ledger->remind == NULL) {
+        if (ledger == nullptr || ledger->remind == nullptr) {
             continue;
         }
         if (str_equal(ledger->word, RINGING_LEDGER)) {
@@ -315,7 +315,7 @@ static size_t move_forward(struct ledger_call *call, size_t first, bool only_sou
 
 void ledger_put_reminders(const struct ledger_asker *asker, const char *station, struct buf *out)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct ledger_call call;
     gather_reminders(&call, asker, station, false, &arena);
     if (call.page.outline.n > LEDGER_REMINDERS_MAX) {

@@ -21,7 +21,7 @@ struct size {
 /* As a member of a JSON object, with its name and a few escapes. */
 static size_t bytes_of(const char *text)
 {
-    return text != NULL ? strlen(text) + strlen(text) / 8 + 10 : 0;
+    return text != nullptr ? strlen(text) + strlen(text) / 8 + 10 : 0;
 }
 
 static bool belongs_to_row(const struct outline_part *part)
@@ -43,7 +43,7 @@ static void add_size(struct size *size, const struct outline_part *part, bool is
     size->parts += !is_cell;
     size->bytes += 40 + bytes_of(part->id) + bytes_of(part->label) + bytes_of(part->line) +
                    bytes_of(part->icon) + bytes_of(part->tag) + bytes_of(part->go);
-    if (deed != NULL) {
+    if (deed != nullptr) {
         size->bytes += 40 + bytes_of(deed->body) + bytes_of(deed->personal) + bytes_of(deed->then) +
                        bytes_of(deed->said);
     }
@@ -154,8 +154,8 @@ static void set_pager(struct ledger_call *call, size_t index, size_t count)
     call->page.pager =
         (struct ledger_pager){.index = index,
                               .count = count,
-                              .previous = index > 0 ? path_of(call, index - 1) : NULL,
-                              .next = index + 1 < count ? path_of(call, index + 1) : NULL};
+                              .previous = index > 0 ? path_of(call, index - 1) : nullptr,
+                              .next = index + 1 < count ? path_of(call, index + 1) : nullptr};
     call->page.path = path_of(call, index);
 }
 

@@ -8,30 +8,30 @@
 #include "core/pages/table.h"
 #include "lib/db/db.h"
 
-enum { ID_LEN = 2 * OP_ID_SIZE };
-_Static_assert((int)LEDGER_WINDOW_ROWS <= (int)ACCESS_SHOWN_MAX, "a reading names a whole page");
+constexpr int ID_LEN = 2 * OP_ID_SIZE;
+static_assert((int)LEDGER_WINDOW_ROWS <= (int)ACCESS_SHOWN_MAX, "a reading names a whole page");
 
 /* The id of the person or household that a row or a button leads to, as a step of its path; else
  * NULL. */
 static const char *find_subject(const struct outline_part *part)
 {
     const struct ledger_deed *deed = part->deed;
-    const char *step = deed != NULL ? deed->then : part->go;
+    const char *step = deed != nullptr ? deed->then : part->go;
     bool is_person =
         part->is_personal && (part->kind == OUTLINE_ROW || part->kind == OUTLINE_BUTTON);
-    while (is_person && step != NULL && (step = strchr(step, '/')) != NULL) {
+    while (is_person && step != nullptr && (step = strchr(step, '/')) != nullptr) {
         if (strspn(++step, "0123456789abcdef") == ID_LEN) {
             return step;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool is_listed(const struct access_shown *shown, const char *step)
 {
     char id[ID_LEN + 1];
     (void)snprintf(id, sizeof id, "%.*s", ID_LEN, step);
-    return strstr(shown->ids, id) != NULL;
+    return strstr(shown->ids, id) != nullptr;
 }
 
 void privacy_describe_reading(const struct ledger_page *page, const struct member *member,
@@ -43,7 +43,7 @@ void privacy_describe_reading(const struct ledger_page *page, const struct membe
     struct access_shown shown = {.n = 0};
     for (size_t i = 0; i < page->outline.n; i++) {
         const char *id = find_subject(&page->outline.parts[i]);
-        if (id != NULL && !is_listed(&shown, id)) {
+        if (id != nullptr && !is_listed(&shown, id)) {
             access_add_shown(&shown, id);
         }
     }
@@ -51,7 +51,7 @@ void privacy_describe_reading(const struct ledger_page *page, const struct membe
     char path[2 * LEDGER_PATH_SIZE];
     const char *step = strstr(page->path, STEP_FORM);
     (void)snprintf(path, sizeof path, "%.*s",
-                   (int)(step != NULL ? (size_t)(step - page->path) : strlen(page->path)),
+                   (int)(step != nullptr ? (size_t)(step - page->path) : strlen(page->path)),
                    page->path);
     access_describe_reading(member->id, page->station, path, &shown, out);
 }
@@ -68,7 +68,7 @@ static bool is_closed_to(struct store *store, const struct member *member, const
     struct right_matter matter = {.is_of_station = member->station[0] == '\0' ||
                                                    str_equal(member->station, query_text(query, 0)),
                                   .is_of_own_grid =
-                                      estate != NULL && member_has_grid(member, estate->grid)};
+                                      estate != nullptr && member_has_grid(member, estate->grid)};
     query_end(query);
     return !member_may(member->role, RIGHT_CARE, &matter);
 }
@@ -78,12 +78,12 @@ void privacy_describe_refusal(struct store *store, const struct ledger_page *pag
 {
     char path[sizeof "resident/" + ID_LEN];
     const char *id = path + strlen("resident/");
-    for (const char *step = asked; (step = strchr(step, '/')) != NULL;) {
+    for (const char *step = asked; (step = strchr(step, '/')) != nullptr;) {
         if (strspn(++step, "0123456789abcdef") != ID_LEN) {
             continue;
         }
         (void)snprintf(path, sizeof path, "resident/%.*s", ID_LEN, step);
-        if (strstr(page->path, id) == NULL && is_closed_to(store, member, id)) {
+        if (strstr(page->path, id) == nullptr && is_closed_to(store, member, id)) {
             access_describe_refusal(member, path, out);
             return;
         }
@@ -101,7 +101,7 @@ void privacy_set_title(struct ledger_call *call, const char *title, const char *
 void privacy_move_title(struct ledger_call *call)
 {
     struct outline *outline = &call->page.outline;
-    if (call->personal_title == NULL || outline->title != call->personal_title) {
+    if (call->personal_title == nullptr || outline->title != call->personal_title) {
         return;
     }
     /* The spare part is for the note that a page was cut. */

@@ -9,7 +9,7 @@
 #include "core/pages/steps.h"
 #include "core/pages/table.h"
 
-enum { DATE_DIGITS = 8, TIME_DIGITS = 4, ROOM_FOR_PAGE_STEP = 8 };
+constexpr int DATE_DIGITS = 8, TIME_DIGITS = 4, ROOM_FOR_PAGE_STEP = 8;
 
 /* The form as the feature made it. */
 struct asking {
@@ -26,13 +26,13 @@ static bool is_choice(const struct ledger_field *field)
 static const struct ledger_field *field_at(const struct outline *form, size_t i)
 {
     const struct outline_part *part = &form->parts[i];
-    return part->kind == OUTLINE_FIELD && !part->is_for_browser ? part->field : NULL;
+    return part->kind == OUTLINE_FIELD && !part->is_for_browser ? part->field : nullptr;
 }
 
 static const char *lead_to(const struct asking *asking, enum form_move move,
                            const struct ledger_field *to)
 {
-    return kept_path(asking->call, &asking->form, asking->base, move, to, NULL, NULL);
+    return kept_path(asking->call, &asking->form, asking->base, move, to, nullptr, nullptr);
 }
 
 static bool can_ask(struct ledger_call *call, const struct ledger_field *field)
@@ -51,7 +51,7 @@ static bool is_prompted(const struct asking *asking, const struct ledger_field *
     bool is_wanted = field->is_prompted;
     for (size_t i = 0; i < asking->form.n; i++) {
         const struct ledger_field *one = field_at(&asking->form, i);
-        is_wanted = is_wanted && (one == NULL || one->is_default || one->stored[0] == '\0');
+        is_wanted = is_wanted && (one == nullptr || one->is_default || one->stored[0] == '\0');
     }
     return field->stored[0] == '\0' && (!field->is_optional || is_wanted);
 }
@@ -60,27 +60,27 @@ static const struct ledger_field *find_due(const struct asking *asking)
 {
     for (size_t i = 0; i < asking->form.n; i++) {
         const struct ledger_field *field = field_at(&asking->form, i);
-        if (field != NULL &&
-            (field->error != NULL || (is_prompted(asking, field) && !field->is_answered)) &&
+        if (field != nullptr &&
+            (field->error != nullptr || (is_prompted(asking, field) && !field->is_answered)) &&
             can_ask(asking->call, field)) {
             return field;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* The path of the last question that was asked before `next`, which may be NULL. */
 static const char *lead_back(const struct asking *asking, const struct ledger_field *next)
 {
-    const struct ledger_field *last = NULL;
+    const struct ledger_field *last = nullptr;
     for (size_t i = 0; i < asking->form.n; i++) {
         const struct ledger_field *field = field_at(&asking->form, i);
-        if (field != NULL && field == next) {
+        if (field != nullptr && field == next) {
             break;
         }
-        last = field != NULL && is_prompted(asking, field) && field->is_answered ? field : last;
+        last = field != nullptr && is_prompted(asking, field) && field->is_answered ? field : last;
     }
-    return last != NULL ? lead_to(asking, FORM_BACK, last) : asking->call->page.up;
+    return last != nullptr ? lead_to(asking, FORM_BACK, last) : asking->call->page.up;
 }
 
 /* ---- one question ---- */
@@ -93,7 +93,7 @@ static void begin_question(struct ledger_call *call, const char *title, const ch
     ledger_keep(call);
     call->page.path = path;
     call->page.up = up;
-    call->page.paper.title = NULL;
+    call->page.paper.title = nullptr;
     call->steps->has_window = false;
 }
 
@@ -110,7 +110,7 @@ static void add_option(struct ledger_call *call, const struct ledger_field *fiel
     if (option->is_disabled || !fits) {
         state = OUTLINE_DISABLED;
     }
-    const char *tag = NULL;
+    const char *tag = nullptr;
     if (is_tick) {
         tag = say(call, is_chosen ? MSG_FORM_YES : MSG_FORM_NO);
     }
@@ -155,10 +155,10 @@ static void ask_choice(const struct asking *asking, const struct ledger_field *f
     for (size_t i = 0; i < field->options_len; i++) {
         add_option(call, field, i,
                    kept_path(call, &asking->form, asking->base, is_several ? move : FORM_NEXT,
-                             is_several ? field : NULL, field,
+                             is_several ? field : nullptr, field,
                              is_several ? toggle(call, field, i) : field->options[i].id));
     }
-    const char *on = kept_path(call, &asking->form, asking->base, FORM_NEXT, NULL, field,
+    const char *on = kept_path(call, &asking->form, asking->base, FORM_NEXT, nullptr, field,
                                is_several ? field->value : "");
     if (is_several) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
@@ -204,7 +204,7 @@ static void ask_text(const struct asking *asking, const struct ledger_field *fie
                                  .text = field->value,
                                  .most = field->most,
                                  .is_optional = field->is_optional,
-                                 .then = lead_to(asking, FORM_NEXT, NULL)};
+                                 .then = lead_to(asking, FORM_NEXT, nullptr)};
     if (field->kind == LEDGER_FIELD_DATE || field->kind == LEDGER_FIELD_TIME) {
         bool is_date = field->kind == LEDGER_FIELD_DATE;
         input.kind = LEDGER_NUMBER;
@@ -223,14 +223,14 @@ static void ask_field(const struct asking *asking, const struct ledger_field *fi
 {
     struct ledger_call *call = asking->call;
     /* That something is still missing is no news when it is first asked for. */
-    bool is_wrong = field->error != NULL && (field->is_answered || field->stored[0] != '\0');
+    bool is_wrong = field->error != nullptr && (field->is_answered || field->stored[0] != '\0');
     /* A wrong answer may have to be mended in another field. */
     if (move == FORM_NEXT) {
         move = is_wrong ? FORM_EDIT : FORM_BACK;
     }
     const char *up =
-        move == FORM_EDIT ? lead_to(asking, FORM_ANSWERS, NULL) : lead_back(asking, field);
-    const char *line = field->hint == NULL && field->is_optional && !is_choice(field)
+        move == FORM_EDIT ? lead_to(asking, FORM_ANSWERS, nullptr) : lead_back(asking, field);
+    const char *line = field->hint == nullptr && field->is_optional && !is_choice(field)
                            ? say(call, MSG_FIELDS_OPTIONAL)
                            : field->hint;
     begin_question(call, field->label, line, lead_to(asking, move, field), up);
@@ -250,7 +250,7 @@ static void ask_filter(struct ledger_call *call, const struct ledger_field *fiel
 {
     const char *list = call->page.path, *bare = call->page.bare_path;
     if (!is_choice(field)) {
-        begin_question(call, field->label, NULL, LP(call, "%s" STEP_SEARCH, list), list);
+        begin_question(call, field->label, nullptr, LP(call, "%s" STEP_SEARCH, list), list);
         call->page.input = (struct ledger_input){.kind = LEDGER_TEXT,
                                                  .name = field->name,
                                                  .text = field->value,
@@ -259,7 +259,7 @@ static void ask_filter(struct ledger_call *call, const struct ledger_field *fiel
                                                  .then = list};
         return;
     }
-    begin_question(call, field->label, NULL, LP(call, "%s" STEP_CHOOSE "%s", list, field->name),
+    begin_question(call, field->label, nullptr, LP(call, "%s" STEP_CHOOSE "%s", list, field->name),
                    list);
     add_none(call, field, field->hint, field->value[0] == '\0',
              ledger_filtered(call, bare, field->name, ""));
@@ -274,22 +274,22 @@ bool questions_ask(struct ledger_call *call)
     struct asking asking = {call, call->page.outline, call->page.path};
     for (size_t i = 0; i < asking.form.n; i++) {
         const struct ledger_field *field = asking.form.parts[i].field;
-        if (asking.form.parts[i].kind == OUTLINE_FILTER && steps->chosen_filter != NULL &&
+        if (asking.form.parts[i].kind == OUTLINE_FILTER && steps->chosen_filter != nullptr &&
             str_equal(steps->chosen_filter, is_choice(field) ? field->name : "")) {
             ask_filter(call, field);
             return true;
         }
-        if (field_at(&asking.form, i) != NULL && str_equal(field->name, steps->field) &&
+        if (field_at(&asking.form, i) != nullptr && str_equal(field->name, steps->field) &&
             (steps->move == FORM_EDIT || steps->move == FORM_BACK) && can_ask(call, field)) {
             ask_field(&asking, field, steps->move);
             return true;
         }
     }
-    const struct ledger_field *due = steps->move != FORM_ANSWERS ? find_due(&asking) : NULL;
-    if (due != NULL) {
+    const struct ledger_field *due = steps->move != FORM_ANSWERS ? find_due(&asking) : nullptr;
+    if (due != nullptr) {
         ask_field(&asking, due, FORM_NEXT);
     }
-    return due != NULL;
+    return due != nullptr;
 }
 
 /* ---- the answers ---- */
@@ -318,14 +318,14 @@ static void turn_field(const struct asking *asking, struct outline_part *part)
                                                     : say(call, MSG_FIELDS_KIOSK_FULL);
     }
     part->kind = OUTLINE_ROW;
-    part->is_personal = value[0] != '\0' || field->error != NULL;
-    part->icon = field->error != NULL ? "alert" : NULL;
-    if (remark == NULL) {
+    part->is_personal = value[0] != '\0' || field->error != nullptr;
+    part->icon = field->error != nullptr ? "alert" : nullptr;
+    if (remark == nullptr) {
         part->line = value[0] != '\0' ? value : say(call, MSG_FIELDS_EMPTY);
     } else {
         part->line = value[0] == '\0' ? remark : LP(call, "%s \xc2\xb7 %s", value, remark);
     }
-    part->go = is_open ? lead_to(asking, FORM_EDIT, field) : NULL;
+    part->go = is_open ? lead_to(asking, FORM_EDIT, field) : nullptr;
 }
 
 static void turn_filter(struct ledger_call *call, struct outline_part *part)
@@ -349,17 +349,19 @@ static void turn_submit(const struct asking *asking, struct outline_part *part, 
 {
     const struct ledger_deed *deed = part->deed;
     if (!is_good) {
-        part->deed = NULL;
-        part->go = find_due(asking) != NULL ? lead_to(asking, FORM_NEXT, NULL) : NULL;
-    } else if (part->go != NULL) {
-        part->go = kept_path(asking->call, &asking->form, part->go, FORM_NEXT, NULL, NULL, NULL);
-    } else if (deed != NULL && deed->then == NULL) { /* The next form begins without choices. */
+        part->deed = nullptr;
+        part->go = find_due(asking) != nullptr ? lead_to(asking, FORM_NEXT, nullptr) : nullptr;
+    } else if (part->go != nullptr) {
+        part->go =
+            kept_path(asking->call, &asking->form, part->go, FORM_NEXT, nullptr, nullptr, nullptr);
+    } else if (deed != nullptr &&
+               deed->then == nullptr) { /* The next form begins without choices. */
         struct ledger_deed *copy = arena_alloc(asking->call->arena, sizeof *copy);
         *copy = *deed;
         copy->then = asking->base;
         part->deed = copy;
     }
-    part->state = part->go == NULL && part->deed == NULL ? OUTLINE_DISABLED : part->state;
+    part->state = part->go == nullptr && part->deed == nullptr ? OUTLINE_DISABLED : part->state;
 }
 
 void questions_sum_up(struct ledger_call *call)
@@ -379,7 +381,7 @@ void questions_sum_up(struct ledger_call *call)
         ledger_add(call, part);
     }
     if (has_field) {
-        call->page.up = lead_back(&asking, NULL);
-        call->page.path = lead_to(&asking, FORM_ANSWERS, NULL);
+        call->page.up = lead_back(&asking, nullptr);
+        call->page.path = lead_to(&asking, FORM_ANSWERS, nullptr);
     }
 }

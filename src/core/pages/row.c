@@ -17,7 +17,7 @@ void row_add(struct ledger_call *call, struct outline_part row, const char *cons
         return;
     }
     struct outline_part last = {.kind = OUTLINE_VALUE, .tag = row.tag, .tone = row.tone};
-    row.tag = NULL;
+    row.tag = nullptr;
     row.tone = OUTLINE_INFO;
     ledger_add(call, row);
     for (size_t i = 0; i < n; i++) {
@@ -44,13 +44,13 @@ void row_add_doing(struct ledger_call *call, struct outline_part row, enum msg l
     struct outline_part button = {.kind = OUTLINE_BUTTON,
                                   .id = row.id,
                                   .label = say(call, label),
-                                  .icon = label == MSG_ROSTER_UNDO ? "undo" : NULL,
+                                  .icon = label == MSG_ROSTER_UNDO ? "undo" : nullptr,
                                   .undoes = label == MSG_ROSTER_UNDO,
                                   .deed = row.deed};
-    bool has_button = call->is_browser && row.deed != NULL;
+    bool has_button = call->is_browser && row.deed != nullptr;
     if (has_button) {
         row.id = LP(call, "%s.row", row.id);
-        row.deed = NULL;
+        row.deed = nullptr;
     }
     row_add(call, row, values, n);
     if (has_button) {

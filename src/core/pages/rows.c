@@ -6,7 +6,7 @@
 
 static bool is_given(const char *text)
 {
-    return text != NULL && text[0] != '\0';
+    return text != nullptr && text[0] != '\0';
 }
 
 static const char *join(struct ledger_call *call, const char *text, const char *between,
@@ -31,17 +31,17 @@ static bool belongs_to_row(const struct outline_part *part)
 static const char *join_values(struct ledger_call *call, const struct outline_part *parts, size_t n,
                                const struct outline_part *heads, size_t columns)
 {
-    const char *line = NULL;
+    const char *line = nullptr;
     size_t column = 0;
     for (size_t i = 1; i < n && belongs_to_row(&parts[i]); i++) {
         if (parts[i].kind != OUTLINE_VALUE) {
             continue;
         }
         column += column == (size_t)parts[0].column;
-        const struct outline_part *head = column < columns ? &heads[column] : NULL;
+        const struct outline_part *head = column < columns ? &heads[column] : nullptr;
         const char *text =
             join(call, join(call, parts[i].label, " ", parts[i].line), " ", parts[i].tag);
-        if (head != NULL && head->is_number && is_given(text)) {
+        if (head != nullptr && head->is_number && is_given(text)) {
             text = join(call, head->label, " ", text);
         }
         line = parts[i].is_for_browser ? line : join(call, line, " \xc2\xb7 ", text);
@@ -53,8 +53,8 @@ static const char *join_values(struct ledger_call *call, const struct outline_pa
 static void add_part(struct ledger_call *call, struct outline_part part)
 {
     const struct ledger_deed *deed = part.deed;
-    if (deed != NULL && deed->next != NULL) {
-        part.deed = NULL;
+    if (deed != nullptr && deed->next != nullptr) {
+        part.deed = nullptr;
         part.state = OUTLINE_DISABLED;
         part.label = say(call, MSG_FIELDS_AT_PC);
     }
@@ -68,7 +68,7 @@ static size_t add_row(struct ledger_call *call, const struct outline_part *parts
     struct outline_part row = parts[0];
     size_t len = 1;
     bool has_button = false, is_hidden = row.is_for_browser;
-    row.line = row.line != NULL ? row.line : join_values(call, parts, n, heads, columns);
+    row.line = row.line != nullptr ? row.line : join_values(call, parts, n, heads, columns);
     row.column = 0;
     if (!is_hidden) {
         add_part(call, row);
@@ -104,7 +104,7 @@ static size_t add_row(struct ledger_call *call, const struct outline_part *parts
 void rows_flatten(struct ledger_call *call)
 {
     const struct outline all = steps_restart(call);
-    const struct outline_part *heads = NULL;
+    const struct outline_part *heads = nullptr;
     size_t columns = 0;
     for (size_t i = 0, len; i < all.n; i += len) {
         const struct outline_part *part = &all.parts[i];

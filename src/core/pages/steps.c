@@ -5,14 +5,14 @@
 #include "base/str.h"
 #include "core/pages/table.h"
 
-enum { PAGES_MAX = 100000 };
+constexpr int PAGES_MAX = 100000;
 
 /* Cuts off the last step if it begins like this, and returns the rest of it. */
 static char *take_last(char *path, const char *start)
 {
     char *last = strrchr(path, '/');
-    if (last == NULL || !str_starts(last, start)) {
-        return NULL;
+    if (last == nullptr || !str_starts(last, start)) {
+        return nullptr;
     }
     *last = '\0';
     return last + strlen(start);
@@ -22,7 +22,7 @@ static size_t take_page(char *path)
 {
     char *last = strrchr(path, '/');
     int64_t page = 0;
-    if (last == NULL || !str_starts(last, STEP_PAGE) ||
+    if (last == nullptr || !str_starts(last, STEP_PAGE) ||
         !str_to_int(last + strlen(STEP_PAGE), 1, PAGES_MAX, &page)) {
         return 0;
     }
@@ -33,11 +33,12 @@ static size_t take_page(char *path)
 static void take_form(char *path, struct ledger_steps *steps)
 {
     char *step = take_last(path, STEP_FORM);
-    if (step == NULL || step[0] == '\0' || step[1] != '-' || strchr("neba", step[0]) == NULL) {
+    if (step == nullptr || step[0] == '\0' || step[1] != '-' ||
+        strchr("neba", step[0]) == nullptr) {
         return;
     }
     char *end = strchr(step + 2, '-');
-    if (end != NULL) {
+    if (end != nullptr) {
         *end = '\0';
         steps->move = (enum form_move)step[0];
         steps->field = step + 2;
@@ -49,7 +50,7 @@ static bool ends_with_filter(const char *path)
 {
     const char *last = strrchr(path, '/');
     size_t len =
-        last != NULL && last[1] == '_' ? strspn(last + 2, "abcdefghijklmnopqrstuvwxyz") : 0;
+        last != nullptr && last[1] == '_' ? strspn(last + 2, "abcdefghijklmnopqrstuvwxyz") : 0;
     return len > 0 && last[2 + len] == '.';
 }
 
@@ -64,7 +65,7 @@ struct ledger_steps steps_take(char *path)
     steps.page = take_page(path);
     take_form(path, &steps);
     steps.chosen_filter = take_last(path, STEP_CHOOSE);
-    if (take_last(path, STEP_SEARCH) != NULL) {
+    if (take_last(path, STEP_SEARCH) != nullptr) {
         steps.chosen_filter = "";
     }
     while (ends_with_filter(path)) {
@@ -83,11 +84,11 @@ const char *ledger_filtered(struct ledger_call *call, const char *path, const ch
 {
     const struct ledger_steps *steps = call->steps;
     for (size_t i = 0; i < steps->filters_len; i++) {
-        if (name == NULL || !str_equal(steps->filters[i].name, name)) {
+        if (name == nullptr || !str_equal(steps->filters[i].name, name)) {
             path = LP(call, "%s/_%s.%s", path, steps->filters[i].name, steps->filters[i].id);
         }
     }
-    return name != NULL && id[0] != '\0' ? LP(call, "%s/_%s.%s", path, name, id) : path;
+    return name != nullptr && id[0] != '\0' ? LP(call, "%s/_%s.%s", path, name, id) : path;
 }
 
 void steps_keep_filters(struct ledger_call *call)
@@ -101,15 +102,16 @@ void steps_keep_filters(struct ledger_call *call)
     }
     steps->filters_len = used;
     call->page.bare_path = call->page.path;
-    call->page.path = ledger_filtered(call, call->page.path, NULL, "");
+    call->page.path = ledger_filtered(call, call->page.path, nullptr, "");
     for (size_t i = 0; used > 0 && i < call->page.outline.n; i++) {
         struct outline_part *part = &call->parts[i];
         const struct ledger_deed *deed = part->deed;
-        if ((part->kind == OUTLINE_TAB || part->kind == OUTLINE_COLUMN) && part->go != NULL &&
-            strstr(part->go, "/_") == NULL) {
-            part->go = ledger_filtered(call, part->go, NULL, "");
+        if ((part->kind == OUTLINE_TAB || part->kind == OUTLINE_COLUMN) && part->go != nullptr &&
+            strstr(part->go, "/_") == nullptr) {
+            part->go = ledger_filtered(call, part->go, nullptr, "");
         }
-        if (deed != NULL && deed->then != NULL && str_equal(deed->then, call->page.bare_path)) {
+        if (deed != nullptr && deed->then != nullptr &&
+            str_equal(deed->then, call->page.bare_path)) {
             struct ledger_deed *copy = arena_alloc(call->arena, sizeof *copy);
             *copy = *deed;
             copy->then = call->page.path;

@@ -6,7 +6,7 @@
 #include "core/pages/steps.h"
 
 /* A kiosk's page must hold these rows with their buttons and remarks. */
-enum { KIOSK_WINDOW_ROWS = 40, SEARCH_MOST = 40 };
+constexpr int KIOSK_WINDOW_ROWS = 40, SEARCH_MOST = 40;
 
 void ledger_column(struct ledger_call *call, const char *label)
 {
@@ -59,15 +59,15 @@ const char *ledger_filter(struct ledger_call *call, const char *name, const char
 const char *ledger_search(struct ledger_call *call, const char *label)
 {
     static const char name[] = "find"; /* the same on all tabs of a list */
-    const char *words = call->memory != NULL ? call->memory->words : kept_text(call, name);
-    if (call->memory == NULL && words != NULL && words[0] != '\0') {
+    const char *words = call->memory != nullptr ? call->memory->words : kept_text(call, name);
+    if (call->memory == nullptr && words != nullptr && words[0] != '\0') {
         ledger_keep(call);
     }
     return add_filter(call, (struct ledger_field){.kind = LEDGER_FIELD_TEXT,
                                                   .name = name,
                                                   .label = label,
                                                   .most = SEARCH_MOST,
-                                                  .value = words != NULL ? words : ""});
+                                                  .value = words != nullptr ? words : ""});
 }
 
 /* ---- long lists ---- */
@@ -108,7 +108,8 @@ void ledger_offer_export(struct ledger_call *call, const char *label)
 struct ledger_ticks ledger_ticks(struct ledger_call *call)
 {
     const char **ids = arena_array(call->arena, LEDGER_TICKS_MAX, sizeof *ids);
-    const char *at = call->memory != NULL && call->memory->ticks != NULL ? call->memory->ticks : "";
+    const char *at =
+        call->memory != nullptr && call->memory->ticks != nullptr ? call->memory->ticks : "";
     size_t n = 0;
     for (; *at != '\0' && n < LEDGER_TICKS_MAX; at += *at == ',') {
         size_t len = strcspn(at, ",");
@@ -121,7 +122,7 @@ struct ledger_ticks ledger_ticks(struct ledger_call *call)
 struct ledger_deed *ledger_deed_join(struct ledger_deed *first, struct ledger_deed *next)
 {
     struct ledger_deed **end = &first;
-    while (*end != NULL) {
+    while (*end != nullptr) {
         end = &(*end)->next;
     }
     *end = next;

@@ -14,8 +14,8 @@
 
 #define DIGITS "0123456789"
 
-enum { SLIP_DAYS = 31, YEAR_DAYS = 365, MONTHS = 12, YEAR_FIRST = 1900, YEAR_LAST = 2199 };
-enum { RANGE_DAYS_MAX = 31 };
+constexpr int SLIP_DAYS = 31, YEAR_DAYS = 365, MONTHS = 12, YEAR_FIRST = 1900, YEAR_LAST = 2199;
+constexpr int RANGE_DAYS_MAX = 31;
 
 struct moment_window moment_look_ahead(day_number today)
 {
@@ -66,25 +66,25 @@ static int find_word(enum msg list, const char *word, size_t len, bool may_be_cu
  */
 static const char *expand_month_name(const char *word, struct arena *arena)
 {
-    const char *day = NULL, *year = "";
+    const char *day = nullptr, *year = "";
     int month = -1;
     for (size_t len = 0; *word != '\0'; word += len + strspn(word + len, " ,")) {
         len = strcspn(word, " ,");
         bool is_number = len > 0 && ascii_count_digits(word) == len;
         int named = find_word(MSG_MOMENT_MONTHS, word, len, true);
-        if (is_number && len <= 2 && day == NULL) {
+        if (is_number && len <= 2 && day == nullptr) {
             day = arena_strndup(arena, word, len);
         } else if (is_number && len == 4 && year[0] == '\0') {
             year = arena_printf(arena, "%.4s-", word);
         } else if (named >= 0 && month < 0) {
             month = named;
         } else {
-            return NULL;
+            return nullptr;
         }
     }
-    return day != NULL && month >= 0 ? arena_printf(arena, "%s%d%s%s", year, month + 1,
-                                                    text_get(LANG_ZH, MSG_TYPED_MONTH), day)
-                                     : NULL;
+    return day != nullptr && month >= 0 ? arena_printf(arena, "%s%d%s%s", year, month + 1,
+                                                       text_get(LANG_ZH, MSG_TYPED_MONTH), day)
+                                        : nullptr;
 }
 
 /* Respells "0119", "1/19" and "2027 1 19". In English, 5/12 may be in May or in December, and stays
@@ -98,14 +98,14 @@ static const char *expand_numbers(const char *word, enum lang lang, struct arena
     }
     if (first == 4 && strspn(word, DIGITS " ") == len) {
         char *dashed = arena_strdup(arena, word);
-        for (char *at = strchr(dashed, ' '); at != NULL; at = strchr(at, ' ')) {
+        for (char *at = strchr(dashed, ' '); at != nullptr; at = strchr(at, ' ')) {
             *at = '-';
         }
         return dashed;
     }
     const char *day = word + first + 1;
-    if (first == 0 || first > 2 || strchr("-/.", word[first]) == NULL ||
-        strpbrk(day, "-/.") != NULL || (lang != LANG_ZH && strtol(day, NULL, 10) <= MONTHS)) {
+    if (first == 0 || first > 2 || strchr("-/.", word[first]) == nullptr ||
+        strpbrk(day, "-/.") != nullptr || (lang != LANG_ZH && strtol(day, nullptr, 10) <= MONTHS)) {
         return word;
     }
     return arena_printf(arena, "%.*s%s%s", (int)first, word, month, day);
@@ -114,20 +114,20 @@ static const char *expand_numbers(const char *word, enum lang lang, struct arena
 const char *moment_read_day(const char *text, struct moment_window window, enum lang lang,
                             struct arena *arena, day_number *out)
 {
-    enum { TODAYS_POSITION = 2 };
+    constexpr int TODAYS_POSITION = 2;
     const char *word = typed_word(arena, text), *named = expand_month_name(word, arena);
     int near = find_word(MSG_MOMENT_NEAR_DAYS, word, strlen(word), false);
     day_number day = window.today + near - TODAYS_POSITION;
     bool has_year = false;
     enum typed_result result = TYPED_READ;
     if (near < 0) {
-        result = typed_date(named != NULL ? named : expand_numbers(word, lang, arena),
+        result = typed_date(named != nullptr ? named : expand_numbers(word, lang, arena),
                             window.earliest, &day, &has_year);
     }
     if (result == TYPED_READ && date_of_day(day).year >= YEAR_FIRST &&
         date_of_day(day).year <= YEAR_LAST) {
         *out = day;
-        return NULL;
+        return nullptr;
     }
     if (result == TYPED_OTHER_DAY) {
         return text_fmt(arena, lang, MSG_FILE_OTHER_WEEKDAY, moment_write_day(day, arena),
@@ -152,7 +152,7 @@ int32_t moment_read_birth_year(const char *word, day_number today)
         (unit[0] != '\0' && find_word(units, unit, strlen(unit), false) < 0)) {
         return 0;
     }
-    int32_t number = (int32_t)strtol(word, NULL, 10);
+    int32_t number = (int32_t)strtol(word, nullptr, 10);
     return digits == 4 ? number : date_of_day(today).year - number;
 }
 
@@ -170,7 +170,7 @@ const char *moment_read_time(const char *text, enum lang lang, struct arena *are
     switch (typed_clock(whole, &second)) {
     case TYPED_READ:
         *out = second;
-        return NULL;
+        return nullptr;
     case TYPED_AMBIGUOUS:
         return text_fmt(arena, lang, MSG_FILE_WHICH_TIME, word,
                         moment_write_time(second + DAY_S / 2, arena),
@@ -189,7 +189,7 @@ static const char *respell_day(struct moment_window window, enum lang lang, stru
 {
     day_number day = 0;
     const char *problem = moment_read_day(*text, window, lang, arena, &day);
-    *text = problem == NULL ? moment_write_day(day, arena) : *text;
+    *text = problem == nullptr ? moment_write_day(day, arena) : *text;
     return problem;
 }
 
@@ -208,7 +208,7 @@ static const char *cut_range(char *text)
             list += len + (list[len] == '/');
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Appends a day, or each day of a range. A range's end may leave out its month. */
@@ -219,19 +219,19 @@ static const char *add_days(char *text, struct moment_window window, enum lang l
     day_number first = 0;
     const char *problem = moment_read_day(text, window, lang, arena, &first);
     day_number last = first;
-    if (problem == NULL && end != NULL) {
+    if (problem == nullptr && end != nullptr) {
         window.earliest = first;
         end = typed_word(arena, end);
         const char *in_month = arena_printf(arena, "%d%s%s", date_of_day(first).month,
                                             text_get(LANG_ZH, MSG_TYPED_MONTH), end);
-        if (moment_read_day(end, window, lang, arena, &last) != NULL) {
+        if (moment_read_day(end, window, lang, arena, &last) != nullptr) {
             problem = moment_read_day(in_month, window, lang, arena, &last);
         }
-        if (problem != NULL || last < first || last - first >= RANGE_DAYS_MAX) {
+        if (problem != nullptr || last < first || last - first >= RANGE_DAYS_MAX) {
             return text_fmt(arena, lang, MSG_MOMENT_BAD_RANGE, text_number(arena, RANGE_DAYS_MAX));
         }
     }
-    for (day_number day = first; problem == NULL && day <= last; day++) {
+    for (day_number day = first; problem == nullptr && day <= last; day++) {
         buf_printf(all, "%s%s", all->len > 0 ? ", " : "", moment_write_day(day, arena));
     }
     return problem;
@@ -240,22 +240,23 @@ static const char *add_days(char *text, struct moment_window window, enum lang l
 const char *moment_respell(enum moment_kind kind, struct moment_window window, enum lang lang,
                            struct arena *arena, const char **text)
 {
-    const char *problem = NULL;
+    const char *problem = nullptr;
     if (kind == MOMENT_DAY) {
         problem = respell_day(window, lang, arena, text);
     } else if (kind == MOMENT_TIME) {
         int32_t second = 0;
         problem = moment_read_time(*text, lang, arena, &second);
-        *text = problem == NULL ? moment_write_time(second, arena) : *text;
+        *text = problem == nullptr ? moment_write_time(second, arena) : *text;
     } else if (kind == MOMENT_DAYS) {
-        SCOPED_BUF all = {0};
+        SCOPED_BUF all = {};
         const char *at = typed_word(arena, *text);
-        for (at += strspn(at, ",;[] "); problem == NULL && *at != '\0'; at += strspn(at, ",;[] ")) {
+        for (at += strspn(at, ",;[] "); problem == nullptr && *at != '\0';
+             at += strspn(at, ",;[] ")) {
             char *day = arena_strndup(arena, at, strcspn(at, ",;]"));
             at += strlen(day);
             problem = add_days(day, window, lang, arena, &all);
         }
-        *text = problem == NULL && all.len > 0 ? arena_strdup(arena, all.data) : *text;
+        *text = problem == nullptr && all.len > 0 ? arena_strdup(arena, all.data) : *text;
     }
     return problem;
 }

@@ -6,7 +6,7 @@
 #include "base/utf8.h"
 #include "core/parse/sign.h"
 
-enum { RADICALS_FIRST = 0x2F00, PRIVATE_FIRST = 0xE815, COMPATIBLE_FIRST = 0xF900 };
+constexpr int RADICALS_FIRST = 0x2F00, PRIVATE_FIRST = 0xE815, COMPATIBLE_FIRST = 0xF900;
 
 /* Text that is copied from a PDF file often has a Kangxi radical in place of its character. */
 static const uint16_t radicals[] = {
@@ -172,7 +172,7 @@ bool person_name_starts(const char *name, const char *part)
 bool person_name_contains(const char *name, const char *part)
 {
     if (is_plain(name) && is_plain(part)) {
-        return strstr(name, part) != NULL;
+        return strstr(name, part) != nullptr;
     }
     while (!person_name_starts(name, part)) {
         if (take_point(&name) == 0) {

@@ -5,7 +5,6 @@
 #ifndef CORE_PARSE_PERSON_NAME_H
 #define CORE_PARSE_PERSON_NAME_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/buf.h"

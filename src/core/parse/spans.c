@@ -9,7 +9,7 @@
 #include "core/parse/value.h"
 
 /* typed_clock takes an earlier hour without a leading zero for one that may be in the afternoon. */
-enum { DAWN_HOUR = 6, MORNING_S = 9 * HOUR_S };
+constexpr int DAWN_HOUR = 6, MORNING_S = 9 * HOUR_S;
 
 /* Returns the length of the message's word, in any language, with which the text begins, or 0. */
 static size_t match_word(const char *text, enum msg words)
@@ -35,13 +35,13 @@ static char *normalise(struct arena *arena, const char *text)
         size_t dash = match_word(text, MSG_HOURS_TYPED_UNTIL);
         size_t gap = *text == ' ' ? 1 : match_word(text, MSG_HOURS_TYPED_AND);
         if (dash > 0) {
-            n -= n > 0 && strchr(" -", out[n - 1]) != NULL;
+            n -= n > 0 && strchr(" -", out[n - 1]) != nullptr;
             out[n++] = '-';
             text += dash;
         } else if (gap == 0) {
             out[n++] = *text++;
         } else {
-            if (n > 0 && strchr(" -", out[n - 1]) == NULL) {
+            if (n > 0 && strchr(" -", out[n - 1]) == nullptr) {
                 out[n++] = ' ';
             }
             text += gap;
@@ -61,9 +61,9 @@ static enum typed_result read_time(struct arena *arena, const char *text, size_t
 /* Returns the problem, or MSG_COUNT. */
 static enum msg add_span(struct arena *arena, const char *text, struct opening_day *day)
 {
-    struct opening_span span = {0};
+    struct opening_span span = {};
     const char *dash = strchr(text, '-');
-    if (dash == NULL) {
+    if (dash == nullptr) {
         return MSG_HOURS_UNREAD;
     }
     enum typed_result from = read_time(arena, text, (size_t)(dash - text), &span.from_s);
@@ -79,11 +79,11 @@ static enum msg add_span(struct arena *arena, const char *text, struct opening_d
     if (from == TYPED_AMBIGUOUS && span.until_s <= MORNING_S) {
         return MSG_HOURS_AMBIGUOUS;
     }
-    struct opening_span *last = day->n > 0 ? &day->spans[day->n - 1] : NULL;
-    if (last != NULL && span.from_s < last->until_s) {
+    struct opening_span *last = day->n > 0 ? &day->spans[day->n - 1] : nullptr;
+    if (last != nullptr && span.from_s < last->until_s) {
         return MSG_HOURS_OVERLAP;
     }
-    if (last != NULL && span.from_s == last->until_s) {
+    if (last != nullptr && span.from_s == last->until_s) {
         last->until_s = span.until_s;
     } else if (day->n == OPENING_SPANS_MAX) {
         return MSG_HOURS_TOO_MANY;
@@ -107,11 +107,11 @@ static const char *spell_spans(struct arena *arena, const char *word)
 
 enum msg spans_find_problem(const char *text, struct opening_day *out)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const char *word = typed_word(&arena, text);
     enum msg problem = MSG_COUNT;
     const char *at = spell_spans(&arena, word);
-    *out = (struct opening_day){0};
+    *out = (struct opening_day){};
     for (size_t len = 0; problem == MSG_COUNT && *at != '\0'; at += len + (at[len] == ' ')) {
         len = strcspn(at, " ");
         problem = add_span(&arena, arena_strndup(&arena, at, len), out);
@@ -123,7 +123,7 @@ enum msg spans_find_problem(const char *text, struct opening_day *out)
 const char *spans_read(const char *text, enum lang lang, struct opening_day *out)
 {
     enum msg problem = spans_find_problem(text, out);
-    return problem != MSG_COUNT ? text_get(lang, problem) : NULL;
+    return problem != MSG_COUNT ? text_get(lang, problem) : nullptr;
 }
 
 static const char *write_time(struct arena *arena, int32_t second)

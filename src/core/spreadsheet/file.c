@@ -12,7 +12,7 @@ static void read_text(struct gather *gather, const struct env *env, const char *
 {
     struct encoding_text text;
     enum encoding_result result = encoding_read(gather->arena, bytes, len, &text);
-    if (result != ENCODING_READ || memchr(text.text, '\0', text.len) != NULL) {
+    if (result != ENCODING_READ || memchr(text.text, '\0', text.len) != nullptr) {
         gather_fail(gather,
                     result == ENCODING_DAMAGED ? SPREADSHEET_DAMAGED : SPREADSHEET_OTHER_FORMAT);
         return;

@@ -38,7 +38,7 @@ static void take(struct reply *reply, void *to, size_t len)
 
 static const char *take_text(struct reply *reply)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
     uint32_t number = 0;
     size_t known = reply->texts.len / sizeof text;
     take(reply, &number, sizeof number);
@@ -65,7 +65,7 @@ static void take_sheet(struct reply *reply, struct sheet *sheet)
     sheet->unsaved_at = take_text(reply);
     size_t n = sheet->rows * sheet->columns;
     gather->laid += n;
-    if (!require(reply, sheet->name != NULL && sheet->rows <= SPREADSHEET_ROWS_MAX &&
+    if (!require(reply, sheet->name != nullptr && sheet->rows <= SPREADSHEET_ROWS_MAX &&
                             sheet->columns <= SPREADSHEET_COLUMNS_MAX &&
                             gather->laid <= SPREADSHEET_CELLS_MAX)) {
         return;
@@ -79,7 +79,7 @@ static void take_sheet(struct reply *reply, struct sheet *sheet)
 
 static void take_book(struct reply *reply, struct workbook *book)
 {
-    struct helper_answer answer = {0};
+    struct helper_answer answer = {};
     take(reply, &answer, sizeof answer);
     gather_fail(reply->gather,
                 answer.layout == HELPER_LAYOUT && answer.result < SPREADSHEET_NO_HELPER
@@ -95,12 +95,12 @@ void helper_read(struct gather *gather, const struct env *env, const char *bytes
                  struct workbook *book)
 {
     char path[PATH_MAX];
-    SCOPED_SECRET_BUF output = {0};
+    SCOPED_SECRET_BUF output = {};
     file_beside_program("yizhan-xls", "/usr/lib/yizhan-hub", path);
     /* A buffer that grows leaves personal data behind, and this is enough for a usual table. */
     buf_reserve(&output, 3 * len);
     enum status status = child_run(
-        env, (struct child_task){(const char *[]){path, NULL}, bytes, len, OUTPUT_MAX}, &output);
+        env, (struct child_task){(const char *[]){path, nullptr}, bytes, len, OUTPUT_MAX}, &output);
     if (status == OK) {
         struct reply reply = {.gather = gather, .at = output.data, .left = output.len};
         take_book(&reply, book);

@@ -13,7 +13,7 @@
 #include "core/store/ops/submit.h"
 #include "core/store/records/query.h"
 
-enum { ACCESS_PERIOD_S = 30 * MINUTE_S, DENIED_PATH_SIZE = 96 };
+constexpr int ACCESS_PERIOD_S = 30 * MINUTE_S, DENIED_PATH_SIZE = 96;
 
 /* ---- recording ---- */
 
@@ -30,7 +30,7 @@ void access_add_shown(struct access_shown *shown, const char *id)
 void access_describe_reading(const char *member, const char *station, const char *path,
                              const struct access_shown *shown, struct access *out)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     buf_puts(&body, "{\"by\":");
     buf_put_json(&body, member);
     put_text(&body, "station", station);
@@ -63,7 +63,7 @@ void access_describe_refusal(const struct member *member, const char *path, stru
 
 void access_describe_reprint(const char *member, const char *ticket, struct access *out)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     buf_printf(&body, "{\"ticket\":\"%s\"", ticket);
     put_text(&body, "helper", member);
     out->kind = OP_REPRINT;
@@ -100,7 +100,7 @@ enum status access_record(struct store *store, const struct access *access)
     struct op_id id = make_id(store, access);
     struct verdict verdict;
     struct apply_context context = {.arrived_at = store->env->wall(store->env->ctx)};
-    return store_submit_as(store, access->kind, access->body, &id, NULL, &context, &verdict);
+    return store_submit_as(store, access->kind, access->body, &id, nullptr, &context, &verdict);
 }
 
 /* ---- the ops ---- */

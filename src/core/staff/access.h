@@ -12,8 +12,6 @@
 #ifndef CORE_STAFF_ACCESS_H
 #define CORE_STAFF_ACCESS_H
 
-#include <stdbool.h>
-
 #include "base/status.h"
 #include "core/domain/member.h"
 #include "core/domain/op.h"

@@ -50,7 +50,7 @@ struct account_work account_count_work(struct store *store, const char *id)
 static bool may_give_grid(const struct catalogue *catalogue, const struct account_change *change,
                           const char *id)
 {
-    const char *station = change->by != NULL ? change->wanted->station : "";
+    const char *station = change->by != nullptr ? change->wanted->station : "";
     for (size_t i = 0; i < catalogue->grids_len; i++) {
         const struct grid *grid = &catalogue->grids[i];
         if (str_equal(grid->id, id) &&
@@ -69,7 +69,7 @@ bool account_find_bad_grid(struct store *store, const struct account_change *cha
     bool stays =
         member_find_any(store, wanted->id, &before) && str_equal(before.station, wanted->station);
     const struct catalogue *catalogue = store_catalogue(store);
-    if (catalogue == NULL || catalogue->stations_len == 0) {
+    if (catalogue == nullptr || catalogue->stations_len == 0) {
         return false;
     }
     for (const char *at = wanted->grids; *at != '\0'; at += strspn(at, " ")) {
@@ -98,11 +98,11 @@ static enum admin_refusal check_details(struct store *store, const struct accoun
 {
     char grid[CONTENT_ID_SIZE];
     const struct member *wanted = change->wanted;
-    bool moves = before == NULL || !str_equal(before->station, wanted->station);
+    bool moves = before == nullptr || !str_equal(before->station, wanted->station);
     if (!member_name_is_valid(wanted->name)) {
         return ADMIN_BAD_NAME;
     }
-    if (change->by != NULL && (moves || !str_equal(before->name, wanted->name)) &&
+    if (change->by != nullptr && (moves || !str_equal(before->name, wanted->name)) &&
         is_name_taken(store, wanted)) {
         return ADMIN_NAME_TAKEN;
     }
@@ -128,12 +128,12 @@ enum admin_refusal account_check(struct store *store, const struct account_chang
         return ADMIN_WARDEN_APART;
     }
     if (change->action == ACCOUNT_ADD) {
-        return is_known && before.is_active ? ADMIN_EXISTS : check_details(store, change, NULL);
+        return is_known && before.is_active ? ADMIN_EXISTS : check_details(store, change, nullptr);
     }
     if (!is_known || !before.is_active) {
         return is_known ? ADMIN_ENDED : ADMIN_UNKNOWN;
     }
-    if (by != NULL && str_equal(by->id, wanted->id) &&
+    if (by != nullptr && str_equal(by->id, wanted->id) &&
         (change->action == ACCOUNT_END || wanted->role != before.role ||
          !str_equal(wanted->station, before.station))) {
         return ADMIN_OWN_ACCOUNT;
@@ -146,7 +146,7 @@ static enum status submit_allowed(struct store *store, const struct account_chan
     static const char *const words[] = {
         [ACCOUNT_ADD] = "added", [ACCOUNT_CHANGE] = "changed", [ACCOUNT_RENEW] = "renewed"};
     struct member wanted = *change->wanted, before;
-    struct buf body = {0};
+    struct buf body = {};
     if (change->action == ACCOUNT_END) {
         buf_puts(&body, "{\"member\":");
         buf_put_json(&body, wanted.id);

@@ -20,7 +20,7 @@ void audit_note_use(struct store *store, const char *member, instant at)
 
 struct account_use audit_find_use(struct store *store, const char *member)
 {
-    struct account_use use = {0};
+    struct account_use use = {};
     struct query *query = db_query(
         store->db, "SELECT used_at, badge_at FROM account_use WHERE member = ?1", "s", member);
     if (query_next(query)) {
@@ -83,7 +83,7 @@ void audit_hear_refusal(struct application *a)
            " (SELECT station FROM resident WHERE id IN(?5, ?6) LIMIT 1),"
            " (SELECT station FROM member WHERE id = ?3), '')) ON CONFLICT DO NOTHING",
            "iissss", a->n, a->judged_at, a->body.by, a->body.ticket,
-           row_text(a->body.json, "person"), last != NULL ? last + 1 : "");
+           row_text(a->body.json, "person"), last != nullptr ? last + 1 : "");
 }
 
 void audit_hear(struct application *a)
@@ -109,7 +109,7 @@ void audit_hear(struct application *a)
         break;
     }
     const char *user = a->context->member;
-    if (user == NULL) {
+    if (user == nullptr) {
         user = a->kind == OP_READ ? a->body.by : a->body.helper;
     }
     if (user[0] != '\0') {
@@ -123,7 +123,7 @@ void audit_hear(struct application *a)
 static size_t find_field(const json_t *body, const char *const *names)
 {
     size_t i = 0;
-    while (names[i + 1] != NULL && row_text(body, names[i])[0] == '\0') {
+    while (names[i + 1] != nullptr && row_text(body, names[i])[0] == '\0') {
         i++;
     }
     return i;
@@ -146,9 +146,9 @@ static void read_entry(struct query *query, struct arena *arena, struct audit_en
     static const char *const subjects[] = {[AUDIT_TICKET] = "ticket", [AUDIT_RESIDENT] = "person",
                                            [AUDIT_PAGE] = "path",     [AUDIT_ACCOUNT] = "member",
                                            [AUDIT_KIOSK] = "kiosk",   [AUDIT_WARNING] = "says",
-                                           [AUDIT_OFFER] = "op",      NULL};
-    static const char *const notes[] = {"note", "role", "name", NULL};
-    json_auto_t *body = json_loads(query_text(query, AUDIT_COLUMN_BODY), 0, NULL);
+                                           [AUDIT_OFFER] = "op",      nullptr};
+    static const char *const notes[] = {"note", "role", "name", nullptr};
+    json_auto_t *body = json_loads(query_text(query, AUDIT_COLUMN_BODY), 0, nullptr);
     const char *kind = query_text(query, AUDIT_COLUMN_KIND), *shown = row_text(body, "shown");
     if (str_equal(kind, op_kind_word(OP_MEMBER)) && row_text(body, "how")[0] != '\0') {
         kind = row_text(body, "how");
@@ -177,9 +177,9 @@ static void read_entry(struct query *query, struct arena *arena, struct audit_en
 
 static bool is_about(const struct audit_filter *filter, const char *body)
 {
-    bool is = strstr(body, filter->subject) != NULL;
+    bool is = strstr(body, filter->subject) != nullptr;
     for (size_t i = 0; !is && i < filter->tickets_len; i++) {
-        is = strstr(body, filter->tickets[i]) != NULL;
+        is = strstr(body, filter->tickets[i]) != nullptr;
     }
     return is;
 }

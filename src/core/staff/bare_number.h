@@ -20,8 +20,6 @@
 #ifndef CORE_STAFF_BARE_NUMBER_H
 #define CORE_STAFF_BARE_NUMBER_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 #include "core/store/store.h"
 

@@ -20,25 +20,25 @@ enum subject { ABOUT_NO_STAFF, ABOUT_STAFF, ABOUT_MANAGER };
 
 static const struct field *find_question(const struct request_kind *form, const char *answer)
 {
-    for (size_t i = 0; form != NULL && i < form->fields_len; i++) {
+    for (size_t i = 0; form != nullptr && i < form->fields_len; i++) {
         const struct field *field = &form->fields[i];
-        if (field->kind != FIELD_TEXT && field_find_option(field, answer) != NULL) {
+        if (field->kind != FIELD_TEXT && field_find_option(field, answer) != nullptr) {
             return field;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool complaint_is_offered(const struct request_kind *form)
 {
-    return find_question(form, ANSWER_COMPLAINT) != NULL;
+    return find_question(form, ANSWER_COMPLAINT) != nullptr;
 }
 
 /* Returns whether the answer, written as OPTION or OPTION.DETAIL, chooses this option. */
 static bool is_option(const json_t *value, const char *option)
 {
     const char *id = json_string_value(value);
-    return id != NULL && strcspn(id, ".") == strlen(option) && str_starts(id, option);
+    return id != nullptr && strcspn(id, ".") == strlen(option) && str_starts(id, option);
 }
 
 /* Returns whether any answer in the request's body chooses this option. If the form's question with
@@ -47,7 +47,7 @@ static bool is_option(const json_t *value, const char *option)
 static bool may_have_answer(const struct request_kind *form, const json_t *body, const char *option)
 {
     const struct field *question = find_question(form, option);
-    bool has = question != NULL && question->class == FIELD_CLASS_PERSONAL;
+    bool has = question != nullptr && question->class == FIELD_CLASS_PERSONAL;
     const char *id;
     json_t *value;
     json_object_foreach(json_object_get(body, "fields"), id, value)
@@ -63,13 +63,13 @@ static bool may_have_answer(const struct request_kind *form, const json_t *body,
 static enum subject read_subject(const struct request_kind *form, const char *text)
 {
     if (text[0] == '\0' ||
-        (!complaint_is_offered(form) && strstr(text, "\"" ANSWER_COMPLAINT) == NULL)) {
+        (!complaint_is_offered(form) && strstr(text, "\"" ANSWER_COMPLAINT) == nullptr)) {
         return ABOUT_NO_STAFF;
     }
-    json_auto_t *body = json_loads(text, 0, NULL);
+    json_auto_t *body = json_loads(text, 0, nullptr);
     const struct field *whom = find_question(form, ANSWER_KIOSK);
     bool is_about_kiosk =
-        whom != NULL &&
+        whom != nullptr &&
         is_option(json_object_get(json_object_get(body, "fields"), whom->id), ANSWER_KIOSK);
     enum subject subject = ABOUT_NO_STAFF;
     if (may_have_answer(form, body, ANSWER_COMPLAINT) && !is_about_kiosk) {
@@ -107,7 +107,7 @@ static struct complaint read_complaint(struct store *store, const char *ticket)
     if (!query_next(row)) {
         return found;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct request_kind *form =
         retired_find_request(store, query_text(row, FILING_COLUMN_KIND), &arena);
     enum subject filed = read_subject(form, query_text(row, FILING_COLUMN_BODY)),
@@ -159,9 +159,9 @@ bool complaint_bars(struct store *store, const struct member *member, const char
 const char *complaint_say_readers(struct store *store, const struct request_kind *form,
                                   const char *station, enum lang lang, struct arena *arena)
 {
-    enum { NAMES_MAX = 3 };
-    if (store == NULL || !complaint_is_offered(form)) {
-        return NULL;
+    constexpr int NAMES_MAX = 3;
+    if (store == nullptr || !complaint_is_offered(form)) {
+        return nullptr;
     }
     const char *names[NAMES_MAX];
     size_t n = 0;

@@ -46,31 +46,31 @@ size_t form_draft_list(struct store *store, const char *member, const char *form
                        struct arena *arena, struct form_draft **out)
 {
     size_t n = 0;
-    size_t most = form != NULL ? 1 : FORM_DRAFTS_MAX;
+    size_t most = form != nullptr ? 1 : FORM_DRAFTS_MAX;
     *out = arena_array(arena, most, sizeof **out);
     struct query *query =
         db_query(store->db,
                  "SELECT form, box, saved_at FROM form_draft WHERE member = ?1"
                  " AND (?2 = '' OR form = ?2) AND abs(saved_at - ?3) < ?4"
                  " ORDER BY saved_at DESC, form",
-                 "ssii", member, form != NULL ? form : "", now, (int64_t)FORM_DRAFT_KEPT_S);
+                 "ssii", member, form != nullptr ? form : "", now, (int64_t)FORM_DRAFT_KEPT_S);
     while (n < most && query_next(query)) {
         size_t len = 0;
         const void *box = query_blob(query, 1, &len);
-        (*out)[n++] =
-            (struct form_draft){.member = member,
-                                .form = arena_strdup(arena, query_text(query, 0)),
-                                .box = len > 0 ? memcpy(arena_alloc(arena, len), box, len) : NULL,
-                                .box_len = len,
-                                .saved_at = query_int(query, 2)};
+        (*out)[n++] = (struct form_draft){.member = member,
+                                          .form = arena_strdup(arena, query_text(query, 0)),
+                                          .box = len > 0 ? memcpy(arena_alloc(arena, len), box, len)
+                                                         : nullptr,
+                                          .box_len = len,
+                                          .saved_at = query_int(query, 2)};
     }
     query_end(query);
     return n;
 }
 
-static void run_erasure(struct store *store, const struct due_row *due, instant now)
+static void run_erasure(struct store *store, [[maybe_unused]] const struct due_row *due,
+                        instant now)
 {
-    (void)due;
     erase_expired(store, now);
 }
 

@@ -11,7 +11,7 @@
 
 #define TABLE "former_post"
 #define DUE_SEND "former_posts"
-enum { KEY_SIZE = 24 };
+constexpr int KEY_SIZE = 24;
 
 bool former_post_differs(const struct member *before, const struct member *now)
 {
@@ -62,11 +62,11 @@ void former_post_update_catalogue(struct store *store, bool had_left)
         return;
     }
     struct catalogue *catalogue = store->catalogue;
-    bool is_current = catalogue != NULL && catalogue->edition == store_edition(store);
+    bool is_current = catalogue != nullptr && catalogue->edition == store_edition(store);
     if (!store->is_rebuilding) {
         edition_add(store);
     }
-    if (catalogue != NULL) {
+    if (catalogue != nullptr) {
         colleagues_apply(store, catalogue);
         catalogue->edition = is_current ? store_edition(store) : catalogue->edition;
     }
@@ -85,7 +85,7 @@ enum { COLUMNS_NUMBERED(POST_COLUMNS) };
 static void put_row(struct store *store, const char *key)
 {
     char scope[sizeof "station:" + KIOSK_ID_SIZE] = "*";
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     int64_t op = 0;
     (void)str_to_int(key, 1, INT64_MAX, &op);
     struct query *query = db_query(
@@ -107,12 +107,11 @@ static void put_row(struct store *store, const char *key)
     feed_put(store, TABLE, key, scope, body.data);
 }
 
-static void merge_row(struct store *store, const char *key, const char *text,
+static void merge_row(struct store *store, const char *key, [[maybe_unused]] const char *text,
                       const struct json_t *body)
 {
     int64_t op = 0;
-    (void)text;
-    if (body != NULL && str_to_int(key, 1, INT64_MAX, &op)) {
+    if (body != nullptr && str_to_int(key, 1, INT64_MAX, &op)) {
         write_row(store, op, row_text(body, "member"), row_text(body, "station"),
                   row_text(body, "name"), row_text(body, "role"), row_text(body, "grids"));
         former_post_update_catalogue(store, false);
@@ -120,9 +119,8 @@ static void merge_row(struct store *store, const char *key, const char *text,
 }
 
 /* The snapshot brings all rows again. */
-static void drop_rows(struct store *store, const char *own)
+static void drop_rows(struct store *store, [[maybe_unused]] const char *own)
 {
-    (void)own;
     db_run(store->db, "DELETE FROM former_post", "");
     if (db_changes(store->db) > 0) {
         former_post_update_catalogue(store, true);
@@ -130,9 +128,8 @@ static void drop_rows(struct store *store, const char *own)
 }
 
 /* Sends the rows that the upgrade has found in the log. */
-static void send_all(struct store *store, const struct due_row *due, instant now)
+static void send_all(struct store *store, const struct due_row *due, [[maybe_unused]] instant now)
 {
-    (void)now;
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
     struct query *query = db_query(store->db, "SELECT op FROM former_post ORDER BY op", "");
     while (query_next(query)) {
@@ -141,7 +138,7 @@ static void send_all(struct store *store, const struct due_row *due, instant now
 }
 
 static const struct replica_row rows[] = {
-    {TABLE, PHASE_KIOSKS, put_row, merge_row, drop_rows, NULL, NULL},
+    {TABLE, PHASE_KIOSKS, put_row, merge_row, drop_rows, nullptr, nullptr},
     {0},
 };
 static const struct derived_row derived[] = {

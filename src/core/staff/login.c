@@ -24,7 +24,7 @@ enum { COLUMNS_NUMBERED(LOGIN_COLUMNS) };
 #define LOGIN_ROWS "SELECT " COLUMNS_SQL(LOGIN_COLUMNS) " FROM login"
 
 /* seen_at is computed from two clocks, so rounding moves it by a second. */
-enum { ROUNDING_S = 2 };
+constexpr int ROUNDING_S = 2;
 
 static void read_row(struct query *query, struct login_row *out)
 {
@@ -85,14 +85,14 @@ void login_save_all(struct store *store, struct login_row *rows, size_t n)
     qsort(rows, n, sizeof *rows, compare_ids);
     qsort(stored, stored_len, sizeof *stored, compare_ids);
     for (size_t i = 0; i < stored_len; i++) {
-        if (bsearch(&stored[i], rows, n, sizeof *rows, compare_ids) == NULL) {
+        if (bsearch(&stored[i], rows, n, sizeof *rows, compare_ids) == nullptr) {
             db_run(store->db, "DELETE FROM login WHERE id = ?1", "s", stored[i].id);
         }
     }
     for (size_t i = 0; i < n; i++) {
         const struct login_row *before =
             bsearch(&rows[i], stored, stored_len, sizeof *stored, compare_ids);
-        if (before == NULL || !is_same(before, &rows[i])) {
+        if (before == nullptr || !is_same(before, &rows[i])) {
             write_row(store, &rows[i]);
         }
     }
@@ -102,7 +102,7 @@ void login_save_all(struct store *store, struct login_row *rows, size_t n)
 static void keep_phones_of(struct store *store, const char *path)
 {
     char why[256];
-    struct db *other = NULL;
+    struct db *other = nullptr;
     /* A connection that only reads would leave a log beside the file. */
     struct db_options options = {.path = path, .synchronous = 2};
     if (db_open(&options, &other, why, sizeof why) != OK) {
@@ -124,7 +124,7 @@ enum status login_note_restore(struct store *store, const char *replaced_path, i
     }
     db_run(store->db, "DELETE FROM login", "");
     db_run(store->db, "UPDATE linked_phone SET wrong_pins = -1", "");
-    if (replaced_path != NULL) {
+    if (replaced_path != nullptr) {
         keep_phones_of(store, replaced_path);
     }
     db_run(store->db, "DELETE FROM linked_phone WHERE wrong_pins < 0", "");

@@ -16,7 +16,7 @@
 /* A ticket slip that staff reprint is dated STAFF_COPY_AFTER_S after the resident's original, and
  * that date tells the two apart. The gap is a whole minute, because release 0.8 may date an
  * original issued to a phone a few seconds after the ticket was created. */
-enum { STAFF_COPY_AFTER_S = MINUTE_S, COPIES = COPY_PLAIN + 1 };
+constexpr int STAFF_COPY_AFTER_S = MINUTE_S, COPIES = COPY_PLAIN + 1;
 
 #define SLIP_COLUMNS(FIRST, NEXT)                                                                  \
     FIRST(SLIP_COLUMN_NUMBER, "l.number")                                                          \
@@ -66,7 +66,7 @@ instant slip_issue_date(const struct slip_issue *issue, enum slip_copy copy)
 instant slip_read_token_date(const char *ticket, const char *token)
 {
     struct ticket said;
-    return ticket_verify(ticket, token, NULL, &said) != PROOF_FORGED ? said.issued_at : 0;
+    return ticket_verify(ticket, token, nullptr, &said) != PROOF_FORGED ? said.issued_at : 0;
 }
 
 bool slip_is_from_staff(struct store *store, const char *ticket, instant issued_at)
@@ -99,16 +99,16 @@ static bool make_cipher(struct store *store, struct slip_keys keys, uint32_t enr
     char hex[META_VALUE_MAX];
     unsigned char hub[KEY_SIZE];
     if (enrolment == NUMBER_OF_HUB) {
-        return keys.hub != NULL &&
+        return keys.hub != nullptr &&
                code_cipher_make(keys.hub->sign_secret, keys.hub->sign_public, out);
     }
     if (!query_kiosk_by_number(store, enrolment, &kiosk)) {
         return false;
     }
-    if (keys.hub != NULL) {
+    if (keys.hub != nullptr) {
         return code_cipher_make(keys.hub->sign_secret, kiosk.key, out);
     }
-    return keys.own != NULL && memcmp(keys.own->sign_public, kiosk.key, KEY_SIZE) == 0 &&
+    return keys.own != nullptr && memcmp(keys.own->sign_public, kiosk.key, KEY_SIZE) == 0 &&
            store_meta_get(store, "hub_key", hex, sizeof hex) && hex_decode(hex, hub, sizeof hub) &&
            code_cipher_make(keys.own->sign_secret, hub, out);
 }

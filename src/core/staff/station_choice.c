@@ -7,16 +7,16 @@
 
 bool station_choice_is_offered(const struct catalogue *catalogue, const struct member *member)
 {
-    return member->station[0] == '\0' && catalogue != NULL && catalogue->stations_len > 1;
+    return member->station[0] == '\0' && catalogue != nullptr && catalogue->stations_len > 1;
 }
 
 /* Appends the station unless it is unknown, or the list has it or is full. */
 static void add_once(const struct station **list, size_t *n, size_t most, const struct station *one)
 {
     for (size_t i = 0; i < *n; i++) {
-        one = list[i] != one ? one : NULL;
+        one = list[i] != one ? one : nullptr;
     }
-    if (one != NULL && *n < most) {
+    if (one != nullptr && *n < most) {
         list[(*n)++] = one;
     }
 }
@@ -25,7 +25,7 @@ size_t station_list_oldest(struct store *store, const struct catalogue *catalogu
                            const struct station **out, size_t most)
 {
     size_t n = 0;
-    if (catalogue != NULL && catalogue->stations_len > 1) {
+    if (catalogue != nullptr && catalogue->stations_len > 1) {
         struct query *query = db_query(
             store->db,
             "SELECT station FROM (SELECT station, enrolled_at AS began_at, number FROM kiosk"
@@ -36,7 +36,7 @@ size_t station_list_oldest(struct store *store, const struct catalogue *catalogu
             add_once(out, &n, most, catalogue_find_station(catalogue, query_text(query, 0)));
         }
     }
-    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->stations_len; i++) {
         add_once(out, &n, most, &catalogue->stations[i]);
     }
     return n;
@@ -44,7 +44,7 @@ size_t station_list_oldest(struct store *store, const struct catalogue *catalogu
 
 const struct station *station_find_oldest(struct store *store, const struct catalogue *catalogue)
 {
-    const struct station *oldest = NULL;
+    const struct station *oldest = nullptr;
     (void)station_list_oldest(store, catalogue, &oldest, 1);
     return oldest;
 }
@@ -54,6 +54,6 @@ const char *station_name_on_button(const struct catalogue *catalogue, const char
 {
     const struct station *found = catalogue_find_station(catalogue, station);
     return text_fmt(arena, lang, MSG_WEB_AT_STATION, label,
-                    found != NULL ? text_in(found->name, lang)
-                                  : text_get(lang, MSG_ADMIN_ALL_STATIONS));
+                    found != nullptr ? text_in(found->name, lang)
+                                     : text_get(lang, MSG_ADMIN_ALL_STATIONS));
 }

@@ -22,7 +22,7 @@ static const struct request_kind *kind_at(const struct catalogue *catalogue, siz
         return &catalogue->requests[i];
     }
     return i - n < catalogue->retired_confidential_len ? &catalogue->retired_confidential[i - n]
-                                                       : NULL;
+                                                       : nullptr;
 }
 
 static bool shares_title(const struct request_kind *kind, const struct request_kind *other)
@@ -41,7 +41,7 @@ static bool is_same_term(const struct term *a, const struct term *b)
 static bool has_mixed_terms(const struct catalogue *catalogue, const struct request_kind *kind)
 {
     const struct request_kind *other;
-    for (size_t i = 0; kind->urgencies_len > 0 && (other = kind_at(catalogue, i)) != NULL; i++) {
+    for (size_t i = 0; kind->urgencies_len > 0 && (other = kind_at(catalogue, i)) != nullptr; i++) {
         for (size_t u = 0; u < other->urgencies_len && shares_title(kind, other); u++) {
             if (!is_same_term(&other->urgencies[u].term, &kind->urgencies[0].term) ||
                 other->urgencies[u].is_arrival != kind->urgencies[0].is_arrival) {
@@ -58,10 +58,10 @@ bool twin_covers_due(struct store *store, const struct member *member, const cha
     if (member_may(member->role, RIGHT_TAKE, &waiting)) {
         return false;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct request_kind *of = retired_find_request(store, kind, &arena);
-    return of != NULL && request_is_discreet(catalogue, of) && has_mixed_terms(catalogue, of);
+    return of != nullptr && request_is_discreet(catalogue, of) && has_mixed_terms(catalogue, of);
 }
 
 instant twin_cover_due(struct store *store, const struct member *member, int64_t op, instant due_at)
@@ -75,14 +75,14 @@ instant twin_cover_due(struct store *store, const struct member *member, int64_t
     if (!query_next(query)) {
         return due_at;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct request_kind *other,
         *kind = retired_find_request(store, query_text(query, 0), &arena);
     const struct station *station = catalogue_find_station(catalogue, query_text(query, 1));
     instant began_at = query_int(query, 2);
     query_end(query);
-    bool is_known = due_at != 0 && kind != NULL && station != NULL;
-    for (size_t i = 0; is_known && (other = kind_at(catalogue, i)) != NULL; i++) {
+    bool is_known = due_at != 0 && kind != nullptr && station != nullptr;
+    for (size_t i = 0; is_known && (other = kind_at(catalogue, i)) != nullptr; i++) {
         for (size_t u = 0; u < other->urgencies_len && shares_title(kind, other); u++) {
             instant at = catalogue_due(catalogue, station, &other->urgencies[u].term, began_at);
             due_at = at > due_at ? at : due_at;

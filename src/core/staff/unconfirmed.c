@@ -41,7 +41,7 @@ bool unconfirmed_may_open(struct store *store, const struct member *member, cons
 
 size_t unconfirmed_list_accounts(struct store *store, struct arena *arena, struct member **out)
 {
-    struct member *all = NULL;
+    struct member *all = nullptr;
     size_t accounts = member_list_all(store, "", arena, &all), n = 0;
     for (size_t i = 0; i < accounts; i++) {
         if (all[i].is_active) {

@@ -22,8 +22,8 @@ enum { RECOVERY, PORT, LEN };
 /* How long to wait for a first and then for a second kiosk to connect, and the polling interval. A
  * kiosk alternates between the hub's main and reserve addresses with pauses of up to 30 s, so
  * SECOND_MS covers one attempt at each. */
-enum { FIRST_MS = 5 * MINUTE_S * 1000, SECOND_MS = 70 * 1000, STEP_MS = 200 };
-enum { USUAL_PORT = 8443, PORT_MAX = 65535, LINE_SIZE = 128, PIECE = 16 << 10 };
+constexpr int FIRST_MS = 5 * MINUTE_S * 1000, SECOND_MS = 70 * 1000, STEP_MS = 200;
+constexpr int USUAL_PORT = 8443, PORT_MAX = 65535, LINE_SIZE = 128, PIECE = 16 << 10;
 
 static const struct program_option options[LEN] = {
     [RECOVERY] = {"--recovery", "CODE", "the recovery code; - reads it from stdin",
@@ -64,7 +64,7 @@ static int listen_on(int port)
         return -1;
     }
     (void)setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int));
-    (void)setsockopt(fd, IPPROTO_IPV6, IPV6_V6ONLY, &(int){0}, sizeof(int));
+    (void)setsockopt(fd, IPPROTO_IPV6, IPV6_V6ONLY, &(int){}, sizeof(int));
     if (bind(fd, is_six ? (struct sockaddr *)&six : (struct sockaddr *)&four,
              is_six ? sizeof six : sizeof four) != 0 ||
         listen(fd, SOMAXCONN) != 0) {
@@ -79,7 +79,7 @@ static int listen_on(int port)
  * none is valid. */
 static instant keep_good_segments(const struct fetching *f, int fd)
 {
-    struct sealed sealed = {0};
+    struct sealed sealed = {};
     struct backup_opener opener = {.locks = {{0}}};
     SCOPED_WIPE(opener);
     struct backup_head head;
@@ -95,7 +95,7 @@ static instant keep_good_segments(const struct fetching *f, int fd)
         until = head.made_at;
         at += head.size;
     }
-    sealed_close(NULL, &sealed);
+    sealed_close(nullptr, &sealed);
     return ftruncate(fd, at) == 0 ? until : 0;
 }
 
@@ -168,7 +168,7 @@ static int wait_for_kiosks(struct fetching *f, const struct env *env, int listen
     while (exit_status == EXIT_SUCCESS && f->kiosks < 2 && env->mono_ms(env->ctx) < end_ms) {
         (void)fflush(stdout);
         int peer = poll(&(struct pollfd){.fd = listener, .events = POLLIN}, 1, STEP_MS) > 0
-                       ? accept(listener, NULL, NULL)
+                       ? accept(listener, nullptr, nullptr)
                        : -1;
         int before = f->kiosks;
         if (peer >= 0) {
@@ -193,14 +193,14 @@ static int wait_for_kiosks(struct fetching *f, const struct env *env, int listen
 
 int ctl_fetch(int argc, char **argv)
 {
-    const char *values[LEN] = {NULL}, *arguments[2];
+    const char *values[LEN] = {nullptr}, *arguments[2];
     struct env env;
     int64_t port = USUAL_PORT;
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    if (values[PORT] != NULL && !str_to_int(values[PORT], 1, PORT_MAX, &port)) {
+    if (values[PORT] != nullptr && !str_to_int(values[PORT], 1, PORT_MAX, &port)) {
         return options_complain(&program, "%s is “%s”; expected a whole number from %d to %d",
                                 "--port", values[PORT], 1, PORT_MAX);
     }

@@ -122,7 +122,7 @@ static int copy_and_compare(struct migration *self, const char *last_sql)
         status = db_status(self->target);
     }
     db_close(self->target);
-    self->target = NULL;
+    self->target = nullptr;
     return status == OK ? EXIT_SUCCESS
                         : ctl_fail(&program, "%s; the hub stays on %s", why, self->from);
 }
@@ -131,10 +131,10 @@ static int copy_and_compare(struct migration *self, const char *last_sql)
 static int stage_url_file(const struct migration *self)
 {
     const char *password = getenv("PGPASSWORD");
-    SCOPED_SECRET_BUF line = {0};
+    SCOPED_SECRET_BUF line = {};
     buf_puts(&line, self->to);
-    if (password != NULL && password[0] != '\0') {
-        buf_puts(&line, strchr(self->to, '?') != NULL ? "&password=" : "?password=");
+    if (password != nullptr && password[0] != '\0') {
+        buf_puts(&line, strchr(self->to, '?') != nullptr ? "&password=" : "?password=");
         url_put_encoded(&line, password, strlen(password), "");
     }
     buf_putc(&line, '\n');
@@ -176,7 +176,7 @@ static void print_count(const struct migration *self)
 
 static void warn_of_tools(const char *db)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct health health = {.db = db, .arena = &arena};
     enum lang lang = ctl_lang_of_locale();
     ctl_postgres_check_tools(&health);
@@ -263,7 +263,7 @@ static int move_to_sqlite(struct migration *self)
 
 int ctl_migrate(int argc, char **argv)
 {
-    const char *values[OPTIONS_LEN] = {NULL};
+    const char *values[OPTIONS_LEN] = {nullptr};
     const char *arguments[1];
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
@@ -272,12 +272,12 @@ int ctl_migrate(int argc, char **argv)
     struct migration self = {.from = values[OPTION_DB], .to = values[OPTION_TO], .lock = -1};
     bool is_way_back = location_is_postgres(self.from);
     const char *problem = location_check(self.to);
-    if (problem == NULL && is_way_back == location_is_url(self.to)) {
+    if (problem == nullptr && is_way_back == location_is_url(self.to)) {
         problem = is_way_back
                       ? "the hub is on PostgreSQL already; expected the path of a SQLite file"
                       : "the hub is on SQLite; expected postgresql://USER@HOST/DATABASE";
     }
-    if (problem != NULL) {
+    if (problem != nullptr) {
         return options_complain(&program, "--to: %s", problem);
     }
     self.file = (struct hub_place){.program = &program, .db = is_way_back ? self.to : self.from};

@@ -16,17 +16,17 @@ enum { DB, KEY, FOLDER, TURN, MARK, PASSED, FAILED, UNUSED, PART, SENT, NOT_SENT
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
     [KEY] = {"--key", "FILE", "the hub's key file (default: PATH.key)", OPTION_OPTIONAL},
-    [FOLDER] = {"--folder", NULL, "print the name of this hub's folder at the off-site place",
+    [FOLDER] = {"--folder", nullptr, "print the name of this hub's folder at the off-site place",
                 OPTION_OPTIONAL},
     [TURN] = {"--turn", "JOB", "wait for this machine's turn at the job backup or journal",
               OPTION_OPTIONAL},
-    [MARK] = {"--mark", NULL, "print the place in the hub's history at which a backup begins",
+    [MARK] = {"--mark", nullptr, "print the place in the hub's history at which a backup begins",
               OPTION_OPTIONAL},
     [PASSED] = {"--passed", "PLACE", "record that the copy at PLACE has passed a trial restore",
                 OPTION_OPTIONAL},
     [FAILED] = {"--failed", "TEXT", "record that the backup has failed for this reason",
                 OPTION_OPTIONAL},
-    [UNUSED] = {"--unused", NULL, "record that no off-site place is set", OPTION_OPTIONAL},
+    [UNUSED] = {"--unused", nullptr, "record that no off-site place is set", OPTION_OPTIONAL},
     [PART] = {"--part", "FILE", "write the journal's next part, and print its receipt",
               OPTION_OPTIONAL},
     [SENT] = {"--sent", "RECEIPT", "record that this part has arrived", OPTION_OPTIONAL},
@@ -103,7 +103,7 @@ static int print_folder(struct ctl *ctl)
 static int record(struct ctl *ctl, int option, enum offsite_state state, const char *text)
 {
     struct offsite_report report = {.state = state, .at = ctl->env.wall(ctl->env.ctx)};
-    enum status status = option == UNUSED ? offsite_end_parts(ctl->store, report.at, NULL) : OK;
+    enum status status = option == UNUSED ? offsite_end_parts(ctl->store, report.at, nullptr) : OK;
     if (status == OK && state == OFFSITE_UNUSED &&
         offsite_read(ctl->store, report.at).state == OFFSITE_UNUSED) {
         return EXIT_SUCCESS;
@@ -151,20 +151,20 @@ static int run(struct ctl *ctl, int option, const char *const *values)
 
 int ctl_offsite(int argc, char **argv)
 {
-    const char *values[LEN] = {NULL};
+    const char *values[LEN] = {nullptr};
     const char *arguments[1];
-    struct ctl ctl = {0};
+    struct ctl ctl = {};
     int option = DB;
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
     for (int i = FOLDER; i < LEN; i++) {
-        if (values[i] != NULL && option != DB) {
+        if (values[i] != nullptr && option != DB) {
             return options_complain(&program, "%s cannot be combined with %s", options[i].name,
                                     options[option].name);
         }
-        option = values[i] != NULL ? i : option;
+        option = values[i] != nullptr ? i : option;
     }
     if (option == TURN) {
         int wrong = ctl_check_path(&program, values[DB]);

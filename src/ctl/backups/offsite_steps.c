@@ -37,7 +37,7 @@ static int take_turn_on_postgres(const struct program *program, const char *db, 
                                  enum postgres_job job)
 {
     char why[CTL_WHY_SIZE] = "";
-    struct postgres_turn *turn = NULL;
+    struct postgres_turn *turn = nullptr;
     bool has_leader = false;
     enum status status = postgres_turn_open(url, &turn, &has_leader, why, sizeof why);
     if (status == OK && has_leader && !leader_is_here(db)) {
@@ -57,10 +57,10 @@ static int take_turn_here(const struct program *program, const char *db, const c
     enum status status = OK;
     location_name_file(path, db, ending);
     while ((status = lock_take(path, &lock)) == ERR_BUSY) {
-        (void)poll(NULL, 0, 250);
+        (void)poll(nullptr, 0, 250);
     }
     if (status == OK) {
-        place_give_file(&(struct hub_place){program, db, NULL}, lock, path);
+        place_give_file(&(struct hub_place){program, db, nullptr}, lock, path);
     } else {
         ctl_tell("%s: warning: %s cannot be locked\n", program->name, path);
     }
@@ -93,15 +93,15 @@ struct receipt {
 
 static bool parse_receipt(const char *text, struct receipt *out)
 {
-    char words[META_VALUE_MAX], *rest = NULL;
-    char *infix = str_copy(words, sizeof words, text) ? strstr(words, JOURNAL_PART_INFIX) : NULL;
-    if (infix == NULL) {
+    char words[META_VALUE_MAX], *rest = nullptr;
+    char *infix = str_copy(words, sizeof words, text) ? strstr(words, JOURNAL_PART_INFIX) : nullptr;
+    if (infix == nullptr) {
         return false;
     }
     *infix = '\0';
     const char *number = strtok_r(infix + strlen(JOURNAL_PART_INFIX), " ", &rest);
-    const char *op = strtok_r(NULL, " ", &rest), *at = strtok_r(NULL, "", &rest);
-    if (at == NULL) {
+    const char *op = strtok_r(nullptr, " ", &rest), *at = strtok_r(nullptr, "", &rest);
+    if (at == nullptr) {
         return false;
     }
     out->number = strtoll(number, &rest, 10);
@@ -179,7 +179,7 @@ static int seal_part(struct ctl *ctl, const struct hub_place *place, const char 
     SCOPED_WIPE(keys);
     struct recovery_lock lock;
     SCOPED_WIPE(lock);
-    SCOPED_BUF sealed_keys = {0};
+    SCOPED_BUF sealed_keys = {};
     (void)backup_lock_load(place->db, &lock);
     int exit_status = place_open_keys(place, ctl, &keys);
     if (exit_status == EXIT_SUCCESS && lock.is_whole && lock.keys_n > 0) {
@@ -245,12 +245,12 @@ int offsite_record_part(struct ctl *ctl, const struct program *program, const ch
 enum status offsite_end_parts(struct store *store, instant now, const char *reason)
 {
     struct receipt last;
-    struct offsite_report report = {.state = reason != NULL ? OFFSITE_FAILED : OFFSITE_UNUSED,
+    struct offsite_report report = {.state = reason != nullptr ? OFFSITE_FAILED : OFFSITE_UNUSED,
                                     .at = now};
     if (!read_last(store, &last) && journal_copy_read(store, now).state == OFFSITE_UNUSED) {
         return OK;
     }
-    str_copy(report.text, sizeof report.text, reason != NULL ? reason : "");
+    str_copy(report.text, sizeof report.text, reason != nullptr ? reason : "");
     enum status status = store_meta_set(store, META_LAST_PART, "");
     return status == OK ? journal_copy_write(store, &report) : status;
 }

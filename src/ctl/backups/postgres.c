@@ -46,8 +46,8 @@ bool ctl_postgres_is_dump(const char *path)
 {
     char start[sizeof "PGDMP"] = "";
     FILE *file = fopen(path, "rb");
-    bool is_read = file != NULL && fread(start, sizeof start - 1, 1, file) == 1;
-    if (file != NULL) {
+    bool is_read = file != nullptr && fread(start, sizeof start - 1, 1, file) == 1;
+    if (file != nullptr) {
         fclose(file);
     }
     return is_read && str_equal(start, "PGDMP");

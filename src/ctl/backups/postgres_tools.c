@@ -19,7 +19,7 @@
 
 extern char **environ;
 
-enum { NEWER_VERSIONS_MAX = 20, TOOL_PATH_SIZE = 64 };
+constexpr int NEWER_VERSIONS_MAX = 20, TOOL_PATH_SIZE = 64;
 
 struct tools {
     char url[LOCATION_URL_SIZE];
@@ -40,7 +40,7 @@ static bool run(struct tools *tools, const char *const *words)
         posix_spawn_file_actions_init(&actions);
         posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO);
         posix_spawn_file_actions_adddup2(&actions, ends[1], STDERR_FILENO);
-        error = posix_spawnp(&child, words[0], &actions, NULL, (char *const *)words, environ);
+        error = posix_spawnp(&child, words[0], &actions, nullptr, (char *const *)words, environ);
         posix_spawn_file_actions_destroy(&actions);
         close(ends[1]);
         for (ssize_t len = 0; (len = read(ends[0], part, sizeof part)) > 0;) {
@@ -58,7 +58,7 @@ static bool run(struct tools *tools, const char *const *words)
     return error == 0 && waitpid(child, &status, 0) == child && status == 0;
 }
 
-#define RUN(tools, ...) run(tools, (const char *[]){__VA_ARGS__, NULL})
+#define RUN(tools, ...) run(tools, (const char *[]){__VA_ARGS__, nullptr})
 
 static int report_failure(const struct program *program, const struct tools *tools,
                           const char *name)
@@ -79,10 +79,10 @@ static bool try_version(struct tools *tools, int version, const char *dump)
     snprintf(tools->dump, sizeof tools->dump, "%spg_dump", folder);
     snprintf(tools->restore, sizeof tools->restore, "%spg_restore", folder);
     snprintf(tools->psql, sizeof tools->psql, "%spsql", folder);
-    const char *found = RUN(tools, tools->dump, "--version") ? strstr(tools->said, mark) : NULL;
-    tools->version = found != NULL ? (int)strtol(found + strlen(mark), NULL, 10) : 0;
-    return dump != NULL ? RUN(tools, tools->restore, "--list", "--", dump)
-                        : tools->version >= tools->server_version;
+    const char *found = RUN(tools, tools->dump, "--version") ? strstr(tools->said, mark) : nullptr;
+    tools->version = found != nullptr ? (int)strtol(found + strlen(mark), nullptr, 10) : 0;
+    return dump != nullptr ? RUN(tools, tools->restore, "--list", "--", dump)
+                           : tools->version >= tools->server_version;
 }
 
 /* Returns false if `db` is not on PostgreSQL. The tools will connect to the primary server. */
@@ -113,7 +113,7 @@ int ctl_postgres_dump(const struct program *program, const char *db, const char 
     if (access(target, F_OK) == 0) {
         return ctl_fail(program, "%s already exists; choose another name", target);
     }
-    if (!choose(&tools, db, NULL)) {
+    if (!choose(&tools, db, nullptr)) {
         return ctl_fail(program, "%s no longer names a PostgreSQL database", db);
     }
     location_name_file(part, target, ".part");
@@ -134,7 +134,7 @@ int ctl_postgres_load(const struct program *program, const char *db, const char 
 {
     /* From version 17, pg_restore begins with a setting that older servers reject. Its script ends
      * with the only COMMIT, so one that is cut off changes nothing. */
-    enum { TIMEOUT_VERSION = 17 };
+    constexpr int TIMEOUT_VERSION = 17;
     static const char without_timeout[] =
         "\"$0\" --single-transaction --no-owner --no-acl --file=- -- \"$1\""
         " | sed '0,/^SET transaction_timeout = 0;$/{//d}'"
@@ -155,7 +155,7 @@ int ctl_postgres_load(const struct program *program, const char *db, const char 
 void ctl_postgres_check_tools(struct health *health)
 {
     struct tools tools;
-    if (!choose(&tools, health->db, NULL)) {
+    if (!choose(&tools, health->db, nullptr)) {
         return;
     }
     if (!RUN(&tools, tools.dump, "--no-password", "--schema-only", "--lock-wait-timeout=10s",

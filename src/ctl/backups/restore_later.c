@@ -58,7 +58,7 @@ static int replay(struct restoring *r, struct store *store, const char *path, co
 
 static int replay_journal(struct restoring *r, struct store *store, const struct later *later)
 {
-    struct journal_replayed replayed = {0};
+    struct journal_replayed replayed = {};
     int exit_status = replay(r, store, r->journal, r->journal, &replayed);
     if (replayed.has_gap && !later->undoes_restore) {
         buf_puts(&r->said,
@@ -71,13 +71,13 @@ static int replay_journal(struct restoring *r, struct store *store, const struct
 /* Finds the files whose paths begin with the first `len` bytes of `path`. */
 static void find_files(const char *path, size_t len, const char *ending_pattern, glob_t *out)
 {
-    SCOPED_BUF pattern = {0};
+    SCOPED_BUF pattern = {};
     for (const char *at = path; at < path + len; at++) {
-        buf_puts(&pattern, strchr("\\*?[", *at) != NULL ? "\\" : "");
+        buf_puts(&pattern, strchr("\\*?[", *at) != nullptr ? "\\" : "");
         buf_putc(&pattern, *at);
     }
     buf_puts(&pattern, ending_pattern);
-    (void)glob(pattern.data, 0, NULL, out);
+    (void)glob(pattern.data, 0, nullptr, out);
 }
 
 static void remove_joined(const char *path)
@@ -117,9 +117,9 @@ static int replay_parts(struct restoring *r, struct store *store, const glob_t *
                         struct later *later)
 {
     char why[CTL_WHY_SIZE] = "", name[PATH_MAX];
-    SCOPED_ARENA arena = {0};
-    struct journal_joined joined = {0};
-    struct journal_replayed replayed = {0};
+    SCOPED_ARENA arena = {};
+    struct journal_joined joined = {};
+    struct journal_replayed replayed = {};
     size_t n = 0;
     char **parts = open_parts(r, beside, &arena, &n);
     place_name_file(name, r->copy, beside->gl_pathc > 0 ? JOURNAL_PART_INFIX "*" : "");
@@ -148,7 +148,7 @@ static int replay_parts(struct restoring *r, struct store *store, const glob_t *
  * so that the changes are applied in their original order. */
 static int replay_all(struct restoring *r, struct store *store, struct later *later)
 {
-    glob_t parts = {0};
+    glob_t parts = {};
     bool uses_journal = !r->is_old && !r->is_stranger && access(r->journal, F_OK) == 0;
     int exit_status = EXIT_SUCCESS;
     later->has_journal = uses_journal && journal_continues(store, r->journal);
@@ -291,8 +291,8 @@ static void name_newer_backup(struct restoring *r, instant now)
 {
     static const char nightly[] = "hub-[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]*.db";
     const char *slash = strrchr(r->copy, '/');
-    const char *name = slash != NULL ? slash + 1 : r->copy, *newest = r->copy, *ahead = NULL;
-    glob_t backups = {0};
+    const char *name = slash != nullptr ? slash + 1 : r->copy, *newest = r->copy, *ahead = nullptr;
+    glob_t backups = {};
     if (fnmatch(nightly, name, 0) != 0) {
         return;
     }
@@ -305,7 +305,7 @@ static void name_newer_backup(struct restoring *r, instant now)
             newest = path;
         }
     }
-    if (ahead != NULL) {
+    if (ahead != nullptr) {
         buf_printf(&r->said,
                    "%s is dated in the FUTURE; check this machine's clock before you start the "
                    "hub. If it is right, such a backup may be old: use the last one that is dated "
@@ -326,8 +326,8 @@ static void name_newer_backup(struct restoring *r, instant now)
  * would otherwise give that person access again. */
 static enum status doubt_accounts(struct restoring *r, struct store *store)
 {
-    SCOPED_ARENA arena = {0};
-    struct member *all = NULL;
+    SCOPED_ARENA arena = {};
+    struct member *all = nullptr;
     size_t n = unconfirmed_list_accounts(store, &arena, &all);
     enum status status = OK;
     if (n > 0) {
@@ -351,7 +351,7 @@ static enum status note_loss(struct restoring *r, struct store *store, const cha
                              const struct later *later, instant now)
 {
     struct counting counting = {.loss.is_counted = true};
-    struct restore_loss loss = {0};
+    struct restore_loss loss = {};
     bool is_alone = !store_meta_is_absent(store, "kiosk");
     if (!later->has_all_of_live ||
         journal_each_lost(store, live, is_alone, count_lost, &counting) != OK) {
@@ -419,7 +419,7 @@ static enum status forget_last_backup(const struct restoring *r, struct store *s
  * opened this backup, also records that the code was typed, so staff are not asked to verify it. */
 static enum status end_kiosks_copy(const struct restoring *r, struct store *store)
 {
-    enum status status = backup_copy_write(store, &(struct backup_copy){0});
+    enum status status = backup_copy_write(store, &(struct backup_copy){});
     return status == OK && r->sealed.lock[0] != '\0'
                ? store_meta_set(store, META_CODE_TYPED, r->sealed.lock)
                : status;
@@ -428,17 +428,17 @@ static enum status end_kiosks_copy(const struct restoring *r, struct store *stor
 int restoring_replay_later(struct restoring *r, struct store *store, const char *live, instant now)
 {
     struct later later = {.whole_until = journal_last_at(store),
-                          .has_all_of_live = live != NULL && journal_continues(store, live)};
+                          .has_all_of_live = live != nullptr && journal_continues(store, live)};
     /* Detects a backup that was made after the changes which the previous restore lost, but before
      * that restore. It has those changes, and the database being replaced has all later ones, so
      * the loss can be counted exactly. */
-    later.undoes_restore = live != NULL && !later.has_all_of_live && r->earlier_loss.is_counted &&
-                           later.whole_until >= r->earlier_loss.to &&
+    later.undoes_restore = live != nullptr && !later.has_all_of_live &&
+                           r->earlier_loss.is_counted && later.whole_until >= r->earlier_loss.to &&
                            later.whole_until <= r->earlier_loss.restored_at;
     later.has_all_of_live |= later.undoes_restore;
     struct restore_loss own;
     if (!restore_loss_read(store, now, &own)) {
-        own = (struct restore_loss){0};
+        own = (struct restore_loss){};
     }
     if (r->is_stranger || r->earlier_loss.restored_at == 0 || later.undoes_restore) {
         r->earlier_loss = own;

@@ -10,7 +10,7 @@
 /* pg_restore makes the schema itself, so one that is there without data is removed. */
 static int make_room(const struct hub_place *place, const struct lease *lease)
 {
-    struct db *db = NULL;
+    struct db *db = nullptr;
     int wrong = ctl_postgres_open_empty(place->program, place->db, lease, &db);
     db_close(db);
     return wrong != 0 ? wrong : ctl_postgres_drop(place->program, place->db);
@@ -38,7 +38,7 @@ static int load_and_check(struct restoring *r)
 
 int restoring_run_on_postgres(struct restoring *r)
 {
-    struct lease *lease = NULL;
+    struct lease *lease = nullptr;
     if (!restoring_has_dump(r)) {
         return ctl_fail(r->place.program,
                         "%s is not a backup of a hub on PostgreSQL; restore a SQLite backup to a "

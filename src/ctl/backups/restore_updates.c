@@ -8,8 +8,8 @@
  * it. */
 int restoring_withdraw_updates(struct restoring *r, struct store *store)
 {
-    SCOPED_ARENA arena = {0};
-    struct update *updates = NULL;
+    SCOPED_ARENA arena = {};
+    struct update *updates = nullptr;
     size_t n = update_list(store, &arena, &updates);
     enum status status = store_begin(store);
     for (size_t i = 0; status == OK && i < n; i++) {

@@ -32,7 +32,7 @@ void unseal_name_part(const struct unsealing *unsealing, size_t number, char out
 void unseal_remove_parts(struct unsealing *unsealing)
 {
     char path[PATH_MAX];
-    for (size_t number = 1; unsealing->parts_prefix != NULL; number++) {
+    for (size_t number = 1; unsealing->parts_prefix != nullptr; number++) {
         unseal_name_part(unsealing, number, path);
         if (unlink(path) != 0) {
             break;
@@ -50,17 +50,17 @@ static enum status load_keys(const struct unsealing *unsealing, struct backup_op
     const char *const *texts = unsealing->sealed->texts;
     size_t len = strlen(place->key), ending_len = sizeof ending - 1;
     *out = (struct backup_opener){.locks = {{0}}};
-    if (texts[SEALED_LOCK] != NULL) {
+    if (texts[SEALED_LOCK] != nullptr) {
         recovery_parse_lock(texts[SEALED_LOCK], &out->locks[0]);
     }
-    (void)backup_lock_load(unsealing->db != NULL ? unsealing->db : place->db, &out->locks[1]);
+    (void)backup_lock_load(unsealing->db != nullptr ? unsealing->db : place->db, &out->locks[1]);
     if (len > ending_len && str_equal(place->key + len - ending_len, ending)) {
         char db[PATH_MAX];
         (void)snprintf(db, sizeof db, "%.*s", (int)(len - ending_len), place->key);
         (void)backup_lock_load(db, &out->locks[2]);
     }
-    return texts[SEALED_KEYS] != NULL ? hub_keys_parse(texts[SEALED_KEYS], &out->hub)
-                                      : hub_keys_load(place->key, &out->hub);
+    return texts[SEALED_KEYS] != nullptr ? hub_keys_parse(texts[SEALED_KEYS], &out->hub)
+                                         : hub_keys_load(place->key, &out->hub);
 }
 
 /* Whether the backup was made under a code of which no lock is at hand. */
@@ -100,7 +100,7 @@ static enum status write_parts(struct unsealing *unsealing, const struct backup_
 {
     char path[PATH_MAX];
     struct stat info;
-    struct backup_head head = {0};
+    struct backup_head head = {};
     enum status status = fstat(fd, &info) == 0 ? OK : ERR_IO;
     for (; status == OK && at < info.st_size; at += head.size) {
         unseal_name_part(unsealing, unsealing->parts + 1, path);
@@ -161,7 +161,7 @@ static int write_all(struct unsealing *unsealing, const struct backup_opener *ke
     int fd = open(backup, O_RDONLY | O_CLOEXEC);
     enum status status = fd >= 0 ? write_segment(unsealing, keys, fd, 0, to) : ERR_IO;
     bool has_database = status == OK;
-    if (has_database && unsealing->parts_prefix != NULL) {
+    if (has_database && unsealing->parts_prefix != nullptr) {
         status = write_parts(unsealing, keys, fd, head->size);
     }
     if (fd >= 0) {
@@ -226,15 +226,15 @@ int ctl_unseal(int argc, char **argv)
         .arguments = "FILE OUT",
         .arguments_min = 2,
         .arguments_max = 2};
-    const char *values[LEN] = {NULL}, *arguments[3];
+    const char *values[LEN] = {nullptr}, *arguments[3];
     char key[PATH_MAX];
     struct env env;
-    struct sealed sealed = {0};
+    struct sealed sealed = {};
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    if (values[DB] == NULL && values[KEY] == NULL && values[RECOVERY] == NULL) {
+    if (values[DB] == nullptr && values[KEY] == nullptr && values[RECOVERY] == nullptr) {
         return options_complain(&program, "expected one of --db, --key and --recovery");
     }
     const char *out = arguments[1];
@@ -244,13 +244,13 @@ int ctl_unseal(int argc, char **argv)
     if (env_real_init(&env) != OK) {
         return ctl_fail(&program, "the crypto library cannot be initialised");
     }
-    place_find_key(key, values[DB] != NULL ? values[DB] : out, values[KEY]);
-    struct unsealing unsealing = {&(struct hub_place){&program, out, key}, &sealed, NULL, 0,
+    place_find_key(key, values[DB] != nullptr ? values[DB] : out, values[KEY]);
+    struct unsealing unsealing = {&(struct hub_place){&program, out, key}, &sealed, nullptr, 0,
                                   values[DB]};
-    int exit_status = values[RECOVERY] != NULL
+    int exit_status = values[RECOVERY] != nullptr
                           ? sealed_open(&program, arguments[0], values[RECOVERY], &sealed)
                           : EXIT_SUCCESS;
     exit_status = exit_status == 0 ? unseal_backup(&unsealing, arguments[0], out) : exit_status;
-    sealed_close(NULL, &sealed);
+    sealed_close(nullptr, &sealed);
     return exit_status;
 }

@@ -1,7 +1,6 @@
 #include "ctl/common/say.h"
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,7 +15,7 @@ enum lang ctl_lang_of_locale(void)
     static const char *const names[] = {"YIZHAN_LANG", "LC_ALL", "LC_MESSAGES", "LANG"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         const char *locale = getenv(names[i]);
-        if (locale != NULL && locale[0] != '\0') {
+        if (locale != nullptr && locale[0] != '\0') {
             return strncmp(locale, "zh", 2) == 0 ? LANG_ZH : LANG_EN;
         }
     }
@@ -77,7 +76,7 @@ static const char *find_chinese(const char *english, struct values *out)
             return ctl_sentences[i].chinese;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- translating ---- */
@@ -86,7 +85,7 @@ static const char *translate(struct arena *arena, const char *english);
 
 static const char *fill(struct arena *arena, const char *chinese, const struct values *values)
 {
-    struct buf out = {0};
+    struct buf out = {};
     while (*chinese != '\0') {
         if (is_hole(chinese)) {
             buf_append(&out, values->at[chinese[1] - '1'], values->len[chinese[1] - '1']);
@@ -120,16 +119,16 @@ static const char *translate_halves(struct arena *arena, const char *english, co
 /* A text that the table lacks as a whole is translated line by line, and then clause by clause. */
 static const char *translate(struct arena *arena, const char *english)
 {
-    struct values values = {0};
+    struct values values = {};
     size_t len = strlen(english);
     if (len > 0 && english[len - 1] == '\n') {
         return translate_halves(arena, english, english + len - 1, 1);
     }
     const char *chinese = find_chinese(english, &values), *line_end = strchr(english, '\n');
-    if (chinese != NULL) {
+    if (chinese != nullptr) {
         return fill(arena, chinese, &values);
     }
-    if (line_end != NULL) {
+    if (line_end != nullptr) {
         return translate_halves(arena, english, line_end, 1);
     }
     for (const char *at = english; *at != '\0'; at++) {
@@ -145,10 +144,10 @@ const char *ctl_translate(struct arena *arena, const char *english)
     return ctl_lang_of_locale() == LANG_ZH ? translate(arena, english) : english;
 }
 
-__attribute__((format(printf, 3, 0))) static void print(FILE *to, enum lang lang,
-                                                        const char *format, va_list args)
+[[gnu::format(printf, 3, 0)]] static void print(FILE *to, enum lang lang, const char *format,
+                                                va_list args)
 {
-    struct arena arena = {0};
+    struct arena arena = {};
     const char *english = arena_vprintf(&arena, format, args);
     fputs(lang == LANG_ZH ? translate(&arena, english) : english, to);
     arena_wipe(&arena); /* It may hold a badge code or a secret. */

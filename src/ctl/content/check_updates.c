@@ -23,7 +23,7 @@ static json_t *copy_station(const json_t *all, const char *station)
 static const char *say_key(const struct wording *wording, const struct update_object *object,
                            const struct thing *thing)
 {
-    if (object->of->own == NULL) {
+    if (object->of->own == nullptr) {
         return text_get(wording->lang, MSG_CONTENT_UPDATE_ADDED);
     }
     if (thing->item[0] == '\0') {
@@ -38,7 +38,7 @@ static const char *say_object(const struct wording *wording, const struct update
 {
     struct arena *arena = wording->arena;
     const char *keys = "";
-    for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
+    for (const struct update_change *one = object->changes; one != nullptr; one = one->next) {
         const char *key = say_key(wording, object, &one->thing);
         keys = arena_printf(
             arena, "%s%s%s", keys, keys[0] != '\0' ? ", " : "",
@@ -51,11 +51,11 @@ static const char *say_object(const struct wording *wording, const struct update
 
 static const char *say_update(const struct updates *updates, const struct update *update)
 {
-    enum { OBJECTS_MOST = 6 };
+    constexpr int OBJECTS_MOST = 6;
     const struct wording *wording = &updates->wording;
     const char *parts[OBJECTS_MOST];
     size_t n = 0;
-    for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
+    for (const struct update_object *one = updates->objects; one != nullptr; one = one->next) {
         if (str_equal(one->of->update, update->key) && n++ < OBJECTS_MOST) {
             parts[n - 1] = say_object(wording, one);
         }
@@ -84,7 +84,8 @@ void checked_print_updates(const struct checked *checked, const char *dir, day_n
         json_auto_t *content = copy_station(all, station);
         bool with_shared = i == 0 && !checked->report.has_in_force;
         status = updates_list(&editions, station, content, lang, &updates);
-        for (const struct update *one = updates.all; status == OK && one != NULL; one = one->next) {
+        for (const struct update *one = updates.all; status == OK && one != nullptr;
+             one = one->next) {
             if (!one->is_declined && (with_shared || !one->is_shared)) {
                 printf("%s: %s%s%s\n", dir, one->is_shared ? "" : station,
                        one->is_shared ? "" : ": ", say_update(&updates, one));

@@ -15,17 +15,17 @@ const char *dangling_describe(struct publishing *publishing, const json_t *befor
 {
     struct arena *arena = &publishing->arena;
     struct catalogue old, new;
-    SCOPED_BUF lines = {0};
+    SCOPED_BUF lines = {};
     if (json_object_size(before) == 0 || json_equal(before, after) ||
         !load_copy(publishing, before, &old) || !load_copy(publishing, after, &new)) {
         return "";
     }
     for (const struct reference *one =
              references_read(publishing->ctl.store, UINT64_MAX, publishing->now, arena);
-         one != NULL; one = one->next) {
+         one != nullptr; one = one->next) {
         const char *sentence =
             reference_describe_dangling(one, &old, &new, publishing->lang, arena);
-        if (sentence != NULL) {
+        if (sentence != nullptr) {
             buf_printf(&lines, "  [%s] %s\n", telling_station(publishing, before, one->station),
                        sentence);
         }

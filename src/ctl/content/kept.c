@@ -25,11 +25,11 @@ static bool is_kept(const struct content_row *row, struct rows loaded, const cha
     if (str_equal(row->kind, content_kind_word(CONTENT_PICTURE))) {
         return false;
     }
-    json_auto_t *object = json_loads(row->json, 0, NULL);
+    json_auto_t *object = json_loads(row->json, 0, nullptr);
     const char *station =
         is_station(row) ? row->id : json_string_value(json_object_get(object, "station"));
-    bool stays =
-        station != NULL && station[0] != '\0' && (removed == NULL || !str_equal(station, removed));
+    bool stays = station != nullptr && station[0] != '\0' &&
+                 (removed == nullptr || !str_equal(station, removed));
     for (size_t i = 0; i < loaded.n && stays; i++) {
         stays = !is_station(&loaded.all[i]) || !str_equal(loaded.all[i].id, station);
     }
@@ -90,7 +90,7 @@ int kept_check(struct publishing *publishing, const char *dir, const struct cont
                size_t n, const char *removed)
 {
     struct store *store = publishing->ctl.store;
-    struct rows before = {0};
+    struct rows before = {};
     struct revision_clash clash;
     enum status status = revision_read(store, &publishing->arena, &before.all, &before.n);
     if (status != OK) {

@@ -21,7 +21,7 @@ static const struct program_option options[LEN] = {
     [NAME] = {"--name", "TEXT", "the system's name, which staff see in a request's history",
               OPTION_OPTIONAL},
     [STATION] = {"--station", "ID,…", "the stations that the key is for", OPTION_OPTIONAL},
-    [ALL_STATIONS] = {"--all-stations", NULL, "the key is for all stations, also future ones",
+    [ALL_STATIONS] = {"--all-stations", nullptr, "the key is for all stations, also future ones",
                       OPTION_OPTIONAL},
     [RIGHTS] = {"--rights", "RIGHT,…", "some of " RIGHT_WORDS, OPTION_OPTIONAL},
 };
@@ -47,9 +47,8 @@ struct command {
 
 /* ---- add ---- */
 
-static int check_right(struct command *command, const char *word)
+static int check_right([[maybe_unused]] struct command *command, const char *word)
 {
-    (void)command;
     return api_right_parse(word) >= 0
                ? EXIT_SUCCESS
                : options_complain(&program, "--rights “%s”: expected some of " RIGHT_WORDS, word);
@@ -94,8 +93,8 @@ static bool take_name(const char *name, struct api_key *key)
 static int take_key(struct command *command, struct api_key *key)
 {
     const char *const *values = command->values;
-    if (values[NAME] == NULL || values[RIGHTS] == NULL ||
-        (values[STATION] == NULL) == (values[ALL_STATIONS] == NULL)) {
+    if (values[NAME] == nullptr || values[RIGHTS] == nullptr ||
+        (values[STATION] == nullptr) == (values[ALL_STATIONS] == nullptr)) {
         return options_complain(
             &program, "add needs --name, --rights, and either --station or --all-stations");
     }
@@ -109,7 +108,7 @@ static int take_key(struct command *command, struct api_key *key)
         (api_key_has_right(key, API_RIGHT_PERSONAL) || api_key_has_right(key, API_RIGHT_MOVE))) {
         return options_complain(&program, "--rights: personal and move need read too");
     }
-    return exit_status == EXIT_SUCCESS && values[STATION] != NULL
+    return exit_status == EXIT_SUCCESS && values[STATION] != nullptr
                ? take_list(command, STATION, check_station, key->stations, sizeof key->stations)
                : exit_status;
 }
@@ -142,7 +141,7 @@ static int add(struct command *command)
 
 static int list(struct command *command)
 {
-    struct api_key *keys = NULL;
+    struct api_key *keys = nullptr;
     size_t n = api_key_list(command->ctl.store, &command->arena, &keys);
     for (size_t i = 0; i < n; i++) {
         const struct api_key *key = &keys[i];
@@ -185,11 +184,11 @@ static int check_arguments(const struct command *command, const char *const *arg
     if (!is_add && !is_revoke && !str_equal(arguments[0], "list")) {
         return options_complain(&program, "“%s”: expected list, add or revoke", arguments[0]);
     }
-    if (is_revoke != (arguments[1] != NULL)) {
+    if (is_revoke != (arguments[1] != nullptr)) {
         return options_complain(&program, "revoke needs a key's id, and list and add take none");
     }
     for (int i = NAME; !is_add && i < LEN; i++) {
-        if (command->values[i] != NULL) {
+        if (command->values[i] != nullptr) {
             return options_complain(&program, "%s is only for add", options[i].name);
         }
     }
@@ -198,7 +197,7 @@ static int check_arguments(const struct command *command, const char *const *arg
 
 int ctl_api(int argc, char **argv)
 {
-    struct command command = {.values = {NULL}};
+    struct command command = {.values = {nullptr}};
     const char *arguments[3];
     enum options_result parsed = options_parse(&program, argc, argv, command.values, arguments);
     if (parsed != OPTIONS_OK) {
@@ -213,7 +212,7 @@ int ctl_api(int argc, char **argv)
     if (exit_status == EXIT_SUCCESS) {
         if (is_list) {
             exit_status = list(&command);
-        } else if (arguments[1] != NULL) {
+        } else if (arguments[1] != nullptr) {
             exit_status = revoke_key(&command, arguments[1]);
         } else {
             exit_status = add(&command);

@@ -27,7 +27,7 @@ enum {
     KEY, LEN
 };
 /* clang-format on */
-enum { SECRET_MAX = 1024, WEBHOOK_SECRET_SIZE = 32 };
+constexpr int SECRET_MAX = 1024, WEBHOOK_SECRET_SIZE = 32;
 
 #define OPTIONAL(name, value, help) {name, value, help, OPTION_OPTIONAL}
 static const struct program_option options[LEN] = {
@@ -35,9 +35,9 @@ static const struct program_option options[LEN] = {
     [ID] = OPTIONAL("--id", "ID", "the channel's id: a-z, 0-9 and -"),
     [KIND] = OPTIONAL("--kind", "KIND", "wecom, dingtalk, feishu, webhook, aliyun or tencent"),
     [STATION] = OPTIONAL("--station", "ID", "the station that it serves (default: all stations)"),
-    [TECHNICIAN] = OPTIONAL("--technician", NULL, "it carries only news of the hub's health"),
+    [TECHNICIAN] = OPTIONAL("--technician", nullptr, "it carries only news of the hub's health"),
     [PARTNER] = OPTIONAL("--partner", "ID", "the bot gets only this partner's jobs"),
-    [REPLACE] = OPTIONAL("--replace", NULL, "give an existing channel a new URL and new keys"),
+    [REPLACE] = OPTIONAL("--replace", nullptr, "give an existing channel a new URL and new keys"),
     [URL] = OPTIONAL("--url", "URL", "where to send (default for aliyun and tencent: their own)"),
     [URL_FILE] = OPTIONAL("--url-file", "FILE", "read the URL from a file; - is standard input"),
     [SECRET] = OPTIONAL("--secret", "TEXT", "the signing secret, AccessKey secret or SecretKey"),
@@ -89,10 +89,10 @@ struct command {
 static int read_from_file(struct command *command, int option, int file_option)
 {
     const char *path = command->values[file_option], *name = options[file_option].name;
-    if (path == NULL) {
+    if (path == nullptr) {
         return EXIT_SUCCESS;
     }
-    if (command->values[option] != NULL) {
+    if (command->values[option] != nullptr) {
         return options_complain(&program, "give either %s or %s", options[option].name, name);
     }
     char *line = arena_alloc(&command->arena, SECRET_MAX + 2);
@@ -100,12 +100,12 @@ static int read_from_file(struct command *command, int option, int file_option)
     if (file == stdin && isatty(STDIN_FILENO)) {
         fprintf(stderr, "%s: ", options[option].name + strlen("--"));
     }
-    bool is_read = file != NULL && fgets(line, SECRET_MAX + 2, file) != NULL;
-    if (file != NULL && file != stdin) {
+    bool is_read = file != nullptr && fgets(line, SECRET_MAX + 2, file) != nullptr;
+    if (file != nullptr && file != stdin) {
         fclose(file);
     }
     size_t len = strlen(line);
-    while (len > 0 && len <= SECRET_MAX && strchr(" \t\r\n", line[len - 1]) != NULL) {
+    while (len > 0 && len <= SECRET_MAX && strchr(" \t\r\n", line[len - 1]) != nullptr) {
         line[--len] = '\0';
     }
     if (!is_read || len == 0 || len > SECRET_MAX) {
@@ -121,7 +121,7 @@ static int read_limits(struct command *command)
 {
     struct phone_limits limits = {{0}};
     const char *text = command->setup.limits = command->values[LIMITS];
-    if (text == NULL || phone_limits_parse(text, &limits)) {
+    if (text == nullptr || phone_limits_parse(text, &limits)) {
         return EXIT_SUCCESS;
     }
     ctl_tell("the limits are:");
@@ -136,13 +136,13 @@ static int read_limits(struct command *command)
 static int read_templates(struct command *command)
 {
     int64_t cap = 0;
-    const char *at = command->values[TEMPLATES] != NULL ? command->values[TEMPLATES] : "";
+    const char *at = command->values[TEMPLATES] != nullptr ? command->values[TEMPLATES] : "";
     struct channel_template *list = arena_array(&command->arena, strlen(at), sizeof *list);
     command->setup.templates = list;
     for (at += strspn(at, ", "); *at != '\0'; at += strspn(at, ", ")) {
         char *name = arena_strndup(&command->arena, at, strcspn(at, ", ")), *id = strchr(name, '=');
         at += strlen(name);
-        if (id == NULL || !channel_template_id_is_valid(id + 1)) {
+        if (id == nullptr || !channel_template_id_is_valid(id + 1)) {
             return options_complain(
                 &program,
                 "--templates: “%s”: expected NAME=ID, with an id of letters, digits, _ and -",
@@ -150,9 +150,9 @@ static int read_templates(struct command *command)
         }
         *id++ = '\0';
         const struct message_template *template = template_find(name);
-        if (template == NULL) {
+        if (template == nullptr) {
             ctl_tell("the templates are:");
-            for (size_t i = 0; template_at(i) != NULL; i++) {
+            for (size_t i = 0; template_at(i) != nullptr; i++) {
                 fprintf(stderr, " %s", template_at(i)->name);
             }
             fprintf(stderr, "\n");
@@ -193,24 +193,24 @@ static int check_options(const char *const *values, enum messaging_kind kind)
         if (i == URL_FILE || i == SECRET_FILE) {
             continue;
         }
-        if ((value == NULL || value[0] == '\0') && (uses[kind].needs & BIT(i)) != 0) {
+        if ((value == nullptr || value[0] == '\0') && (uses[kind].needs & BIT(i)) != 0) {
             return options_complain(&program, "a channel of kind %s needs %s", values[KIND], name);
         }
-        if (value != NULL && ((uses[kind].needs | uses[kind].takes) & BIT(i)) == 0) {
+        if (value != nullptr && ((uses[kind].needs | uses[kind].takes) & BIT(i)) == 0) {
             return options_complain(&program, "a channel of kind %s takes no %s", values[KIND],
                                     name);
         }
         /* The list of templates is checked entry by entry, and may be longer. */
-        if (value != NULL && i != TEMPLATES &&
+        if (value != nullptr && i != TEMPLATES &&
             (!utf8_is_valid(value, strlen(value)) || strlen(value) > SECRET_MAX ||
-             strpbrk(value, "\r\n\t") != NULL)) {
+             strpbrk(value, "\r\n\t") != nullptr)) {
             return options_complain(&program, "%s: expected one line of UTF-8, at most %d bytes",
                                     name, SECRET_MAX);
         }
-        if (value != NULL && i == CALLER && !messaging_caller_is_valid(value)) {
+        if (value != nullptr && i == CALLER && !messaging_caller_is_valid(value)) {
             return options_complain(&program, "%s: expected 5 to 20 digits", name);
         }
-        if (value != NULL && (i == URL || i == CALL_URL) && !messaging_url_is_valid(value)) {
+        if (value != nullptr && (i == URL || i == CALL_URL) && !messaging_url_is_valid(value)) {
             return options_complain(
                 &program,
                 "%s: expected http:// or https:// and a host, without a user name or spaces", name);
@@ -222,7 +222,7 @@ static int check_options(const char *const *values, enum messaging_kind kind)
 static int settle_webhook_secret(struct command *command)
 {
     const struct env *env = &command->ctl.env;
-    if (command->values[SECRET] != NULL) {
+    if (command->values[SECRET] != nullptr) {
         return messaging_webhook_secret_is_valid(command->values[SECRET])
                    ? EXIT_SUCCESS
                    : options_complain(
@@ -231,7 +231,7 @@ static int settle_webhook_secret(struct command *command)
     }
     unsigned char bytes[WEBHOOK_SECRET_SIZE];
     SCOPED_WIPE(bytes);
-    SCOPED_SECRET_BUF text = {0};
+    SCOPED_SECRET_BUF text = {};
     env->random(env->ctx, bytes, sizeof bytes);
     base64_put(bytes, sizeof bytes, &text);
     command->values[SECRET] = arena_printf(&command->arena, "whsec_%s", text.data);
@@ -243,7 +243,7 @@ static int read_account(struct command *command)
 {
     const char *const *values = command->values;
     enum messaging_kind kind = MESSAGING_WEBHOOK;
-    if (values[KIND] == NULL || !messaging_kind_find(values[KIND], &kind)) {
+    if (values[KIND] == nullptr || !messaging_kind_find(values[KIND], &kind)) {
         return options_complain(&program, "add needs --kind %s", options[KIND].help);
     }
     int wrong = read_from_file(command, URL, URL_FILE);
@@ -285,22 +285,22 @@ static int check_place(struct command *command)
     const char *id = command->setup.id, *station = command->values[STATION];
     const struct catalogue *catalogue = store_catalogue(command->ctl.store);
     bool exists = channel_find(command->ctl.store, id, &old);
-    if (exists && command->values[REPLACE] == NULL) {
+    if (exists && command->values[REPLACE] == nullptr) {
         return ctl_fail(
             &program, "the channel %s exists; add --replace to give it a new URL or new keys", id);
     }
-    if (station != NULL && station[0] != '\0' &&
-        (catalogue == NULL || catalogue_find_station(catalogue, station) == NULL)) {
+    if (station != nullptr && station[0] != '\0' &&
+        (catalogue == nullptr || catalogue_find_station(catalogue, station) == nullptr)) {
         return ctl_fail(&program, "the current content has no station “%s”", station);
     }
-    if (command->values[TECHNICIAN] != NULL && station != NULL) {
+    if (command->values[TECHNICIAN] != nullptr && station != nullptr) {
         return options_complain(&program, "--technician cannot be combined with --station");
     }
-    station = command->values[TECHNICIAN] != NULL ? HEALTH_TECHNICIAN_STATION : station;
+    station = command->values[TECHNICIAN] != nullptr ? HEALTH_TECHNICIAN_STATION : station;
     command->setup.party = command->values[PARTNER];
-    if (command->setup.party != NULL) {
+    if (command->setup.party != nullptr) {
         const struct partner *partner = catalogue_find_partner(catalogue, command->setup.party);
-        if (partner == NULL || (station != NULL && !str_equal(station, partner->station))) {
+        if (partner == nullptr || (station != nullptr && !str_equal(station, partner->station))) {
             return ctl_fail(&program, "the current content has no such partner there: “%s”",
                             command->setup.party);
         }
@@ -308,7 +308,7 @@ static int check_place(struct command *command)
     }
     /* New keys must not silently open a station's channel to all stations. */
     command->setup.station =
-        station == NULL && exists ? arena_strdup(&command->arena, old.station) : station;
+        station == nullptr && exists ? arena_strdup(&command->arena, old.station) : station;
     return EXIT_SUCCESS;
 }
 
@@ -318,11 +318,11 @@ static int add(struct command *command)
     const struct channel_setup *setup = &command->setup;
     int wrong = check_place(command);
     wrong = wrong != 0 ? wrong : read_account(command);
-    if (wrong == 0 && messaging_kind_is_provider(setup->account.kind) && setup->station != NULL &&
-        str_equal(setup->station, HEALTH_TECHNICIAN_STATION)) {
+    if (wrong == 0 && messaging_kind_is_provider(setup->account.kind) &&
+        setup->station != nullptr && str_equal(setup->station, HEALTH_TECHNICIAN_STATION)) {
         return options_complain(&program, "--technician needs a group robot or a webhook");
     }
-    if (wrong == 0 && setup->party != NULL && !messaging_kind_is_robot(setup->account.kind)) {
+    if (wrong == 0 && setup->party != nullptr && !messaging_kind_is_robot(setup->account.kind)) {
         return options_complain(&program, "--partner needs a group robot");
     }
     wrong = wrong != 0 ? wrong : read_templates(command);
@@ -333,7 +333,7 @@ static int add(struct command *command)
     bool is_provider = messaging_kind_is_provider(setup->account.kind);
     ctl_say("the channel %s is saved; try it with: yizhanctl channel test %s --db %s%s\n",
             setup->id, setup->id, command->values[DB], is_provider ? " --phone NUMBER" : "");
-    if (is_provider && setup->templates_len == 0 && command->values[REPLACE] == NULL) {
+    if (is_provider && setup->templates_len == 0 && command->values[REPLACE] == nullptr) {
         ctl_say(
             "it sends nothing until it has template ids: yizhanctl channel set %s --db %s --templates NAME=ID\n",
             setup->id, command->values[DB]);
@@ -355,13 +355,13 @@ static int set(struct command *command, const struct channel *channel)
             channel->id);
     }
     for (int i = KIND; i < TEMPLATES; i++) {
-        if (command->values[i] != NULL) {
+        if (command->values[i] != nullptr) {
             return options_complain(&program, "set takes no %s; change that with add --replace",
                                     options[i].name);
         }
     }
-    if (command->values[TEMPLATES] == NULL && command->values[DAILY_CAP] == NULL &&
-        command->values[LIMITS] == NULL) {
+    if (command->values[TEMPLATES] == nullptr && command->values[DAILY_CAP] == nullptr &&
+        command->values[LIMITS] == nullptr) {
         return options_complain(&program, "set needs --templates or --daily-cap, or --limits");
     }
     int wrong = read_templates(command);
@@ -382,11 +382,11 @@ static int test(struct command *command)
     struct hub_keys keys;
     SCOPED_WIPE(keys);
     if (!store_meta_get(command->ctl.store, "hub_key", recorded, sizeof recorded)) {
-        return report(ERR_NOT_FOUND, NULL);
+        return report(ERR_NOT_FOUND, nullptr);
     }
     char beside[PATH_MAX];
     location_name_file(beside, values[DB], ".key");
-    const char *path = values[KEY] != NULL ? values[KEY] : beside;
+    const char *path = values[KEY] != nullptr ? values[KEY] : beside;
     if (hub_data_keys(path, recorded, &command->ctl.env, &keys, why, sizeof why) != OK) {
         return ctl_fail(&program, "%s", why);
     }
@@ -430,20 +430,21 @@ static int run(struct command *command, const char *word)
 
 int ctl_channel(int argc, char **argv)
 {
-    struct command command = {0};
+    struct command command = {};
     const char *arguments[3];
     enum options_result parsed = options_parse(&program, argc, argv, command.values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    const char *word = arguments[0], *id = arguments[1] != NULL ? arguments[1] : command.values[ID];
+    const char *word = arguments[0],
+               *id = arguments[1] != nullptr ? arguments[1] : command.values[ID];
     bool is_list = str_equal(word, "list");
     if (!is_list && !str_equal(word, "add") && !str_equal(word, "set") &&
         !str_equal(word, "test") && !str_equal(word, "remove")) {
         return options_complain(&program, "“%s”: expected list, add, set, test or remove", word);
     }
-    if (!is_list && (id == NULL || !channel_id_is_valid(id) ||
-                     (command.values[ID] != NULL && !str_equal(id, command.values[ID])))) {
+    if (!is_list && (id == nullptr || !channel_id_is_valid(id) ||
+                     (command.values[ID] != nullptr && !str_equal(id, command.values[ID])))) {
         return options_complain(
             &program, "%s needs one channel id, made of a-z, 0-9 and -, at most %d characters",
             word, CHANNEL_ID_MAX);

@@ -16,15 +16,15 @@
 
 static void print_templates(struct ctl *ctl, const struct channel *channel, struct arena *arena)
 {
-    const struct message_template *template = NULL;
+    const struct message_template *template = nullptr;
     ctl_say("      at most %d texts a day to residents\n", channel->daily_cap);
     char limits[PHONE_LIMITS_TEXT_SIZE];
     phone_limits_write(&channel->limits, limits);
     ctl_say("      limits for one phone (0: none) %s\n", limits);
-    for (size_t i = 0; (template = template_at(i)) != NULL; i++) {
+    for (size_t i = 0; (template = template_at(i)) != nullptr; i++) {
         const char *id = channel_template_id(ctl->store, channel->id, template_way(template),
                                              template->name, arena);
-        ctl_say("      template %-27s %s\n", template->name, id != NULL ? id : "(not set)");
+        ctl_say("      template %-27s %s\n", template->name, id != nullptr ? id : "(not set)");
     }
 }
 
@@ -49,9 +49,9 @@ static const char *name_audience(const struct channel *channel)
 
 void ctl_print_channels(struct ctl *ctl, bool with_templates)
 {
-    SCOPED_ARENA arena = {0};
-    struct channel *channels = NULL;
-    size_t n = channel_list(ctl->store, NULL, &arena, &channels);
+    SCOPED_ARENA arena = {};
+    struct channel *channels = nullptr;
+    size_t n = channel_list(ctl->store, nullptr, &arena, &channels);
     if (n == 0) {
         ctl_say("channels         none: alarms reach only screens; see yizhanctl channel --help\n");
     }
@@ -88,25 +88,25 @@ static int prepare_for_provider(struct test *test, const char *phone, const char
     struct store *store = test->ctl->store;
     const char *id = test->channel.id;
     char *dialled = arena_alloc(&test->arena, PHONE_SIZE);
-    if (phone == NULL || !phone_dial(phone, dialled)) {
+    if (phone == nullptr || !phone_dial(phone, dialled)) {
         return options_complain(test->program,
                                 "testing %s needs --phone NUMBER, a whole phone number", id);
     }
-    const struct message_template *template = template_name != NULL
+    const struct message_template *template = template_name != nullptr
                                                   ? template_find(template_name)
                                                   : trial_template(store, id, MESSAGING_TEXT);
-    if (template == NULL && template_name == NULL) {
+    if (template == nullptr && template_name == nullptr) {
         template = trial_template(store, id, MESSAGING_CALL);
     }
     const char *template_id =
-        template != NULL
+        template != nullptr
             ? channel_template_id(store, id, template_way(template), template->name, &test->arena)
-            : NULL;
-    if (template_id == NULL) {
+            : nullptr;
+    if (template_id == nullptr) {
         return ctl_fail(
             test->program,
             "%s has no id for %s; set one with yizhanctl channel set %s --templates NAME=ID", id,
-            template_name != NULL ? template_name : "any template", id);
+            template_name != nullptr ? template_name : "any template", id);
     }
     test->message = trial_message(template, test->message.created_at, &test->arena);
     test->message.phone = dialled;
@@ -128,7 +128,7 @@ static void adopt_network_settings(struct arena *arena)
     }
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         const char *value = hub_conf_get(&conf, names[i]);
-        if (value != NULL && value[0] != '\0') {
+        if (value != nullptr && value[0] != '\0') {
             (void)setenv(names[i], value, 1);
         }
     }
@@ -161,7 +161,7 @@ static int send_and_report(struct test *test, const struct hub_keys *keys)
     test->message.id = arena_printf(&test->arena, "msg_%s", hex);
     const char *problem =
         channel_open(test->ctl->store, keys, &test->channel, &test->arena, &account);
-    if (problem == NULL) {
+    if (problem == nullptr) {
         adopt_network_settings(&test->arena);
         result = transport_send(env, &account, &test->message);
     } else {
@@ -196,7 +196,7 @@ int ctl_test_channel(struct ctl *ctl, const struct program *program, const struc
     if (!channel_find(ctl->store, id, &test.channel)) {
         return ctl_fail(program, "there is no channel “%s”", id);
     }
-    test.message = trial_message(NULL, ctl->env.wall(ctl->env.ctx), &test.arena);
+    test.message = trial_message(nullptr, ctl->env.wall(ctl->env.ctx), &test.arena);
     int exit_status = messaging_kind_is_provider(test.channel.kind)
                           ? prepare_for_provider(&test, phone, template_name)
                           : EXIT_SUCCESS;

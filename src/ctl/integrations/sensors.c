@@ -38,7 +38,7 @@ static const struct program program = {
 
 static void print_secrets(const struct sensor_source *source, const char *secret)
 {
-    SCOPED_SECRET_BUF key = {0};
+    SCOPED_SECRET_BUF key = {};
     ctl_tell("This is shown only once. Put the hub's public address before the path.\n");
     printf("path: " SENSOR_ROOT "%s\n", secret);
     if (source->format == SENSOR_ONENET) {
@@ -54,8 +54,8 @@ static int add(struct store *store, const char *name, enum sensor_format format,
 {
     struct sensor_source source = {.format = format};
     char secret[SENSOR_SECRET_SIZE];
-    if (station != NULL && (admin_station_is_unknown(store, station) ||
-                            !str_copy(source.station, sizeof source.station, station))) {
+    if (station != nullptr && (admin_station_is_unknown(store, station) ||
+                               !str_copy(source.station, sizeof source.station, station))) {
         return ctl_fail(&program, "the content has no station %s", station);
     }
     (void)str_copy(source.name, sizeof source.name, name);
@@ -88,14 +88,14 @@ static int attach(struct store *store, const char *name, const char *const *valu
 {
     struct sensor_source source;
     struct sensor_device device;
-    struct buf body = {0};
+    struct buf body = {};
     const struct catalogue *catalogue = store_catalogue(store);
     const struct sensor_type *type =
-        catalogue != NULL ? catalogue_find_sensor_type(catalogue, values[TYPE]) : NULL;
+        catalogue != nullptr ? catalogue_find_sensor_type(catalogue, values[TYPE]) : nullptr;
     if (!sensor_source_find(store, name, &source)) {
         return ctl_fail(&program, "there is no source %s; see yizhanctl sensors list", name);
     }
-    if (type == NULL || admin_station_is_unknown(store, values[STATION]) ||
+    if (type == nullptr || admin_station_is_unknown(store, values[STATION]) ||
         !catalogue_is_for(type->station, values[STATION])) {
         return ctl_fail(&program, "the content has no such station, or no such type for it");
     }
@@ -110,7 +110,7 @@ static int attach(struct store *store, const char *name, const char *const *valu
     put_text(&body, "code", values[DEVICE]);
     put_text(&body, "type", type->id);
     put_text(&body, "station", values[STATION]);
-    enum status status = admin_submit(store, NULL, OP_SENSOR_ATTACH, &body);
+    enum status status = admin_submit(store, nullptr, OP_SENSOR_ATTACH, &body);
     return status == OK
                ? EXIT_SUCCESS
                : ctl_fail(&program, "the device cannot be attached: %s", status_text(status));
@@ -123,8 +123,8 @@ static bool is_code(const char *code)
 
 static int list(struct store *store)
 {
-    SCOPED_ARENA arena = {0};
-    struct sensor_source *sources = NULL;
+    SCOPED_ARENA arena = {};
+    struct sensor_source *sources = nullptr;
     size_t n = sensor_source_list(store, &arena, &sources);
     for (size_t i = 0; i < n; i++) {
         printf("%s  %s  %s%s\n", sources[i].name, sensor_format_word(sources[i].format),
@@ -139,30 +139,31 @@ static int list(struct store *store)
 
 int ctl_sensors(int argc, char **argv)
 {
-    const char *values[LEN] = {NULL}, *arguments[3];
-    struct ctl ctl = {.store = NULL};
+    const char *values[LEN] = {nullptr}, *arguments[3];
+    struct ctl ctl = {.store = nullptr};
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
     bool is_list = str_equal(arguments[0], "list"), is_add = str_equal(arguments[0], "add");
     bool is_attach = str_equal(arguments[0], "attach");
-    int details = (values[DEVICE] != NULL) + (values[TYPE] != NULL) + (values[STATION] != NULL);
+    int details =
+        (values[DEVICE] != nullptr) + (values[TYPE] != nullptr) + (values[STATION] != nullptr);
     const char *name = arguments[1];
-    int format = values[FORMAT] != NULL ? sensor_format_parse(values[FORMAT]) : -1;
+    int format = values[FORMAT] != nullptr ? sensor_format_parse(values[FORMAT]) : -1;
     if (!is_list && !is_add && !is_attach && !str_equal(arguments[0], "revoke")) {
         return options_complain(&program, "“%s”: expected list, add, revoke or attach",
                                 arguments[0]);
     }
-    if (is_list ? name != NULL : name == NULL || !sensor_source_is_name(name)) {
+    if (is_list ? name != nullptr : name == nullptr || !sensor_source_is_name(name)) {
         return options_complain(
             &program, "all but list take a source's name, of at most 32 of a-z, 0-9 and -");
     }
-    if (is_add ? format < 0 : values[FORMAT] != NULL) {
+    if (is_add ? format < 0 : values[FORMAT] != nullptr) {
         return options_complain(&program, "only add takes --format, and needs onenet, aep or json");
     }
     if (is_attach ? details != LEN - DEVICE || !is_code(values[DEVICE])
-                  : details != (is_add && values[STATION] != NULL)) {
+                  : details != (is_add && values[STATION] != nullptr)) {
         return options_complain(
             &program,
             "attach needs --device (at most 64 bytes), --type and --station; add may have --station");

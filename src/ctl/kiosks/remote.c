@@ -15,7 +15,7 @@
 #include "ctl/common/ctl.h"
 #include "features/remote_help/command.h"
 
-enum { USUAL_WAIT_S = 60, LOOK_MS = 200, SHOWN_MAX = 10, FILE_MODE = 0600 };
+constexpr int USUAL_WAIT_S = 60, LOOK_MS = 200, SHOWN_MAX = 10, FILE_MODE = 0600;
 
 struct job {
     const struct program *program;
@@ -46,7 +46,7 @@ static int show(struct job *job)
     struct kiosk_row kiosk;
     struct vitals vitals;
     struct remote_command commands[SHOWN_MAX];
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     char at[CTL_TIME_SIZE];
     if (!query_kiosk(job->ctl.store, job->kiosk, &kiosk)) {
         return refuse(job, ADMIN_UNKNOWN);
@@ -69,7 +69,7 @@ static int show(struct job *job)
                                              : ctl_find_staff(&job->ctl, member, job->lang, &arena);
         ctl_format_time(commands[i].asked_at, at);
         printf("%s  %-10s  %s: %s\n", at, remote_kind_name(commands[i].kind),
-               name != NULL ? name : member, describe_state(job, &commands[i]));
+               name != nullptr ? name : member, describe_state(job, &commands[i]));
     }
     return EXIT_SUCCESS;
 }
@@ -77,10 +77,10 @@ static int show(struct job *job)
 static int ask(struct job *job, enum remote_kind kind, int64_t *op)
 {
     struct store *store = job->ctl.store;
-    struct remote_reply reply = {0};
+    struct remote_reply reply = {};
     enum status status = store_begin(store);
     if (status == OK) {
-        status = remote_ask(store, NULL,
+        status = remote_ask(store, nullptr,
                             &(struct remote_request){job->kiosk, kind, REMOTE_SEEN_ALL}, &reply);
         status = status == OK ? store_commit(store) : status;
     }
@@ -106,7 +106,7 @@ static bool wait_for_end(struct job *job, int64_t op, struct remote_command *com
             fprintf(stderr, "%s: %s\n", job->kiosk, describe_state(job, command));
         }
         shown = command->state;
-        nanosleep(&(struct timespec){.tv_nsec = LOOK_MS * 1000000L}, NULL);
+        nanosleep(&(struct timespec){.tv_nsec = LOOK_MS * 1000000L}, nullptr);
     }
     return false;
 }
@@ -114,12 +114,12 @@ static bool wait_for_end(struct job *job, int64_t op, struct remote_command *com
 static int deliver_result(struct job *job, enum remote_kind kind)
 {
     struct remote_command command;
-    struct buf result = {0};
+    struct buf result = {};
     if (!remote_find_result(job->ctl.store, job->kiosk, kind, &command, &result)) {
         return ctl_fail(job->program, "the hub no longer has the result; ask again");
     }
     enum status status = OK;
-    if (job->file != NULL) {
+    if (job->file != nullptr) {
         status = file_replace(job->file, result.data, result.len, FILE_MODE);
     } else if (fwrite(result.data, 1, result.len, stdout) != result.len) {
         status = ERR_IO;
@@ -127,7 +127,7 @@ static int deliver_result(struct job *job, enum remote_kind kind)
     buf_fini(&result);
     if (status != OK) {
         return ctl_fail(job->program, "%s cannot be written: %s",
-                        job->file != NULL ? job->file : "the output", status_text(status));
+                        job->file != nullptr ? job->file : "the output", status_text(status));
     }
     return EXIT_SUCCESS;
 }
@@ -159,14 +159,14 @@ static int give_command(struct job *job, enum remote_kind kind)
 
 static int check_arguments(const struct job *job, const char *name, enum remote_kind kind)
 {
-    if (name != NULL && kind == REMOTE_KIND_COUNT) {
+    if (name != nullptr && kind == REMOTE_KIND_COUNT) {
         return options_complain(
             job->program, "“%s”: expected screenshot, log, print, restart, pause or resume", name);
     }
-    if (kind == REMOTE_SCREENSHOT && job->file == NULL) {
+    if (kind == REMOTE_SCREENSHOT && job->file == nullptr) {
         return options_complain(job->program, "screenshot needs --out FILE for the JPEG");
     }
-    if (job->file != NULL && !remote_kind_has_result(kind)) {
+    if (job->file != nullptr && !remote_kind_has_result(kind)) {
         return options_complain(job->program, "--out is only for screenshot and log");
     }
     return EXIT_SUCCESS;
@@ -193,14 +193,14 @@ int ctl_remote(int argc, char **argv)
         .arguments = "KIOSK [screenshot|log|print|restart|pause|resume]",
         .arguments_min = 1,
         .arguments_max = 2};
-    const char *values[LEN] = {0}, *arguments[3] = {0};
+    const char *values[LEN] = {}, *arguments[3] = {};
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
     struct job job = {
         .program = &program, .kiosk = arguments[0], .file = values[OUT], .wait_s = USUAL_WAIT_S};
-    enum remote_kind kind = remote_kind_parse(arguments[1] != NULL ? arguments[1] : "");
+    enum remote_kind kind = remote_kind_parse(arguments[1] != nullptr ? arguments[1] : "");
     if (check_arguments(&job, arguments[1], kind) != EXIT_SUCCESS ||
         options_number(&program, values, WAIT, 0, REMOTE_LIFE_S, &job.wait_s) != EXIT_SUCCESS ||
         ctl_take_lang(&program, values[LANG], &job.lang) != EXIT_SUCCESS) {
@@ -208,7 +208,7 @@ int ctl_remote(int argc, char **argv)
     }
     int exit_status = ctl_open(&job.ctl, &program, values[DB], CTL_MUST_EXIST, STORE_READ_WRITE);
     if (exit_status == EXIT_SUCCESS) {
-        exit_status = arguments[1] == NULL ? show(&job) : give_command(&job, kind);
+        exit_status = arguments[1] == nullptr ? show(&job) : give_command(&job, kind);
     }
     ctl_close(&job.ctl);
     return exit_status;

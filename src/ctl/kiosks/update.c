@@ -20,8 +20,8 @@ static const struct program_option options[OPTIONS_LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
     [FIRST] = {"--first", "KIOSK,KIOSK", "with add: offer the update only to these kiosks",
                OPTION_OPTIONAL},
-    [ALL] = {"--all", NULL, "with add: offer the update to all kiosks at once", OPTION_OPTIONAL},
-    [FORCE] = {"--force", NULL, "with release: do so even if a first kiosk has not installed it",
+    [ALL] = {"--all", nullptr, "with add: offer the update to all kiosks at once", OPTION_OPTIONAL},
+    [FORCE] = {"--force", nullptr, "with release: do so even if a first kiosk has not installed it",
                OPTION_OPTIONAL},
     [LANG] = CTL_OPTION_LANG,
 };
@@ -86,7 +86,7 @@ static void print_kiosk(void *ctx, const struct fleet_status *status)
 
 static int list(struct job *job)
 {
-    struct update *updates = NULL;
+    struct update *updates = nullptr;
     size_t n = update_list(job->ctl.store, &job->arena, &updates);
     for (size_t i = 0; i < n; i++) {
         struct tally tally = {.store = job->ctl.store, .update = &updates[i]};
@@ -134,9 +134,9 @@ static int choose_first(struct job *job, const struct update *update)
 /* Orders releases by the first two numbers of their version. It is 0 for another form. */
 static int64_t rank_release(const char *version)
 {
-    char *rest = NULL;
+    char *rest = nullptr;
     int64_t major = (uint16_t)strtol(version, &rest, 10);
-    return *rest == '.' ? major << 16 | (uint16_t)strtol(rest + 1, NULL, 10) : 0;
+    return *rest == '.' ? major << 16 | (uint16_t)strtol(rest + 1, nullptr, 10) : 0;
 }
 
 /* Within one release, a version ends with the time of its commit, which sorts as text. */
@@ -146,17 +146,17 @@ static bool is_newer(const char *version, const char *other)
         return rank_release(version) > rank_release(other);
     }
     const char *its_time = strchr(version, '+'), *other_time = strchr(other, '+');
-    return its_time != NULL && other_time != NULL && strcmp(its_time, other_time) > 0;
+    return its_time != nullptr && other_time != nullptr && strcmp(its_time, other_time) > 0;
 }
 
 /* Notes the newer offers that `update` is about to replace. */
 static void note_newer_offers(struct job *job, const struct update *update)
 {
-    struct update *offers = NULL;
+    struct update *offers = nullptr;
     for (size_t i = 0, n = update_list(job->ctl.store, &job->arena, &offers); i < n; i++) {
         if (str_equal(offers[i].platform, update->platform) &&
             is_newer(offers[i].version, update->version) &&
-            (job->values[FIRST] == NULL || !offers[i].is_for_all)) {
+            (job->values[FIRST] == nullptr || !offers[i].is_for_all)) {
             job->warnings = arena_printf(
                 &job->arena,
                 "%s%s: warning: %s has replaced the newer offer %s for %s; kiosks that have the "
@@ -169,7 +169,7 @@ static void note_newer_offers(struct job *job, const struct update *update)
 static int add(struct job *job)
 {
     struct update update;
-    char *bytes = NULL;
+    char *bytes = nullptr;
     size_t len = 0;
     enum status status = file_read(&job->arena, job->argument, UPDATE_FILE_MAX, &bytes, &len);
     if (status != OK) {
@@ -189,7 +189,7 @@ static int add(struct job *job)
     if (store_failures(job->ctl.store) != 0) {
         return EXIT_SUCCESS; /* The commit fails, and gives the reason. */
     }
-    if (job->values[FIRST] != NULL) {
+    if (job->values[FIRST] != nullptr) {
         return choose_first(job, &update);
     }
     update_release(job->ctl.store, &update);
@@ -200,17 +200,18 @@ static int add(struct job *job)
 
 static int release(struct job *job)
 {
-    struct update *updates = NULL;
+    struct update *updates = nullptr;
     bool is_found = false;
     for (size_t i = 0, n = update_list(job->ctl.store, &job->arena, &updates); i < n; i++) {
         const struct update *update = &updates[i];
         struct tally tally = {.store = job->ctl.store, .update = update};
         if (update->is_for_all ||
-            (job->argument != NULL && !str_equal(update->version, job->argument))) {
+            (job->argument != nullptr && !str_equal(update->version, job->argument))) {
             continue;
         }
         fleet_each(job->ctl.store, count_kiosk, &tally);
-        if (job->values[FORCE] == NULL && (tally.chosen == 0 || tally.installed < tally.chosen)) {
+        if (job->values[FORCE] == nullptr &&
+            (tally.chosen == 0 || tally.installed < tally.chosen)) {
             return FAIL(job, MSG_UPDATE_NOT_PROVEN, update->version, update->platform);
         }
         note_newer_offers(job, update);
@@ -223,7 +224,7 @@ static int release(struct job *job)
 
 static int withdraw(struct job *job)
 {
-    struct update *updates = NULL;
+    struct update *updates = nullptr;
     bool is_found = false;
     for (size_t i = 0, n = update_list(job->ctl.store, &job->arena, &updates); i < n; i++) {
         if (str_equal(updates[i].version, job->argument)) {
@@ -255,35 +256,35 @@ static int change_and_list(struct job *job, int (*change)(struct job *job))
 /* Returns what is wrong with the command line, or NULL. */
 static const char *check_arguments(const struct job *job, int (*action)(struct job *job))
 {
-    int audiences = (job->values[FIRST] != NULL) + (job->values[ALL] != NULL);
-    if (action == NULL) {
+    int audiences = (job->values[FIRST] != nullptr) + (job->values[ALL] != nullptr);
+    if (action == nullptr) {
         return "expected list, add, release or withdraw";
     }
-    if (action == add && (job->argument == NULL || audiences != 1)) {
+    if (action == add && (job->argument == nullptr || audiences != 1)) {
         return "add needs a .update file, and either --first KIOSK,KIOSK or --all";
     }
     if (action != add && audiences > 0) {
         return "--first and --all are only for add";
     }
-    if (action != release && job->values[FORCE] != NULL) {
+    if (action != release && job->values[FORCE] != nullptr) {
         return "--force is only for release";
     }
-    if (action == withdraw && job->argument == NULL) {
+    if (action == withdraw && job->argument == nullptr) {
         return "withdraw needs a version";
     }
-    return action == list && job->argument != NULL ? "list takes no argument" : NULL;
+    return action == list && job->argument != nullptr ? "list takes no argument" : nullptr;
 }
 
 int ctl_update(int argc, char **argv)
 {
     struct job job = {.warnings = ""};
-    const char *arguments[3] = {0};
+    const char *arguments[3] = {};
     enum options_result parsed = options_parse(&program, argc, argv, job.values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    const char *name = arguments[0] != NULL ? arguments[0] : "list";
-    int (*action)(struct job *) = NULL;
+    const char *name = arguments[0] != nullptr ? arguments[0] : "list";
+    int (*action)(struct job *) = nullptr;
     if (str_equal(name, "list")) {
         action = list;
     } else if (str_equal(name, "add")) {
@@ -295,7 +296,7 @@ int ctl_update(int argc, char **argv)
     }
     job.argument = arguments[1];
     const char *mistake = check_arguments(&job, action);
-    if (mistake != NULL) {
+    if (mistake != nullptr) {
         return options_complain(&program, "%s", mistake);
     }
     if (ctl_take_lang(&program, job.values[LANG], &job.lang) != EXIT_SUCCESS) {

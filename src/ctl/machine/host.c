@@ -21,7 +21,7 @@ static bool normalise(const char *host, char out[INET6_ADDRSTRLEN])
         out[len - 2] = '\0';
     }
     return inet_pton(family, out, &bytes) == 1 &&
-           inet_ntop(family, &bytes, out, INET6_ADDRSTRLEN) != NULL;
+           inet_ntop(family, &bytes, out, INET6_ADDRSTRLEN) != nullptr;
 }
 
 static bool format_interface(const struct ifaddrs *interface, char out[INET6_ADDRSTRLEN])
@@ -29,30 +29,31 @@ static bool format_interface(const struct ifaddrs *interface, char out[INET6_ADD
     const void *address = interface->ifa_addr;
     const struct sockaddr_in *ipv4 = address;
     const struct sockaddr_in6 *ipv6 = address;
-    int family = address != NULL ? interface->ifa_addr->sa_family : AF_UNSPEC;
+    int family = address != nullptr ? interface->ifa_addr->sa_family : AF_UNSPEC;
     if (family == AF_INET) {
-        return inet_ntop(family, &ipv4->sin_addr, out, INET6_ADDRSTRLEN) != NULL;
+        return inet_ntop(family, &ipv4->sin_addr, out, INET6_ADDRSTRLEN) != nullptr;
     }
-    return family == AF_INET6 && inet_ntop(family, &ipv6->sin6_addr, out, INET6_ADDRSTRLEN) != NULL;
+    return family == AF_INET6 &&
+           inet_ntop(family, &ipv6->sin6_addr, out, INET6_ADDRSTRLEN) != nullptr;
 }
 
 static bool is_outward_ipv4(const char *address)
 {
-    return strchr(address, ':') == NULL && !str_starts(address, "127.") &&
+    return strchr(address, ':') == nullptr && !str_starts(address, "127.") &&
            !str_starts(address, "169.254.");
 }
 
 /* Finds the wanted address, or any outward one if `wanted` is NULL. */
 static bool find_interface(const char *wanted, char out[INET6_ADDRSTRLEN])
 {
-    struct ifaddrs *all = NULL;
+    struct ifaddrs *all = nullptr;
     bool is_found = false;
     if (getifaddrs(&all) != 0) {
         return false;
     }
-    for (const struct ifaddrs *one = all; one != NULL && !is_found; one = one->ifa_next) {
+    for (const struct ifaddrs *one = all; one != nullptr && !is_found; one = one->ifa_next) {
         is_found = format_interface(one, out) &&
-                   (wanted != NULL ? str_equal(out, wanted) : is_outward_ipv4(out));
+                   (wanted != nullptr ? str_equal(out, wanted) : is_outward_ipv4(out));
     }
     freeifaddrs(all);
     return is_found;
@@ -73,14 +74,14 @@ bool host_is_local(const char *host)
 const char *host_guess(struct arena *arena)
 {
     char found[INET6_ADDRSTRLEN];
-    return find_interface(NULL, found) ? arena_strdup(arena, found) : "";
+    return find_interface(nullptr, found) ? arena_strdup(arena, found) : "";
 }
 
 const char *host_of(struct arena *arena, const char *address)
 {
     const char *scheme_end = strstr(address, "://");
-    const char *host = scheme_end != NULL ? scheme_end + strlen("://") : address;
-    const char *bracket = host[0] == '[' ? strchr(host, ']') : NULL;
+    const char *host = scheme_end != nullptr ? scheme_end + strlen("://") : address;
+    const char *bracket = host[0] == '[' ? strchr(host, ']') : nullptr;
     return arena_strndup(arena, host,
-                         bracket != NULL ? (size_t)(bracket + 1 - host) : strcspn(host, ":/"));
+                         bracket != nullptr ? (size_t)(bracket + 1 - host) : strcspn(host, ":/"));
 }

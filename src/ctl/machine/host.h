@@ -2,8 +2,6 @@
 #ifndef CTL_MACHINE_HOST_H
 #define CTL_MACHINE_HOST_H
 
-#include <stdbool.h>
-
 #include "base/arena.h"
 
 bool host_is_numeric(const char *host);

@@ -9,7 +9,7 @@
 
 #define BLANKS " \t\r"
 
-enum { FILE_MAX = 64 * 1024 };
+constexpr int FILE_MAX = 64 * 1024;
 
 /* A part of a text, and the value that it gives. */
 struct span {
@@ -18,7 +18,7 @@ struct span {
 
 enum status hub_conf_read(struct arena *arena, const char *path, struct hub_conf *out)
 {
-    char *text = NULL;
+    char *text = nullptr;
     size_t len = 0;
     enum status status = file_read(arena, path, FILE_MAX, &text, &len);
     *out = (struct hub_conf){arena, status == OK ? text : ""};
@@ -43,18 +43,18 @@ enum status hub_conf_write(const struct hub_conf *conf, const char *path)
 static const char *unquote(struct arena *arena, const char *begin, const char *end)
 {
     begin += strspn(begin, BLANKS);
-    while (end > begin && strchr(BLANKS, end[-1]) != NULL) {
+    while (end > begin && strchr(BLANKS, end[-1]) != nullptr) {
         end--;
     }
     if (*begin == '"' || *begin == '\'') {
         if (strchr(begin + 1, *begin) != end - 1) {
-            return NULL;
+            return nullptr;
         }
         begin++;
         end--;
     }
     const char *value = arena_strndup(arena, begin, (size_t)(end - begin));
-    return strpbrk(value, "\\\"") == NULL ? value : NULL;
+    return strpbrk(value, "\\\"") == nullptr ? value : nullptr;
 }
 
 /* The last assignment counts. A missing variable is an empty span at the end of the text. */
@@ -83,13 +83,13 @@ static struct span find_option(struct arena *arena, const char *words, const cha
         const char *word = words + strspn(words, BLANKS);
         if (str_starts(word, option) && strspn(word + len, "=" BLANKS) > 0) {
             const char *value = word + len + strspn(word + len, "=" BLANKS);
-            const char *quote = *value == '\'' ? strchr(value + 1, '\'') : NULL;
-            const char *end = quote != NULL ? quote + 1 : value + strcspn(value, BLANKS);
+            const char *quote = *value == '\'' ? strchr(value + 1, '\'') : nullptr;
+            const char *end = quote != nullptr ? quote + 1 : value + strcspn(value, BLANKS);
             return (struct span){words, end, unquote(arena, value, end)};
         }
         words = word + strcspn(word, BLANKS);
     }
-    return (struct span){words, words, NULL};
+    return (struct span){words, words, nullptr};
 }
 
 static const char *replace(struct arena *arena, const char *text, struct span span, const char *by)
@@ -105,13 +105,13 @@ const char *hub_conf_get(const struct hub_conf *conf, const char *name)
 const char *hub_conf_get_option(const struct hub_conf *conf, const char *option)
 {
     const char *words = find_variable(conf, "OPTIONS").value;
-    return words != NULL ? find_option(conf->arena, words, option).value : NULL;
+    return words != nullptr ? find_option(conf->arena, words, option).value : nullptr;
 }
 
 bool hub_conf_set(struct hub_conf *conf, const char *name, const char *value)
 {
     struct span old = find_variable(conf, name);
-    if (old.value == NULL || strpbrk(value, "\\\"\n\r") != NULL) {
+    if (old.value == nullptr || strpbrk(value, "\\\"\n\r") != nullptr) {
         return false;
     }
     if (!str_equal(old.value, value)) {
@@ -125,10 +125,10 @@ bool hub_conf_set(struct hub_conf *conf, const char *name, const char *value)
 bool hub_conf_set_option(struct hub_conf *conf, const char *option, const char *value)
 {
     const char *words = find_variable(conf, "OPTIONS").value;
-    if (words == NULL) {
+    if (words == nullptr) {
         return false;
     }
     struct span old = find_option(conf->arena, words, option);
-    const char *by = value != NULL ? arena_printf(conf->arena, " %s %s", option, value) : "";
+    const char *by = value != nullptr ? arena_printf(conf->arena, " %s %s", option, value) : "";
     return hub_conf_set(conf, "OPTIONS", replace(conf->arena, words, old, by));
 }

@@ -3,8 +3,6 @@
 #ifndef CTL_MACHINE_HUB_CONF_H
 #define CTL_MACHINE_HUB_CONF_H
 
-#include <stdbool.h>
-
 #include "base/arena.h"
 #include "base/status.h"
 

@@ -21,21 +21,22 @@ enum status hub_service_find(const char *db, const char *key, struct arena *aren
         out->has_systemd = installation.root[0] == '\0' && access("/run/systemd/system", F_OK) == 0;
         status = hub_conf_read(arena, out->conf_path, &out->conf);
     }
-    key = key != NULL ? key : hub_conf_get_option(&out->conf, "--key");
+    key = key != nullptr ? key : hub_conf_get_option(&out->conf, "--key");
     char beside[PATH_MAX];
     location_name_file(beside, db, ".key");
-    out->key = key != NULL ? key : arena_strdup(arena, beside);
+    out->key = key != nullptr ? key : arena_strdup(arena, beside);
     return status;
 }
 
 bool hub_service_control(const struct hub_service *service, const char *verb, const char *unit)
 {
-    const char *const words[] = {"systemctl", "--quiet", verb, unit, NULL};
-    char *const environment[] = {NULL};
+    const char *const words[] = {"systemctl", "--quiet", verb, unit, nullptr};
+    char *const environment[] = {nullptr};
     pid_t child = 0;
     int status = 0;
     assert(service->has_systemd);
     (void)fflush(stdout);
-    return posix_spawnp(&child, words[0], NULL, NULL, (char *const *)words, environment) == 0 &&
+    return posix_spawnp(&child, words[0], nullptr, nullptr, (char *const *)words, environment) ==
+               0 &&
            waitpid(child, &status, 0) == child && WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }

@@ -4,7 +4,6 @@
 #define CTL_MACHINE_INSTALLATION_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 enum { INSTALLATION_ROOT_SIZE = 1024 };
 

@@ -28,7 +28,7 @@
 #include "service/sync/line.h"
 
 enum { DB, KEY, LANG, LEN };
-enum { CERTIFICATE_NOTICE_S = 14 * DAY_S };
+constexpr int CERTIFICATE_NOTICE_S = 14 * DAY_S;
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
@@ -71,7 +71,7 @@ static void report(struct doctor *doctor, enum health_level level, const char *f
 
 static void pass(struct doctor *doctor, const char *finding)
 {
-    report(doctor, HEALTH_GOOD, finding, NULL);
+    report(doctor, HEALTH_GOOD, finding, nullptr);
 }
 
 static void begin(struct doctor *doctor, enum health_check check, const char *subject)
@@ -106,12 +106,12 @@ static void check_keys(struct doctor *doctor)
     struct hub_keys keys;
     SCOPED_WIPE(keys);
     const char *path = doctor->service.key;
-    begin(doctor, HEALTH_KEYS, NULL);
+    begin(doctor, HEALTH_KEYS, nullptr);
     if (!store_meta_get(doctor->ctl.store, "hub_key", recorded, sizeof recorded) ||
         recorded[0] == '\0') {
         /* With systemd, setup also starts the hub. */
         bool needs_setup =
-            doctor->service.has_systemd || member_list(doctor->ctl.store, "", NULL, 0) == 0;
+            doctor->service.has_systemd || member_list(doctor->ctl.store, "", nullptr, 0) == 0;
         report(doctor, HEALTH_PROBLEM, say(doctor, MSG_DOCTOR_KEYS_NONE),
                say(doctor, needs_setup ? MSG_DOCTOR_SETUP_DO : MSG_HUB_SETUP_START_BY_HAND));
     } else if (hub_data_keys(path, recorded, &doctor->ctl.env, &keys, why, sizeof why) != OK) {
@@ -159,10 +159,10 @@ static bool has_backup_file(const char *path)
 {
     DIR *folder = opendir(path);
     bool is_found = false;
-    if (folder == NULL) {
+    if (folder == nullptr) {
         return false;
     }
-    for (const struct dirent *entry; !is_found && (entry = readdir(folder)) != NULL;) {
+    for (const struct dirent *entry; !is_found && (entry = readdir(folder)) != nullptr;) {
         is_found = fnmatch("hub-*.db", entry->d_name, 0) == 0;
     }
     closedir(folder);
@@ -173,13 +173,13 @@ static bool has_backup_file(const char *path)
 static void check_backup(struct doctor *doctor)
 {
     struct installation installation;
-    bool is_installed = doctor->service.conf_path != NULL && installation_find(&installation);
+    bool is_installed = doctor->service.conf_path != nullptr && installation_find(&installation);
     bool makes_backups = !location_is_postgres(doctor->db) || leader_is_here(doctor->db);
-    if (health_find(&doctor->health, HEALTH_BACKUP, "none") != NULL ||
-        health_find(&doctor->health, HEALTH_BACKUP, "old") != NULL) {
+    if (health_find(&doctor->health, HEALTH_BACKUP, "none") != nullptr ||
+        health_find(&doctor->health, HEALTH_BACKUP, "old") != nullptr) {
         return;
     }
-    begin(doctor, HEALTH_BACKUP, NULL);
+    begin(doctor, HEALTH_BACKUP, nullptr);
     if (doctor->service.has_systemd &&
         hub_service_control(&doctor->service, "is-failed", UNIT_BACKUP)) {
         report(doctor, HEALTH_PROBLEM, say(doctor, MSG_DOCTOR_BACKUP_FAILED),
@@ -241,7 +241,7 @@ static void check_kiosk_address(struct doctor *doctor)
     struct line_word word;
     unsigned char hub_key[KEY_SIZE];
     const char *base = addresses.first, *remedy = say(doctor, MSG_DOCTOR_ADDRESS_DO);
-    begin(doctor, HEALTH_ADDRESS, NULL);
+    begin(doctor, HEALTH_ADDRESS, nullptr);
     addresses_read(doctor->ctl.store, &addresses);
     if (base[0] == '\0') {
         report(doctor, HEALTH_WARNING, say(doctor, MSG_DOCTOR_ADDRESS_NONE), remedy);
@@ -255,7 +255,7 @@ static void check_kiosk_address(struct doctor *doctor)
         result =
             probe_run(&doctor->curl, &(struct probe){.url = join_url(doctor, base, LINE_PATH)});
     }
-    enum line_heard heard = line_hub_key(doctor->ctl.store, NULL, hub_key)
+    enum line_heard heard = line_hub_key(doctor->ctl.store, nullptr, hub_key)
                                 ? line_word_read(hub_key, result.body, strlen(result.body), &word)
                                 : LINE_UNPROVED;
     if (heard == LINE_OTHER_HUB) {
@@ -275,7 +275,7 @@ static void check_staff_page(struct doctor *doctor)
 {
     struct ctl_staff_page page;
     ctl_read_staff_page(&doctor->ctl, &page);
-    begin(doctor, HEALTH_STAFF_PAGE, NULL);
+    begin(doctor, HEALTH_STAFF_PAGE, nullptr);
     if (page.problem[0] == '\0' && page.url[0] != '\0') {
         /* On PostgreSQL, the leader's certificate may be on another machine. */
         bool has_certificate = !location_is_postgres(doctor->db);
@@ -289,13 +289,13 @@ static void check_ports(struct doctor *doctor)
 {
     char url[META_VALUE_MAX];
     if (link_curl_open(&doctor->curl) != OK) {
-        doctor->curl = (struct link_curl){0}; /* Each probe then reports this. */
+        doctor->curl = (struct link_curl){}; /* Each probe then reports this. */
     }
     check_kiosk_address(doctor);
     check_staff_page(doctor);
     if (store_setting_get(doctor->ctl.store, "public_url", url, sizeof url) && url[0] != '\0' &&
         !str_equal(url, public_url_none)) {
-        begin(doctor, HEALTH_PUBLIC_URL, NULL);
+        begin(doctor, HEALTH_PUBLIC_URL, nullptr);
         check_ordinary_address(doctor, url, "/T/");
     }
     link_curl_close(&doctor->curl);
@@ -311,7 +311,7 @@ static int check_all(struct doctor *doctor)
     }
     struct health *health = &doctor->health;
     *health = ctl_judge_health(ctl, doctor->db, &doctor->arena);
-    if (health->store != NULL) {
+    if (health->store != nullptr) {
         doctor->now = health->now;
         check_time_server(doctor);
         check_keys(doctor);
@@ -333,7 +333,7 @@ static int check_all(struct doctor *doctor)
 
 int ctl_doctor(int argc, char **argv)
 {
-    const char *values[LEN] = {NULL};
+    const char *values[LEN] = {nullptr};
     const char *arguments[1];
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {

@@ -20,7 +20,7 @@
 static bool is_server_away(const char *url)
 {
     char why[CTL_WHY_SIZE];
-    struct db *db = NULL;
+    struct db *db = nullptr;
     enum status status = postgres_open(&(struct postgres_options){.url = url, .is_read_only = true},
                                        &db, why, sizeof why);
     db_close(db);
@@ -68,7 +68,7 @@ struct health ctl_judge_health(struct ctl *ctl, const char *db, struct arena *ar
     char reason[DAMAGE_REASON_SIZE] = "";
     struct health health = {.db = db, .arena = arena, .is_outside = true};
     enum status examined = OK;
-    if (ctl->store == NULL) {
+    if (ctl->store == nullptr) {
         examined = ERR_IO;
     } else if (examine_is_quick(db)) {
         examined = examine_and_note(ctl->store, reason);
@@ -78,12 +78,13 @@ struct health ctl_judge_health(struct ctl *ctl, const char *db, struct arena *ar
         health.now = ctl->env.wall(ctl->env.ctx);
     }
     health_judge(&health, HEALTH_OF_ALL);
-    if (health.store != NULL) {
+    if (health.store != nullptr) {
         ctl_postgres_check_tools(&health);
-    } else if (health_find(&health, HEALTH_DATABASE, NULL) == NULL && examined == ERR_PARSE) {
+    } else if (health_find(&health, HEALTH_DATABASE, nullptr) == nullptr && examined == ERR_PARSE) {
         add_damage(&health, reason); /* This user may not write the note. */
-    } else if (health_find(&health, HEALTH_DATABASE, NULL) == NULL) {
-        explain_closed(&health, ctl->status, ctl->store == NULL ? ctl->why : status_text(examined));
+    } else if (health_find(&health, HEALTH_DATABASE, nullptr) == nullptr) {
+        explain_closed(&health, ctl->status,
+                       ctl->store == nullptr ? ctl->why : status_text(examined));
     }
     return health;
 }
@@ -97,7 +98,7 @@ static const char *translate_reason(const struct health *health, const char *say
                                              journal_copy_read(health->store, health->now)};
     for (size_t i = 0; i < sizeof reports / sizeof reports[0]; i++) {
         const char *reason = reports[i].text, *at = strstr(says, reason);
-        if (reports[i].state == OFFSITE_FAILED && at != NULL) {
+        if (reports[i].state == OFFSITE_FAILED && at != nullptr) {
             says = arena_printf(health->arena, "%.*s%s%s", (int)(at - says), says,
                                 ctl_translate(health->arena, reason), at + strlen(reason));
         }
@@ -118,7 +119,7 @@ void ctl_print_findings(const struct health *health, enum lang lang, enum health
             good_kiosks++;
             continue;
         }
-        bool may_quote = lang == LANG_ZH && one->level != HEALTH_GOOD && health->store != NULL;
+        bool may_quote = lang == LANG_ZH && one->level != HEALTH_GOOD && health->store != nullptr;
         printf("%s %s\n", text_get(lang, labels[one->level]),
                may_quote ? translate_reason(health, one->says.in[lang]) : one->says.in[lang]);
         if (one->level != HEALTH_GOOD) {
@@ -130,7 +131,7 @@ void ctl_print_findings(const struct health *health, enum lang lang, enum health
                text_fmt(health->arena, lang, MSG_HEALTH_GOOD_KIOSKS,
                         text_number(health->arena, good_kiosks)));
     }
-    if (health->store == NULL) {
+    if (health->store == nullptr) {
         puts(text_get(lang, MSG_HEALTH_LEFT_OUT));
     }
 }
@@ -162,7 +163,7 @@ static enum health_level find_worst_level(const struct health *health)
 
 void ctl_print_findings_json(const struct health *health)
 {
-    SCOPED_BUF out = {0};
+    SCOPED_BUF out = {};
     enum health_level worst = find_worst_level(health);
     buf_printf(&out, "{\"level\":\"%s\",\"checks\":[", health_level_name(worst));
     for (size_t i = 0; i < health->n; i++) {

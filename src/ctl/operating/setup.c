@@ -23,7 +23,7 @@
 #include "ctl/machine/hub_service.h"
 
 enum { DB, KEY, NAME, ADDRESS, RESERVE, COUNTER, BACKUP_TO, LANG, LEN };
-enum { PORT_MIN = 1024, PORT_MAX = 65535 };
+constexpr int PORT_MIN = 1024, PORT_MAX = 65535;
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database; created if missing", OPTION_REQUIRED},
@@ -81,9 +81,9 @@ static int fail(const char *sentence)
 static int ask_if_missing(struct hub_setup *setup, int option, const char *question,
                           const char *suggestion)
 {
-    SCOPED_FREE char *line = NULL;
+    SCOPED_FREE char *line = nullptr;
     size_t size = 0;
-    if (setup->values[option] != NULL) {
+    if (setup->values[option] != nullptr) {
         return EXIT_SUCCESS;
     }
     if (!isatty(STDIN_FILENO)) {
@@ -94,12 +94,12 @@ static int ask_if_missing(struct hub_setup *setup, int option, const char *quest
     if (getline(&line, &size, stdin) > 0) {
         const char *answer = line + strspn(line, " \t");
         size_t len = strlen(answer);
-        while (len > 0 && strchr(" \t\r\n", answer[len - 1]) != NULL) {
+        while (len > 0 && strchr(" \t\r\n", answer[len - 1]) != nullptr) {
             len--;
         }
         setup->values[option] = len > 0 ? arena_strndup(&setup->arena, answer, len) : suggestion;
     }
-    return setup->values[option] != NULL && setup->values[option][0] != '\0'
+    return setup->values[option] != nullptr && setup->values[option][0] != '\0'
                ? EXIT_SUCCESS
                : fail(text_get(setup->lang, MSG_HUB_SETUP_NO_ANSWER));
 }
@@ -109,17 +109,17 @@ static int read_present_state(struct hub_setup *setup)
 {
     const char *db = setup->values[DB];
     if (hub_service_find(db, setup->values[KEY], &setup->arena, &setup->service) != OK ||
-        (setup->service.conf_path != NULL && access(setup->service.conf_path, W_OK) != 0)) {
+        (setup->service.conf_path != nullptr && access(setup->service.conf_path, W_OK) != 0)) {
         return ctl_fail(&program, "%s cannot be read and written; run this command as root",
                         setup->service.conf_path);
     }
     setup->saved_conf = setup->service.conf.text;
-    if (strstr(db, "://") == NULL && access(db, F_OK) != 0) {
+    if (strstr(db, "://") == nullptr && access(db, F_OK) != 0) {
         return EXIT_SUCCESS;
     }
     int exit_status = ctl_open(&setup->ctl, &program, db, CTL_MAY_CREATE, STORE_READ_WRITE);
     if (exit_status == EXIT_SUCCESS) {
-        setup->has_staff = member_list(setup->ctl.store, "", NULL, 0) > 0;
+        setup->has_staff = member_list(setup->ctl.store, "", nullptr, 0) > 0;
         addresses_read(setup->ctl.store, &setup->addresses);
     }
     return exit_status;
@@ -128,8 +128,8 @@ static int read_present_state(struct hub_setup *setup)
 /* Without a terminal nothing can be asked, so both missing answers are named at once. */
 static int check_answers(struct hub_setup *setup)
 {
-    bool lacks_name = !setup->has_staff && setup->values[NAME] == NULL;
-    bool lacks_address = setup->addresses.first[0] == '\0' && setup->values[ADDRESS] == NULL;
+    bool lacks_name = !setup->has_staff && setup->values[NAME] == nullptr;
+    bool lacks_address = setup->addresses.first[0] == '\0' && setup->values[ADDRESS] == nullptr;
     if (!lacks_name || !lacks_address || isatty(STDIN_FILENO)) {
         return EXIT_SUCCESS;
     }
@@ -150,7 +150,7 @@ static int take_name(struct hub_setup *setup)
     struct member *manager = &setup->manager;
     *manager = (struct member){.id = MEMBER_FIRST_MANAGER, .role = MEMBER_HEAD};
     if (wrong == EXIT_SUCCESS &&
-        (name == NULL || !utf8_is_valid(name, strlen(name)) ||
+        (name == nullptr || !utf8_is_valid(name, strlen(name)) ||
          !ctl_copy_words(manager->name, sizeof manager->name, name, false) ||
          !member_name_is_valid(manager->name))) {
         return options_complain(&program,
@@ -163,13 +163,13 @@ static int take_name(struct hub_setup *setup)
 /* A bare IP address gets the port of the hub's --tls. Returns NULL if there is no address. */
 static const char *choose_url(struct hub_setup *setup, const char *given, const char *stored)
 {
-    if (given == NULL) {
-        return stored[0] != '\0' ? stored : NULL;
+    if (given == nullptr) {
+        return stored[0] != '\0' ? stored : nullptr;
     }
     const char *tls = hub_conf_get_option(&setup->service.conf, "--tls");
-    const char *port = tls != NULL ? strrchr(tls, ':') : NULL;
+    const char *port = tls != nullptr ? strrchr(tls, ':') : nullptr;
     if (host_is_numeric(given)) {
-        return arena_printf(&setup->arena, "https://%s%s", given, port != NULL ? port : ":8443");
+        return arena_printf(&setup->arena, "https://%s%s", given, port != nullptr ? port : ":8443");
     }
     return given;
 }
@@ -206,8 +206,8 @@ static int refuse_setting(const struct hub_setup *setup, const char *name)
 
 static int check_installed(struct hub_setup *setup)
 {
-    if (setup->service.conf_path == NULL &&
-        (setup->values[COUNTER] != NULL || setup->values[BACKUP_TO] != NULL)) {
+    if (setup->service.conf_path == nullptr &&
+        (setup->values[COUNTER] != nullptr || setup->values[BACKUP_TO] != nullptr)) {
         return options_complain(&program, "--counter and --backup-to change hub.conf, so they "
                                           "work only with the database of an installed hub");
     }
@@ -227,11 +227,11 @@ static int take_counter(struct hub_setup *setup)
     struct hub_conf *conf = &setup->service.conf;
     const char *counter = setup->values[COUNTER], *before = conf->text;
     const char *host = host_of(&setup->arena, setup->addresses.first);
-    if (counter == NULL && !setup->has_staff && host_is_local(host) &&
-        hub_conf_get_option(conf, "--counter") == NULL) {
+    if (counter == nullptr && !setup->has_staff && host_is_local(host) &&
+        hub_conf_get_option(conf, "--counter") == nullptr) {
         counter = arena_printf(&setup->arena, "%s:8444", host);
     }
-    if (counter == NULL || setup->service.conf_path == NULL) {
+    if (counter == nullptr || setup->service.conf_path == nullptr) {
         return EXIT_SUCCESS;
     }
     bool is_off = str_equal(counter, "off");
@@ -241,7 +241,7 @@ static int take_counter(struct hub_setup *setup)
                                 "and a port from %d on, such as 192.168.1.10:8444",
                                 counter, PORT_MIN);
     }
-    if (!hub_conf_set_option(conf, "--counter", is_off ? NULL : counter)) {
+    if (!hub_conf_set_option(conf, "--counter", is_off ? nullptr : counter)) {
         return refuse_setting(setup, "OPTIONS");
     }
     setup->needs_restart = !str_equal(conf->text, before);
@@ -251,7 +251,7 @@ static int take_counter(struct hub_setup *setup)
 static int take_backup_place(struct hub_setup *setup)
 {
     const char *place = setup->values[BACKUP_TO];
-    if (place == NULL) {
+    if (place == nullptr) {
         return EXIT_SUCCESS;
     }
     bool is_off = str_equal(place, "off");
@@ -272,8 +272,8 @@ static int take_backup_place(struct hub_setup *setup)
 
 static int save_addresses(struct hub_setup *setup)
 {
-    if (setup->ctl.store == NULL && ctl_open(&setup->ctl, &program, setup->values[DB],
-                                             CTL_MAY_CREATE, STORE_READ_WRITE) != EXIT_SUCCESS) {
+    if (setup->ctl.store == nullptr && ctl_open(&setup->ctl, &program, setup->values[DB],
+                                                CTL_MAY_CREATE, STORE_READ_WRITE) != EXIT_SUCCESS) {
         return EXIT_FAILED;
     }
     enum status status =
@@ -338,7 +338,7 @@ static int make_recovery_code(struct hub_setup *setup)
         print_message(setup, MSG_HUB_SETUP_HAS_RECOVERY);
     } else {
         printf("%s\n    ", text_get(setup->lang, MSG_HUB_SETUP_RECOVERY));
-        if (ctl_make_recovery_code(&place, &setup->ctl.env, path, NULL) != EXIT_SUCCESS) {
+        if (ctl_make_recovery_code(&place, &setup->ctl.env, path, nullptr) != EXIT_SUCCESS) {
             return EXIT_FAILED;
         }
         setup->needs_backup = true;
@@ -390,7 +390,7 @@ static int back_up(struct hub_setup *setup)
     }
     print_message(setup, MSG_HUB_SETUP_BACKING_UP);
     int exit_status = control(setup, "start", UNIT_BACKUP);
-    if (setup->values[BACKUP_TO] != NULL) {
+    if (setup->values[BACKUP_TO] != nullptr) {
         (void)ctl_print_offsite(ctl);
     }
     return exit_status;
@@ -432,7 +432,7 @@ int ctl_setup(int argc, char **argv)
         read_present_state, check_installed, check_answers,      take_name,
         take_addresses,     take_counter,    take_backup_place,  save_addresses,
         save_conf,          add_manager,     make_recovery_code, start_service};
-    struct hub_setup setup = {0};
+    struct hub_setup setup = {};
     const char *arguments[1];
     enum options_result parsed = options_parse(&program, argc, argv, setup.values, arguments);
     if (parsed != OPTIONS_OK) {

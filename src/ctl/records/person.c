@@ -43,14 +43,14 @@ static const struct program program = {
 static void print_record(struct ledger_call *call, const struct rights_record *record)
 {
     const char *fate = text_word(call->lang, "rights_fate", rights_fate_word(record->fate));
-    const char *notes[] = {record->whose == WHOSE_UNSURE ? say(call, MSG_RIGHTS_UNSURE) : NULL,
-                           record->whose == WHOSE_OTHERS ? say(call, MSG_RIGHTS_OTHERS) : NULL,
-                           record->is_confidential ? say(call, MSG_RIGHTS_SECRET_HELP) : NULL,
-                           record->is_posted ? say(call, MSG_RIGHTS_POSTED) : NULL, fate};
+    const char *notes[] = {record->whose == WHOSE_UNSURE ? say(call, MSG_RIGHTS_UNSURE) : nullptr,
+                           record->whose == WHOSE_OTHERS ? say(call, MSG_RIGHTS_OTHERS) : nullptr,
+                           record->is_confidential ? say(call, MSG_RIGHTS_SECRET_HELP) : nullptr,
+                           record->is_posted ? say(call, MSG_RIGHTS_POSTED) : nullptr, fate};
     printf("%.*s  %s  %s%s  %s\n", MARK_LEN, record->id, rights_record_label(call, record),
            record->name, record->salutation, record->ticket);
     for (size_t i = 0; i < sizeof notes / sizeof notes[0]; i++) {
-        if (notes[i] != NULL) {
+        if (notes[i] != nullptr) {
             printf("          %s\n", notes[i]);
         }
     }
@@ -97,7 +97,7 @@ static bool choose(struct rights_found *found, const char *marks)
     for (size_t i = 0; i < found->n; i++) {
         char mark[MARK_LEN + 1];
         (void)snprintf(mark, sizeof mark, "%.*s", MARK_LEN, found->records[i].id);
-        found->records[i].is_chosen = strstr(marks, mark) != NULL;
+        found->records[i].is_chosen = strstr(marks, mark) != nullptr;
         n += found->records[i].is_chosen;
     }
     return n == asked;
@@ -106,7 +106,7 @@ static bool choose(struct rights_found *found, const char *marks)
 /* False: a number is not that of a device of the chosen resident, whose record is the first. */
 static bool keep_devices(struct ledger_call *call, struct rights_record *first, const char *numbers)
 {
-    for (const char *at = numbers; at != NULL && *at != '\0';) {
+    for (const char *at = numbers; at != nullptr && *at != '\0';) {
         size_t len = strcspn(at, ",");
         bool is_known = false;
         for (size_t i = 0; first->is_chosen && i < first->devices_len; i++) {
@@ -124,7 +124,7 @@ static bool keep_devices(struct ledger_call *call, struct rights_record *first, 
 
 static int copy(struct ledger_call *call, const struct rights_found *found)
 {
-    struct buf readings = {0};
+    struct buf readings = {};
     rights_put_readings(call, found, &readings);
     enum status status = rights_record_readings(call->store, &readings);
     buf_fini(&readings);
@@ -133,7 +133,7 @@ static int copy(struct ledger_call *call, const struct rights_found *found)
     }
     printf("%s\n%s\n", say(call, MSG_RIGHTS_COPY_TITLE), rights_copy_heading(call));
     for (const struct rights_record *one = found->records; one < found->records + found->n; one++) {
-        struct rights_line *lines = NULL;
+        struct rights_line *lines = nullptr;
         if (!one->is_chosen) {
             continue;
         }
@@ -149,8 +149,8 @@ static int copy(struct ledger_call *call, const struct rights_found *found)
 
 static int erase(struct ledger_call *call, const struct rights_found *found)
 {
-    struct buf plan = {0};
-    struct rights_erased erased = {0};
+    struct buf plan = {};
+    struct rights_erased erased = {};
     rights_put_plan(found, &plan);
     enum status status = store_begin(call->store);
     if (status == OK) {
@@ -173,7 +173,7 @@ static int erase(struct ledger_call *call, const struct rights_found *found)
     }
     for (size_t i = 0; i < found->records[0].devices_len; i++) {
         const char *detached = rights_tell_detached(call, found->records[0].devices[i].id);
-        if (detached != NULL) {
+        if (detached != nullptr) {
             puts(detached);
         }
     }
@@ -212,8 +212,8 @@ static int answer(struct ledger_call *call, const char *const *values, const cha
     if (status != OK) {
         return ctl_fail(&program, "the records cannot be searched: %s", status_text(status));
     }
-    const char *marks = values[COPY] != NULL ? values[COPY] : values[ERASE];
-    if (marks == NULL) {
+    const char *marks = values[COPY] != nullptr ? values[COPY] : values[ERASE];
+    if (marks == nullptr) {
         return list(call, &found);
     }
     if (!choose(&found, marks)) {
@@ -223,7 +223,7 @@ static int answer(struct ledger_call *call, const char *const *values, const cha
         return ctl_fail(&program, "“%s”: expected numbers of the chosen resident's devices",
                         values[KEEP]);
     }
-    return values[COPY] != NULL ? copy(call, &found) : erase(call, &found);
+    return values[COPY] != nullptr ? copy(call, &found) : erase(call, &found);
 }
 
 static int open_and_answer(struct ctl *ctl, const char *const *values, const char *who,
@@ -233,7 +233,7 @@ static int open_and_answer(struct ctl *ctl, const char *const *values, const cha
     struct hub_keys keys;
     SCOPED_WIPE(keys);
     struct member member;
-    SCOPED_SECRET_ARENA arena = {0};
+    SCOPED_SECRET_ARENA arena = {};
     struct ledger_call call = {ctl->store,
                                &keys,
                                &member,
@@ -245,12 +245,12 @@ static int open_and_answer(struct ctl *ctl, const char *const *values, const cha
         return ctl_fail(&program, "no staff member has the id %s", values[BY]);
     }
     if (!store_meta_get(ctl->store, "hub_key", recorded, sizeof recorded) ||
-        call.catalogue == NULL || call.catalogue->stations_len == 0) {
+        call.catalogue == nullptr || call.catalogue->stations_len == 0) {
         return ctl_fail(&program, "%s has no keys or no station yet", values[DB]);
     }
     place_name_file(beside, values[DB], ".key");
-    if (hub_data_keys(values[KEY] != NULL ? values[KEY] : beside, recorded, &ctl->env, &keys, why,
-                      sizeof why) != OK) {
+    if (hub_data_keys(values[KEY] != nullptr ? values[KEY] : beside, recorded, &ctl->env, &keys,
+                      why, sizeof why) != OK) {
         return ctl_fail(&program, "%s", why);
     }
     return answer(&call, values, who);
@@ -258,17 +258,17 @@ static int open_and_answer(struct ctl *ctl, const char *const *values, const cha
 
 int ctl_person(int argc, char **argv)
 {
-    const char *values[LEN] = {0}, *arguments[2];
+    const char *values[LEN] = {}, *arguments[2];
     struct ctl ctl;
     enum lang lang = LANG_ZH;
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    if (values[COPY] != NULL && values[ERASE] != NULL) {
+    if (values[COPY] != nullptr && values[ERASE] != nullptr) {
         return options_complain(&program, "expected either --copy or --erase");
     }
-    if (values[KEEP] != NULL && values[ERASE] == NULL) {
+    if (values[KEEP] != nullptr && values[ERASE] == nullptr) {
         return options_complain(&program, "expected --erase with --keep-devices");
     }
     int wrong = ctl_take_lang(&program, values[LANG], &lang);

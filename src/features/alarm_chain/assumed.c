@@ -41,7 +41,7 @@ static void add_warnings(struct listing *listing, const struct request_kind *kin
         const struct urgency *urgency = request_pick_urgency(kind, &option, 1);
         const char *warning = text_in(option->warning, LANG_ZH);
         if (urgency->is_danger_assumed && !urgency->is_danger &&
-            (strstr(warning, "119") != NULL || strstr(warning, "120") != NULL)) {
+            (strstr(warning, "119") != nullptr || strstr(warning, "120") != nullptr)) {
             struct text answer = {
                 text_fmt(listing->arena, LANG_ZH, MSG_OUTBOX_ANSWER, text_in(field->label, LANG_ZH),
                          text_in(option->name, LANG_ZH)),
@@ -81,7 +81,7 @@ static void add_sensor(struct listing *listing, const struct sensor_type *type)
 const struct assumption *assumed_list(const struct catalogue *catalogue, const char *station,
                                       enum lang lang, struct arena *arena)
 {
-    const struct assumption *first = NULL;
+    const struct assumption *first = nullptr;
     struct listing listing = {arena, lang, &first};
     for (size_t i = 0; i < catalogue->requests_len; i++) {
         if (station[0] == '\0' || request_is_offered(&catalogue->requests[i], station)) {

@@ -37,14 +37,14 @@ static bool is_same_shift(const struct chain_question *question, instant first, 
     for (size_t i = 0; is_same && i < before.n; i++) {
         const struct on_duty *one = &before.entries[i].on, *other = &after.entries[i].on;
         is_same = one->kind == other->kind && one->is_certain == other->is_certain &&
-                  (one->duty == NULL || str_equal(one->duty->id, other->duty->id));
+                  (one->duty == nullptr || str_equal(one->duty->id, other->duty->id));
     }
     return is_same;
 }
 
 static struct night rehearse_night(const struct chain_question *question, day_number evening)
 {
-    struct channel *callers = NULL;
+    struct channel *callers = nullptr;
     struct night night = {.shifts = arena_array(question->arena, SHIFTS_MAX, sizeof *night.shifts),
                           .has_calls = phone_facts_list_callers(question, &callers) > 0};
     instant at = instant_of_day(evening, NIGHT_BEGINS_S);
@@ -62,7 +62,7 @@ static struct night rehearse_night(const struct chain_question *question, day_nu
 static int rank(const struct rehearsal *shift)
 {
     const struct chain_step *first = rehearsal_find_reached(shift);
-    if (first == NULL) {
+    if (first == nullptr) {
         return 3;
     }
     if (first->at > shift->at) {
@@ -80,7 +80,7 @@ static const struct rehearsal *find_worst(const struct night *night)
         are_alike = are_alike && rank(&night->shifts[i]) == rank(night->shifts);
         worst = rank(&night->shifts[i]) > rank(worst) ? &night->shifts[i] : worst;
     }
-    return are_alike ? NULL : worst;
+    return are_alike ? nullptr : worst;
 }
 
 /* ---- the answer ---- */
@@ -133,7 +133,7 @@ static void answer(const struct chain_question *question, const struct rehearsal
 {
     const struct chain_step *first = rehearsal_find_reached(played);
     chain->detail = sum_up_links(question, chain);
-    if (first == NULL) {
+    if (first == nullptr) {
         bool has_way = can_post(played) || notification_can_send(question->store, question->station,
                                                                  MESSAGING_TEXT, "staff_alarm");
         chain->answer = CHAIN_FILL(
@@ -185,10 +185,10 @@ struct alarm_chain alarm_chain_judge(const struct chain_question *question)
     const struct rehearsal *worst = find_worst(&night);
     instant usual = instant_of_day(evening, CHAIN_USUALLY_PLAYED_S);
     instant usual_or_now = usual > question->now ? usual : question->now;
-    struct rehearsal played = worst != NULL ? *worst : rehearsal_play(question, usual_or_now);
+    struct rehearsal played = worst != nullptr ? *worst : rehearsal_play(question, usual_or_now);
     answer(question, &played,
-           worst != NULL ? CHAIN_FILL(question, MSG_CHAIN_FROM, CHAIN_WHEN(question, worst->at))
-                         : CHAIN_SAY(question, MSG_CHAIN_TONIGHT),
+           worst != nullptr ? CHAIN_FILL(question, MSG_CHAIN_FROM, CHAIN_WHEN(question, worst->at))
+                            : CHAIN_SAY(question, MSG_CHAIN_TONIGHT),
            &chain);
     chain.played_at = played.at;
     chain.steps = played.steps;

@@ -46,8 +46,8 @@ static bool is_sending(struct store *store, const char *id)
 /* An alarm that was left open for a day no longer calls anybody. */
 static bool has_alarm_at(struct store *store, const char *station, instant now)
 {
-    SCOPED_ARENA arena = {0};
-    struct alarm *alarms = NULL;
+    SCOPED_ARENA arena = {};
+    struct alarm *alarms = nullptr;
     bool has_alarm = false;
     for (size_t i = alarm_list_all(store, station, 0, &arena, &alarms); i-- > 0;) {
         has_alarm = has_alarm || (alarms[i].arrived_at == 0 && alarms[i].raised_at > now - DAY_S);
@@ -61,7 +61,7 @@ static bool has_alarm(struct store *store, const char *station, instant now)
     const struct emergency *emergency =
         catalogue_find_emergency(store_catalogue_locked(store), station);
     bool is_found = has_alarm_at(store, station, now);
-    for (size_t i = 0; !is_found && emergency != NULL && i < emergency->neighbours_len; i++) {
+    for (size_t i = 0; !is_found && emergency != nullptr && i < emergency->neighbours_len; i++) {
         is_found = has_alarm_at(store, emergency->neighbours[i], now);
     }
     return is_found;
@@ -78,10 +78,10 @@ static bool has_channel(struct store *store, const char *station)
 bool drill_is_held_back(struct store *store, const struct catalogue *catalogue, const char *station,
                         instant starts_at)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct chain_question question = {.store = store, .arena = &arena, .station = station};
     const struct escalation *settings = catalogue_find_escalation(catalogue, station);
-    struct channel *callers = NULL;
+    struct channel *callers = nullptr;
     size_t n = phone_facts_list_callers(&question, &callers);
     bool is_held = false;
     instant at = starts_at;
@@ -103,7 +103,7 @@ bool drill_may_plan(const struct member *member, const char *station)
 
 bool drill_may_take(struct store *store, const struct drill *drill, const struct member *member)
 {
-    struct alarm alarm = {0};
+    struct alarm alarm = {};
     str_copy(alarm.station, sizeof alarm.station, drill->station);
     return alarm_may_answer(store, &alarm, member);
 }
@@ -225,7 +225,7 @@ static bool is_interrupted(struct store *store, const struct drill *drill, insta
     instant last_seen = drill->state == DRILL_RUNNING ? drill->starts_at : drill->planned_at;
     return now > drill->next_at + LATE_S || now < last_seen - MINUTE_S ||
            drill->starts_at < notification_restored_at(store) ||
-           catalogue_find_station(store_catalogue_locked(store), drill->station) == NULL;
+           catalogue_find_station(store_catalogue_locked(store), drill->station) == nullptr;
 }
 
 /* Returns the state that the drill is in afterwards. */

@@ -45,7 +45,7 @@ static int add(const struct message_context *context, const struct notification 
 
 instant drill_send_round(struct store *store, struct drill *drill, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct message_context context = message_begin(store, &arena, drill->station, now);
     struct incident incident = pretend_incident(drill->id, drill->station, drill->starts_at);
     struct message_round round = {.round = drill->round,
@@ -88,8 +88,8 @@ static void post_end(const struct message_context *context, const struct drill *
     notification_add(context->store, &post, context->now);
     const struct emergency *emergency =
         catalogue_find_emergency(context->catalogue, drill->station);
-    for (size_t i = 0; drill->has_neighbours && emergency != NULL && i < emergency->neighbours_len;
-         i++) {
+    for (size_t i = 0;
+         drill->has_neighbours && emergency != nullptr && i < emergency->neighbours_len; i++) {
         post.station = emergency->neighbours[i];
         notification_add(context->store, &post, context->now);
     }
@@ -97,7 +97,7 @@ static void post_end(const struct message_context *context, const struct drill *
 
 void drill_send_end(struct store *store, const struct drill *drill, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct message_context context = message_begin(store, &arena, drill->station, now);
     struct incident incident = pretend_incident(drill->id, drill->station, drill->starts_at);
     const char *key = arena_printf(&arena, DRILL_TOPIC "/%s/end", drill->id);

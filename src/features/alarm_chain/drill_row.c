@@ -25,7 +25,7 @@
 enum { COLUMNS_NUMBERED(DRILL_COLUMNS) };
 #define COLUMNS COLUMNS_SQL(DRILL_COLUMNS)
 
-enum { RUNNING_MAX = 64 };
+constexpr int RUNNING_MAX = 64;
 
 static size_t read_rows(struct query *query, struct drill *out, size_t max)
 {

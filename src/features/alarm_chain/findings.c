@@ -11,7 +11,7 @@ static bool is_repeated(const struct health *health, const struct chain_link *li
 {
     for (size_t i = 0; i < health->n; i++) {
         const struct health_finding *one = &health->findings[i];
-        if (one->check == HEALTH_CHANNEL && one->level == level && link->ref != NULL &&
+        if (one->check == HEALTH_CHANNEL && one->level == level && link->ref != nullptr &&
             link->ref[0] != '\0' && str_equal(one->subject, link->ref) &&
             link->state != CHAIN_WEAK) {
             return true;
@@ -27,7 +27,7 @@ static bool is_advice(const struct chain_link *link, enum chain_link_kind kind)
     return link->state < CHAIN_WEAK ||
            (link->state == CHAIN_WEAK &&
             (kind == CHAIN_ROTA ||
-             (kind == CHAIN_CHANNELS && (link->ref == NULL || link->ref[0] == '\0'))));
+             (kind == CHAIN_CHANNELS && (link->ref == nullptr || link->ref[0] == '\0'))));
 }
 
 static void add_link(struct health *health, const struct station *station,
@@ -46,7 +46,7 @@ static void add_link(struct health *health, const struct station *station,
                                      .lacks_channels = lacks_channels};
     finding.is_advice = !lacks_channels && is_advice(own, kind);
     finding.variant =
-        arena_printf(health->arena, "%d.%s", (int)own->state, own->ref != NULL ? own->ref : "");
+        arena_printf(health->arena, "%d.%s", (int)own->state, own->ref != nullptr ? own->ref : "");
     if (kind == CHAIN_CHANNELS && is_repeated(health, &chains->links[kind], finding.level)) {
         return;
     }
@@ -65,16 +65,16 @@ static void check_station(struct health *health, const struct catalogue *catalog
                           const struct station *station)
 {
     struct alarm_chain chains[LANG_COUNT];
-    struct channel *channels = NULL;
+    struct channel *channels = nullptr;
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
         struct chain_question question = {health->store,
                                           health->arena,
                                           catalogue,
                                           station->id,
-                                          health->lang != NULL ? *health->lang : lang,
+                                          health->lang != nullptr ? *health->lang : lang,
                                           health->now};
         chains[lang] =
-            health->lang != NULL && lang > 0 ? chains[0] : chain_judge_own_links(&question);
+            health->lang != nullptr && lang > 0 ? chains[0] : chain_judge_own_links(&question);
     }
     if (channel_list(health->store, station->id, health->arena, &channels) == 0) {
         /* A station may choose to do without channels, which is a warning for a whole hub too. */
@@ -92,7 +92,7 @@ static void check_station(struct health *health, const struct catalogue *catalog
 void chain_check_health(struct health *health)
 {
     const struct catalogue *catalogue = store_catalogue(health->store);
-    if (catalogue == NULL || health_find(health, HEALTH_CHANNEL, "none") != NULL) {
+    if (catalogue == nullptr || health_find(health, HEALTH_CHANNEL, "none") != nullptr) {
         return;
     }
     for (size_t i = 0; i < catalogue->stations_len; i++) {

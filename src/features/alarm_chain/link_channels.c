@@ -111,7 +111,7 @@ struct chain_link link_judge_channels(const struct chain_question *question,
                                       const struct night *night)
 {
     struct survey survey = {.question = question, .oldest_at = question->now};
-    struct channel *channels = NULL;
+    struct channel *channels = nullptr;
     const char *provider = "";
     size_t n = channel_list(question->store, question->station, question->arena, &channels);
     for (const struct channel *one = channels; one < channels + n; one++) {

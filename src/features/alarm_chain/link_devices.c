@@ -50,7 +50,7 @@ struct chain_link link_judge_hub(const struct chain_question *question)
 static const struct health_finding *find_unseen(const struct health *health)
 {
     const struct health_finding *failed = health_find(health, HEALTH_KIOSK, "screen_failed");
-    return failed != NULL ? failed : health_find(health, HEALTH_KIOSK, "screen_off");
+    return failed != nullptr ? failed : health_find(health, HEALTH_KIOSK, "screen_off");
 }
 
 /* A kiosk without a screen is in contact, but nobody can call for help at it. */
@@ -72,7 +72,7 @@ struct chain_link link_judge_kiosks(const struct chain_question *question)
     struct health health = judge_health(question, HEALTH_OF_STATIONS);
     const struct health_finding *silent = health_find(&health, HEALTH_KIOSK, "silent");
     const struct health_finding *unseen = find_unseen(&health);
-    if (unseen != NULL && (silent == NULL || unseen->level > silent->level)) {
+    if (unseen != nullptr && (silent == nullptr || unseen->level > silent->level)) {
         return judge_unseen(question, unseen);
     }
     size_t active = 0, unheard = 0;
@@ -88,7 +88,7 @@ struct chain_link link_judge_kiosks(const struct chain_question *question)
     size_t heard = active - unheard;
     struct chain_link link = {
         .remedy = REMEDY_KIOSK, .ref = "", .action = CHAIN_SAY(question, MSG_CHAIN_SEE_KIOSKS)};
-    if (silent == NULL) {
+    if (silent == nullptr) {
         link.state = active > 0 ? CHAIN_GOOD : CHAIN_UNUSED;
         link.finding =
             active > 0 ? CHAIN_FILL(question, MSG_CHAIN_KIOSKS_GOOD, CHAIN_COUNT(question, heard))
@@ -117,27 +117,28 @@ static enum chain_state judge_device(const struct chain_question *question,
                                      const struct sensor_device *device)
 {
     const struct sensor_type *type = catalogue_find_sensor_type(question->catalogue, device->type);
-    if (type != NULL && sensor_device_is_silent(question->store, device, type, question->now)) {
+    if (type != nullptr && sensor_device_is_silent(question->store, device, type, question->now)) {
         return CHAIN_BROKEN;
     }
     /* Without regular reports, a dead device looks like one that has nothing to say.
      * A gap of the hub's excuses a silence, but does not show that the device works. */
-    instant proof_s = type != NULL && type->silent_hours > 0 ? type->silent_hours * (instant)HOUR_S
-                                                             : CHAIN_PROOF_S;
+    instant proof_s = type != nullptr && type->silent_hours > 0
+                          ? type->silent_hours * (instant)HOUR_S
+                          : CHAIN_PROOF_S;
     bool is_unproven = device->heard_at < question->now - proof_s;
     return device->heard_at == 0 || is_unproven ? CHAIN_UNTRIED : CHAIN_GOOD;
 }
 
 struct chain_link link_judge_sensors(const struct chain_question *question)
 {
-    struct sensor_device *devices = NULL;
-    const struct sensor_device *worst = NULL;
+    struct sensor_device *devices = nullptr;
+    const struct sensor_device *worst = nullptr;
     size_t n = sensor_device_list(question->store, question->station, question->arena, &devices);
     size_t good = 0;
     struct chain_link link = {CHAIN_UNUSED, CHAIN_SAY(question, MSG_CHAIN_SENSORS_NONE),
                               "",           REMEDY_SENSOR,
                               "",           CHAIN_SAY(question, MSG_CHAIN_SEE_SENSORS)};
-    struct sensor_stray *strays = NULL;
+    struct sensor_stray *strays = nullptr;
     size_t loose = n > 0 ? 0
                          : sensor_stray_list(question->store, question->catalogue,
                                              question->station, question->arena, &strays);
@@ -159,7 +160,7 @@ struct chain_link link_judge_sensors(const struct chain_question *question)
     }
     if (link.state == CHAIN_GOOD) {
         link.finding = CHAIN_FILL(question, MSG_CHAIN_SENSORS_GOOD, CHAIN_COUNT(question, n));
-    } else if (worst != NULL) {
+    } else if (worst != nullptr) {
         link.finding = CHAIN_FILL(
             question,
             link.state == CHAIN_BROKEN ? MSG_CHAIN_SENSORS_SILENT : MSG_CHAIN_SENSORS_UNTRIED,

@@ -50,14 +50,14 @@ struct shortage {
 
 static struct shortage find_shortage(const struct night *night)
 {
-    struct shortage found = {NULL, NULL};
+    struct shortage found = {nullptr, nullptr};
     for (const struct rehearsal *shift = night->shifts; shift < night->shifts + night->n; shift++) {
         for (const struct chain_step *step = shift->steps; step < shift->steps + shift->n; step++) {
             if (!step->is_post && !step->is_neighbour) {
                 found.used_up =
-                    found.used_up == NULL && step->is_used_up ? step->who : found.used_up;
+                    found.used_up == nullptr && step->is_used_up ? step->who : found.used_up;
                 found.limited =
-                    found.limited == NULL && step->is_limited ? step->who : found.limited;
+                    found.limited == nullptr && step->is_limited ? step->who : found.limited;
             }
         }
     }
@@ -67,7 +67,7 @@ static struct shortage find_shortage(const struct night *night)
 struct chain_link link_judge_limits(const struct chain_question *question,
                                     const struct night *night)
 {
-    struct channel *callers = NULL;
+    struct channel *callers = nullptr;
     size_t n = phone_facts_list_callers(question, &callers), most = 0;
     struct chain_link link = {CHAIN_UNUSED, CHAIN_SAY(question, MSG_CHAIN_NO_CALLS),
                               "",           REMEDY_CHANNEL,
@@ -85,14 +85,14 @@ struct chain_link link_judge_limits(const struct chain_question *question,
     link.ref = best->id;
     struct shortage shortage = find_shortage(night);
     const char *used_up = shortage.used_up;
-    if (used_up == NULL && shortage.limited == NULL && most == LADDER_FIRST_ROUNDS) {
+    if (used_up == nullptr && shortage.limited == nullptr && most == LADDER_FIRST_ROUNDS) {
         link.state = CHAIN_GOOD;
         link.finding = CHAIN_FILL(question, MSG_CHAIN_LIMITS_GOOD, CHAIN_COUNT(question, most));
         link.detail = CHAIN_SAY(question, MSG_CHAIN_LIMITS_RESERVE);
         return link;
     }
-    link.state = used_up != NULL || most < 2 ? CHAIN_BROKEN : CHAIN_WEAK;
-    if (used_up != NULL) {
+    link.state = used_up != nullptr || most < 2 ? CHAIN_BROKEN : CHAIN_WEAK;
+    if (used_up != nullptr) {
         link.finding = CHAIN_FILL(question, MSG_CHAIN_LIMITS_USED_UP, used_up);
     } else if (most < LADDER_FIRST_ROUNDS) {
         link.finding = CHAIN_FILL(question, MSG_CHAIN_LIMITS_LOW, CHAIN_COUNT(question, most));

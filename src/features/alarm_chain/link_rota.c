@@ -10,7 +10,7 @@
 #include "features/escalation/recipients.h"
 #include "features/notifications/advice.h"
 
-enum { NAMES_MAX = 4 };
+constexpr int NAMES_MAX = 4;
 
 struct names {
     const char *items[NAMES_MAX];
@@ -45,10 +45,10 @@ static struct chain_link judge_gap(const struct chain_question *question, const 
 {
     const struct chain_step *first = rehearsal_find_reached(shift);
     return (struct chain_link){
-        first == NULL && night->has_calls ? CHAIN_BROKEN : CHAIN_WEAK,
+        first == nullptr && night->has_calls ? CHAIN_BROKEN : CHAIN_WEAK,
         CHAIN_FILL(question, MSG_CHAIN_ROTA_GAP, CHAIN_WHEN(question, shift->at)),
-        first != NULL ? CHAIN_FILL(question, MSG_CHAIN_ROTA_INSTEAD, first->who)
-                      : CHAIN_SAY(question, MSG_CHAIN_ROTA_NO_NIGHT_PHONE),
+        first != nullptr ? CHAIN_FILL(question, MSG_CHAIN_ROTA_INSTEAD, first->who)
+                         : CHAIN_SAY(question, MSG_CHAIN_ROTA_NO_NIGHT_PHONE),
         REMEDY_WEEK,
         "",
         CHAIN_SAY(question, MSG_CHAIN_DO_FILL)};
@@ -57,7 +57,7 @@ static struct chain_link judge_gap(const struct chain_question *question, const 
 struct chain_link link_judge_rota(const struct chain_question *question, const struct night *night)
 {
     struct chain_link gap = {.state = CHAIN_UNUSED};
-    struct names names = {0};
+    struct names names = {};
     bool is_holiday = false; /* A weekly duty leaves a shift without anybody. */
     for (const struct rehearsal *shift = night->shifts; shift < night->shifts + night->n; shift++) {
         struct rota rota = rota_read(question, shift->at);
@@ -73,7 +73,7 @@ struct chain_link link_judge_rota(const struct chain_question *question, const s
                                            CHAIN_SAY(question, MSG_CHAIN_DO_REPLACE)};
             }
             is_weekly = is_weekly || !one->on.is_certain;
-            is_manned = is_manned || (one->on.is_certain && one->on.duty != NULL);
+            is_manned = is_manned || (one->on.is_certain && one->on.duty != nullptr);
             if (one->on.is_certain) {
                 is_covered = true;
                 add_name(&names, one->name);
@@ -120,8 +120,8 @@ static bool find_undialable(const struct chain_question *question, instant at,
                 CHAIN_BROKEN,
                 CHAIN_FILL(question, MSG_CHAIN_PHONES_UNDIALABLE, rota.entries[i].name, one->phone),
                 CHAIN_SAY(question, MSG_CHAIN_PHONES_UNDIALABLE_DETAIL),
-                one->duty != NULL ? REMEDY_ROTA : REMEDY_STATION,
-                one->duty != NULL ? one->duty->id : "",
+                one->duty != nullptr ? REMEDY_ROTA : REMEDY_STATION,
+                one->duty != nullptr ? one->duty->id : "",
                 CHAIN_SAY(question, MSG_CHAIN_DO_NUMBER)};
             return true;
         }
@@ -131,7 +131,7 @@ static bool find_undialable(const struct chain_question *question, instant at,
 
 static bool find_no_manager(const struct chain_question *question, struct chain_link *out)
 {
-    struct member *staff = NULL;
+    struct member *staff = nullptr;
     const char *first = "";
     size_t n = recipients_list_staff(question->store, question->station, question->arena, &staff);
     for (size_t i = 0; i < n; i++) {
@@ -192,8 +192,8 @@ static struct chain_link judge_doubt(const struct chain_question *question,
 static struct chain_link judge_numbers(const struct chain_question *question,
                                        const struct night *night)
 {
-    struct names tried = {0};
-    struct doubt untried = {0}, unconfirmed = {0};
+    struct names tried = {};
+    struct doubt untried = {}, unconfirmed = {};
     for (const struct rehearsal *shift = night->shifts; shift < night->shifts + night->n; shift++) {
         for (const struct chain_step *step = shift->steps; step < shift->steps + shift->n; step++) {
             if (step->is_post || step->is_neighbour || step->has_left ||
@@ -201,7 +201,7 @@ static struct chain_link judge_numbers(const struct chain_question *question,
                 continue;
             }
             struct phone_facts last = phone_facts_read(question, step);
-            if (last.problem != NULL) {
+            if (last.problem != nullptr) {
                 return judge_failed(question, step, last.problem);
             }
             if (last.is_proven) {

@@ -13,9 +13,9 @@ bool phone_facts_has_template(const struct chain_question *question, const char 
 {
     const char *name = way == MESSAGING_CALL ? "staff_alarm_call" : "staff_alarm";
     const struct message_template *shorter = template_find_short(name);
-    return channel_template_id(question->store, channel, way, name, question->arena) != NULL ||
-           (shorter != NULL && channel_template_id(question->store, channel, way, shorter->name,
-                                                   question->arena) != NULL);
+    return channel_template_id(question->store, channel, way, name, question->arena) != nullptr ||
+           (shorter != nullptr && channel_template_id(question->store, channel, way, shorter->name,
+                                                      question->arena) != nullptr);
 }
 
 size_t phone_facts_list_callers(const struct chain_question *question, struct channel **out)
@@ -60,7 +60,7 @@ static bool has_call_left(const struct chain_question *question, const struct ch
 
 static bool is_used_up(const struct chain_question *question, int64_t row, instant at)
 {
-    struct channel *callers = NULL;
+    struct channel *callers = nullptr;
     size_t n = phone_facts_list_callers(question, &callers);
     for (size_t i = 0; i < n; i++) {
         if (has_call_left(question, &callers[i], row, at)) {
@@ -80,7 +80,7 @@ enum { ID, STATE, CODE, CREATED_AT, TRIES, STATE_AT, RECIPIENT, TAKEN_BY, TAKEN_
 static bool is_taken(const struct chain_question *question, const struct chain_step *step,
                      struct query *call)
 {
-    enum { SOON_S = 15 * MINUTE_S };
+    constexpr int SOON_S = 15 * MINUTE_S;
     const char *taker = query_text(call, TAKEN_BY), *owner = step->member;
     instant at = query_int(call, TAKEN_AT);
     if (taker[0] == '\0' || at < query_int(call, CREATED_AT) ||
@@ -139,14 +139,14 @@ static void read_call(const struct chain_question *question, const struct chain_
         is_problem = !reading->has_rung && !facts->is_accepted && is_refused(call);
     }
     reading->has_tried = reading->has_tried || query_int(call, TRIES) > 0;
-    facts->problem = is_problem ? arena_strdup(question->arena, code) : NULL;
+    facts->problem = is_problem ? arena_strdup(question->arena, code) : nullptr;
 }
 
 struct phone_facts phone_facts_read(const struct chain_question *question,
                                     const struct chain_step *step)
 {
     struct store *store = question->store;
-    struct reading reading = {0};
+    struct reading reading = {};
     /* Calls to a member's former number say nothing of the present one. */
     instant since = db_int(store->db, 0, "SELECT judged_at FROM op WHERE n = ?1", "i",
                            staff_phone_op(store, step->member));
@@ -160,7 +160,7 @@ struct phone_facts phone_facts_read(const struct chain_question *question,
         " ORDER BY n.created_at DESC, n.id DESC",
         "ssi", step->member, step->phone,
         since > question->now - CHAIN_PROOF_S ? since : question->now - CHAIN_PROOF_S);
-    while (!reading.facts.is_proven && reading.facts.problem == NULL && query_next(query)) {
+    while (!reading.facts.is_proven && reading.facts.problem == nullptr && query_next(query)) {
         if (recent_row == 0 && query_int(query, TRIES) > 0 &&
             query_int(query, CREATED_AT) > step->at - DAY_S) {
             recent_row = query_int(query, ID);

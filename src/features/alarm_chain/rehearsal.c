@@ -10,7 +10,7 @@
 #include "features/escalation/ladder.h"
 #include "features/escalation/reach_update.h"
 
-enum { STEPS_MAX = 40, ENTRIES_MAX = 3 * STEPS_MAX };
+constexpr int STEPS_MAX = 40, ENTRIES_MAX = 3 * STEPS_MAX;
 
 struct stage {
     const struct chain_question *question;
@@ -69,7 +69,7 @@ static enum chain_state judge_channel(const struct channel *channel, instant now
 static void play_post(struct stage *stage, instant at)
 {
     const struct chain_question *question = stage->question;
-    struct channel *channels = NULL;
+    struct channel *channels = nullptr;
     struct chain_step step = {at,
                               CHAIN_SAY(question, MSG_CHAIN_GROUP),
                               CHAIN_SAY(question, MSG_CHAIN_ROLE_GROUP),
@@ -149,7 +149,7 @@ static bool play_call(struct stage *stage, const struct notification_entry *call
     find_role(stage, &step);
     step.is_used_up = facts.is_used_up;
     step.is_limited = facts.is_limited;
-    bool rings = can_send && facts.problem == NULL && !facts.is_used_up;
+    bool rings = can_send && facts.problem == nullptr && !facts.is_used_up;
     if (!rings || step.has_left) {
         step.state = CHAIN_BROKEN;
     } else if (facts.is_proven) {
@@ -183,10 +183,10 @@ static void add_passed_over(struct stage *stage, instant at)
 static int add(const struct message_context *context, const struct notification *message)
 {
     struct stage *stage = context->outlet->ctx;
-    const char *phone = message->public_phone != NULL ? message->public_phone : "";
+    const char *phone = message->public_phone != nullptr ? message->public_phone : "";
     struct notification_entry entry = {.key = message->key,
                                        .way = message->way,
-                                       .member = message->member != NULL ? message->member : "",
+                                       .member = message->member != nullptr ? message->member : "",
                                        .recipient = message->recipient,
                                        .created_at = context->now};
     bool is_sent = notification_can_send(context->store, message->station, message->way,
@@ -196,7 +196,7 @@ static int add(const struct message_context *context, const struct notification 
         return 0;
     }
     if (message->way == MESSAGING_CALL) {
-        struct channel *callers = NULL;
+        struct channel *callers = nullptr;
         is_added = is_sent || phone_facts_list_callers(stage->question, &callers) > 0;
         is_sent = play_call(stage, &entry, phone, is_sent);
     } else if (message->way == MESSAGING_POST && !has_step(stage, true, "", "")) {
@@ -244,5 +244,5 @@ const struct chain_step *rehearsal_find_reached(const struct rehearsal *rehearsa
             return &rehearsal->steps[i];
         }
     }
-    return NULL;
+    return nullptr;
 }

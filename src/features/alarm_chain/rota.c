@@ -5,7 +5,7 @@
 
 static const char *name_duty(const struct chain_question *question, const struct on_duty *on)
 {
-    if (on->duty != NULL) {
+    if (on->duty != nullptr) {
         return text_in(on->duty->name, question->lang);
     }
     return CHAIN_SAY(question,
@@ -24,7 +24,7 @@ static void add(const struct chain_question *question, struct rota *rota, struct
 
 struct rota rota_read(const struct chain_question *question, instant at)
 {
-    struct rota rota = {0};
+    struct rota rota = {};
     struct on_duty present[ON_DUTY_MAX];
     struct present_duty all[PRESENCE_DUTIES_MAX];
     size_t n = on_duty_list(question->catalogue, question->station, at, present);

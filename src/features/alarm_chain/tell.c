@@ -55,7 +55,7 @@ static void add_text(const struct message_context *context, const char *key, int
 /* The managers of all stations are texted only for a station that has none with a number. */
 void tell_text_managers(const struct message_context *context, const char *key, int count)
 {
-    struct member *staff = NULL;
+    struct member *staff = nullptr;
     size_t n = recipients_list_staff(context->store, context->station, context->arena, &staff);
     bool has_any = false;
     for (int is_own = 1; is_own >= 0 && !has_any; is_own--) {
@@ -90,9 +90,10 @@ void tell_text_on_duty(const struct message_context *context, const char *key)
         if (!staff_phone_is_known(context->store, one->member)) {
             to = (struct notification){.public_phone = one->phone,
                                        .recipient =
-                                           one->duty != NULL ? one->duty->id : RECIPIENT_NIGHT};
+                                           one->duty != nullptr ? one->duty->id : RECIPIENT_NIGHT};
         }
-        if (one->is_certain && !has_left && (to.member != NULL || on_duty_is_mobile(one->phone))) {
+        if (one->is_certain && !has_left &&
+            (to.member != nullptr || on_duty_is_mobile(one->phone))) {
             has_any = true;
             add_text(context, key, 1, to);
         }

@@ -94,7 +94,7 @@ static void watch_kiosk(const struct message_context *context, const struct flee
 /* A kiosk that was switched off while the station was closed gets some time to start. */
 static void watch_kiosks(const struct message_context *context)
 {
-    struct kiosk_health *kiosks = NULL;
+    struct kiosk_health *kiosks = nullptr;
     if (on_duty_find_door(context->catalogue, context->station, context->now) ==
             STATION_DOOR_OPEN &&
         on_duty_find_door(context->catalogue, context->station, context->now - KIOSK_SILENT_S) ==
@@ -132,7 +132,7 @@ static void run(struct store *store, const struct due_row *due, instant now)
         return;
     }
     const struct catalogue *catalogue = store_catalogue_locked(store);
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     for (size_t i = 0; i < catalogue->stations_len; i++) {
         struct message_context context =
             message_begin(store, &arena, catalogue->stations[i].id, now);
@@ -152,10 +152,9 @@ static void note_channels(struct store *store, instant now)
     }
 }
 
-static void note_outcome(struct store *store, const char *topic, const char *ref, instant now)
+static void note_outcome(struct store *store, const char *topic, [[maybe_unused]] const char *ref,
+                         [[maybe_unused]] instant now)
 {
-    (void)ref;
-    (void)now;
     if (str_equal(topic, DRILL_TOPIC)) {
         drill_wake_running(store);
     }

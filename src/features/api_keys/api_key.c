@@ -145,7 +145,7 @@ size_t api_key_list(struct store *store, struct arena *arena, struct api_key **o
 size_t api_key_list_handlers(struct store *store, const char *station, struct arena *arena,
                              const char ***out)
 {
-    struct api_key *keys = NULL;
+    struct api_key *keys = nullptr;
     size_t n = 0, keys_len = api_key_list(store, arena, &keys);
     const char **actors = (const char **)arena_array(arena, keys_len, sizeof *actors);
     for (size_t i = 0; i < keys_len; i++) {
@@ -192,7 +192,7 @@ static void make_text(const struct env *env, char id[API_KEY_ID_SIZE], char text
 enum status api_key_add(struct store *store, struct api_key *key, char text[API_KEY_TEXT_SIZE])
 {
     char id[API_KEY_ID_SIZE], hash[HASH_TEXT_SIZE];
-    struct buf body = {0};
+    struct buf body = {};
     struct api_key sibling;
     make_text(store->env, id, text);
     if (!read_one(db_query(store->db,
@@ -207,14 +207,14 @@ enum status api_key_add(struct store *store, struct api_key *key, char text[API_
     put_text(&body, "stations", key->stations);
     put_text(&body, "rights", key->rights);
     put_text(&body, "reader", sibling.reader);
-    enum status status = admin_submit(store, NULL, OP_API_KEY_ADD, &body);
+    enum status status = admin_submit(store, nullptr, OP_API_KEY_ADD, &body);
     return status == OK && !api_key_find(store, id, key) ? ERR_DB : status;
 }
 
 enum status api_key_revoke(struct store *store, const char *id)
 {
-    struct buf body = {0};
+    struct buf body = {};
     buf_puts(&body, "{\"id\":");
     buf_put_json(&body, id);
-    return admin_submit(store, NULL, OP_API_KEY_REVOKE, &body);
+    return admin_submit(store, nullptr, OP_API_KEY_REVOKE, &body);
 }

@@ -23,7 +23,7 @@ bool backup_copy_read(struct store *store, struct backup_copy *out)
 {
     char text[META_VALUE_MAX] = "";
     (void)store_meta_get(store, META_BACKUP_COPY, text, sizeof text);
-    json_auto_t *row = json_loads(text, 0, NULL);
+    json_auto_t *row = json_loads(text, 0, nullptr);
     *out = (struct backup_copy){.backup_size = row_int(row, "backup_size"),
                                 .size = row_int(row, "size"),
                                 .kept_until = row_int(row, "kept_until"),
@@ -102,7 +102,7 @@ bool backup_copy_extend(struct store *reader, const struct hub_keys *keys, insta
 {
     char name[BACKUP_ID_SIZE], path[PATH_MAX];
     struct recovery_lock lock;
-    const struct backup_sealer sealer = {keys, &lock, NULL};
+    const struct backup_sealer sealer = {keys, &lock, nullptr};
     struct backup_copy *copy = &out->copy;
     struct journal_mark mark;
     const char *db = store_path(reader);
@@ -117,7 +117,7 @@ bool backup_copy_extend(struct store *reader, const struct hub_keys *keys, insta
         (name_lock(&lock, name) && !str_equal(name, copy->lock))) {
         location_name_file(path, db, BACKUP_COPY_ENDING);
         unlink(path);
-        *copy = (struct backup_copy){0};
+        *copy = (struct backup_copy){};
     } else if ((status = journal_mark_now(reader, now, &mark)) == OK) {
         status = str_equal(mark.op, copy->mark.op) ? OK : append(reader, &sealer, fd, &mark, copy);
         copy->mark = mark;

@@ -22,7 +22,7 @@
 #define LOG_MODULE "backup"
 #include "base/log.h"
 
-enum { SILENCE_S = 5, PIECE = 16 << 10 };
+constexpr int SILENCE_S = 5, PIECE = 16 << 10;
 
 struct backup_handover {
     char path[PATH_MAX], url[ADDRESS_SIZE], kiosk[KIOSK_ID_SIZE];
@@ -53,13 +53,13 @@ static int connect_to(char *url)
     host += strspn(host, "/");
     host[strcspn(host, "/")] = '\0';
     char *colon = strrchr(host, ':');
-    if (colon != NULL && strchr(colon, ']') == NULL) {
+    if (colon != nullptr && strchr(colon, ']') == nullptr) {
         *colon = '\0';
         port = colon + 1;
     }
     host += host[0] == '[';
     host[strcspn(host, "]")] = '\0';
-    struct addrinfo *found = NULL;
+    struct addrinfo *found = nullptr;
     if (getaddrinfo(host, port, &(struct addrinfo){.ai_socktype = SOCK_STREAM}, &found) != 0) {
         return -1;
     }
@@ -109,13 +109,13 @@ static void *run(void *ctx)
         close(file);
     }
     handover->is_running = false;
-    return NULL;
+    return nullptr;
 }
 
 static void join(struct backup_handover *handover)
 {
     if (handover->has_thread) {
-        pthread_join(handover->thread, NULL);
+        pthread_join(handover->thread, nullptr);
     }
 }
 

@@ -22,7 +22,7 @@
 #define LOG_MODULE "backup"
 #include "base/log.h"
 
-enum { PAUSE_MS = 10 * MINUTE_S * 1000 };
+constexpr int PAUSE_MS = 10 * MINUTE_S * 1000;
 enum { HELD, NEXT, FILES };
 
 struct held_file {
@@ -43,7 +43,7 @@ static void read_file(struct held_file *file)
     int fd = open(file->path, O_RDONLY | O_CLOEXEC);
     file->size = fd >= 0 ? lseek(fd, 0, SEEK_END) : 0;
     if (fd < 0 || backup_read_head(fd, 0, &file->head) != OK) {
-        file->head = (struct backup_head){0};
+        file->head = (struct backup_head){};
         file->size = 0;
     }
     if (fd >= 0) {
@@ -153,7 +153,7 @@ void backup_holder_take_offer(struct backup_holder *holder, const json_t *offer)
         delete_file(held, "the hub no longer needs it here");
         return;
     }
-    if (offer == NULL || (from != 0 && from != file->size)) {
+    if (offer == nullptr || (from != 0 && from != file->size)) {
         return;
     }
     bool is_good = write_piece(file, offer);

@@ -16,7 +16,7 @@
 #define LOG_MODULE "backup"
 #include "base/log.h"
 
-enum { PART_BYTES = 64 << 10, NOTED_EVERY_S = 10 * MINUTE_S, PLACE_KEPT_S = DAY_S };
+constexpr int PART_BYTES = 64 << 10, NOTED_EVERY_S = 10 * MINUTE_S, PLACE_KEPT_S = DAY_S;
 
 static const char *const meta_keys[BACKUP_PLACES] = {META_BACKUP_PLACES};
 
@@ -29,9 +29,9 @@ bool backup_place_read(struct store *store, enum backup_place_slot slot, const c
     char text[META_VALUE_MAX] = "";
     struct kiosk_row kiosk;
     (void)store_meta_get(store, meta_keys[slot], text, sizeof text);
-    json_auto_t *row = json_loads(text, 0, NULL);
+    json_auto_t *row = json_loads(text, 0, nullptr);
     const char *id = row_text(row, "kiosk");
-    *out = (struct backup_place){0};
+    *out = (struct backup_place){};
     if (id[0] == '\0' || (query_kiosk(store, id, &kiosk) && kiosk.is_active)) {
         (void)str_copy(out->kiosk, sizeof out->kiosk, id);
         (void)str_copy(out->lock, sizeof out->lock, row_text(row, "lock"));
@@ -76,7 +76,7 @@ static bool read_holding(struct store *store, const char *kiosk, const json_t *r
                          struct holding *out)
 {
     *out = (struct holding){.slot = PLACE_DOWNLOAD, .has = row_int(report, "size")};
-    if (report == NULL || !backup_copy_read(store, &out->copy)) {
+    if (report == nullptr || !backup_copy_read(store, &out->copy)) {
         return false;
     }
     if (!str_equal(row_text(report, "id"), out->copy.id) || out->has < 0 ||
@@ -92,7 +92,7 @@ static bool read_holding(struct store *store, const char *kiosk, const json_t *r
         if (out->is_holder ||
             (out->slot == PLACE_DOWNLOAD && llabs(now - place.seen_at) > PLACE_KEPT_S)) {
             out->slot = slot;
-            out->place = out->is_holder ? place : (struct backup_place){0};
+            out->place = out->is_holder ? place : (struct backup_place){};
         }
     }
     return true;

@@ -26,11 +26,12 @@ instant absence_find_heard_at(struct store *store, const char *station, instant 
 
 instant absence_find_synced_at(struct store *store, const char *session, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct session_ref ref;
-    const struct series *series =
-        session_id_parse(session, &ref) ? retired_find_bookable(store, ref.bookable, &arena) : NULL;
-    return absence_find_heard_at(store, series != NULL ? series->station : "", now);
+    const struct series *series = session_id_parse(session, &ref)
+                                      ? retired_find_bookable(store, ref.bookable, &arena)
+                                      : nullptr;
+    return absence_find_heard_at(store, series != nullptr ? series->station : "", now);
 }
 
 int32_t absence_count_held(struct store *store, const char *session, instant now)

@@ -8,7 +8,6 @@
 #ifndef FEATURES_BOOKING_ABSENCE_HOLD_H
 #define FEATURES_BOOKING_ABSENCE_HOLD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/domain/calendar.h"

@@ -9,17 +9,17 @@
 #include "core/store/records/retired.h"
 #include "features/booking/places.h"
 
-enum { SCAN_KEPT_S = DAY_S };
+constexpr int SCAN_KEPT_S = DAY_S;
 
 static bool is_at_its_station(struct application *a, const char *session)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct session_ref ref;
     char station[KIOSK_ID_SIZE];
     const struct series *series = session_id_parse(session, &ref)
                                       ? retired_find_bookable(a->store, ref.bookable, &arena)
-                                      : NULL;
-    return series != NULL && station_of_op(a, station) &&
+                                      : nullptr;
+    return series != nullptr && station_of_op(a, station) &&
            catalogue_is_for(series->station, station);
 }
 
@@ -72,7 +72,7 @@ static bool find_scan(struct store *store, const char *session, struct due_row *
 
 void absence_count_scans(struct store *store, const char *session, instant now)
 {
-    struct due_row scan = {0};
+    struct due_row scan = {};
     while (db_status(store->db) == OK && find_scan(store, session, &scan)) {
         char body[sizeof scan.key + 64];
         (void)snprintf(body, sizeof body, "{\"ticket\":\"%s\",\"scanned_at\":%" PRId64 "}",
@@ -82,9 +82,9 @@ void absence_count_scans(struct store *store, const char *session, instant now)
     }
 }
 
-void absence_forget_scan(struct store *store, const struct due_row *due, instant now)
+void absence_forget_scan(struct store *store, const struct due_row *due,
+                         [[maybe_unused]] instant now)
 {
-    (void)now;
     db_run(store->db, "DELETE FROM due WHERE kind = '" SCAN_TIMER "' AND key = ?1", "s", due->key);
 }
 

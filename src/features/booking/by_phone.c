@@ -36,7 +36,7 @@ static instant find_date(struct store *store, struct query *row)
 size_t by_phone_list_changes(struct store *store, const char *ticket, struct arena *arena,
                              struct phone_change **out)
 {
-    enum { CHANGES_MAX = 100 };
+    constexpr int CHANGES_MAX = 100;
     struct phone_change *all = arena_array(arena, CHANGES_MAX, sizeof *all);
     size_t first = CHANGES_MAX;
     struct query *row = db_query(

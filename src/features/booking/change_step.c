@@ -66,7 +66,7 @@ static void set_times(struct step *step, instant starts_at)
 
 static void resize(struct step *step)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct booking_move_facts *was = &step->row.facts;
     slots_set(step->a, step->ticket, &step->row, step->ends_at);
     if (was->ends_at - was->starts_at != step->ends_at - step->starts_at) {
@@ -157,7 +157,7 @@ static void submit(struct follower *follower, const char *step, const char *sess
                    session, step, ticket, starts_at, ends_at, turn);
     if (follower->status == OK) {
         follower->status =
-            store_submit(follower->store, OP_CHANGE, body, NULL, &context, NULL, &verdict);
+            store_submit(follower->store, OP_CHANGE, body, nullptr, &context, nullptr, &verdict);
     }
 }
 
@@ -237,7 +237,7 @@ static bool follow_next_session(struct follower *follower, char id[CONTENT_ID_SI
 
 void change_follow_content(struct store *store, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct follower follower = {store, now, OK};
     char session[CONTENT_ID_SIZE] = "";
     struct promises promises = promise_read(store, now, &arena);

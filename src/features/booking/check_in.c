@@ -11,7 +11,7 @@
 #include "features/booking/places.h"
 
 /* A visitor who scans at an offline kiosk in order to cancel does so within this time. */
-enum { SCAN_TO_CANCEL_S = 10 * MINUTE_S };
+constexpr int SCAN_TO_CANCEL_S = 10 * MINUTE_S;
 
 /* The kiosk knew only the slip, or had an old copy of the booking. It has promised nothing. */
 static bool is_unsettled(const struct application *a)
@@ -29,17 +29,17 @@ static const struct series *find_series(struct store *store, const char *session
 {
     struct session_ref ref;
     return session_id_parse(session, &ref) ? retired_find_bookable(store, ref.bookable, arena)
-                                           : NULL;
+                                           : nullptr;
 }
 
 /* Whether the scan says that the holder has come. Children are signed in by a mere scan only where
  * the slip tells parents so. */
 static bool is_expected_there(struct application *a, const struct booking_row *row)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     char station[KIOSK_ID_SIZE];
     const struct series *series = find_series(a->store, row->session, &arena);
-    return series != NULL && (series->bookable.has_check_in || !series->is_collected) &&
+    return series != nullptr && (series->bookable.has_check_in || !series->is_collected) &&
            station_of_op(a, station) && catalogue_is_for(series->station, station);
 }
 

@@ -3,8 +3,6 @@
 #ifndef FEATURES_BOOKING_CHECK_IN_UNDO_H
 #define FEATURES_BOOKING_CHECK_IN_UNDO_H
 
-#include <stdbool.h>
-
 #include "core/domain/verdict.h"
 
 struct application;

@@ -8,6 +8,6 @@ bool contact_limits_apply(struct store *store, const char *session)
     const struct series *series =
         session_id_parse(session, &ref)
             ? catalogue_find_bookable(store_catalogue_locked(store), ref.bookable)
-            : NULL;
-    return series != NULL && !series->is_confidential;
+            : nullptr;
+    return series != nullptr && !series->is_confidential;
 }

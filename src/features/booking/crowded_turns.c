@@ -24,7 +24,7 @@ size_t crowded_turns_list(struct store *store, const char *session, const struct
                           instant out[TURNS_MAX])
 {
     struct turns turns;
-    struct demand demands[TURNS_MAX] = {0};
+    struct demand demands[TURNS_MAX] = {};
     size_t n = 0;
     turns_begin(&turns, &plan->series->bookable, (int32_t)(plan->ends_at - plan->starts_at));
     if (turns.n == 0 || turns.at_once == 0) {

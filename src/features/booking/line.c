@@ -22,7 +22,7 @@ struct served {
 
 instant line_find_now(const struct application *a, bool is_there)
 {
-    return !is_there && a->context != NULL && a->context->arrived_at > a->judged_at
+    return !is_there && a->context != nullptr && a->context->arrived_at > a->judged_at
                ? a->context->arrived_at
                : a->judged_at;
 }

@@ -6,12 +6,12 @@
 
 void booking_mark_figures(struct application *a, const struct booking_row *row)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct session_ref ref;
     const struct series *series = session_id_parse(row->session, &ref)
                                       ? retired_find_bookable(a->store, ref.bookable, &arena)
-                                      : NULL;
-    if (series != NULL && !series->is_room && is_hub(a->store)) {
+                                      : nullptr;
+    if (series != nullptr && !series->is_room && is_hub(a->store)) {
         counted_changes_mark_day(a->store, series->station, day_of_instant(row->facts.starts_at));
     }
 }

@@ -15,7 +15,7 @@
 #include "features/booking/places.h"
 #include "lib/db/columns.h"
 
-enum { BITS_MAX = PARTY_BOOKED_MAX + NAMED_MAX };
+constexpr int BITS_MAX = PARTY_BOOKED_MAX + NAMED_MAX;
 
 int32_t party_count_bits(int64_t bits)
 {
@@ -68,7 +68,7 @@ static bool add_name(struct party *party, int bit, const char *name, size_t len)
     if (len == 0 || has_name(party, name, len)) {
         return true;
     }
-    if (used + len + 2 > sizeof party->names || memchr(name, '\n', len) != NULL) {
+    if (used + len + 2 > sizeof party->names || memchr(name, '\n', len) != nullptr) {
         return false;
     }
     (void)snprintf(party->names + used, len + 2, "%.*s\n", (int)len, name);
@@ -94,7 +94,7 @@ static void read_names(struct store *store, const struct hub_keys *keys, const c
                        struct arena *arena, struct party *party)
 {
     struct named_row named[NAMED_MAX];
-    const unsigned char *box = NULL;
+    const unsigned char *box = nullptr;
     size_t box_len = 0, n = collect_named(store, ticket, arena, named);
     bool fits = true;
     const char *at = query_envelope(store, ticket, arena, &box, &box_len)
@@ -144,8 +144,8 @@ enum { COLUMNS_NUMBERED(PARTY_COLUMNS) };
 void party_read(struct store *store, const struct hub_keys *keys, const char *ticket,
                 struct party *out)
 {
-    SCOPED_SECRET_ARENA arena = {0};
-    *out = (struct party){0};
+    SCOPED_SECRET_ARENA arena = {};
+    *out = (struct party){};
     struct query *query =
         db_query(store->db, "SELECT " COLUMNS_SQL(PARTY_COLUMNS) " FROM booking WHERE ticket = ?1",
                  "s", ticket);
@@ -159,11 +159,11 @@ void party_read(struct store *store, const struct hub_keys *keys, const char *ti
                           .which = is_in ? query_int(query, PARTY_COLUMN_CAME_WHICH) : 0};
     query_end(query);
     const struct series *series = retired_find_bookable(store, programme, &arena);
-    if (series != NULL && series->is_collected) {
+    if (series != nullptr && series->is_collected) {
         *out = party;
         if (!is_hub(store)) {
             read_unsent(store, ticket, out);
-        } else if (keys != NULL) {
+        } else if (keys != nullptr) {
             read_names(store, keys, ticket, &arena, out);
         }
     }
@@ -192,7 +192,7 @@ void party_read_for_holder(struct store *store, const struct hub_keys *keys, con
         db_int(store->db, 0, "SELECT starts_at FROM booking WHERE ticket = ?1 AND ends_at > ?2",
                "si", ticket, now);
     bool is_open = starts_at != 0 && now >= booking_check_in_opens(starts_at);
-    party_read(store, is_open ? keys : NULL, ticket, &whole);
+    party_read(store, is_open ? keys : nullptr, ticket, &whole);
     *out = (struct party){.seats = whole.seats, .came = whole.came, .which = whole.which};
     const char *at = whole.names;
     for (int bit = 0; bit < BITS_MAX; bit++) {
@@ -228,13 +228,13 @@ void party_take(const json_t *object, struct party *out)
     const json_t *party = json_object_get(object, "party");
     int64_t seats = row_int(party, "seats"), came = row_int(party, "came");
     const char *at = row_text(party, "names");
-    *out = (struct party){0};
+    *out = (struct party){};
     if (seats < 1 || seats > PARTY_BOOKED_MAX || came < 0 || came > PARTY_BOOKED_MAX) {
         return;
     }
     *out = (struct party){
         .seats = (int32_t)seats, .came = (int32_t)came, .which = row_int(party, "which")};
-    for (int bit = 0; bit < BITS_MAX && strchr(at, '\n') != NULL; bit++) {
+    for (int bit = 0; bit < BITS_MAX && strchr(at, '\n') != nullptr; bit++) {
         if (((uint64_t)row_int(party, "named") >> bit & 1) != 0) {
             (void)add_name(out, bit, at, strcspn(at, "\n"));
             at += strcspn(at, "\n") + 1;
@@ -256,7 +256,7 @@ void party_put_answer(int64_t value, struct buf *body)
 
 bool party_is_answered(const struct application *a)
 {
-    return json_object_get(a->body.json, "came") != NULL;
+    return json_object_get(a->body.json, "came") != nullptr;
 }
 
 enum reason party_check_answer(struct application *a, const struct booking_row *row)

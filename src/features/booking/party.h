@@ -9,7 +9,6 @@
 #ifndef FEATURES_BOOKING_PARTY_H
 #define FEATURES_BOOKING_PARTY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

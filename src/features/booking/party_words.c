@@ -73,7 +73,7 @@ static const char *join_names(struct children list, int64_t bits, enum lang lang
 const char *party_describe(const struct party *party, enum lang lang, struct arena *arena)
 {
     if (!party_is_asked(party)) {
-        return NULL;
+        return nullptr;
     }
     struct children list = list_children(party, arena);
     const char *came = text_number(arena, party->came);

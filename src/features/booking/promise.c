@@ -60,7 +60,7 @@ static struct promise read_promise(struct query *query, struct arena *arena)
 
 static int32_t find_phone_share(const struct series *series)
 {
-    struct booking_facts facts = {0};
+    struct booking_facts facts = {};
     booking_facts_of_phone(&series->bookable, 0, &facts);
     return facts.phone_share;
 }
@@ -75,19 +75,20 @@ static void read_series(struct store *store, struct promise *all, size_t n, stru
             all[i].phone_share = all[i - 1].phone_share;
             continue;
         }
-        const struct series *series =
-            catalogue != NULL ? timetable_series_of(catalogue, NULL, all[i].session) : NULL;
-        all[i].has_turns = series != NULL && series->bookable.turn_s > 0;
-        all[i].phone_share = series != NULL ? find_phone_share(series) : 0;
+        const struct series *series = catalogue != nullptr
+                                          ? timetable_series_of(catalogue, nullptr, all[i].session)
+                                          : nullptr;
+        all[i].has_turns = series != nullptr && series->bookable.turn_s > 0;
+        all[i].phone_share = series != nullptr ? find_phone_share(series) : 0;
         all[i].cost =
-            series != NULL ? arena_strdup(arena, text_in(series->facts.cost, LANG_ZH)) : "";
+            series != nullptr ? arena_strdup(arena, text_in(series->facts.cost, LANG_ZH)) : "";
     }
 }
 
 /* The catalogue knows no call-off of a session that is out of the timetable for now. */
 static void read_offs(struct store *store, struct promises *promises, struct arena *arena)
 {
-    SCOPED_BUF offs = {0};
+    SCOPED_BUF offs = {};
     struct query *query = db_query(
         store->db, "SELECT session FROM session_off WHERE op = 0 AND is_off <> 0 ORDER BY session",
         "");
@@ -98,7 +99,7 @@ static void read_offs(struct store *store, struct promises *promises, struct are
     }
     promises->offs_n = offs.len / sizeof *promises->offs;
     promises->offs =
-        offs.len > 0 ? memcpy(arena_alloc(arena, offs.len), offs.data, offs.len) : NULL;
+        offs.len > 0 ? memcpy(arena_alloc(arena, offs.len), offs.data, offs.len) : nullptr;
 }
 
 struct promises promise_read(struct store *store, instant now, struct arena *arena)
@@ -166,8 +167,8 @@ static struct promise_fate decide_one(const struct promise *promise,
     const struct series *series = timetable_find_programme(catalogue, promise->programme);
     bool has_come = promise->state == BOOKING_CHECKED_IN;
     /* A child who is signed in must stay on that day's list until somebody collects it. */
-    bool is_in_care = has_come && (series == NULL || series->is_collected);
-    if (plan != NULL) {
+    bool is_in_care = has_come && (series == nullptr || series->is_collected);
+    if (plan != nullptr) {
         fate = (struct promise_fate){
             .is_off = plan->is_withdrawn || (is_in_care && day_of_instant(plan->starts_at) !=
                                                                day_of_instant(promise->starts_at)),
@@ -252,7 +253,7 @@ static int32_t count_phone_seats(const struct promises *promises, const struct p
 static void mark_promoted(const struct promises *promises, struct promise_fate *fates, instant now)
 {
     const char *session = "";
-    struct booking_facts room = {0};
+    struct booking_facts room = {};
     for (size_t i = 0; i < promises->n; i++) {
         const struct promise *promise = &promises->all[i];
         if (promise->state != BOOKING_WAITING || promise->is_off || fates[i].is_off) {
@@ -293,7 +294,7 @@ const struct promise_fate *promise_decide(const struct promises *promises,
         if (i == 0 || !str_equal(promise->session, promises->all[i - 1].session)) {
             exists = catalogue_find_session(catalogue, promise->session, &plan);
         }
-        fates[i] = decide_one(promise, catalogue, exists ? &plan : NULL, now);
+        fates[i] = decide_one(promise, catalogue, exists ? &plan : nullptr, now);
     }
     mark_given_away(promises, fates);
     mark_promoted(promises, fates, now);

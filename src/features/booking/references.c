@@ -7,7 +7,7 @@
 static const char *find_queue(const struct reference_target *target)
 {
     const struct queue *found = catalogue_find_queue(target->catalogue, target->id);
-    return found != NULL ? text_in(found->name, target->lang) : NULL;
+    return found != nullptr ? text_in(found->name, target->lang) : nullptr;
 }
 
 /* A slip bears the letter that its queue had when it was printed. */
@@ -15,10 +15,10 @@ static const char *find_letter(const struct reference_target *target)
 {
     const struct queue *was = catalogue_find_queue(target->before, target->id);
     const struct queue *found = catalogue_find_queue(target->catalogue, target->id);
-    if (was == NULL || found == NULL) {
+    if (was == nullptr || found == nullptr) {
         return "";
     }
-    return str_equal(was->letter, found->letter) ? find_queue(target) : NULL;
+    return str_equal(was->letter, found->letter) ? find_queue(target) : nullptr;
 }
 
 static const char waiting_sql[] =
@@ -38,7 +38,7 @@ static void judge_load(struct application *a, const struct catalogue *next)
     struct query *query = db_query(a->store->db, waiting_sql, "i", a->judged_at);
     while (query_next(query)) {
         target.id = query_text(query, 1);
-        if (find_letter(&target) == NULL) {
+        if (find_letter(&target) == nullptr) {
             verdict_set(a, VERDICT_REFUSED, REASON_OTHERS_WAIT);
         }
     }

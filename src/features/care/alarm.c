@@ -12,12 +12,12 @@ struct outline_part care_alarm_make_button(struct ledger_call *call, const struc
 {
     const struct person *person = &one->file.person;
     const char *open = care_find_whistle(call, person->id), *where[LANG_COUNT];
-    struct outline_part button = {.kind = OUTLINE_TOOL,
-                                  .id = "care.raise",
-                                  .icon = "whistle",
-                                  .label =
-                                      say(call, open != NULL ? MSG_CARE_RAISED : MSG_CARE_RAISE)};
-    if (open != NULL) {
+    struct outline_part button = {
+        .kind = OUTLINE_TOOL,
+        .id = "care.raise",
+        .icon = "whistle",
+        .label = say(call, open != nullptr ? MSG_CARE_RAISED : MSG_CARE_RAISE)};
+    if (open != nullptr) {
         button.go = LP(call, "alarm/one/%s", open);
         return button;
     }
@@ -30,7 +30,7 @@ struct outline_part care_alarm_make_button(struct ledger_call *call, const struc
                              text_get(LANG_ZH, MSG_CARE_ALARM_WHAT), "what_en",
                              text_get(LANG_EN, MSG_CARE_ALARM_WHAT), "where_zh", where[LANG_ZH],
                              "where_en", where[LANG_EN]);
-    button.deed = ledger_deed(call, OP_WHISTLE, body, NULL, "alarm/one/" LEDGER_OP,
+    button.deed = ledger_deed(call, OP_WHISTLE, body, nullptr, "alarm/one/" LEDGER_OP,
                               say(call, MSG_ALARM_WHISTLED));
     return button;
 }
@@ -38,7 +38,7 @@ struct outline_part care_alarm_make_button(struct ledger_call *call, const struc
 bool care_alarm_is_answered(struct ledger_call *call, const struct care_case *one)
 {
     return one->standing.alert == CARE_CALM && one->standing.failed_on == 0 &&
-           care_find_whistle(call, one->file.person.id) != NULL;
+           care_find_whistle(call, one->file.person.id) != nullptr;
 }
 
 bool care_page_help(struct ledger_call *call, const struct care_case *one)
@@ -55,7 +55,7 @@ bool care_page_help(struct ledger_call *call, const struct care_case *one)
                          .label = say(call, MSG_CARE_HELP_END),
                          .deed = ledger_deed(call, OP_ALARM_CLOSE,
                                              json_pack("{ss ss}", "op", alarm, "result", "settled"),
-                                             NULL, call->page.up, say(call, MSG_ALARM_CLOSED))});
+                                             nullptr, call->page.up, say(call, MSG_ALARM_CLOSED))});
     ledger_add(call, (struct outline_part){.kind = OUTLINE_CHOICE,
                                            .id = "help.more",
                                            .label = say(call, MSG_CARE_HELP_MORE),
@@ -117,7 +117,7 @@ void care_alarm_put_whereabouts(struct ledger_call *call, const char *person)
 void care_alarm_describe(struct ledger_call *call, const char *alarm)
 {
     struct care_file file;
-    if (call->keys == NULL || !care_alarm_find_file(call->store, alarm, &file) ||
+    if (call->keys == nullptr || !care_alarm_find_file(call->store, alarm, &file) ||
         !care_works_at(call->member, file.person.station)) {
         return;
     }
@@ -126,7 +126,7 @@ void care_alarm_describe(struct ledger_call *call, const char *alarm)
         .kind = OUTLINE_ROW, .id = "care.resident", .icon = "visit", .is_personal = true};
     row.go = care_case_may_enter(call, &one, CARE_BY_VISIT, CARE_SEEN)
                  ? care_path(call, "enter", &one)
-                 : NULL;
+                 : nullptr;
     one.is_called =
         care_may_be_steward(call->member, file.person.station) ||
         care_is_on_duty(call->catalogue, file.person.station, call->member->id, call->now) ||

@@ -2,7 +2,7 @@
 
 #include "base/arena.h"
 
-enum { ANSWER_WITHIN_S = 2 * DAY_S };
+constexpr int ANSWER_WITHIN_S = 2 * DAY_S;
 
 /* From when the steward is asked whether the resident is home. */
 static instant find_question(const struct care_stay *stay)

@@ -33,7 +33,7 @@ static void recall_from_kiosks(struct store *store, const struct person *person)
                                    " ORDER BY turn",
                                    "s", person->id);
     while (query_next(query)) {
-        feed_put(store, "care_entry", query_text(query, 0), scope, NULL);
+        feed_put(store, "care_entry", query_text(query, 0), scope, nullptr);
     }
     feed_mark(store, "care_file", person->id);
 }

@@ -131,7 +131,7 @@ static void merge_history(struct store *store, const char *from, const char *to)
 void care_merge_follow(struct application *a)
 {
     const char *duplicate = merged_find_duplicate(a);
-    if (duplicate != NULL) {
+    if (duplicate != nullptr) {
         const char *person = row_text(a->body.json, "person");
         merge_files(a, duplicate, person);
         merge_rhythms(a->store->db, duplicate, person);

@@ -48,7 +48,7 @@ static bool read_next(struct query *query, const struct catalogue *catalogue, st
     str_copy(out->origin, sizeof out->origin, query_text(query, MOVE_COLUMN_ORIGIN));
     str_copy(out->station, sizeof out->station, query_text(query, MOVE_COLUMN_STATION));
     str_copy(out->estate, sizeof out->estate, query_text(query, MOVE_COLUMN_ESTATE));
-    str_copy(out->grid, sizeof out->grid, estate != NULL ? estate->grid : "");
+    str_copy(out->grid, sizeof out->grid, estate != nullptr ? estate->grid : "");
     str_copy(out->consent, sizeof out->consent, query_text(query, MOVE_COLUMN_CONSENT));
     str_copy(out->member, sizeof out->member, query_text(query, MOVE_COLUMN_MEMBER));
     str_copy(out->why, sizeof out->why, query_text(query, MOVE_COLUMN_WHY));
@@ -121,37 +121,37 @@ bool care_move_is_late(const struct care_move *move, instant now)
 bool care_move_can_reach(const struct catalogue *catalogue, const char *origin,
                          const struct estate *estate)
 {
-    return estate != NULL && !str_equal(estate->station, origin) &&
-           catalogue_find_care(catalogue, estate->station) != NULL;
+    return estate != nullptr && !str_equal(estate->station, origin) &&
+           catalogue_find_care(catalogue, estate->station) != nullptr;
 }
 
 const char *care_move_name_station(const struct catalogue *catalogue, const char *station,
                                    enum lang lang)
 {
     const struct station *found = catalogue_find_station(catalogue, station);
-    return found != NULL ? text_in(found->name, lang) : station;
+    return found != nullptr ? text_in(found->name, lang) : station;
 }
 
 const struct text *care_find_finding(const struct care_plan *plan, const char *id)
 {
-    for (size_t i = 0; plan != NULL && i < plan->abilities_len; i++) {
+    for (size_t i = 0; plan != nullptr && i < plan->abilities_len; i++) {
         if (str_equal(plan->abilities[i].id, id)) {
             return &plan->abilities[i].name;
         }
     }
-    for (size_t i = 0; plan != NULL && i < plan->needs_len; i++) {
+    for (size_t i = 0; plan != nullptr && i < plan->needs_len; i++) {
         if (str_equal(plan->needs[i].id, id)) {
             return &plan->needs[i].name;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct text *care_move_name_finding(const struct catalogue *catalogue,
                                           const struct care_plan *plan, const char *id)
 {
     const struct text *name = care_find_finding(plan, id);
-    for (size_t i = 0; name == NULL && i < catalogue_len(catalogue, CONTENT_CARE); i++) {
+    for (size_t i = 0; name == nullptr && i < catalogue_len(catalogue, CONTENT_CARE); i++) {
         name = care_find_finding(&catalogue_care_plans(catalogue)[i], id);
     }
     return name;

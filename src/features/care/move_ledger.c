@@ -18,7 +18,7 @@ struct item {
 
 static size_t list_items(struct ledger_call *call, struct item **out)
 {
-    struct care_move *moves = NULL;
+    struct care_move *moves = nullptr;
     size_t all = care_move_list_open(call->store, call->arena, &moves), n = 0;
     *out = arena_array(call->arena, all + 1, sizeof **out);
     for (size_t i = 0; i < all; i++) {
@@ -62,7 +62,7 @@ static void put_item(struct ledger_call *call, const struct item *item)
 
 static bool show_list(struct ledger_call *call)
 {
-    struct item *items = NULL;
+    struct item *items = nullptr;
     size_t n = list_items(call, &items);
     ledger_title(call, say(call, MSG_MOVE_TITLE), say(call, MSG_MOVE_LINE));
     for (int is_incoming = 1; is_incoming >= 0; is_incoming--) {
@@ -100,12 +100,12 @@ static bool show(struct ledger_call *call)
             return pages[i].show(call);
         }
     }
-    return call->args[0][0] == '\0' && call->keys != NULL && show_list(call);
+    return call->args[0][0] == '\0' && call->keys != nullptr && show_list(call);
 }
 
 static void offer(struct ledger_call *call)
 {
-    struct item *items = NULL;
+    struct item *items = nullptr;
     if (list_items(call, &items) > 0) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.moves",
@@ -136,7 +136,7 @@ static void put_reminder(struct ledger_call *call, const char *station, const ch
 static void remind_at(struct ledger_call *call, const char *station)
 {
     struct ledger_call there = *call;
-    struct item *items = NULL;
+    struct item *items = nullptr;
     int64_t incoming = 0, carried = 0, declined = 0, late = 0;
     there.station = station;
     for (size_t i = list_items(&there, &items); i-- > 0;) {
@@ -152,7 +152,7 @@ static void remind_at(struct ledger_call *call, const char *station)
     }
     if (incoming > 0) {
         put_reminder(call, station, "incoming", say(call, MSG_MOVE_INCOMING_N, incoming),
-                     carried > 0 ? say(call, MSG_MOVE_CARRIED_N, carried) : NULL);
+                     carried > 0 ? say(call, MSG_MOVE_CARRIED_N, carried) : nullptr);
     }
     if (declined > 0) {
         put_reminder(call, station, "declined", say(call, MSG_MOVE_DECLINED_N, declined),
@@ -167,7 +167,7 @@ static void remind_at(struct ledger_call *call, const char *station)
 
 static void remind(struct ledger_call *call)
 {
-    struct care_move *moves = NULL;
+    struct care_move *moves = nullptr;
     bool has_any = care_move_list_open(call->store, call->arena, &moves) > 0;
     for (size_t i = 0; has_any && i < call->catalogue->stations_len; i++) {
         if (care_works_at(call->member, call->catalogue->stations[i].id)) {
@@ -189,7 +189,7 @@ static const struct derived_row derived[] = {
 };
 static const enum op_kind vault_ops[] = {OP_CARE_MOVE, OP_CARE_MOVE_END, OP_KIND_COUNT};
 static const struct vault_table vault_tables[] = {{0}};
-static const struct vault_part vault = {vault_ops, vault_tables, NULL};
+static const struct vault_part vault = {vault_ops, vault_tables, nullptr};
 const struct mechanism mechanism_care_move = {.ops = ops,
                                               .derived = derived,
                                               .ledger = &ledger,

@@ -144,15 +144,15 @@ static bool has_known_cares(struct application *a)
 {
     const struct care_plan *plan =
         catalogue_find_care(store_catalogue_locked(a->store), a->body.station);
-    const char *kind = NULL;
-    json_t *old_kind = NULL;
+    const char *kind = nullptr;
+    json_t *old_kind = nullptr;
     json_object_foreach(json_object_get(a->body.json, "cares"), kind, old_kind)
     {
-        if (care_find_kind(plan, kind) == NULL || !json_is_string(old_kind)) {
+        if (care_find_kind(plan, kind) == nullptr || !json_is_string(old_kind)) {
             return false;
         }
     }
-    return plan != NULL;
+    return plan != nullptr;
 }
 
 static enum reason check_arrival(struct application *a, const char *from)
@@ -173,7 +173,7 @@ static enum reason check_arrival(struct application *a, const char *from)
     if (move.state != MOVE_WAITING) {
         return REASON_MOVE_SETTLED;
     }
-    if (json_object_get(a->body.json, "merge") != NULL || !has_known_cares(a) ||
+    if (json_object_get(a->body.json, "merge") != nullptr || !has_known_cares(a) ||
         (people_find(a->store, known, &person) && person_has_ended(&person))) {
         return REASON_NOT_ALLOWED_NOW;
     }
@@ -202,8 +202,8 @@ static void take_assessment(struct application *a, const struct care_file *old,
 
 static void take_rhythms(struct application *a, const char *from, const char *to)
 {
-    const char *kind = NULL;
-    json_t *old_kind = NULL;
+    const char *kind = nullptr;
+    json_t *old_kind = nullptr;
     json_object_foreach(json_object_get(a->body.json, "cares"), kind, old_kind)
     {
         db_run(a->store->db,
@@ -243,8 +243,8 @@ static void take_trip(struct application *a, struct care_trip trip, const struct
     char id[PERSON_ID_SIZE] = "";
     size_t len = 0;
     struct query *asked = db_query(a->store->db, "SELECT id FROM op WHERE n = ?1", "i", move->op);
-    const uint8_t *bytes = query_next(asked) ? query_blob(asked, 0, &len) : NULL;
-    if (bytes != NULL && len == OP_ID_SIZE) {
+    const uint8_t *bytes = query_next(asked) ? query_blob(asked, 0, &len) : nullptr;
+    if (bytes != nullptr && len == OP_ID_SIZE) {
         hex_encode(bytes, len, id);
     }
     query_end(asked);
@@ -323,7 +323,7 @@ static bool ends_care(const struct application *a)
 static enum reason check_other(struct application *a)
 {
     struct care_move move;
-    bool is_ending = ends_care(a) && a->context->member != NULL;
+    bool is_ending = ends_care(a) && a->context->member != nullptr;
     if ((!is_ending && a->kind != OP_RESIDENT_STATE) ||
         !care_move_find(a->store, row_text(a->body.json, "person"), &move)) {
         return REASON_NONE;
@@ -376,7 +376,7 @@ static void follow_file(struct application *a, const char *person)
 void care_move_follow(struct application *a)
 {
     const char *person = row_text(a->body.json, "person"), *duplicate = merged_find_duplicate(a);
-    if (duplicate != NULL) {
+    if (duplicate != nullptr) {
         follow_merge(a, duplicate, person);
     } else if (a->kind == OP_RESIDENT && row_text(a->body.json, "arrives")[0] != '\0') {
         apply_arrival(a, row_text(a->body.json, "arrives"));

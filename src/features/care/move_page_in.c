@@ -38,7 +38,7 @@ static bool open_arrival(struct ledger_call *call, struct arrival *out)
         return false;
     }
     json_auto_t *sealed = ledger_open(call, out->file.person.op);
-    if (sealed == NULL) {
+    if (sealed == nullptr) {
         return false;
     }
     out->details = person_details_take(sealed, call->arena);
@@ -64,12 +64,12 @@ static int32_t measure_distance(const struct care_kind *old, const struct care_k
  * window, so it never continues. */
 static const struct care_kind *match_kind(const struct care_plan *plan, const struct care_due *due)
 {
-    const struct care_kind *best = NULL;
-    for (size_t i = 0; plan != NULL && i < plan->kinds_len; i++) {
+    const struct care_kind *best = nullptr;
+    for (size_t i = 0; plan != nullptr && i < plan->kinds_len; i++) {
         const struct care_kind *kind = &plan->kinds[i];
         if (kind->way == due->kind->way && kind->way != CARE_BY_CURTAIN &&
             (!kind->needs_consent || due->consent[0] != '\0') &&
-            (best == NULL ||
+            (best == nullptr ||
              measure_distance(due->kind, kind) < measure_distance(due->kind, best))) {
             best = kind;
         }
@@ -84,7 +84,7 @@ static void put_care(struct ledger_call *call, const struct arrival *arrival)
     for (size_t i = 0; i < arrival->standing.dues_len; i++) {
         const struct care_due *due = &arrival->standing.dues[i];
         const struct care_kind *kind = match_kind(arrival->plan, due);
-        if (kind != NULL) {
+        if (kind != nullptr) {
             going_on[going_on_len++] = text_in(kind->name, call->lang);
         } else {
             anew[anew_len++] = text_in(due->kind->name, call->lang);
@@ -97,7 +97,7 @@ static void put_care(struct ledger_call *call, const struct arrival *arrival)
     ledger_fact(call, say(call, MSG_MOVE_KINDS_ANEW),
                 text_join(call->arena, call->lang, anew, anew_len));
     if (going_on_len == 0) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MOVE_KINDS_NONE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MOVE_KINDS_NONE), nullptr);
     }
 }
 
@@ -107,7 +107,7 @@ static json_t *make_cares(const struct arrival *arrival)
     for (size_t i = 0; i < arrival->standing.dues_len; i++) {
         const struct care_due *due = &arrival->standing.dues[i];
         const struct care_kind *kind = match_kind(arrival->plan, due);
-        if (kind != NULL) {
+        if (kind != nullptr) {
             json_object_set_new(cares, kind->id, json_string(due->kind->id));
         }
     }
@@ -125,7 +125,7 @@ static void put_refusals(struct ledger_call *call, const char *person)
                              .kind = OUTLINE_CHOICE,
                              .id = LP(call, "decline.%s", care_move_whys[i]),
                              .label = text_word(call->lang, "move_why", care_move_whys[i]),
-                             .deed = ledger_deed(call, OP_CARE_MOVE_END, body, NULL, "moves",
+                             .deed = ledger_deed(call, OP_CARE_MOVE_END, body, nullptr, "moves",
                                                  say(call, MSG_MOVE_DECLINE_SAID))});
     }
 }
@@ -144,7 +144,8 @@ bool care_move_show_in(struct ledger_call *call)
     bool has_alert = care_is_pressing(&arrival.standing);
     call->page.up = "moves";
     ledger_note(call, has_alert ? OUTLINE_WRONG : OUTLINE_INFO,
-                say(call, has_alert ? MSG_MOVE_ALERT : MSG_MOVE_ACCEPT_LINE, arrival.origin), NULL);
+                say(call, has_alert ? MSG_MOVE_ALERT : MSG_MOVE_ACCEPT_LINE, arrival.origin),
+                nullptr);
     ledger_fact(call, say(call, MSG_CARE_PHONE), text_phone(call->arena, details->phone));
     ledger_fact(call, say(call, MSG_CARE_CONTACT),
                 care_join(call, details->contact, text_phone(call->arena, details->contact_phone)));
@@ -154,7 +155,7 @@ bool care_move_show_in(struct ledger_call *call)
     put_care(call, &arrival);
     ledger_tool(call, "move.decline", "close", MSG_MOVE_DECLINE,
                 LP(call, "moves/in/%s/decline", arrival.move.person));
-    if (!has_alert && arrival.plan != NULL) {
+    if (!has_alert && arrival.plan != nullptr) {
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_MAIN,
                                          .id = "move.accept",
@@ -187,23 +188,24 @@ static const char *match_classes(struct ledger_call *call, const char *classes)
 /* An officer of the new home's grid is suggested, and otherwise the member who accepts. */
 static const char *ask_steward(struct ledger_call *call, const struct estate *estate)
 {
-    size_t room = member_list(call->store, call->station, NULL, 0) + 1, n = 0;
+    size_t room = member_list(call->store, call->station, nullptr, 0) + 1, n = 0;
     struct member *all = arena_array(call->arena, room, sizeof *all);
     struct ledger_option *options = arena_array(call->arena, room, sizeof *options);
     size_t listed = member_list(call->store, call->station, all, room);
-    const char *grid = estate != NULL ? estate->grid : "";
-    const char *suggested = member_has_grid(call->member, grid) ? call->member->id : NULL;
+    const char *grid = estate != nullptr ? estate->grid : "";
+    const char *suggested = member_has_grid(call->member, grid) ? call->member->id : nullptr;
     for (size_t i = 0; i < listed && i < room; i++) {
         if (care_may_be_steward(&all[i], call->station)) {
             options[n++] = (struct ledger_option){.id = all[i].id, .label = all[i].name};
-            suggested = suggested == NULL && member_has_grid(&all[i], grid) ? all[i].id : suggested;
+            suggested =
+                suggested == nullptr && member_has_grid(&all[i], grid) ? all[i].id : suggested;
         }
     }
     return ledger_field(
         call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                     .name = "steward",
                                     .label = say(call, MSG_CARE_STEWARD),
-                                    .stored = suggested != NULL ? suggested : call->member->id,
+                                    .stored = suggested != nullptr ? suggested : call->member->id,
                                     .is_default = true,
                                     .is_menu = true,
                                     .width = 2,
@@ -215,7 +217,7 @@ bool care_move_show_accept(struct ledger_call *call)
 {
     struct arrival arrival;
     struct care_file own;
-    if (!open_arrival(call, &arrival) || arrival.plan == NULL) {
+    if (!open_arrival(call, &arrival) || arrival.plan == nullptr) {
         return false;
     }
     call->page.up = LP(call, "moves/in/%s", arrival.move.person);
@@ -231,8 +233,8 @@ bool care_move_show_accept(struct ledger_call *call)
         steward =
             ask_steward(call, catalogue_find_estate(call->catalogue, row_text(body, "estate")));
     }
-    struct ledger_deed *deed = NULL;
-    if (body != NULL) {
+    struct ledger_deed *deed = nullptr;
+    if (body != nullptr) {
         json_object_update_new(body, json_pack("{ss ss so}", "arrives", arrival.move.person,
                                                "steward", steward, "cares", make_cares(&arrival)));
         deed = pick_save(call, body, &arrival.details,

@@ -14,7 +14,7 @@
 #include "features/residents/pick.h"
 #include "lib/db/db.h"
 
-enum { ADDRESS_MOST = 30 };
+constexpr int ADDRESS_MOST = 30;
 
 static const char *name_station(const struct ledger_call *call, const char *station)
 {
@@ -95,7 +95,7 @@ static void put_state(struct ledger_call *call, const struct care_move *move)
                     say(call, MSG_MOVE_WAITS_LINE));
     } else {
         ledger_note(call, OUTLINE_CAUTION,
-                    say(call, MSG_MOVE_DECLINED_BY, station, why != NULL ? why : ""),
+                    say(call, MSG_MOVE_DECLINED_BY, station, why != nullptr ? why : ""),
                     say(call, MSG_MOVE_DECLINED_LINE));
     }
 }
@@ -113,8 +113,8 @@ static void put_old_assessment(struct ledger_call *call, const struct care_case 
         const char *id =
             i == 0 ? row_text(sealed, "ability") : json_string_value(json_array_get(needs, i - 1));
         const struct text *name =
-            id != NULL ? care_move_name_finding(call->catalogue, plan, id) : NULL;
-        if (name != NULL && care_find_finding(one->plan, id) == NULL) {
+            id != nullptr ? care_move_name_finding(call->catalogue, plan, id) : nullptr;
+        if (name != nullptr && care_find_finding(one->plan, id) == nullptr) {
             names[n++] = text_in(*name, call->lang);
         }
     }
@@ -138,7 +138,7 @@ void care_move_put_note(struct ledger_call *call, const struct care_case *one)
                     say(call, MSG_MOVE_CAME_FROM,
                         text_date_year(call->arena, call->lang, move.answered_at),
                         name_station(call, move.origin)),
-                    seen[0] != '\0' ? say(call, MSG_MOVE_LAST_SEEN_THERE, seen) : NULL);
+                    seen[0] != '\0' ? say(call, MSG_MOVE_LAST_SEEN_THERE, seen) : nullptr);
         put_old_assessment(call, one, &move);
     }
 }
@@ -154,15 +154,15 @@ static void put_open_move(struct ledger_call *call, const struct care_case *one,
                                      .icon = "undo",
                                      .label = say(call, MSG_MOVE_WITHDRAW),
                                      .deed = ledger_deed(call, OP_CARE_MOVE_END, care_body(one),
-                                                         NULL, care_path(call, "file", one),
+                                                         nullptr, care_path(call, "file", one),
                                                          say(call, MSG_MOVE_WITHDRAWN))});
 }
 
 static void offer_new_address(struct ledger_call *call, const struct care_case *one)
 {
     if (!people_may(call, one->file.person.grid)) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_NEW_ADDRESS_ASK_MANAGER), NULL);
-    } else if (one->details != NULL) {
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_NEW_ADDRESS_ASK_MANAGER), nullptr);
+    } else if (one->details != nullptr) {
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_ROW,
                                          .id = "move.here",
@@ -175,9 +175,9 @@ static void offer_new_address(struct ledger_call *call, const struct care_case *
 
 static void offer_transfer(struct ledger_call *call, const struct care_case *one)
 {
-    struct ledger_option *estates = NULL;
-    if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_MOVE_ASK_OFFLINE), NULL);
+    struct ledger_option *estates = nullptr;
+    if (call->keys == nullptr) {
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_MOVE_ASK_OFFLINE), nullptr);
     } else if (list_estates(call, &estates) > 0) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "move.ask",
@@ -200,12 +200,12 @@ bool care_move_put_choice(struct ledger_call *call, const struct care_case *one)
     offer_new_address(call, one);
     offer_transfer(call, one);
     if (care_is_pressing(&one->standing)) {
-        ledger_note(call, OUTLINE_WRONG, say(call, MSG_MOVE_ENDS_ALERT), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_MOVE_ENDS_ALERT), nullptr);
     }
     (void)care_note_follow_up(call, one);
     ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MOVE_ENDS), say(call, MSG_MOVE_ENDS_LINE));
     if (one->file.is_carried) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MOVE_ENDS_CARRIED), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MOVE_ENDS_CARRIED), nullptr);
     }
     return true;
 }
@@ -251,9 +251,9 @@ bool care_move_show_out(struct ledger_call *call)
                   call, OP_RESIDENT_STATE,
                   json_pack("{ss ss}", "person", person->id, "state",
                             person_state_word(PERSON_MOVED)),
-                  NULL, LP(call, PEOPLE_PERSON "/%s", person->id),
+                  nullptr, LP(call, PEOPLE_PERSON "/%s", person->id),
                   say(call, MSG_PEOPLE_STATE_SAID, people_state_words(PERSON_MOVED, call->lang)))
-            : care_entry_deed(call, &one, CARE_BY_VISIT, CARE_MOVED, 0, NULL, call->page.up);
+            : care_entry_deed(call, &one, CARE_BY_VISIT, CARE_MOVED, 0, nullptr, call->page.up);
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "move.end",
                                            .label = say(call, MSG_MOVE_END),
@@ -282,9 +282,9 @@ bool care_move_show_ask(struct ledger_call *call)
 {
     struct care_case one;
     struct care_move move;
-    struct ledger_option *estates = NULL;
+    struct ledger_option *estates = nullptr;
     size_t n = list_estates(call, &estates);
-    if (call->keys == NULL || n == 0 || !open_case(call, &one)) {
+    if (call->keys == nullptr || n == 0 || !open_case(call, &one)) {
         return false;
     }
     if (care_move_find(call->store, one.file.person.id, &move) && move.state == MOVE_WAITING) {
@@ -313,12 +313,12 @@ bool care_move_show_ask(struct ledger_call *call)
                                                  .is_optional = true,
                                                  .is_prompted = true});
     const char *consent = ask_consent(call);
-    struct ledger_deed *deed = NULL;
-    if (estate != NULL) {
+    struct ledger_deed *deed = nullptr;
+    if (estate != nullptr) {
         deed = ledger_deed(call, OP_CARE_MOVE,
                            json_pack("{ss ss ss ss}", "person", one.file.person.id, "to",
                                      estate->station, "estate", estate->id, "consent", consent),
-                           address[0] != '\0' ? json_pack("{ss}", "address", address) : NULL,
+                           address[0] != '\0' ? json_pack("{ss}", "address", address) : nullptr,
                            call->page.up, say(call, MSG_MOVE_SENT));
         deed->erase_days = PEOPLE_ERASE_DAYS;
     }

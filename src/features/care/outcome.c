@@ -18,7 +18,7 @@ bool care_absence_explains(const struct care_standing *standing, int result)
 /* The higher the rank of a way, the likelier the member's list had a row for it. */
 static int rank_way(const struct ledger_call *call, const struct care_case *one, enum care_way way)
 {
-    return care_due_by(&one->standing, way) == NULL ? 0 : 1 + care_owes(call, one, way);
+    return care_due_by(&one->standing, way) == nullptr ? 0 : 1 + care_owes(call, one, way);
 }
 
 struct day_results {

@@ -42,23 +42,23 @@ static const char *advise(struct ledger_call *call, const struct care_case *one)
             call->now < due_at ? say(call, MSG_FOLLOW_DOOR_ADVICE, text_clock(call->arena, due_at))
                                : say(call, MSG_FOLLOW_DOOR_LATE,
                                      text_moment(call->arena, call->lang, due_at, call->now));
-        return one->details == NULL && call->keys != NULL
+        return one->details == nullptr && call->keys != nullptr
                    ? say(call, MSG_CARE_TAKE_FOR_FAMILY, advice)
                    : advice;
     }
-    if (one->details != NULL && is_unconfirmed(standing, standing->alert)) {
+    if (one->details != nullptr && is_unconfirmed(standing, standing->alert)) {
         return say(call, MSG_CARE_UNCONFIRMED_ADVICE);
     }
-    if (one->details != NULL) {
+    if (one->details != nullptr) {
         return say(call, MSG_CARE_GO_AND_TELL);
     }
-    return say(call, call->keys != NULL ? MSG_CARE_TAKE_FOR_DOOR : MSG_CARE_ASK_STEWARD);
+    return say(call, call->keys != nullptr ? MSG_CARE_TAKE_FOR_DOOR : MSG_CARE_ASK_STEWARD);
 }
 
 static const char *add_whereabouts(struct ledger_call *call, const struct care_case *one,
                                    const char *causes)
 {
-    bool may_go = one->may || one->is_called || one->details != NULL;
+    bool may_go = one->may || one->is_called || one->details != nullptr;
     return care_join(call, causes, may_go ? care_say_whereabouts(call, &one->standing) : "");
 }
 
@@ -125,12 +125,12 @@ bool care_note_follow_up(struct ledger_call *call, const struct care_case *one)
 
 void care_put_take(struct ledger_call *call, const struct care_case *one, const char *row)
 {
-    ledger_add(
-        call, (struct outline_part){.kind = row != NULL ? OUTLINE_BUTTON : OUTLINE_TOOL,
-                                    .id = LP(call, "%s.take", row != NULL ? row : "case"),
-                                    .label = care_describe_case(call, one).take,
-                                    .deed = care_entry_deed(call, one, CARE_BY_VISIT, CARE_GOING, 0,
-                                                            NULL, care_path(call, "enter", one))});
+    ledger_add(call, (struct outline_part){.kind = row != nullptr ? OUTLINE_BUTTON : OUTLINE_TOOL,
+                                           .id = LP(call, "%s.take", row != nullptr ? row : "case"),
+                                           .label = care_describe_case(call, one).take,
+                                           .deed = care_entry_deed(call, one, CARE_BY_VISIT,
+                                                                   CARE_GOING, 0, nullptr,
+                                                                   care_path(call, "enter", one))});
 }
 
 /* A browser makes a link of a fact whose tag is a phone number. */
@@ -138,19 +138,19 @@ static void put_phone(struct ledger_call *call, enum msg label, const char *name
 {
     const char *line = care_join(call, name, text_phone(call->arena, phone));
     if (line[0] != '\0') {
-        ledger_add(call,
-                   (struct outline_part){.kind = OUTLINE_FACT,
-                                         .label = say(call, label),
-                                         .line = line,
-                                         .tag = call->is_browser && phone[0] != '\0' ? phone : NULL,
-                                         .is_personal = true});
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_FACT,
+                             .label = say(call, label),
+                             .line = line,
+                             .tag = call->is_browser && phone[0] != '\0' ? phone : nullptr,
+                             .is_personal = true});
     }
 }
 
 void care_put_phones(struct ledger_call *call, const struct care_case *one)
 {
     const struct person_details *details = one->details;
-    if (details != NULL) {
+    if (details != nullptr) {
         bool lacks_family = details->contact[0] == '\0' && details->contact_phone[0] == '\0' &&
                             one->standing.failed_on != 0;
         put_phone(call, MSG_CARE_PHONE, "", details->phone);
@@ -200,15 +200,15 @@ bool care_put_case(struct ledger_call *call, const struct care_case *one)
         return false;
     }
     if (is_alert) {
-        care_put_take(call, one, NULL);
+        care_put_take(call, one, nullptr);
     }
     put_reports(call, one);
     care_put_phones(call, one);
     ledger_fact(call, say(call, MSG_CARE_STEWARD),
-                is_alert ? ledger_member_name(call, one->file.steward) : NULL);
+                is_alert ? ledger_member_name(call, one->file.steward) : nullptr);
     ledger_fact(call, say(call, MSG_CARE_LAST_CONTACT),
-                one->may ? care_say_last_contact(call, one) : NULL);
-    if (is_alert ? care_find_whistle(call, one->file.person.id) != NULL
+                one->may ? care_say_last_contact(call, one) : nullptr);
+    if (is_alert ? care_find_whistle(call, one->file.person.id) != nullptr
                  : one->standing.failed_on != 0) {
         ledger_add(call, care_alarm_make_button(call, one));
     }

@@ -11,7 +11,7 @@
 #include "features/publishing/page_edit.h"
 #include "lib/db/rehearsal.h"
 
-enum { REMINDED_DAYS = 3, LISTED_DAYS = 14 }; /* Today is the first of them. */
+constexpr int REMINDED_DAYS = 3, LISTED_DAYS = 14; /* Today is the first of them. */
 
 static bool is_own(const struct ledger_call *call, const struct care_case *one,
                    const struct care_owed *next)
@@ -25,9 +25,9 @@ static struct care_owed find_next(struct ledger_call *call, const struct care_ca
                                   bool only_own)
 {
     day_number today = day_of_instant(call->now);
-    for (day_number day = today; call->keys != NULL && day < today + days; day++) {
+    for (day_number day = today; call->keys != nullptr && day < today + days; day++) {
         const struct care_kind *kind = care_find_call(&one->standing, day, call->now);
-        if (kind != NULL &&
+        if (kind != nullptr &&
             care_is_day_off(call->catalogue, call->station, instant_of_day(day, kind->until_s))) {
             struct care_owed owed = care_find_owed(call->store, &one->file, kind, day, call->now);
             if (!only_own || is_own(call, one, &owed)) {
@@ -79,7 +79,7 @@ static void put_duty_choice(struct ledger_call *call)
                              .kind = OUTLINE_BUTTON,
                              .id = "care.duty_calls",
                              .label = say(call, is_on ? MSG_CARE_DUTY_STOP : MSG_CARE_DUTY_BEGIN),
-                             .deed = page_edit_publish(call, page_edit_end(&edit), NULL,
+                             .deed = page_edit_publish(call, page_edit_end(&edit), nullptr,
                                                        say(call, MSG_ALARM_NOTED))});
     }
 }
@@ -112,7 +112,7 @@ void care_day_off_ask(struct ledger_call *call, const struct care_case *one)
             json_t *body = json_pack("{ss ss ss}", "person", one->file.person.id, "care",
                                      care_due_by(&one->standing, CARE_BY_CALL)->kind->id, "caller",
                                      member->id);
-            row.deed = ledger_deed(call, OP_CARE_BEGIN, body, NULL, NULL,
+            row.deed = ledger_deed(call, OP_CARE_BEGIN, body, nullptr, nullptr,
                                    say(call, MSG_DAY_OFF_CALLER_IS, member->name));
         }
         ledger_add(call, row);
@@ -137,7 +137,7 @@ static instant find_own_today(const struct ledger_call *call, const struct care_
     day_number today = day_of_instant(call->now);
     const struct care_kind *kind = care_find_call(&one->standing, today, call->now);
     const struct care_owed *owed = &one->owed[CARE_BY_CALL];
-    return kind != NULL && is_own(call, one, owed) && one->standing.alert == CARE_CALM
+    return kind != nullptr && is_own(call, one, owed) && one->standing.alert == CARE_CALM
                ? owed->due_at
                : 0;
 }
@@ -167,7 +167,7 @@ static const char *say_own(struct ledger_call *call, struct care_cases cases)
         }
     }
     if (!has_any) {
-        return NULL;
+        return nullptr;
     }
     if (day_of_instant(first_at - 1) == day_of_instant(call->now)) {
         return say(call, MSG_CARE_CALLS_TODAY, n, text_clock(call->arena, first_at));
@@ -183,12 +183,12 @@ void care_day_off_remind(struct ledger_call *call, struct care_cases cases)
     for (size_t i = 0; i < cases.n; i++) {
         passed +=
             has_passed_on(call, &cases.all[i]) && cases.all[i].standing.alert == CARE_CALM &&
-            care_find_call(&cases.all[i].standing, day_of_instant(call->now), call->now) != NULL;
+            care_find_call(&cases.all[i].standing, day_of_instant(call->now), call->now) != nullptr;
         open += next[i].due_at > call->now && next[i].as == CARE_AS_STEWARD &&
                 !cases.all[i].plan->has_duty_calls &&
                 (is_own(call, &cases.all[i], &next[i]) || call->member->role == MEMBER_HEAD);
     }
-    if (own != NULL) {
+    if (own != nullptr) {
         put_reminder(call, "care.off", own);
     }
     if (passed > 0) {
@@ -205,7 +205,7 @@ static bool is_of_today(const struct ledger_call *call, const struct care_case *
 {
     return one->task != CARE_TASK_NONE &&
            (care_owes(call, one, CARE_BY_CALL) || (one->is_called && has_passed_on(call, one))) &&
-           care_due_by(&one->standing, CARE_BY_CALL) != NULL;
+           care_due_by(&one->standing, CARE_BY_CALL) != nullptr;
 }
 
 /* A call that is made stays in its place, so that a second tap meets nobody else. */
@@ -284,7 +284,7 @@ static void put_callers(struct ledger_call *call, struct care_cases cases, bool 
         }
     }
     if (shown == 0 && !has_own) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_DAY_OFF_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_DAY_OFF_NONE), nullptr);
     }
 }
 
@@ -326,7 +326,7 @@ static struct care_cases cut_page(struct ledger_call *call, struct care_cases ca
 
 bool care_page_day_off(struct ledger_call *call)
 {
-    if (call->keys == NULL) {
+    if (call->keys == nullptr) {
         return false;
     }
     struct care_cases cases = care_cases_of(call, false);
@@ -341,15 +341,15 @@ bool care_page_day_off(struct ledger_call *call)
                     (one->standing.alert != CARE_CALM ||
                      care_due_by(&one->standing, CARE_BY_CALL)->day <= day_of_instant(call->now)));
     }
-    ledger_title(call, say(call, MSG_DAY_OFF_TITLE), NULL);
+    ledger_title(call, say(call, MSG_DAY_OFF_TITLE), nullptr);
     call->page.up = has_files ? "care" : LEDGER_TO_DESK;
     if (has_today && !has_open) {
-        ledger_note(call, OUTLINE_GOOD, say(call, MSG_CARE_CALLS_DONE), NULL);
-    } else if (own != NULL && !has_passed) {
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_CARE_CALLS_DONE), nullptr);
+    } else if (own != nullptr && !has_passed) {
         ledger_note(call, OUTLINE_INFO, own,
-                    has_today || has_files ? NULL : say(call, MSG_CARE_CALLS_ON_WEB));
+                    has_today || has_files ? nullptr : say(call, MSG_CARE_CALLS_ON_WEB));
     } else if (!has_today && !has_files) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_CARE_NONE_DUE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CARE_NONE_DUE), nullptr);
     }
     cases = cut_page(call, cases);
     for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
@@ -358,7 +358,7 @@ bool care_page_day_off(struct ledger_call *call)
         }
     }
     if (has_files) {
-        put_callers(call, cases, has_today || own != NULL);
+        put_callers(call, cases, has_today || own != nullptr);
     }
     return true;
 }

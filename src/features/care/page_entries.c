@@ -84,7 +84,7 @@ static struct ledger_deed *make_undo(struct ledger_call *call, const struct care
 {
     json_t *body = json_pack("{ss ss si si}", "person", one->file.person.id, "op", entry->id,
                              "restores", 1, "keeps", 1);
-    return ledger_deed(call, OP_CARE_UNDO, body, NULL, then, say(call, MSG_CARE_UNDONE));
+    return ledger_deed(call, OP_CARE_UNDO, body, nullptr, then, say(call, MSG_CARE_UNDONE));
 }
 
 /* A member corrects her own slip of today without a question. */
@@ -97,7 +97,7 @@ static void put_undo(struct ledger_call *call, const struct care_case *one,
                                   .is_personal = true};
     if (str_equal(entry->by, call->member->id) &&
         day_of_instant(entry->at) == day_of_instant(call->now)) {
-        button.deed = make_undo(call, one, entry, NULL);
+        button.deed = make_undo(call, one, entry, nullptr);
     } else {
         button.go = LP(call, "%s/%s", care_path(call, "undo", one), entry->id);
     }
@@ -131,8 +131,8 @@ static void put_restore(struct ledger_call *call, const struct care_case *one,
                    (struct outline_part){.kind = OUTLINE_BUTTON,
                                          .id = LP(call, "restore.%d", number),
                                          .label = say(call, MSG_CARE_RESTORE),
-                                         .deed = ledger_deed(call, OP_CARE_RESTORE, body, NULL,
-                                                             NULL, say(call, MSG_CARE_RESTORED)),
+                                         .deed = ledger_deed(call, OP_CARE_RESTORE, body, nullptr,
+                                                             nullptr, say(call, MSG_CARE_RESTORED)),
                                          .is_personal = true});
     }
 }
@@ -161,7 +161,7 @@ void care_put_entries(struct ledger_call *call, const struct care_case *one, int
         db_query(call->store->db,
                  SELECT_ENTRIES " WHERE person = ?1 AND (undone = '' OR ?3 <> 0)"
                                 " ORDER BY day DESC, at DESC, turn DESC LIMIT ?2",
-                 "sii", one->file.person.id, most, (int64_t)(with_notes && call->keys != NULL));
+                 "sii", one->file.person.id, most, (int64_t)(with_notes && call->keys != nullptr));
     while (query_next(row)) {
         if (!read_entry(call, one, row, &entry)) {
             continue;
@@ -223,7 +223,7 @@ bool care_page_undo(struct ledger_call *call, const struct care_case *one)
                 say(call, MSG_CARE_UNDO_HINT, CARE_UNDONE_DAYS));
     ledger_fact(call, say(call, MSG_CARE_RESULT), care_join(call, entry.label, entry.way));
     ledger_fact(call, say(call, MSG_RECAP_BY),
-                entry.by[0] != '\0' ? ledger_member_name(call, entry.by) : NULL);
+                entry.by[0] != '\0' ? ledger_member_name(call, entry.by) : nullptr);
     if (one->may && care_has_looked(call, one)) {
         ledger_fact(call, say(call, MSG_CARE_FOUND), care_read_notes(call, entry.op));
     }

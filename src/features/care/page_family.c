@@ -13,7 +13,7 @@ static bool may_enter(const struct ledger_call *call, const struct care_case *on
 {
     const struct person *person = &one->file.person;
     struct building building;
-    return one->details != NULL && !person_has_ended(person) && people_may(call, person->grid) &&
+    return one->details != nullptr && !person_has_ended(person) && people_may(call, person->grid) &&
            people_building(call->store, person->estate, person->building, &building);
 }
 
@@ -34,11 +34,11 @@ struct ledger_deed *care_family_add_field(struct ledger_call *call, const struct
     field.width = 2;
     const char *typed = ledger_field(call, field);
     if (typed[0] == '\0') {
-        return NULL;
+        return nullptr;
     }
     if (!phone_dial(typed, phone)) {
         ledger_field_error(call, field.name, say(call, MSG_PEOPLE_BAD_PHONE));
-        return NULL;
+        return nullptr;
     }
     details.contact_phone = phone;
     const struct estate estate = {.id = person->estate, .station = person->station};
@@ -54,7 +54,7 @@ static struct ledger_deed *ask(struct ledger_call *call, const struct care_case 
         call, one,
         (struct ledger_field){.name = "contact_phone",
                               .label = say(call, MSG_FAMILY_PHONE_LABEL),
-                              .hint = is_optional ? say(call, MSG_FAMILY_PHONE_HINT) : NULL,
+                              .hint = is_optional ? say(call, MSG_FAMILY_PHONE_HINT) : nullptr,
                               .is_optional = is_optional});
 }
 

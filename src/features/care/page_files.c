@@ -42,8 +42,8 @@ static void put_file(struct ledger_call *call, const struct care_case *one, cons
         .label = one->label,
         .line = care_join(call, one->door,
                           one->file.is_over ? "" : care_steward_words(call, &one->file)),
-        .tag =
-            person->state != PERSON_HERE ? people_say_state(call->store, person, call->lang) : NULL,
+        .tag = person->state != PERSON_HERE ? people_say_state(call->store, person, call->lang)
+                                            : nullptr,
         .is_personal = true};
     care_lead_to_file(call, one, &row);
     if (call->is_browser) {
@@ -93,7 +93,7 @@ bool care_page_files(struct ledger_call *call)
 {
     const char *which = call->args[1][0] != '\0' ? call->args[1] : "all", *building = "";
     struct care_cases cases = care_cases_of(call, str_equal(which, "over"));
-    ledger_title(call, say(call, MSG_CARE_FILES), NULL);
+    ledger_title(call, say(call, MSG_CARE_FILES), nullptr);
     call->page.up = "care";
     put_tabs(call, which,
              call->is_browser ? call->args[2][0] != '\0' : cases.n > LEDGER_PARTS_MAX / 4);
@@ -106,7 +106,7 @@ bool care_page_files(struct ledger_call *call)
             continue;
         }
         care_case_open(call, one);
-        if (strstr(one->label, words) != NULL) {
+        if (strstr(one->label, words) != nullptr) {
             if (n++ == 0) {
                 care_table_begin(call, MSG_CARE_STEWARD, MSG_CARE_KINDS);
             }
@@ -116,7 +116,7 @@ bool care_page_files(struct ledger_call *call)
     if (n == 0) {
         bool is_filtered = words[0] != '\0' || estate[0] != '\0';
         ledger_note(call, OUTLINE_INFO,
-                    say(call, is_filtered ? MSG_TABLE_NO_MATCH : MSG_CARE_NO_FILES), NULL);
+                    say(call, is_filtered ? MSG_TABLE_NO_MATCH : MSG_CARE_NO_FILES), nullptr);
     }
     if (call->is_browser && people_may_any(call)) {
         care_tool(call, "care.many", "users", say(call, MSG_FILES_TITLE),

@@ -33,7 +33,7 @@ const char *care_say_last_contact(struct ledger_call *call, const struct care_ca
         return care_day_words(call, day);
     }
     /* A kiosk has forgotten the old entries. */
-    return call->keys != NULL ? say(call, MSG_CARE_NEVER_REACHED) : "";
+    return call->keys != nullptr ? say(call, MSG_CARE_NEVER_REACHED) : "";
 }
 
 /* These words are also printed, so they give a date instead of "today". */
@@ -90,13 +90,13 @@ struct ledger_deed *care_confirm_trip(struct ledger_call *call, const struct car
 {
     struct care_report report = care_begin_report(one, way, CARE_AWAY);
     report.trip.back_on = one->standing.trip.back_on;
-    return care_report_deed(call, one, report, NULL, then);
+    return care_report_deed(call, one, report, nullptr, then);
 }
 
 struct ledger_deed *care_cancel_trip(struct ledger_call *call, const struct care_case *one,
                                      enum care_way way, const char *then)
 {
-    return care_entry_deed(call, one, way, CARE_PLANNED, 0, NULL, then);
+    return care_entry_deed(call, one, way, CARE_PLANNED, 0, nullptr, then);
 }
 
 static const char *say_doubt(struct ledger_call *call, const struct care_standing *standing)
@@ -202,7 +202,7 @@ struct care_follow_up care_describe_follow_up(struct ledger_call *call, const st
 static const char *say_phones(struct ledger_call *call, const struct care_case *one)
 {
     const struct person_details *details = one->details;
-    if (details == NULL) {
+    if (details == nullptr) {
         return "";
     }
     const char *own = text_phone(call->arena, details->phone);
@@ -237,7 +237,8 @@ static void put_button(struct ledger_call *call, const char *id, const char *wor
 static void put_answer(struct ledger_call *call, const struct care_case *one, const char *id,
                        enum care_result result, enum msg label)
 {
-    struct ledger_deed *deed = care_entry_deed(call, one, CARE_BY_CALL, result, 0, NULL, NULL);
+    struct ledger_deed *deed =
+        care_entry_deed(call, one, CARE_BY_CALL, result, 0, nullptr, nullptr);
     deed->said = care_join(call, one->label, deed->said); /* Her row is gone by then. */
     put_button(call, id, care_result_word(result), label, deed);
 }
@@ -277,9 +278,9 @@ static void put_columns(struct ledger_call *call, const struct care_case *one,
         put_away(call, row, MSG_CARE_LEFT_HOSPITAL);
     } else if (follow_up->concern == CARE_CONCERN_TRIP) {
         put_button(call, row.id, "left", MSG_CARE_TRIP_BEGUN,
-                   care_confirm_trip(call, one, CARE_BY_CALL, NULL));
+                   care_confirm_trip(call, one, CARE_BY_CALL, nullptr));
         put_button(call, row.id, "stays", MSG_CARE_TRIP_OFF,
-                   care_cancel_trip(call, one, CARE_BY_CALL, NULL));
+                   care_cancel_trip(call, one, CARE_BY_CALL, nullptr));
     } else if (follow_up->concern == CARE_CONCERN_RETURN) {
         put_answer(call, one, row.id, CARE_PHONED, MSG_CARE_PHONED_HOME);
         if (one->standing.expected_on != 0) {

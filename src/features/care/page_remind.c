@@ -11,7 +11,7 @@
 #include "features/care/alarm.h"
 #include "features/care/page_day_off.h"
 
-enum { TROUBLES_MAX = 9 };
+constexpr int TROUBLES_MAX = 9;
 
 struct counts {
     int64_t alerts, taken, unseen, failed, hospital, returns, trips, unkept, without, lost;
@@ -26,13 +26,13 @@ struct troubles {
 const char *care_duty_words(struct ledger_call *call)
 {
     const struct duty *duty = care_find_duty(call->store, call->station, call->now);
-    return duty != NULL ? say(call, MSG_CARE_DUTY_GOES, text_in(duty->name, call->lang))
-                        : say(call, MSG_CARE_ANYBODY_GOES);
+    return duty != nullptr ? say(call, MSG_CARE_DUTY_GOES, text_in(duty->name, call->lang))
+                           : say(call, MSG_CARE_ANYBODY_GOES);
 }
 
 static struct counts count(struct ledger_call *call, struct care_cases cases)
 {
-    struct counts n = {0};
+    struct counts n = {};
     for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
         unsigned concerns =
             one->may ? care_find_concerns(&one->file, &one->standing, call->now) : 0;
@@ -58,7 +58,7 @@ static void add(struct ledger_call *call, struct troubles *list, int64_t n, enum
     if (n > 0) {
         row.kind = OUTLINE_ROW;
         row.label = say(call, label, n);
-        row.go = row.go != NULL ? row.go : "care/alerts";
+        row.go = row.go != nullptr ? row.go : "care/alerts";
         list->all[list->n++] = row;
     }
 }
@@ -83,12 +83,12 @@ static struct troubles list_residents(struct ledger_call *call, struct counts n)
         (struct outline_part){.id = "care.unseen",
                               .tone = OUTLINE_CAUTION,
                               .icon = "window",
-                              .line = n.unseen > 0 ? care_duty_words(call) : NULL});
+                              .line = n.unseen > 0 ? care_duty_words(call) : nullptr});
     add(call, &list, n.hospital, MSG_CARE_HOSPITAL_N,
         (struct outline_part){.id = "care.hospital",
                               .tone = is_unanswered ? OUTLINE_CAUTION : OUTLINE_INFO,
                               .icon = "medkit",
-                              .line = is_unanswered ? say(call, MSG_CARE_HOSPITAL_LATE) : NULL});
+                              .line = is_unanswered ? say(call, MSG_CARE_HOSPITAL_LATE) : nullptr});
     add(call, &list, n.returns, MSG_CARE_RETURN_N,
         (struct outline_part){.id = "care.returns", .tone = OUTLINE_CAUTION, .icon = "home"});
     add(call, &list, n.trips, MSG_CARE_TRIP_N,
@@ -126,7 +126,7 @@ void care_put_troubles(struct ledger_call *call, struct care_cases cases)
 
 static bool has_several_stations(const struct ledger_call *call)
 {
-    return call->member->station[0] == '\0' && call->keys != NULL &&
+    return call->member->station[0] == '\0' && call->keys != nullptr &&
            call->catalogue->stations_len > 1;
 }
 
@@ -146,7 +146,7 @@ void care_put_other_stations(struct ledger_call *call)
         struct ledger_call there = *call;
         there.station = call->catalogue->stations[i].id;
         if (str_equal(there.station, call->station) ||
-            catalogue_find_care(call->catalogue, there.station) == NULL) {
+            catalogue_find_care(call->catalogue, there.station) == nullptr) {
             continue;
         }
         struct troubles list = list_all(&there, care_cases_of(&there, false));
@@ -223,7 +223,7 @@ static void remind_here(struct ledger_call *call)
         ledger_add(call,
                    has_several_stations(call) ? name_station(call, list.all[i]) : list.all[i]);
     }
-    if (call->keys != NULL && cases.n > 0) {
+    if (call->keys != nullptr && cases.n > 0) {
         remind_of_whistles(call, cases);
         care_day_off_remind(call, cases);
     }
@@ -267,7 +267,7 @@ static void remind_here(struct ledger_call *call)
 
 void care_remind(struct ledger_call *call)
 {
-    if (catalogue_find_care(call->catalogue, call->station) != NULL) {
+    if (catalogue_find_care(call->catalogue, call->station) != nullptr) {
         remind_here(call);
     }
     care_put_other_stations(call);

@@ -14,7 +14,7 @@
 #include "features/residents/details.h"
 #include "lib/db/columns.h"
 
-enum { NAME_COLUMN = 1, FOUND_MOST = 60 };
+constexpr int NAME_COLUMN = 1, FOUND_MOST = 60;
 
 void care_table_begin(struct ledger_call *call, enum msg first, enum msg fourth)
 {
@@ -60,12 +60,12 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
         int way = care_way_parse(query_text(query, ENTRY_COLUMN_WAY));
         int result = care_result_parse(query_text(query, ENTRY_COLUMN_RESULT));
         bool is_visit = way == CARE_BY_VISIT && result == CARE_SEEN;
-        if (way < 0 || result < 0 || (value.label != NULL && !is_visit)) {
+        if (way < 0 || result < 0 || (value.label != nullptr && !is_visit)) {
             continue;
         }
         const char *day = care_day_words(call, (day_number)query_int(query, ENTRY_COLUMN_DAY));
         const char *notes = shorten(call, care_read_notes(call, query_int(query, ENTRY_COLUMN_OP)));
-        if (value.label == NULL) {
+        if (value.label == nullptr) {
             struct care_report report = {
                 .way = (enum care_way)way,
                 .result = (enum care_result)result,
@@ -92,20 +92,20 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
     if (contact_on != 0) {
         value.line =
             care_join(call, say(call, MSG_CARE_LAST_CONTACT_ON, care_day_words(call, contact_on)),
-                      value.line != NULL ? value.line : "");
+                      value.line != nullptr ? value.line : "");
     }
     if (!is_announcement && one->standing.trip.leaves_on > day_of_instant(call->now)) {
         value.line = care_join(call, care_say_trip(call, &one->standing),
-                               value.line != NULL ? value.line : "");
+                               value.line != nullptr ? value.line : "");
     }
     return value;
 }
 
 static const char *say_age(struct ledger_call *call, const struct care_case *one)
 {
-    int age = one->details != NULL ? details_find_age(details_read_birth(one->details),
-                                                      date_of_day(day_of_instant(call->now)))
-                                   : -1;
+    int age = one->details != nullptr ? details_find_age(details_read_birth(one->details),
+                                                         date_of_day(day_of_instant(call->now)))
+                                      : -1;
     return age >= 0 ? say(call, MSG_RESIDENT_AGE, age) : "";
 }
 
@@ -143,11 +143,12 @@ void care_table_add_actions(struct ledger_call *call, const struct care_case *on
                                       is_call ? CARE_UNANSWERED : CARE_SHUT};
     for (size_t i = 0; is_due && (is_call || way == CARE_BY_CURTAIN) && i < 2; i++) {
         if (care_case_may_enter(call, one, way, usual[i])) {
-            ledger_add(call, (struct outline_part){
-                                 .kind = OUTLINE_BUTTON,
-                                 .id = LP(call, "%s.%s", id, care_result_word(usual[i])),
-                                 .label = care_label_result(call, one, way, usual[i]),
-                                 .deed = care_entry_deed(call, one, way, usual[i], 0, NULL, NULL)});
+            ledger_add(call,
+                       (struct outline_part){
+                           .kind = OUTLINE_BUTTON,
+                           .id = LP(call, "%s.%s", id, care_result_word(usual[i])),
+                           .label = care_label_result(call, one, way, usual[i]),
+                           .deed = care_entry_deed(call, one, way, usual[i], 0, nullptr, nullptr)});
         }
     }
     row_add_opener(call, &(struct outline_part){.id = id}, "enter", say(call, MSG_CARE_ENTER),
@@ -174,7 +175,7 @@ void care_table_add_sought(struct ledger_call *call, struct care_case *one)
                    (struct outline_part){.label = say(call, tag),
                                          .mark = is_alert ? OUTLINE_RED : OUTLINE_YELLOW},
                    is_alert ? words.causes : text_word(call->lang, "care_way", care_way_word(way)));
-    if (is_alert && one->details != NULL && one->details->contact_phone[0] != '\0') {
+    if (is_alert && one->details != nullptr && one->details->contact_phone[0] != '\0') {
         /* The form shows the family's number, and takes the result of the call. */
         row_add_opener(call, &row, "family", say(call, MSG_FOLLOW_CALL_FAMILY), row.go);
     }
@@ -190,7 +191,7 @@ void care_table_add_sought(struct ledger_call *call, struct care_case *one)
         return;
     }
     const char *remark =
-        care_join(call, one->details != NULL ? care_say_whereabouts(call, &one->standing) : "",
+        care_join(call, one->details != nullptr ? care_say_whereabouts(call, &one->standing) : "",
                   care_say_unkept(call, one));
     if (remark[0] != '\0') {
         ledger_add(call, (struct outline_part){

@@ -6,7 +6,7 @@
 #include "core/i18n/say.h"
 #include "core/pages/form.h"
 
-enum { BACK_WITHIN_DAYS = CARE_EVERY_DAYS_MAX - CARE_DAYS_OFFERED };
+constexpr int BACK_WITHIN_DAYS = CARE_EVERY_DAYS_MAX - CARE_DAYS_OFFERED;
 
 /* Returns `first` if no day is given. */
 static day_number ask_date(struct ledger_call *call, struct ledger_field field, day_number first)
@@ -97,5 +97,5 @@ void care_trip_offer(struct ledger_call *call, const struct care_case *one, enum
     ledger_add(call, (struct outline_part){.kind = kind,
                                            .id = "trip.stays",
                                            .label = say(call, MSG_CARE_TRIP_OFF),
-                                           .deed = care_cancel_trip(call, one, way, NULL)});
+                                           .deed = care_cancel_trip(call, one, way, nullptr)});
 }

@@ -6,8 +6,8 @@
 static const char *find_kind(const struct reference_target *target)
 {
     const struct care_plan *plan = catalogue_find_care(target->catalogue, target->station);
-    const struct care_kind *kind = plan != NULL ? care_find_kind(plan, target->id) : NULL;
-    return kind != NULL ? text_in(kind->name, target->lang) : NULL;
+    const struct care_kind *kind = plan != nullptr ? care_find_kind(plan, target->id) : nullptr;
+    return kind != nullptr ? text_in(kind->name, target->lang) : nullptr;
 }
 
 static const struct reference_row references[] = {

@@ -136,7 +136,7 @@ void care_register_restore(struct application *a, const struct person *person)
     enum person_state state = PERSON_HERE, by_entries = PERSON_HERE;
     instant since = 0, entry_at = 0;
     int64_t entry_day = 0, said_day = 0;
-    struct op_id first = {0};
+    struct op_id first = {};
     (void)hex_decode(person->id, first.bytes, sizeof first.bytes);
     struct query *query = db_query(
         a->store->db,

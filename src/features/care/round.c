@@ -84,7 +84,7 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
         const struct care_due *due = care_due_by(standing, way);
         struct care_stop stop = {.state = CARE_STOP_DONE, .way = way};
         bool has_hour = way == CARE_BY_CURTAIN || way == CARE_BY_CALL;
-        if (due == NULL || (has_visit && !has_hour) ||
+        if (due == nullptr || (has_visit && !has_hour) ||
             !(care_owes(call, resident, way) ||
               (way == CARE_BY_CALL && resident->task == CARE_TASK_CALL) ||
               (way == CARE_BY_CURTAIN && standing->is_unseen))) {
@@ -98,7 +98,7 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
             continue;
         }
         struct care_outcome outcome = care_find_outcome(call, resident, way);
-        if (outcome.words != NULL) {
+        if (outcome.words != nullptr) {
             stop.what = outcome.words;
             stop.is_well = outcome.is_well;
             add(call, list, resident, stop);
@@ -193,9 +193,9 @@ static struct care_stop open_stop(const struct ledger_asker *asker,
     struct care_case *resident = candidate->resident;
     struct care_stop stop = candidate->stop;
     struct ledger_call call = begin_call(asker, resident->file.person.station, arena);
-    if (resident->label == NULL) {
+    if (resident->label == nullptr) {
         care_case_open(&call, resident);
-        if (resident->details != NULL) {
+        if (resident->details != nullptr) {
             access_add_shown(shown, resident->file.person.id);
         }
     }
@@ -204,19 +204,20 @@ static struct care_stop open_stop(const struct ledger_asker *asker,
     stop.name = resident->label;
     stop.building = resident->building;
     stop.door = resident->door;
-    stop.phone = resident->details != NULL ? resident->details->phone : "";
+    stop.phone = resident->details != nullptr ? resident->details->phone : "";
     struct care_case_words words = care_describe_case(&call, resident);
     if (stop.state == CARE_STOP_ALERT) {
         stop.what = words.causes;
         stop.advice = words.advice;
-    } else if (stop.advice == NULL) {
+    } else if (stop.advice == nullptr) {
         stop.advice = "";
     }
     stop.taking = words.taking;
     stop.take = words.take;
     stop.has_knocked = resident->standing.knocked_at != 0;
-    stop.family_phone =
-        resident->details != NULL && stop.advice[0] != '\0' ? resident->details->contact_phone : "";
+    stop.family_phone = resident->details != nullptr && stop.advice[0] != '\0'
+                            ? resident->details->contact_phone
+                            : "";
     if (stop.state != CARE_STOP_DONE) {
         offer_results(&call, resident, &stop);
     }
@@ -228,10 +229,10 @@ struct care_round care_round_list(const struct ledger_asker *asker, size_t limit
 {
     const struct catalogue *catalogue = store_catalogue(asker->store);
     struct candidates list = {.n = 0};
-    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->stations_len; i++) {
         const char *station = catalogue->stations[i].id;
         if (care_works_at(asker->member, station) &&
-            catalogue_find_care(catalogue, station) != NULL) {
+            catalogue_find_care(catalogue, station) != nullptr) {
             struct ledger_call call = begin_call(asker, station, arena);
             add_station(&call, &list);
         }
@@ -266,15 +267,15 @@ struct ledger_deed *care_round_enter(const struct ledger_asker *asker,
 {
     struct care_case resident = {.has_file = false};
     struct ledger_call call = begin_call(asker, resident.file.person.station, arena);
-    if (call.catalogue == NULL || !care_file_find(asker->store, entry->person, &resident.file)) {
-        return NULL;
+    if (call.catalogue == nullptr || !care_file_find(asker->store, entry->person, &resident.file)) {
+        return nullptr;
     }
     resident.plan = catalogue_find_care(call.catalogue, resident.file.person.station);
-    if (resident.plan == NULL) {
-        return NULL;
+    if (resident.plan == nullptr) {
+        return nullptr;
     }
     care_stand(asker->store, &resident.file, asker->now, &resident.standing);
-    json_t *sealed = entry->words[0] == '\0' ? NULL
+    json_t *sealed = entry->words[0] == '\0' ? nullptr
                                              : json_pack("{s{ssss}ss}", "notes", "zh", "", "en", "",
                                                          "words", entry->words);
     /* The entry says what its button said, even if her record has changed while it waited. */

@@ -39,11 +39,11 @@ struct care_pairings care_list_pairings(struct store *store, const char *station
         const struct estate *estate =
             catalogue_find_estate(store_catalogue_locked(store), query_text(query, 1));
         struct care_pairing *file = &all[n];
-        *file =
-            (struct care_pairing){.person = arena_strdup(arena, query_text(query, 0)),
-                                  .grid = estate != NULL ? arena_strdup(arena, estate->grid) : "",
-                                  .steward = arena_strdup(arena, query_text(query, 2)),
-                                  .former = arena_strdup(arena, query_text(query, 3))};
+        *file = (struct care_pairing){.person = arena_strdup(arena, query_text(query, 0)),
+                                      .grid = estate != nullptr ? arena_strdup(arena, estate->grid)
+                                                                : "",
+                                      .steward = arena_strdup(arena, query_text(query, 2)),
+                                      .former = arena_strdup(arena, query_text(query, 3))};
         file->cover = judge_cover(&staff, station, file);
         if (file->cover == CARE_UNCOVERED && file->steward[0] != '\0') {
             file->former = file->steward;

@@ -1,6 +1,6 @@
 #include "features/care/tally.h"
 
-enum { LATER_DAYS = 3, AWAY_DAYS = 3 };
+constexpr int LATER_DAYS = 3, AWAY_DAYS = 3;
 
 /* The first day on which care goes on. Nobody knows the hour of a return, so its day is free. */
 static day_number end_of_absence(const struct entry *entry)
@@ -71,7 +71,7 @@ static void count_look(struct tally *tally, const struct entry *entry)
 static bool is_in_watch(const struct care_standing *standing, const struct entry *entry)
 {
     const struct care_due *watch = care_due_by(standing, entry->way);
-    return (watch != NULL && entry->day >= watch->since) ||
+    return (watch != nullptr && entry->day >= watch->since) ||
            (standing->lost[0] != '\0' && entry->day >= standing->lost_since);
 }
 
@@ -129,13 +129,14 @@ instant care_tally_find_limit(const struct tally *tally)
     const struct care_due *call = care_due_by(tally->out, CARE_BY_CALL);
     if (tally->doubt_on != 0) { /* If the resident is at home, the next call is missed by then. */
         return instant_of_day(tally->doubt_on + 1,
-                              call != NULL ? least(call->kind->until_s, CARE_CONFIRM_BY_S)
-                                           : CARE_CONFIRM_BY_S);
+                              call != nullptr ? least(call->kind->until_s, CARE_CONFIRM_BY_S)
+                                              : CARE_CONFIRM_BY_S);
     }
     /* Nobody was asked before the file was opened here, or before the watch began. */
     day_number first = day_of_instant(tally->file->opened_at);
-    const struct care_due *watch = call != NULL ? call : care_due_by(tally->out, CARE_BY_CURTAIN);
-    first = watch != NULL ? later_day(first, watch->since) : first;
+    const struct care_due *watch =
+        call != nullptr ? call : care_due_by(tally->out, CARE_BY_CURTAIN);
+    first = watch != nullptr ? later_day(first, watch->since) : first;
     return tally->stay.since == 0
                ? 0
                : instant_of_day(later_day(tally->stay.told_on + CARE_STAY_DAYS, first + 1),
@@ -151,7 +152,7 @@ bool care_tally_has_knock(const struct tally *tally)
     if (tally->is_knock_in_alert) {
         return true;
     }
-    if (limit == 0 && call != NULL) {
+    if (limit == 0 && call != nullptr) {
         limit = missed_at(tally, call);
     }
     return is_after(knock, limit) || is_after(knock, tally->silent_at) ||

@@ -9,7 +9,7 @@
 /* A night duty that ends in the early morning rings no elder. */
 static instant find_calling_start(instant due_at)
 {
-    enum { CALLS_FROM_S = 9 * HOUR_S };
+    constexpr int CALLS_FROM_S = 9 * HOUR_S;
     instant from = instant_of_day(day_of_instant(due_at - 1), CALLS_FROM_S);
     return from < due_at - HOUR_S ? from : due_at - HOUR_S;
 }
@@ -18,17 +18,17 @@ bool care_is_day_off(const struct catalogue *catalogue, const char *station, ins
 {
     const struct station *found = catalogue_find_station(catalogue, station);
     const struct calendar *calendar = &catalogue->calendar;
-    if (found != NULL && !calendar_is_working_day(calendar, day_of_instant(due_at - 1))) {
+    if (found != nullptr && !calendar_is_working_day(calendar, day_of_instant(due_at - 1))) {
         return true;
     }
-    for (instant at = find_calling_start(due_at); found != NULL && at < due_at;
+    for (instant at = find_calling_start(due_at); found != nullptr && at < due_at;
          at = presence_find_edge(catalogue, found, at)) {
         struct station_presence presence = presence_find(catalogue, found, at);
-        if (presence.is_desk_time && presence.closure == NULL) {
+        if (presence.is_desk_time && presence.closure == nullptr) {
             return false;
         }
     }
-    return found != NULL;
+    return found != nullptr;
 }
 
 /* A duty at the station comes before one by phone. */
@@ -36,7 +36,7 @@ static const struct duty *find_duty_at(struct store *store, const struct station
                                        instant at, struct member *out)
 {
     struct present_duty duties[PRESENCE_DUTIES_MAX];
-    size_t n = station != NULL
+    size_t n = station != nullptr
                    ? presence_list_duties(store_catalogue_locked(store), station, at, duties)
                    : 0;
     for (int is_there = 1; is_there >= 0; is_there--) {
@@ -48,7 +48,7 @@ static const struct duty *find_duty_at(struct store *store, const struct station
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct duty *care_find_duty(struct store *store, const char *station, instant now)
@@ -74,10 +74,10 @@ static bool find_next_shift(struct store *store, const char *station, instant du
     const struct station *found = catalogue_find_station(catalogue, station);
     struct member member;
     instant at = shift->until;
-    if (plan == NULL || !plan->has_duty_calls) {
+    if (plan == nullptr || !plan->has_duty_calls) {
         return false;
     }
-    while (at < due_at && find_duty_at(store, found, at, &member) == NULL) {
+    while (at < due_at && find_duty_at(store, found, at, &member) == nullptr) {
         at = presence_find_edge(catalogue, found, at);
     }
     if (at >= due_at) {
@@ -85,7 +85,7 @@ static bool find_next_shift(struct store *store, const char *station, instant du
     }
     str_copy(shift->member, sizeof shift->member, member.id);
     while (at < due_at) {
-        bool is_staffed = find_duty_at(store, found, at, &member) != NULL;
+        bool is_staffed = find_duty_at(store, found, at, &member) != nullptr;
         if (is_staffed && !str_equal(member.id, shift->member)) {
             break;
         }
@@ -153,7 +153,7 @@ static void give_look_to_duty(struct store *store, const char *station, instant 
                               struct care_owed *owed)
 {
     const struct duty *duty = care_find_duty(store, station, now);
-    if (duty != NULL) {
+    if (duty != nullptr) {
         str_copy(owed->member, sizeof owed->member, duty->member);
         owed->as = CARE_AS_ON_DUTY;
     }
@@ -186,7 +186,7 @@ struct care_owed care_find_owed_today(struct store *store, const struct care_fil
     const struct care_due *due = care_due_by(standing, way);
     struct care_owed owed = {.as = CARE_AS_STEWARD};
     str_copy(owed.member, sizeof owed.member, file->steward);
-    if (due != NULL) {
+    if (due != nullptr) {
         owed = care_find_owed(store, file, due->kind, day_of_instant(now), now);
     }
     if (way == CARE_BY_CURTAIN && standing->is_unseen) {
@@ -199,12 +199,12 @@ const struct care_kind *care_find_call(const struct care_standing *standing, day
                                        instant now)
 {
     const struct care_due *due = care_due_by(standing, CARE_BY_CALL);
-    if (due == NULL || standing->stay.since != 0) {
-        return NULL;
+    if (due == nullptr || standing->stay.since != 0) {
+        return nullptr;
     }
     day_number first = due->day > due->since ? due->day : due->since + 1;
     first = first > day_of_instant(now) ? first : day_of_instant(now);
-    return day >= first && (day - first) % due->kind->every_days == 0 ? due->kind : NULL;
+    return day >= first && (day - first) % due->kind->every_days == 0 ? due->kind : nullptr;
 }
 
 bool care_is_on_duty(const struct catalogue *catalogue, const char *station, const char *member,
@@ -212,7 +212,7 @@ bool care_is_on_duty(const struct catalogue *catalogue, const char *station, con
 {
     struct present_duty duties[PRESENCE_DUTIES_MAX];
     const struct station *found = catalogue_find_station(catalogue, station);
-    size_t n = found != NULL ? presence_list_duties(catalogue, found, now, duties) : 0;
+    size_t n = found != nullptr ? presence_list_duties(catalogue, found, now, duties) : 0;
     while (n > 0 && !str_equal(duties[n - 1].duty->member, member)) {
         n--;
     }
@@ -281,7 +281,7 @@ enum care_task care_find_task(struct store *store, const struct member *member,
     const struct care_due *call = care_due_by(standing, CARE_BY_CALL);
     bool has_called = day_of_instant(standing->latest.at) == today &&
                       str_equal(standing->latest.member, member->id);
-    if (call == NULL || !(has_called || (call->day <= today && standing->stay.since == 0))) {
+    if (call == nullptr || !(has_called || (call->day <= today && standing->stay.since == 0))) {
         return CARE_TASK_NONE;
     }
     struct care_owed owed = care_find_owed(store, file, call->kind, today, now);

@@ -4,7 +4,7 @@
 #include "core/pages/form.h"
 #include "features/closures/pages.h"
 
-enum { DAYS_NAMED = 8 };
+constexpr int DAYS_NAMED = 8;
 
 /* Returns the duty's days within the closure and its hours, or NULL if it has none. */
 static const char *say_shifts(struct ledger_call *call, const struct closure *closure,
@@ -22,7 +22,7 @@ static const char *say_shifts(struct ledger_call *call, const struct closure *cl
             n++;
         }
     }
-    return n == 0 ? NULL
+    return n == 0 ? nullptr
                   : LP(call, "%s %s", text_join(call->arena, call->lang, days, n),
                        text_span(call->arena, instant_of_day(1, duty->starts_s),
                                  instant_of_day(1, duty->ends_s)));
@@ -38,7 +38,7 @@ static void put_sessions(struct ledger_call *call, const struct closure_draft *d
             ledger_note(call, OUTLINE_INFO,
                         say(call, MSG_CLOSURE_HELD, text_in(plan.series->name, call->lang),
                             text_moment(call->arena, call->lang, plan.starts_at, call->now)),
-                        NULL);
+                        nullptr);
         }
     }
 }
@@ -54,11 +54,12 @@ void closures_ask_exceptions(struct ledger_call *call, struct closure_draft *dra
     put_sessions(call, draft);
     for (size_t i = 0; i < catalogue->duties_len; i++) {
         const struct duty *duty = &catalogue->duties[i];
-        bool stays = draft->replaced != NULL && closure_ids_have(duty->during, draft->replaced->id);
+        bool stays =
+            draft->replaced != nullptr && closure_ids_have(duty->during, draft->replaced->id);
         bool is_asked =
             (stays || duty->dates_len > 0) && duty->attends != DUTY_BY_PHONE && !duty->is_vacant;
-        const char *line = is_asked ? say_shifts(call, &draft->closure, duty) : NULL;
-        if (line != NULL) {
+        const char *line = is_asked ? say_shifts(call, &draft->closure, duty) : nullptr;
+        if (line != nullptr) {
             options[n++] =
                 (struct ledger_option){duty->id, text_in(duty->name, call->lang), line, false};
             stored = stays ? LP(call, "%s,%s", stored, duty->id) : stored;

@@ -20,23 +20,23 @@ static json_t *make_clock(instant at)
 {
     int32_t second = second_of_instant(at);
     return second != 0 ? json_sprintf("%02d:%02d", second / HOUR_S, second % HOUR_S / MINUTE_S)
-                       : NULL;
+                       : nullptr;
 }
 
 static json_t *make_text(const char *typed)
 {
-    return typed[0] != '\0' ? json_make_text(typed, "") : NULL;
+    return typed[0] != '\0' ? json_make_text(typed, "") : nullptr;
 }
 
 static json_t *make_closure(const struct closure *closure)
 {
-    json_t *except = closure->except_len > 0 ? json_array() : NULL;
+    json_t *except = closure->except_len > 0 ? json_array() : nullptr;
     for (size_t i = 0; i < closure->except_len; i++) {
         json_array_append_new(except, json_string(closure->except[i]));
     }
     return json_pack("{so so* so* so* so*}", "first", json_make_day(day_of_instant(closure->from)),
                      "starts", make_clock(closure->from), "ends", make_clock(closure->until),
-                     "shut", closure->is_shut ? json_true() : NULL,
+                     "shut", closure->is_shut ? json_true() : nullptr,
                      closure->is_shut ? "keeps" : "calls_off", except);
 }
 
@@ -50,16 +50,16 @@ static void set_notice(struct page_edit *edit, const char *id, json_t *notice)
  * notices of past closures go as well, because their timelines keep the past. */
 static void remove_outdated(struct page_edit *edit, const struct closure *closure)
 {
-    enum { PAST_MAX = 4 };
+    constexpr int PAST_MAX = 4;
     const struct ledger_call *call = edit->call;
     int past = 0;
     for (size_t i = 0; i < call->catalogue->notices_len; i++) {
         const struct notice *one = &call->catalogue->notices[i];
-        if (one->closure != NULL && str_equal(one->station, call->station) &&
+        if (one->closure != nullptr && str_equal(one->station, call->station) &&
             (one->closure->until <= call->now
                  ? past++ < PAST_MAX
                  : closures_is_same_time(one->closure, closure, call->now))) {
-            set_notice(edit, one->id, NULL);
+            set_notice(edit, one->id, nullptr);
         }
     }
 }
@@ -73,17 +73,17 @@ const struct notice *closures_find(const struct ledger_call *call, const char *i
 {
     for (size_t i = 0; i < call->catalogue->notices_len; i++) {
         const struct notice *notice = &call->catalogue->notices[i];
-        if (str_equal(notice->id, id) && notice->closure != NULL &&
+        if (str_equal(notice->id, id) && notice->closure != nullptr &&
             notice->closure->until > call->now && str_equal(notice->station, call->station)) {
             return notice;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool closures_keeps_session(const struct closure_draft *draft, const struct session_change *change)
 {
-    return draft->replaced != NULL && closure_ids_have(change->during, draft->replaced->id) &&
+    return draft->replaced != nullptr && closure_ids_have(change->during, draft->replaced->id) &&
            change->starts_at < draft->closure.until && draft->closure.from < change->ends_at;
 }
 
@@ -99,7 +99,7 @@ static void add_during(struct page_edit *edit, struct thing thing, struct closur
     json_object_set_new(object, "during", during);
     json_object_set_new(object, "id", json_string(id));
     json_object_del(object, "order");
-    (void)copy_set(edit->after, &thing, NULL);
+    (void)copy_set(edit->after, &thing, nullptr);
     (void)copy_set(edit->after, &(struct thing){thing.kind, id, "", ""}, object);
 }
 
@@ -130,8 +130,8 @@ struct ledger_deed *closures_publish(struct ledger_call *call, const struct clos
         "notice", call->station,
         LP(call, "closure %" PRId64 " %" PRId64, call->catalogue->revision, closure->until), id);
     remove_outdated(&edit, closure);
-    if (draft->replaced != NULL) {
-        set_notice(&edit, draft->replaced->id, NULL);
+    if (draft->replaced != nullptr) {
+        set_notice(&edit, draft->replaced->id, nullptr);
     }
     add_exceptions(&edit, draft, id);
     set_notice(&edit, id,
@@ -140,7 +140,7 @@ struct ledger_deed *closures_publish(struct ledger_call *call, const struct clos
                          json_make_text(closures_say(closure, LANG_ZH, call->arena),
                                         closures_say(closure, LANG_EN, call->arena)),
                          "body", make_text(draft->sentence), "phone",
-                         draft->phone[0] != '\0' ? draft->phone : NULL, "open",
+                         draft->phone[0] != '\0' ? draft->phone : nullptr, "open",
                          make_text(draft->open), "from",
                          json_make_day(day_of_instant(closure->from) - CLOSURE_NOTICE_DAYS),
                          "until", json_make_day(day_of_instant(closure->until - 1)), "closure",
@@ -152,6 +152,6 @@ struct ledger_deed *closures_publish(struct ledger_call *call, const struct clos
 struct ledger_deed *closures_end(struct ledger_call *call, const struct notice *notice)
 {
     struct page_edit edit = page_edit_begin(call);
-    set_notice(&edit, notice->id, NULL);
+    set_notice(&edit, notice->id, nullptr);
     return page_edit_publish(call, page_edit_end(&edit), "closures", say(call, MSG_CLOSURE_ENDED));
 }

@@ -19,7 +19,7 @@ static const char *make_path(struct ledger_call *call, instant from, instant unt
 {
     const char *path =
         LP(call, "closures/%s/%" PRId64 "/%" PRId64, is_shut ? "shut" : "away", from, until);
-    return changed != NULL ? LP(call, "%s/%s", path, changed->id) : path;
+    return changed != nullptr ? LP(call, "%s/%s", path, changed->id) : path;
 }
 
 static enum msg name_ending(const struct ledger_call *call, const struct notice *notice)
@@ -37,7 +37,7 @@ static bool may_publish(const struct ledger_call *call)
 static const char *link_whole_day(struct ledger_call *call, day_number day)
 {
     instant from = instant_of_day(day, 0);
-    return make_path(call, from > call->now ? from : 0, instant_of_day(day + 1, 0), false, NULL);
+    return make_path(call, from > call->now ? from : 0, instant_of_day(day + 1, 0), false, nullptr);
 }
 
 const char *closures_link_day(struct ledger_call *call, day_number day)
@@ -46,7 +46,8 @@ const char *closures_link_day(struct ledger_call *call, day_number day)
     const struct notice *notice =
         station_find_closure(catalogue_find_station(call->catalogue, call->station),
                              from > call->now ? from : call->now, instant_of_day(day + 1, 0));
-    return notice != NULL ? LP(call, "closures/other/%s", notice->id) : link_whole_day(call, day);
+    return notice != nullptr ? LP(call, "closures/other/%s", notice->id)
+                             : link_whole_day(call, day);
 }
 
 void closures_put_coming(struct ledger_call *call)
@@ -54,7 +55,7 @@ void closures_put_coming(struct ledger_call *call)
     int n = 0;
     const struct notice **all = station_list_closures(
         catalogue_find_station(call->catalogue, call->station), call->now, INT64_MAX, call->arena);
-    for (; *all != NULL; all++) {
+    for (; *all != nullptr; all++) {
         const struct notice *notice = *all;
         if (n++ == 0) {
             ledger_heading(call, say(call, MSG_CLOSURE_COMING));
@@ -81,7 +82,7 @@ void closures_put_coming(struct ledger_call *call)
 
 static void show_days(struct ledger_call *call)
 {
-    enum { DAYS_OFFERED = 8 };
+    constexpr int DAYS_OFFERED = 8;
     day_number today = day_of_instant(call->now);
     closures_put_coming(call);
     ledger_heading(call, say(call, MSG_CLOSURE_WHEN));
@@ -96,7 +97,7 @@ static void show_days(struct ledger_call *call)
                                          .id = LP(call, "day.%d", i),
                                          .label = i > 0 ? text_day(call->arena, call->lang, from)
                                                         : say(call, MSG_CLOSURE_REST_OF_TODAY),
-                                         .tag = i == 1 ? say(call, MSG_DAY_TOMORROW) : NULL,
+                                         .tag = i == 1 ? say(call, MSG_DAY_TOMORROW) : nullptr,
                                          .go = link_whole_day(call, today + i)});
     }
 }
@@ -111,7 +112,7 @@ static const char *ask(struct ledger_call *call, struct ledger_field field, inst
     } else if (was != 0 && second_of_instant(was) != 0) {
         field.stored = moment_write_time(second_of_instant(was), call->arena);
     }
-    field.is_optional = field.hint != NULL;
+    field.is_optional = field.hint != nullptr;
     field.width = 2;
     return ledger_field(call, field);
 }
@@ -154,13 +155,13 @@ static const char *choose_faulty_field(const char *last, const char *ends)
 /* `changed` is NULL for a new closure. */
 static void show_other(struct ledger_call *call, const struct notice *changed)
 {
-    const struct closure was = changed != NULL ? *changed->closure : (struct closure){0};
+    const struct closure was = changed != nullptr ? *changed->closure : (struct closure){};
     ledger_form(call, MSG_CLOSURE_TITLE,
-                changed != NULL ? LP(call, "closures/other/%s", changed->id) : NULL);
+                changed != nullptr ? LP(call, "closures/other/%s", changed->id) : nullptr);
     ledger_title(call,
-                 changed != NULL ? closures_say(&was, call->lang, call->arena)
-                                 : say(call, MSG_CLOSURE_OTHER),
-                 NULL);
+                 changed != nullptr ? closures_say(&was, call->lang, call->arena)
+                                    : say(call, MSG_CLOSURE_OTHER),
+                 nullptr);
     const char *first = ask(call,
                             (struct ledger_field){LEDGER_FIELD_DATE, "first",
                                                   .label = say(call, MSG_KEY_CLOSURE_FIRST)},
@@ -174,17 +175,18 @@ static void show_other(struct ledger_call *call, const struct notice *changed)
         ask(call,
             (struct ledger_field){LEDGER_FIELD_DATE, "last", say(call, MSG_KEY_NOTICE_UNTIL),
                                   .hint = say(call, MSG_CLOSURE_LAST_HINT)},
-            changed != NULL ? was.until - 1 : 0);
+            changed != nullptr ? was.until - 1 : 0);
     const char *ends =
         ask(call,
             (struct ledger_field){LEDGER_FIELD_TIME, "ends", say(call, MSG_KEY_CLOSURE_ENDS),
                                   .hint = say(call, MSG_KEY_HINT_CLOSURE_ENDS)},
             was.until);
-    bool is_shut = changed != NULL ? was.is_shut : ask_is_shut(call);
+    bool is_shut = changed != nullptr ? was.is_shut : ask_is_shut(call);
     instant from = read_moment(first, starts, 0),
             until = read_moment(last[0] != '\0' ? last : first, ends, DAY_S);
-    const char *problem = ledger_form_is_good(call) ? closures_check_time(call, from, until) : NULL;
-    if (problem != NULL) {
+    const char *problem =
+        ledger_form_is_good(call) ? closures_check_time(call, from, until) : nullptr;
+    if (problem != nullptr) {
         ledger_field_error(call, choose_faulty_field(last, ends), problem);
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
@@ -200,8 +202,8 @@ static void show_other(struct ledger_call *call, const struct notice *changed)
 static bool show_end(struct ledger_call *call)
 {
     const struct notice *notice = closures_find(call, call->args[1]);
-    if (notice != NULL) {
-        ledger_title(call, closures_say(notice->closure, call->lang, call->arena), NULL);
+    if (notice != nullptr) {
+        ledger_title(call, closures_say(notice->closure, call->lang, call->arena), nullptr);
         ledger_note(call, OUTLINE_INFO, say(call, MSG_CLOSURE_END_NOTE),
                     say(call, MSG_CLOSURE_END_LINE));
         ledger_add(call, (struct outline_part){
@@ -210,7 +212,7 @@ static bool show_end(struct ledger_call *call)
                              .label = closures_name_button(call, name_ending(call, notice)),
                              .deed = closures_end(call, notice)});
     }
-    return notice != NULL;
+    return notice != nullptr;
 }
 
 /* ---- the ledger ---- */
@@ -227,14 +229,14 @@ static bool show(struct ledger_call *call)
     } else {
         call->page.up = call->is_browser ? "rota" : "";
     }
-    if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CLOSURE_OFFLINE), NULL);
+    if (call->keys == nullptr) {
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CLOSURE_OFFLINE), nullptr);
     } else if (page[0] == '\0') {
         show_days(call);
     } else if (str_equal(page, "other")) {
         const struct notice *changed = closures_find(call, call->args[1]);
         show_other(call, changed);
-        return changed != NULL || call->args[1][0] == '\0';
+        return changed != nullptr || call->args[1][0] == '\0';
     } else {
         return str_equal(page, "end") ? show_end(call) : closures_show_review(call);
     }
@@ -253,5 +255,5 @@ static void offer(struct ledger_call *call)
     }
 }
 
-static const struct ledger pages = {"closures", offer, NULL, show};
+static const struct ledger pages = {"closures", offer, nullptr, show};
 const struct mechanism mechanism_closures = {.ledger = &pages};

@@ -19,7 +19,7 @@
 #include "features/escalation/reach.h"
 #include "features/lending/loan_list.h"
 
-enum { SENTENCE_MOST = 60, OPEN_MOST = 24, ROWS_MAX = 40, DATES_MAX = 6 };
+constexpr int SENTENCE_MOST = 60, OPEN_MOST = 24, ROWS_MAX = 40, DATES_MAX = 6;
 
 const char *closures_check_time(const struct ledger_call *call, instant from, instant until)
 {
@@ -32,7 +32,7 @@ const char *closures_check_time(const struct ledger_call *call, instant from, in
     if (day_of_instant(until) > day_of_instant(call->now) + CLOSURE_DAYS_MAX) {
         return say(call, MSG_CLOSURE_TOO_FAR);
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *closures_name_button(const struct ledger_call *call, enum msg label)
@@ -54,10 +54,11 @@ static const char *say_moment(struct ledger_call *call, instant at)
 static bool is_concerned(const struct ledger_call *call, const struct closure *closure,
                          const struct coming_session *session)
 {
-    const struct notice *notice =
-        session->is_withdrawn ? catalogue_find_session_notice(call->catalogue, session->id) : NULL;
+    const struct notice *notice = session->is_withdrawn
+                                      ? catalogue_find_session_notice(call->catalogue, session->id)
+                                      : nullptr;
     return session->starts_at < closure->until &&
-           (!session->is_withdrawn || (notice != NULL && notice->closure != NULL));
+           (!session->is_withdrawn || (notice != nullptr && notice->closure != nullptr));
 }
 
 static bool has_slots(const struct ledger_call *call, const struct closure *closure,
@@ -91,7 +92,7 @@ static const char *say_sessions(struct ledger_call *call, const struct closure *
         }
     }
     if (sessions == 0 && !(series->is_room && has_slots(call, closure, series))) {
-        return NULL;
+        return nullptr;
     }
     if (sessions > DATES_MAX) {
         parts[len++] = say(call, MSG_CLOSURE_SESSIONS, sessions);
@@ -109,8 +110,8 @@ static void ask_programmes(struct ledger_call *call, struct closure *closure,
                            const struct closure *replaced)
 {
     const struct catalogue *catalogue = call->catalogue;
-    struct coming_session *sessions = NULL;
-    struct session_range range = {closure->from, day_of_instant(closure->until - 1) + 1, NULL};
+    struct coming_session *sessions = nullptr;
+    struct session_range range = {closure->from, day_of_instant(closure->until - 1) + 1, nullptr};
     size_t len = session_off_between(call->store, call->station, range, call->arena, &sessions);
     size_t n = 0, most = catalogue->series_len + catalogue->rooms_len;
     struct ledger_option *options = arena_array(call->arena, most, sizeof *options);
@@ -119,20 +120,21 @@ static void ask_programmes(struct ledger_call *call, struct closure *closure,
         const struct series *series = timetable_programme_at(catalogue, i);
         const char *line = str_equal(series->station, call->station)
                                ? say_sessions(call, closure, series, sessions, len)
-                               : NULL;
-        if (line != NULL) {
+                               : nullptr;
+        if (line != nullptr) {
             options[n++] =
                 (struct ledger_option){series->id, text_in(series->name, call->lang), line, false};
-            if (closure_calls_off(
-                    replaced != NULL && replaced->is_shut == closure->is_shut ? replaced : closure,
-                    series->id)) {
+            if (closure_calls_off(replaced != nullptr && replaced->is_shut == closure->is_shut
+                                      ? replaced
+                                      : closure,
+                                  series->id)) {
                 stored = LP(call, "%s%s%s", stored, stored[0] != '\0' ? "," : "", series->id);
             }
         }
     }
     if (n == 0) {
         if (closure->is_shut) {
-            ledger_note(call, OUTLINE_INFO, say(call, MSG_CLOSURE_NOTHING_BOOKABLE), NULL);
+            ledger_note(call, OUTLINE_INFO, say(call, MSG_CLOSURE_NOTHING_BOOKABLE), nullptr);
         }
         return;
     }
@@ -178,7 +180,7 @@ static void end_list(struct ledger_call *call, int64_t n, enum msg advice)
 {
     if (n > 0) {
         ledger_note(call, OUTLINE_CAUTION, say(call, advice),
-                    n > ROWS_MAX ? say(call, MSG_CLOSURE_MORE, n - ROWS_MAX) : NULL);
+                    n > ROWS_MAX ? say(call, MSG_CLOSURE_MORE, n - ROWS_MAX) : nullptr);
     }
 }
 
@@ -195,7 +197,7 @@ static const char *say_chosen(struct ledger_call *call, const struct closure *cl
          day++) {
         char date[DATE_TEXT_SIZE];
         date_write(day, date);
-        if (strstr(answers, date) == NULL) {
+        if (strstr(answers, date) == nullptr) {
             continue;
         }
         const char *name = text_day(call->arena, call->lang, instant_of_day(day, 0));
@@ -205,16 +207,16 @@ static const char *say_chosen(struct ledger_call *call, const struct closure *cl
             if (!overlaps(closure, hours.from, hours.until)) {
                 continue;
             }
-            if (strstr(answers, LP(call, "\"%s\"", date)) != NULL) {
+            if (strstr(answers, LP(call, "\"%s\"", date)) != nullptr) {
                 return name;
             }
-            if (strstr(answers, LP(call, "\"%s.%s\"", date, is_morning ? "am" : "pm")) != NULL) {
+            if (strstr(answers, LP(call, "\"%s.%s\"", date, is_morning ? "am" : "pm")) != nullptr) {
                 return say(call, MSG_DAY_HALF, name,
                            say(call, is_morning ? MSG_DAY_MORNING : MSG_DAY_AFTERNOON));
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 enum { AT_TICKET, AT_KIND, AT_DUE, AT_AGREED, AT_AGREED_UNTIL, AT_PARTY, AT_IS_LEAD, AT_ANSWERS };
@@ -227,20 +229,20 @@ static const char *say_visit(struct ledger_call *call, const struct closure *clo
     if (agreed_at != 0) {
         return overlaps(closure, agreed_at, query_int(row, AT_AGREED_UNTIL))
                    ? say(call, MSG_CLOSURE_VISIT, say_moment(call, agreed_at))
-                   : NULL;
+                   : nullptr;
     }
     if (party_at != 0) {
         return query_int(row, AT_IS_LEAD) != 0 && overlaps(closure, party_at, party_at + 1)
                    ? say(call, MSG_CLOSURE_PARTY_VISIT, say_moment(call, party_at))
-                   : NULL;
+                   : nullptr;
     }
     /* The days that were chosen in a discreet form are only for its readers. */
     const struct request_kind *kind =
         catalogue_find_request(call->catalogue, query_text(row, AT_KIND));
-    const char *chosen = kind != NULL && !request_is_discreet(call->catalogue, kind)
+    const char *chosen = kind != nullptr && !request_is_discreet(call->catalogue, kind)
                              ? say_chosen(call, closure, query_text(row, AT_ANSWERS))
-                             : NULL;
-    return chosen != NULL ? say(call, MSG_CLOSURE_CHOSEN, chosen) : NULL;
+                             : nullptr;
+    return chosen != nullptr ? say(call, MSG_CLOSURE_CHOSEN, chosen) : nullptr;
 }
 
 static const char *say_due(struct ledger_call *call, const struct closure *closure,
@@ -249,7 +251,7 @@ static const char *say_due(struct ledger_call *call, const struct closure *closu
     instant due_at = query_int(row, AT_DUE);
     return query_int(row, AT_IS_LEAD) != 0 && closure->from < due_at && due_at <= closure->until
                ? say(call, MSG_CLOSURE_DUE, say_moment(call, due_at))
-               : NULL;
+               : nullptr;
 }
 
 /* A merged duplicate has its own visit, but its lead's due time. */
@@ -266,8 +268,8 @@ static void put_requests(struct ledger_call *call, const struct closure *closure
                  "s", call->station);
     while (query_next(row)) {
         const char *visit = say_visit(call, closure, row);
-        const char *line = visit != NULL ? visit : say_due(call, closure, row);
-        if (line == NULL) {
+        const char *line = visit != nullptr ? visit : say_due(call, closure, row);
+        if (line == nullptr) {
             continue;
         }
         const char *ticket = arena_strdup(call->arena, query_text(row, AT_TICKET));
@@ -277,7 +279,7 @@ static void put_requests(struct ledger_call *call, const struct closure *closure
                                                       text_groups(call->arena, ticket, '-')),
                                           .line = line,
                                           .go = LP(call, LEDGER_TO_MATTER "%s", ticket)};
-        if (visit != NULL) {
+        if (visit != nullptr) {
             put_row(call, MSG_CLOSURE_VISITS, visits_n++, part);
         } else if (due_n++ < ROWS_MAX) {
             due[due_n - 1] = part;
@@ -321,18 +323,18 @@ static void put_warnings(struct ledger_call *call, const struct station *station
     if (!reaches) {
         enum msg lack =
             ways.can_call || ways.can_text ? MSG_CLOSURE_NO_NUMBER : MSG_CLOSURE_NO_CHANNEL;
-        ledger_note(call, OUTLINE_CAUTION, say(call, lack), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, lack), nullptr);
         return;
     }
     if (!ways.can_call) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CLOSURE_NO_CALLS), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CLOSURE_NO_CALLS), nullptr);
         return;
     }
     ledger_note(call, OUTLINE_INFO,
                 station->night_phone[0] != '\0'
                     ? say(call, MSG_CLOSURE_ALARMS_NIGHT, station->night_phone)
                     : say(call, MSG_CLOSURE_ALARMS),
-                NULL);
+                nullptr);
 }
 
 /* The closure that this one replaces may last longer, and must not count. */
@@ -341,15 +343,16 @@ static struct station leave_out(const struct station *station, const struct noti
 {
     struct station copy = *station;
     const struct station_period **end = &copy.periods;
-    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
-        if (replaced == NULL || one->notice == NULL || !str_equal(one->notice->id, replaced->id)) {
+    for (const struct station_period *one = station->periods; one != nullptr; one = one->next) {
+        if (replaced == nullptr || one->notice == nullptr ||
+            !str_equal(one->notice->id, replaced->id)) {
             struct station_period *kept = arena_alloc(arena, sizeof *kept);
             *kept = *one;
             *end = kept;
             end = &kept->next;
         }
     }
-    *end = NULL;
+    *end = nullptr;
     return copy;
 }
 
@@ -359,7 +362,7 @@ static void put_return(struct ledger_call *call, struct station station,
 {
     const struct calendar *calendar = &call->catalogue->calendar;
     instant at = presence_find_return(call->catalogue, &station, closure);
-    struct closure holidays = {0};
+    struct closure holidays = {};
     if (at == 0) {
         return;
     }
@@ -374,7 +377,7 @@ static void put_return(struct ledger_call *call, struct station station,
                 presence_say_return(call->catalogue, &station, closure, call->lang, call->arena),
                 has_holidays ? say(call, MSG_CLOSURE_HOLIDAY,
                                    closure_say_time(&holidays, call->lang, call->arena))
-                             : NULL);
+                             : nullptr);
 }
 
 /* Names the other closures of that time. Returns the one that this one replaces, or NULL. */
@@ -382,24 +385,24 @@ static const struct notice *put_others(struct ledger_call *call, const struct st
                                        const struct closure *closure)
 {
     const struct notice *changed = closures_find(call, call->args[3]), *replaced = changed;
-    if (changed != NULL) {
+    if (changed != nullptr) {
         ledger_note(call, OUTLINE_INFO,
-                    say(call, MSG_CLOSURE_REPLACES, text_in(changed->title, call->lang)), NULL);
+                    say(call, MSG_CLOSURE_REPLACES, text_in(changed->title, call->lang)), nullptr);
     }
     const struct notice **all =
         station_list_closures(station, closure->from > call->now ? closure->from : call->now,
                               closure->until, call->arena);
-    for (size_t i = 0; all[i] != NULL; i++) {
+    for (size_t i = 0; all[i] != nullptr; i++) {
         if (str_equal(all[i]->id, call->args[3])) {
             continue;
         }
         bool replaces = closures_is_same_time(all[i]->closure, closure, call->now);
-        replaced = replaces && changed == NULL ? all[i] : replaced;
+        replaced = replaces && changed == nullptr ? all[i] : replaced;
         if (replaces || i < DATES_MAX) {
             ledger_note(call, OUTLINE_CAUTION,
                         say(call, replaces ? MSG_CLOSURE_REPLACES : MSG_CLOSURE_OVERLAPS,
                             text_in(all[i]->title, call->lang)),
-                        NULL);
+                        nullptr);
         }
     }
     return replaced;
@@ -416,7 +419,7 @@ static const char *ask_optional(struct ledger_call *call, struct ledger_field fi
 static void ask_words(struct ledger_call *call, const struct station *station,
                       struct closure_draft *draft)
 {
-    const struct notice was = draft->replaced != NULL ? *draft->replaced : (struct notice){0};
+    const struct notice was = draft->replaced != nullptr ? *draft->replaced : (struct notice){};
     const char *night = station->night_phone;
     char typed[PHONE_SIZE] = "", known[PHONE_SIZE];
     draft->phone = ask_optional(
@@ -467,8 +470,8 @@ bool closures_show_review(struct ledger_call *call)
     if ((!closure.is_shut && !str_equal(call->args[0], "away")) ||
         !str_to_int(call->args[1], 0, INT64_MAX, &closure.from) ||
         !str_to_int(call->args[2], 0, INT64_MAX, &closure.until) ||
-        (call->args[3][0] != '\0' && closures_find(call, call->args[3]) == NULL) ||
-        closures_check_time(call, closure.from, closure.until) != NULL) {
+        (call->args[3][0] != '\0' && closures_find(call, call->args[3]) == nullptr) ||
+        closures_check_time(call, closure.from, closure.until) != nullptr) {
         return false;
     }
     closure.from = closure.from > call->now ? closure.from : call->now - call->now % MINUTE_S;
@@ -476,7 +479,7 @@ bool closures_show_review(struct ledger_call *call)
     ledger_form(call, MSG_CLOSURE_TITLE,
                 call->args[3][0] != '\0' ? LP(call, "closures/other/%s", call->args[3])
                                          : make_path(call, call->args[0]));
-    ledger_title(call, closures_say(&closure, call->lang, call->arena), NULL);
+    ledger_title(call, closures_say(&closure, call->lang, call->arena), nullptr);
     put_tab(call, "away", MSG_CLOSURE_AWAY);
     put_tab(call, "shut", MSG_KEY_CLOSURE_SHUT);
     const struct notice *replaced = put_others(call, station, &closure);
@@ -485,11 +488,11 @@ bool closures_show_review(struct ledger_call *call)
     put_requests(call, &closure);
     put_loans(call, &closure);
     ledger_heading(call, say(call, MSG_CLOSURE_VISITORS));
-    ask_programmes(call, &closure, replaced != NULL ? replaced->closure : NULL);
+    ask_programmes(call, &closure, replaced != nullptr ? replaced->closure : nullptr);
     struct closure_draft draft = {.closure = closure, .replaced = replaced};
     closures_ask_exceptions(call, &draft);
     ask_words(call, station, &draft);
     ledger_submit(call, "closure.publish", closures_name_button(call, MSG_CLOSURE_PUBLISH),
-                  ledger_form_is_good(call) ? closures_publish(call, &draft) : NULL);
+                  ledger_form_is_good(call) ? closures_publish(call, &draft) : nullptr);
     return true;
 }

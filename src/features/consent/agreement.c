@@ -29,7 +29,7 @@ static void read_filing(struct store *store, const char *ticket, const char *rea
     if (!query_next(row)) {
         return;
     }
-    json_auto_t *body = json_loads(query_text(row, 0), 0, NULL);
+    json_auto_t *body = json_loads(query_text(row, 0), 0, nullptr);
     out->at = query_int(row, 1);
     out->has_no_data = query_int(row, 2) == 0;
     query_end(row);
@@ -38,7 +38,7 @@ static void read_filing(struct store *store, const char *ticket, const char *rea
     if (out->is_own || json_integer_value(said) == 1) {
         out->answer = CONSENT_AGREED;
     } else {
-        out->answer = said != NULL ? CONSENT_DECLINED : CONSENT_NOT_ASKED;
+        out->answer = said != nullptr ? CONSENT_DECLINED : CONSENT_NOT_ASKED;
     }
 }
 
@@ -119,7 +119,7 @@ static bool has_right(struct application *a)
 {
     struct member member;
     struct right_matter request;
-    if (a->context->member == NULL) {
+    if (a->context->member == nullptr) {
         return true; /* the hub's operator */
     }
     return right_signer(a, &member) && member_matter(a->store, &member, a->body.ticket, &request) &&
@@ -137,9 +137,9 @@ static enum reason find_objection(struct application *a)
     if (a->body.number != 0 && a->body.number != 1) {
         return REASON_BAD_BODY;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct outside_readers readers = agreement_list_readers(a->store, a->body.ticket, &arena);
-    bool is_reader = outside_readers_find(&readers, row_text(a->body.json, "reader")) != NULL;
+    bool is_reader = outside_readers_find(&readers, row_text(a->body.json, "reader")) != nullptr;
     return is_reader ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
 }
 

@@ -9,7 +9,7 @@ struct outside_readers consent_list_readers(const struct catalogue *catalogue,
                                             const struct outsiders *outsiders,
                                             const struct request_kind *kind)
 {
-    if (kind == NULL || request_is_discreet(catalogue, kind)) {
+    if (kind == nullptr || request_is_discreet(catalogue, kind)) {
         return (struct outside_readers){.n = 0};
     }
     struct outside_readers readers = outsiders->systems;
@@ -50,7 +50,7 @@ static bool is_for_riders(const struct catalogue *catalogue, const struct reques
 {
     const struct menu *home = catalogue_find_menu(catalogue, kind->station, VISITOR_RESIDENT);
     return kind->visitors == 1U << VISITOR_RIDER ||
-           (home != NULL && home->visitor == VISITOR_RIDER);
+           (home != nullptr && home->visitor == VISITOR_RIDER);
 }
 
 static enum consent_subject find_request_subject(const struct catalogue *catalogue,

@@ -23,12 +23,12 @@ const struct outside_reader *outside_readers_find(const struct outside_readers *
             return &readers->all[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 void outside_readers_add(struct outside_readers *readers, struct outside_reader reader)
 {
-    if (readers->n < OUTSIDE_READERS_MAX && outside_readers_find(readers, reader.id) == NULL) {
+    if (readers->n < OUTSIDE_READERS_MAX && outside_readers_find(readers, reader.id) == nullptr) {
         readers->all[readers->n++] = reader;
     }
 }
@@ -37,8 +37,8 @@ void outside_readers_add(struct outside_readers *readers, struct outside_reader 
 
 static json_t *list_systems(struct store *store)
 {
-    SCOPED_ARENA arena = {0};
-    struct api_key *keys = NULL;
+    SCOPED_ARENA arena = {};
+    struct api_key *keys = nullptr;
     json_t *list = json_array();
     size_t n = api_key_list(store, &arena, &keys);
     for (size_t i = 0; i < n; i++) {
@@ -64,7 +64,7 @@ static json_t *list_providers(struct store *store)
         const json_t *last = json_array_get(list, json_array_size(list) - 1);
         bool is_listed = str_equal(row_text(last, "kind"), query_text(row, 0)) &&
                          str_equal(row_text(last, "stations"), query_text(row, 1));
-        if (!is_listed && template != NULL && !template_is_for_staff(template)) {
+        if (!is_listed && template != nullptr && !template_is_for_staff(template)) {
             json_array_append_new(list, json_pack("{ss ss}", "kind", query_text(row, 0), "stations",
                                                   query_text(row, 1)));
         }
@@ -86,7 +86,7 @@ static json_t *read_setting(struct store *store)
 {
     struct query *row =
         db_query(store->db, "SELECT value FROM setting WHERE key = ?1", "s", SETTING);
-    json_t *all = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    json_t *all = query_next(row) ? json_loads(query_text(row, 0), 0, nullptr) : nullptr;
     query_end(row);
     return all;
 }
@@ -97,7 +97,7 @@ enum status outsiders_tell(struct store *store)
     json_t *all = list_all(store), *told = read_setting(store);
     bool has_some = json_array_size(json_object_get(all, "readers")) > 0 ||
                     json_array_size(json_object_get(all, "providers")) > 0;
-    if (told != NULL ? !json_equal(all, told) : has_some) {
+    if (told != nullptr ? !json_equal(all, told) : has_some) {
         SCOPED_FREE char *text = json_dumps(all, JSON_COMPACT);
         status = store_setting_set(store, SETTING, text);
     }
@@ -112,14 +112,14 @@ static bool serves(const json_t *one, const char *station, struct arena *arena)
 {
     const char *stations = row_text(one, "stations");
     return stations[0] == '\0' || strstr(arena_printf(arena, " %s ", stations),
-                                         arena_printf(arena, " %s ", station)) != NULL;
+                                         arena_printf(arena, " %s ", station)) != nullptr;
 }
 
 struct outsiders outsiders_read(struct store *store, const char *station, struct arena *arena)
 {
     struct outsiders out = {.providers = 0};
     (void)str_copy(out.station, sizeof out.station, station);
-    json_t *all = is_hub(store) ? list_all(store) : read_setting(store), *one = NULL;
+    json_t *all = is_hub(store) ? list_all(store) : read_setting(store), *one = nullptr;
     size_t i = 0;
     json_array_foreach(json_object_get(all, "readers"), i, one)
     {

@@ -26,10 +26,10 @@ static enum amendment_right find_authors_right(struct store *store, const struct
     if (!query_next(row)) {
         return AMEND_NOTHING;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct request_kind *form = retired_find_request(store, query_text(row, 0), &arena);
     enum amendment_right right = AMEND_NOTHING;
-    if (form != NULL && form->visitors == 0) {
+    if (form != nullptr && form->visitors == 0) {
         right = AMEND_ALL_ANSWERS;
     } else if (query_int(row, 1) != 0) {
         right = AMEND_OPEN_ANSWERS;
@@ -65,7 +65,7 @@ void amendment_merge(json_t *part, const json_t *changes, const json_t *drops)
     bool is_empty = json_object_size(json_object_get(part, "fields")) == 0;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         json_t *values = json_object_get(changes, names[i]);
-        if (is_empty && values != NULL && json_object_get(part, names[i]) == NULL) {
+        if (is_empty && values != nullptr && json_object_get(part, names[i]) == nullptr) {
             json_object_set_new(part, names[i], json_object());
         }
         json_t *answers = json_object_get(part, names[i]);
@@ -85,10 +85,10 @@ static void merge_corrections(struct store *store, const char *ticket, json_t *f
                                  " WHERE n.ticket = ?1 AND o.kind = 'contact' ORDER BY n.at, n.op",
                                  "s", ticket);
     while (query_next(row)) {
-        json_auto_t *changes = json_loads(query_text(row, 0), 0, NULL);
+        json_auto_t *changes = json_loads(query_text(row, 0), 0, nullptr);
         amendment_merge(filing, changes, json_object_get(changes, "drops"));
         for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-            if (json_object_get(changes, names[i]) != NULL) {
+            if (json_object_get(changes, names[i]) != nullptr) {
                 json_object_set(filing, names[i], json_object_get(changes, names[i]));
             }
         }
@@ -100,7 +100,7 @@ static void store_filing(struct application *a, int64_t record, const json_t *fi
     struct db *db = a->store->db;
     SCOPED_FREE char *text = json_dumps(filing, JSON_COMPACT);
     db_run(db, "UPDATE request SET corrected_body = ?2 WHERE op = ?1", "is", record, text);
-    if (json_object_get(a->body.json, "grid") != NULL) {
+    if (json_object_get(a->body.json, "grid") != nullptr) {
         db_run(db, "UPDATE request SET grid = ?2 WHERE op = ?1", "is", record,
                row_text(filing, "grid"));
     }
@@ -109,7 +109,7 @@ static void store_filing(struct application *a, int64_t record, const json_t *fi
                a->body.ticket, row_text(filing, "spot"), row_text(filing, "what"));
         sighting_mark_boards(a->store, a->body.ticket);
     }
-    if (json_object_get(filing, "listed") != NULL && concern_mark_board(a->store, record)) {
+    if (json_object_get(filing, "listed") != nullptr && concern_mark_board(a->store, record)) {
         db_run(db, "UPDATE concern SET what = ?2 WHERE op = ?1", "is", record,
                row_text(filing, "listed"));
     }
@@ -127,7 +127,7 @@ void amendment_apply(struct application *a)
         return;
     }
     int64_t record = query_int(row, 0);
-    json_t *filing = json_loads(query_text(row, 1), 0, NULL);
+    json_t *filing = json_loads(query_text(row, 1), 0, nullptr);
     a->stays_open = query_int(row, 2) != 0;
     bool was_picked = !query_is_null(row, 3); /* A change of kind can do that too. */
     query_end(row);
@@ -136,7 +136,7 @@ void amendment_apply(struct application *a)
            " ON CONFLICT DO NOTHING",
            "siii", ticket, a->n, a->turn, a->judged_at);
     request_attachments_schedule(a->store, ticket);
-    if (filing != NULL) {
+    if (filing != nullptr) {
         merge_corrections(a->store, ticket, filing);
         if (was_picked) {
             json_object_set_new(filing, "picked", json_integer(1));
@@ -165,5 +165,5 @@ void amendment_merge_row(struct store *store, const char *ticket, const char *te
                          const json_t *body)
 {
     db_run(store->db, "UPDATE request SET corrected_body = ?2 WHERE ticket = ?1", "ss", ticket,
-           body != NULL ? text : "");
+           body != nullptr ? text : "");
 }

@@ -37,7 +37,7 @@ struct answers_page {
 static json_t *find_stored(const struct answer_revision *revision, const struct field *field)
 {
     json_t *value = answer_revision_find(revision->filing, field);
-    return value != NULL ? value : answer_revision_find(revision->person, field);
+    return value != nullptr ? value : answer_revision_find(revision->person, field);
 }
 
 /* ---- choices ---- */
@@ -48,7 +48,7 @@ static const char *join_chosen(struct ledger_call *call, const json_t *value)
     const char *all = json_is_string(value) ? json_string_value(value) : "";
     for (size_t i = 0; i < json_array_size(value); i++) {
         const char *id = json_string_value(json_array_get(value, i));
-        all = LP(call, "%s%s%s", all, i > 0 ? "," : "", id != NULL ? id : "");
+        all = LP(call, "%s%s%s", all, i > 0 ? "," : "", id != nullptr ? id : "");
     }
     return all;
 }
@@ -56,7 +56,7 @@ static const char *join_chosen(struct ledger_call *call, const json_t *value)
 static bool has_option(struct ledger_call *call, const char *chosen, const struct option *option)
 {
     return ledger_value_has(chosen, option->id) ||
-           strstr(LP(call, ",%s", chosen), LP(call, ",%s.", option->id)) != NULL;
+           strstr(LP(call, ",%s", chosen), LP(call, ",%s.", option->id)) != nullptr;
 }
 
 static void list_options(struct ledger_call *call, const struct field *field,
@@ -105,7 +105,7 @@ static void warn_of_urgency(const struct answer_revision *revision, const struct
     for (size_t i = 0; i < field->options_len; i++) {
         const struct option *option = &field->options[i];
         if (option->urgency >= 0 && has_option(call, chosen, option) &&
-            (present == NULL || &revision->form->urgencies[option->urgency] < present)) {
+            (present == nullptr || &revision->form->urgencies[option->urgency] < present)) {
             if (revision->form->urgencies[option->urgency].is_danger) {
                 ledger_field_error(call, LP(call, "answer_%td", field - revision->form->fields),
                                    say(call, MSG_AMEND_IS_DANGER));
@@ -133,7 +133,7 @@ static json_t *ask_choice(const struct answer_revision *revision, const struct f
     }
     warn_of_urgency(revision, field, chosen);
     if (field->kind == FIELD_CHOICE || chosen[0] == '\0') {
-        return chosen[0] != '\0' ? json_string(chosen) : NULL;
+        return chosen[0] != '\0' ? json_string(chosen) : nullptr;
     }
     json_t *list = json_array();
     for (size_t i = 0; i < question.options_len; i++) {
@@ -170,13 +170,13 @@ static json_t *ask_number(struct ledger_call *call, const struct field *field, c
 {
     int64_t number = 0;
     question.kind = LEDGER_FIELD_NUMBER;
-    question.stored = stored != NULL ? LP(call, "%lld", json_integer_value(stored)) : NULL;
+    question.stored = stored != nullptr ? LP(call, "%lld", json_integer_value(stored)) : nullptr;
     const char *typed = ledger_field(call, question);
     if (typed[0] != '\0' && !str_to_int(typed, field->min, field_number_most(field), &number)) {
         ledger_field_error(call, question.name,
                            say(call, MSG_INTAKE_RANGE, field->min, field_number_most(field)));
     }
-    return typed[0] != '\0' ? json_integer(number) : NULL;
+    return typed[0] != '\0' ? json_integer(number) : nullptr;
 }
 
 /* A spoken answer stays until staff write it down. Its recording stays in any case. */
@@ -189,7 +189,7 @@ static json_t *ask_text(struct ledger_call *call, json_t *stored, struct ledger_
     if (typed[0] != '\0') {
         return json_string(typed);
     }
-    return json_is_object(stored) ? json_incref(stored) : NULL;
+    return json_is_object(stored) ? json_incref(stored) : nullptr;
 }
 
 /* Returns the chosen options, as in join_chosen. */
@@ -197,12 +197,12 @@ static const char *ask_answer(struct answer_revision *revision, const struct fie
 {
     struct ledger_call *call = revision->call;
     json_t *stored = find_stored(revision, field);
-    struct ledger_field question = {.name = LP(call, "answer_%td", field - revision->form->fields),
-                                    .label = text_in(field->label, call->lang),
-                                    .is_optional =
-                                        !field->is_required ||
-                                        (stored == NULL && field->condition.kind == CONDITION_NONE),
-                                    .width = 4};
+    struct ledger_field question = {
+        .name = LP(call, "answer_%td", field - revision->form->fields),
+        .label = text_in(field->label, call->lang),
+        .is_optional =
+            !field->is_required || (stored == nullptr && field->condition.kind == CONDITION_NONE),
+        .width = 4};
     json_t *value;
     if (field->kind == FIELD_TEXT) {
         value = ask_text(call, stored, question);
@@ -213,11 +213,11 @@ static const char *ask_answer(struct answer_revision *revision, const struct fie
     }
     const char *chosen = LP(call, "%s", join_chosen(call, value));
     bool is_personal = field->class == FIELD_CLASS_PERSONAL || field->kind == FIELD_TEXT ||
-                       answer_revision_find(revision->person, field) != NULL;
+                       answer_revision_find(revision->person, field) != nullptr;
     if (json_equal(value, stored)) {
         json_decref(value);
-    } else if (answer_revision_set(revision, field, is_personal ? NULL : value,
-                                   is_personal ? value : NULL)) {
+    } else if (answer_revision_set(revision, field, is_personal ? nullptr : value,
+                                   is_personal ? value : nullptr)) {
         set_heading(revision, field);
     }
     return chosen;
@@ -235,9 +235,9 @@ static bool is_editable(const struct answers_page *page, const struct field *fie
          str_starts(row_text(revision->filing, "spot"), AMENITY_SPOT))) {
         return false;
     }
-    return revision->person != NULL ||
+    return revision->person != nullptr ||
            (field->class != FIELD_CLASS_PERSONAL && field->kind != FIELD_TEXT &&
-            (!page->has_unread_part || find_stored(revision, field) != NULL));
+            (!page->has_unread_part || find_stored(revision, field) != nullptr));
 }
 
 static void ask_answers(struct answers_page *page)
@@ -265,7 +265,7 @@ static void ask_answers(struct answers_page *page)
             chosen[i] = ask_answer(revision, field);
         } else if (!str_equal(chosen[field->condition.field],
                               join_chosen(call, find_stored(revision, cause)))) {
-            (void)answer_revision_set(revision, field, NULL, NULL);
+            (void)answer_revision_set(revision, field, nullptr, nullptr);
         }
     }
 }
@@ -278,12 +278,12 @@ static struct ledger_deed *ask_job_words(const struct answers_page *page)
     struct job job;
     if (!job_find_current(call->store, page->revision.ticket, call->arena, &job) ||
         !job_is_live(call->store, &job) || job.words[0] == '\0') {
-        return NULL;
+        return nullptr;
     }
     if (!call->is_browser ||
         !member_may(call->member->role, job_right(OP_JOB_SHOW), &page->rights)) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_AMEND_JOB_WORDS_STAY), NULL);
-        return NULL;
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_AMEND_JOB_WORDS_STAY), nullptr);
+        return nullptr;
     }
     const char *stored = typed_read(call->store, call->keys, job.words, call->arena).text;
     call->page.has_opened = true;
@@ -291,11 +291,12 @@ static struct ledger_deed *ask_job_words(const struct answers_page *page)
         call, (struct ledger_field){LEDGER_FIELD_LINES, "job_words", say(call, MSG_AMEND_JOB_WORDS),
                                     .stored = stored, .is_optional = true});
     if (str_equal(words, stored)) {
-        return NULL;
+        return nullptr;
     }
     json_t *body = json_pack("{ss ss ss ss}", "ticket", job.ticket, "op", job.id, "words", words,
                              "photos", job.photos);
-    return ledger_deed(call, OP_JOB_SHOW, body, NULL, call->page.up, say(call, MSG_DETAILS_SAVED));
+    return ledger_deed(call, OP_JOB_SHOW, body, nullptr, call->page.up,
+                       say(call, MSG_DETAILS_SAVED));
 }
 
 static bool has_live_job(struct ledger_call *call, const char *ticket)
@@ -312,15 +313,15 @@ static const char *show_addition(const struct answers_page *page)
     const char *ticket = page->revision.ticket;
     const struct addition *list =
         additions_list(call->store, call->keys, call->member, ticket, call->arena);
-    if (list == NULL) {
-        return NULL;
+    if (list == nullptr) {
+        return nullptr;
     }
     call->page.has_opened = true;
     ledger_note(call, OUTLINE_INFO, say(call, MSG_ADDITION_CARD),
                 text_said(call->lang, list->text));
     const char *phone = additions_find_phone(call->store, list, ticket,
                                              row_text(page->person, "phone"), call->arena);
-    return phone != NULL && phone[0] != '\0' ? phone : NULL;
+    return phone != nullptr && phone[0] != '\0' ? phone : nullptr;
 }
 
 static void show_form(struct answers_page *page)
@@ -330,14 +331,14 @@ static void show_form(struct answers_page *page)
     ledger_form(call, call->is_browser ? MSG_AMEND_TITLE_WITH_PHONE : MSG_AMEND_TITLE,
                 LP(call, CONTACT_PATH "%s/" AMENDMENT_STEP, revision->ticket));
     const char *suggested =
-        str_equal(call->args[2], AMENDMENT_AS_ADDED) ? show_addition(page) : NULL;
+        str_equal(call->args[2], AMENDMENT_AS_ADDED) ? show_addition(page) : nullptr;
     ask_answers(page);
     /* A request for a call may have nothing else to correct. */
     page->asked += call->is_browser && row_text(page->person, "phone")[0] != '\0';
     if (page->has_unread_part || page->asked == 0) {
         ledger_note(call, OUTLINE_INFO,
                     say(call, page->has_unread_part ? MSG_AMEND_UNREAD : MSG_AMEND_NO_ANSWERS),
-                    NULL);
+                    nullptr);
     }
     if (page->asked == 0) {
         return;
@@ -345,13 +346,13 @@ static void show_form(struct answers_page *page)
     /* A kiosk makes one op at a time, so it has a page of its own for the phone number. */
     struct ledger_deed *deed =
         call->is_browser ? contact_ask_phone(call, revision->ticket, page->person, suggested)
-                         : NULL;
+                         : nullptr;
     struct ledger_deed *words = ask_job_words(page);
-    deed = words != NULL ? ledger_deed_join(deed, words) : deed;
+    deed = words != nullptr ? ledger_deed_join(deed, words) : deed;
     if (row_int(revision->body, "amends") != 0) {
         deed = ledger_deed_join(answer_revision_make_op(revision, call->page.up), deed);
         if (has_live_job(call, revision->ticket)) {
-            for (struct ledger_deed *one = deed; one != NULL; one = one->next) {
+            for (struct ledger_deed *one = deed; one != nullptr; one = one->next) {
                 one->said = say(call, MSG_AMEND_PRINT_AGAIN);
             }
         }
@@ -361,7 +362,7 @@ static void show_form(struct answers_page *page)
                                            .icon = "check",
                                            .label = say(call, MSG_FIELDS_SAVE),
                                            .deed = deed,
-                                           .go = deed == NULL ? call->page.up : NULL,
+                                           .go = deed == nullptr ? call->page.up : nullptr,
                                            .submits = true});
 }
 
@@ -370,16 +371,17 @@ bool contact_show_answers(struct ledger_call *call, const char *ticket)
     char number[NUMBER_SHOWN_SIZE];
     struct answers_page page = {.asked = 0};
     enum amendment_right right = amendment_find_right(call->store, call->member, ticket);
-    if (call->keys != NULL && (right == AMEND_NOTHING ||
-                               !member_matter(call->store, call->member, ticket, &page.rights))) {
+    if (call->keys != nullptr &&
+        (right == AMEND_NOTHING ||
+         !member_matter(call->store, call->member, ticket, &page.rights))) {
         return false;
     }
     number_show(ticket, number);
     ledger_title(call, say(call, call->is_browser ? MSG_AMEND_TITLE_WITH_PHONE : MSG_AMEND_TITLE),
                  say(call, MSG_STAFF_SLIP_NUMBER, number));
     call->page.up = LP(call, LEDGER_TO_MATTER "%s", ticket);
-    if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_AMEND_OFFLINE), NULL);
+    if (call->keys == nullptr) {
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_AMEND_OFFLINE), nullptr);
         return true;
     }
     int64_t sealed = db_int(call->store->db, 0,
@@ -389,13 +391,13 @@ bool contact_show_answers(struct ledger_call *call, const char *ticket)
     /* Anybody but its handler has to say why she reads a confidential request. */
     bool may_read =
         right == AMEND_ALL_ANSWERS && (page.rights.is_own || !page.rights.is_confidential);
-    json_auto_t *person = sealed != 0 && may_read ? ledger_open(call, sealed) : NULL;
+    json_auto_t *person = sealed != 0 && may_read ? ledger_open(call, sealed) : nullptr;
     page.person = person;
-    page.has_unread_part = sealed != 0 && person == NULL;
+    page.has_unread_part = sealed != 0 && person == nullptr;
     if (answer_revision_begin(call, ticket, person, &page.revision) && page.revision.is_open) {
         show_form(&page);
     } else {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_AMEND_NO_ANSWERS), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_AMEND_NO_ANSWERS), nullptr);
     }
     answer_revision_end(&page.revision);
     return true;

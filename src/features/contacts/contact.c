@@ -32,7 +32,7 @@
 #define META_ADDED "'contact_added:'"
 
 /* A hub that is restored from a backup needs the op's own envelope again. */
-enum { KEPT_FOR_RESTORE_S = 31 * DAY_S };
+constexpr int KEPT_FOR_RESTORE_S = 31 * DAY_S;
 
 bool contact_needs_name(const struct contact_policy *policy, bool is_through_another)
 {
@@ -92,7 +92,7 @@ static bool has_right(struct application *a, const struct member *member)
         return contact_may_correct(a->store, member, a->body.ticket);
     }
     bool is_personal =
-        a->envelope != NULL || json_object_get(a->body.json, "drops_personal") != NULL;
+        a->envelope != nullptr || json_object_get(a->body.json, "drops_personal") != nullptr;
     return amendment_find_right(a->store, member, a->body.ticket) >=
            (is_personal ? AMEND_ALL_ANSWERS : AMEND_OPEN_ANSWERS);
 }
@@ -100,10 +100,10 @@ static bool has_right(struct application *a, const struct member *member)
 static enum reason find_objection(struct application *a)
 {
     struct member member;
-    if (a->context->member != NULL && !(right_signer(a, &member) && has_right(a, &member))) {
+    if (a->context->member != nullptr && !(right_signer(a, &member) && has_right(a, &member))) {
         return REASON_NO_RIGHT;
     }
-    if (a->envelope == NULL) {
+    if (a->envelope == nullptr) {
         return row_int(a->body.json, "amends") != 0 ? REASON_NONE : REASON_BAD_BODY;
     }
     /* Erased details stay erased, and an anonymous request stays anonymous. */
@@ -197,11 +197,11 @@ static void store_person(struct store *store, int64_t record, int64_t correction
                          const json_t *person)
 {
     struct envelope envelope;
-    SCOPED_FREE unsigned char *box = NULL;
-    SCOPED_SECRET_BUF plain = {0};
+    SCOPED_FREE unsigned char *box = nullptr;
+    SCOPED_SECRET_BUF plain = {};
     char *text = json_dumps(person, JSON_COMPACT);
     buf_puts(&plain, text);
-    if (envelope_seal(store, store->env, NULL, &plain, "", &box, &envelope) == OK) {
+    if (envelope_seal(store, store->env, nullptr, &plain, "", &box, &envelope) == OK) {
         db_run(store->db,
                "INSERT INTO envelope(op, key_id, box, erase_days, erase_at)"
                " SELECT ?1, ?3, ?4, c.erase_days,"
@@ -216,7 +216,7 @@ static void store_person(struct store *store, int64_t record, int64_t correction
 /* Corrections of several tickets can reach one card in any order, and the latest counts. */
 static bool note_if_latest(json_t *details, const char *name, instant at)
 {
-    if (json_object_get(details, CARD_CORRECTED) == NULL) {
+    if (json_object_get(details, CARD_CORRECTED) == nullptr) {
         json_object_set_new(details, CARD_CORRECTED, json_object());
     }
     json_t *times = json_object_get(details, CARD_CORRECTED);
@@ -248,7 +248,8 @@ static json_t *find_answer(const json_t *changes, const char *part)
 static bool replace_door(json_t *person, const json_t *old, const json_t *changes)
 {
     json_t *fields = json_object_get(person, "fields");
-    for (void *at = json_object_iter(fields); at != NULL; at = json_object_iter_next(fields, at)) {
+    for (void *at = json_object_iter(fields); at != nullptr;
+         at = json_object_iter_next(fields, at)) {
         if (json_equal(json_object_iter_value(at), old)) {
             json_array_set(
                 json_object_get(json_object_get(person, "shown"), json_object_iter_key(at)), 1,
@@ -273,13 +274,13 @@ static bool is_open(struct store *store, int64_t op, instant at)
 static void amend_errands(struct store *store, const struct hub_keys *keys, const char *card,
                           int64_t correction, const json_t *changes, const json_t *old)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct card_errands errands = card_find_errands(store, keys, card, &arena);
     instant at = db_int(store->db, 0, "SELECT judged_at FROM op WHERE n = ?1", "i", correction);
     const char *estate = row_text(find_answer(changes, "fields"), "estate");
     for (const int64_t *op = errands.ops; op < errands.ops + errands.n; op++) {
         json_auto_t *person =
-            is_open(store, *op, at) ? envelope_open(store, keys, *op, NULL) : NULL;
+            is_open(store, *op, at) ? envelope_open(store, keys, *op, nullptr) : nullptr;
         bool has_phone =
             json_equal(json_object_get(person, "phone"), json_object_get(old, "phone"));
         bool has_door = replace_door(person, json_object_get(old, "door"), changes);
@@ -317,8 +318,8 @@ static int64_t amend_card(struct store *store, const struct hub_keys *keys, cons
                           int64_t correction, json_t *changes)
 {
     int64_t op = card_find_links_op(store, card), keyed = correction;
-    json_auto_t *details = envelope_open(store, keys, op, NULL);
-    if (details == NULL) {
+    json_auto_t *details = envelope_open(store, keys, op, nullptr);
+    if (details == nullptr) {
         return keyed;
     }
     json_t *links = json_object(), *old = json_object();
@@ -333,7 +334,7 @@ static int64_t amend_card(struct store *store, const struct hub_keys *keys, cons
     bool is_for_card =
         str_equal(row_text(changes, "card"), card) && op == card_find_op(store, card);
     bool has_phone = is_for_card && row_text(changes, "phone")[0] != '\0';
-    bool has_door = is_for_card && find_answer(changes, "fields") != NULL;
+    bool has_door = is_for_card && find_answer(changes, "fields") != nullptr;
     if (has_phone && note_if_latest(details, "phone", at)) {
         json_object_set(old, "phone", json_object_get(details, "phone"));
         json_object_set(details, "phone", json_object_get(changes, "phone"));
@@ -371,9 +372,9 @@ static bool is_still_arriving(struct store *store)
 static bool amend_names(struct store *store, const struct hub_keys *keys, int64_t record,
                         int64_t correction, const json_t *body)
 {
-    json_auto_t *person = envelope_open(store, keys, record, NULL);
-    json_auto_t *given = envelope_open(store, keys, correction, NULL);
-    bool is_whole = json_is_object(person) && given != NULL;
+    json_auto_t *person = envelope_open(store, keys, record, nullptr);
+    json_auto_t *given = envelope_open(store, keys, correction, nullptr);
+    bool is_whole = json_is_object(person) && given != nullptr;
     if (is_whole) {
         rename_merge(store, keys, body, given, person);
         store_person(store, record, correction, person);
@@ -394,14 +395,14 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
     static const char *const names[] = {"phone", "name", "children"};
     int64_t len = db_int(
         store->db, -1, "SELECT coalesce(length(box), -2) FROM envelope WHERE op = ?1", "i", record);
-    json_auto_t *person = len == -1 ? json_object() : envelope_open(store, keys, record, NULL);
-    json_auto_t *changes = envelope_open(store, keys, correction, NULL);
+    json_auto_t *person = len == -1 ? json_object() : envelope_open(store, keys, record, nullptr);
+    json_auto_t *changes = envelope_open(store, keys, correction, nullptr);
     char card[CARD_ID_SIZE] = "";
     /* The author of a note may correct its answers, but not whom to call. */
     for (size_t i = 0; row_int(body, "amends") != 0 && i < sizeof names / sizeof names[0]; i++) {
         json_object_del(changes, names[i]);
     }
-    if (json_is_object(person) && changes != NULL) {
+    if (json_is_object(person) && changes != nullptr) {
         if (!card_find_of_errand(store, keys, record, card)) {
             (void)str_copy(card, sizeof card, row_text(changes, "card"));
         }
@@ -418,13 +419,13 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
             replace_key(store, record, correction, keyed);
         }
         if (len == -1 || row_text(changes, "phone")[0] != '\0' ||
-            find_answer(changes, "fields") != NULL || row_int(body, "amends") != 0) {
+            find_answer(changes, "fields") != nullptr || row_int(body, "amends") != 0) {
             tell_kiosk(store, record);
         }
         search_block_drop_texts(store, record);
         erasure_plan_to_empty_log(store);
     }
-    bool is_arriving = person == NULL && len >= 0 && is_still_arriving(store);
+    bool is_arriving = person == nullptr && len >= 0 && is_still_arriving(store);
     if (card[0] != '\0' && card_find_op(store, card) == 0) {
         lower_mark(store, META_AWAITS_CARD, correction);
     }
@@ -443,7 +444,7 @@ static bool amend_slip(struct store *store, const struct hub_keys *keys, const c
         " AND o.code = 'accepted' AND o.judged_at >= ?2 ORDER BY o.judged_at, o.n, t.op",
         "si", ticket, since);
     while (query_next(query)) {
-        json_auto_t *body = json_loads(query_text(query, 2), 0, NULL);
+        json_auto_t *body = json_loads(query_text(query, 2), 0, nullptr);
         bool is_by_holder = str_equal(query_text(query, 3), op_kind_word(OP_RENAME));
         is_done = (is_by_holder ? amend_names : amend)(store, keys, query_int(query, 0),
                                                        query_int(query, 1), body) &&
@@ -471,11 +472,9 @@ void contact_catch_up(struct store *store, const struct hub_keys *keys)
     store_meta_int_set(store, META_DUE, still_due);
 }
 
-static void note_correction(struct store *store, const char *ticket, const char *text,
-                            const json_t *body)
+static void note_correction(struct store *store, const char *ticket,
+                            [[maybe_unused]] const char *text, [[maybe_unused]] const json_t *body)
 {
-    (void)text;
-    (void)body;
     db_run(store->db, "DELETE FROM desk_copy WHERE op IN (SELECT op FROM ticket WHERE number = ?1)",
            "s", ticket);
     db_run(store->db,
@@ -506,8 +505,8 @@ static const struct op_row ops[] = {{OP_CONTACT, BY_STAFF, "ticket by", decide, 
 static const struct typed_row typed[] = {
     {.kind = OP_CONTACT, .members = ""}, {.kind = OP_RENAME, .members = ""}, {0}};
 static const struct replica_row rows[] = {
-    {"corrected", PHASE_LAST, NULL, note_correction, NULL, is_closed, forget_corrections},
-    {"amended", PHASE_LAST, amendment_put_row, amendment_merge_row, NULL, is_closed, NULL},
+    {"corrected", PHASE_LAST, nullptr, note_correction, nullptr, is_closed, forget_corrections},
+    {"amended", PHASE_LAST, amendment_put_row, amendment_merge_row, nullptr, is_closed, nullptr},
     {0},
 };
 const struct mechanism mechanism_contact = {

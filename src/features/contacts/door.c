@@ -13,7 +13,7 @@
 static bool is_door(const struct field *field, const json_t *person)
 {
     return field->kind == FIELD_PLACE && field->place == PLACE_DOOR &&
-           json_object_get(json_object_get(person, "fields"), field->id) != NULL;
+           json_object_get(json_object_get(person, "fields"), field->id) != nullptr;
 }
 
 const struct request_kind *contact_find_form(struct ledger_call *call, const char *ticket,
@@ -23,14 +23,15 @@ const struct request_kind *contact_find_form(struct ledger_call *call, const cha
         db_query(call->store->db, "SELECT " REQUEST_FIRST_KIND " FROM request r WHERE ticket = ?1",
                  "s", ticket);
     const struct request_kind *form =
-        query_next(row) ? retired_find_request(call->store, query_text(row, 0), call->arena) : NULL;
+        query_next(row) ? retired_find_request(call->store, query_text(row, 0), call->arena)
+                        : nullptr;
     query_end(row);
-    for (size_t i = 0; form != NULL && i < form->fields_len; i++) {
+    for (size_t i = 0; form != nullptr && i < form->fields_len; i++) {
         if (is_door(&form->fields[i], person)) {
             return form;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct field *contact_choose_door(struct ledger_call *call, const struct request_kind *form,
@@ -52,7 +53,7 @@ const struct field *contact_choose_door(struct ledger_call *call, const struct r
     struct ledger_field question = {.kind = LEDGER_FIELD_ONE,
                                     .name = "wrong",
                                     .label = say(call, MSG_DETAILS_WHICH),
-                                    .stored = call->is_browser ? PHONE : NULL,
+                                    .stored = call->is_browser ? PHONE : nullptr,
                                     .is_default = true,
                                     .width = 4,
                                     .refreshes = true,

@@ -29,7 +29,7 @@
 #include "features/riders/card_errands.h"
 #include "lib/db/columns.h"
 
-enum { PHONE_END = 4, NAME_MOST = 20 };
+constexpr int PHONE_END = 4, NAME_MOST = 20;
 
 struct slip_holder {
     char ticket[TICKET_SIZE];
@@ -80,8 +80,8 @@ static bool find_holder(struct ledger_call *call, struct slip_holder *out)
 static const char *ask(struct ledger_call *call, struct slip_holder *holder,
                        struct ledger_field field)
 {
-    field.hint = field.hint != NULL ? field.hint : holder->hint;
-    holder->hint = NULL;
+    field.hint = field.hint != nullptr ? field.hint : holder->hint;
+    holder->hint = nullptr;
     return ledger_field(call, field);
 }
 
@@ -123,7 +123,7 @@ static void ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
 {
     const char *stored = row_text(holder->person, "phone");
     size_t len = strlen(stored);
-    enum msg hint = holder->suggested != NULL ? MSG_ADDITION_CHECK_PHONE : MSG_DETAILS_STORED;
+    enum msg hint = holder->suggested != nullptr ? MSG_ADDITION_CHECK_PHONE : MSG_DETAILS_STORED;
     char *dialled = arena_alloc(call->arena, PHONE_SIZE);
     const char *typed =
         ask(call, holder,
@@ -131,9 +131,9 @@ static void ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
                 .kind = LEDGER_FIELD_PHONE,
                 .name = "phone",
                 .label = say(call, len > 0 ? MSG_DETAILS_RIGHT_PHONE : MSG_DETAILS_PHONE),
-                .hint = len > PHONE_END ? say(call, hint, stored + len - PHONE_END) : NULL,
+                .hint = len > PHONE_END ? say(call, hint, stored + len - PHONE_END) : nullptr,
                 .stored = holder->suggested,
-                .is_default = holder->suggested != NULL,
+                .is_default = holder->suggested != nullptr,
                 .is_optional = is_optional});
     if (typed[0] == '\0') {
         return;
@@ -211,13 +211,13 @@ struct ledger_deed *contact_ask_phone(struct ledger_call *call, const char *tick
     struct slip_holder holder = {.is_request = true, .person = person, .suggested = suggested};
     if (row_text(person, "phone")[0] == '\0' ||
         !contact_may_correct(call->store, call->member, ticket)) {
-        return NULL;
+        return nullptr;
     }
     holder.changes = json_object();
     ask_phone(call, &holder, true);
     if (json_object_size(holder.changes) == 0) {
         json_decref(holder.changes);
-        return NULL;
+        return nullptr;
     }
     struct ledger_deed *deed =
         ledger_deed(call, OP_CONTACT, json_pack("{ss}", "ticket", ticket), holder.changes,
@@ -253,7 +253,7 @@ static void show_door(struct ledger_call *call, struct slip_holder *holder,
 static void show_form(struct ledger_call *call, struct slip_holder *holder)
 {
     const struct series *series = holder->series;
-    bool is_new = series != NULL && !holder->has_envelope;
+    bool is_new = series != nullptr && !holder->has_envelope;
     bool is_missing = contact_is_missing(call->store, holder->ticket);
     ledger_form(call, MSG_DETAILS_CORRECT, LP(call, CONTACT_PATH "%s", holder->ticket));
     if (is_missing && call->is_browser) {
@@ -264,29 +264,30 @@ static void show_form(struct ledger_call *call, struct slip_holder *holder)
     }
     const struct request_kind *form = contact_find_form(call, holder->ticket, holder->person);
     const struct field *door =
-        form != NULL ? contact_choose_door(call, form, holder->person) : NULL;
+        form != nullptr ? contact_choose_door(call, form, holder->person) : nullptr;
     const char *then =
         call->is_browser ? call->page.up : LP(call, CONTACT_PATH "%s/saved", holder->ticket);
-    if (door != NULL) {
+    if (door != nullptr) {
         show_door(call, holder, door, then);
         return;
     }
-    if (series != NULL && series->contact.name != NAME_NONE && (is_new || holder->person != NULL)) {
+    if (series != nullptr && series->contact.name != NAME_NONE &&
+        (is_new || holder->person != nullptr)) {
         ask_booker(call, holder);
     } else if (is_new ? series->contact.phone != PHONE_NONE
-                      : call->keys == NULL || row_text(holder->person, "phone")[0] != '\0') {
+                      : call->keys == nullptr || row_text(holder->person, "phone")[0] != '\0') {
         ask_phone(call, holder, false);
     } else {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_STAFF_NO_PHONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_STAFF_NO_PHONE), nullptr);
         return;
     }
-    if (call->is_browser || json_object_get(holder->changes, "phone") != NULL) {
+    if (call->is_browser || json_object_get(holder->changes, "phone") != nullptr) {
         ask_about_card(call, holder, CARD_PHONE);
     }
     struct ledger_deed *deed =
         ledger_deed(call, OP_CONTACT, json_pack("{ss}", "ticket", holder->ticket),
                     json_incref(holder->changes), then, say(call, MSG_DETAILS_SAVED));
-    deed->erase_days = series != NULL ? series->contact.erase_days : 1;
+    deed->erase_days = series != nullptr ? series->contact.erase_days : 1;
     ledger_submit(call, "contact.save", say(call, MSG_FIELDS_SAVE), deed);
     if (is_missing) {
         add_exit(call, OUTLINE_BUTTON, MSG_DETAILS_LATER);
@@ -296,7 +297,7 @@ static void show_form(struct ledger_call *call, struct slip_holder *holder)
 static bool show(struct ledger_call *call)
 {
     char number[NUMBER_SHOWN_SIZE];
-    struct slip_holder holder = {.series = NULL};
+    struct slip_holder holder = {.series = nullptr};
     if (str_equal(call->args[1], AMENDMENT_STEP)) {
         return number_parse(call->args[0], holder.ticket) &&
                contact_show_answers(call, holder.ticket);
@@ -306,17 +307,17 @@ static bool show(struct ledger_call *call)
     }
     number_show(slip_dates_find_number(call->store, holder.ticket, call->arena), number);
     const char *line = say(call, MSG_STAFF_SLIP_NUMBER, number);
-    if (holder.series != NULL) {
+    if (holder.series != nullptr) {
         line = LP(call, "%s · %s", text_in(holder.series->shown, call->lang), line);
     }
     ledger_title(call, say(call, MSG_DETAILS_TITLE), line);
     if (holder.is_request) {
         call->page.up = LP(call, LEDGER_TO_MATTER "%s", holder.ticket);
     } else {
-        call->page.up = holder.series != NULL ? LEDGER_TO_GUESTS : LEDGER_TO_WEB "/shelf";
+        call->page.up = holder.series != nullptr ? LEDGER_TO_GUESTS : LEDGER_TO_WEB "/shelf";
     }
     /* A walk-in's details are added from the list of guests, and corrected from the booking. */
-    if (call->is_browser && holder.series != NULL && holder.has_envelope) {
+    if (call->is_browser && holder.series != nullptr && holder.has_envelope) {
         call->page.up = LP(call, LEDGER_TO_WEB "/slip/%s", holder.ticket);
     }
     holder.changes = json_object();
@@ -331,9 +332,8 @@ static bool show(struct ledger_call *call)
 }
 
 /* The page is reached only from a ticket. */
-static void offer(struct ledger_call *call)
+static void offer([[maybe_unused]] struct ledger_call *call)
 {
-    (void)call;
 }
 
-const struct ledger contact_page = {"contact", offer, NULL, show};
+const struct ledger contact_page = {"contact", offer, nullptr, show};

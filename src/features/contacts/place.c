@@ -18,7 +18,7 @@
 #define ON_PLAN "place.plan"
 #define ON_ROAD "road."
 
-enum { BUILDING_MOST = 12, UNIT_DIGITS = 2, ROOM_MOST = 6, WORDS_MOST = 60 };
+constexpr int BUILDING_MOST = 12, UNIT_DIGITS = 2, ROOM_MOST = 6, WORDS_MOST = 60;
 
 struct place_form {
     struct answer_revision *revision;
@@ -39,7 +39,7 @@ static const char *name_field(const struct place_form *form, const char *name)
  * not, or an untouched field would undo a colleague's correction. */
 static const char *ask(const struct place_form *form, struct ledger_field field)
 {
-    bool is_offered = field.options == NULL;
+    bool is_offered = field.options == nullptr;
     for (size_t i = 0; !is_offered && i < field.options_len; i++) {
         is_offered = str_equal(field.options[i].id, field.stored);
     }
@@ -105,11 +105,11 @@ static const char *ask_area(const struct place_form *form, bool is_optional)
                                                   .label = text_in(road->name, call->lang)};
         }
     }
-    if (is_spot && plan != NULL) {
+    if (is_spot && plan != nullptr) {
         options[n++] = (struct ledger_option){
             ON_PLAN, .label = say(call, MSG_AMEND_ON_PLAN, text_in(plan->name, call->lang))};
     }
-    if (form->revision->person != NULL && !is_sighting(form)) {
+    if (form->revision->person != nullptr && !is_sighting(form)) {
         options[n++] = (struct ledger_option){ELSEWHERE, .label = say(call, MSG_DETAILS_ELSEWHERE)};
     }
     bool is_personal = form->field->class == FIELD_CLASS_PERSONAL;
@@ -131,7 +131,7 @@ static const char *ask_in_building(const struct place_form *form, struct ledger_
 {
     const char *kept = form->hides_door ? field.stored : "";
     if (kept[0] != '\0') {
-        field.stored = NULL;
+        field.stored = nullptr;
         field.hint = say(form->call, MSG_AMEND_KEPT);
     }
     field.width = 1;
@@ -173,8 +173,9 @@ static void ask_building(struct place_form *form, const struct estate *estate)
     struct ledger_call *call = form->call;
     bool is_same = str_equal(row_text(form->stored, "estate"), estate->id);
     int64_t stored = is_same ? row_int(form->stored, "building") : 0;
-    const char *name =
-        stored > 0 ? building_name(estate, stored, BUILDING_TYPED, call->lang, call->arena) : NULL;
+    const char *name = stored > 0
+                           ? building_name(estate, stored, BUILDING_TYPED, call->lang, call->arena)
+                           : nullptr;
     name = ask(form, (struct ledger_field){.name = "building",
                                            .label = say(call, MSG_REGISTER_BUILDING),
                                            .stored = name,
@@ -223,7 +224,7 @@ static void ask_landmark(struct place_form *form, const struct road *road)
         form, (struct ledger_field){LEDGER_FIELD_ONE, "landmark", say(call, MSG_AMEND_NEAR),
                                     .options = options, .options_len = road->landmarks_len});
     const struct landmark *landmark = road_find_landmark(road, id);
-    form->grid = landmark != NULL ? landmark->grid : "";
+    form->grid = landmark != nullptr ? landmark->grid : "";
     form->spot = LP(call, "road/%.40s/%.40s/%s", road->id, id, ask_side(form));
 }
 
@@ -248,7 +249,7 @@ static void ask_point(struct place_form *form, const struct ground_plan *plan)
 static void ask_words(const struct place_form *form, bool is_elsewhere)
 {
     json_t *spoken = json_object_get(form->stored, "note_s");
-    if (spoken != NULL) {
+    if (spoken != nullptr) {
         json_object_set(form->place, "note_s", spoken);
     }
     const char *stored = row_text(form->stored, "words");
@@ -256,13 +257,13 @@ static void ask_words(const struct place_form *form, bool is_elsewhere)
         return;
     }
     bool is_kept = form->hides_door && is_elsewhere && stored[0] != '\0';
-    const char *words =
-        ask(form, (struct ledger_field){.name = "words",
-                                        .label = say(form->call, MSG_DETAILS_DOOR),
-                                        .hint = is_kept ? say(form->call, MSG_AMEND_KEPT) : NULL,
-                                        .stored = is_kept ? NULL : stored,
-                                        .most = WORDS_MOST,
-                                        .is_optional = is_kept || !is_elsewhere || spoken != NULL});
+    const char *words = ask(
+        form, (struct ledger_field){.name = "words",
+                                    .label = say(form->call, MSG_DETAILS_DOOR),
+                                    .hint = is_kept ? say(form->call, MSG_AMEND_KEPT) : nullptr,
+                                    .stored = is_kept ? nullptr : stored,
+                                    .most = WORDS_MOST,
+                                    .is_optional = is_kept || !is_elsewhere || spoken != nullptr});
     if (words[0] != '\0' || is_kept) {
         json_object_set_new(form->place, "words", json_string(words[0] != '\0' ? words : stored));
     }
@@ -272,9 +273,9 @@ static void ask_words(const struct place_form *form, bool is_elsewhere)
 static json_t *take_personal(json_t *place)
 {
     json_t *words = json_object_get(place, "words"), *spoken = json_object_get(place, "note_s");
-    json_t *personal = words != NULL || spoken != NULL
+    json_t *personal = words != nullptr || spoken != nullptr
                            ? json_pack("{sO* sO*}", "words", words, "note_s", spoken)
-                           : NULL;
+                           : nullptr;
     json_object_del(place, "words");
     json_object_del(place, "note_s");
     return personal;
@@ -286,13 +287,13 @@ static void set_place(const struct place_form *form, bool is_first)
     const json_t *sealed = answer_revision_find(revision->person, form->field);
     /* The question may have been personal when it was answered. */
     bool is_personal = form->field->class == FIELD_CLASS_PERSONAL ||
-                       (sealed != NULL && json_object_get(sealed, "words") == NULL &&
-                        json_object_get(sealed, "note_s") == NULL);
+                       (sealed != nullptr && json_object_get(sealed, "words") == nullptr &&
+                        json_object_get(sealed, "note_s") == nullptr);
     /* The envelope gets the whole place, so that none of its readers gets only the words. */
     json_t *whole = json_deep_copy(form->place);
-    json_t *words = is_personal ? NULL : take_personal(form->place);
-    json_t *personal = NULL;
-    if (words != NULL) {
+    json_t *words = is_personal ? nullptr : take_personal(form->place);
+    json_t *personal = nullptr;
+    if (words != nullptr) {
         bool is_unchanged =
             json_equal(words, sealed) &&
             json_equal(form->place, answer_revision_find(revision->filing, form->field));
@@ -300,10 +301,10 @@ static void set_place(const struct place_form *form, bool is_first)
     }
     json_decref(words);
     json_decref(whole);
-    json_t *rest = json_object_size(form->place) > 0 ? json_incref(form->place) : NULL;
-    bool has_changed = answer_revision_set(revision, form->field, is_personal ? NULL : rest,
+    json_t *rest = json_object_size(form->place) > 0 ? json_incref(form->place) : nullptr;
+    bool has_changed = answer_revision_set(revision, form->field, is_personal ? nullptr : rest,
                                            is_personal ? rest : personal);
-    if (form->grid == NULL) {
+    if (form->grid == nullptr) {
         return;
     }
     if (!is_personal && form->field->class == FIELD_CLASS_STAFF &&
@@ -349,7 +350,7 @@ void contact_ask_place(struct answer_revision *revision, const struct field *fie
         ask_building(&form, catalogue_find_estate(call->catalogue, area));
     }
     if (area[0] != '\0') {
-        if (revision->person != NULL) {
+        if (revision->person != nullptr) {
             ask_words(&form, str_equal(area, ELSEWHERE));
         }
         set_place(&form, earlier == 0);

@@ -14,20 +14,20 @@
 #include "features/booking/collect.h"
 #include "features/booking/party.h"
 
-enum { NAMES_SIZE = 4096, VISIT_S = 15 * MINUTE_S };
+constexpr int NAMES_SIZE = 4096, VISIT_S = 15 * MINUTE_S;
 
 /* ---- the rule ---- */
 
 static bool is_for_children(struct store *store, const char *ticket)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct query *query =
         db_query(store->db, "SELECT programme FROM booking WHERE op IN " SLIP_OPS_SQL " LIMIT 1",
                  "s", ticket);
     const char *programme = arena_strdup(&arena, query_next(query) ? query_text(query, 0) : "");
     query_end(query);
     const struct series *series = retired_find_bookable(store, programme, &arena);
-    return series != NULL && series->is_collected;
+    return series != nullptr && series->is_collected;
 }
 
 bool rename_may_correct_phone(struct store *store, const char *ticket, const char *kiosk,
@@ -38,16 +38,16 @@ bool rename_may_correct_phone(struct store *store, const char *ticket, const cha
                   " WHERE b.op IN " SLIP_OPS_SQL " AND " BOOKING_IS_CURRENT
                   " AND e.contact IS NOT NULL AND b.created_at >= ?3"
                   " AND ?2 = CASE WHEN o.body ->> 'via' = 'phone' THEN '' ELSE b.kiosk END LIMIT 1",
-                  "ssi", ticket, kiosk != NULL ? kiosk : "", now - VISIT_S) != 0 &&
+                  "ssi", ticket, kiosk != nullptr ? kiosk : "", now - VISIT_S) != 0 &&
            !is_for_children(store, ticket);
 }
 
 static enum reason check_phone(struct application *a, bool is_by_phone)
 {
-    if (a->envelope == NULL || !a->envelope->has_contact) {
+    if (a->envelope == nullptr || !a->envelope->has_contact) {
         return REASON_BAD_BODY;
     }
-    return rename_may_correct_phone(a->store, a->body.ticket, is_by_phone ? NULL : a->op->kiosk,
+    return rename_may_correct_phone(a->store, a->body.ticket, is_by_phone ? nullptr : a->op->kiosk,
                                     a->judged_at)
                ? advice_check_contact(a, a->envelope->contact)
                : REASON_NOT_ALLOWED_NOW;
@@ -132,7 +132,7 @@ static void merge_children(struct store *store, const struct hub_keys *keys, con
     char children[NAMES_SIZE] = "", former[NAMES_SIZE] = "";
     SCOPED_WIPE(children);
     SCOPED_WIPE(former);
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct named_row replaced[NAMED_MAX];
     add_missing(row_text(person, RENAME_FORMER), given, former);
     add_missing(row_text(person, "children"), given, former);

@@ -23,21 +23,21 @@ bool answer_revision_begin(struct ledger_call *call, const char *ticket, const j
                  "s", ticket);
     const struct request_kind *form =
         query_next(row) ? retired_find_request(call->store, query_text(row, FORM), call->arena)
-                        : NULL;
-    if (form != NULL) {
+                        : nullptr;
+    if (form != nullptr) {
         *out = (struct answer_revision){.call = call,
                                         .ticket = ticket,
                                         .station = LP(call, "%s", query_text(row, STATION)),
                                         .urgency = LP(call, "%s", query_text(row, URGENCY)),
                                         .form = form,
-                                        .filing = json_loads(query_text(row, BODY), 0, NULL),
+                                        .filing = json_loads(query_text(row, BODY), 0, nullptr),
                                         .person = person,
                                         .body = json_pack("{ss}", "ticket", ticket),
                                         .changes = json_object(),
                                         .is_open = query_int(row, IS_OPEN) != 0};
     }
     query_end(row);
-    return form != NULL;
+    return form != nullptr;
 }
 
 void answer_revision_end(struct answer_revision *revision)
@@ -59,13 +59,13 @@ static const char *say_answer(const struct answer_revision *revision, const stru
     struct ledger_call *call = revision->call;
     struct answer_reader reader = {call->catalogue, LANG_ZH, call->arena};
     const json_t *value = answer_revision_find(part, field);
-    if (value == NULL || field->kind == FIELD_TEXT) {
+    if (value == nullptr || field->kind == FIELD_TEXT) {
         return json_is_string(value) ? json_string_value(value) : "";
     }
     const struct ground_plan *plan = catalogue_find_plan(call->catalogue, revision->station);
     const struct plan_point *point =
-        plan != NULL ? plan_find_point(plan, row_text(value, "point")) : NULL;
-    if (point == NULL) {
+        plan != nullptr ? plan_find_point(plan, row_text(value, "point")) : nullptr;
+    if (point == nullptr) {
         return answers_say_filed(&reader, field, part, field->id);
     }
     const char *near = text_fmt(call->arena, LANG_ZH, MSG_PLACE_NEAR, plan->name.zh,
@@ -87,7 +87,7 @@ static const char *say_former_place(const struct answer_revision *revision,
 
 static json_t *ensure_member(json_t *object, const char *name, json_t *(*make)(void))
 {
-    if (json_object_get(object, name) == NULL) {
+    if (json_object_get(object, name) == nullptr) {
         json_object_set_new(object, name, make());
     }
     return json_object_get(object, name);
@@ -116,7 +116,7 @@ static enum part_change set_in_part(struct answer_revision *revision, const stru
     const char *before = field->kind == FIELD_PLACE ? say_former_place(revision, field, is_personal)
                                                     : say_answer(revision, field, part),
                *after = "";
-    if (value == NULL) {
+    if (value == nullptr) {
         json_array_append_new(
             ensure_member(revision->body, is_personal ? "drops_personal" : "drops", json_array),
             json_string(field->id));
@@ -125,7 +125,7 @@ static enum part_change set_in_part(struct answer_revision *revision, const stru
         after = say_answer(revision, field, to);
         json_object_set_new(
             ensure_member(to, "shown", json_object), field->id,
-            json_pack("[ss*]", field->label.zh, field->kind != FIELD_TEXT ? after : NULL));
+            json_pack("[ss*]", field->label.zh, field->kind != FIELD_TEXT ? after : nullptr));
     }
     json_object_set_new(revision->body, "amends", json_integer(1));
     if (field->kind == FIELD_PLACE && str_equal(before, after)) {
@@ -154,7 +154,7 @@ struct ledger_deed *answer_revision_make_op(const struct answer_revision *revisi
                                             const char *then)
 {
     struct ledger_call *call = revision->call;
-    json_t *changes = json_object_size(revision->changes) > 0 ? revision->changes : NULL;
+    json_t *changes = json_object_size(revision->changes) > 0 ? revision->changes : nullptr;
     struct ledger_deed *deed =
         ledger_deed(call, OP_CONTACT, json_incref(revision->body), json_incref(changes), then,
                     say(call, MSG_DETAILS_SAVED));

@@ -8,7 +8,7 @@
 #include "features/lending/hand_out.h"
 #include "features/riders/amenity.h"
 
-enum { TARGET_SIZE = 2 * OP_ID_SIZE + 1 };
+constexpr int TARGET_SIZE = 2 * OP_ID_SIZE + 1;
 
 /* The entry that a correction is about. */
 struct entry {
@@ -66,7 +66,7 @@ static bool has_right(struct application *a, const struct entry *entry)
     if (entry->kind == OP_CHECK_IN) {
         return right_holds(a, RIGHT_CHECK_IN, entry->target);
     }
-    if (a->context->member == NULL) {
+    if (a->context->member == nullptr) {
         return true;
     }
     if (!right_signer(a, &member)) {
@@ -172,9 +172,9 @@ static void after_apply(struct application *a)
 }
 
 /* Kiosk: the hub has the record now. */
-static void follow_verdict(struct store *store, int64_t op, const struct verdict *verdict)
+static void follow_verdict(struct store *store, int64_t op,
+                           [[maybe_unused]] const struct verdict *verdict)
 {
-    (void)verdict;
     db_run(store->db, "DELETE FROM correction WHERE op = ?1", "i", op);
 }
 

@@ -97,7 +97,7 @@ static bool is_listed(struct ledger_call *call, const struct entry_kind *kind, s
 static const char *read_name(struct ledger_call *call, struct query *query)
 {
     struct right_matter matter;
-    if (call->keys == NULL ||
+    if (call->keys == nullptr ||
         !member_matter(call->store, call->member, query_text(query, ENTRY_TARGET), &matter) ||
         matter.is_confidential || !member_may(call->member->role, RIGHT_OPEN_BOOKING, &matter)) {
         return "";
@@ -132,9 +132,9 @@ static struct outline_part describe(struct ledger_call *call, const struct entry
         }
     } else if (kind->kind == OP_HAND_OUT) {
         const struct supply *supply = catalogue_find_supply(call->catalogue, item);
-        struct text name = supply != NULL ? supply->article.name
-                                          : retired_find_name(call->store, CONTENT_SUPPLY, item,
-                                                              item, call->arena);
+        struct text name = supply != nullptr ? supply->article.name
+                                             : retired_find_name(call->store, CONTENT_SUPPLY, item,
+                                                                 item, call->arena);
         row.label = LP(call, "%s × %d", text_in(name, call->lang), (int)query_int(query, ENTRY_N));
         row.line = LP(call, "%s · %s", when,
                       say(call, MSG_SUPPLY_NUMBER_IS, query_int(query, ENTRY_NUMBER)));
@@ -182,7 +182,7 @@ static void show_day(struct ledger_call *call, const struct entry_kind *kind, da
                  text_day(call->arena, call->lang, instant_of_day(day, 0)));
     add_navigation(call, kind, day);
     if (!is_hub(call->store)) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CORRECTION_OFFLINE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CORRECTION_OFFLINE), nullptr);
     }
     struct query *query = query_days(call, kind, day, day);
     while (query_next(query)) {
@@ -207,7 +207,7 @@ static void show_day(struct ledger_call *call, const struct entry_kind *kind, da
     }
     query_end(query);
     if (n == 0) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_CORRECTION_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CORRECTION_NONE), nullptr);
     }
 }
 
@@ -226,22 +226,22 @@ static void ask_to_undo(struct ledger_call *call, const struct entry_kind *kind,
                             ? LEDGER_TO_GUESTS
                             : LP(call, LEDGER_TO_WEB "/slip/%s", target);
     }
-    ledger_title(call, word_of(call, "correction_ask", kind), NULL);
+    ledger_title(call, word_of(call, "correction_ask", kind), nullptr);
     ledger_add(call, describe(call, kind, query));
     if (kind->kind == OP_CHECK_IN && collect_is_over(call->store, target)) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CORRECTION_COLLECTED), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CORRECTION_COLLECTED), nullptr);
         return;
     }
     json_t *body = json_pack("{ss}", kind->kind == OP_CHECK_IN ? "ticket" : "op", target);
     ledger_note(call, OUTLINE_INFO, word_of(call, "correction_effect", kind),
                 say(call, MSG_CORRECTION_RECORDED));
-    ledger_add(
-        call, (struct outline_part){.kind = OUTLINE_MAIN,
-                                    .id = "entry.undo",
-                                    .icon = "undo",
-                                    .label = say(call, MSG_CORRECTION_DO),
-                                    .deed = ledger_deed(call, kind->undo, body, NULL, call->page.up,
-                                                        say(call, MSG_CORRECTION_SAID))});
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                           .id = "entry.undo",
+                                           .icon = "undo",
+                                           .label = say(call, MSG_CORRECTION_DO),
+                                           .deed = ledger_deed(call, kind->undo, body, nullptr,
+                                                               call->page.up,
+                                                               say(call, MSG_CORRECTION_SAID))});
 }
 
 /* False if the entry is gone, too old, or not this staff member's to undo. */
@@ -297,4 +297,4 @@ static void offer(struct ledger_call *call)
                                            .go = "corrections"});
 }
 
-const struct ledger correction_pages = {"corrections", offer, NULL, show};
+const struct ledger correction_pages = {"corrections", offer, nullptr, show};

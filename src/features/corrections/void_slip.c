@@ -40,7 +40,7 @@ static void decide(struct application *a)
         verdict_set_by_hub(a, REASON_NONE);
     } else if (!slip_issue_find(a->store, a->body.ticket, &issue)) {
         verdict_set_by_hub(a, REASON_UNKNOWN_TICKET);
-    } else if (a->context->member != NULL &&
+    } else if (a->context->member != nullptr &&
                !(right_signer(a, &signer) &&
                  void_slip_is_allowed(a->store, &signer, a->body.ticket))) {
         verdict_set_by_hub(a, REASON_NO_RIGHT);
@@ -121,12 +121,13 @@ bool void_slip_show(struct ledger_call *call, const char *typed)
         return false;
     }
     call->page.up = call->is_browser ? LP(call, LEDGER_TO_WEB "/slip/%s", ticket) : "";
-    if (call->keys == NULL || !slip_issue_find(call->store, ticket, &issue) ||
+    if (call->keys == nullptr || !slip_issue_find(call->store, ticket, &issue) ||
         !void_slip_is_allowed(call->store, call->member, ticket)) {
-        ledger_title(call, say(call, MSG_VOID_SLIP_LINK), NULL);
-        ledger_note(call, OUTLINE_CAUTION,
-                    say(call, call->keys == NULL ? MSG_VOID_SLIP_OFFLINE : MSG_SLIP_CODE_NOT_YOURS),
-                    NULL);
+        ledger_title(call, say(call, MSG_VOID_SLIP_LINK), nullptr);
+        ledger_note(
+            call, OUTLINE_CAUTION,
+            say(call, call->keys == nullptr ? MSG_VOID_SLIP_OFFLINE : MSG_SLIP_CODE_NOT_YOURS),
+            nullptr);
         return true;
     }
     json_t *body = json_pack("{ss}", "ticket", ticket);
@@ -137,13 +138,13 @@ bool void_slip_show(struct ledger_call *call, const char *typed)
     number_show(issue.number, shown);
     ledger_title(call, say(call, MSG_VOID_SLIP_TITLE), say(call, MSG_STAFF_SLIP_NUMBER, shown));
     ledger_note(call, OUTLINE_INFO, say(call, MSG_VOID_SLIP_EFFECT),
-                issue.is_request ? say(call, MSG_VOID_SLIP_WORD) : NULL);
+                issue.is_request ? say(call, MSG_VOID_SLIP_WORD) : nullptr);
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_MAIN,
                          .id = "slip.void",
                          .icon = "print",
                          .label = say(call, MSG_VOID_SLIP_DO),
-                         .deed = ledger_deed(call, OP_VOID_SLIP, body, NULL, call->page.up,
+                         .deed = ledger_deed(call, OP_VOID_SLIP, body, nullptr, call->page.up,
                                              say(call, MSG_STAFF_SAID_VOID_SLIP))});
     return true;
 }

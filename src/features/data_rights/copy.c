@@ -53,7 +53,7 @@ static void add_medium(struct copying *copying, enum rights_medium medium, const
                        const char *text)
 {
     struct arena *arena = copying->call->arena;
-    if (text != NULL && text[0] != '\0') {
+    if (text != nullptr && text[0] != '\0') {
         struct rights_line line = {medium, arena_strdup(arena, label), arena_strdup(arena, text)};
         buf_append(&copying->lines, &line, sizeof line);
     }
@@ -73,7 +73,7 @@ static const char *say_time(struct ledger_call *call, instant at)
 static const char *say_word(const struct copying *copying, const char *group, const char *word)
 {
     const char *words = text_word(copying->call->lang, group, word);
-    return words != NULL ? words : word;
+    return words != nullptr ? words : word;
 }
 
 /* ---- envelopes ---- */
@@ -83,8 +83,8 @@ static const char *say_text(const struct copying *copying, const char *key, cons
     const struct text *finding =
         str_equal(key, "ability") || str_equal(key, "needs")
             ? care_move_name_finding(copying->call->catalogue, copying->plan, text)
-            : NULL;
-    if (finding != NULL) {
+            : nullptr;
+    if (finding != nullptr) {
         return text_in(*finding, copying->call->lang);
     }
     return str_equal(key, "notify") ? say_word(copying, "notify_staff", text) : text;
@@ -95,15 +95,15 @@ static const char *say_text(const struct copying *copying, const char *key, cons
 static void add_member(struct copying *copying, const char *key, json_t *value)
 {
     struct ledger_call *call = copying->call;
-    const char *label = say_word(copying, "rights_field", key), *name = NULL;
-    json_t *inner = NULL;
+    const char *label = say_word(copying, "rights_field", key), *name = nullptr;
+    json_t *inner = nullptr;
     if (json_is_string(value)) {
         add(copying, label, say_text(copying, key, json_string_value(value)));
     } else if (json_is_integer(value)) {
         add(copying, label, LN(call, json_integer_value(value)));
     } else if (json_is_boolean(value)) {
         add(copying, label, json_is_true(value) ? "✓" : "✗");
-    } else if (json_object_get(value, "zh") != NULL) {
+    } else if (json_object_get(value, "zh") != nullptr) {
         bool has_english = call->lang == LANG_EN && row_text(value, "en")[0] != '\0';
         add(copying, label, row_text(value, has_english ? "en" : "zh"));
     } else {
@@ -145,8 +145,8 @@ static void add_members(struct copying *copying, json_t *opened, const char *kin
 {
     static const char base64[] =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/=";
-    const char *key = NULL;
-    json_t *value = NULL;
+    const char *key = nullptr;
+    json_t *value = nullptr;
     if (str_equal(kind, op_kind_word(OP_RESIDENT))) {
         add_details(copying, opened);
     } else if (str_equal(kind, op_kind_word(OP_CARE_MOVE))) {
@@ -178,8 +178,8 @@ static const char *say_kind(const struct copying *copying, const char *kind)
     enum lang lang = copying->call->lang;
     const char *words = text_word(lang, "rights_kind",
                                   str_equal(kind, op_kind_word(OP_RESIDENT)) ? "former" : kind);
-    words = words != NULL ? words : text_word(lang, "requests_step", kind);
-    return words != NULL ? words : text_get(lang, MSG_RIGHTS_KIND_OTHER);
+    words = words != nullptr ? words : text_word(lang, "requests_step", kind);
+    return words != nullptr ? words : text_get(lang, MSG_RIGHTS_KIND_OTHER);
 }
 
 static void add_envelope(struct copying *copying, int64_t op, bool has_heading)
@@ -192,7 +192,7 @@ static void add_envelope(struct copying *copying, int64_t op, bool has_heading)
     if (!query_next(query)) {
         return;
     }
-    char *plain = NULL;
+    char *plain = nullptr;
     size_t box_len = 0, len = 0;
     const unsigned char *box = query_blob(query, 0, &box_len);
     bool is_open = personal_open(call->keys, call->arena, box, box_len, &plain, &len) == OK;
@@ -201,11 +201,11 @@ static void add_envelope(struct copying *copying, int64_t op, bool has_heading)
         add(copying, say_time(call, query_int(query, 2)), say_kind(copying, kind));
     }
     query_end(query);
-    json_auto_t *opened = is_open ? json_loadb(plain, len, 0, NULL) : NULL;
-    if (opened != NULL) {
+    json_auto_t *opened = is_open ? json_loadb(plain, len, 0, nullptr) : nullptr;
+    if (opened != nullptr) {
         add_members(copying, opened, kind);
     } else if (is_open && len > 2 && memcmp(plain, "\xff\xd8", 2) == 0) {
-        SCOPED_SECRET_BUF text = {0};
+        SCOPED_SECRET_BUF text = {};
         buf_reserve(&text, base64_len(len));
         base64_put(plain, len, &text);
         add_medium(copying, MEDIUM_JPEG, say(call, MSG_RIGHTS_KIND_PHOTO), text.data);
@@ -239,7 +239,7 @@ static const char *name_partner(const struct copying *copying, const char *id)
     struct text name = {id, id};
     if (query_next(query)) {
         name = (struct text){query_text(query, 0), query_text(query, 1)};
-    } else if (partner != NULL) {
+    } else if (partner != nullptr) {
         name = partner->name;
     }
     const char *words = LP(call, "%s", text_in(name, call->lang));
@@ -250,7 +250,7 @@ static const char *name_partner(const struct copying *copying, const char *id)
 static void add_consent(struct copying *copying, instant at, const char *reader, bool is_agreed)
 {
     struct ledger_call *call = copying->call;
-    struct api_key *keys = NULL;
+    struct api_key *keys = nullptr;
     const char *name = str_starts(reader, JOB_READER)
                            ? name_partner(copying, reader + strlen(JOB_READER))
                            : reader;
@@ -265,8 +265,8 @@ static void add_consent(struct copying *copying, instant at, const char *reader,
 /* Adds every answer about an outside reader, also one that was changed or whose reader is gone. */
 static void add_consents(struct copying *copying, json_t *filing)
 {
-    const char *reader = NULL;
-    json_t *answer = NULL;
+    const char *reader = nullptr;
+    json_t *answer = nullptr;
     json_object_foreach(json_object_get(filing, "readers"), reader, answer)
     {
         add_consent(copying, copying->record->at, reader, json_integer_value(answer) == 1);
@@ -296,8 +296,8 @@ static void add_ticket(struct copying *copying)
                  ", '', 0 FROM loan l WHERE op = ?1",
                  "i", record->op);
     while (query_next(query)) {
-        json_auto_t *body = json_loads(query_text(query, 2), 0, NULL);
-        struct request_standing standing = {0};
+        json_auto_t *body = json_loads(query_text(query, 2), 0, nullptr);
+        struct request_standing standing = {};
         request_stands(call->store, record->ticket, &standing);
         const char *group = query_text(query, 0), *state;
         if (group[0] == '\0') {
@@ -326,9 +326,10 @@ static void add_events(struct copying *copying)
             text_word(call->lang, "event",
                       event_kind_find(call->store, query_int(query, 3), query_text(query, 1)));
         /* An encrypted text follows with its envelope. */
-        struct typed_text plain = typed_read(call->store, NULL, query_text(query, 2), call->arena);
+        struct typed_text plain =
+            typed_read(call->store, nullptr, query_text(query, 2), call->arena);
         add(copying, say_time(call, query_int(query, 0)),
-            care_join(call, step != NULL ? step : say_kind(copying, query_text(query, 1)),
+            care_join(call, step != nullptr ? step : say_kind(copying, query_text(query, 1)),
                       text_said(call->lang, plain.text)));
         add_envelope_of(copying, query_int(query, 3) / TURN_STEP, false);
     }
@@ -380,7 +381,7 @@ static void add_post(struct copying *copying, const struct roster *roster, const
     add(copying, say(call, MSG_ROSTER_WAY), roster_way_name(&view, row_text(notes, "way")));
     for (size_t i = 0; i < roster->abilities.n; i++) {
         const struct roster_term *one = &roster->abilities.at[i];
-        if (json_object_get(json_object_get(notes, "abilities"), one->id) != NULL) {
+        if (json_object_get(json_object_get(notes, "abilities"), one->id) != nullptr) {
             add(copying, say(call, MSG_ROSTER_CAN), text_in(one->name, call->lang));
         }
     }
@@ -396,8 +397,8 @@ static void add_team_entry(struct copying *copying)
 {
     struct ledger_call *call = copying->call;
     const struct roster *roster = catalogue_find_roster(call->catalogue, call->station);
-    struct roster_card card = {0};
-    if (roster != NULL && roster_card_read(call->store, copying->record->id, &card)) {
+    struct roster_card card = {};
+    if (roster != nullptr && roster_card_read(call->store, copying->record->id, &card)) {
         add_post(copying, roster, card.notes);
     }
     json_decref(card.notes);
@@ -425,7 +426,7 @@ static void add_care(struct copying *copying, const struct care_file *file)
     while (query_next(query)) {
         const struct care_kind *kind = care_find_kind(copying->plan, query_text(query, 0));
         add(copying, say(call, MSG_ADMIN_PAGE_CARE),
-            kind != NULL ? text_in(kind->name, call->lang) : query_text(query, 0));
+            kind != nullptr ? text_in(kind->name, call->lang) : query_text(query, 0));
     }
     query = db_query(db,
                      SELECT_ENTRIES " FROM care_entry WHERE person = ?1"
@@ -559,7 +560,7 @@ const char *rights_copy_heading(struct ledger_call *call)
 {
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
     return say(call, MSG_RIGHTS_COPY_LINE,
-               station != NULL ? text_in(station->name, call->lang) : call->station,
+               station != nullptr ? text_in(station->name, call->lang) : call->station,
                say_time(call, call->now));
 }
 

@@ -41,7 +41,7 @@ const char *rights_tell_detached(struct ledger_call *call, const char *id)
     struct sensor_device device;
     if (!sensor_device_find(call->store, id, &device) || device.detached_at == 0 ||
         !str_equal(device.station, call->station)) {
-        return NULL;
+        return nullptr;
     }
     return LP(call, "%s%s%s", say(call, MSG_RIGHTS_DEVICE_DETACHED, describe(call, &device)),
               call->lang == LANG_EN ? " " : "", say(call, MSG_RIGHTS_DEVICE_DETACH_LINE));
@@ -56,7 +56,7 @@ bool rights_end_devices(struct store *store, const char *person, const json_t *k
         db_query(store_db(store), "SELECT id" OF_RESIDENT " ORDER BY id", "s", person);
     for (; query_next(query); n++) {
         const json_t *is_kept = json_object_get(kept, query_text(query, 0));
-        are_known = are_known && is_kept != NULL;
+        are_known = are_known && is_kept != nullptr;
         if (json_is_false(is_kept)) {
             json_array_append_new(endings, json_pack("[s{ss}]", op_kind_word(OP_SENSOR_DETACH),
                                                      "op", query_text(query, 0)));

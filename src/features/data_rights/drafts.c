@@ -29,7 +29,7 @@ static char *squeeze(struct arena *arena, const char *text, size_t len)
 static bool mentions(const struct rights_search *search, const char *text, const char *words)
 {
     return words[0] != '\0' &&
-           strstr(text, squeeze(search->call->arena, words, strlen(words))) != NULL;
+           strstr(text, squeeze(search->call->arena, words, strlen(words))) != nullptr;
 }
 
 /* The record that the form is about, or NULL. */
@@ -38,22 +38,22 @@ static const struct rights_record *find_subject(const struct rights_search *sear
 {
     for (size_t i = 0; i < rights_count(search); i++) {
         const struct rights_record *record = rights_at(search, i);
-        if (strstr(form, record->ticket[0] != '\0' ? record->ticket : record->id) != NULL ||
+        if (strstr(form, record->ticket[0] != '\0' ? record->ticket : record->id) != nullptr ||
             (i == 0 && rights_names_resident(search, form))) {
             return record;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void try_draft(struct rights_search *search, struct query *row, const char *text)
 {
     struct ledger_call *call = search->call;
     const struct rights_record *found = find_subject(search, query_text(row, 1));
-    struct rights_record about = found != NULL ? *found : (struct rights_record){.name = ""};
+    struct rights_record about = found != nullptr ? *found : (struct rights_record){.name = ""};
     bool has_phone = mentions(search, text, search->found->phone);
     bool has_name = mentions(search, text, search->found->name);
-    if (found == NULL && !has_phone && !has_name) {
+    if (found == nullptr && !has_phone && !has_name) {
         return;
     }
     struct op_id id;
@@ -65,11 +65,11 @@ static void try_draft(struct rights_search *search, struct query *row, const cha
     record->form = arena_strdup(call->arena, query_text(row, 1));
     record->title = ledger_member_name(call, record->author);
     record->at = query_int(row, 3);
-    record->name = found == NULL && has_name ? search->found->name : about.name;
-    record->is_by_phone = found != NULL ? about.is_by_phone : has_phone;
-    record->whose = found != NULL ? about.whose : WHOSE_UNSURE;
+    record->name = found == nullptr && has_name ? search->found->name : about.name;
+    record->is_by_phone = found != nullptr ? about.is_by_phone : has_phone;
+    record->whose = found != nullptr ? about.whose : WHOSE_UNSURE;
     record->is_confidential = about.is_confidential;
-    const char *station = found != NULL ? about.station : query_text(row, 4);
+    const char *station = found != nullptr ? about.station : query_text(row, 4);
     if (call->member->station[0] != '\0' && !str_equal(station, call->member->station)) {
         record->station = arena_strdup(call->arena, station);
     }
@@ -77,14 +77,14 @@ static void try_draft(struct rights_search *search, struct query *row, const cha
 
 void rights_find_drafts(struct rights_search *search)
 {
-    struct arena scratch = {0};
+    struct arena scratch = {};
     struct query *row =
         db_query(store_db(search->call->store),
                  "SELECT d.member, d.form, d.box, d.saved_at, coalesce(m.station, '')"
                  " FROM form_draft d LEFT JOIN member m ON m.id = d.member ORDER BY 1, 2",
                  "");
     while (query_next(row)) {
-        char *plain = NULL;
+        char *plain = nullptr;
         size_t box_len = 0, len = 0;
         const unsigned char *box = query_blob(row, 2, &box_len);
         if (personal_open(search->call->keys, &scratch, box, box_len, &plain, &len) == OK) {

@@ -52,7 +52,7 @@ static enum key_match match_key(const struct keys *keys, const void *key, size_t
 static void read_about(const char *text, char out[PERSON_ID_SIZE])
 {
     static const char *const names[] = {"person", "ref", "op"};
-    json_auto_t *body = json_loads(text, 0, NULL);
+    json_auto_t *body = json_loads(text, 0, nullptr);
     for (size_t i = 0; i < sizeof names / sizeof names[0] && out[0] == '\0'; i++) {
         (void)str_copy(out, PERSON_ID_SIZE, row_text(body, names[i]));
     }
@@ -127,7 +127,7 @@ static bool find_owner(const struct rights_search *search, struct held *one)
     const char *const names[] = {one->ticket, one->id, one->about};
     for (size_t i = 0; i < sizeof names / sizeof names[0] && one->record < 0; i++) {
         const json_t *owner = json_object_get(search->owners, names[i]);
-        one->record = owner != NULL ? json_integer_value(owner) : -1;
+        one->record = owner != nullptr ? json_integer_value(owner) : -1;
     }
     for (size_t i = 0; one->record < 0 && one->typed_for != 0 && i < rights_count(search); i++) {
         one->record = rights_at(search, i)->op == one->typed_for ? (int64_t)i : -1;
@@ -168,7 +168,7 @@ struct likeness {
 
 static struct likeness compare(const struct rights_search *search, int64_t op)
 {
-    SCOPED_SECRET_ARENA scratch = {0};
+    SCOPED_SECRET_ARENA scratch = {};
     struct ledger_call call = {
         .store = search->call->store, .keys = search->call->keys, .arena = &scratch};
     const char *name = search->found->name;
@@ -179,7 +179,7 @@ static struct likeness compare(const struct rights_search *search, int64_t op)
                      has_phone(search, phone, 1 + search->former.n),
         .has_name = (name[0] != '\0' && person_name_equal(row_text(opened, "name"), name)) ||
                     merged_has_name(search->former, row_text(opened, "name")),
-        .is_child = name[0] != '\0' && strstr(row_text(opened, "children"), name) != NULL};
+        .is_child = name[0] != '\0' && strstr(row_text(opened, "children"), name) != nullptr};
     return likeness;
 }
 
@@ -199,7 +199,7 @@ static void try_record(struct rights_search *search, struct held *one)
     }
     bool is_correction = !one->makes_ticket && one->about[0] != '\0';
     struct rights_record *record =
-        rights_add_op(search, one->op, is_correction ? one->about : NULL);
+        rights_add_op(search, one->op, is_correction ? one->about : nullptr);
     record->is_by_phone = likeness.has_phone && !is_wish;
     record->whose =
         is_wish || (likeness.has_name && one->key == KEY_RELATIVE) ? WHOSE_THEIRS : WHOSE_UNSURE;
@@ -252,13 +252,13 @@ enum status rights_find_envelopes(struct rights_search *search, const struct con
                                   const char *relative)
 {
     struct keys keys = {.has_relative = false};
-    SCOPED_BUF held = {0};
+    SCOPED_BUF held = {};
     enum status status = make_keys(search, cost, relative, &keys);
     scan(search, &keys, &held);
     struct held *all = (struct held *)(void *)held.data;
     size_t n = held.len / sizeof *all;
     for (size_t i = 0; i < n; i++) {
-        if (all[i].makes_ticket && json_object_get(search->owners, all[i].ticket) == NULL) {
+        if (all[i].makes_ticket && json_object_get(search->owners, all[i].ticket) == nullptr) {
             try_record(search, &all[i]);
         }
     }

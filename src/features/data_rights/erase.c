@@ -71,7 +71,7 @@ static enum status end_record(struct store *store, const char *by, const json_t 
         json_t *body = json_incref(json_array_get(ending, 1));
         struct verdict verdict;
         json_object_set_new(body, op_is_of_kiosks(store, kind) ? "helper" : "by", json_string(by));
-        status = people_enter(store, NULL, kind, body, NULL, NULL, &verdict);
+        status = people_enter(store, nullptr, kind, body, nullptr, nullptr, &verdict);
         is_ended = is_ended && status == OK && verdict.code == VERDICT_ACCEPTED;
     }
     done->unended += !is_ended;
@@ -92,7 +92,7 @@ static enum status erase_envelope(struct store *store, int64_t op)
     }
     json_t *body = json_pack("{ss}", "op", query_text(query, 0));
     query_end(query);
-    return people_enter(store, NULL, OP_ERASE, body, NULL, NULL, &verdict);
+    return people_enter(store, nullptr, OP_ERASE, body, nullptr, nullptr, &verdict);
 }
 
 /* The record's own envelope goes last. It would take its parts along without ops of their own, and
@@ -123,7 +123,7 @@ static const char *name_posting_part(const struct posting *posting, size_t i, st
  */
 static enum status strike_removed_posting(struct store *store, const char *by, const json_t *record)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct posting posting;
     struct verdict verdict;
     enum status status = OK;
@@ -139,10 +139,10 @@ static enum status strike_removed_posting(struct store *store, const char *by, c
         if (strike_find(store, STRIKE_POSTING, posting.station, posting.id, part, &arena,
                         &target)) {
             status = people_enter(
-                store, NULL, OP_STRIKE,
+                store, nullptr, OP_STRIKE,
                 json_pack("{ss ss ss ss ss}", "by", by, "station", posting.station, "what",
                           strike_what_word(STRIKE_POSTING), "ref", posting.id, "part", part),
-                NULL, NULL, &verdict);
+                nullptr, nullptr, &verdict);
         }
     }
     return status;
@@ -169,7 +169,7 @@ static json_t *make_body(const char *by, const char *station, const json_t *plan
 enum status rights_erase(struct store *store, const char *by, const char *station, const char *plan,
                          struct rights_erased *out)
 {
-    json_auto_t *records = json_loads(plan, 0, NULL);
+    json_auto_t *records = json_loads(plan, 0, nullptr);
     instant now = store->env->wall(store->env->ctx);
     size_t n = json_array_size(records);
     enum status status = n > 0 ? OK : ERR_CONFLICT;
@@ -186,8 +186,8 @@ enum status rights_erase(struct store *store, const char *by, const char *statio
         status = status == OK ? erase_record(store, json_array_get(records, i)) : status;
     }
     if (status == OK) {
-        status = people_enter(store, NULL, OP_PERSON_ERASE, make_body(by, station, records), NULL,
-                              NULL, &verdict);
+        status = people_enter(store, nullptr, OP_PERSON_ERASE, make_body(by, station, records),
+                              nullptr, nullptr, &verdict);
     }
     return status;
 }
@@ -202,8 +202,8 @@ static void accept_erasure(struct application *a)
 /* They could not be sent any more, and staff would be asked to ring instead. */
 static void withdraw_messages(struct store *store)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF names = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF names = {};
     struct query *query = db_query(
         store->db,
         "SELECT DISTINCT n.topic, n.ref FROM notification n JOIN envelope e ON e.op = n.envelope_op"

@@ -29,7 +29,7 @@ bool rights_fate_holds(enum rights_fate fate)
 /* Takes over the body. */
 static void add_ending(json_t *endings, enum op_kind kind, json_t *body)
 {
-    if (endings != NULL) {
+    if (endings != nullptr) {
         json_array_append_new(endings, json_pack("[sO]", op_kind_word(kind), body));
     }
     json_decref(body);
@@ -97,11 +97,11 @@ static enum rights_fate find_of_booking(struct store *store, int64_t op, instant
     if (!query_next(query)) {
         return FATE_CLOSED;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     enum rights_fate fate = FATE_CANCELLED;
     if (booking_status_of(query_text(query, 1)) == BOOKING_STATUS_CHECKED_IN) {
         const struct series *series = retired_find_bookable(store, query_text(query, 2), &arena);
-        fate = series != NULL && series->is_collected ? FATE_PRESENT : FATE_CLOSED;
+        fate = series != nullptr && series->is_collected ? FATE_PRESENT : FATE_CLOSED;
     } else {
         add_ending(endings, OP_CANCEL, json_pack("{ss}", "ticket", query_text(query, 0)));
     }

@@ -42,7 +42,7 @@ struct rights_subject rights_subject_parse(const char *typed, struct arena *aren
 const char *rights_record_label(struct ledger_call *call, const struct rights_record *record)
 {
     const char *kind = text_word(call->lang, "rights_kind", record->kind);
-    kind = kind != NULL ? kind : say(call, MSG_RIGHTS_KIND_OTHER);
+    kind = kind != nullptr ? kind : say(call, MSG_RIGHTS_KIND_OTHER);
     return record->title[0] != '\0' ? LP(call, "%s · %s", kind, record->title) : kind;
 }
 
@@ -111,14 +111,14 @@ static const char *describe(struct ledger_call *call, struct rights_record *reco
         record->at =
             db_int(store_db(call->store), record->at,
                    "SELECT " BOOKING_OWN_TIME " FROM booking b WHERE op = ?1", "i", record->op);
-        return series != NULL && series->station[0] != '\0' ? series->station : station;
+        return series != nullptr && series->station[0] != '\0' ? series->station : station;
     }
     if (str_equal(record->kind, "loan")) {
         const char *id = LP(call, "%s", row_text(body, "item"));
         const struct lendable *item = catalogue_find_lendable(call->catalogue, id);
         record->title = text_in(
-            item != NULL ? item->article.name
-                         : retired_find_name(call->store, CONTENT_LENDABLE, id, id, call->arena),
+            item != nullptr ? item->article.name
+                            : retired_find_name(call->store, CONTENT_LENDABLE, id, id, call->arena),
             call->lang);
     }
     const char *named = row_text(body, "station");
@@ -162,13 +162,13 @@ struct rights_record *rights_add_op(struct rights_search *search, int64_t op, co
     }
     struct rights_record *record =
         rights_add(search, query_text(query, RECORD_COLUMN_KIND),
-                   id != NULL ? id : query_text(query, RECORD_COLUMN_ID));
+                   id != nullptr ? id : query_text(query, RECORD_COLUMN_ID));
     record->op = op;
     record->ticket = LP(call, "%s", query_text(query, RECORD_COLUMN_TICKET));
     record->at = query_int(query, RECORD_COLUMN_AT);
     record->is_posted = query_int(query, RECORD_COLUMN_IS_POSTED) != 0;
     rights_own(search, record->ticket, rights_count(search) - 1);
-    json_auto_t *body = json_loads(query_text(query, RECORD_COLUMN_BODY), 0, NULL);
+    json_auto_t *body = json_loads(query_text(query, RECORD_COLUMN_BODY), 0, nullptr);
     const char *station = describe(call, record, body, query_text(query, RECORD_COLUMN_STATION));
     if (call->member->station[0] != '\0' && !str_equal(station, call->member->station)) {
         record->station = LP(call, "%s", station);
@@ -188,9 +188,9 @@ struct rights_record *rights_add_op(struct rights_search *search, int64_t op, co
 bool rights_names_resident(const struct rights_search *search, const char *text)
 {
     const char *person = search->subject->person;
-    bool names = person[0] != '\0' && strstr(text, person) != NULL;
+    bool names = person[0] != '\0' && strstr(text, person) != nullptr;
     for (size_t i = 0; !names && i < search->former.n; i++) {
-        names = strstr(text, search->former.all[i].duplicate) != NULL;
+        names = strstr(text, search->former.all[i].duplicate) != nullptr;
     }
     return names;
 }
@@ -233,7 +233,7 @@ static void add_sensors(struct rights_search *search)
                      " (SELECT id FROM sensor_device WHERE person = ?1) ORDER BY r.op",
                      "s", person);
     while (query_next(query)) {
-        rights_add_op(search, query_int(query, 0), NULL);
+        rights_add_op(search, query_int(query, 0), nullptr);
     }
 }
 
@@ -278,7 +278,7 @@ static void meet_resident(void *ctx, const struct person *person,
     struct neighbours *neighbours = ctx;
     struct rights_search *search = neighbours->search;
     struct ledger_call *call = search->call;
-    if (details == NULL || str_equal(person->id, search->subject->person)) {
+    if (details == nullptr || str_equal(person->id, search->subject->person)) {
         return;
     }
     bool has_phone = is_number(details->phone, search->found->phone);
@@ -415,8 +415,8 @@ static void hand_out_records(struct rights_search *search)
         if (record.station[0] != '\0' || is_empty) {
             continue;
         }
-        record.fate =
-            rights_fate_find(call->store, record.op, is_resident ? record.id : "", call->now, NULL);
+        record.fate = rights_fate_find(call->store, record.op, is_resident ? record.id : "",
+                                       call->now, nullptr);
         record.devices_len =
             is_resident ? rights_list_devices(call, record.id, &record.devices) : 0;
         record.is_chosen = record.whose == WHOSE_THEIRS && !record.is_confidential;
@@ -440,7 +440,7 @@ enum status rights_find(struct ledger_call *call, const struct contact_cost *cos
     int64_t asked = db_int(db, 0, "SELECT op FROM ticket WHERE number = ?1 ORDER BY op LIMIT 1",
                            "s", subject->ticket);
     if (asked != 0) {
-        rights_add_op(&search, asked, NULL);
+        rights_add_op(&search, asked, nullptr);
     }
     enum status status = rights_find_envelopes(&search, cost, relative);
     rights_find_drafts(&search);

@@ -59,7 +59,7 @@ enum { COLUMNS_NUMBERED(SLIP_COLUMNS) };
 /* The last row comes first. */
 static const struct slip *copy_slips(struct query *row, struct arena *arena)
 {
-    const struct slip *first = NULL;
+    const struct slip *first = nullptr;
     while (query_next(row)) {
         struct slip *slip = arena_alloc(arena, sizeof *slip);
         *slip = (struct slip){.op = query_int(row, SLIP_COLUMN_OP),
@@ -97,8 +97,9 @@ static void tell(struct application *a, const char *ticket, const char *kind, co
 
 void merged_tell_group(struct application *a, const char *lead, const char *kind, const char *note)
 {
-    SCOPED_ARENA arena = {0};
-    for (const struct slip *slip = read_group(a, lead, &arena); slip != NULL; slip = slip->next) {
+    SCOPED_ARENA arena = {};
+    for (const struct slip *slip = read_group(a, lead, &arena); slip != nullptr;
+         slip = slip->next) {
         tell(a, slip->ticket, kind, note);
     }
 }
@@ -168,7 +169,7 @@ static const char *find_shared_event(const struct slip *moved, const struct slip
  * that follows the API's cursor hears of a change only by an event. */
 static void tell_party(struct application *a, const struct slip *other)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct query *row =
         db_query(a->store->db, "SELECT party_name FROM request WHERE op = ?1", "i", other->op);
     const char *name = arena_strdup(&arena, query_next(row) ? query_text(row, 0) : "");
@@ -182,7 +183,7 @@ static bool is_typed(struct application *a, const struct slip *moved)
 {
     return typed_is_event_note(a->store, moved->event, moved->note) &&
            (!a->store->is_rebuilding || !str_equal(moved->note, a->body.note) ||
-            typed_find_row(a->store, (int)a->kind) == NULL ||
+            typed_find_row(a->store, (int)a->kind) == nullptr ||
             db_int(a->store->db, 0, "SELECT has_text FROM typed_text WHERE op = ?1", "i", a->n) !=
                 0);
 }
@@ -263,7 +264,7 @@ static void regroup(struct store *store, const char *old_lead, const char *lead)
 /* A job was given with the words and the consent of her who has withdrawn, so it ends. */
 static void pass_lead_on(struct application *a, const struct slip *left, const struct slip *others)
 {
-    if (others == NULL ||
+    if (others == nullptr ||
         db_int(a->store->db, 0, "SELECT 1 FROM request r WHERE op = ?1 AND " REQUEST_IS_COUNTED,
                "i", left->op) == 0) {
         return;
@@ -302,7 +303,7 @@ static void attend(struct application *a)
     if (!may_move(a) || !has_any_group(a->store)) {
         return;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct slip *moved = copy_slips(
         db_query(a->store->db,
                  SLIPS "r.ticket IN (SELECT ticket FROM ticket_event WHERE turn = ?1"
@@ -310,14 +311,14 @@ static void attend(struct application *a)
                        " AND (v.kind IS NOT NULL OR " REQUEST_IS_COUNTED ") ORDER BY r.op",
                  "is", a->turn, a->body.ticket),
         &arena);
-    for (; moved != NULL; moved = moved->next) {
+    for (; moved != nullptr; moved = moved->next) {
         const struct slip *group = read_group(a, moved->ticket, &arena);
         if (moved->state == REQUEST_WITHDRAWN) {
             request_passed_update(a->store, moved->ticket); /* It had its lead's party. */
             pass_lead_on(a, moved, group);
             continue;
         }
-        for (const struct slip *other = group; other != NULL; other = other->next) {
+        for (const struct slip *other = group; other != nullptr; other = other->next) {
             if (other->op != moved->op) {
                 follow(a, moved, other);
             }
@@ -393,7 +394,7 @@ static void heard(struct application *a)
 static enum reason find_own_objection(struct store *store, const char *ticket,
                                       struct request_ties *ties)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct catalogue *catalogue = store_catalogue_locked(store);
     if (!request_ties_read(store, ticket, ties)) {
         return REASON_UNKNOWN_TICKET;
@@ -402,7 +403,7 @@ static enum reason find_own_objection(struct store *store, const char *ticket,
     enum reason reason = REASON_NONE;
     if (!ties->is_open || !str_equal(ties->lead, ticket)) {
         reason = REASON_NOT_ALLOWED_NOW;
-    } else if (kind == NULL || request_is_discreet(catalogue, kind) ||
+    } else if (kind == nullptr || request_is_discreet(catalogue, kind) ||
                complaint_is_about_staff(store, ticket)) {
         reason = REASON_NOT_ALIKE;
     } else if (ties->is_on_board || request_kind_has_own_course(catalogue, kind, ties->station)) {
@@ -428,10 +429,10 @@ static int measure_urgency(const struct urgency *urgency)
 /* Requests of two kinds each keep their urgency, and lists show only the lead's. */
 static int rank_urgency(struct store *store, const struct request_ties *ties)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct urgency *urgency =
         request_find_urgency(retired_find_request(store, ties->kind, &arena), ties->urgency);
-    return urgency != NULL ? measure_urgency(urgency) : 0;
+    return urgency != nullptr ? measure_urgency(urgency) : 0;
 }
 
 enum reason merged_find_objection(struct store *store, const char *ticket, const char *into,
@@ -448,7 +449,7 @@ enum reason merged_find_objection(struct store *store, const char *ticket, const
     if (own.agreed_until > now) {
         return REASON_VISIT_AGREED;
     }
-    if (into == NULL) {
+    if (into == nullptr) {
         return REASON_NONE;
     }
     reason = find_own_objection(store, into, &other);
@@ -485,12 +486,14 @@ static void decide(struct application *a)
 static const char *pick_urgency(struct store *store, const struct request_ties *lead,
                                 const struct request_ties *duplicate)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct request_kind *kind = retired_find_request(store, lead->kind, &arena);
-    const struct urgency *own = kind != NULL ? request_find_urgency(kind, lead->urgency) : NULL;
+    const struct urgency *own =
+        kind != nullptr ? request_find_urgency(kind, lead->urgency) : nullptr;
     const struct urgency *other =
-        kind != NULL ? request_find_urgency(kind, duplicate->urgency) : NULL;
-    bool is_higher = own != NULL && other != NULL ? other < own : duplicate->due_at < lead->due_at;
+        kind != nullptr ? request_find_urgency(kind, duplicate->urgency) : nullptr;
+    bool is_higher =
+        own != nullptr && other != nullptr ? other < own : duplicate->due_at < lead->due_at;
     return is_higher && str_equal(lead->kind, duplicate->kind) ? duplicate->urgency : lead->urgency;
 }
 
@@ -520,7 +523,7 @@ static void share_contact(struct application *a, const struct request_ties *reac
 /* Merging must not turn a late request into one that is in time. */
 static void keep_earliest_promise(struct application *a, const struct slip *group, const char *lead)
 {
-    for (const struct slip *slip = group; slip != NULL; slip = slip->next) {
+    for (const struct slip *slip = group; slip != nullptr; slip = slip->next) {
         counted_changes_mark_request(a->store, slip->ticket);
     }
     instant first =
@@ -536,7 +539,7 @@ static void keep_earliest_promise(struct application *a, const struct slip *grou
 
 static void apply(struct application *a)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct request_ties lead, duplicate;
     const char *into = row_text(a->body.json, "into");
     if (!is_hub(a->store) || !request_ties_read(a->store, into, &lead) ||
@@ -566,10 +569,10 @@ static void apply(struct application *a)
            is_sooner ? duplicate.due_at : lead.due_at, lead.kind);
     const struct slip *group = read_group(a, into, &arena), *own = group;
     keep_earliest_promise(a, group, into);
-    while (own != NULL && own->op != lead.op) {
+    while (own != nullptr && own->op != lead.op) {
         own = own->next;
     }
-    for (const struct slip *slip = group; own != NULL && slip != NULL; slip = slip->next) {
+    for (const struct slip *slip = group; own != nullptr && slip != nullptr; slip = slip->next) {
         if (slip != own) {
             (void)copy_course(a->store, own->op, slip->op, own->state);
         }

@@ -27,9 +27,9 @@ static bool opens_an_answer(const struct request_kind *from, const struct reques
         const struct field *field = &from->fields[i], *same = request_find_field(to, field->id);
         bool is_free = field->kind == FIELD_PLACE &&
                        (is_picked || row_int(filing, "picked") != 0 ||
-                        json_object_get(json_object_get(filing, "fields"), field->id) == NULL);
-        if (field->class == FIELD_CLASS_STAFF && same != NULL && same->class == FIELD_CLASS_OPEN &&
-            !is_free) {
+                        json_object_get(json_object_get(filing, "fields"), field->id) == nullptr);
+        if (field->class == FIELD_CLASS_STAFF && same != nullptr &&
+            same->class == FIELD_CLASS_OPEN && !is_free) {
             return true;
         }
     }
@@ -40,10 +40,10 @@ static bool opens_an_answer(const struct request_kind *from, const struct reques
 static bool shows_more_than(struct store *store, const char *id, const struct request_kind *to,
                             const json_t *filing, bool is_picked)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct request_kind *from = retired_find_request(store, id, &arena);
-    return !to->is_confidential && (from == NULL || from->is_confidential ||
+    return !to->is_confidential && (from == nullptr || from->is_confidential ||
                                     (!request_is_discreet(catalogue, to) &&
                                      (request_is_discreet(catalogue, from) ||
                                       opens_an_answer(from, to, filing, is_picked))));
@@ -60,7 +60,7 @@ static bool shows_more(struct store *store, const char *lead, const struct reque
                  " FROM request r JOIN op o ON o.n = r.op WHERE " MERGED_GROUP("?1"),
                  "s", lead);
     while (query_next(row)) {
-        json_auto_t *filing = json_loads(query_text(row, 2), 0, NULL);
+        json_auto_t *filing = json_loads(query_text(row, 2), 0, nullptr);
         bool is_confirmed = is_picked && str_equal(query_text(row, 3), lead);
         shows = shows || shows_more_than(store, query_text(row, 0), to, filing, is_confirmed) ||
                 shows_more_than(store, query_text(row, 1), to, filing, is_confirmed);
@@ -79,7 +79,7 @@ enum reason reclassify_find_objection(struct store *store, const char *ticket,
     if (!ties.is_open || !str_equal(ties.lead, ticket)) {
         return REASON_NOT_ALLOWED_NOW;
     }
-    if (ties.is_on_board || to == NULL) {
+    if (ties.is_on_board || to == nullptr) {
         return ties.is_on_board ? REASON_OWN_COURSE : REASON_NONE;
     }
     if (to->visitors == 0 || !request_is_offered(to, ties.station)) {
@@ -117,10 +117,10 @@ static bool is_picked(const struct application *a)
 static instant find_due(struct application *a, const struct request_ties *ties,
                         const struct urgency *urgency)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
     const struct station *station = catalogue_find_station(catalogue, ties->station);
-    if (station == NULL || ties->due_at == 0) {
+    if (station == nullptr || ties->due_at == 0) {
         return ties->due_at;
     }
     struct term term = urgency->term;
@@ -141,9 +141,9 @@ static instant find_due(struct application *a, const struct request_ties *ties,
     }
     const struct urgency *former = promised_read(retired_find_request(a->store, ties->kind, &arena),
                                                  ties->urgency, query_text(row, 1), &arena);
-    bool is_stricter =
-        former != NULL && ((urgency->is_danger && !former->is_danger) ||
-                           due_at < catalogue_due(catalogue, station, &former->term, a->judged_at));
+    bool is_stricter = former != nullptr &&
+                       ((urgency->is_danger && !former->is_danger) ||
+                        due_at < catalogue_due(catalogue, station, &former->term, a->judged_at));
     bool is_new_limit = is_stricter || query_int(row, 0) == 0;
     query_end(row);
     return is_new_limit ? due_at : ties->due_at;
@@ -154,15 +154,16 @@ static enum reason decide_at_hub(struct application *a)
     struct request_ties ties;
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
     const struct request_kind *to = catalogue_find_request(catalogue, a->body.request);
-    const struct urgency *urgency = to != NULL ? request_find_urgency(to, a->body.urgency) : NULL;
+    const struct urgency *urgency =
+        to != nullptr ? request_find_urgency(to, a->body.urgency) : nullptr;
     if (!request_ties_read(a->store, a->body.ticket, &ties)) {
         return REASON_UNKNOWN_TICKET;
     }
     if (!right_holds(a, RIGHT_PASS, a->body.ticket)) {
         return REASON_NO_RIGHT;
     }
-    if (urgency == NULL || a->body.note[0] != '\0') {
-        return urgency == NULL ? REASON_UNKNOWN_KIND : REASON_BAD_BODY;
+    if (urgency == nullptr || a->body.note[0] != '\0') {
+        return urgency == nullptr ? REASON_UNKNOWN_KIND : REASON_BAD_BODY;
     }
     a->verdict.due_at = find_due(a, &ties, urgency);
     a->verdict.rules = RULES_LATEST;
@@ -195,12 +196,12 @@ static void pick_place(struct application *a)
                                  "SELECT " REQUEST_BODY
                                  " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
                                  "s", a->body.ticket);
-    json_auto_t *filing = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    json_auto_t *filing = query_next(row) ? json_loads(query_text(row, 0), 0, nullptr) : nullptr;
     query_end(row);
     SCOPED_FREE char *text = json_object_set_new(filing, "picked", json_integer(1)) == 0
                                  ? json_dumps(filing, JSON_COMPACT)
-                                 : NULL;
-    if (text != NULL) {
+                                 : nullptr;
+    if (text != nullptr) {
         db_run(a->store->db, "UPDATE request SET corrected_body = ?2 WHERE ticket = ?1", "ss",
                a->body.ticket, text);
     }
@@ -209,8 +210,9 @@ static void pick_place(struct application *a)
 /* Staff can note an arrival only while the work has not begun. */
 static void await_arrival(struct application *a, const struct request_kind *to)
 {
-    const struct urgency *urgency = to != NULL ? request_find_urgency(to, a->body.urgency) : NULL;
-    if (urgency != NULL && urgency->is_arrival && a->verdict.rules >= RULES_KEPT_PROMISES) {
+    const struct urgency *urgency =
+        to != nullptr ? request_find_urgency(to, a->body.urgency) : nullptr;
+    if (urgency != nullptr && urgency->is_arrival && a->verdict.rules >= RULES_KEPT_PROMISES) {
         db_run(a->store->db,
                "UPDATE request AS r SET state = 'taken' WHERE " MERGED_GROUP(
                    "?1") " AND r.state = 'working' AND r.due_at <> ?2",
@@ -225,7 +227,7 @@ static void apply(struct application *a)
     }
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
     const struct request_kind *to = catalogue_find_request(catalogue, a->body.request);
-    const char *name = to != NULL && !request_is_discreet(catalogue, to) ? to->name.zh : "";
+    const char *name = to != nullptr && !request_is_discreet(catalogue, to) ? to->name.zh : "";
     await_arrival(a, to);
     if (is_picked(a)) {
         pick_place(a);

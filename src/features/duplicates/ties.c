@@ -13,7 +13,7 @@ static bool is_outsider(struct store *store, const char *owner)
 {
     struct member member;
     return owner[0] != '\0' && !member_find(store, owner, &member) &&
-           catalogue_find_staff(store_catalogue_locked(store), owner) == NULL;
+           catalogue_find_staff(store_catalogue_locked(store), owner) == nullptr;
 }
 
 bool request_ties_read(struct store *store, const char *ticket, struct request_ties *out)
@@ -73,12 +73,12 @@ bool request_kind_has_own_course(const struct catalogue *catalogue, const struct
 {
     const struct matching *matching = catalogue_find_matching(catalogue, station);
     const struct roster *roster = catalogue_find_roster(catalogue, station);
-    bool has =
-        kind->answer_hours > 0 || (matching != NULL && str_equal(matching->jobs.request, kind->id));
-    for (size_t i = 0; matching != NULL && i < matching->forms_len; i++) {
+    bool has = kind->answer_hours > 0 ||
+               (matching != nullptr && str_equal(matching->jobs.request, kind->id));
+    for (size_t i = 0; matching != nullptr && i < matching->forms_len; i++) {
         has = has || str_equal(matching->forms[i].request, kind->id);
     }
-    for (size_t i = 0; roster != NULL && i < roster->requests_len; i++) {
+    for (size_t i = 0; roster != nullptr && i < roster->requests_len; i++) {
         has = has || str_equal(roster->requests[i], kind->id);
     }
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_WALL); i++) {

@@ -5,7 +5,7 @@
 #include "features/emergency/alarm.h"
 
 /* Older ops are in every backup that an operator would restore. */
-enum { LOST_DAYS = 30 };
+constexpr int LOST_DAYS = 30;
 
 /* A reopening may have to wait for a lost step, so the hub decides again whether it rings. */
 static void drop_without_op(struct store *store)

@@ -28,8 +28,8 @@ static const char *make_key(struct arena *arena, const char *station, const char
 static void put_origin(struct store *store, const char *id, struct buf *body, size_t *written)
 {
     const struct station *station = catalogue_find_station(store_catalogue_locked(store), id);
-    SCOPED_ARENA arena = {0};
-    for (enum lang lang = 0; station != NULL && lang < LANG_COUNT; lang++) {
+    SCOPED_ARENA arena = {};
+    for (enum lang lang = 0; station != nullptr && lang < LANG_COUNT; lang++) {
         put_name(body, written, make_key(&arena, id, "name", lang), text_in(station->name, lang));
         put_name(body, written, make_key(&arena, id, "area", lang), text_in(station->area, lang));
         put_name(body, written, make_key(&arena, id, "address", lang),
@@ -70,9 +70,9 @@ void alarm_names_put(struct store *store, const struct alarm *alarm, const char 
 void alarm_names_merge(struct store *store, const json_t *body)
 {
     json_t *names = json_object_get(body, "names");
-    for (void *at = json_object_iter(names); at != NULL; at = json_object_iter_next(names, at)) {
+    for (void *at = json_object_iter(names); at != nullptr; at = json_object_iter_next(names, at)) {
         const char *name = json_string_value(json_object_iter_value(at));
-        if (name != NULL) {
+        if (name != nullptr) {
             db_run(store->db,
                    "INSERT INTO alarm_name(member, name) VALUES(?1, ?2)"
                    " ON CONFLICT(member) DO UPDATE SET name = excluded.name",
@@ -100,7 +100,7 @@ bool alarm_names_find(struct store *store, const char *member, char out[MEMBER_N
 static struct text find_part(struct store *store, const char *station, const char *part,
                              struct arena *arena)
 {
-    const char *words[LANG_COUNT] = {0};
+    const char *words[LANG_COUNT] = {};
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
         struct query *query = db_query(store->db, "SELECT name FROM alarm_name WHERE member = ?1",
                                        "s", make_key(arena, station, part, lang));
@@ -114,7 +114,7 @@ struct alarm_origin alarm_names_find_origin(struct store *store, const struct ca
                                             const struct alarm *alarm, struct arena *arena)
 {
     const struct station *station = catalogue_find_station(catalogue, alarm->station);
-    if (station != NULL) {
+    if (station != nullptr) {
         return (struct alarm_origin){station->name, station->area, station->address};
     }
     struct text name = find_part(store, alarm->station, "name", arena);

@@ -8,7 +8,7 @@
 #include "core/store/ops/replica.h"
 #include "features/emergency/content.h"
 
-enum { ROW_KEY_SIZE = ALARM_ID_SIZE + KIOSK_ID_SIZE };
+constexpr int ROW_KEY_SIZE = ALARM_ID_SIZE + KIOSK_ID_SIZE;
 
 #define TAKE(to, text) (void)str_copy((to), sizeof(to), (text))
 
@@ -157,7 +157,7 @@ void alarm_row_mark(struct store *store, const char *id)
     if (alarm.kind[0] == '\0' && alarm.closed_at != 0) {
         feed_mark(store, "call", alarm.kiosk); /* The visitor's call for staff ends with it. */
     }
-    for (size_t i = 0; !alarm.is_discreet && emergency != NULL && i < emergency->neighbours_len;
+    for (size_t i = 0; !alarm.is_discreet && emergency != nullptr && i < emergency->neighbours_len;
          i++) {
         mark_for(store, id, emergency->neighbours[i]);
     }

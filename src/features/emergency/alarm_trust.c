@@ -60,7 +60,7 @@ bool alarm_concerns(struct store *store, const char *origin, const char *station
     const struct emergency *emergency =
         catalogue_find_emergency(store_catalogue_locked(store), origin);
     bool is_so = !is_hub(store) || str_equal(origin, station); /* a terminal is told no others */
-    for (size_t i = 0; emergency != NULL && i < emergency->neighbours_len; i++) {
+    for (size_t i = 0; emergency != nullptr && i < emergency->neighbours_len; i++) {
         is_so = is_so || str_equal(emergency->neighbours[i], station);
     }
     return is_so;
@@ -141,7 +141,7 @@ void alarm_drop_taking(struct store *store, const struct alarm *alarm, instant n
 bool alarm_signer_may(struct application *a, enum right right, const char *station)
 {
     struct member member;
-    if (a->context->member == NULL) {
+    if (a->context->member == nullptr) {
         return true;
     }
     return right_signer(a, &member) &&

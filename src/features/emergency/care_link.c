@@ -22,7 +22,7 @@ static void submit(struct store *store, enum op_kind kind, const char *key, json
 }
 
 /* The hub copies a taking within a minute of its arrival, which may itself be a minute late. */
-enum { COPIED_WITHIN_S = 2 * MINUTE_S };
+constexpr int COPIED_WITHIN_S = 2 * MINUTE_S;
 
 /* Plans to drop the whistles that the entry's member took with it, and not on their own before it
  * or after the undo. A late undo counts too, because it only makes the calls resume. */
@@ -57,7 +57,7 @@ void care_link_hear(struct application *a)
                    "s", id) != 0;
     }
     if ((!is_going && a->kind != OP_ALARM_TAKE) || a->judged_at < now - MINUTE_S ||
-        json_object_get(a->body.json, "alarm") != NULL) {
+        json_object_get(a->body.json, "alarm") != nullptr) {
         return;
     }
     struct query *alarms = db_query(

@@ -38,8 +38,8 @@ bool cry_lacks_reader(struct store *store, const struct alarm *alarm, const stru
         (member->station[0] != '\0' && !str_equal(member->station, alarm->station))) {
         return false;
     }
-    SCOPED_ARENA arena = {0};
-    size_t room = member_list(store, alarm->station, NULL, 0);
+    SCOPED_ARENA arena = {};
+    size_t room = member_list(store, alarm->station, nullptr, 0);
     struct member *members = arena_array(&arena, room + 1, sizeof *members);
     size_t n = member_list(store, alarm->station, members, room);
     bool has_reader = false;
@@ -68,7 +68,7 @@ void cry_show(struct ledger_call *call, const struct alarm *alarm)
     const char *words = find_words_page(call, alarm->ticket);
     bool is_open = alarm->closed_at == 0;
     call->page.up = "alarm";
-    const char *taking = NULL;
+    const char *taking = nullptr;
     if (is_open) {
         taking = say(call, MSG_ALARM_NOBODY);
     } else if (member_find_any(call->store, alarm->closed_by, &taker)) {
@@ -77,7 +77,7 @@ void cry_show(struct ledger_call *call, const struct alarm *alarm)
     ledger_title(call, say(call, MSG_CRY_TITLE), taking);
     bool lacks_reader = cry_lacks_reader(call->store, alarm, call->member);
     ledger_note(call, OUTLINE_CAUTION,
-                say(call, lacks_reader ? MSG_CRY_NO_READER : MSG_CRISIS_MARK_HINT), NULL);
+                say(call, lacks_reader ? MSG_CRY_NO_READER : MSG_CRISIS_MARK_HINT), nullptr);
     ledger_fact(call, say(call, MSG_ALARM_RAISED),
                 text_moment(call->arena, call->lang, alarm->raised_at, call->now));
     if (lacks_reader) {
@@ -96,13 +96,13 @@ void cry_show(struct ledger_call *call, const struct alarm *alarm)
         return;
     }
     ledger_add(call,
-               (struct outline_part){.kind = OUTLINE_MAIN,
-                                     .id = "alarm.take",
-                                     .icon = "check",
-                                     .label = say(call, MSG_CRY_TAKE),
-                                     .deed = ledger_deed(call, OP_ALARM_TAKE,
-                                                         json_pack("{s:s}", "op", alarm->id), NULL,
-                                                         words, say(call, MSG_ALARM_YOURS))});
+               (struct outline_part){
+                   .kind = OUTLINE_MAIN,
+                   .id = "alarm.take",
+                   .icon = "check",
+                   .label = say(call, MSG_CRY_TAKE),
+                   .deed = ledger_deed(call, OP_ALARM_TAKE, json_pack("{s:s}", "op", alarm->id),
+                                       nullptr, words, say(call, MSG_ALARM_YOURS))});
 }
 
 /* Closes the alarm for a cry for help in a resident's text when staff take on that alarm or its

@@ -14,7 +14,7 @@ struct ledger_call;
 
 static inline bool cry_is(const struct alarm *alarm)
 {
-    return alarm != NULL && str_equal(alarm->kind, CRY_KIND);
+    return alarm != nullptr && str_equal(alarm->kind, CRY_KIND);
 }
 
 /* In a batch. The caller has set the alarm's id, station, kiosk, ticket and `raised_at`. */

@@ -25,14 +25,14 @@
 
 static size_t read_all(struct query *query, struct arena *arena, struct alarm **out)
 {
-    SCOPED_BUF rows = {0};
+    SCOPED_BUF rows = {};
     struct alarm alarm;
     while (query_next(query)) {
         alarm_row_read(query, &alarm);
         buf_append(&rows, &alarm, sizeof alarm);
     }
     size_t n = rows.len / sizeof alarm;
-    *out = n > 0 ? memcpy(arena_array(arena, n, sizeof alarm), rows.data, rows.len) : NULL;
+    *out = n > 0 ? memcpy(arena_array(arena, n, sizeof alarm), rows.data, rows.len) : nullptr;
     return n;
 }
 
@@ -91,15 +91,17 @@ bool life_is_repeat(struct store *store, const struct alarm *alarm)
 
 static bool is_danger(const struct request_kind *kind, const char *id)
 {
-    const struct urgency *urgency = kind != NULL ? request_find_urgency(kind, id) : NULL;
-    return urgency != NULL && urgency->is_danger;
+    const struct urgency *urgency = kind != nullptr ? request_find_urgency(kind, id) : nullptr;
+    return urgency != nullptr && urgency->is_danger;
 }
 
 bool life_is_reported(const struct catalogue *catalogue, const char *body)
 {
-    json_auto_t *json = catalogue != NULL && body != NULL ? json_loads(body, 0, NULL) : NULL;
-    return json != NULL && is_danger(catalogue_find_request(catalogue, row_text(json, "request")),
-                                     row_text(json, "urgency"));
+    json_auto_t *json =
+        catalogue != nullptr && body != nullptr ? json_loads(body, 0, nullptr) : nullptr;
+    return json != nullptr &&
+           is_danger(catalogue_find_request(catalogue, row_text(json, "request")),
+                     row_text(json, "urgency"));
 }
 
 #define REPORT_ROW                                                                                 \
@@ -147,7 +149,7 @@ static struct alarm make_alarm(struct store *store, const struct op *op,
 {
     struct kiosk_row kiosk;
     struct alarm alarm = {.raised_at = at, .due_at = at + ALARM_SOS_MINUTES * (instant)MINUTE_S};
-    json_auto_t *body = json_loads(op->body, 0, NULL);
+    json_auto_t *body = json_loads(op->body, 0, nullptr);
     alarm.due_at = due_at > at && due_at < alarm.due_at ? due_at : alarm.due_at;
     hex_encode(op->id.bytes, sizeof op->id.bytes, alarm.id);
     TAKE(alarm.ticket, report->ticket);
@@ -170,16 +172,17 @@ static bool joins_danger(struct application *a, const struct request_kind *kind)
     const struct field *field = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
     struct query *row =
         db_query(a->store->db, "SELECT what FROM sighting WHERE op = ?1", "i", a->n);
-    const struct option *option =
-        query_next(row) && field != NULL ? field_find_option(field, query_text(row, 0)) : NULL;
+    const struct option *option = query_next(row) && field != nullptr
+                                      ? field_find_option(field, query_text(row, 0))
+                                      : nullptr;
     query_end(row);
-    return option != NULL && option->urgency >= 0 && kind->urgencies[option->urgency].is_danger;
+    return option != nullptr && option->urgency >= 0 && kind->urgencies[option->urgency].is_danger;
 }
 
 /* The content has changed since the visitor's kiosk last heard of it, so the promise decides. */
 static bool was_danger(const struct application *a, const struct request_kind *kind)
 {
-    return (kind == NULL || request_find_urgency(kind, a->body.urgency) == NULL) &&
+    return (kind == nullptr || request_find_urgency(kind, a->body.urgency) == nullptr) &&
            a->verdict.due_at > a->judged_at &&
            a->verdict.due_at - a->judged_at <= INFERRED_DANGER_MINUTES * (instant)MINUTE_S;
 }
@@ -189,12 +192,12 @@ static bool was_danger(const struct application *a, const struct request_kind *k
 static bool is_own_danger(struct store *store, const struct life_report *report,
                           struct arena *arena)
 {
-    json_auto_t *body = json_loads(report->body, 0, NULL);
+    json_auto_t *body = json_loads(report->body, 0, nullptr);
     const struct request_kind *kind = retired_find_request(store, report->kind, arena);
     bool is_so = is_danger(kind, report->urgency);
     if (str_equal(row_text(body, "request"), report->kind)) {
         bool is_of_warden =
-            row_text(body, "by")[0] != '\0' && json_object_get(body, "soon") != NULL;
+            row_text(body, "by")[0] != '\0' && json_object_get(body, "soon") != nullptr;
         is_so = is_of_warden ? row_int(body, "danger") != 0
                              : is_so && is_danger(kind, row_text(body, "urgency")) &&
                                    !str_equal(row_text(body, "via"), "sensor");
@@ -206,7 +209,7 @@ static bool is_own_danger(struct store *store, const struct life_report *report,
 static bool find_unalarmed(struct store *store, const char *ticket, struct arena *arena,
                            struct life_report *out)
 {
-    struct alarm *known = NULL;
+    struct alarm *known = nullptr;
     if (life_list(store, ticket, arena, &known) > 0 && known[0].closed_at == 0) {
         return false;
     }
@@ -231,7 +234,7 @@ static bool find_unalarmed(struct store *store, const char *ticket, struct arena
 /* A sensor's task and a building head's report take the first urgency only to be done soon. */
 static bool decide(struct application *a, const struct life_report *report, struct arena *arena)
 {
-    struct alarm *known = NULL;
+    struct alarm *known = nullptr;
     const struct request_kind *kind = retired_find_request(a->store, report->kind, arena);
     if (a->kind == OP_WARDEN_REPORT) {
         return row_int(a->body.json, "danger") != 0;
@@ -245,7 +248,7 @@ static bool decide(struct application *a, const struct life_report *report, stru
         return false;
     }
     if (a->kind == OP_JOIN) {
-        return kind != NULL && joins_danger(a, kind);
+        return kind != nullptr && joins_danger(a, kind);
     }
     if (a->kind == OP_RECLASSIFY) {
         return is_danger(kind, report->urgency);
@@ -303,9 +306,9 @@ static void raise_by_timer(struct store *store, const struct op *op,
  */
 static void run_held(struct store *store, const struct due_row *due, instant now)
 {
-    SCOPED_ARENA arena = {0};
-    struct alarm *known = NULL;
-    struct life_report report = {0};
+    SCOPED_ARENA arena = {};
+    struct alarm *known = nullptr;
+    struct life_report report = {};
     struct op op = {.body = "{}"};
     size_t len = 0;
     struct query *held =
@@ -313,8 +316,8 @@ static void run_held(struct store *store, const struct due_row *due, instant now
                  "SELECT id, kiosk FROM op WHERE ticket = ?1 AND kind IN('reopen', 'redo')"
                  " AND waits = 2 ORDER BY judged_at DESC LIMIT 1",
                  "s", due->key);
-    const void *id = query_next(held) ? query_blob(held, 0, &len) : NULL;
-    bool is_held = id != NULL && len == sizeof op.id.bytes;
+    const void *id = query_next(held) ? query_blob(held, 0, &len) : nullptr;
+    bool is_held = id != nullptr && len == sizeof op.id.bytes;
     if (is_held) {
         memcpy(op.id.bytes, id, len);
         TAKE(op.kiosk, query_text(held, 1));
@@ -345,8 +348,8 @@ static void raise_after_upgrade(struct store *store, const char *lead, struct ar
 /* Nobody is rung for a request that a member has in hand, or that is more than a day old. */
 static void run_upgrade(struct store *store, const struct due_row *due, instant now)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF leads = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF leads = {};
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
     struct query *row =
         db_query(store->db,
@@ -366,7 +369,7 @@ static void run_upgrade(struct store *store, const struct due_row *due, instant 
 static void raise_at_kiosk(struct store *store, const struct op *op, enum op_kind kind,
                            const struct verdict *verdict)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct life_report report;
     if (!is_hub(store) && kind == OP_FILE && verdict->is_danger &&
         read_report(
@@ -418,7 +421,7 @@ static void move_alarm(struct application *a, const struct alarm *alarm)
 
 static void move_alarms(struct application *a, struct arena *arena)
 {
-    struct alarm *alarms = NULL;
+    struct alarm *alarms = nullptr;
     size_t n = life_list(a->store, a->body.ticket, arena, &alarms);
     for (size_t i = 0; i < n && alarms[i].closed_at == 0; i++) {
         /* A kiosk without a network may have made the move before the danger was reported. */
@@ -454,8 +457,8 @@ static bool is_with_taker(struct application *a, const struct alarm *alarm)
 /* The effect cannot know who had the request before, so the verdict records that its taker did. */
 static bool passes_from_taker(struct application *a)
 {
-    SCOPED_ARENA arena = {0};
-    struct alarm *alarms = NULL;
+    SCOPED_ARENA arena = {};
+    struct alarm *alarms = nullptr;
     bool is_so = false;
     for (size_t i = life_list(a->store, a->body.ticket, &arena, &alarms); i-- > 0;) {
         bool is_hers = a->kind == OP_TRANSFER && str_equal(alarms[i].taken_by, a->body.by);
@@ -478,7 +481,7 @@ static void drop_takings(struct application *a, const struct alarm *alarms, size
 
 static void follow_passing(struct application *a, struct arena *arena)
 {
-    struct alarm *alarms = NULL;
+    struct alarm *alarms = nullptr;
     size_t n = a->verdict.is_danger ? life_list(a->store, a->body.ticket, arena, &alarms) : 0;
     drop_takings(a, alarms, n);
 }
@@ -486,7 +489,7 @@ static void follow_passing(struct application *a, struct arena *arena)
 /* Each request that the op has taken from the member has an event in this turn. */
 static void follow_hand_over(struct application *a, const char *member, struct arena *arena)
 {
-    struct alarm *alarms = NULL;
+    struct alarm *alarms = nullptr;
     size_t n = read_all(db_query(a->store->db,
                                  "SELECT " ALARM_COLUMNS " FROM alarm WHERE closed_at = 0"
                                  " AND taken_by = ?1 AND EXISTS (SELECT 1 FROM request r"
@@ -512,7 +515,7 @@ static void mark_verdict(struct application *a)
 /* A request can become confidential by a new kind, or by new content. */
 static void hide_discreet(struct store *store, struct arena *arena)
 {
-    struct alarm *alarms = NULL;
+    struct alarm *alarms = nullptr;
     struct life_report report;
     size_t n = read_all(db_query(store->db,
                                  "SELECT " ALARM_COLUMNS " FROM alarm WHERE ticket <> ''"
@@ -533,7 +536,7 @@ static void hide_discreet(struct store *store, struct arena *arena)
 static void follow_correction(struct application *a, struct arena *arena)
 {
     struct life_report report;
-    struct alarm *alarms = NULL;
+    struct alarm *alarms = nullptr;
     size_t n =
         find_report(a, arena, &report) ? life_list(a->store, report.ticket, arena, &alarms) : 0;
     for (size_t i = 0; i < n; i++) {
@@ -547,7 +550,7 @@ static void follow_correction(struct application *a, struct arena *arena)
 
 static void after_apply(struct application *a)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     if (may_raise(a->kind)) {
         raise_at_hub(a, &arena);
     } else if (may_move(a->kind) && passed_measure_system(a->body.by) == 0) {
@@ -578,11 +581,10 @@ size_t life_list_moved(struct application *a, struct arena *arena, struct alarm 
 
 /* A kiosk shows this above the request's answers. */
 static void describe_request(struct store *store, const char *ticket,
-                             const struct request_kind *kind, struct buf *out)
+                             [[maybe_unused]] const struct request_kind *kind, struct buf *out)
 {
-    SCOPED_ARENA arena = {0};
-    struct alarm *alarms = NULL;
-    (void)kind;
+    SCOPED_ARENA arena = {};
+    struct alarm *alarms = nullptr;
     if (life_list(store, ticket, &arena, &alarms) > 0 && alarms[0].closed_at == 0 &&
         !alarms[0].is_discreet) {
         put_text(out, "danger", alarms[0].what[LANG_ZH]);

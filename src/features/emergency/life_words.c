@@ -37,16 +37,16 @@ static void set_words(char out[LANG_COUNT][ALARM_WORDS_SIZE], struct text text)
 static struct text say_what(const struct request_kind *kind, const struct urgency *urgency,
                             const json_t *answers, struct arena *arena)
 {
-    if (kind != NULL && kind->visitors != 0) {
-        struct text why = urgency != NULL ? urgency->name : say(MSG_DANGER_LIFE);
+    if (kind != nullptr && kind->visitors != 0) {
+        struct text why = urgency != nullptr ? urgency->name : say(MSG_DANGER_LIFE);
         return (struct text){
             arena_printf(arena, "%s · %s", text_in(kind->name, LANG_ZH), text_in(why, LANG_ZH)),
             arena_printf(arena, "%s · %s", text_in(kind->name, LANG_EN), text_in(why, LANG_EN))};
     }
-    for (size_t i = 0; kind != NULL && i < kind->fields_len; i++) {
+    for (size_t i = 0; kind != nullptr && i < kind->fields_len; i++) {
         const struct field *field = &kind->fields[i];
         const struct option *option = field_find_option(field, row_text(answers, field->id));
-        if (field->class != FIELD_CLASS_PERSONAL && option != NULL && option->urgency >= 0 &&
+        if (field->class != FIELD_CLASS_PERSONAL && option != nullptr && option->urgency >= 0 &&
             &kind->urgencies[option->urgency] == urgency) {
             return option->name;
         }
@@ -69,9 +69,9 @@ static struct text say_charge(struct store *store, const json_t *body, struct ar
     const struct estate *estate =
         query_next(row) && row_int(body, "away") == 0 && row_int(body, "picked") == 0
             ? catalogue_recall_estate(store_catalogue_locked(store), query_text(row, 0))
-            : NULL;
+            : nullptr;
     struct text where =
-        estate != NULL ? say_building(estate, query_int(row, 1), arena) : (struct text){"", ""};
+        estate != nullptr ? say_building(estate, query_int(row, 1), arena) : (struct text){"", ""};
     query_end(row);
     return where;
 }
@@ -83,24 +83,24 @@ static struct text say_place(const struct catalogue *catalogue, const struct fie
     const struct estate *estate = catalogue_recall_estate(catalogue, row_text(place, "estate"));
     const struct road *road = catalogue_find_road(catalogue, row_text(place, "road"));
     const struct landmark *landmark =
-        road != NULL ? road_find_landmark(road, row_text(place, "landmark")) : NULL;
-    if (estate != NULL && field->class == FIELD_CLASS_OPEN && row_int(place, "building") > 0) {
+        road != nullptr ? road_find_landmark(road, row_text(place, "landmark")) : nullptr;
+    if (estate != nullptr && field->class == FIELD_CLASS_OPEN && row_int(place, "building") > 0) {
         return say_building(estate, row_int(place, "building"), arena);
     }
-    if (estate != NULL) {
+    if (estate != nullptr) {
         return estate->name;
     }
-    if (landmark != NULL) {
+    if (landmark != nullptr) {
         return join(arena, road->name, landmark->name);
     }
-    return road != NULL ? road->name : (struct text){"", ""};
+    return road != nullptr ? road->name : (struct text){"", ""};
 }
 
 static struct text say_where(const struct catalogue *catalogue, const struct request_kind *form,
                              const json_t *answers, const char *grid, struct arena *arena)
 {
     struct text where = {"", ""};
-    for (size_t i = 0; form != NULL && i < form->fields_len; i++) {
+    for (size_t i = 0; form != nullptr && i < form->fields_len; i++) {
         const struct field *field = &form->fields[i];
         if (field->kind == FIELD_PLACE && field->class != FIELD_CLASS_PERSONAL) {
             where = say_place(catalogue, field, json_object_get(answers, field->id), arena);
@@ -114,15 +114,15 @@ static struct text say_where(const struct catalogue *catalogue, const struct req
 
 void life_words_fill(struct store *store, const struct life_report *report, struct alarm *alarm)
 {
-    SCOPED_ARENA arena = {0};
-    json_auto_t *body = json_loads(report->body, 0, NULL);
+    SCOPED_ARENA arena = {};
+    json_auto_t *body = json_loads(report->body, 0, nullptr);
     const json_t *answers = json_object_get(body, "fields");
     const struct request_kind *kind = retired_find_request(store, report->kind, &arena);
     /* Staff may have given it another kind than that of the form. */
     const struct request_kind *form =
         retired_find_request(store, row_text(body, "request"), &arena);
     const struct urgency *urgency =
-        kind != NULL ? request_find_urgency(kind, report->urgency) : NULL;
+        kind != nullptr ? request_find_urgency(kind, report->urgency) : nullptr;
     (void)str_copy(alarm->kind, sizeof alarm->kind, report->kind);
     set_words(alarm->what, say_what(kind, urgency, answers, &arena));
     struct text charge = say_charge(store, body, &arena);

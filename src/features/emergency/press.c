@@ -215,8 +215,8 @@ void press_place_later(struct application *a, const char *alarm, instant after)
     if (!alarm_find(a->store, alarm, &joined) || joined.kind[0] != '\0' || is_ringing(&joined)) {
         return;
     }
-    SCOPED_BUF rows = {0};
-    struct alarm_press *presses = NULL;
+    SCOPED_BUF rows = {};
+    struct alarm_press *presses = nullptr;
     size_t n = list_presses(a->store, alarm, &rows, &presses);
     for (size_t i = 0; i < n; i++) {
         if (!presses[i].is_withdrawn && presses[i].pressed_at > after) {
@@ -230,8 +230,8 @@ void press_place_later(struct application *a, const char *alarm, instant after)
 
 void press_put(struct store *store, const char *alarm, struct buf *out)
 {
-    SCOPED_BUF rows = {0};
-    struct alarm_press *presses = NULL;
+    SCOPED_BUF rows = {};
+    struct alarm_press *presses = nullptr;
     size_t n = list_presses(store, alarm, &rows, &presses);
     for (size_t i = 0; i < n; i++) {
         buf_printf(out, "%s{\"op\":\"%s\"", i == 0 ? ",\"presses\":[" : ",", presses[i].id);
@@ -285,8 +285,8 @@ static void merge_joined(struct store *store, const struct alarm *here, instant 
 /* The hub will find the alarm taken or ended, so these presses must ring on here meanwhile. */
 static void place_unheard(struct store *store, const struct alarm *joined)
 {
-    SCOPED_BUF rows = {0};
-    struct alarm_press *presses = NULL;
+    SCOPED_BUF rows = {};
+    struct alarm_press *presses = nullptr;
     size_t n = list_presses(store, joined->id, &rows, &presses);
     for (size_t i = 0; i < n; i++) {
         if (!presses[i].is_withdrawn && presses[i].op != 0) {

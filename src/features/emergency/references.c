@@ -6,8 +6,9 @@
 static const char *find_response(const struct reference_target *target)
 {
     const struct emergency *all = catalogue_find_emergency(target->catalogue, target->station);
-    const struct response *found = all != NULL ? emergency_find_response(all, target->id) : NULL;
-    return found != NULL ? text_in(found->name, target->lang) : NULL;
+    const struct response *found =
+        all != nullptr ? emergency_find_response(all, target->id) : nullptr;
+    return found != nullptr ? text_in(found->name, target->lang) : nullptr;
 }
 
 static const struct reference_row references[] = {

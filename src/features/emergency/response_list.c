@@ -38,7 +38,7 @@ struct ward {
 /* While a response is on, whoever cares for one grid helps in all. */
 static bool may_see(struct ledger_call *call, const struct person *person)
 {
-    return people_may(call, person->grid) || (people_may_any(call) && response_on(call) != NULL);
+    return people_may(call, person->grid) || (people_may_any(call) && response_on(call) != nullptr);
 }
 
 /* Earlier releases kept a word beside the entry, or instead of it. Only that word tells their
@@ -144,8 +144,8 @@ static const char *wards_words(struct ledger_call *call, const struct ward *ward
     }
     int64_t absent = (int64_t)n - at_home;
     return care_join(call,
-                     response_on(call) == NULL ? say(call, MSG_PEOPLE_COUNT, at_home)
-                                               : say(call, MSG_RESPONSE_WARDS, at_home, left),
+                     response_on(call) == nullptr ? say(call, MSG_PEOPLE_COUNT, at_home)
+                                                  : say(call, MSG_RESPONSE_WARDS, at_home, left),
                      absent > 0 ? say(call, MSG_RESPONSE_ABSENT_N, absent) : "");
 }
 
@@ -201,7 +201,7 @@ static const char *put_ward(struct ledger_call *call, const struct ward *ward, s
         call, "%s\n%s%s%s\n%s",
         care_join(call, care_join(call, details.name, door), escape_words(call, ward, &details)),
         phone, phone[0] != '\0' && other[0] != '\0' ? " / " : "", other,
-        tag != NULL && is_safe(ward) ? tag : say(call, MSG_RESPONSE_BOXES));
+        tag != nullptr && is_safe(ward) ? tag : say(call, MSG_RESPONSE_BOXES));
 }
 
 static bool is_of_all(const struct ledger_call *call)
@@ -220,7 +220,7 @@ static void put_estates(struct ledger_call *call, const struct ward *wards, size
     for (size_t i = 0; i < n; i++) {
         const struct estate *estate =
             catalogue_find_estate(call->catalogue, wards[i].person->estate);
-        if (estate != NULL && (i == 0 || !str_equal(estate->id, wards[i - 1].person->estate))) {
+        if (estate != nullptr && (i == 0 || !str_equal(estate->id, wards[i - 1].person->estate))) {
             ledger_add(call, (struct outline_part){.kind = OUTLINE_TAB,
                                                    .id = LP(call, "estate.%s", estate->id),
                                                    .label = text_in(estate->name, call->lang),
@@ -247,7 +247,7 @@ static size_t put_section(struct ledger_call *call, const struct ward *wards, si
     size_t end = at;
     ledger_heading(call, name);
     if (is_absent(&wards[at])) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_RESPONSE_ABSENT_HINT), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_RESPONSE_ABSENT_HINT), nullptr);
     }
     for (; end < to && str_equal(name_section(call, &wards[end]), name); end++) {
         lines =
@@ -259,14 +259,14 @@ static size_t put_section(struct ledger_call *call, const struct ward *wards, si
 
 void response_list_show(struct ledger_call *call)
 {
-    const struct ward *wards = NULL;
+    const struct ward *wards = nullptr;
     size_t n = list_wards(call, &wards), wanted = 0;
     const struct person **people =
         (const struct person **)arena_array(call->arena, n + 1, sizeof(const struct person *));
     call->page.up = "response";
     ledger_title(call, say(call, MSG_RESPONSE_WHO), wards_words(call, wards, n));
     if (n == 0) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_RESPONSE_WHO_HINT), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_RESPONSE_WHO_HINT), nullptr);
         return;
     }
     put_estates(call, wards, n);
@@ -285,7 +285,7 @@ void response_list_show(struct ledger_call *call)
     for (size_t at = slice.from; at < slice.to;) {
         at = put_section(call, listed, at, slice.to);
     }
-    ledger_note(call, OUTLINE_INFO, say(call, MSG_RESPONSE_WHO_HINT), NULL);
+    ledger_note(call, OUTLINE_INFO, say(call, MSG_RESPONSE_WHO_HINT), nullptr);
     call->page.paper.title = say(call, MSG_RESPONSE_WHO);
     call->page.paper.foot = say(call, MSG_RESPONSE_DESTROY);
 }
@@ -298,16 +298,16 @@ static void put_check(struct ledger_call *call, const struct ward *ward, const c
         json_pack("{ss ss ss si ss ss}", "station", call->station, "ref", ward->person->id, "word",
                   result == CARE_REACHED ? "reached" : id, "case", 1, "exact",
                   care_result_word(result), "says", care_says_word(care_find_says(result, shown)));
-    ledger_add(call,
-               (struct outline_part){.kind = OUTLINE_CHOICE,
-                                     .id = LP(call, "ward.%s", id),
-                                     .label = say(call, label),
-                                     .line = is_so && ward->said.member[0] != '\0'
-                                                 ? response_list_say_when(call, &ward->said)
-                                                 : NULL,
-                                     .state = is_so ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                                     .deed = ledger_deed(call, OP_REACH, body, NULL, call->page.up,
-                                                         say(call, MSG_ALARM_NOTED))});
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_CHOICE,
+                                           .id = LP(call, "ward.%s", id),
+                                           .label = say(call, label),
+                                           .line = is_so && ward->said.member[0] != '\0'
+                                                       ? response_list_say_when(call, &ward->said)
+                                                       : nullptr,
+                                           .state = is_so ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                                           .deed = ledger_deed(call, OP_REACH, body, nullptr,
+                                                               call->page.up,
+                                                               say(call, MSG_ALARM_NOTED))});
 }
 
 bool response_list_show_one(struct ledger_call *call)
@@ -354,14 +354,14 @@ bool response_list_show_one(struct ledger_call *call)
 
 bool response_list_warn(struct ledger_call *call)
 {
-    const struct ward *wards = NULL;
+    const struct ward *wards = nullptr;
     int64_t left = 0;
     for (size_t i = list_wards(call, &wards); i-- > 0;) {
         left += wards[i].is_sought ||
                 (!is_absent(&wards[i]) && str_equal(wards[i].said.word, "unreached"));
     }
     if (left > 0) {
-        call->page.outline.line = NULL;
+        call->page.outline.line = nullptr;
         ledger_note(call, OUTLINE_WRONG, say(call, MSG_CARE_RESPONSE_LEFT, left),
                     say(call, MSG_CARE_RESPONSE_LEFT_HINT));
         ledger_tool(call, "response.who", "phone", MSG_RESPONSE_WHO, "response/who");
@@ -371,7 +371,7 @@ bool response_list_warn(struct ledger_call *call)
 
 const char *response_list_summarise(struct ledger_call *call)
 {
-    const struct ward *wards = NULL;
+    const struct ward *wards = nullptr;
     size_t n = list_wards(call, &wards);
     return wards_words(call, wards, n);
 }

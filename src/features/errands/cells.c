@@ -8,8 +8,8 @@
 #include "core/i18n/word_list.h"
 #include "core/parse/sign.h"
 
-enum { LIST_COMMA = 0x3001, FULL_STOP = 0x3002, CIRCLED_ONE = 0x2460, CIRCLED_MOST = 20 };
-enum { TICK = 0x2713, HEAVY_TICK = 0x2714 };
+constexpr int LIST_COMMA = 0x3001, FULL_STOP = 0x3002, CIRCLED_ONE = 0x2460, CIRCLED_MOST = 20;
+constexpr int TICK = 0x2713, HEAVY_TICK = 0x2714;
 
 /* Returns the character at *at, with full-width signs converted to ASCII, and advances *at. Returns
  * 0 at the end. */
@@ -56,10 +56,10 @@ const char *errand_cell_fold(const char *text, struct arena *arena)
 
 const char *errand_cell_quote(const char *text, struct arena *arena)
 {
-    enum { MOST = 30 };
+    constexpr int MOST = 30;
     char *line = arena_strdup(arena, text);
     const char *end = line;
-    for (char *at = line; (at = strchr(at, '\n')) != NULL;) {
+    for (char *at = line; (at = strchr(at, '\n')) != nullptr;) {
         *at = ' ';
     }
     for (int i = 0; i < MOST; i++) {
@@ -70,11 +70,11 @@ const char *errand_cell_quote(const char *text, struct arena *arena)
 
 const char *errand_cell_append(const char *text, const char *line, struct arena *arena)
 {
-    if (text == NULL || text[0] == '\0') {
+    if (text == nullptr || text[0] == '\0') {
         return line;
     }
     size_t len = strlen(line);
-    for (const char *at = text; len > 0 && (at = strstr(at, line)) != NULL; at++) {
+    for (const char *at = text; len > 0 && (at = strstr(at, line)) != nullptr; at++) {
         if ((at == text || at[-1] == '\n') && (at[len] == '\0' || at[len] == '\n')) {
             return text;
         }
@@ -98,7 +98,7 @@ static const char *skip_number(const char *at, uint32_t wanted)
         number = number * 10 + point - '0';
     }
     bool is_closed = point == ')' || (!has_bracket && (point == '.' || point == LIST_COMMA));
-    return number == wanted && is_closed ? at : NULL;
+    return number == wanted && is_closed ? at : nullptr;
 }
 
 /* Returns where item number `wanted` of a numbered list begins in `text`, or NULL. The number must
@@ -114,7 +114,7 @@ static const char *find_number(const char *text, uint32_t wanted, uint32_t style
         bool is_after_break =
             before == '\n' || before == ' ' || before == ';' || before == FULL_STOP;
         depth = before == '\n' ? 0 : depth;
-        if (end != NULL && depth == 0 && (point == '(') == (style == '(') &&
+        if (end != nullptr && depth == 0 && (point == '(') == (style == '(') &&
             ascii_is_digit(point) == ascii_is_digit(style) &&
             (!ascii_is_digit(point) || is_after_break ||
              (!ascii_is_digit(before) && !ascii_is_digit((unsigned char)*end)))) {
@@ -123,7 +123,7 @@ static const char *find_number(const char *text, uint32_t wanted, uint32_t style
         depth += (point == '(') - (point == ')' && depth > 0);
         before = point;
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *add_paper(const char *papers, const char *from, const char *end,
@@ -166,10 +166,10 @@ static const char *split_at_signs(const char *text, bool at_commas, struct arena
 static const char *split_unnumbered(const char *text, struct arena *arena)
 {
     const char *papers = split_at_signs(text, true, arena);
-    bool is_plain = strchr(text, '\n') == NULL &&
-                    strpbrk(errand_cell_fold(text, arena), ";:") == NULL &&
-                    word_list_find(MSG_ERRAND_WORDS_JOINING, text) == NULL;
-    for (const char *at = papers, *end; is_plain && (end = strchr(at, '\n')) != NULL;
+    bool is_plain = strchr(text, '\n') == nullptr &&
+                    strpbrk(errand_cell_fold(text, arena), ";:") == nullptr &&
+                    word_list_find(MSG_ERRAND_WORDS_JOINING, text) == nullptr;
+    for (const char *at = papers, *end; is_plain && (end = strchr(at, '\n')) != nullptr;
          at = end + 1) {
         is_plain = word_list_measure_end(MSG_ERRAND_WORDS_PAPER_ENDS,
                                          arena_strndup(arena, at, (size_t)(end - at))) > 0;
@@ -182,18 +182,18 @@ const char *errand_cell_split_papers(const char *text, struct arena *arena)
     const char *first = text, *papers = "";
     uint32_t style = take(&first);
     const char *from = skip_number(text, 1);
-    if (from == NULL || (ascii_is_digit(style) && ascii_is_digit((unsigned char)*from) &&
-                         find_number(from, 2, style) == NULL)) {
+    if (from == nullptr || (ascii_is_digit(style) && ascii_is_digit((unsigned char)*from) &&
+                            find_number(from, 2, style) == nullptr)) {
         return split_unnumbered(text, arena);
     }
-    const char *next = NULL;
-    for (uint32_t number = 2; (next = find_number(from, number, style)) != NULL; number++) {
+    const char *next = nullptr;
+    for (uint32_t number = 2; (next = find_number(from, number, style)) != nullptr; number++) {
         papers = add_paper(papers, from, next, arena);
         from = skip_number(next, number);
     }
     /* A text of several lines that has an item 1 but no item 2 is not a properly numbered list, so
      * it is returned unchanged instead of losing only its first number. */
-    return papers[0] == '\0' && strchr(from, '\n') != NULL
+    return papers[0] == '\0' && strchr(from, '\n') != nullptr
                ? text
                : add_paper(papers, from, from + strlen(from), arena);
 }
@@ -201,7 +201,8 @@ const char *errand_cell_split_papers(const char *text, struct arena *arena)
 const char *errand_cell_number_papers(const char *lines, struct arena *arena)
 {
     const char *text = "";
-    if (strchr(lines, '\n') == NULL && strcmp(errand_cell_split_papers(lines, arena), lines) == 0) {
+    if (strchr(lines, '\n') == nullptr &&
+        strcmp(errand_cell_split_papers(lines, arena), lines) == 0) {
         return lines;
     }
     for (int number = 1; *lines != '\0'; number++, lines += *lines == '\n') {

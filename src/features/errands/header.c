@@ -8,7 +8,7 @@
 #include "core/i18n/word_list.h"
 #include "features/errands/cells.h"
 
-enum { HEADER_ROWS_MAX = 30 };
+constexpr int HEADER_ROWS_MAX = 30;
 
 static const struct {
     enum msg headings;
@@ -125,7 +125,8 @@ static bool is_second_row(const struct sheet *sheet, size_t first, size_t row, s
 static const char *read_unit(const char *heading, struct arena *arena)
 {
     const char *open = strchr(errand_cell_fold(heading, arena), '(');
-    const char *unit = open != NULL ? arena_strndup(arena, open + 1, strcspn(open + 1, ")")) : "";
+    const char *unit =
+        open != nullptr ? arena_strndup(arena, open + 1, strcspn(open + 1, ")")) : "";
     const char *counted =
         /* The unit is later appended to bare numbers in the column, so each spelling of "working
          * days" is replaced by the Chinese wording that can follow a number. */
@@ -146,7 +147,7 @@ static struct errand_column read_column(const char *upper, const char *lower, bo
     int role = errand_header_read_role(heading, arena),
         above = errand_header_read_role(group, arena);
     bool is_divided =
-        !str_equal(heading, group) && strchr(errand_cell_fold(group, arena), ':') == NULL;
+        !str_equal(heading, group) && strchr(errand_cell_fold(group, arena), ':') == nullptr;
     const char *both = is_divided ? arena_printf(arena, "%s %s", group, heading) : heading;
     if (above == COLUMN_LEVEL) {
         role = is_divided ? COLUMN_LEVEL : COLUMN_OFFICE;
@@ -156,7 +157,7 @@ static struct errand_column read_column(const char *upper, const char *lower, bo
         role = is_of_other ? above : COLUMN_SUBNAME;
         heading = is_of_other ? group : heading;
     } else if ((role == ERRAND_PHONE || role == ERRAND_WHERE || role == ERRAND_WHEN) &&
-               word_list_find(MSG_ERRAND_WORDS_UNUSED, both) != NULL) {
+               word_list_find(MSG_ERRAND_WORDS_UNUSED, both) != nullptr) {
         /* The heading has a word such as "complaints", so the column may not be for applicants.
          * Marking it unknown makes the import ask the user what it holds. */
         role = COLUMN_UNKNOWN;
@@ -274,12 +275,12 @@ struct column_survey {
 static struct column_survey survey(const struct errand_header *header, size_t at,
                                    struct arena *arena)
 {
-    struct column_survey found = {0};
+    struct column_survey found = {};
     for (size_t row = header->first_row; row < header->sheet->rows; row++) {
         struct cell cell = sheet_cell(header->sheet, row, at);
         if (cell.text[0] != '\0' && !cell.is_merged) {
             const char *word = errand_cell_fold(cell.text, arena);
-            found.sample = found.sample != NULL ? found.sample : cell.text;
+            found.sample = found.sample != nullptr ? found.sample : cell.text;
             found.cells++;
             found.legal_kinds += word_list_has(MSG_ERRAND_WORDS_LEGAL_KINDS, word);
             found.numbers += word[ascii_count_digits(word)] == '\0';
@@ -339,10 +340,10 @@ static void settle_column(struct errand_list *list, struct errand_header *header
     const size_t none = header->sheet->columns;
     struct column_survey found = survey(header, at, list->arena);
     bool is_kind = column->role == COLUMN_KIND || column->role == ERRAND_TOPIC;
-    if ((found.sample == NULL && column->role >= COLUMN_KIND) ||
+    if ((found.sample == nullptr && column->role >= COLUMN_KIND) ||
         (is_kind && 2 * found.legal_kinds > found.cells)) {
         column->role = COLUMN_UNUSED;
-    } else if (found.sample == NULL || errand_header_find_column(header, COLUMN_ID) < none) {
+    } else if (found.sample == nullptr || errand_header_find_column(header, COLUMN_ID) < none) {
         column->role = column->role == COLUMN_UNKNOWN ? ask_role(list, header, at, found.sample)
                                                       : column->role;
     } else if (column->role == COLUMN_KIND || column->role == COLUMN_UNKNOWN ||
@@ -363,7 +364,7 @@ static void settle_column(struct errand_list *list, struct errand_header *header
 
 void errand_header_settle(struct errand_list *list, struct errand_header *header)
 {
-    const char *names[SPREADSHEET_COLUMNS_MAX] = {NULL}, *unused[SPREADSHEET_COLUMNS_MAX];
+    const char *names[SPREADSHEET_COLUMNS_MAX] = {nullptr}, *unused[SPREADSHEET_COLUMNS_MAX];
     drop_table_beside(list, header);
     size_t n = 0, unused_len = 0, bring = errand_header_find_column(header, ERRAND_BRING);
     /* If the sheet has a column for a document's form, number of copies or necessity, each row

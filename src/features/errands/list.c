@@ -17,7 +17,7 @@
  * the language in which the user sees the import's preview. */
 #define WRITE(reading, ...) text_fmt((reading)->list->arena, LANG_ZH, __VA_ARGS__)
 
-enum { SECTION_MOST = 16, SHORT_SUBNAME_MOST = 4 };
+constexpr int SECTION_MOST = 16, SHORT_SUBNAME_MOST = 4;
 
 /* The facts of an errand (what to bring, where to go and so on) for one group of applicants. A
  * spreadsheet may list one errand in several rows, with different facts for each group. */
@@ -61,7 +61,7 @@ static const char *say_row(const struct sheet_reading *reading)
 static const char *get_cell(const struct sheet_reading *reading, const char *const *cells, int role)
 {
     size_t at = errand_header_find_column(reading->header, role);
-    return at < reading->header->sheet->columns && cells[at] != NULL ? cells[at] : "";
+    return at < reading->header->sheet->columns && cells[at] != nullptr ? cells[at] : "";
 }
 
 static bool says(const struct sheet_reading *reading, enum msg words, const char *text)
@@ -77,17 +77,17 @@ static bool says(const struct sheet_reading *reading, enum msg words, const char
 static void note_hours(struct sheet_reading *reading, const char *text)
 {
     const char *from = word_list_find(MSG_ERRAND_WORDS_HOURS, text);
-    if (from == NULL) {
+    if (from == nullptr) {
         return;
     }
     from += word_list_measure_start(MSG_ERRAND_WORDS_HOURS, from);
     from += strspn(from, " ");
     const char *end = word_list_find(MSG_ERRAND_WORDS_HOURS_END, from);
-    size_t len = end != NULL ? (size_t)(end - from) : strlen(from);
+    size_t len = end != nullptr ? (size_t)(end - from) : strlen(from);
     char *hours = arena_strndup(reading->list->arena, from,
                                 len < strcspn(from, "\n") ? len : strcspn(from, "\n"));
     hours[strlen(hours) - word_list_measure_end(MSG_ERRAND_WORDS_COMMAS, hours)] = '\0';
-    reading->hours = strpbrk(hours, DIGITS) != NULL ? hours : reading->hours;
+    reading->hours = strpbrk(hours, DIGITS) != nullptr ? hours : reading->hours;
 }
 
 /* Returns true if the current row is not an errand, but an empty row, a repeated header, a
@@ -142,7 +142,7 @@ static bool take_aside(struct sheet_reading *reading)
 
 static void find_fault(struct sheet_reading *reading, enum msg fault, size_t at)
 {
-    if (reading->fault == NULL) {
+    if (reading->fault == nullptr) {
         reading->fault = ERRAND_SAY(reading->list, fault, reading->header->columns[at].heading,
                                     sheet_cell_name(reading->row, at, reading->list->arena));
     }
@@ -165,11 +165,11 @@ static void read_cells(struct sheet_reading *reading)
  * mistake for numbers, dates or formulas. */
 static const char *check_cell(struct sheet_reading *reading, size_t at)
 {
-    enum { LANDLINE_WITHOUT_ZERO = 10 };
+    constexpr int LANDLINE_WITHOUT_ZERO = 10;
     struct cell cell = sheet_cell(reading->header->sheet, reading->row, at);
     const char *text = reading->cells[at];
     size_t zeros = 0;
-    if (text == NULL) {
+    if (text == nullptr) {
         find_fault(reading, MSG_ERRAND_LIST_NOTHING_ABOVE, at);
         return "";
     }
@@ -180,7 +180,7 @@ static const char *check_cell(struct sheet_reading *reading, size_t at)
     } else if (cell.has_struck || cell.is_hidden) {
         reading->doubt = text_get(reading->list->lang, MSG_ERRAND_LIST_IS_STRUCK);
     } else if (is_phone && ascii_count_digits(text) == strlen(text) &&
-               strlen(text) >= LANDLINE_WITHOUT_ZERO && strchr("01", text[0]) == NULL &&
+               strlen(text) >= LANDLINE_WITHOUT_ZERO && strchr("01", text[0]) == nullptr &&
                !str_starts(text, "400") && !str_starts(text, "800")) {
         reading->doubt = ERRAND_SAY(reading->list, MSG_ERRAND_LIST_LACKS_ZERO, text);
     }
@@ -191,7 +191,7 @@ static const char *word_paper(struct sheet_reading *reading, const char *paper)
 {
     struct arena *arena = reading->list->arena;
     const char *copies = spreadsheet_digits(get_cell(reading, reading->cells, COLUMN_PAPER_COPIES),
-                                            arena, &(size_t){0});
+                                            arena, &(size_t){});
     const char *need = get_cell(reading, reading->cells, COLUMN_PAPER_NEED);
     const char *all[] = {get_cell(reading, reading->cells, COLUMN_PAPER_FORM),
                          str_equal(copies, "0") ? ""
@@ -254,7 +254,7 @@ static bool fills_blank(struct sheet_reading *reading, size_t at)
 {
     const struct errand_header *header = reading->header;
     struct errand_list *list = reading->list;
-    if (reading->above[at] == NULL || reading->above[at][0] == '\0' ||
+    if (reading->above[at] == nullptr || reading->above[at][0] == '\0' ||
         sheet_cell(header->sheet, reading->row, at).text[0] != '\0' ||
         errand_header_find_column(header, COLUMN_ID) < header->sheet->columns) {
         return false;
@@ -275,7 +275,7 @@ static bool fills_blank(struct sheet_reading *reading, size_t at)
 static const char *add_line(const char *text, const char *line, struct arena *arena)
 {
     const char *none = text_get(LANG_ZH, MSG_ERRAND_LIST_NO_PAPERS);
-    if (text != NULL && text[0] != '\0' && line[0] != '\0') {
+    if (text != nullptr && text[0] != '\0' && line[0] != '\0') {
         line = str_equal(line, none) ? text : line;
         text = str_equal(text, none) ? line : text;
     }
@@ -315,8 +315,8 @@ static bool names_other_applicants(const struct sheet_reading *reading)
     bool does = false;
     for (size_t at = 0; at < reading->header->sheet->columns; at++) {
         const char *text = reading->cells[at], *above = reading->above[at];
-        does |= reading->header->columns[at].role == ERRAND_WHOM && text != NULL && above != NULL &&
-                text[0] != '\0' && above[0] != '\0' && !str_equal(text, above);
+        does |= reading->header->columns[at].role == ERRAND_WHOM && text != nullptr &&
+                above != nullptr && text[0] != '\0' && above[0] != '\0' && !str_equal(text, above);
     }
     return does;
 }
@@ -324,23 +324,23 @@ static bool names_other_applicants(const struct sheet_reading *reading)
 static void end_group(struct sheet_reading *reading)
 {
     struct applicant_group **last = &reading->groups;
-    while (*last != NULL) {
+    while (*last != nullptr) {
         last = &(*last)->next;
     }
     *last = arena_alloc(reading->list->arena, sizeof **last);
     for (int fact = 0; fact < ERRAND_FACTS; fact++) {
         (*last)->facts[fact] = reading->errand.fields[fact];
-        reading->errand.fields[fact] = NULL;
+        reading->errand.fields[fact] = nullptr;
     }
 }
 
 static const char *join_lines(const struct sheet_reading *reading, const char *lines)
 {
     const char *end = strchr(lines, '\n');
-    return end == NULL ? lines
-                       : WRITE(reading, MSG_ERRAND_LIST_AND,
-                               arena_strndup(reading->list->arena, lines, (size_t)(end - lines)),
-                               join_lines(reading, end + 1));
+    return end == nullptr ? lines
+                          : WRITE(reading, MSG_ERRAND_LIST_AND,
+                                  arena_strndup(reading->list->arena, lines, (size_t)(end - lines)),
+                                  join_lines(reading, end + 1));
 }
 
 /* Returns one fact of an errand, such as the papers to bring, as one text for all groups of
@@ -348,9 +348,9 @@ static const char *join_lines(const struct sheet_reading *reading, const char *l
  * group's papers. Only the first group is tested for NULL, as all groups have the same columns. */
 static const char *join_groups(const struct sheet_reading *reading, enum errand_fact fact)
 {
-    const char *shared = reading->groups->facts[fact], *lines = NULL;
+    const char *shared = reading->groups->facts[fact], *lines = nullptr;
     bool differs = false;
-    for (const struct applicant_group *one = reading->groups; shared != NULL && one != NULL;
+    for (const struct applicant_group *one = reading->groups; shared != nullptr && one != nullptr;
          one = one->next) {
         const char *text = one->facts[fact], *whom = one->facts[ERRAND_WHOM];
         differs |= !str_equal(text, shared) && (text[0] != '\0' || fact == ERRAND_BRING);
@@ -368,12 +368,12 @@ static const char *join_groups(const struct sheet_reading *reading, enum errand_
 
 static void fold_groups(struct sheet_reading *reading)
 {
-    if (reading->groups != NULL) {
+    if (reading->groups != nullptr) {
         end_group(reading);
         for (enum errand_fact fact = 0; fact < ERRAND_FACTS; fact++) {
             reading->errand.fields[fact] = join_groups(reading, fact);
         }
-        reading->groups = NULL;
+        reading->groups = nullptr;
     }
 }
 
@@ -392,7 +392,7 @@ static const char *read_name(struct sheet_reading *reading)
     }
     const char *first = errand_cell_join(get_cell(reading, reading->cells, ERRAND_NAME), arena);
     return sub[0] == '\0' || strstr(first, sub) == first ? first
-           : strstr(sub, first) != NULL                  ? sub
+           : strstr(sub, first) != nullptr               ? sub
            : is_short ? arena_printf(arena, "%s%s", first, sub)
                       : WRITE(reading, MSG_ERRAND_LIST_LABELLED, first, sub);
 }
@@ -404,7 +404,7 @@ static bool continues(const struct sheet_reading *reading, const char *name)
     const struct errand_header *header = reading->header;
     const char *last = reading->errand.fields[ERRAND_NAME];
     size_t name_at = errand_header_find_column(header, ERRAND_NAME);
-    if (last == NULL || (name[0] != '\0' && !str_equal(name, last))) {
+    if (last == nullptr || (name[0] != '\0' && !str_equal(name, last))) {
         return false;
     }
     bool is_merged = name[0] != '\0' && sheet_cell(header->sheet, reading->row, name_at).is_merged;
@@ -414,8 +414,8 @@ static bool continues(const struct sheet_reading *reading, const char *name)
                           ? name[0] == '\0'
                           : field != ERRAND_BRING && field != ERRAND_NOTE && field < ERRAND_FIELDS;
         const char *text = reading->cells[at];
-        if (counts && text != NULL && text[0] != '\0' &&
-            (reading->above[at] == NULL || !str_equal(text, reading->above[at]))) {
+        if (counts && text != nullptr && text[0] != '\0' &&
+            (reading->above[at] == nullptr || !str_equal(text, reading->above[at]))) {
             return false;
         }
     }
@@ -425,13 +425,13 @@ static bool continues(const struct sheet_reading *reading, const char *name)
 static void check_lengths(struct sheet_reading *reading)
 {
     struct errand_list *list = reading->list;
-    for (int field = 0; field < ERRAND_FIELDS && reading->fault == NULL; field++) {
+    for (int field = 0; field < ERRAND_FIELDS && reading->fault == nullptr; field++) {
         const char *text = reading->errand.fields[field];
         size_t most = field == ERRAND_NAME       ? ERRAND_NAME_MAX
                       : field == ERRAND_TOPIC    ? ERRAND_TOPIC_MAX
                       : field == ERRAND_FOUND_BY ? ERRAND_WORDS_MAX
                                                  : ERRAND_TEXT_MAX;
-        if (text != NULL && utf8_count(text) > most) {
+        if (text != nullptr && utf8_count(text) > most) {
             reading->fault = ERRAND_SAY(list, MSG_ERRAND_LIST_TOO_LONG,
                                         errand_list_label_field(field, list->lang),
                                         text_number(list->arena, (int64_t)most));
@@ -447,16 +447,17 @@ static bool check_repetition(struct sheet_reading *reading)
     struct errand_list *list = reading->list;
     struct errand_row *errand = &reading->errand;
     const json_t *place = json_object_get(reading->names, errand->fields[ERRAND_NAME]);
-    const struct errand_row *twin = place != NULL ? &list->rows[json_integer_value(place)] : NULL;
-    bool is_same = twin != NULL;
+    const struct errand_row *twin =
+        place != nullptr ? &list->rows[json_integer_value(place)] : nullptr;
+    bool is_same = twin != nullptr;
     for (int field = 0; is_same && field < ERRAND_FACTS; field++) {
-        is_same = str_equal(twin->fields[field] != NULL ? twin->fields[field] : "",
-                            errand->fields[field] != NULL ? errand->fields[field] : "");
+        is_same = str_equal(twin->fields[field] != nullptr ? twin->fields[field] : "",
+                            errand->fields[field] != nullptr ? errand->fields[field] : "");
     }
     if (is_same) {
         errand_list_remark(list, false,
                            ERRAND_SAY(list, MSG_ERRAND_LIST_REPEATS, errand->place, twin->place));
-    } else if (twin != NULL) {
+    } else if (twin != nullptr) {
         errand->repetition = twin->repetition + 1;
         reading->doubt = errand->id[0] == '\0'
                              ? ERRAND_SAY(list, MSG_ERRAND_LIST_SAME_NAME, twin->place)
@@ -470,23 +471,23 @@ static void end_errand(struct sheet_reading *reading)
     struct errand_list *list = reading->list;
     struct errand_row *errand = &reading->errand;
     const char *name = errand->fields[ERRAND_NAME];
-    if (name == NULL) {
+    if (name == nullptr) {
         return;
     }
     fold_groups(reading);
     const char *topic = errand->fields[ERRAND_TOPIC], *words = errand->fields[ERRAND_FOUND_BY];
-    topic =
-        topic != NULL && topic[0] != '\0' ? errand_cell_join(topic, list->arena) : reading->topic;
-    errand->fields[ERRAND_TOPIC] = topic != NULL && topic[0] != '\0' ? topic : NULL;
-    char *line = words != NULL && words[0] != '\0' ? arena_strdup(list->arena, words) : NULL;
-    for (char *at = line; at != NULL && (at = strchr(at, '\n')) != NULL;) {
+    topic = topic != nullptr && topic[0] != '\0' ? errand_cell_join(topic, list->arena)
+                                                 : reading->topic;
+    errand->fields[ERRAND_TOPIC] = topic != nullptr && topic[0] != '\0' ? topic : nullptr;
+    char *line = words != nullptr && words[0] != '\0' ? arena_strdup(list->arena, words) : nullptr;
+    for (char *at = line; at != nullptr && (at = strchr(at, '\n')) != nullptr;) {
         *at = ' ';
     }
     errand->fields[ERRAND_FOUND_BY] = line;
     check_lengths(reading);
     int facts = 0;
     for (int fact = 0; fact < ERRAND_FACTS; fact++) {
-        facts += errand->fields[fact] != NULL;
+        facts += errand->fields[fact] != nullptr;
     }
     if (reading->is_bare && facts > 1) {
         reading->doubt = text_get(list->lang, MSG_ERRAND_LIST_IS_BARE);
@@ -494,14 +495,14 @@ static void end_errand(struct sheet_reading *reading)
     name = errand_cell_quote(name, list->arena);
     if (name[0] == '\0') {
         errand_list_remark(list, true, ERRAND_SAY(list, MSG_ERRAND_LIST_NO_NAME, errand->place));
-    } else if (reading->fault != NULL) {
+    } else if (reading->fault != nullptr) {
         errand_list_remark(
             list, true,
             ERRAND_SAY(list, MSG_ERRAND_LIST_BAD_ROW, errand->place, name, reading->fault));
         list->left_out =
             errand_cell_append(list->left_out, errand->fields[ERRAND_NAME], list->arena);
     } else if (check_repetition(reading) &&
-               (reading->doubt == NULL ||
+               (reading->doubt == nullptr ||
                 errand_list_ask_whether(
                     list,
                     arena_printf(list->arena, "row.%zu.%zu", reading->header->number,
@@ -512,8 +513,8 @@ static void end_errand(struct sheet_reading *reading)
                             json_integer((json_int_t)list->n));
         list->rows[list->n++] = *errand;
     }
-    *errand = (struct errand_row){0};
-    reading->fault = reading->doubt = NULL;
+    *errand = (struct errand_row){};
+    reading->fault = reading->doubt = nullptr;
 }
 
 static void read_row(struct sheet_reading *reading)
@@ -533,7 +534,7 @@ static void read_row(struct sheet_reading *reading)
     reading->is_bare = is_first_row && reading->is_alone;
     add_cells(reading, is_first_row);
     for (size_t at = 0; at < reading->header->sheet->columns; at++) {
-        if (is_first_row || (reading->cells[at] != NULL && reading->cells[at][0] != '\0')) {
+        if (is_first_row || (reading->cells[at] != nullptr && reading->cells[at][0] != '\0')) {
             reading->above[at] = reading->cells[at];
         }
     }
@@ -561,10 +562,10 @@ static void read_rows(struct sheet_reading *reading)
         }
     }
     end_errand(reading);
-    for (size_t i = first; reading->hours != NULL && i < list->n; i++) {
+    for (size_t i = first; reading->hours != nullptr && i < list->n; i++) {
         const char **when = &list->rows[i].fields[ERRAND_WHEN];
-        given += *when == NULL;
-        *when = *when != NULL ? *when : reading->hours;
+        given += *when == nullptr;
+        *when = *when != nullptr ? *when : reading->hours;
     }
     if (given > 0) {
         errand_list_remark(list, false,
@@ -632,5 +633,5 @@ void errand_list_read(struct errand_list *list, const struct workbook *book)
         : list->n == 0 ? text_get(list->lang, MSG_ERRAND_LIST_EMPTY)
         : list->n > ERRAND_LIST_MAX
             ? ERRAND_SAY(list, MSG_ERRAND_LIST_TOO_MANY, text_number(list->arena, ERRAND_LIST_MAX))
-            : NULL;
+            : nullptr;
 }

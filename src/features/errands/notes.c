@@ -10,7 +10,7 @@ static struct errand_note *add_note(struct errand_list *list, const char *text)
 {
     struct errand_note *note = arena_alloc(list->arena, sizeof *note);
     *note = (struct errand_note){.text = text};
-    *(list->last_note != NULL ? &list->last_note->next : &list->notes) = note;
+    *(list->last_note != nullptr ? &list->last_note->next : &list->notes) = note;
     list->last_note = note;
     return note;
 }
@@ -26,7 +26,7 @@ size_t errand_list_ask(struct errand_list *list, const char *id, const char *tex
     const char *answer = json_string_value(json_object_get(list->answers, id));
     struct errand_note *note = add_note(list, text);
     size_t chosen = 0;
-    for (size_t i = 0; answer != NULL && i < n; i++) {
+    for (size_t i = 0; answer != nullptr && i < n; i++) {
         chosen = str_equal(options[i].value, answer) ? i : chosen;
     }
     note->id = id;

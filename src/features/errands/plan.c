@@ -13,7 +13,7 @@
 
 #define ICON "doc"
 
-enum { DIGEST_LEN = 8, NAMED_MOST = 5, REPLACES_MAX = 500 };
+constexpr int DIGEST_LEN = 8, NAMED_MOST = 5, REPLACES_MAX = 500;
 
 struct planning {
     struct errand_list *list;
@@ -80,7 +80,7 @@ static const char *get_digest(const json_t *page, int field, struct arena *arena
     const char *all = json_word(json_object_get(page, "card"), "loaded");
     return strlen(all) == (size_t)ERRAND_FIELDS * DIGEST_LEN
                ? arena_strndup(arena, all + (size_t)field * DIGEST_LEN, DIGEST_LEN)
-               : NULL;
+               : nullptr;
 }
 
 static bool is_confirmed(const json_t *page)
@@ -96,7 +96,7 @@ static bool is_own(const struct planning *planning, const json_t *page)
 
 static bool is_free(const struct planning *planning, const json_t *page)
 {
-    return json_object_get(planning->claimed, json_word(page, "id")) == NULL;
+    return json_object_get(planning->claimed, json_word(page, "id")) == nullptr;
 }
 
 /* ---- matching rows with stored errands ---- */
@@ -129,7 +129,7 @@ static void match_rows(struct planning *planning, enum match match)
     for (size_t i = json_array_size(planning->errands); i-- > 0;) {
         json_t *page = json_array_get(planning->errands, i);
         const char *key = make_page_key(page, match, list->arena);
-        if (key != NULL && is_own(planning, page) && is_free(planning, page)) {
+        if (key != nullptr && is_own(planning, page) && is_free(planning, page)) {
             json_object_set(by_key, key, page);
         }
     }
@@ -140,7 +140,7 @@ static void match_rows(struct planning *planning, enum match match)
         const char *keys[MATCHES] = {list->rows[i].id, id, make_digest(name, list->arena), name,
                                      planning->identities[i]};
         const json_t *page = json_object_get(by_key, keys[match]);
-        if (planning->stored[i] == NULL && page != NULL && is_free(planning, page)) {
+        if (planning->stored[i] == nullptr && page != nullptr && is_free(planning, page)) {
             planning->stored[i] = page;
             json_object_set_new(planning->claimed, json_word(page, "id"), json_true());
         }
@@ -152,15 +152,15 @@ static void match_rows(struct planning *planning, enum match match)
 
 static bool is_similar(const char *row, const char *name, const char *words)
 {
-    enum { LEAST_BYTES = 9 };
+    constexpr int LEAST_BYTES = 9;
     size_t len = strlen(row);
-    for (const char *at = words; (at = strstr(at, row)) != NULL; at++) {
+    for (const char *at = words; (at = strstr(at, row)) != nullptr; at++) {
         if ((at == words || at[-1] == ' ') && (at[len] == ' ' || at[len] == '\0')) {
             return true;
         }
     }
-    return (len >= LEAST_BYTES && strstr(name, row) != NULL) ||
-           (strlen(name) >= LEAST_BYTES && strstr(row, name) != NULL);
+    return (len >= LEAST_BYTES && strstr(name, row) != nullptr) ||
+           (strlen(name) >= LEAST_BYTES && strstr(row, name) != nullptr);
 }
 
 /* Returns the index of the row that replaces the errand `page`, or the number of rows if none does.
@@ -175,7 +175,7 @@ static size_t find_replacing_row(struct planning *planning, const json_t *page, 
     size_t rows[NAMED_MOST + 1] = {list->n}, n = 1;
     for (size_t i = 0; i < list->n; i++) {
         if (str_equal(planning->identities[i], name)) {
-            return planning->stored[i] == NULL ? i : list->n;
+            return planning->stored[i] == nullptr ? i : list->n;
         }
         if (n <= NAMED_MOST && !is_confirmed(page) &&
             is_similar(planning->short_names[i], short_name,
@@ -218,12 +218,12 @@ static void find_replaced(struct planning *planning)
     }
     for (size_t i = 0; i < json_array_size(planning->errands); i++) {
         json_t *page = json_array_get(planning->errands, i);
-        if (json_object_get(hidden, json_word(page, "id")) != NULL || is_own(planning, page) ||
+        if (json_object_get(hidden, json_word(page, "id")) != nullptr || is_own(planning, page) ||
             (is_confirmed(page) && json_word(page, "station")[0] != '\0')) {
             continue;
         }
         const char *name = make_page_key(page, BY_IDENTITY, planning->list->arena);
-        if (json_object_get(answered, name) == NULL) {
+        if (json_object_get(answered, name) == nullptr) {
             json_object_set_new(answered, name,
                                 json_integer((json_int_t)find_replacing_row(planning, page, name)));
         }
@@ -249,7 +249,8 @@ static void take_over_words(struct planning *planning, json_t *page, const json_
     const char *words = errand_plan_get_field(old, ERRAND_FOUND_BY);
     const char *more =
         arena_printf(planning->list->arena, "%s%s%s", words, words[0] != '\0' ? " " : "", old_name);
-    words = strstr(name, old_name) == NULL && utf8_count(more) <= ERRAND_WORDS_MAX ? more : words;
+    words =
+        strstr(name, old_name) == nullptr && utf8_count(more) <= ERRAND_WORDS_MAX ? more : words;
     if (str_equal(json_word(page, "icon"), ICON)) {
         json_object_set(page, "icon", json_object_get(old, "icon"));
     }
@@ -257,7 +258,7 @@ static void take_over_words(struct planning *planning, json_t *page, const json_
         json_object_set_new(page, "name",
                             json_make_text(name, json_word(json_object_get(old, "name"), "en")));
     }
-    if (words[0] != '\0' && json_object_get(page, "found_by") == NULL) {
+    if (words[0] != '\0' && json_object_get(page, "found_by") == nullptr) {
         json_object_set_new(
             page, "found_by",
             json_make_text(words, json_word(json_object_get(old, "found_by"), "en")));
@@ -301,12 +302,12 @@ static json_t *make_errand(struct planning *planning, size_t i)
     int attempt = 0;
     do {
         make_id(planning, row, attempt++, id);
-    } while (copy_object(planning->plan.after, "page", id) != NULL);
+    } while (copy_object(planning->plan.after, "page", id) != nullptr);
     json_t *card = json_object();
     json_t *page = json_pack("{s:s, s:s, s:I, s:s, s:o}", "id", id, "station", planning->station,
                              "order", ++planning->order, "icon", ICON, "card", card);
     for (int field = 0; field < ERRAND_FIELDS; field++) {
-        set_field(page, field, row->fields[field] != NULL ? row->fields[field] : "");
+        set_field(page, field, row->fields[field] != nullptr ? row->fields[field] : "");
     }
     replace_errands(planning, i, page);
     const char *digests = "";
@@ -321,7 +322,7 @@ static json_t *make_errand(struct planning *planning, size_t i)
 static const char *say_text(const struct errand_list *list, const char *text)
 {
     char *line = arena_strdup(list->arena, text);
-    for (char *at = line; (at = strchr(at, '\n')) != NULL;) {
+    for (char *at = line; (at = strchr(at, '\n')) != nullptr;) {
         *at = '/';
     }
     return line[0] != '\0' ? line : text_get(list->lang, MSG_ERRAND_PLAN_BLANK);
@@ -339,13 +340,13 @@ static const char *merge_field(struct planning *planning, size_t i, json_t *page
     const char *base = get_digest(planning->stored[i], field, list->arena);
     /* An errand that was never imported has no stored hash, so make one up. It lets a filled cell
      * replace the text that staff wrote, but keeps a blank cell from erasing that text. */
-    if (base == NULL) {
-        base = make_digest(listed != NULL && listed[0] != '\0' ? now : "", list->arena);
+    if (base == nullptr) {
+        base = make_digest(listed != nullptr && listed[0] != '\0' ? now : "", list->arena);
     }
     /* Keep the old hash if the spreadsheet lacks this column, or if the row comes from an export
      * (it has an id) and only repeats the stored text. An edit by staff then still differs from the
      * hash, and is recognised at the next import. */
-    if (listed == NULL || (str_equal(listed, now) && list->rows[i].id[0] != '\0')) {
+    if (listed == nullptr || (str_equal(listed, now) && list->rows[i].id[0] != '\0')) {
         return base;
     }
     const char *digest = make_digest(listed, list->arena);
@@ -375,12 +376,12 @@ static const char *merge_field(struct planning *planning, size_t i, json_t *page
 static const json_t *find_shared_twin(const struct planning *planning, const struct errand_row *row)
 {
     const json_t *page = copy_object(planning->content, "page", row->id);
-    bool is_same = page != NULL && is_confirmed(page) && json_word(page, "station")[0] == '\0';
+    bool is_same = page != nullptr && is_confirmed(page) && json_word(page, "station")[0] == '\0';
     for (int field = 0; is_same && field < ERRAND_FIELDS; field++) {
-        is_same = row->fields[field] == NULL ||
+        is_same = row->fields[field] == nullptr ||
                   str_equal(row->fields[field], errand_plan_get_field(page, field));
     }
-    return is_same ? page : NULL;
+    return is_same ? page : nullptr;
 }
 
 static void plan_row(struct planning *planning, size_t i)
@@ -388,22 +389,23 @@ static void plan_row(struct planning *planning, size_t i)
     struct errand_change *change = &planning->plan.changes[i];
     const json_t *stored = planning->stored[i];
     change->outcome = ERRAND_SAME;
-    change->page = stored == NULL ? find_shared_twin(planning, &planning->list->rows[i]) : NULL;
-    if (change->page != NULL) {
+    change->page =
+        stored == nullptr ? find_shared_twin(planning, &planning->list->rows[i]) : nullptr;
+    if (change->page != nullptr) {
         return;
     }
-    json_t *page = stored != NULL ? json_deep_copy(stored) : make_errand(planning, i);
+    json_t *page = stored != nullptr ? json_deep_copy(stored) : make_errand(planning, i);
     json_t *card = json_object_get(page, "card");
     const char *digests = "";
-    for (int field = 0; stored != NULL && field < ERRAND_FIELDS; field++) {
+    for (int field = 0; stored != nullptr && field < ERRAND_FIELDS; field++) {
         digests = arena_printf(planning->list->arena, "%s%s", digests,
                                merge_field(planning, i, page, field));
         json_object_set_new(card, "loaded", json_string(digests));
     }
-    if (stored != NULL) {
+    if (stored != nullptr) {
         replace_errands(planning, i, page);
     }
-    change->outcome = stored != NULL ? change->outcome : ERRAND_NEW;
+    change->outcome = stored != nullptr ? change->outcome : ERRAND_NEW;
     change->page = page;
     json_object_set_new(card, "checked", json_make_day(planning->today));
     json_object_set_new(planning->plan.after,
@@ -435,7 +437,7 @@ static void plan_missing(struct planning *planning)
         const char *name = errand_plan_get_field(page, ERRAND_NAME);
         bool has_bad_row = errand_cell_append(list->left_out, name, list->arena) == list->left_out;
         if (is_own(planning, page) && is_free(planning, page) && !has_bad_row &&
-            get_digest(page, ERRAND_NAME, list->arena) != NULL) {
+            get_digest(page, ERRAND_NAME, list->arena) != nullptr) {
             names[n] = name;
             ids[n++] = json_word(page, "id");
         }
@@ -446,24 +448,24 @@ static void plan_missing(struct planning *planning)
                      MSG_ERRAND_PLAN_KEEP_MISSING, MSG_ERRAND_PLAN_REMOVE_MISSING)) {
         for (; planning->plan.removed < n; planning->plan.removed++) {
             (void)copy_set(planning->plan.after,
-                           &(struct thing){"page", ids[planning->plan.removed], "", ""}, NULL);
+                           &(struct thing){"page", ids[planning->plan.removed], "", ""}, nullptr);
         }
     }
 }
 
 static void remark_on_proofs(struct errand_list *list)
 {
-    json_t *found = json_object(), *rows = NULL;
-    const char *proof = NULL;
+    json_t *found = json_object(), *rows = nullptr;
+    const char *proof = nullptr;
     for (size_t i = 0; i < list->n; i++) {
         const char *const *fields = list->rows[i].fields;
         const char *at = arena_printf(list->arena, "%s\n%s", fields[ERRAND_NAME],
-                                      fields[ERRAND_BRING] != NULL ? fields[ERRAND_BRING] : "");
-        while ((at = word_list_find(MSG_ERRAND_WORDS_PROOFS, at)) != NULL) {
+                                      fields[ERRAND_BRING] != nullptr ? fields[ERRAND_BRING] : "");
+        while ((at = word_list_find(MSG_ERRAND_WORDS_PROOFS, at)) != nullptr) {
             proof = arena_strndup(list->arena, at,
                                   word_list_measure_start(MSG_ERRAND_WORDS_PROOFS, at));
             at += strlen(proof);
-            if (json_object_get(found, proof) == NULL) {
+            if (json_object_get(found, proof) == nullptr) {
                 json_object_set_new(found, proof, json_object());
             }
             json_object_set_new(json_object_get(found, proof), fields[ERRAND_NAME], json_true());
@@ -473,7 +475,7 @@ static void remark_on_proofs(struct errand_list *list)
     {
         const char *names[NAMED_MOST];
         void *row = json_object_iter(rows);
-        for (size_t i = 0; row != NULL && i < NAMED_MOST;
+        for (size_t i = 0; row != nullptr && i < NAMED_MOST;
              i++, row = json_object_iter_next(rows, row)) {
             names[i] = json_object_iter_key(row);
         }
@@ -504,7 +506,7 @@ struct errand_plan errand_plan_make(struct errand_list *list, const json_t *cont
     for (size_t i = 0; i < json_array_size(pages); i++) {
         json_t *page = json_array_get(pages, i);
         planning.order = json_integer_value(json_object_get(page, "order"));
-        if (json_object_get(page, "card") != NULL) {
+        if (json_object_get(page, "card") != nullptr) {
             json_array_append(planning.errands, page);
         }
     }

@@ -12,13 +12,13 @@ static bool lists_errands(const json_t *content, const json_t *tile)
 {
     const json_t *page = str_equal(json_word(tile, "target"), "page")
                              ? copy_object(content, "page", json_word(tile, "ref"))
-                             : NULL;
+                             : nullptr;
     const json_t *sections = json_object_get(page, "sections");
     size_t links = 0;
     for (size_t i = 0; i < json_array_size(sections); i++) {
         const json_t *to =
             copy_object(content, "page", json_word(json_array_get(sections, i), "ref"));
-        links += json_object_get(to, "card") != NULL;
+        links += json_object_get(to, "card") != nullptr;
     }
     return links > 1;
 }
@@ -30,7 +30,7 @@ static json_t *make_text(enum msg msg)
 
 static bool add_to_menu(json_t *content, const json_t *menu, bool is_first)
 {
-    const json_t *tiles = json_object_get(menu, KEY_ORDER), *old = NULL;
+    const json_t *tiles = json_object_get(menu, KEY_ORDER), *old = nullptr;
     size_t normal = 0;
     for (size_t i = 0; i < json_array_size(tiles); i++) {
         const json_t *tile = json_array_get(tiles, i);
@@ -38,14 +38,14 @@ static bool add_to_menu(json_t *content, const json_t *menu, bool is_first)
             str_equal(json_word(tile, "id"), TARGET)) {
             return false;
         }
-        old = old == NULL && lists_errands(content, tile) ? tile : old;
+        old = old == nullptr && lists_errands(content, tile) ? tile : old;
         normal +=
             json_word(tile, "size")[0] == '\0' || str_equal(json_word(tile, "size"), "normal");
     }
-    if (old == NULL && (!is_first || normal >= MENU_NORMAL_MAX)) {
+    if (old == nullptr && (!is_first || normal >= MENU_NORMAL_MAX)) {
         return false;
     }
-    json_t *tile = old != NULL ? json_deep_copy(old) : json_pack("{s:s}", "id", TARGET);
+    json_t *tile = old != nullptr ? json_deep_copy(old) : json_pack("{s:s}", "id", TARGET);
     json_object_del(tile, "ref");
     json_object_update_new(tile, json_pack("{s:s, s:s, s:o, s:o}", "target", TARGET, "icon",
                                            "stamp", "name", make_text(MSG_OFFER_LIST_ERRANDS),

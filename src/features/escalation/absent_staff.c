@@ -79,8 +79,8 @@ static void after_live_apply(struct application *a)
         hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
         await_arrival(a->store, id, a->store->env->wall(a->store->env->ctx));
     } else if (a->kind == OP_TAKE && a->verdict.is_danger && !watch_has_channels(a->store)) {
-        SCOPED_ARENA arena = {0};
-        struct alarm *alarms = NULL;
+        SCOPED_ARENA arena = {};
+        struct alarm *alarms = nullptr;
         for (size_t i = life_list_moved(a, &arena, &alarms); i-- > 0;) {
             await_arrival(a->store, alarms[i].id, a->store->env->wall(a->store->env->ctx));
         }

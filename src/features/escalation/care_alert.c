@@ -61,7 +61,7 @@ enum care_alert_change care_alert_check(struct store *store, const char *person,
 /* The ids are read first, because checking changes the table. */
 static bool check_each(struct store *store, struct query *query, instant now)
 {
-    SCOPED_BUF ids = {0};
+    SCOPED_BUF ids = {};
     char station[KIOSK_ID_SIZE];
     bool has_new = false;
     while (query_next(query)) {
@@ -192,7 +192,7 @@ size_t care_alert_list_callers(struct store *store, const char *station, instant
     while (n < most && query_next(query)) {
         struct care_file file;
         const struct care_kind *kind = care_find_kind(plan, query_text(query, 1));
-        if (kind == NULL || kind->way != CARE_BY_CALL ||
+        if (kind == nullptr || kind->way != CARE_BY_CALL ||
             !care_file_find(store, query_text(query, 0), &file)) {
             continue;
         }

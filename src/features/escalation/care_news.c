@@ -14,7 +14,7 @@
 #include "features/escalation/news.h"
 #include "features/notifications/notification.h"
 
-enum { ASK_FROM_S = 9 * HOUR_S };
+constexpr int ASK_FROM_S = 9 * HOUR_S;
 
 static void count_for(json_t *counts, const char *member)
 {
@@ -39,7 +39,7 @@ static instant find_reminder_time(const struct message_context *context, instant
  * and whenever a duty begins or ends. */
 static bool may_need_reminder(const struct message_context *context, instant due_at, instant since)
 {
-    enum { EARLIEST_S = 6 * HOUR_S };
+    constexpr int EARLIEST_S = 6 * HOUR_S;
     const struct station *station = catalogue_find_station(context->catalogue, context->station);
     instant now = context->now, at = find_reminder_time(context, due_at, true);
     if (now >= due_at || now >= due_at - HOUR_S / 2) {
@@ -59,14 +59,14 @@ void care_news_send_calls(const struct message_context *context, instant due_at,
     struct arena *arena = context->arena;
     struct care_files files = care_files_of(context->store, context->station, false, arena);
     day_number today = day_of_instant(context->now);
-    json_t *counts = json_object(), *times = json_object(), *count = NULL;
-    const char *member = NULL;
+    json_t *counts = json_object(), *times = json_object(), *count = nullptr;
+    const char *member = nullptr;
     bool is_passed_on = false;
     for (const struct care_file *file = files.all; file < files.all + files.n; file++) {
         struct care_standing standing;
         care_stand(context->store, file, context->now, &standing);
         const struct care_kind *kind = care_find_call(&standing, today, context->now);
-        if (kind == NULL || standing.alert != CARE_CALM ||
+        if (kind == nullptr || standing.alert != CARE_CALM ||
             instant_of_day(today, kind->until_s) != due_at) {
             continue;
         }
@@ -123,12 +123,12 @@ static day_number find_question_day(const struct care_standing *standing, enum q
 
 static void send_questions(const struct message_context *context, bool only_evacuees)
 {
-    enum { DAYS = 2, GROUPS = DAYS * QUESTIONS }; /* for today, and for yesterday */
+    constexpr int DAYS = 2, GROUPS = DAYS * QUESTIONS; /* for today, and for yesterday */
     struct arena *arena = context->arena;
     struct care_files files = care_files_of(context->store, context->station, false, arena);
     day_number today = day_of_instant(context->now);
-    json_t *counts[GROUPS], *count = NULL;
-    const char *member = NULL;
+    json_t *counts[GROUPS], *count = nullptr;
+    const char *member = nullptr;
     for (int group = 0; group < GROUPS; group++) {
         counts[group] = json_object();
     }
@@ -163,7 +163,7 @@ static void send_questions(const struct message_context *context, bool only_evac
 
 void care_news_send_returns(struct store *store, const char *station, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct message_context context = message_begin(store, &arena, station, now);
     if (second_of_instant(now) >= ASK_FROM_S &&
         escalation_after_quiet(context.settings, now) <= now) {
@@ -173,21 +173,21 @@ void care_news_send_returns(struct store *store, const char *station, instant no
 
 void care_news_send_response(struct store *store, const char *station, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct message_context context = message_begin(store, &arena, station, now);
     const struct response *on = response_find_on(store, context.catalogue, station);
     instant at = response_read(store, station, OP_RESPOND, "").at;
     enum lang lang = context.settings->lang;
     bool is_news = at > notification_restored_at(store);
-    if (is_news && on != NULL) {
-        json_t *data = message_data(&context, NULL);
+    if (is_news && on != nullptr) {
+        json_t *data = message_data(&context, nullptr);
         json_object_set_new(data, "kind", json_string(on->id));
         news_send_to_all(&context, "response.started", at,
                          text_fmt(&arena, lang, MSG_CARE_RESPONSE_BEGUN, text_in(on->name, lang)),
                          data, true);
     } else if (is_news) {
         news_send_to_all(&context, "response.ended", at, text_get(lang, MSG_RESPONSE_WENT_OFF),
-                         message_data(&context, NULL), false);
+                         message_data(&context, nullptr), false);
     }
     /* Their care resumes after midnight, so this question cannot wait for tomorrow's. */
     if (second_of_instant(now) >= ASK_FROM_S) {

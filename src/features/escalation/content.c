@@ -52,11 +52,11 @@ static void read_escalation(struct reader *reader, const json_t *row, void *to)
     out->bundle_minutes = read_wait(reader, row, "bundle_minutes", out->bundle_minutes);
     out->urgent_minutes = read_int(reader, row, "urgent_minutes", out->urgent_minutes, 0,
                                    ESCALATION_URGENT_MINUTES_MAX);
-    if (quiet != NULL) {
+    if (quiet != nullptr) {
         out->quiet_from_s = read_clock(reader, quiet, "from") % DAY_S;
         out->quiet_until_s = read_clock(reader, quiet, "until") % DAY_S;
     }
-    if (open != NULL) {
+    if (open != nullptr) {
         out->has_open_hours = true;
         out->open_from_s = read_clock(reader, open, "from") % DAY_S;
         out->open_until_s = read_clock(reader, open, "until") % DAY_S;
@@ -68,7 +68,8 @@ static void read_escalation(struct reader *reader, const json_t *row, void *to)
 const struct escalation *catalogue_find_escalation(const struct catalogue *catalogue,
                                                    const char *station)
 {
-    for (size_t i = 0; catalogue != NULL && i < catalogue_len(catalogue, CONTENT_ESCALATION); i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue_len(catalogue, CONTENT_ESCALATION);
+         i++) {
         if (str_equal(catalogue_escalations(catalogue)[i].station, station)) {
             return &catalogue_escalations(catalogue)[i];
         }
@@ -86,7 +87,8 @@ instant escalation_after_quiet(const struct escalation *escalation, instant at)
 instant escalation_after_night(const struct escalation *escalation, instant at)
 {
     bool has_quiet = escalation->quiet_from_s != escalation->quiet_until_s;
-    return escalation_after_quiet(has_quiet ? escalation : catalogue_find_escalation(NULL, ""), at);
+    return escalation_after_quiet(has_quiet ? escalation : catalogue_find_escalation(nullptr, ""),
+                                  at);
 }
 
 bool escalation_is_morning_late(const struct escalation *escalation, instant at, instant due_at)

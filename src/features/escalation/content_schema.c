@@ -7,9 +7,9 @@ VOCABULARY(robot_lang, LANG_LIST);
 static const struct rule news_item = {.type = VALUE_WORD, .words = WORDS(news_kind)};
 
 static const struct rule quiet_rules[] = {CLOCK("from", REQUIRED), CLOCK("until", REQUIRED)};
-SHAPE(quiet, "the quiet hours", NULL);
+SHAPE(quiet, "the quiet hours", nullptr);
 static const struct rule open_hours_rules[] = {CLOCK("from", REQUIRED), CLOCK("until", REQUIRED)};
-SHAPE(open_hours, "the opening hours", NULL);
+SHAPE(open_hours, "the opening hours", nullptr);
 
 static const struct rule escalation_rules[] = {
     ID,
@@ -24,7 +24,7 @@ static const struct rule escalation_rules[] = {
     LIST_OF("texts", OPTIONAL, &news_item, 1, NEWS_KIND_COUNT),
     VALUE_OF("lang", OPTIONAL, robot_lang),
 };
-SHAPE(escalation, "a station's escalation", NULL);
+SHAPE(escalation, "a station's escalation", nullptr);
 
 static const struct section sections[] = {
     {"escalation", CONTENT_ESCALATION, SECTION_ONE, SCOPE_STATION, &escalation_shape},

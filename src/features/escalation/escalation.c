@@ -94,7 +94,7 @@ static void hear_photo(struct application *a, instant now)
 /* Completing a claim has added a reply to its wish (features/wall/course.c). */
 static void hear_gift(struct application *a, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct incident wish;
     char number[NUMBER_SHOWN_SIZE];
     struct query *row = db_query(

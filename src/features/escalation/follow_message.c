@@ -20,7 +20,7 @@
 #include "features/escalation/request_gist.h"
 #include "lib/messaging/variable.h"
 
-enum { STATE_CHARS_MAX = 6 }; /* Tencent Cloud would cut off a longer one. */
+constexpr int STATE_CHARS_MAX = 6; /* Tencent Cloud would cut off a longer one. */
 
 static struct message compose(const struct message_context *context,
                               const struct incident *incident, const char *event, enum msg tag,
@@ -95,15 +95,15 @@ static const char *say_reason(const struct message_context *context,
                    : text_get(lang, MSG_FOLLOW_DOOR_ROUND_LATE);
     }
     instant pressed_at =
-        incident->alarm != NULL ? press_find_last(context->store, incident->alarm) : 0;
+        incident->alarm != nullptr ? press_find_last(context->store, incident->alarm) : 0;
     if (pressed_at != 0 && pressed_at > incident->alarm->dropped_at) {
         return text_fmt(context->arena, lang, MSG_ALARM_PRESSED_AGAIN,
                         text_moment(context->arena, lang, pressed_at, context->now));
     }
-    if (incident->alarm != NULL && incident->alarm->dropped_at != 0) {
+    if (incident->alarm != nullptr && incident->alarm->dropped_at != 0) {
         return text_get(lang, MSG_FOLLOW_DROPPED);
     }
-    return incident->is_dropped ? text_get(lang, MSG_CARE_RESUMED) : NULL;
+    return incident->is_dropped ? text_get(lang, MSG_CARE_RESUMED) : nullptr;
 }
 
 struct message follow_message_add_reason(const struct message_context *context,
@@ -114,7 +114,7 @@ struct message follow_message_add_reason(const struct message_context *context,
     /* The last line leads to the link, so it stays the last. After a knock it is left out, because
      * it would tell staff to go and look instead of calling the family or the police. */
     const char *reason = say_reason(context, incident), *last = strrchr(round.text, '\n');
-    if (reason == NULL || last == NULL) {
+    if (reason == nullptr || last == nullptr) {
         return round;
     }
     round.text = arena_printf(arena, "%.*s\n%s%s", (int)(last - round.text), round.text, reason,
@@ -133,7 +133,7 @@ const char *follow_message_question_variables(const struct message_context *cont
 {
     struct incident question = *incident;
     question.title = (struct text){text_get(LANG_ZH, MSG_FOLLOW_ASK_SPOKEN), ""};
-    question.ticket = NULL; /* The request's answer would take the place of the question. */
+    question.ticket = nullptr; /* The request's answer would take the place of the question. */
     return message_alarm_variables(context, &question, incident->alarm->raised_at);
 }
 

@@ -10,7 +10,7 @@
 #include "features/escalation/on_duty.h"
 #include "features/escalation/recipients.h"
 
-enum { ALL_CLEAR_EXPIRES_S = 2 * HOUR_S, WOKEN_MAX = 128 };
+constexpr int ALL_CLEAR_EXPIRES_S = 2 * HOUR_S, WOKEN_MAX = 128;
 
 void follow_phones_ask(const struct message_context *context, const struct incident *incident,
                        const char *key)
@@ -33,7 +33,7 @@ void follow_phones_ask(const struct message_context *context, const struct incid
     bool is_added = notification_add(context->store, &call, context->now) != 0;
     for (size_t i = 0; !is_added && i < n; i++) {
         if (duties[i].kind == ON_DUTY_ROTA && str_equal(duties[i].member, taker)) {
-            call.member = NULL;
+            call.member = nullptr;
             call.public_phone = duties[i].phone;
             call.recipient = duties[i].duty->id;
             is_added = notification_add(context->store, &call, context->now) != 0;
@@ -43,7 +43,7 @@ void follow_phones_ask(const struct message_context *context, const struct incid
 
 void follow_phones_remind(const struct message_context *context, const struct incident *incident)
 {
-    struct member *staff = NULL;
+    struct member *staff = nullptr;
     size_t n = recipients_list_staff(context->store, context->station, context->arena, &staff);
     instant at = escalation_after_quiet(context->settings, context->now);
     for (size_t i = 0; i < n; i++) {
@@ -130,12 +130,12 @@ void follow_phones_give_all_clear(const struct message_context *context,
     /* The member who took or closed it knows. */
     bool is_taken = incident->state == INCIDENT_TAKEN;
     const char *knows = "";
-    if (alarm != NULL) {
+    if (alarm != nullptr) {
         knows = is_taken ? alarm->taken_by : alarm->closed_by;
     } else if (is_taken) {
         knows = incident->staff;
     }
-    if (alarm != NULL && alarm->taken_at != 0 && alarm->arrived_at == 0) {
+    if (alarm != nullptr && alarm->taken_at != 0 && alarm->arrived_at == 0) {
         woken[n++] = (struct woken){context->station, alarm->taken_by, "", alarm->taken_by};
     }
     for (const struct woken *one = woken; one < woken + n; one++) {
@@ -147,8 +147,8 @@ void follow_phones_give_all_clear(const struct message_context *context,
             .ref = incident->ref,
             .priority = NOTIFICATION_URGENT,
             .way = MESSAGING_TEXT,
-            .member = is_member ? one->member : NULL,
-            .public_phone = is_member ? NULL : one->phone,
+            .member = is_member ? one->member : nullptr,
+            .public_phone = is_member ? nullptr : one->phone,
             .recipient = one->recipient,
             .template_name = "staff_alarm_over",
             .variables_json = follow_message_over_variables(context, incident),

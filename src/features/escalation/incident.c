@@ -68,7 +68,7 @@ static struct text place_of_kiosk(struct store *store, const struct alarm *alarm
 {
     const struct station *station =
         catalogue_find_station(store_catalogue_locked(store), alarm->station);
-    struct text at = station != NULL ? station->address : (struct text){alarm->station, ""};
+    struct text at = station != nullptr ? station->address : (struct text){alarm->station, ""};
     return (struct text){kiosk_name_at(arena, LANG_ZH, text_in(at, LANG_ZH),
                                        kiosk_name(store, arena, LANG_ZH, alarm->kiosk)),
                          kiosk_name_at(arena, LANG_EN, text_in(at, LANG_EN),
@@ -123,22 +123,23 @@ static struct text place_of_spot(const struct catalogue *catalogue, const char *
                                  struct arena *arena)
 {
     char *id = strchr(arena_strdup(arena, spot), '/');
-    char *rest = id != NULL ? strchr(id + 1, '/') : NULL;
-    if (rest == NULL) {
+    char *rest = id != nullptr ? strchr(id + 1, '/') : nullptr;
+    if (rest == nullptr) {
         return (struct text){"", ""};
     }
     id++;
     *rest++ = '\0';
     rest[strcspn(rest, "/")] = '\0';
-    const struct road *road = str_starts(spot, "road/") ? catalogue_find_road(catalogue, id) : NULL;
-    for (size_t i = 0; road != NULL && i < road->landmarks_len; i++) {
+    const struct road *road =
+        str_starts(spot, "road/") ? catalogue_find_road(catalogue, id) : nullptr;
+    for (size_t i = 0; road != nullptr && i < road->landmarks_len; i++) {
         if (str_equal(road->landmarks[i].id, rest)) {
             return join(arena, road->name, road->landmarks[i].name);
         }
     }
     const struct estate *estate =
-        str_starts(spot, "estate/") ? catalogue_find_estate(catalogue, id) : NULL;
-    return estate != NULL ? estate->name : (struct text){"", ""};
+        str_starts(spot, "estate/") ? catalogue_find_estate(catalogue, id) : nullptr;
+    return estate != nullptr ? estate->name : (struct text){"", ""};
 }
 
 /* The kind of hazard is not personal: it is a fixed option that kiosks show to every visitor. */
@@ -146,10 +147,10 @@ static struct text name_of_sight(const struct request_kind *kind, const char *wh
                                  const char *body, struct arena *arena)
 {
     struct text name = {"", ""};
-    json_auto_t *filing = what[0] != '\0' ? json_loads(body, 0, NULL) : NULL;
+    json_auto_t *filing = what[0] != '\0' ? json_loads(body, 0, nullptr) : nullptr;
     for (size_t i = 0; i < kind->fields_len && text_is_empty(name); i++) {
         const struct field *field = &kind->fields[i];
-        if (field->class == FIELD_CLASS_OPEN && field_find_option(field, what) != NULL) {
+        if (field->class == FIELD_CLASS_OPEN && field_find_option(field, what) != nullptr) {
             name = filed_option_name(filing, field, what, arena);
         }
     }
@@ -244,9 +245,9 @@ static void judge_urgency(struct store *store, const struct urgency *urgency, in
     struct urgency promised = {
         .term = {.unit = TERM_MINUTES, .n = (int32_t)((due_at - filed_at) / MINUTE_S)}};
     out->is_urgent =
-        escalation_is_urgent(settings, urgency != NULL ? urgency : &promised) ||
-        (urgency != NULL && escalation_is_due_early(settings, urgency, filed_at, due_at));
-    out->can_wait = out->is_urgent && !out->is_confidential && urgency != NULL &&
+        escalation_is_urgent(settings, urgency != nullptr ? urgency : &promised) ||
+        (urgency != nullptr && escalation_is_due_early(settings, urgency, filed_at, due_at));
+    out->can_wait = out->is_urgent && !out->is_confidential && urgency != nullptr &&
                     !urgency->is_danger && is_leisurely(urgency) &&
                     !escalation_is_morning_late(settings, now, due_at);
 }
@@ -254,7 +255,7 @@ static void judge_urgency(struct store *store, const struct urgency *urgency, in
 /* After a person has ended the danger, the rest of the work wakes nobody. */
 static void follow_alarms(struct store *store, struct arena *arena, struct incident *out)
 {
-    struct alarm *alarms = NULL;
+    struct alarm *alarms = nullptr;
     size_t n = life_list(store, out->ticket, arena, &alarms);
     for (size_t i = 0; i < n && alarms[i].closed_at == 0; i++) {
         out->is_owner_going = out->is_owner_going || (str_equal(alarms[i].ticket, out->ticket) &&
@@ -306,10 +307,10 @@ static bool read_request(struct store *store, struct arena *arena, struct incide
         "s", out->ref);
     out->state = state_of_request(store, query_text(row, AT_STATE), out->owner);
     /* Nobody knows whether a kind that the content has lost was confidential. */
-    out->is_confidential = kind == NULL || request_is_discreet(catalogue, kind) ||
+    out->is_confidential = kind == nullptr || request_is_discreet(catalogue, kind) ||
                            complaint_is_about_staff(store, out->ref);
     if (out->is_confidential) {
-        out->title = kind != NULL ? kind->shown : text_of_message(MSG_ESCALATION_REQUEST);
+        out->title = kind != nullptr ? kind->shown : text_of_message(MSG_ESCALATION_REQUEST);
     } else {
         describe_request(catalogue, kind, row, arena, out);
         name_report(store, kind, out);

@@ -63,7 +63,7 @@ static const char *make_key(struct store *store, const char *ticket, struct aren
 
 static void plan_reminder(struct store *store, const char *ticket, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     instant at = 0;
     const char *key = make_key(store, ticket, &arena, &at);
     if (key[0] != '\0') {
@@ -82,7 +82,7 @@ void job_back_attend(struct store *store, const struct due_row *due, instant now
 
 void job_back_run(struct store *store, const struct due_row *due, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     instant at = 0;
     const char *ticket = arena_strndup(&arena, due->key, strcspn(due->key, "/"));
     if (str_equal(due->key, make_key(store, ticket, &arena, &at))) {

@@ -21,7 +21,7 @@ static enum party_told parse_told(const char *state)
 
 struct party_reach party_find_reach(struct store *store, const struct job *job)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct party_reach best = {PARTY_NO_WAY, 0};
     struct query *row = db_query(
         store->db, "SELECT state, state_at" JOB_MESSAGES " AND state <> 'withdrawn' ORDER BY id",
@@ -44,7 +44,7 @@ struct job_return job_back_find(struct store *store, const char *ticket, struct 
     instant now = store->env->wall(store->env->ctx);
     struct job_return back = job_find_return(job, now);
     struct party_reach reach =
-        back.why == JOB_WHY_SILENT ? party_find_reach(store, job) : (struct party_reach){0};
+        back.why == JOB_WHY_SILENT ? party_find_reach(store, job) : (struct party_reach){};
     back.at = reach.told == PARTY_FAILED && reach.at < back.at ? reach.at : back.at;
     if (job_allows(job->state, OP_JOB_REMIND, true) && job->reminded_at >= back.at &&
         !job_step_is_ahead(job->reminded_at, now)) {
@@ -55,7 +55,7 @@ struct job_return job_back_find(struct store *store, const char *ticket, struct 
 
 static struct job_return find_due_return(struct store *store, const char *ticket, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct job job;
     struct job_return back = job_back_find(store, ticket, &arena, &job);
     return back.at <= now ? back : (struct job_return){JOB_WHY_NONE, 0};

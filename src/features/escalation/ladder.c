@@ -40,8 +40,8 @@ static const char *const *list_neighbours(const struct message_context *context,
 {
     const struct emergency *emergency =
         catalogue_find_emergency(context->catalogue, context->station);
-    *n = emergency != NULL ? emergency->neighbours_len : 0;
-    return emergency != NULL ? emergency->neighbours : NULL;
+    *n = emergency != nullptr ? emergency->neighbours_len : 0;
+    return emergency != nullptr ? emergency->neighbours : nullptr;
 }
 
 /* A channel that serves several of the stations gets the post once, because the key is the same. */
@@ -74,13 +74,13 @@ static void post_round(const struct recipients *to, const struct ladder *ladder)
                                .topic = incident->topic,
                                .ref = incident->ref,
                                .priority = incident_priority(incident),
-                               .link_alarm = has_link ? incident->ref : NULL,
+                               .link_alarm = has_link ? incident->ref : nullptr,
                                .expires_at = to->context->now + HOUR_S});
 }
 
 static void call_stewards(const struct recipients *to)
 {
-    const char **stewards = NULL;
+    const char **stewards = nullptr;
     size_t n = care_alert_list_stewards(to->context->store, to->context->station,
                                         to->context->arena, &stewards);
     for (size_t i = 0; i < n; i++) {
@@ -141,8 +141,9 @@ static bool is_old_end(struct store *store, const struct incident *incident,
     const struct alarm *alarm = incident->alarm;
     instant restored_at = notification_restored_at(store);
     return ladder->written_at <= restored_at &&
-           (alarm == NULL || (alarm->taken_at <= restored_at && alarm->arrived_at <= restored_at &&
-                              alarm->closed_at <= restored_at));
+           (alarm == nullptr ||
+            (alarm->taken_at <= restored_at && alarm->arrived_at <= restored_at &&
+             alarm->closed_at <= restored_at));
 }
 
 static const char *topic_of_end(const struct message_context *context,
@@ -155,12 +156,12 @@ static const char *topic_of_end(const struct message_context *context,
 static void send_end(const struct message_context *context, const struct incident *incident,
                      const struct ladder *ladder)
 {
-    const struct alarm *taken = incident->state == INCIDENT_TAKEN ? incident->alarm : NULL;
+    const struct alarm *taken = incident->state == INCIDENT_TAKEN ? incident->alarm : nullptr;
     bool is_old = is_old_end(context->store, incident, ladder);
     const char *start = arena_printf(context->arena, "%s/%s/%" PRId64 "/end.%d.", incident->topic,
                                      incident->ref, ladder->at.began_at, (int)incident->state);
     const char *unconfirmed_by = incident->state == INCIDENT_UNCONFIRMED ? incident->staff : "";
-    const char *key = taken != NULL
+    const char *key = taken != nullptr
                           ? arena_printf(context->arena, "%s%" PRId64, start, taken->taken_at)
                           : arena_printf(context->arena, "%s%s", start, unconfirmed_by);
     struct notification end = {.key = key,
@@ -171,7 +172,7 @@ static void send_end(const struct message_context *context, const struct inciden
                                    incident->has_alarm ? NOTIFICATION_WEBHOOKS : NOTIFICATION_ALL,
                                .happened_at = is_old ? ladder->written_at : context->now};
     struct message message = message_of_end(context, incident, &ladder->at);
-    if (taken != NULL && taken->arrived_at != 0) {
+    if (taken != nullptr && taken->arrived_at != 0) {
         struct message arrival = follow_message_of_arrival(context, incident);
         arrival.type = ladder->step == STEP_ASKED ? arrival.type : message.type;
         message = arrival;
@@ -266,7 +267,7 @@ static void begin(const struct message_context *context, const struct incident *
 {
     bool is_resumed = ladder->state == INCIDENT_UNCONFIRMED;
     bool was_tried = incident->doors > 0 || incident->is_dropped ||
-                     (incident->alarm != NULL && incident->alarm->dropped_at != 0);
+                     (incident->alarm != nullptr && incident->alarm->dropped_at != 0);
     ladder->state = INCIDENT_WAITING;
     ladder->step = STEP_USUAL;
     ladder->at = (struct message_round){
@@ -544,7 +545,7 @@ static instant look(struct store *store, const char *topic, const char *ref, str
         /* Anybody may hold the link, so it pauses the ladder only once. */
         send_end(&context, &incident, &ladder);
         next_at = climb(&context, &incident, &ladder);
-    } else if (incident.state == INCIDENT_TAKEN && incident.alarm != NULL &&
+    } else if (incident.state == INCIDENT_TAKEN && incident.alarm != nullptr &&
                !cry_is(incident.alarm)) {
         next_at = follow(&context, &incident, &ladder);
     } else if (is_known && (ladder.state != incident.state || ladder.next_at != 0)) {
@@ -560,10 +561,10 @@ static instant look(struct store *store, const char *topic, const char *ref, str
 
 void ladder_run(struct store *store, const struct due_row *due, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     char *topic = arena_strdup(&arena, due->key), *ref = strchr(topic, '/');
     instant next_at = 0;
-    if (ref != NULL) {
+    if (ref != nullptr) {
         *ref++ = '\0';
         next_at = look(store, topic, ref, &arena, now);
     }
@@ -677,8 +678,8 @@ static void adopt_alarm(struct store *store, const char *id, struct arena *arena
 
 void ladder_adopt(struct store *store, instant now)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF ids = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF ids = {};
     struct query *query = db_query(
         store->db,
         "SELECT a.id FROM alarm a WHERE a.closed_at = 0 AND a.raised_at <> 0 AND NOT EXISTS"

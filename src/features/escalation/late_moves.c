@@ -15,7 +15,7 @@
 /* The key is the row of the op that asked for the transfer, a slash, and the station to tell. */
 #define DUE_MOVE "care_move"
 
-enum { WEEK_S = CARE_MOVE_LATE_DAYS * DAY_S };
+constexpr int WEEK_S = CARE_MOVE_LATE_DAYS * DAY_S;
 
 static const char *make_key(struct arena *arena, int64_t op, const char *station)
 {
@@ -31,21 +31,21 @@ static bool concerns(const struct care_move *move, const char *station)
 
 static void remind(struct store *store, const struct due_row *due, instant now)
 {
-    SCOPED_ARENA arena = {0};
-    struct care_move *moves = NULL;
+    SCOPED_ARENA arena = {};
+    struct care_move *moves = nullptr;
     const char *station = due->key + strcspn(due->key, "/");
     station += station[0] == '/';
     struct message_context context = message_begin(store, &arena, station, now);
     instant allowed_at = escalation_after_quiet(context.settings, now);
     int64_t late = 0;
-    const struct care_move *own = NULL;
+    const struct care_move *own = nullptr;
     for (size_t i = care_move_list_open(store, &arena, &moves); i-- > 0;) {
         if (concerns(&moves[i], station)) {
             late += care_move_is_late(&moves[i], now);
             own = str_equal(make_key(&arena, moves[i].op, station), due->key) ? &moves[i] : own;
         }
     }
-    if (own == NULL) {
+    if (own == nullptr) {
         db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind,
                due->key);
     } else if (!care_move_is_late(own, now)) { /* The clock has come back. */
@@ -63,7 +63,7 @@ static void remind(struct store *store, const struct due_row *due, instant now)
 
 static void after_live_apply(struct application *a)
 {
-    struct arena arena = {0};
+    struct arena arena = {};
     struct care_move move;
     if (a->kind == OP_CARE_MOVE &&
         care_move_find(a->store, row_text(a->body.json, "person"), &move)) {

@@ -15,12 +15,12 @@
 #define DUE_REQUEST "alarm_request"
 
 /* The job runs before the ladder, whose jobs have the same time and a later name. */
-enum { AT_ONCE = 2 };
+constexpr int AT_ONCE = 2;
 
 static void move_request(struct store *store, const struct alarm *alarm, enum op_kind kind,
                          const char *member, instant now)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     buf_printf(&body, "{\"ticket\":\"%s\"", alarm->ticket);
     put_text(&body, "by", member);
     put_text(&body, "alarm", alarm->id);
@@ -38,8 +38,8 @@ static bool is_in_state(struct store *store, const char *ticket, enum request_st
  * take its other alarms, to which nobody has said that she is going. */
 static void follow_alarm(struct store *store, const struct alarm *alarm, instant now)
 {
-    SCOPED_ARENA arena = {0};
-    struct alarm *group = NULL;
+    SCOPED_ARENA arena = {};
+    struct alarm *group = nullptr;
     struct member member;
     bool is_taken = alarm->taken_at != 0 && !alarm->is_by_link;
     size_t n = life_list(store, alarm->ticket, &arena, &group);
@@ -100,8 +100,8 @@ static void after_live_apply(struct application *a)
     if (a->verdict.is_danger && life_is_hand_over(a->kind) && watch_has_channels(a->store)) {
         ladder_wake_taken(a->store); /* A member has handed over all her requests. */
     }
-    SCOPED_ARENA arena = {0};
-    struct alarm *alarms = NULL;
+    SCOPED_ARENA arena = {};
+    struct alarm *alarms = nullptr;
     for (size_t i = life_list_moved(a, &arena, &alarms); i-- > 0;) {
         if (a->kind == OP_FILE) { /* Its alarm may have come ahead, and been taken already. */
             due_set(a->store, DUE_REQUEST, alarms[i].id, AT_ONCE);

@@ -49,19 +49,20 @@ struct message_context message_begin(struct store *store, struct arena *arena, c
 
 int message_add(const struct message_context *context, const struct notification *notification)
 {
-    return context->outlet != NULL ? context->outlet->add(context, notification)
-                                   : notification_add(context->store, notification, context->now);
+    return context->outlet != nullptr
+               ? context->outlet->add(context, notification)
+               : notification_add(context->store, notification, context->now);
 }
 
 bool message_is_rehearsed(const struct message_context *context)
 {
-    return context->outlet != NULL && context->outlet->list != NULL;
+    return context->outlet != nullptr && context->outlet->list != nullptr;
 }
 
 const char *message_station_name(const struct message_context *context, enum lang lang)
 {
     const struct station *station = catalogue_find_station(context->catalogue, context->station);
-    return station != NULL ? text_in(station->name, lang) : context->station;
+    return station != nullptr ? text_in(station->name, lang) : context->station;
 }
 
 /* ---- words ---- */
@@ -112,7 +113,7 @@ static const char *say_what(const struct message_context *context, const struct 
     const char *text = append(context, text_in(incident->title, lang), " · ",
                               gist.is_in_title ? "" : text_in(gist.answer, lang));
     text = append(context, text, " · ", text_in(gist.place, lang));
-    if (incident->ticket != NULL && incident->number[0] != '\0') {
+    if (incident->ticket != nullptr && incident->number[0] != '\0') {
         return append(context, text, " · ", FILL(context, MSG_ESCALATION_NUMBER, incident->number));
     }
     return text;
@@ -222,7 +223,7 @@ static enum msg find_advice(const struct message_context *context, const struct 
 /* An alarm that a request has raised, and of which everybody may be told. */
 static bool is_open_danger(const struct incident *incident)
 {
-    return incident->alarm != NULL && incident->ticket != NULL && !incident->is_confidential;
+    return incident->alarm != nullptr && incident->ticket != nullptr && !incident->is_confidential;
 }
 
 static const char *say_round(const struct message_context *context, const struct incident *incident,
@@ -287,8 +288,9 @@ static const char *say_outcome(const struct message_context *context,
     }
     if (incident->state == INCIDENT_CLOSED) {
         const char *result =
-            is_alarm ? text_word(context->settings->lang, "alarm_result", incident->result) : NULL;
-        return result != NULL ? result : "";
+            is_alarm ? text_word(context->settings->lang, "alarm_result", incident->result)
+                     : nullptr;
+        return result != nullptr ? result : "";
     }
     if (!member_find(context->store, incident->staff, &member)) {
         return "";
@@ -306,9 +308,9 @@ static const char *say_outcome(const struct message_context *context,
 int64_t message_count_alike(const struct message_context *context, const struct incident *incident)
 {
     const struct alarm *own = incident->alarm;
-    struct alarm *open = NULL;
+    struct alarm *open = nullptr;
     int64_t n = 0;
-    if (own == NULL || incident->is_confidential) {
+    if (own == nullptr || incident->is_confidential) {
         return 0;
     }
     for (size_t i = alarm_list_all(context->store, own->station, 0, context->arena, &open);
@@ -354,7 +356,7 @@ static json_t *make_data(const struct message_context *context, const struct inc
                          enum place_told told)
 {
     json_t *data = json_pack("{s:s}", "station", context->station);
-    if (incident == NULL) {
+    if (incident == nullptr) {
         return data;
     }
     if (incident->is_confidential) {
@@ -370,7 +372,7 @@ static json_t *make_data(const struct message_context *context, const struct inc
     set_time(context, data, "due_at",
              incident->promised_at != 0 ? incident->promised_at : incident->due_at);
     set_string(data, "result",
-               incident->request_result != NULL ? incident->request_result : incident->result);
+               incident->request_result != nullptr ? incident->request_result : incident->result);
     if (is_open_danger(incident)) {
         json_object_set_new(data, "danger_to_life", json_true());
         set_string(data, "danger_result", incident->result);
@@ -395,7 +397,7 @@ json_t *message_data(const struct message_context *context, const struct inciden
 
 const char *message_dump(const struct message_context *context, json_t *value)
 {
-    size_t size = json_dumpb(value, NULL, 0, JSON_COMPACT);
+    size_t size = json_dumpb(value, nullptr, 0, JSON_COMPACT);
     char *text = arena_alloc(context->arena, size + 1);
     text[json_dumpb(value, text, size, JSON_COMPACT)] = '\0';
     json_decref(value);
@@ -409,7 +411,7 @@ const char *message_dump(const struct message_context *context, json_t *value)
 const char *message_name_event(const struct message_context *context,
                                const struct incident *incident, const char *event)
 {
-    if (incident->alarm == NULL || incident->ticket == NULL) {
+    if (incident->alarm == nullptr || incident->ticket == nullptr) {
         return arena_printf(context->arena, "%s.%s", incident->topic, event);
     }
     bool is_own = str_equal(event, "overdue") || str_equal(event, "arrived") ||
@@ -505,7 +507,7 @@ const char *message_alarm_variables(const struct message_context *context,
 {
     instant at = incident->raised_at != 0 ? incident->raised_at : began_at;
     /* A call that named an earlier day would make a new press sound like a forgotten alarm. */
-    if (incident->alarm != NULL && context->now - at >= DAY_S / 2) {
+    if (incident->alarm != nullptr && context->now - at >= DAY_S / 2) {
         instant pressed_at = press_find_last(context->store, incident->alarm);
         at = pressed_at != 0 ? pressed_at : at;
     }

@@ -70,7 +70,7 @@ static void post_event(const struct message_context *context, const struct event
         context->store,
         &(struct notification){
             .key = arena_printf(context->arena, "news/%s/%s/%" PRId64,
-                                event->word != NULL ? event->word : name_kind(event->kind),
+                                event->word != nullptr ? event->word : name_kind(event->kind),
                                 event->ref, event->number),
             .station = context->station,
             .topic = TOPIC,
@@ -103,7 +103,7 @@ static void send_alone(const struct message_context *context, const char *ticket
 void news_add_request(struct store *store, enum news_kind kind, const char *ticket, int64_t event,
                       instant happened_at, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct incident incident;
     if (happened_at > notification_restored_at(store) &&
         incident_read(store, REACH_REQUEST, ticket, &arena, &incident)) {
@@ -133,7 +133,7 @@ void news_add_request(struct store *store, enum news_kind kind, const char *tick
 void news_add_outcome(struct store *store, const char *word, const char *ticket, int64_t event,
                       instant happened_at, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct incident incident;
     if (happened_at > notification_restored_at(store) &&
         incident_read(store, REACH_REQUEST, ticket, &arena, &incident)) {
@@ -152,14 +152,14 @@ void news_add_outcome(struct store *store, const char *word, const char *ticket,
 void news_add_trouble(struct store *store, const struct kiosk_row *kiosk, const char *trouble,
                       instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct message_context context = message_begin(store, &arena, kiosk->station, now);
     struct event news = {.kind = NEWS_KIOSK,
                          .ref = arena_printf(&arena, "%s/%s", kiosk->id, trouble),
                          .type = "kiosk.trouble",
                          .number = now,
                          .happened_at = now,
-                         .data = message_data(&context, NULL)};
+                         .data = message_data(&context, nullptr)};
     json_object_set_new(news.data, "kiosk", json_string(kiosk->id));
     json_object_set_new(news.data, "kiosk_name",
                         json_string(kiosk_name(store, &arena, context.settings->lang, kiosk->id)));
@@ -262,7 +262,7 @@ static bool is_still_news(const struct bundle *bundle, enum news_kind kind,
                           const struct incident *request)
 {
     struct store *store = bundle->context.store;
-    enum { CLOSED = -1 };
+    constexpr int CLOSED = -1;
     instant due_at = db_int(store->db, CLOSED,
                             "SELECT CASE WHEN " PROMISED_HAS_COME " THEN 0 ELSE " REQUEST_NEXT_DUE
                             " END FROM request r WHERE ticket = ?1 AND " REQUEST_IS_OPEN,
@@ -337,7 +337,7 @@ static void add_trouble(struct bundle *bundle, const char *ref)
                            "SELECT heard_at FROM kiosk_trouble WHERE ref = ?1 AND is_present = 1",
                            "s", ref)};
     char *kiosk = arena_strdup(context->arena, ref), *word = strchr(kiosk, '/');
-    if (trouble.heard_at < 0 || word == NULL) {
+    if (trouble.heard_at < 0 || word == nullptr) {
         return;
     }
     *word++ = '\0';
@@ -377,7 +377,7 @@ static void gather(struct bundle *bundle)
         }
         if (kind == NEWS_KIOSK) {
             add_trouble(bundle, ref);
-        } else if (json_object_get(listed, ref) == NULL && add_request(bundle, kind, ref) &&
+        } else if (json_object_get(listed, ref) == nullptr && add_request(bundle, kind, ref) &&
                    !is_muted) {
             json_object_set_new(listed, ref, json_true());
         }
@@ -403,7 +403,7 @@ static void send_bundle(struct bundle *bundle, const char *name, instant at)
     }
     if (bundle->lines.len > 0) {
         struct notification post = common;
-        if (bundle->addressee != NULL) {
+        if (bundle->addressee != nullptr) {
             post.key = arena_printf(context->arena, "%s/for/%s", common.key, bundle->addressee);
         }
         post.way = MESSAGING_POST;
@@ -475,7 +475,7 @@ static int64_t add_care(struct bundle *bundle)
 
 void news_send_care(struct store *store, const char *station, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct message_context context = message_begin(store, &arena, station, now);
     instant midnight = instant_of_day(day_of_instant(now), 0);
     instant from = escalation_after_quiet(context.settings, midnight + CARE_FROM_S);
@@ -491,7 +491,7 @@ void news_send_care(struct store *store, const char *station, instant now)
                               .ref = station,
                               .type = "care.overdue",
                               .number = midnight,
-                              .data = message_data(&context, NULL)};
+                              .data = message_data(&context, nullptr)};
         json_object_set_new(event.data, "count", json_integer(count));
         post_event(&context, &event);
         send_bundle(&bundle, arena_printf(&arena, "care_list/%s", station), midnight);
@@ -544,7 +544,7 @@ void news_send_to_managers(const struct message_context *context, const char *na
 
 void news_run(struct store *store, const struct due_row *due, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct message_context context = message_begin(store, &arena, due->key, now);
     instant allowed_at = escalation_after_quiet(context.settings, now);
     if (allowed_at > now) {

@@ -13,15 +13,16 @@ size_t on_duty_list(const struct catalogue *catalogue, const char *station, inst
                     struct on_duty out[ON_DUTY_MAX])
 {
     const struct station *found =
-        catalogue != NULL ? catalogue_find_station(catalogue, station) : NULL;
-    if (found == NULL) {
+        catalogue != nullptr ? catalogue_find_station(catalogue, station) : nullptr;
+    if (found == nullptr) {
         return 0;
     }
     struct station_presence presence = presence_find(catalogue, found, at);
     struct present_duty duties[PRESENCE_DUTIES_MAX];
-    const struct on_duty night = {ON_DUTY_NIGHT, NULL, found->night_phone, "", .is_certain = true};
+    const struct on_duty night = {ON_DUTY_NIGHT, nullptr, found->night_phone, "",
+                                  .is_certain = true};
     size_t n = 0, len = presence_list_duties(catalogue, found, at, duties);
-    if (presence.closure != NULL && night.phone[0] != '\0') {
+    if (presence.closure != nullptr && night.phone[0] != '\0') {
         out[n++] = night;
     }
     for (size_t i = 0; i < len && n < ON_DUTY_MAX - 1; i++) {
@@ -37,10 +38,10 @@ size_t on_duty_list(const struct catalogue *catalogue, const char *station, inst
         }
         n++;
     }
-    if (presence.phone.duty == NULL && presence.is_desk_time) {
-        out[n++] =
-            (struct on_duty){ON_DUTY_DESK, NULL, found->phone, "", .is_certain = presence.is_there};
-    } else if (presence.phone.is_night && presence.closure == NULL) {
+    if (presence.phone.duty == nullptr && presence.is_desk_time) {
+        out[n++] = (struct on_duty){ON_DUTY_DESK, nullptr, found->phone, "",
+                                    .is_certain = presence.is_there};
+    } else if (presence.phone.is_night && presence.closure == nullptr) {
         out[n++] = night;
     }
     return n;
@@ -68,10 +69,10 @@ enum station_door on_duty_find_door(const struct catalogue *catalogue, const cha
                                     instant at)
 {
     const struct station *found =
-        catalogue != NULL ? catalogue_find_station(catalogue, station) : NULL;
+        catalogue != nullptr ? catalogue_find_station(catalogue, station) : nullptr;
     const struct escalation *settings = catalogue_find_escalation(catalogue, station);
     enum station_door door =
-        found != NULL ? presence_find(catalogue, found, at).door : STATION_DOOR_UNKNOWN;
+        found != nullptr ? presence_find(catalogue, found, at).door : STATION_DOOR_UNKNOWN;
     if (door != STATION_DOOR_UNKNOWN) {
         return door;
     }

@@ -24,7 +24,7 @@ static const char *say_outcome(struct ledger_call *call, const struct notificati
     const char *outcome =
         text_word(call->lang, "alarm_told", notification_state_name(entry->state));
     const char *ending = advice_say_outcome(call->lang, entry);
-    if (ending != NULL) {
+    if (ending != nullptr) {
         outcome = ending;
     } else if (str_equal(entry->code, NOTIFICATION_SAME_PHONE)) {
         outcome = why;
@@ -88,7 +88,7 @@ void escalation_describe_alarm(struct ledger_call *call, const char *alarm)
         ledger_fact(call, say(call, MSG_ESCALATION_TOLD), reach.names[call->lang]);
         return;
     }
-    struct notification_entry *entries = NULL;
+    struct notification_entry *entries = nullptr;
     size_t n = notification_list(call->store, REACH_ALARM, alarm, call->arena, &entries);
     if (n > 0) {
         ledger_heading(call, say(call, MSG_ESCALATION_TOLD));

@@ -17,7 +17,7 @@
 #include "features/matching/content.h"
 #include "features/notifications/review.h"
 
-enum { JOBS_MAX = 16 }; /* of one request, that have ended in the last two days */
+constexpr int JOBS_MAX = 16; /* of one request, that have ended in the last two days */
 
 /* What one party has to hear. */
 struct telling {
@@ -53,7 +53,7 @@ static void choose_for_live(struct telling *telling)
     if (is_reminded) {
         choose(telling, "remind", "party_reminder", job->reminded_at);
     } else if (job->untold_op != 0) {
-        choose(telling, "changed", NULL, job->changed_at);
+        choose(telling, "changed", nullptr, job->changed_at);
         telling->serial = job->untold_op; /* JOB_UNTOLD_CHANGE looks for this key. */
     } else if (job->state == JOB_PASSED && job->disputes > 0) {
         choose(telling, "again", "party_reminder", job->answer_by);
@@ -74,9 +74,9 @@ static void choose_for_ended(struct telling *telling)
                "ss", job->ticket, job_standing_make_key(telling->context.arena, job)) != 0;
     instant reopened_at = job_find_reopening(telling->context.store, job);
     if (reopened_at != 0 && (may_know || job->finish_op != 0)) {
-        choose(telling, "reopened", NULL, reopened_at);
+        choose(telling, "reopened", nullptr, reopened_at);
     } else if (job->state == JOB_CONFIRMED && job->finish_op != 0) {
-        choose(telling, "confirmed", NULL, job->ended_at);
+        choose(telling, "confirmed", nullptr, job->ended_at);
     } else if (may_know && job_was_done(telling->context.store, job)) {
         choose(telling, "done", "party_off", job->ended_at);
     } else if (may_know && job->state != JOB_DECLINED) {
@@ -88,7 +88,7 @@ static void choose_for_ended(struct telling *telling)
 static bool find_telling(struct store *store, const char *id, struct arena *arena, instant now,
                          struct telling *out)
 {
-    *out = (struct telling){.word = NULL};
+    *out = (struct telling){.word = nullptr};
     const struct job *job = &out->job;
     if (!job_find(store, id, arena, &out->job) || job->party[0] == '\0' ||
         !incident_read(store, REACH_REQUEST, job->ticket, arena, &out->incident)) {
@@ -100,11 +100,11 @@ static bool find_telling(struct store *store, const char *id, struct arena *aren
     } else if (job_is_live(store, job)) {
         choose_for_live(out);
     }
-    if (out->word == NULL) {
+    if (out->word == nullptr) {
         return false;
     }
     const struct partner *partner = catalogue_find_partner(out->context.catalogue, job->party);
-    if (partner == NULL || !phone_dial(partner->phone, out->phone)) {
+    if (partner == nullptr || !phone_dial(partner->phone, out->phone)) {
         out->phone[0] = '\0';
     }
     out->key = arena_printf(arena, "%s%s.%" PRId64, job_standing_make_key(arena, job), out->word,
@@ -159,7 +159,7 @@ static const char *say_visits(const struct telling *telling)
         return "";
     }
     for (const struct job_visit *visit = job_list_visits(context->store, job, context->arena);
-         visit != NULL; visit = visit->next) {
+         visit != nullptr; visit = visit->next) {
         const char *when = job_name_visit(visit, lang, context->arena);
         if (visit->until > context->now) {
             lines = arena_printf(context->arena, "%s%s\n", lines,
@@ -193,14 +193,15 @@ static const char *write_post(const struct telling *telling)
                                     text_fmt(arena, lang, MSG_PARTY_PASSED_AT,
                                              say_date_and_time(context, telling->job.passed_at)),
                                     say_visits(telling), advice);
-    return station == NULL ? text
-                           : arena_printf(arena, "%s\n%s", text,
-                                          text_fmt(arena, lang, MSG_PARTY_PHONE, station->phone));
+    return station == nullptr
+               ? text
+               : arena_printf(arena, "%s\n%s", text,
+                              text_fmt(arena, lang, MSG_PARTY_PHONE, station->phone));
 }
 
 static bool is_posted(const struct telling *telling)
 {
-    struct notification_entry *entries = NULL;
+    struct notification_entry *entries = nullptr;
     size_t n = notification_list(telling->context.store, NOTIFICATION_TOPIC_JOB,
                                  telling->job.ticket, telling->context.arena, &entries);
     for (size_t i = 0; i < n; i++) {
@@ -228,9 +229,9 @@ static void queue(const struct telling *telling)
     post.party = job->party;
     post.type = arena_printf(context->arena, "job.%s", telling->word);
     post.text = write_post(telling);
-    post.link_alarm = job_state_is_with_party(job->state) ? job->id : NULL;
+    post.link_alarm = job_state_is_with_party(job->state) ? job->id : nullptr;
     notification_add(context->store, &post, context->now);
-    if (telling->template_name == NULL || is_posted(telling)) {
+    if (telling->template_name == nullptr || is_posted(telling)) {
         return;
     }
     message.key = telling->phone_key;
@@ -249,7 +250,7 @@ static void queue(const struct telling *telling)
 
 void party_tell(struct store *store, const char *ticket, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const char *ids[JOBS_MAX];
     size_t n = 0;
     struct query *row = db_query(store->db,
@@ -278,10 +279,10 @@ static const char *make_link(struct store *store, const struct message_review *r
     char phones[META_VALUE_MAX];
     bool is_served =
         store_setting_get(store, "phones", phones, sizeof phones) && str_equal(phones, "on");
-    const char *link = is_served ? job_link_make(store, review->keys, job, review->arena) : NULL;
-    char *copy = link != NULL ? arena_strdup(review->arena, link) : NULL;
+    const char *link = is_served ? job_link_make(store, review->keys, job, review->arena) : nullptr;
+    char *copy = link != nullptr ? arena_strdup(review->arena, link) : nullptr;
     int slashes = 0;
-    for (char *at = copy; at != NULL && *at != '\0' && slashes < 3; at++) {
+    for (char *at = copy; at != nullptr && *at != '\0' && slashes < 3; at++) {
         slashes += *at == '/';
         *at = (char)(*at >= 'A' && *at <= 'Z' ? *at - 'A' + 'a' : *at);
     }

@@ -9,12 +9,12 @@
 static instant find_first_limit(const struct station *station, const struct request_kind *kind,
                                 instant since, instant due_at)
 {
-    if (station == NULL || kind == NULL || kind->answer_hours == 0) {
+    if (station == nullptr || kind == nullptr || kind->answer_hours == 0) {
         return due_at;
     }
     instant answer_by = since + (instant)kind->answer_hours * HOUR_S;
-    bool is_exact = station_find_hours(station, since).week != NULL ||
-                    station_find_closure(station, since, answer_by) != NULL;
+    bool is_exact = station_find_hours(station, since).week != nullptr ||
+                    station_find_closure(station, since, answer_by) != nullptr;
     return is_exact && answer_by < due_at ? answer_by : due_at;
 }
 
@@ -52,25 +52,26 @@ const struct station *promise_find_unreached(struct store *store, const struct c
 {
     struct kiosk_row kiosk;
     struct reach reach;
-    if (catalogue == NULL || request->due_at == 0) {
-        return NULL;
+    if (catalogue == nullptr || request->due_at == 0) {
+        return nullptr;
     }
     /* A request that staff entered themselves gets no station here, because they know of it. */
     const struct station *station =
-        query_ticket_key(store, request->number, &kiosk) != NULL
+        query_ticket_key(store, request->number, &kiosk) != nullptr
             ? catalogue_find_station(catalogue, kiosk.station)
             : outside_ticket_find_station(store, catalogue, request->number);
     instant due_at = find_first_limit(station, catalogue_find_request(catalogue, request->kind),
                                       request->since, request->due_at);
     instant until = now < due_at ? due_at : now + 1;
-    if (station == NULL ||
+    if (station == nullptr ||
         presence_holds_between(catalogue, station, PRESENCE_THERE, request->since, until)) {
-        return NULL;
+        return nullptr;
     }
     reach_find(store, REACH_REQUEST, request->number, &reach);
     bool can_learn = reach.state == REACH_SENT || reach.state == REACH_POSTED ||
                      (reach.state != REACH_FAILED && reach_is_possible(store, station->id, now));
-    return can_learn && is_message_read(catalogue, station, request->since, until) ? NULL : station;
+    return can_learn && is_message_read(catalogue, station, request->since, until) ? nullptr
+                                                                                   : station;
 }
 
 bool promise_is_staffed(const struct catalogue *catalogue, const struct station *station,

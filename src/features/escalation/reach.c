@@ -8,7 +8,7 @@
 #include "core/store/internal.h"
 #include "features/escalation/on_duty.h"
 
-enum { KEY_SIZE_MAX = CONTENT_ID_SIZE + KIOSK_ID_SIZE };
+constexpr int KEY_SIZE_MAX = CONTENT_ID_SIZE + KIOSK_ID_SIZE;
 
 static const char *const state_names[] = {[REACH_NOBODY] = "nobody",
                                           [REACH_TRYING] = "trying",
@@ -75,7 +75,7 @@ void reach_set(struct store *store, const char *topic, const char *ref, const ch
 {
     char key[KEY_SIZE_MAX];
     struct reach old;
-    struct buf body = {0};
+    struct buf body = {};
     const char *zh = reach->names[LANG_ZH], *en = reach->names[LANG_EN];
     snprintf(key, sizeof key, "%s/%s", topic, ref);
     find_by_key(store, key, &old);
@@ -91,11 +91,10 @@ void reach_set(struct store *store, const char *topic, const char *ref, const ch
     send_row(store, "reach", key, station, &body);
 }
 
-static void merge_reach(struct store *store, const char *key, const char *text,
+static void merge_reach(struct store *store, const char *key, [[maybe_unused]] const char *text,
                         const struct json_t *body)
 {
-    (void)text;
-    if (body == NULL) {
+    if (body == nullptr) {
         db_run(store->db, "DELETE FROM reach WHERE key = ?1", "s", key);
         return;
     }
@@ -103,9 +102,8 @@ static void merge_reach(struct store *store, const char *key, const char *text,
                 row_text(body, "names_en"), row_int(body, "at"));
 }
 
-static void drop_reach(struct store *store, const char *own)
+static void drop_reach(struct store *store, [[maybe_unused]] const char *own)
 {
-    (void)own;
     db_run(store->db,
            "DELETE FROM reach WHERE key NOT IN (SELECT key FROM stage WHERE tbl = 'reach')", "");
 }
@@ -160,7 +158,7 @@ bool reach_is_possible(struct store *store, const char *station, instant now)
         char member[CONTENT_ID_SIZE + 2];
         snprintf(member, sizeof member, " %s ", phones[i].member);
         if (phones[i].is_certain &&
-            ((phones[i].member[0] != '\0' && strstr(ways.members, member) != NULL) ||
+            ((phones[i].member[0] != '\0' && strstr(ways.members, member) != nullptr) ||
              reach_takes_phone(&ways, phones[i].phone))) {
             return true;
         }
@@ -182,7 +180,7 @@ static void write_ways(struct store *store, const char *station, const struct re
 void reach_set_ways(struct store *store, const char *station, const struct reach_ways *ways)
 {
     struct reach_ways old;
-    struct buf body = {0};
+    struct buf body = {};
     reach_find_ways(store, station, &old);
     if (old.is_always == ways->is_always && old.can_call == ways->can_call &&
         old.can_text == ways->can_text && str_equal(old.members, ways->members)) {
@@ -196,20 +194,18 @@ void reach_set_ways(struct store *store, const char *station, const struct reach
     send_row(store, "reach_ways", station, station, &body);
 }
 
-static void merge_ways(struct store *store, const char *key, const char *text,
+static void merge_ways(struct store *store, const char *key, [[maybe_unused]] const char *text,
                        const struct json_t *body)
 {
     struct reach_ways ways = {.is_always = row_int(body, "is_always") != 0,
                               .can_call = row_int(body, "can_call") != 0,
                               .can_text = row_int(body, "can_text") != 0};
-    (void)text;
     str_copy(ways.members, sizeof ways.members, row_text(body, "members"));
     write_ways(store, key, &ways);
 }
 
-static void drop_ways(struct store *store, const char *own)
+static void drop_ways(struct store *store, [[maybe_unused]] const char *own)
 {
-    (void)own;
     db_run(store->db,
            "DELETE FROM reach_ways"
            " WHERE station NOT IN (SELECT key FROM stage WHERE tbl = 'reach_ways')",
@@ -217,8 +213,8 @@ static void drop_ways(struct store *store, const char *own)
 }
 
 static const struct replica_row rows[] = {
-    {"reach", PHASE_LAST, NULL, merge_reach, drop_reach, is_over, forget},
-    {"reach_ways", PHASE_LAST, NULL, merge_ways, drop_ways, NULL, NULL},
+    {"reach", PHASE_LAST, nullptr, merge_reach, drop_reach, is_over, forget},
+    {"reach_ways", PHASE_LAST, nullptr, merge_ways, drop_ways, nullptr, nullptr},
     {0},
 };
 const struct mechanism mechanism_reach = {.rows = rows};

@@ -5,8 +5,6 @@
 #ifndef FEATURES_ESCALATION_REACH_H
 #define FEATURES_ESCALATION_REACH_H
 
-#include <stdbool.h>
-
 #include "base/instant.h"
 #include "base/lang.h"
 

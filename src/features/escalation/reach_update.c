@@ -15,7 +15,7 @@
 #include "features/notifications/channel.h"
 #include "features/notifications/notification.h"
 
-enum { NAMES_MAX = 3 };
+constexpr int NAMES_MAX = 3;
 
 const char *reach_name_recipient(struct store *store, const struct notification_entry *entry,
                                  enum lang lang, struct arena *arena)
@@ -131,21 +131,21 @@ static size_t list_of_last_ladder(struct store *store, const char *topic, const 
 
 void reach_update(struct store *store, const char *topic, const char *ref, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct incident incident;
     if ((str_equal(topic, REACH_ALARM) || str_equal(topic, REACH_REQUEST)) &&
         incident_read(store, topic, ref, &arena, &incident) && !incident.has_alarm &&
         !cry_is(incident.alarm)) {
-        struct notification_entry *entries = NULL;
+        struct notification_entry *entries = nullptr;
         size_t n = list_of_last_ladder(store, topic, ref, &arena, &entries);
         struct reach reach = {.state = sum_up(entries, n), .at = now};
         for (int lang = 0; lang < LANG_COUNT; lang++) {
             put_names(store, entries, n, (enum lang)lang, &arena, reach.names[lang]);
         }
-        if (incident.alarm != NULL && !incident.is_confidential) {
+        if (incident.alarm != nullptr && !incident.is_confidential) {
             reach_set(store, topic, ref, incident.station, &reach);
         }
-        if (incident.ticket != NULL) {
+        if (incident.ticket != nullptr) {
             reach_set(store, REACH_REQUEST, incident.ticket, incident.station, &reach);
         }
     }
@@ -154,10 +154,10 @@ void reach_update(struct store *store, const char *topic, const char *ref, insta
 static void update_station(struct store *store, const char *station, struct arena *arena)
 {
     struct reach_ways ways = {
-        .is_always = notification_can_send(store, station, MESSAGING_POST, NULL),
+        .is_always = notification_can_send(store, station, MESSAGING_POST, nullptr),
         .can_call = notification_can_send(store, station, MESSAGING_CALL, "staff_alarm_call"),
         .can_text = notification_can_send(store, station, MESSAGING_TEXT, "staff_alarm")};
-    struct member *staff = NULL;
+    struct member *staff = nullptr;
     size_t n =
         ways.can_call || ways.can_text ? recipients_list_staff(store, station, arena, &staff) : 0;
     for (size_t i = 0; i < n; i++) {
@@ -176,7 +176,7 @@ static void update_station(struct store *store, const char *station, struct aren
 void reach_update_ways(struct store *store)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     for (size_t i = 0; i < catalogue->stations_len; i++) {
         update_station(store, catalogue->stations[i].id, &arena);
         arena_reset(&arena);

@@ -11,12 +11,12 @@
 #include "features/notifications/notification.h"
 
 /* A call that comes much later only confuses, and the next round has called again by then. */
-enum { CALL_EXPIRES_S = 10 * MINUTE_S, TEXT_EXPIRES_S = 30 * MINUTE_S };
+constexpr int CALL_EXPIRES_S = 10 * MINUTE_S, TEXT_EXPIRES_S = 30 * MINUTE_S;
 
 size_t recipients_list_staff(struct store *store, const char *station, struct arena *arena,
                              struct member **out)
 {
-    size_t n = member_list(store, station, NULL, 0);
+    size_t n = member_list(store, station, nullptr, 0);
     *out = arena_array(arena, n + 1, sizeof **out);
     member_list(store, station, *out, n);
     while (n > 0 && !(*out)[n - 1].is_active) {
@@ -36,7 +36,7 @@ instant recipients_pause_s(int64_t given)
 static const char *find_door_variables(const char *variables)
 {
     const char *door = strstr(variables, "[\"deadline\"");
-    return door != NULL ? door : "";
+    return door != nullptr ? door : "";
 }
 
 /* The care ladder begins again at each door and each lapsed taking. With many residents, its texts
@@ -58,8 +58,9 @@ static bool has_had_enough(const struct recipients *recipients, enum messaging_w
 {
     const struct message_context *context = recipients->context;
     const char *round = strrchr(recipients->key, '/');
-    const char *ladder = arena_strndup(context->arena, recipients->key,
-                                       round != NULL ? (size_t)(round + 1 - recipients->key) : 0);
+    const char *ladder =
+        arena_strndup(context->arena, recipients->key,
+                      round != nullptr ? (size_t)(round + 1 - recipients->key) : 0);
     struct query *query = db_query(
         context->store->db,
         "SELECT key, created_at, variables FROM notification"
@@ -88,11 +89,11 @@ static void send(const struct recipients *recipients, const char *station, enum 
 {
     const struct message_context *context = recipients->context;
     char dialled[PHONE_SIZE] = "";
-    if (to.public_phone != NULL && !phone_dial(to.public_phone, dialled)) {
+    if (to.public_phone != nullptr && !phone_dial(to.public_phone, dialled)) {
         return;
     }
     const char *ending = arena_printf(context->arena, "/%s/%s", notification_way_name(way),
-                                      to.member != NULL ? to.member : dialled);
+                                      to.member != nullptr ? to.member : dialled);
     if (!message_is_rehearsed(context) && has_had_enough(recipients, way, ending)) {
         return;
     }
@@ -159,15 +160,16 @@ bool recipients_call_on_duty(const struct recipients *recipients, const char *st
         }
     }
     const struct station *found =
-        is_staffed ? catalogue_find_station(context->catalogue, station) : NULL;
-    return found != NULL && presence_find(context->catalogue, found, context->now).closure == NULL;
+        is_staffed ? catalogue_find_station(context->catalogue, station) : nullptr;
+    return found != nullptr &&
+           presence_find(context->catalogue, found, context->now).closure == nullptr;
 }
 
 void recipients_call_managers(const struct recipients *recipients, const char *station,
                               bool is_insistent)
 {
     struct store *store = recipients->context->store;
-    struct member *staff = NULL;
+    struct member *staff = nullptr;
     size_t n = recipients_list_staff(store, station, recipients->context->arena, &staff);
     bool has_own = false;
     for (size_t i = 0; i < n; i++) {
@@ -191,9 +193,9 @@ struct progress {
 
 static struct progress find_progress(const struct recipients *recipients)
 {
-    struct progress progress = {0};
-    SCOPED_ARENA arena = {0};
-    struct notification_entry *entries = NULL;
+    struct progress progress = {};
+    SCOPED_ARENA arena = {};
+    struct notification_entry *entries = nullptr;
     const struct message_context *context = recipients->context;
     size_t n = message_is_rehearsed(context)
                    ? context->outlet->list(context, &entries)

@@ -18,7 +18,7 @@
 #include "lib/messaging/variable.h"
 
 /* An option of so few characters, such as 有 or 不清楚, needs its question. */
-enum { BARE_FIRST_MAX = 2, BARE_LATER_MAX = 3 };
+constexpr int BARE_FIRST_MAX = 2, BARE_LATER_MAX = 3;
 
 struct reading {
     struct arena *arena;
@@ -42,11 +42,11 @@ static const char *affirm(const char *question, const char *answer)
 {
     size_t bytes = 0;
     if (!str_starts(question, answer) || str_equal(question, answer)) {
-        return NULL;
+        return nullptr;
     }
     const char *rest = question + strlen(answer);
     (void)utf8_next(rest, strlen(rest), &bytes);
-    return str_starts(rest + bytes, answer) ? rest + bytes : NULL;
+    return str_starts(rest + bytes, answer) ? rest + bytes : nullptr;
 }
 
 /* A call has room for few words. It keeps what follows the comma if the first clause is as bare as
@@ -54,7 +54,7 @@ static const char *affirm(const char *question, const char *answer)
 static const char *say_briefly(struct arena *arena, const char *text, bool is_danger)
 {
     const char *comma = strstr(text, text_get(LANG_ZH, MSG_OUTBOX_COMMA));
-    if (comma == NULL || (is_danger && utf8_count(text) <= VARIABLE_NAME_MAX)) {
+    if (comma == nullptr || (is_danger && utf8_count(text) <= VARIABLE_NAME_MAX)) {
         return text;
     }
     const char *clause = arena_strndup(arena, text, (size_t)(comma - text));
@@ -68,8 +68,9 @@ static void add_option(struct reading *reading, const struct field *field, bool 
     struct request_gist *gist = &reading->gist;
     /* An answer is OPTION or OPTION.DETAIL. */
     const struct option *option =
-        id != NULL ? field_find_option(field, arena_strndup(arena, id, strcspn(id, "."))) : NULL;
-    if (option == NULL || (option->urgency < 0 && text_is_empty(option->warning))) {
+        id != nullptr ? field_find_option(field, arena_strndup(arena, id, strcspn(id, ".")))
+                      : nullptr;
+    if (option == nullptr || (option->urgency < 0 && text_is_empty(option->warning))) {
         return;
     }
     struct text said = filed_option_name(reading->filing, field, id, arena);
@@ -77,7 +78,7 @@ static void add_option(struct reading *reading, const struct field *field, bool 
     if (is_bare) {
         const char *statement = affirm(field->label.zh, said.zh);
         said = pair(arena, MSG_OUTBOX_ANSWER, field->label, said);
-        said.zh = statement != NULL ? statement : said.zh;
+        said.zh = statement != nullptr ? statement : said.zh;
     }
     bool is_first = text_is_empty(gist->answer);
     bool is_danger = option->urgency >= 0 && reading->kind->urgencies[option->urgency].is_danger;
@@ -96,10 +97,10 @@ static void add_place(struct reading *reading, const struct catalogue *catalogue
     const struct estate *estate = catalogue_recall_estate(catalogue, row_text(place, "estate"));
     const struct road *road = catalogue_find_road(catalogue, row_text(place, "road"));
     const struct landmark *landmark =
-        road != NULL ? road_find_landmark(road, row_text(place, "landmark")) : NULL;
-    if (estate != NULL) {
+        road != nullptr ? road_find_landmark(road, row_text(place, "landmark")) : nullptr;
+    if (estate != nullptr) {
         reading->gist.place = estate->name;
-    } else if (landmark != NULL) {
+    } else if (landmark != nullptr) {
         reading->gist.place = pair(reading->arena, MSG_OUTBOX_PLACE, road->name, landmark->name);
     }
 }
@@ -115,7 +116,8 @@ static void read_place(struct reading *reading, const struct catalogue *catalogu
             reading->has_public_building =
                 field->class == FIELD_CLASS_OPEN &&
                 row_int(json_object_get(answers, field->id), "building") > 0;
-            add_place(reading, catalogue, is_personal ? NULL : json_object_get(answers, field->id));
+            add_place(reading, catalogue,
+                      is_personal ? nullptr : json_object_get(answers, field->id));
             return;
         }
     }
@@ -127,7 +129,7 @@ static void read_answers(struct reading *reading, const json_t *answers)
     for (size_t i = 0; i < reading->kind->fields_len; i++) {
         const struct field *field = &reading->kind->fields[i];
         bool is_personal = field->class == FIELD_CLASS_PERSONAL;
-        const json_t *value = is_personal ? NULL : json_object_get(answers, field->id);
+        const json_t *value = is_personal ? nullptr : json_object_get(answers, field->id);
         if (field->kind == FIELD_CHOICE || field->kind == FIELD_CHOICES) {
             bool is_first = choices++ == 0;
             add_option(reading, field, is_first, json_string_value(value));
@@ -158,30 +160,30 @@ struct request_gist request_gist_read(struct store *store, const struct incident
     struct reading reading = {
         .arena = arena,
         .gist = {.answer = {"", ""}, .lead = "", .kind = "", .place = incident->place}};
-    if (incident->ticket == NULL || incident->is_confidential) {
+    if (incident->ticket == nullptr || incident->is_confidential) {
         return reading.gist;
     }
     struct query *query = db_query(store->db,
                                    "SELECT " REQUEST_BODY
                                    " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
                                    "s", incident->ticket);
-    json_auto_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    json_auto_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, nullptr) : nullptr;
     query_end(query);
     reading.kind = retired_find_request(store, incident->kind, arena);
     reading.filing = body;
     reading.sight = row_text(body, "what");
-    if (reading.kind != NULL) {
+    if (reading.kind != nullptr) {
         /* The place was given in the form that was filed, also if staff have changed the kind. */
         const struct request_kind *form =
             retired_find_request(store, row_text(body, "request"), arena);
         const json_t *answers = json_object_get(body, "fields");
-        read_place(&reading, store_catalogue_locked(store), form != NULL ? form : reading.kind,
+        read_place(&reading, store_catalogue_locked(store), form != nullptr ? form : reading.kind,
                    answers);
         /* A danger stays what the resident has said, whatever kind staff have given it since. */
-        reading.kind = incident->alarm != NULL && form != NULL ? form : reading.kind;
+        reading.kind = incident->alarm != nullptr && form != nullptr ? form : reading.kind;
         read_answers(&reading, answers);
     }
-    if (incident->alarm != NULL) {
+    if (incident->alarm != nullptr) {
         add_danger(&reading, incident);
         /* A building head's report has no place, but its alarm names her building. */
         if (reading.has_public_building ||

@@ -26,9 +26,8 @@ static void unmark(struct store *store, const char *ticket)
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", STRAIGHT_DUE, ticket);
 }
 
-void straight_forget(struct store *store, const struct due_row *due, instant now)
+void straight_forget(struct store *store, const struct due_row *due, [[maybe_unused]] instant now)
 {
-    (void)now;
     unmark(store, due->key);
 }
 
@@ -51,8 +50,8 @@ static int rank(const struct member *member, const struct incident *request, con
 static const char *choose_member(struct store *store, const struct incident *request,
                                  const char *named, struct arena *arena)
 {
-    struct member *staff = NULL;
-    const char *chosen = NULL;
+    struct member *staff = nullptr;
+    const char *chosen = nullptr;
     int best = 0;
     size_t n = recipients_list_staff(store, request->station, arena, &staff);
     for (size_t i = 0; i < n; i++) {
@@ -81,7 +80,7 @@ static bool pass_on(struct store *store, const struct hub_keys *keys, const char
                     struct arena *arena, instant now)
 {
     struct incident request;
-    struct route_match *matches = NULL;
+    struct route_match *matches = nullptr;
     if (!incident_read(store, REACH_REQUEST, ticket, arena, &request) ||
         !is_undecided(store, &request) ||
         db_int(store->db, 0, "SELECT 1 FROM job WHERE ticket = ?1 LIMIT 1", "s", ticket) != 0 ||
@@ -94,10 +93,10 @@ static bool pass_on(struct store *store, const struct hub_keys *keys, const char
     job.to = request.is_urgent || request.owner[0] != '\0'
                  ? ""
                  : choose_member(store, &request, matches->route->member, arena);
-    if (job.to == NULL) {
+    if (job.to == nullptr) {
         return false;
     }
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     job_put_body(store, &job, &body);
     /* The job's id, and with it its link, is the same if a restored hub does this again. */
     due_submit(store, OP_JOB_PASS, ticket, request.raised_at, body.data, now);
@@ -108,14 +107,14 @@ static bool is_still_arriving(struct store *store, const struct hub_keys *keys, 
                               struct arena *arena)
 {
     int64_t op = db_int(store->db, 0, "SELECT op FROM request WHERE ticket = ?1", "s", ticket);
-    return sealed_read(store, keys, op, NULL, 0, arena, NULL) == SEALED_INCOMPLETE;
+    return sealed_read(store, keys, op, nullptr, 0, arena, nullptr) == SEALED_INCOMPLETE;
 }
 
 bool straight_catch_up(struct store *store, const struct hub_keys *keys, instant now)
 {
-    SCOPED_BUF tickets = {0};
+    SCOPED_BUF tickets = {};
     bool has_passed = false;
-    if (!route_has_straight(store_catalogue_locked(store), NULL)) {
+    if (!route_has_straight(store_catalogue_locked(store), nullptr)) {
         return false;
     }
     struct query *row = db_query(store->db, "SELECT key FROM due WHERE kind = ?1 ORDER BY at, key",
@@ -125,7 +124,7 @@ bool straight_catch_up(struct store *store, const struct hub_keys *keys, instant
         buf_putc(&tickets, '\0');
     }
     for (size_t at = 0; at < tickets.len; at += strlen(tickets.data + at) + 1) {
-        SCOPED_ARENA arena = {0};
+        SCOPED_ARENA arena = {};
         if (!is_still_arriving(store, keys, tickets.data + at, &arena)) {
             unmark(store, tickets.data + at);
             has_passed = pass_on(store, keys, tickets.data + at, &arena, now) || has_passed;

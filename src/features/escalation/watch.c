@@ -75,7 +75,7 @@ static void watch_requests(const struct window *window)
 
 static void remind_of_calls(const struct window *window, const char *station, instant due_at)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct message_context context = message_begin(window->store, &arena, station, window->now);
     care_news_send_calls(&context, due_at, window->from);
 }

@@ -161,7 +161,7 @@ static void check_offsite_journal(struct health *health)
         health_add_good(health, HEALTH_OFFSITE_JOURNAL,
                         HEALTH_FILL(health, MSG_HEALTH_COPY_GOOD, time));
     } else if (last.state != OFFSITE_UNUSED &&
-               health_find(health, HEALTH_OFFSITE, "restored") == NULL) {
+               health_find(health, HEALTH_OFFSITE, "restored") == nullptr) {
         health_add(health,
                    (struct health_finding){
                        HEALTH_OFFSITE_JOURNAL, HEALTH_PROBLEM, has_failed ? "failed" : "old",
@@ -170,7 +170,7 @@ static void check_offsite_journal(struct health *health)
                        health_say(MSG_HEALTH_COPY_DO), .audience = HEALTH_TECHNICIANS,
                        .patience_s = has_failed ? JOURNAL_COPY_LATE_S : 0,
                        .what = HEALTH_FILL(health, MSG_HEALTH_BRIEF_COPY, time),
-                       .reason = has_failed ? arena_strdup(health->arena, last.text) : NULL});
+                       .reason = has_failed ? arena_strdup(health->arena, last.text) : nullptr});
     }
 }
 

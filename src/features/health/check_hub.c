@@ -17,7 +17,8 @@
 #include "features/health/signs.h"
 #include "lib/postgres/lease.h"
 
-enum { CLOCK_SLACK_S = 5 * MINUTE_S, OUTAGE_SHOWN_S = DAY_S, STANDBY_PATIENCE_S = 10 * MINUTE_S };
+constexpr int CLOCK_SLACK_S = 5 * MINUTE_S, OUTAGE_SHOWN_S = DAY_S,
+              STANDBY_PATIENCE_S = 10 * MINUTE_S;
 
 /* ---- files ---- */
 
@@ -75,7 +76,7 @@ static void check_crashes(struct health *health)
     if (crashes.count == 0) {
         return;
     }
-    bool is_kiosk = health->store != NULL && !store_meta_is_absent(health->store, "kiosk");
+    bool is_kiosk = health->store != nullptr && !store_meta_is_absent(health->store, "kiosk");
     struct health_finding finding = {
         HEALTH_CRASH,
         HEALTH_WARNING,
@@ -110,10 +111,10 @@ void health_check_files(struct health *health)
                                            .kiosk_word = fault_name(FAULT_DAMAGED)});
         return;
     }
-    if (health->store != NULL) {
+    if (health->store != nullptr) {
         health_add_good(health, HEALTH_DATABASE, health_say(MSG_DOCTOR_DATABASE_GOOD));
     }
-    check_disk(health, fault_find(health->db, NULL));
+    check_disk(health, fault_find(health->db, nullptr));
 }
 
 /* ---- the process ---- */

@@ -19,7 +19,7 @@
 #include "features/notifications/channel.h"
 #include "lib/db/rehearsal.h"
 
-enum { UNTAKEN_S = 5 * MINUTE_S };
+constexpr int UNTAKEN_S = 5 * MINUTE_S;
 
 /* ---- channels ---- */
 
@@ -83,8 +83,8 @@ static void check_channel(struct health *health, const struct channel *channel, 
 
 void health_check_channels(struct health *health)
 {
-    struct channel *channels = NULL;
-    size_t n = channel_list(health->store, NULL, health->arena, &channels), of_technicians = 0;
+    struct channel *channels = nullptr;
+    size_t n = channel_list(health->store, nullptr, health->arena, &channels), of_technicians = 0;
     size_t of_parties = 0;
     for (size_t i = 0; i < n; i++) {
         bool is_technicians = str_equal(channels[i].station, HEALTH_TECHNICIAN_STATION);
@@ -112,8 +112,8 @@ static const char *name_station(const struct health *health, const char *id, enu
 {
     const struct catalogue *catalogue = store_catalogue(health->store);
     const struct station *station =
-        catalogue != NULL ? catalogue_find_station(catalogue, id) : NULL;
-    return station != NULL ? text_in(station->name, lang) : id;
+        catalogue != nullptr ? catalogue_find_station(catalogue, id) : nullptr;
+    return station != nullptr ? text_in(station->name, lang) : id;
 }
 
 /* Reports each station with an alarm that nobody has taken for UNTAKEN_S. The finding sends no
@@ -212,9 +212,9 @@ static void add_trouble(void *ctx, const char *word, const char *tickets)
     for (enum lang lang = 0; is_silent && lang < LANG_COUNT; lang++) {
         const char *advice =
             address_change_advise(health->store, trouble.heard_at, lang, health->arena);
-        finding.remedy.in[lang] = advice != NULL ? advice : finding.remedy.in[lang];
+        finding.remedy.in[lang] = advice != nullptr ? advice : finding.remedy.in[lang];
     }
-    if (is_silent && health_find(health, HEALTH_HUB, "stopped") != NULL) {
+    if (is_silent && health_find(health, HEALTH_HUB, "stopped") != nullptr) {
         finding.remedy = health_say(MSG_HEALTH_STOPPED_DO);
     }
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
@@ -249,7 +249,8 @@ static void check_kiosk(void *ctx, const struct fleet_status *status)
     bool is_asked_for = catalogue_is_for(health->station, status->kiosk.station);
     const struct catalogue *catalogue = store_catalogue(health->store);
     if ((is_asked_for || health->has_strays) &&
-        (catalogue == NULL || catalogue_find_station(catalogue, status->kiosk.station) == NULL)) {
+        (catalogue == nullptr ||
+         catalogue_find_station(catalogue, status->kiosk.station) == nullptr)) {
         add_kiosk(&check, (struct health_finding){.level = HEALTH_PROBLEM,
                                                   .trouble = "no_station",
                                                   .what = health_say(MSG_HEALTH_KIOSK_NO_STATION),
@@ -261,7 +262,7 @@ static void check_kiosk(void *ctx, const struct fleet_status *status)
     struct vitals vitals;
     const char *words[TROUBLES_OF_ONE_MAX];
     bool has_vitals = vitals_read(health->store, status->kiosk.id, &vitals);
-    size_t n = troubles_of(status, has_vitals ? &vitals : NULL, health->now, words);
+    size_t n = troubles_of(status, has_vitals ? &vitals : nullptr, health->now, words);
     for (size_t i = 0; i < n; i++) {
         add_trouble(&check, words[i], "");
     }

@@ -38,21 +38,22 @@ static bool show(struct ledger_call *call)
     if (believed == 0) {
         return false;
     }
-    ledger_title(call, say(call, MSG_CLOCK_DOUBT_ASK, say_date(call, call->now)), NULL);
+    ledger_title(call, say(call, MSG_CLOCK_DOUBT_ASK, say_date(call, call->now)), nullptr);
     call->page.up = LEDGER_TO_DESK;
     ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CLOCK_DOUBT_WHY, say_date(call, believed)),
                 say(call, MSG_CLOCK_DOUBT_WAITS));
-    ledger_note(call, OUTLINE_INFO, say(call, MSG_CLOCK_DOUBT_IF_WRONG), NULL);
+    ledger_note(call, OUTLINE_INFO, say(call, MSG_CLOCK_DOUBT_IF_WRONG), nullptr);
     if (ledger_may(call, RIGHT_ADMINISTER, "")) {
         json_t *body = json_pack("{sI}", "at", (json_int_t)call->now);
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_MAIN,
-                             .id = "clock.confirm",
-                             .label = say(call, MSG_CLOCK_DOUBT_CONFIRM),
-                             .deed = ledger_deed(call, OP_CLOCK_CONFIRM, body, NULL, LEDGER_TO_DESK,
-                                                 say(call, MSG_CLOCK_DOUBT_CONFIRMED))});
+        ledger_add(call,
+                   (struct outline_part){
+                       .kind = OUTLINE_MAIN,
+                       .id = "clock.confirm",
+                       .label = say(call, MSG_CLOCK_DOUBT_CONFIRM),
+                       .deed = ledger_deed(call, OP_CLOCK_CONFIRM, body, nullptr, LEDGER_TO_DESK,
+                                           say(call, MSG_CLOCK_DOUBT_CONFIRMED))});
     } else {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_CLOCK_DOUBT_ASK_MANAGER), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CLOCK_DOUBT_ASK_MANAGER), nullptr);
     }
     return true;
 }
@@ -60,7 +61,7 @@ static bool show(struct ledger_call *call)
 static void judge(struct application *a)
 {
     struct member by;
-    bool may = a->context->member == NULL ||
+    bool may = a->context->member == nullptr ||
                (right_signer(a, &by) && member_may(by.role, RIGHT_ADMINISTER,
                                                    &(struct right_matter){.is_of_station = true}));
     verdict_set_by_hub(a, may ? REASON_NONE : REASON_NO_RIGHT);
@@ -69,9 +70,8 @@ static void judge(struct application *a)
 /* Deliberately does nothing when a manager's confirmation of the clock is applied. This function
  * also runs when the log is replayed, and an old confirmation must not clear a later warning about
  * the clock. after_live_apply acts on a new confirmation. */
-static void derive_nothing(struct application *a)
+static void derive_nothing([[maybe_unused]] struct application *a)
 {
-    (void)a;
 }
 
 static void after_live_apply(struct application *a)
@@ -84,9 +84,8 @@ static void after_live_apply(struct application *a)
 
 /* Adds no entry to the staff menu, because the page for confirming the clock is reached only from
  * the warning that the clock may be wrong. */
-static void offer_nothing(struct ledger_call *call)
+static void offer_nothing([[maybe_unused]] struct ledger_call *call)
 {
-    (void)call;
 }
 
 static const struct ledger ledger = {"clock", offer_nothing, remind, show};

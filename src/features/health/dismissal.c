@@ -13,19 +13,19 @@
 const char *dismissal_make_key(const struct health_finding *finding, struct arena *arena)
 {
     if (!finding->is_advice || finding->level != HEALTH_WARNING) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(arena, "%s/%s/%s/%s", health_check_id(finding->check), finding->trouble,
-                        finding->subject, finding->variant != NULL ? finding->variant : "");
+                        finding->subject, finding->variant != nullptr ? finding->variant : "");
 }
 
 json_t *dismissal_read_all(struct store *store)
 {
     struct query *query =
         db_query(store->db, "SELECT value FROM meta WHERE key = ?1", "s", META_DISMISSED);
-    json_t *all = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    json_t *all = query_next(query) ? json_loads(query_text(query, 0), 0, nullptr) : nullptr;
     query_end(query);
-    return all != NULL ? all : json_object();
+    return all != nullptr ? all : json_object();
 }
 
 static void write_all(struct store *store, const json_t *all)
@@ -44,8 +44,8 @@ static unsigned find_part(const char *key)
 
 unsigned dismissal_find_parts(struct store *store)
 {
-    json_t *all = dismissal_read_all(store), *stations = NULL;
-    const char *key = NULL;
+    json_t *all = dismissal_read_all(store), *stations = nullptr;
+    const char *key = nullptr;
     unsigned parts = 0;
     json_object_foreach(all, key, stations)
     {
@@ -59,7 +59,7 @@ static bool has_ended(const struct health *health, const char *key)
 {
     for (size_t i = 0; i < health->n; i++) {
         const char *present = dismissal_make_key(&health->findings[i], health->arena);
-        if (present != NULL && str_equal(present, key)) {
+        if (present != nullptr && str_equal(present, key)) {
             return false;
         }
     }
@@ -69,13 +69,13 @@ static bool has_ended(const struct health *health, const char *key)
 void dismissal_forget_ended(struct store *store, const struct health *health)
 {
     /* Most checks are skipped while the database has trouble. */
-    if (health_find(health, HEALTH_DATABASE, NULL) != NULL) {
+    if (health_find(health, HEALTH_DATABASE, nullptr) != nullptr) {
         return;
     }
-    json_t *all = dismissal_read_all(store), *stations = NULL;
+    json_t *all = dismissal_read_all(store), *stations = nullptr;
     size_t before = json_object_size(all);
-    const char *key = NULL;
-    void *next = NULL;
+    const char *key = nullptr;
+    void *next = nullptr;
     json_object_foreach_safe(all, next, key, stations)
     {
         if (has_ended(health, key)) {
@@ -97,9 +97,8 @@ static void decide(struct application *a)
 }
 
 /* A rebuild must not hide a warning that has come back, so only a live op is recorded. */
-static void derive_nothing(struct application *a)
+static void derive_nothing([[maybe_unused]] struct application *a)
 {
-    (void)a;
 }
 
 static void record(struct application *a)
@@ -110,7 +109,7 @@ static void record(struct application *a)
     const char *key = row_text(a->body.json, "warning"),
                *station = row_text(a->body.json, "station");
     json_auto_t *all = dismissal_read_all(a->store);
-    if (json_object_get(all, key) == NULL) {
+    if (json_object_get(all, key) == nullptr) {
         json_object_set_new(all, key, json_object());
     }
     json_t *stations = json_object_get(all, key);

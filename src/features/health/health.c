@@ -55,7 +55,7 @@ const char *health_format_time(struct arena *arena, instant at)
 
 static void fill_blank(const char **text)
 {
-    *text = *text != NULL ? *text : "";
+    *text = *text != nullptr ? *text : "";
 }
 
 static void make_room(struct health *health)
@@ -122,11 +122,11 @@ const struct health_finding *health_find(const struct health *health, enum healt
     for (size_t i = 0; i < health->n; i++) {
         const struct health_finding *one = &health->findings[i];
         if (one->check == check && one->level != HEALTH_GOOD &&
-            (trouble == NULL || str_equal(one->trouble, trouble))) {
+            (trouble == nullptr || str_equal(one->trouble, trouble))) {
             return one;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 size_t health_count(const struct health *health, enum health_level level)
@@ -166,12 +166,12 @@ void health_judge(struct health *health, unsigned parts)
 {
     health->parts |= parts;
     struct store *store = health->store;
-    health->db = health->db != NULL ? health->db : store_path(store);
+    health->db = health->db != nullptr ? health->db : store_path(store);
     fill_blank(&health->station);
     if ((parts & HEALTH_OF_HUB) != 0) {
         health_check_files(health);
     }
-    if (store == NULL) {
+    if (store == nullptr) {
         return;
     }
     int64_t errors = db_errors(store->db);
@@ -186,13 +186,14 @@ void health_judge(struct health *health, unsigned parts)
     if ((parts & HEALTH_OF_STATIONS) != 0) {
         health_check_stations(health);
     }
-    for (size_t m = 0; (parts & HEALTH_OF_FEATURES) != 0 && store->mechanisms[m] != NULL; m++) {
-        if (store->mechanisms[m]->check_health != NULL) {
+    for (size_t m = 0; (parts & HEALTH_OF_FEATURES) != 0 && store->mechanisms[m] != nullptr; m++) {
+        if (store->mechanisms[m]->check_health != nullptr) {
             store->mechanisms[m]->check_health(health);
         }
     }
     /* A query that fails finds nothing, which must not look like health. */
-    if (db_errors(store->db) != errors && health_find(health, HEALTH_DATABASE, NULL) == NULL) {
+    if (db_errors(store->db) != errors &&
+        health_find(health, HEALTH_DATABASE, nullptr) == nullptr) {
         health_add(health, (struct health_finding){HEALTH_DATABASE, HEALTH_PROBLEM, "unreadable",
                                                    health_say(MSG_HEALTH_UNREADABLE),
                                                    health_say(MSG_HEALTH_UNREADABLE_DO),
@@ -210,10 +211,10 @@ const char *const *health_list_kiosk_words(struct store *store, struct arena *ar
     size_t n = 0;
     for (size_t i = 0; i < health.n; i++) {
         const struct health_finding *one = &health.findings[i];
-        if (one->kiosk_word != NULL && !(is_alone && one->check <= HEALTH_DISK)) {
+        if (one->kiosk_word != nullptr && !(is_alone && one->check <= HEALTH_DISK)) {
             words[n++] = one->kiosk_word;
         }
     }
-    words[n] = NULL;
+    words[n] = nullptr;
     return words;
 }

@@ -3,7 +3,6 @@
 #ifndef FEATURES_HEALTH_HEALTH_H
 #define FEATURES_HEALTH_HEALTH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/arena.h"

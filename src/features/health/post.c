@@ -14,7 +14,7 @@
 #include "features/notifications/rows.h"
 #include "lib/messaging/chat_text.h"
 
-enum { LINES_BYTES_MAX = 1700 }; /* 企业微信 takes 2,048 bytes */
+constexpr int LINES_BYTES_MAX = 1700; /* 企业微信 takes 2,048 bytes */
 
 static const struct {
     const char *type;
@@ -34,7 +34,7 @@ struct sending {
 
 const char *health_dump_json(struct arena *arena, json_t *value)
 {
-    size_t len = json_dumpb(value, NULL, 0, JSON_COMPACT);
+    size_t len = json_dumpb(value, nullptr, 0, JSON_COMPACT);
     char *text = arena_alloc(arena, len + 1);
     text[json_dumpb(value, text, len, JSON_COMPACT)] = '\0';
     json_decref(value);
@@ -45,7 +45,7 @@ void health_post_add(struct health_post *post, struct arena *arena, struct healt
 {
     struct health_line *added = arena_alloc(arena, sizeof *added);
     *added = line;
-    *(post->last != NULL ? &post->last->next : &post->first) = added;
+    *(post->last != nullptr ? &post->last->next : &post->first) = added;
     post->last = added;
 }
 
@@ -62,7 +62,7 @@ bool health_post_has_way(struct store *store, enum health_audience audience)
 static int64_t count_lines(const struct health_post *post, enum health_audience audience)
 {
     int64_t n = 0;
-    for (const struct health_line *line = post->first; line != NULL; line = line->next) {
+    for (const struct health_line *line = post->first; line != nullptr; line = line->next) {
         n += line->audience >= audience;
     }
     return n;
@@ -85,12 +85,12 @@ static const char *write_text(const struct sending *sending, enum health_audienc
     const char *text = text_get(lang, kinds[post->kind].title);
     bool has_remedies = audience == HEALTH_TECHNICIANS || post->kind == HEALTH_POST_RETURNED;
     int64_t left = count_lines(post, audience);
-    for (const struct health_line *line = post->first; line != NULL; line = line->next) {
+    for (const struct health_line *line = post->first; line != nullptr; line = line->next) {
         if (line->audience < audience) {
             continue;
         }
         const char *longer = arena_printf(arena, "%s\n• %s", text, say_finding(line, lang, arena));
-        if (has_remedies && line->remedy.in[lang] != NULL) {
+        if (has_remedies && line->remedy.in[lang] != nullptr) {
             longer = arena_printf(arena, "%s\n  %s", longer, line->remedy.in[lang]);
         }
         if (strlen(longer) > LINES_BYTES_MAX) {
@@ -111,7 +111,8 @@ static const char *write_text(const struct sending *sending, enum health_audienc
 static const char *write_data(const struct sending *sending)
 {
     json_t *list = json_array();
-    for (const struct health_line *line = sending->post->first; line != NULL; line = line->next) {
+    for (const struct health_line *line = sending->post->first; line != nullptr;
+         line = line->next) {
         json_array_append_new(list,
                               json_pack("{s:s, s:s, s:s}", "check", line->check, "zh",
                                         line->says.in[LANG_ZH], "en", line->says.in[LANG_EN]));
@@ -125,14 +126,14 @@ static const char *write_data(const struct sending *sending)
 static void tell_technicians(const struct sending *sending)
 {
     const struct catalogue *catalogue = sending->catalogue;
-    enum lang lang = catalogue != NULL
+    enum lang lang = catalogue != nullptr
                          ? catalogue_find_escalation(catalogue, catalogue->stations[0].id)->lang
                          : LANG_ZH;
     struct notification post = sending->common;
     post.key = arena_printf(sending->arena, "%s/technician", post.key);
     post.text = write_text(sending, HEALTH_TECHNICIANS, lang);
     post.data_json = write_data(sending);
-    struct channel *channels = NULL;
+    struct channel *channels = nullptr;
     size_t n = channel_list(sending->store, HEALTH_TECHNICIAN_STATION, sending->arena, &channels);
     for (const struct channel *one = channels; one < channels + n; one++) {
         if (one->station[0] != '\0' &&
@@ -166,7 +167,7 @@ static void post_to_robots(const struct sending *sending, const struct message_c
 static int text_managers(const struct sending *sending, const struct message_context *context,
                          bool of_all_stations)
 {
-    struct member *staff = NULL;
+    struct member *staff = nullptr;
     size_t n =
         sending->post->kind == HEALTH_POST_ENDED
             ? 0
@@ -206,7 +207,7 @@ static void tell_managers(const struct sending *sending)
 void health_post_send(struct store *store, struct arena *arena, const struct health_post *post,
                       instant now)
 {
-    if (post->first == NULL) {
+    if (post->first == nullptr) {
         return;
     }
     const struct catalogue *catalogue = store_catalogue_locked(store);
@@ -215,7 +216,7 @@ void health_post_send(struct store *store, struct arena *arena, const struct hea
         .store = store,
         .arena = arena,
         .post = post,
-        .catalogue = catalogue != NULL && catalogue->stations_len > 0 ? catalogue : NULL,
+        .catalogue = catalogue != nullptr && catalogue->stations_len > 0 ? catalogue : nullptr,
         .common = {.key = arena_printf(arena, ROWS_TOPIC_HEALTH "/%s/%" PRId64, type, now),
                    .topic = ROWS_TOPIC_HEALTH,
                    .type = type,
@@ -223,7 +224,7 @@ void health_post_send(struct store *store, struct arena *arena, const struct hea
                    .way = MESSAGING_POST},
         .now = now};
     tell_technicians(&sending);
-    if (sending.catalogue != NULL && count_lines(post, HEALTH_MANAGERS) > 0) {
+    if (sending.catalogue != nullptr && count_lines(post, HEALTH_MANAGERS) > 0) {
         tell_managers(&sending);
     }
 }

@@ -58,7 +58,7 @@ static void follow(struct report *report, const struct health_finding *finding)
     if (is_excused && row_int(entry, "level") == 0) {
         return;
     }
-    if (entry == NULL) {
+    if (entry == nullptr) {
         entry = json_object();
         set_int(entry, "since", report->now);
         json_object_set_new(report->followed, name, entry);
@@ -102,8 +102,8 @@ static bool note_absence(struct report *report, json_t *entry)
 /* Nobody saw a trouble while the hub was away, so that time does not use up its patience. */
 static void discount_outage(struct report *report)
 {
-    const char *name = NULL;
-    json_t *entry = NULL;
+    const char *name = nullptr;
+    json_t *entry = nullptr;
     json_object_foreach(report->followed, name, entry)
     {
         instant since = row_int(entry, "since") + report->away_s;
@@ -123,15 +123,15 @@ static void follow_all(struct report *report, const struct health *health)
         }
     }
     /* A database that cannot be trusted does not show that anything has ended. */
-    if (health_find(health, HEALTH_DATABASE, NULL) != NULL) {
+    if (health_find(health, HEALTH_DATABASE, nullptr) != nullptr) {
         return;
     }
-    const char *name = NULL;
-    json_t *entry = NULL;
-    void *next = NULL;
+    const char *name = nullptr;
+    json_t *entry = nullptr;
+    void *next = nullptr;
     json_object_foreach_safe(report->followed, next, name, entry)
     {
-        if (json_object_get(report->present, name) == NULL && note_absence(report, entry)) {
+        if (json_object_get(report->present, name) == nullptr && note_absence(report, entry)) {
             json_object_del(report->followed, name);
         }
     }
@@ -145,7 +145,7 @@ static void report_troubles(struct report *report, const struct health *health)
     while (query_next(query)) {
         before = arena_strdup(report->arena, query_text(query, 0));
     }
-    report->followed = json_loads(before, 0, NULL);
+    report->followed = json_loads(before, 0, nullptr);
     if (!json_is_object(report->followed)) {
         json_decref(report->followed);
         report->followed = json_object();
@@ -175,7 +175,7 @@ static void report_return(struct report *report, const struct health *health, in
     if (notification_restored_at(store) > alive_at) {
         const struct health_finding *loss = health_find(health, HEALTH_RESTORE, "loss");
         line.says = HEALTH_FILL(report, MSG_HEALTH_RESTORED, until);
-        for (enum lang lang = 0; loss != NULL && lang < LANG_COUNT; lang++) {
+        for (enum lang lang = 0; loss != nullptr && lang < LANG_COUNT; lang++) {
             line.says.in[lang] =
                 arena_printf(report->arena, "%s\n  %s", line.says.in[lang], loss->says.in[lang]);
         }

@@ -3,8 +3,6 @@
 #ifndef FEATURES_HEALTH_SIGNS_H
 #define FEATURES_HEALTH_SIGNS_H
 
-#include <stdbool.h>
-
 /* The numbers are the bytes. */
 enum hub_sign {
     SIGN_RUNNING,

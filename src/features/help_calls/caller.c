@@ -28,6 +28,6 @@ bool caller_read_phone(struct store *store, const struct hub_keys *keys, const c
                        const char *station, char out[PHONE_SIZE])
 {
     int64_t op = find_envelope(store, call, station);
-    json_auto_t *person = op != 0 ? envelope_open(store, keys, op, NULL) : NULL;
-    return person != NULL && str_copy(out, PHONE_SIZE, row_text(person, "phone"));
+    json_auto_t *person = op != 0 ? envelope_open(store, keys, op, nullptr) : nullptr;
+    return person != nullptr && str_copy(out, PHONE_SIZE, row_text(person, "phone"));
 }

@@ -105,8 +105,8 @@ bool job_has_partner(struct store *store, const char *party, const char *station
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct partner *partner =
-        catalogue != NULL ? catalogue_find_partner(catalogue, party) : NULL;
-    return partner != NULL && catalogue_is_for(partner->station, station);
+        catalogue != nullptr ? catalogue_find_partner(catalogue, party) : nullptr;
+    return partner != nullptr && catalogue_is_for(partner->station, station);
 }
 
 bool job_is_live(struct store *store, const struct job *job)
@@ -129,8 +129,8 @@ bool job_may_see_contact(struct store *store, const struct job *job)
 
 bool job_has_released_photo(const struct job *job, const char *photo)
 {
-    return strlen(photo) == JOB_ID_SIZE - 1 && strchr(photo, ' ') == NULL &&
-           strstr(job->photos, photo) != NULL;
+    return strlen(photo) == JOB_ID_SIZE - 1 && strchr(photo, ' ') == nullptr &&
+           strstr(job->photos, photo) != nullptr;
 }
 
 static struct job_return find_recorded_return(const struct job *job)
@@ -208,7 +208,7 @@ instant job_find_reopening(struct store *store, const struct job *job)
 const struct job_visit *job_list_visits(struct store *store, const struct job *job,
                                         struct arena *arena)
 {
-    const struct job_visit *first = NULL;
+    const struct job_visit *first = nullptr;
     struct query *row =
         db_query(store->db,
                  "SELECT v.agreed_at, v.agreed_until, v.door_word, v.ticket FROM request v"
@@ -264,7 +264,7 @@ enum right job_right(enum op_kind kind)
 
 static void put_some(struct buf *out, const char *name, const char *value)
 {
-    if (value != NULL && value[0] != '\0') {
+    if (value != nullptr && value[0] != '\0') {
         put_text(out, name, value);
     }
 }
@@ -272,15 +272,15 @@ static void put_some(struct buf *out, const char *name, const char *value)
 void job_put_body(struct store *store, const struct job_body *body, struct buf *out)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
-    const struct partner *partner = body->party != NULL && catalogue != NULL
+    const struct partner *partner = body->party != nullptr && catalogue != nullptr
                                         ? catalogue_find_partner(catalogue, body->party)
-                                        : NULL;
+                                        : nullptr;
     buf_puts(out, "{\"ticket\":");
     buf_put_json(out, body->ticket);
     put_some(out, "op", body->job);
     put_some(out, "by", body->by);
     put_some(out, "party", body->party);
-    if (partner != NULL) {
+    if (partner != nullptr) {
         put_text(out, "name", partner->name.zh);
         put_text(out, "name_en", text_in(partner->name, LANG_EN));
     }

@@ -7,12 +7,12 @@
 #include "core/crypto/api_mac.h"
 #include "core/crypto/ticket.h"
 
-enum { ID_LEN = JOB_ID_SIZE - 1, MAC_LEN = 2 * API_MAC_SIZE };
+constexpr int ID_LEN = JOB_ID_SIZE - 1, MAC_LEN = 2 * API_MAC_SIZE;
 
 static void sign(const struct hub_keys *keys, const char *job, char out[MAC_LEN + 1])
 {
     unsigned char mac[API_MAC_SIZE];
-    api_mac(keys, (const char *const[]){"job", job, NULL}, mac);
+    api_mac(keys, (const char *const[]){"job", job, nullptr}, mac);
     hex_encode(mac, sizeof mac, out);
 }
 
@@ -33,7 +33,7 @@ const char *job_link_make(struct store *store, const struct hub_keys *keys, cons
     char url[META_VALUE_MAX];
     if (!store_setting_get(store, "public_url", url, sizeof url) || url[0] == '\0' ||
         str_equal(url, public_url_none)) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(arena, "%s%s", url, job_link_make_path(keys, job, arena));
 }

@@ -162,7 +162,7 @@ static enum reason find_objection(struct application *a, struct arena *arena)
 
 static void decide(struct application *a)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     verdict_set_by_hub(a, is_hub(a->store) ? find_objection(a, &arena) : REASON_NONE);
 }
 
@@ -302,7 +302,7 @@ static void take_step(struct application *a, const struct job *job)
 
 static void apply_step(struct application *a)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct job job;
     if (is_hub(a->store) && job_find(a->store, text_of(a, "op"), &arena, &job) && job.is_current) {
         take_step(a, &job);
@@ -313,7 +313,7 @@ static void apply_step(struct application *a)
 
 static void run_stop(struct store *store, const struct due_row *due, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct job job = {.op = 0};
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
     for (bool has_more = true; has_more; arena_reset(&arena)) {
@@ -325,7 +325,7 @@ static void run_stop(struct store *store, const struct due_row *due, instant now
         query_end(row);
         has_more = job_find_current(store, ticket, &arena, &job);
         if (has_more && job_allows(job.state, OP_JOB_STOP, false) && !job_is_live(store, &job)) {
-            SCOPED_BUF body = {0};
+            SCOPED_BUF body = {};
             job_put_body(store, &(struct job_body){.ticket = ticket, .job = job.id}, &body);
             due_submit(store, OP_JOB_STOP, job.id, due->at, body.data, now);
         }
@@ -335,7 +335,7 @@ static void run_stop(struct store *store, const struct due_row *due, instant now
 /* New content can bar any job, and a step of staff, such as a change of kind, the request's own. */
 static void watch_bars(struct application *a)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct job job;
     bool is_content = a->kind == OP_PUBLISH || a->kind == OP_EDIT || a->kind == OP_EDIT_BACK ||
                       a->kind == OP_EDIT_BEGIN || a->kind == OP_EDIT_END;
@@ -350,9 +350,8 @@ static void watch_bars(struct application *a)
 
 /* ---- the mechanism ---- */
 
-static void forget_texts(struct store *store, int64_t op, const json_t *body)
+static void forget_texts(struct store *store, int64_t op, [[maybe_unused]] const json_t *body)
 {
-    (void)body;
     db_run(store->db,
            "UPDATE job SET words = ?2 WHERE op = (SELECT job FROM job_step WHERE op = ?1)"
            " AND words <> '' AND words = (SELECT note FROM job_step WHERE op = ?1)",

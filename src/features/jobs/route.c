@@ -26,11 +26,11 @@ static const char *read_open_estate(const struct routed *request)
         db_query(request->store->db,
                  "SELECT " REQUEST_BODY " FROM request r JOIN op o ON o.n = r.op WHERE r.op = ?1",
                  "i", request->op);
-    json_auto_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    json_auto_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, nullptr) : nullptr;
     query_end(row);
     json_t *answers = json_object_get(body, "fields");
     const char *spot = row_text(body, "spot"), *estate = "";
-    for (void *at = json_object_iter(answers); at != NULL && estate[0] == '\0';
+    for (void *at = json_object_iter(answers); at != nullptr && estate[0] == '\0';
          at = json_object_iter_next(answers, at)) {
         estate = row_text(json_object_iter_value(at), "estate");
     }
@@ -56,14 +56,14 @@ static bool covers_grid(const struct routed *request, const struct partner_route
 
 static bool names_estate(struct routed *request, const struct partner_route *route)
 {
-    if (request->estate == NULL) {
+    if (request->estate == nullptr) {
         request->estate = read_open_estate(request);
-        if (request->estate[0] == '\0' && request->keys != NULL) {
+        if (request->estate[0] == '\0' && request->keys != nullptr) {
             request->estate =
                 sealed_read_estate(request->store, request->keys, request->op, request->arena);
         }
     }
-    return request->estate[0] == '\0' && request->keys == NULL
+    return request->estate[0] == '\0' && request->keys == nullptr
                ? covers_grid(request, route)
                : id_set_has(route->estates, request->estate);
 }
@@ -74,7 +74,7 @@ static bool is_same_form(const struct routed *request, const char *id)
     const struct request_kind *form =
         catalogue_find_offered(request->catalogue, id, request->station);
     return str_equal(id, request->kind) ||
-           (form != NULL &&
+           (form != nullptr &&
             (str_equal(form->id, request->kind) || str_equal(form->replaces, request->kind)));
 }
 
@@ -88,16 +88,16 @@ static const struct partner_route *find_route(struct routed *request, const stru
             return route;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static size_t list(struct routed request, const char *ticket, bool must_be_straight,
                    struct route_match **out)
 {
     size_t n = 0;
-    *out = NULL;
+    *out = nullptr;
     request.catalogue = store_catalogue_locked(request.store);
-    if (request.catalogue == NULL || !job_may_pass(request.store, ticket)) {
+    if (request.catalogue == nullptr || !job_may_pass(request.store, ticket)) {
         return 0;
     }
     struct query *row = db_query(request.store->db,
@@ -121,8 +121,8 @@ static size_t list(struct routed request, const char *ticket, bool must_be_strai
         const struct partner_route *route =
             !is_listed[at] && catalogue_is_for(partner->station, request.station)
                 ? find_route(&request, partner, i < len, must_be_straight)
-                : NULL;
-        if (route != NULL) {
+                : nullptr;
+        if (route != nullptr) {
             is_listed[at] = true;
             (*out)[n++] = (struct route_match){partner, route};
         }
@@ -144,20 +144,20 @@ size_t route_list_straight(struct store *store, const struct hub_keys *keys, con
 
 static bool are_versions(const struct request_kind *a, const struct request_kind *b)
 {
-    return a != NULL && b != NULL &&
+    return a != nullptr && b != nullptr &&
            (str_equal(a->replaces, b->id) || str_equal(b->replaces, a->id));
 }
 
 bool route_has_straight(const struct catalogue *catalogue, const char *kind)
 {
     const struct request_kind *form =
-        catalogue != NULL && kind != NULL ? catalogue_find_request(catalogue, kind) : NULL;
-    for (size_t i = 0; catalogue != NULL && i < catalogue_len(catalogue, CONTENT_PARTNER); i++) {
+        catalogue != nullptr && kind != nullptr ? catalogue_find_request(catalogue, kind) : nullptr;
+    for (size_t i = 0; catalogue != nullptr && i < catalogue_len(catalogue, CONTENT_PARTNER); i++) {
         const struct partner *partner = &catalogue_partners(catalogue)[i];
         for (size_t k = 0; k < partner->routes_len; k++) {
             const struct partner_route *route = &partner->routes[k];
             if (route->is_straight &&
-                (kind == NULL || str_equal(route->request, kind) ||
+                (kind == nullptr || str_equal(route->request, kind) ||
                  are_versions(form, catalogue_find_request(catalogue, route->request)))) {
                 return true;
             }

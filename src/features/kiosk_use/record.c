@@ -14,7 +14,7 @@
 
 /* The most usage counts and encrypted searches in a kiosk's daily report, so that the report fits
  * the size limits of a logged operation. If there are more counts, the smallest are left out. */
-enum { COUNTS_MAX = 250, SEALED_MAX = 300 };
+constexpr int COUNTS_MAX = 250, SEALED_MAX = 300;
 
 static void add(struct store *store, day_number day, const char *what, const char *item, int64_t n)
 {
@@ -64,8 +64,8 @@ static enum status submit(struct store *store, json_t *body, json_t *sealed, int
     struct apply_context context = {.arrived_at = store->env->wall(store->env->ctx)};
     struct envelope envelope;
     struct verdict verdict;
-    SCOPED_BUF plain = {0};
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_BUF plain = {};
+    SCOPED_FREE unsigned char *box = nullptr;
     enum status status = OK;
     /* The searches may be kept for MISSED_WORDS_DAYS from their own day, but `erase_days` counts
      * from now. So subtract their age, and one more day for the part of today that has passed. */
@@ -73,13 +73,13 @@ static enum status submit(struct store *store, json_t *body, json_t *sealed, int
     if (json_array_size(sealed) > 0 && erase_days > 0) {
         SCOPED_FREE char *list = json_dumps(sealed, JSON_COMPACT);
         buf_printf(&plain, "{\"" MISSED_WORDS_SEALED "\":%s}", list);
-        status = envelope_seal(store, store->env, NULL, &plain, "", &box, &envelope);
+        status = envelope_seal(store, store->env, nullptr, &plain, "", &box, &envelope);
         envelope.erase_days = erase_days;
     }
     SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     if (status == OK) {
-        status = store_submit(store, OP_USE_DAY, text, box != NULL ? &envelope : NULL, &context,
-                              NULL, &verdict);
+        status = store_submit(store, OP_USE_DAY, text, box != nullptr ? &envelope : nullptr,
+                              &context, nullptr, &verdict);
     }
     json_decref(body);
     json_decref(sealed);

@@ -16,7 +16,7 @@
  * status report has no time of a last touch, as after a restart, only its daily counts are used. */
 struct use_last use_find_last(struct store *store, const char *kiosk)
 {
-    struct use_last last = {0};
+    struct use_last last = {};
     struct vitals vitals;
     instant touched_at = vitals_read(store, kiosk, &vitals) ? vitals.touched_at : 0;
     struct query *query = db_query(
@@ -79,8 +79,8 @@ static void read_kiosks(const struct reading *reading)
 {
     const struct use_question *question = reading->question;
     struct use_station *out = reading->out;
-    struct buf list = {0};
-    struct use_kiosk *kiosk = NULL;
+    struct buf list = {};
+    struct use_kiosk *kiosk = nullptr;
     struct query *query = db_query(
         question->store->db,
         SELECT_KIOSKS " FROM kiosk k"
@@ -90,7 +90,7 @@ static void read_kiosks(const struct reading *reading)
                       " GROUP BY k.number, k.id, k.state, u.what, u.day ORDER BY k.number, k.id",
         "sii", out->station->id, (int64_t)question->first, (int64_t)question->last);
     while (query_next(query)) {
-        if (kiosk == NULL || !str_equal(kiosk->id, query_text(query, KIOSK_COLUMN_ID))) {
+        if (kiosk == nullptr || !str_equal(kiosk->id, query_text(query, KIOSK_COLUMN_ID))) {
             struct use_kiosk next = {
                 .id = arena_strdup(reading->arena, query_text(query, KIOSK_COLUMN_ID)),
                 .is_active = query_int(query, KIOSK_COLUMN_IS_ACTIVE) != 0};
@@ -140,11 +140,11 @@ static struct text name_thing(const struct reading *reading, enum use_what what,
     }
     if (what == USE_ERRAND) {
         const struct page *page = catalogue_find_page(catalogue, id);
-        return page != NULL ? page->name : none;
+        return page != nullptr ? page->name : none;
     }
     bool is_request = str_starts(id, USE_REQUEST);
     const char *dot = strchr(id, '.');
-    return dot == NULL || use_is_discreet(catalogue, is_request, dot + 1)
+    return dot == nullptr || use_is_discreet(catalogue, is_request, dot + 1)
                ? none
                : catalogue_programme(catalogue, is_request, dot + 1);
 }
@@ -160,7 +160,7 @@ static void read_things(const struct reading *reading)
 {
     const struct use_question *question = reading->question;
     struct use_station *out = reading->out;
-    struct buf opened = {0}, forms = {0};
+    struct buf opened = {}, forms = {};
     struct date date = date_of_day(question->first), after = date_of_day(question->last + 1);
     bool is_month = date.day == 1 && after.day == 1 && after.month == date.month % 12 + 1;
     struct query *query = db_query(
@@ -233,7 +233,7 @@ static void read_ways(const struct reading *reading)
         const struct series *series = catalogue_find_bookable(reading->catalogue, programme);
         int64_t way = query_int(query, WAY_COLUMN_WAY);
         if (way < USE_WAYS &&
-            str_equal(whose[0] == '\0' && series != NULL ? series->station : whose, station) &&
+            str_equal(whose[0] == '\0' && series != nullptr ? series->station : whose, station) &&
             !use_is_discreet(reading->catalogue, query_int(query, WAY_COLUMN_IS_REQUEST) != 0,
                              programme)) {
             reading->out->ways[way] += query_int(query, WAY_COLUMN_COUNT);

@@ -11,7 +11,7 @@
 
 /* The cap on each count in a kiosk's daily usage report. No real count exceeds the seconds of a
  * day, and the cap keeps a faulty report from overflowing the sums. */
-enum { COUNT_MAX = DAY_S };
+constexpr int COUNT_MAX = DAY_S;
 
 const char *use_name_what(enum use_what what)
 {
@@ -34,10 +34,10 @@ bool use_is_discreet(const struct catalogue *catalogue, bool is_request, const c
 {
     if (is_request) {
         const struct request_kind *kind = catalogue_find_request(catalogue, programme);
-        return kind != NULL && request_is_discreet(catalogue, kind);
+        return kind != nullptr && request_is_discreet(catalogue, kind);
     }
     const struct series *series = catalogue_find_bookable(catalogue, programme);
-    return series != NULL && series->is_confidential;
+    return series != nullptr && series->is_confidential;
 }
 
 static void decide(struct application *a)

@@ -48,15 +48,15 @@ struct away_item away_find(struct store *store, const char *code, struct arena *
 static const char *find_lender(const struct catalogue *catalogue, const struct away_item *item,
                                const char *station)
 {
-    const char *lender = NULL;
-    if (catalogue_find_article(catalogue, item->lies_at, item->group) != NULL) {
-        return NULL;
+    const char *lender = nullptr;
+    if (catalogue_find_article(catalogue, item->lies_at, item->group) != nullptr) {
+        return nullptr;
     }
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE); i++) {
         const struct lendable *one = &catalogue_lendables(catalogue)[i];
         if ((one->lent == LENT_COUNTED) == (item->code[0] == '\0') &&
             str_equal(one->article.group, item->group) &&
-            (lender == NULL || str_equal(one->article.station, station))) {
+            (lender == nullptr || str_equal(one->article.station, station))) {
             lender = one->article.station;
         }
     }
@@ -66,9 +66,9 @@ static const char *find_lender(const struct catalogue *catalogue, const struct a
 const struct away_item *away_list(struct store *store, const char *station, struct arena *arena)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
-    struct away_item *first = NULL, **end = &first;
-    if (catalogue == NULL || catalogue->stations_len < 2) {
-        return NULL;
+    struct away_item *first = nullptr, **end = &first;
+    if (catalogue == nullptr || catalogue->stations_len < 2) {
+        return nullptr;
     }
     /* The recursion steps from code to code in the index, however long the items' histories are. */
     struct query *query = db_query(
@@ -84,7 +84,7 @@ const struct away_item *away_list(struct store *store, const char *station, stru
         if (item.code[0] == '\0') {
             item.home = find_lender(catalogue, &item, station);
         }
-        if (item.home != NULL &&
+        if (item.home != nullptr &&
             (catalogue_is_for(station, item.home) || str_equal(station, item.lies_at))) {
             *end = arena_alloc(arena, sizeof item);
             **end = item;
@@ -109,9 +109,9 @@ const struct away_item *away_list_reports(struct store *store, const char *stati
                                           struct arena *arena)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
-    struct away_item *first = NULL;
-    if (catalogue == NULL || catalogue->stations_len < 2) {
-        return NULL;
+    struct away_item *first = nullptr;
+    if (catalogue == nullptr || catalogue->stations_len < 2) {
+        return nullptr;
     }
     struct query *query = db_query(
         store->db,
@@ -127,7 +127,7 @@ const struct away_item *away_list_reports(struct store *store, const char *stati
         item.reported_at = query_int(query, 5);
         item.is_lost = thing_act_parse(query_text(query, 6)) == THING_LOST;
         item.home = find_lender(catalogue, &item, item.home[0] != '\0' ? item.home : station);
-        if (item.home != NULL &&
+        if (item.home != nullptr &&
             (catalogue_is_for(station, item.home) ||
              (!item.is_lost && str_equal(station, item.lies_at))) &&
             !is_settled(store, &item, query_int(query, 7))) {

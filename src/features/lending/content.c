@@ -14,7 +14,7 @@ static const struct words words_period = {period_list, PERIOD_COUNT};
 
 static struct article read_article(struct reader *reader, const json_t *row)
 {
-    enum { COUNT_MAX = 100000 };
+    constexpr int COUNT_MAX = 100000;
     return (struct article){
         .id = read_string(reader, row, "id"),
         .station = read_string(reader, row, "station"),
@@ -31,7 +31,7 @@ static struct article read_article(struct reader *reader, const json_t *row)
 
 static void read_supply(struct reader *reader, const json_t *row, void *out)
 {
-    enum { FEW = 99, MONTHS = 12 };
+    constexpr int FEW = 99, MONTHS = 12;
     struct supply *supply = out;
     const json_t *quota = json_object_get(row, "quota");
     supply->article = read_article(reader, row);
@@ -58,7 +58,7 @@ static void read_supply(struct reader *reader, const json_t *row, void *out)
 
 static void read_lendable(struct reader *reader, const json_t *row, void *out)
 {
-    enum { HOURS_MAX = 24 * 30, DAYS_MAX = 365 };
+    constexpr int HOURS_MAX = 24 * 30, DAYS_MAX = 365;
     struct lendable *lendable = out;
     lendable->article = read_article(reader, row);
     lendable->lent = (enum lent)read_word(reader, row, "lent", words_lent, LENT_COUNTED);
@@ -69,7 +69,7 @@ static void read_lendable(struct reader *reader, const json_t *row, void *out)
         .pause_days = read_int(reader, row, "pause_days", 0, 0, DAYS_MAX),
     };
     lendable->contact = read_contact(reader, row);
-    if (json_object_get(row, "contact") == NULL) {
+    if (json_object_get(row, "contact") == nullptr) {
         lendable->contact.phone = PHONE_NONE;
         lendable->contact.name = NAME_NONE;
     }
@@ -82,7 +82,7 @@ const struct lendable *catalogue_find_lendable(const struct catalogue *catalogue
             return &catalogue_lendables(catalogue)[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct lendable *catalogue_find_group(const struct catalogue *catalogue, const char *station,
@@ -94,13 +94,13 @@ const struct lendable *catalogue_find_group(const struct catalogue *catalogue, c
             return &catalogue_lendables(catalogue)[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct lendable *catalogue_find_scanned(const struct catalogue *catalogue,
                                               const char *station, const char *body)
 {
-    const struct lendable *found = NULL;
+    const struct lendable *found = nullptr;
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE); i++) {
         const struct lendable *lendable = &catalogue_lendables(catalogue)[i];
         if (catalogue_is_for(lendable->article.station, station) &&
@@ -119,7 +119,7 @@ const struct supply *catalogue_find_supply(const struct catalogue *catalogue, co
             return &catalogue_supplies(catalogue)[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct article *catalogue_article(const struct catalogue *catalogue, size_t n)
@@ -129,14 +129,14 @@ const struct article *catalogue_article(const struct catalogue *catalogue, size_
     }
     n -= catalogue_len(catalogue, CONTENT_LENDABLE);
     return n < catalogue_len(catalogue, CONTENT_SUPPLY) ? &catalogue_supplies(catalogue)[n].article
-                                                        : NULL;
+                                                        : nullptr;
 }
 
 const struct article *catalogue_find_article(const struct catalogue *catalogue, const char *station,
                                              const char *group)
 {
     const struct article *article;
-    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
+    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != nullptr; i++) {
         if (strcmp(article->group, group) == 0 && strcmp(article->station, station) == 0) {
             break;
         }
@@ -148,13 +148,13 @@ const struct supply *catalogue_supply_of(const struct catalogue *catalogue,
                                          const struct article *article)
 {
     const struct supply *supply = catalogue_find_supply(catalogue, article->id);
-    return supply != NULL && &supply->article == article ? supply : NULL;
+    return supply != nullptr && &supply->article == article ? supply : nullptr;
 }
 
 bool catalogue_has_stock(const struct catalogue *catalogue, const char *station)
 {
     const struct article *article;
-    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
+    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != nullptr; i++) {
         if (catalogue_is_for(article->station, station)) {
             return true;
         }
@@ -175,8 +175,8 @@ bool catalogue_lends(const struct catalogue *catalogue, const char *station)
 static void add_articles(struct search_list *items)
 {
     const struct article *article;
-    for (size_t i = 0; (article = catalogue_article(items->catalogue, i)) != NULL; i++) {
-        bool is_supply = catalogue_supply_of(items->catalogue, article) != NULL;
+    for (size_t i = 0; (article = catalogue_article(items->catalogue, i)) != nullptr; i++) {
+        bool is_supply = catalogue_supply_of(items->catalogue, article) != nullptr;
         search_add(
             items, article->station,
             &(struct search_item){.kind = is_supply ? CONTENT_SUPPLY : CONTENT_LENDABLE,
@@ -191,8 +191,9 @@ static bool has_ended(const struct catalogue *catalogue, enum content_kind kind,
                       instant now)
 {
     const struct supply *supply =
-        kind == CONTENT_SUPPLY ? catalogue_find_supply(catalogue, id) : NULL;
-    return supply != NULL && supply->terms.until != 0 && day_of_instant(now) > supply->terms.until;
+        kind == CONTENT_SUPPLY ? catalogue_find_supply(catalogue, id) : nullptr;
+    return supply != nullptr && supply->terms.until != 0 &&
+           day_of_instant(now) > supply->terms.until;
 }
 
 static const struct catalogue_kind kinds[] = {

@@ -43,8 +43,8 @@ static enum reason object_to_loan(struct application *a, const struct thing_said
     instant until = row_int(a->body.json, "until");
     bool is_in_reach =
         until > a->judged_at && until <= a->judged_at + DESK_LOAN_DAYS_MOST * (instant)DAY_S;
-    bool is_lent_here =
-        catalogue_find_group(store_catalogue_locked(a->store), said->station, said->group) != NULL;
+    bool is_lent_here = catalogue_find_group(store_catalogue_locked(a->store), said->station,
+                                             said->group) != nullptr;
     struct loan_item item = {.is_out = false};
     if (said->thing[0] != '\0') {
         item = loan_item_read(a->store, said->group, said->thing);
@@ -66,7 +66,7 @@ static bool may_return(struct application *a, const struct thing_said *said)
         return false;
     }
     struct loan_item item = loan_item_read(a->store, said->group, said->thing);
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     bool arrives =
         said->act != THING_LOST &&
         !catalogue_is_for(away_find(a->store, said->thing, &arena).lies_at, said->station);
@@ -99,7 +99,7 @@ static void decide_extension(struct application *a)
     bool is_open = loan.returned_at == 0 && !loan.is_lost && loan.code[0] != '\0';
     if (!thing_may_handle(a, loan.station)) {
         verdict_set_by_hub(a, REASON_NO_RIGHT);
-    } else if (lendable == NULL || !is_open || (from != 0 && from != loan.due_at)) {
+    } else if (lendable == nullptr || !is_open || (from != 0 && from != loan.due_at)) {
         verdict_set_by_hub(a, REASON_NOT_ALLOWED_NOW);
     } else {
         verdict_set_by_hub(a, REASON_NONE);
@@ -206,7 +206,7 @@ bool desk_loan_read_act(struct store *store, const struct op_id *id, instant now
         query_end(query);
         return false;
     }
-    json_auto_t *body = json_loads(query_text(query, ACT_COLUMN_BODY), 0, NULL);
+    json_auto_t *body = json_loads(query_text(query, ACT_COLUMN_BODY), 0, nullptr);
     out->op = query_int(query, ACT_COLUMN_OP);
     out->kind = (enum op_kind)op_kind_parse(query_text(query, ACT_COLUMN_KIND));
     bool is_of_pc = is_made_at_pc(store, query_text(query, ACT_COLUMN_KIOSK),
@@ -283,7 +283,7 @@ static void reopen_loan(struct application *a, const struct desk_act *act)
 /* The item may count as broken at another station again. */
 static void mark_place(struct store *store, const struct thing_said *said)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const char *lies_at = away_find(store, said->thing, &arena).lies_at;
     if (lies_at[0] != '\0') {
         stock_mark(store, lies_at, said->group);

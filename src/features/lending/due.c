@@ -6,18 +6,18 @@ instant loan_find_due(const struct catalogue *catalogue, const char *station,
                       const struct loan_term *term, instant lent_at)
 {
     const struct station *found =
-        catalogue != NULL ? catalogue_find_station(catalogue, station) : NULL;
+        catalogue != nullptr ? catalogue_find_station(catalogue, station) : nullptr;
     instant due_at = loan_due(term, lent_at);
     instant from = term->days > 0 ? due_at - second_of_instant(due_at) : due_at - 1;
-    if (found == NULL || presence_holds_between(catalogue, found, PRESENCE_OPEN, from, due_at)) {
+    if (found == nullptr || presence_holds_between(catalogue, found, PRESENCE_OPEN, from, due_at)) {
         return due_at;
     }
     /* Without a week, only the desk's hours are known to be open. */
     enum presence_aspect aspect =
-        station_find_hours(found, due_at).week != NULL ? PRESENCE_OPEN : PRESENCE_WORKING;
+        station_find_hours(found, due_at).week != nullptr ? PRESENCE_OPEN : PRESENCE_WORKING;
     instant opens_at = presence_find_change(catalogue, found, aspect, due_at - 1);
     /* A planned week may have begun by then, and may have staff behind a locked door. */
-    if (opens_at != 0 && station_find_hours(found, opens_at).week != NULL) {
+    if (opens_at != 0 && station_find_hours(found, opens_at).week != nullptr) {
         aspect = PRESENCE_OPEN;
         if (presence_find(catalogue, found, opens_at).door == STATION_DOOR_SHUT) {
             opens_at = presence_find_change(catalogue, found, aspect, opens_at);

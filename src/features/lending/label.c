@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 
-enum { DIGITS = 4, LETTERS = 26 };
+constexpr int DIGITS = 4, LETTERS = 26;
 
 /* Kiosks' numbers are never used again, so the station of the first one stays the first. */
 static bool is_first_station(struct store *store, const char *station)

@@ -65,13 +65,13 @@ static struct loan_item read_from_hub(struct store *store, const char *group, co
     struct query *query =
         db_query(store->db, "SELECT says FROM stock WHERE grp = ?1 ORDER BY station", "s", group);
     while (query_next(query)) {
-        json_auto_t *says = json_loads(query_text(query, 0), 0, NULL);
+        json_auto_t *says = json_loads(query_text(query, 0), 0, nullptr);
         const json_t *items = json_object_get(says, "items");
         const json_t *found = json_object_get(items, code);
-        is_listed = is_listed || items != NULL;
+        is_listed = is_listed || items != nullptr;
         item.due_at = json_integer_value(found) != 0 ? json_integer_value(found) : item.due_at;
-        item.is_broken = item.is_broken || (found != NULL && json_integer_value(found) == 0) ||
-                         strstr(row_text(says, "broken_things"), spaced) != NULL;
+        item.is_broken = item.is_broken || (found != nullptr && json_integer_value(found) == 0) ||
+                         strstr(row_text(says, "broken_things"), spaced) != nullptr;
     }
     query_end(query);
     item.due_at = is_listed ? item.due_at : due_of_last_loan(store, code);
@@ -119,7 +119,7 @@ static int64_t count_on_loan(struct store *store, const char *group)
     struct query *query =
         db_query(store->db, "SELECT says FROM stock WHERE grp = ?1 ORDER BY station", "s", group);
     while (query_next(query)) {
-        json_auto_t *says = json_loads(query_text(query, 0), 0, NULL);
+        json_auto_t *says = json_loads(query_text(query, 0), 0, nullptr);
         n += row_int(says, "out");
     }
     query_end(query);

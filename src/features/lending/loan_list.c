@@ -94,7 +94,7 @@ static struct loan_row *find_counted(struct loan_row *rows, size_t n, const stru
             return &rows[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 size_t loan_list_open(struct store *store, const char *station, instant now, struct arena *arena,
@@ -107,7 +107,7 @@ size_t loan_list_open(struct store *store, const char *station, instant now, str
         db_query(store->db, SELECT_LOANS OPEN_AT_STATION " ORDER BY l.due_at, l.op", "s", station);
     while (n < room && read_next(query, &rows[n])) {
         struct loan_row *same = find_counted(rows, n, &rows[n], now);
-        if (same != NULL) {
+        if (same != nullptr) {
             same->n++;
         } else {
             n++;
@@ -150,7 +150,7 @@ struct loan_day loan_list_today(struct store *store, const char *station, instan
 
 int64_t loan_list_estimate_week(struct store *store, const struct article *article, instant now)
 {
-    enum { PAUSE_DAYS = 3 * SHELF_DAYS };
+    constexpr int PAUSE_DAYS = 3 * SHELF_DAYS;
     struct query *query =
         db_query(store->db,
                  "SELECT -sum(CASE WHEN at > ?3 THEN delta ELSE 0 END), min(at) FROM thing_act"
@@ -177,12 +177,12 @@ struct text loan_list_name_group(struct store *store, const char *station, const
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct article *article = catalogue_find_article(catalogue, station, group);
-    for (size_t i = 0; article == NULL && catalogue_article(catalogue, i) != NULL; i++) {
+    for (size_t i = 0; article == nullptr && catalogue_article(catalogue, i) != nullptr; i++) {
         if (str_equal(catalogue_article(catalogue, i)->group, group)) {
             article = catalogue_article(catalogue, i);
         }
     }
-    if (article != NULL) {
+    if (article != nullptr) {
         return article->name;
     }
     struct query *query = db_query(
@@ -195,6 +195,6 @@ struct text loan_list_name_group(struct store *store, const char *station, const
     query_end(query);
     /* The item is still in force if only its group was changed. */
     const struct lendable *lendable = catalogue_find_lendable(catalogue, item);
-    return lendable != NULL ? lendable->article.name
-                            : retired_find_name(store, CONTENT_LENDABLE, item, group, arena);
+    return lendable != nullptr ? lendable->article.name
+                               : retired_find_name(store, CONTENT_LENDABLE, item, group, arena);
 }

@@ -11,7 +11,7 @@
 #include "features/lending/shelf_text.h"
 #include "lib/db/columns.h"
 
-enum { PHONE_SHOWN_S = 10 * MINUTE_S };
+constexpr int PHONE_SHOWN_S = 10 * MINUTE_S;
 
 #define LOAN_COLUMNS(FIRST, NEXT)                                                                  \
     FIRST(LOAN_COLUMN_OP, "op")                                                                    \
@@ -103,7 +103,7 @@ static void show_list(struct ledger_call *call)
         db_query(call->store->db, SELECT_LOANS OVERDUE_AT_STATION " ORDER BY due_at, op", "si",
                  call->station, call->now);
     size_t n = 0;
-    ledger_title(call, say(call, MSG_LOANS_TITLE), NULL);
+    ledger_title(call, say(call, MSG_LOANS_TITLE), nullptr);
     for (; query_next(query); n++) {
         struct loan loan = read_loan(query);
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
@@ -115,7 +115,7 @@ static void show_list(struct ledger_call *call)
     }
     query_end(query);
     if (n == 0) {
-        ledger_note(call, OUTLINE_GOOD, say(call, MSG_LOANS_NONE), NULL);
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_LOANS_NONE), nullptr);
     }
 }
 
@@ -133,19 +133,19 @@ static void add_borrower(struct ledger_call *call, const struct loan *loan)
     json_auto_t *person = ledger_open(call, loan->op);
     const char *phone = row_text(person, "phone");
     if (phone[0] == '\0') {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_LOANS_NO_PHONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_LOANS_NO_PHONE), nullptr);
     } else if (str_equal(call->args[1], "phone") && has_just_looked(call, loan)) {
         ledger_fact(call, say(call, MSG_LOANS_NAME), row_text(person, "name"));
         ledger_fact(call, say(call, MSG_LOANS_PHONE), text_phone(call->arena, phone));
     } else {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_LOANS_LOOK_HINT), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_LOANS_LOOK_HINT), nullptr);
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_MAIN,
                              .id = "loan.look",
                              .icon = "phone",
                              .label = say(call, MSG_LOANS_LOOK),
                              .deed = ledger_deed(call, OP_LOAN_LOOK,
-                                                 json_pack("{ss}", "ticket", loan->ticket), NULL,
+                                                 json_pack("{ss}", "ticket", loan->ticket), nullptr,
                                                  LP(call, OVERDUE_PATH "%s/phone", loan->ticket),
                                                  say(call, MSG_LOANS_LOOK_SAID))});
     }
@@ -184,14 +184,14 @@ static bool show(struct ledger_call *call)
         return false;
     }
     call->page.up = "loans";
-    ledger_title(call, name_of(call, &loan), NULL);
+    ledger_title(call, name_of(call, &loan), nullptr);
     ledger_fact(call, say(call, MSG_LOANS_LENT_AT), moment_of(call, loan.lent_at));
     ledger_fact(call, say(call, MSG_LOANS_DUE_AT), moment_of(call, loan.due_at));
     if (loan.is_over || loan.due_at >= call->now) {
         ledger_note(call, OUTLINE_INFO,
-                    say(call, loan.is_over ? MSG_LOANS_IS_OVER : MSG_LOANS_NOT_LATE), NULL);
-    } else if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_LOANS_OFFLINE), NULL);
+                    say(call, loan.is_over ? MSG_LOANS_IS_OVER : MSG_LOANS_NOT_LATE), nullptr);
+    } else if (call->keys == nullptr) {
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_LOANS_OFFLINE), nullptr);
     } else {
         add_borrower(call, &loan);
     }
@@ -218,7 +218,7 @@ static void offer(struct ledger_call *call)
     }
 }
 
-static const struct ledger pages = {"loans", offer, NULL, show};
+static const struct ledger pages = {"loans", offer, nullptr, show};
 static const struct op_row ops[] = {
     {OP_LOAN_LOOK, BY_STAFF, "ticket by", decide_look, record_look},
     {0},

@@ -6,7 +6,7 @@
 static const char *find_item(const struct reference_target *target)
 {
     const struct lendable *found = catalogue_find_lendable(target->catalogue, target->id);
-    return found != NULL ? text_in(found->article.name, target->lang) : NULL;
+    return found != nullptr ? text_in(found->article.name, target->lang) : nullptr;
 }
 
 static const struct reference_row references[] = {

@@ -9,13 +9,13 @@
 static const char *find_partner(const struct reference_target *target)
 {
     const struct partner *found = catalogue_find_partner(target->catalogue, target->id);
-    return found != NULL ? text_in(found->name, target->lang) : NULL;
+    return found != nullptr ? text_in(found->name, target->lang) : nullptr;
 }
 
 static const char *find_help(const struct reference_target *target)
 {
     const struct help *found = catalogue_find_help(target->catalogue, target->id);
-    return found != NULL ? text_in(found->name, target->lang) : NULL;
+    return found != nullptr ? text_in(found->name, target->lang) : nullptr;
 }
 
 /* The id is the offer's sort. Jobs can be switched off by themselves. */
@@ -23,8 +23,8 @@ static const char *find_pages(const struct reference_target *target)
 {
     const struct matching *matching = catalogue_find_matching(target->catalogue, target->station);
     bool is_job = str_equal(target->id, "job");
-    if (matching == NULL || (is_job && matching->jobs.days == 0)) {
-        return NULL;
+    if (matching == nullptr || (is_job && matching->jobs.days == 0)) {
+        return nullptr;
     }
     return text_get(target->lang, is_job ? MSG_MATCHING_JOBS : MSG_MATCHING_TITLE);
 }

@@ -13,12 +13,12 @@
 
 bool missed_words_seal(struct store *store, const char *words, char out[MISSED_WORDS_SEALED_SIZE])
 {
-    SCOPED_SECRET_BUF plain = {0};
+    SCOPED_SECRET_BUF plain = {};
     struct envelope envelope;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     /* Cleaned words contain nothing that JSON would escape. The spaces hide their length. */
     buf_printf(&plain, "{\"words\":\"%-*s\"}", MISSED_WORDS_SIZE, words);
-    bool is_sealed = envelope_seal(store, store->env, NULL, &plain, "", &box, &envelope) == OK;
+    bool is_sealed = envelope_seal(store, store->env, nullptr, &plain, "", &box, &envelope) == OK;
     if (is_sealed) {
         hex_encode(envelope.box, envelope.box_len, out);
     }
@@ -28,7 +28,7 @@ bool missed_words_seal(struct store *store, const char *words, char out[MISSED_W
 /* An op may come without its envelope, which the kiosk has erased meanwhile. */
 bool missed_words_has_proper_envelope(const struct application *a)
 {
-    return a->envelope == NULL || a->envelope->erase_days <= MISSED_WORDS_DAYS;
+    return a->envelope == nullptr || a->envelope->erase_days <= MISSED_WORDS_DAYS;
 }
 
 static void decide_miss(struct application *a)

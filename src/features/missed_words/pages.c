@@ -71,7 +71,7 @@ static const char *subject_id(struct ledger_call *call, const char *words)
 static bool is_attached(const struct builder *builder, const struct tally *tally)
 {
     return copy_object(builder->copy, content_kind_word(CONTENT_SUBJECT),
-                       subject_id(builder->call, tally->words)) != NULL;
+                       subject_id(builder->call, tally->words)) != nullptr;
 }
 
 /* Publishes that a subject is new, or gone. */
@@ -80,11 +80,11 @@ static struct ledger_deed *publish(struct ledger_call *call, const json_t *was, 
 {
     json_t *edits = json_array();
     struct thing thing = {content_kind_word(CONTENT_SUBJECT),
-                          json_word(now != NULL ? now : was, "id"), "", ""};
+                          json_word(now != nullptr ? now : was, "id"), "", ""};
     edit_append(edits, &(struct edit){thing, was, now});
     json_t *body =
         json_pack("{ss so sb}", "station", call->station, "edits", edits, "keeps_draft", 1);
-    return ledger_deed(call, OP_EDIT, body, NULL, LIST_PATH, said);
+    return ledger_deed(call, OP_EDIT, body, nullptr, LIST_PATH, said);
 }
 
 /* ---- the list ---- */
@@ -107,7 +107,7 @@ static void add_attached(const struct builder *builder)
     for (size_t i = 0; i < json_array_size(subjects); i++) {
         const json_t *subject = json_array_get(subjects, i);
         const char *words = json_word(subject, "zh"), *id = json_word(subject, "id");
-        if (json_object_get(subject, "leads_to") == NULL ||
+        if (json_object_get(subject, "leads_to") == nullptr ||
             !str_equal(id, subject_id(call, words))) {
             continue;
         }
@@ -120,11 +120,11 @@ static void add_attached(const struct builder *builder)
                                                .label = tally_spell(words, call->arena),
                                                .line = say(call, MSG_MISSED_WORDS_FINDS, name)});
         ledger_add(call,
-                   (struct outline_part){
-                       .kind = OUTLINE_BUTTON,
-                       .id = LP(call, "detach.%s", id),
-                       .label = say(call, MSG_MISSED_WORDS_DETACH),
-                       .deed = publish(call, subject, NULL, say(call, MSG_MISSED_WORDS_DETACHED))});
+                   (struct outline_part){.kind = OUTLINE_BUTTON,
+                                         .id = LP(call, "detach.%s", id),
+                                         .label = say(call, MSG_MISSED_WORDS_DETACH),
+                                         .deed = publish(call, subject, nullptr,
+                                                         say(call, MSG_MISSED_WORDS_DETACHED))});
     }
 }
 
@@ -140,8 +140,8 @@ static void show_list(const struct builder *builder)
     size_t shown = 0;
     ledger_title(call, say(call, MSG_MISSED_WORDS_TITLE),
                  say(call, MSG_MISSED_WORDS_RULE, MISSED_WORDS_DAYS, MISSED_WORDS_VISITS));
-    if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MISSED_WORDS_OFFLINE), NULL);
+    if (call->keys == nullptr) {
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MISSED_WORDS_OFFLINE), nullptr);
         return;
     }
     for (size_t i = 0; i < builder->tallies_n; i++) {
@@ -157,7 +157,7 @@ static void show_list(const struct builder *builder)
         }
     }
     if (shown == 0) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_MISSED_WORDS_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_MISSED_WORDS_NONE), nullptr);
     }
     add_attached(builder);
 }
@@ -171,12 +171,12 @@ static void add_item(struct ledger_call *call, const char *words, const struct s
                                      call->station, "zh", words, "leads_to", item->id);
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_ROW, .label = name, .line = first_line(call, item->line)});
-    ledger_add(call,
-               (struct outline_part){
-                   .kind = OUTLINE_BUTTON,
-                   .id = LP(call, "to.%s.%s", content_kind_word(item->kind), item->id),
-                   .label = say(call, MSG_MISSED_WORDS_ATTACH),
-                   .deed = publish(call, NULL, subject, say(call, MSG_MISSED_WORDS_SAID, name))});
+    ledger_add(
+        call, (struct outline_part){
+                  .kind = OUTLINE_BUTTON,
+                  .id = LP(call, "to.%s.%s", content_kind_word(item->kind), item->id),
+                  .label = say(call, MSG_MISSED_WORDS_ATTACH),
+                  .deed = publish(call, nullptr, subject, say(call, MSG_MISSED_WORDS_SAID, name))});
 }
 
 static void add_dismissal(struct ledger_call *call, const char *words)
@@ -241,7 +241,7 @@ static bool show(struct ledger_call *call)
     if (!publication_may(call->store, call->member, call->station)) {
         return false;
     }
-    struct content_row *rows = NULL;
+    struct content_row *rows = nullptr;
     size_t rows_n = store_content(call->store, call->station, call->arena, &rows);
     struct builder builder = {.call = call, .copy = copy_of_rows(rows, rows_n)};
     builder.items =
@@ -274,4 +274,4 @@ static void offer(struct ledger_call *call)
     }
 }
 
-const struct ledger missed_words_pages = {LIST_PATH, offer, NULL, show};
+const struct ledger missed_words_pages = {LIST_PATH, offer, nullptr, show};

@@ -17,7 +17,7 @@
 
 /* The page that lists visitors' unanswered searches decrypts at most this many of the newest ones.
  * That takes about a second. */
-enum { OPENED_MAX = 10000 };
+constexpr int OPENED_MAX = 10000;
 
 struct use {
     const char *words, *station;
@@ -46,7 +46,7 @@ static json_t *open_sealed(const struct hub_keys *keys, const json_t *hex)
     size_t len = json_string_length(hex) / 2;
     return len > 0 && len <= sizeof box && hex_decode(json_string_value(hex), box, len)
                ? envelope_open_box(keys, box, len)
-               : NULL;
+               : nullptr;
 }
 
 #define USE_COLUMNS(FIRST, NEXT)                                                                   \
@@ -75,7 +75,7 @@ static void read_uses(const struct ledger_asker *reader, struct arena *arena, st
                           .at = query_int(query, USE_COLUMN_AT),
                           .is_dismissal = query_int(query, USE_COLUMN_IS_DISMISSAL) != 0,
                           .station = arena_strdup(arena, query_text(query, USE_COLUMN_STATION))};
-        json_auto_t *opened = len > 0 ? envelope_open_box(reader->keys, box, len) : NULL;
+        json_auto_t *opened = len > 0 ? envelope_open_box(reader->keys, box, len) : nullptr;
         const json_t *sealed = json_object_get(opened, MISSED_WORDS_SEALED);
         add_use(uses, use, opened, arena);
         for (; use.index < json_array_size(sealed) && opened_n < OPENED_MAX; use.index++) {
@@ -111,17 +111,17 @@ static int by_visits(const void *a, const void *b)
  * the station no longer exists. */
 static bool is_answered(const struct catalogue *catalogue, const char *station, const char *words)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     size_t n = 0;
-    bool is_so = catalogue_find_station(catalogue, station) == NULL;
+    bool is_so = catalogue_find_station(catalogue, station) == nullptr;
     const struct subject *subjects = subjects_read(catalogue, station, &arena, &n);
     for (size_t i = 0; i < n && !is_so; i++) {
         is_so = subjects[i].leads_to[0] != '\0' && str_equal(subjects[i].words.zh, words);
     }
     const struct page **errands = errands_list(catalogue, station, &arena, &n);
     for (size_t i = 0; i < n && !is_so; i++) {
-        is_so = strstr(text_in(errands[i]->name, LANG_ZH), words) != NULL ||
-                strstr(text_in(errands[i]->found_by, LANG_ZH), words) != NULL;
+        is_so = strstr(text_in(errands[i]->name, LANG_ZH), words) != nullptr ||
+                strstr(text_in(errands[i]->found_by, LANG_ZH), words) != nullptr;
     }
     return is_so;
 }
@@ -139,13 +139,13 @@ static const char *find_lacking(const struct catalogue *catalogue, const struct 
             return uses[i].station;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 struct tally *tally_count(const struct ledger_asker *reader, struct arena *arena, size_t *n)
 {
-    SCOPED_BUF read = {0};
-    if (reader->keys != NULL) {
+    SCOPED_BUF read = {};
+    if (reader->keys != nullptr) {
         read_uses(reader, arena, &read);
     }
     struct use *uses = (void *)read.data;
@@ -168,7 +168,7 @@ struct tally *tally_count(const struct ledger_asker *reader, struct arena *arena
             tally.station =
                 find_lacking(store_catalogue(reader->store), first, (size_t)tally.visits);
         }
-        if (tally.station != NULL) {
+        if (tally.station != nullptr) {
             tally.id = first->index == 0
                            ? arena_printf(arena, "%" PRId64, first->op)
                            : arena_printf(arena, "%" PRId64 "-%zu", first->op, first->index);
@@ -182,7 +182,7 @@ struct tally *tally_count(const struct ledger_asker *reader, struct arena *arena
 const char *tally_spell(const char *words, struct arena *arena)
 {
     char *text = arena_strdup(arena, words);
-    for (char *at = text; (at = strchr(at, '-')) != NULL;) {
+    for (char *at = text; (at = strchr(at, '-')) != nullptr;) {
         *at = ' ';
     }
     return text;

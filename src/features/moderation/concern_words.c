@@ -21,7 +21,7 @@
 #include "features/wall/content.h"
 #include "lib/db/columns.h"
 
-enum { WORDS_SIZE = 4 * CONCERN_WORDS_MAX + 1, NAME_LEAST = 2 /* characters */ };
+constexpr int WORDS_SIZE = 4 * CONCERN_WORDS_MAX + 1, NAME_LEAST = 2 /* characters */;
 
 #define CONCERNS " FROM concern c JOIN request r ON r.op = c.op"
 #define TAKES_WORDS                                                                                \
@@ -61,7 +61,7 @@ bool concern_words_may_write(struct store *store, const struct member *member, c
 static const char *find_telling_word(const struct catalogue *catalogue, const char *station,
                                      const char *words)
 {
-    const char *word = NULL;
+    const char *word = nullptr;
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_WALL); i++) {
         const struct wall *wall = &catalogue_walls(catalogue)[i];
         if (str_equal(wall->station, station) &&
@@ -69,7 +69,7 @@ static const char *find_telling_word(const struct catalogue *catalogue, const ch
             return word;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- the op ---- */
@@ -94,7 +94,7 @@ static enum reason find_objection(struct application *a)
     if (!find_closed(a->store, a->body.ticket, &concern)) {
         return REASON_NOT_ALLOWED_NOW;
     }
-    return find_telling_word(store_catalogue_locked(a->store), concern.station, words) != NULL
+    return find_telling_word(store_catalogue_locked(a->store), concern.station, words) != nullptr
                ? REASON_POSTING_TELLS
                : REASON_NONE;
 }
@@ -160,7 +160,7 @@ static void add_concerns(struct ledger_call *call, const struct request_kind *ki
         if (query_int(query, CONCERN_COLUMN_TAKES_WORDS) == 0) {
             continue;
         }
-        json_t *filing = json_loads(query_text(query, CONCERN_COLUMN_FILING), 0, NULL);
+        json_t *filing = json_loads(query_text(query, CONCERN_COLUMN_FILING), 0, nullptr);
         struct text what =
             filed_option_name(filing, topic, query_text(query, CONCERN_COLUMN_WHAT), call->arena);
         json_decref(filing);
@@ -176,8 +176,8 @@ static void add_concerns(struct ledger_call *call, const struct request_kind *ki
                                    show_number(call, query_text(query, CONCERN_COLUMN_TICKET))),
                        .line = is_written ? arena_strdup(call->arena,
                                                          query_text(query, CONCERN_COLUMN_WORDS))
-                                          : NULL,
-                       .tag = is_written ? NULL : say(call, MSG_CONCERN_WORDS_MISSING),
+                                          : nullptr,
+                       .tag = is_written ? nullptr : say(call, MSG_CONCERN_WORDS_MISSING),
                        .tone = OUTLINE_CAUTION,
                        .go = LP(call, "concerns/%s", query_text(query, CONCERN_COLUMN_TICKET))});
     }
@@ -192,7 +192,7 @@ static void show_list(struct ledger_call *call)
         }
     }
     if (call->page.outline.n == 0) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_CONCERN_WORDS_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CONCERN_WORDS_NONE), nullptr);
     }
 }
 
@@ -202,11 +202,11 @@ static const char *find_name(struct ledger_call *call, int64_t op, const char *w
     struct right_matter matter;
     if (!member_matter(call->store, call->member, call->args[0], &matter) ||
         !member_may(call->member->role, RIGHT_OPEN_REQUEST, &matter)) {
-        return NULL;
+        return nullptr;
     }
     json_auto_t *personal = ledger_open(call, op);
     const char *name = arena_strdup(call->arena, row_text(personal, "name"));
-    return utf8_count(name) >= NAME_LEAST && strstr(words, name) != NULL ? name : NULL;
+    return utf8_count(name) >= NAME_LEAST && strstr(words, name) != nullptr ? name : nullptr;
 }
 
 /* Why the words cannot be published, or NULL. */
@@ -216,8 +216,8 @@ static const char *explain_leak(struct ledger_call *call, int64_t op, const char
         return say(call, MSG_PUBLIC_WORDS_HAS_PHONE);
     }
     const char *word = find_telling_word(call->catalogue, call->station, words);
-    word = word != NULL ? word : find_name(call, op, words);
-    return word != NULL ? say(call, MSG_PUBLIC_WORDS_TELLS, word) : NULL;
+    word = word != nullptr ? word : find_name(call, op, words);
+    return word != nullptr ? say(call, MSG_PUBLIC_WORDS_TELLS, word) : nullptr;
 }
 
 static bool show_last_look(struct ledger_call *call, const struct closed_concern *concern)
@@ -227,10 +227,10 @@ static bool show_last_look(struct ledger_call *call, const struct closed_concern
         return false;
     }
     const char *leak = explain_leak(call, concern->op, words);
-    ledger_title(call, say(call, MSG_CONCERN_WORDS_ASK), NULL);
+    ledger_title(call, say(call, MSG_CONCERN_WORDS_ASK), nullptr);
     ledger_fact(call, say(call, MSG_RIGHTS_TICKET), show_number(call, call->args[0]));
     ledger_fact(call, say(call, MSG_WALL_DESK_READS), words);
-    if (leak != NULL) {
+    if (leak != nullptr) {
         ledger_add(
             call, (struct outline_part){.tone = OUTLINE_WRONG, .label = leak, .is_personal = true});
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
@@ -241,13 +241,13 @@ static bool show_last_look(struct ledger_call *call, const struct closed_concern
         return true;
     }
     json_t *body = json_pack("{ss ss}", "ticket", call->args[0], "zh", words);
-    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CONCERN_WORDS_HINT), NULL);
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CONCERN_WORDS_HINT), nullptr);
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_MAIN,
                          .id = "concern.publish",
                          .icon = "check",
                          .label = say(call, MSG_CONCERN_WORDS_PUBLISH),
-                         .deed = ledger_deed(call, OP_CONCERN_WORDS, body, NULL, "concerns",
+                         .deed = ledger_deed(call, OP_CONCERN_WORDS, body, nullptr, "concerns",
                                              say(call, MSG_CONCERN_WORDS_PUBLISHED))});
     return true;
 }
@@ -296,7 +296,7 @@ static void offer(struct ledger_call *call)
     }
 }
 
-static const struct ledger ledger = {"concerns", offer, NULL, show};
+static const struct ledger ledger = {"concerns", offer, nullptr, show};
 static const struct op_row ops[] = {{OP_CONCERN_WORDS, BY_STAFF, "by ticket zh", decide, apply},
                                     {0}};
 const struct mechanism mechanism_concern_words = {

@@ -11,8 +11,6 @@
 #ifndef FEATURES_MODERATION_CONCERN_WORDS_H
 #define FEATURES_MODERATION_CONCERN_WORDS_H
 
-#include <stdbool.h>
-
 struct member;
 struct store;
 

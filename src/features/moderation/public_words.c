@@ -25,7 +25,7 @@ static bool is_on_wall(struct store *store, const char *id, const char *words, s
 
 static instant find_end(struct store *store, int64_t op, instant written_at)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const char *words = typed_public_read(store, op, WORDS, &arena);
     struct query *row =
         db_query(store->db,
@@ -34,7 +34,7 @@ static instant find_end(struct store *store, int64_t op, instant written_at)
                  " o.code FROM op o LEFT JOIN request r ON r.ticket = o.body ->> 'ticket'"
                  " LEFT JOIN concern c ON c.op = r.op WHERE o.n = ?1",
                  "i", op);
-    bool is_needed = query_next(row) && words != NULL &&
+    bool is_needed = query_next(row) && words != nullptr &&
                      (str_equal(query_text(row, 2), verdict_code_word(VERDICT_PARKED)) ||
                       str_equal(query_text(row, 1), words) ||
                       is_on_wall(store, query_text(row, 0), words, &arena));
@@ -53,9 +53,8 @@ static int64_t find_own_row(struct application *a)
 /* When the text of a step of a public wall posting is erased, erases its copies in ticket histories
  * too. The posting's last step completes the linked requests, and copies its text into events at
  * the next history position, `turn + 1` (features/wall/course.c). */
-static void forget_completions(struct store *store, int64_t op, const json_t *body)
+static void forget_completions(struct store *store, int64_t op, [[maybe_unused]] const json_t *body)
 {
-    (void)body;
     int64_t turn = db_int(store->db, 0, "SELECT turn + 1 FROM op WHERE n = ?1", "i", op);
     struct query *query = db_query(
         store->db,

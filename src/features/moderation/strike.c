@@ -21,7 +21,7 @@
 static bool has_right(struct application *a)
 {
     struct member member;
-    return a->context->member == NULL ||
+    return a->context->member == nullptr ||
            (right_signer(a, &member) &&
             member_may(member.role, RIGHT_ADMINISTER,
                        &(struct right_matter){
@@ -37,7 +37,7 @@ static enum reason find_objection(struct application *a)
     if (what < 0) {
         return REASON_BAD_BODY;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct strike_target target;
     bool is_there =
         !is_hub(a->store) ||
@@ -53,9 +53,9 @@ static void decide(struct application *a)
 
 /* ---- effects ---- */
 
-static void strike_concern(struct application *a, const char *ticket, const char *part)
+static void strike_concern(struct application *a, const char *ticket,
+                           [[maybe_unused]] const char *part)
 {
-    (void)part;
     concern_set_words(
         a->store, db_int(a->store->db, 0, "SELECT op FROM request WHERE ticket = ?1", "s", ticket),
         "");
@@ -77,10 +77,10 @@ static void strike_copies(struct store *store, const char *ticket, const char *w
 
 static void strike_posting(struct application *a, const char *id, const char *part)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct posting posting;
     if (posting_find(a->store, id, &arena, &posting)) {
-        struct text *words = NULL;
+        struct text *words = nullptr;
         if (str_equal(part, STRIKE_WHOLE)) {
             words = &posting.words;
         } else if (str_equal(part, "fund")) {
@@ -91,7 +91,7 @@ static void strike_posting(struct application *a, const char *id, const char *pa
                 words = &posting.steps[i].words;
             }
         }
-        if (words != NULL) {
+        if (words != nullptr) {
             strike_copies(a->store, posting.source, words->zh);
             strike_copies(a->store, posting.claim, words->zh);
             *words = words == &posting.words ? (struct text){phrase_get(LANG_ZH, MSG_STRIKE_STRUCK),
@@ -115,16 +115,16 @@ static void strike_offer(struct application *a, const char *id, const char *part
     feed_mark(a->store, "offer", id);
 }
 
-static void strike_recap(struct application *a, const char *event, const char *part)
+static void strike_recap(struct application *a, const char *event,
+                         [[maybe_unused]] const char *part)
 {
-    (void)part;
     db_run(a->store->db, "UPDATE recap SET words = '' WHERE event = ?1", "s", event);
     feed_mark(a->store, "recap", event);
 }
 
-static void strike_session(struct application *a, const char *session, const char *part)
+static void strike_session(struct application *a, const char *session,
+                           [[maybe_unused]] const char *part)
 {
-    (void)part;
     session_off_strike_reason(a->store, session);
 }
 

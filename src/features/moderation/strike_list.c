@@ -127,8 +127,8 @@ static void list_sessions(struct search *search)
     while (query_next(query)) {
         const struct series *series = session_id_parse(query_text(query, 0), &ref)
                                           ? catalogue_find_bookable(catalogue, ref.bookable)
-                                          : NULL;
-        if (series != NULL && catalogue_is_for(series->station, search->station)) {
+                                          : nullptr;
+        if (series != nullptr && catalogue_is_for(series->station, search->station)) {
             add(search, (struct strike_target){query_text(query, 0), STRIKE_WHOLE,
                                                query_text(query, 1), .at = query_int(query, 2)});
         }
@@ -175,7 +175,7 @@ static const struct {
     [STRIKE_OFFER] = {"offer", list_offers, LATEST("checked_at", OFFERS)},
     [STRIKE_RECAP] = {"recap", list_recaps, LATEST("day", RECAPS)},
     [STRIKE_SESSION] = {"session", list_sessions, LATEST("ends_at", SESSIONS)},
-    [STRIKE_STEP] = {"step", list_steps, NULL},
+    [STRIKE_STEP] = {"step", list_steps, nullptr},
 };
 
 const char *strike_what_word(enum strike_what what)
@@ -235,7 +235,7 @@ day_number strike_find_earlier(struct store *store, enum strike_what what, const
 bool strike_find(struct store *store, enum strike_what what, const char *station, const char *ref,
                  const char *part, struct arena *arena, struct strike_target *out)
 {
-    struct strike_target *all = NULL;
+    struct strike_target *all = nullptr;
     size_t n = strike_list(store, what, station, ref, arena, &all);
     for (size_t i = 0; i < n; i++) {
         if (str_equal(all[i].ref, ref) && str_equal(all[i].part, part)) {

@@ -16,7 +16,7 @@
 #include "features/requests/photos.h"
 
 enum { ARG_WHAT, ARG_REF, ARG_PART };
-enum { YEAR_MIN = 1970, YEAR_MAX = 9999 };
+constexpr int YEAR_MIN = 1970, YEAR_MAX = 9999;
 
 /* ---- describing ---- */
 
@@ -37,9 +37,9 @@ static const char *read_words(struct ledger_call *call, int64_t op, int kind)
     char name[TYPED_STORED_SIZE];
     const char *words = "";
     const struct typed_row *row = typed_find_row(call->store, kind);
-    const char *members = row != NULL ? row->members : "";
+    const char *members = row != nullptr ? row->members : "";
     const struct hub_keys common = personal_make_common_keys();
-    const struct hub_keys *keys = row != NULL && row->is_public ? &common : call->keys;
+    const struct hub_keys *keys = row != nullptr && row->is_public ? &common : call->keys;
     while (typed_next_member(&members, name)) {
         words = join(
             call, words,
@@ -56,14 +56,14 @@ static const char *read_words(struct ledger_call *call, int64_t op, int kind)
 /* A photo has the number that it has on the request's page. */
 static const char *name_photo(struct ledger_call *call, const struct strike_target *target)
 {
-    struct request_photo *photos = NULL;
+    struct request_photo *photos = nullptr;
     size_t n = request_photos_list(call->store, target->ref, call->arena, &photos);
     for (size_t i = 0; i < n; i++) {
         if (photos[i].op == target->op) {
             return say(call, MSG_PHOTOS_NUMBER, (int64_t)i + 1);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void describe_step(struct ledger_call *call, const struct strike_target *target,
@@ -84,14 +84,14 @@ static void describe_step(struct ledger_call *call, const struct strike_target *
         join(call, who, text_moment(call->arena, call->lang, target->at, call->now));
     const char *photo = name_photo(call, target);
     const char *words = "";
-    if (photo != NULL) {
+    if (photo != nullptr) {
         words = photo;
     } else if (!is_confidential(call, target->ref)) {
         words = read_words(call, target->op, kind);
     }
-    row->icon = photo != NULL ? "camera" : "talk";
+    row->icon = photo != nullptr ? "camera" : "talk";
     row->label = words[0] != '\0' ? words : about;
-    row->line = words[0] != '\0' ? about : NULL;
+    row->line = words[0] != '\0' ? about : nullptr;
 }
 
 static struct outline_part describe(struct ledger_call *call, const struct strike_target *target)
@@ -135,7 +135,7 @@ static void add_targets(struct ledger_call *call, enum strike_what what,
     }
     if (n == 0) {
         ledger_note(call, OUTLINE_INFO,
-                    say(call, what == STRIKE_STEP ? MSG_STRIKE_NOTHING : MSG_STRIKE_NONE), NULL);
+                    say(call, what == STRIKE_STEP ? MSG_STRIKE_NOTHING : MSG_STRIKE_NONE), nullptr);
     }
 }
 
@@ -147,7 +147,7 @@ static void add_year(struct ledger_call *call, enum strike_what what)
     day_number from = day_of_date((struct date){year, 1, 1});
     day_number until = day_of_date((struct date){is_old ? year + 1 : YEAR_MAX, 1, 1});
     day_number earlier = strike_find_earlier(call->store, what, call->station, from);
-    struct strike_target *all = NULL;
+    struct strike_target *all = nullptr;
     size_t n =
         strike_list_between(call->store, what, call->station, from, until, call->arena, &all);
     add_targets(call, what, all, n);
@@ -181,8 +181,8 @@ static void show_steps(struct ledger_call *call)
     const char *ticket = call->args[ARG_REF];
     call->page.up = LP(call, LEDGER_TO_MATTER "%s", ticket);
     ledger_title(call, say(call, MSG_STRIKE_WHICH),
-                 is_confidential(call, ticket) ? say(call, MSG_STRIKE_CONFIDENTIAL) : NULL);
-    struct strike_target *all = NULL;
+                 is_confidential(call, ticket) ? say(call, MSG_STRIKE_CONFIDENTIAL) : nullptr);
+    struct strike_target *all = nullptr;
     size_t n = strike_list(call->store, STRIKE_STEP, call->station, ticket, call->arena, &all);
     add_targets(call, STRIKE_STEP, all, n);
 }
@@ -197,16 +197,16 @@ static bool ask_once_more(struct ledger_call *call, enum strike_what what)
     json_t *body = json_pack("{ss ss ss ss}", "station", call->station, "what",
                              strike_what_word(what), "ref", target.ref, "part", target.part);
     call->page.up = list_path(call, what, day_of_instant(target.at));
-    ledger_title(call, say(call, MSG_STRIKE_TITLE), NULL);
+    ledger_title(call, say(call, MSG_STRIKE_TITLE), nullptr);
     ledger_add(call, describe(call, &target));
     ledger_note(call, OUTLINE_CAUTION, say(call, MSG_STRIKE_SURE), say(call, MSG_STRIKE_SURE_LINE));
-    ledger_add(call,
-               (struct outline_part){.kind = OUTLINE_MAIN,
-                                     .id = "text.strike",
-                                     .icon = "trash",
-                                     .label = say(call, MSG_STRIKE_DO),
-                                     .deed = ledger_deed(call, OP_STRIKE, body, NULL, call->page.up,
-                                                         say(call, MSG_STRIKE_DONE))});
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                           .id = "text.strike",
+                                           .icon = "trash",
+                                           .label = say(call, MSG_STRIKE_DO),
+                                           .deed = ledger_deed(call, OP_STRIKE, body, nullptr,
+                                                               call->page.up,
+                                                               say(call, MSG_STRIKE_DONE))});
     return true;
 }
 
@@ -258,4 +258,4 @@ static void offer(struct ledger_call *call)
     }
 }
 
-const struct ledger strike_ledger = {"strike", offer, NULL, show};
+const struct ledger strike_ledger = {"strike", offer, nullptr, show};

@@ -22,12 +22,13 @@
 
 /* If a kiosk's operation reaches the hub more than this many seconds after it was made, the visitor
  * is assumed to have left without seeing the hub's answer. */
-enum { AT_ONCE_S = 5 };
+constexpr int AT_ONCE_S = 5;
 
 static bool is_late(const struct application *a)
 {
     return a->context->arrived_at - a->judged_at > AT_ONCE_S ||
-           (a->kind == OP_BOOK && a->context->recorded != NULL && !str_equal(a->body.pool, "hub"));
+           (a->kind == OP_BOOK && a->context->recorded != nullptr &&
+            !str_equal(a->body.pool, "hub"));
 }
 
 /* ---- keeping the stored facts of each ticket (state, times, location) up to date ---- */
@@ -89,7 +90,7 @@ static bool has_just_rebooked(struct application *a, const char *ticket)
  * wall posting closes the linked requests there (features/wall/course.c). */
 static void follow_events(struct application *a)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct query *row = db_query(a->store->db,
                                  "SELECT e.ticket, t.kind FROM ticket_event e CROSS JOIN ticket t"
                                  " ON t.number = e.ticket WHERE e.turn BETWEEN ?1 AND ?2"
@@ -120,7 +121,7 @@ static void begin_booking(struct application *a)
     change_amend_as_read(a, &read);
     if (is_late(a)) {
         const struct verdict *given = a->context->recorded;
-        bool is_final = given != NULL && given->code != VERDICT_PROVISIONAL;
+        bool is_final = given != nullptr && given->code != VERDICT_PROVISIONAL;
         if (!is_final) {
             read.state = TERMS_NOTED;
         }
@@ -193,7 +194,7 @@ static void note_rest_of_call(struct application *a)
 {
     const char *station = row_text(a->body.json, "to");
     struct member member;
-    SCOPED_FREE struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = nullptr;
     if (station[0] == '\0') {
         return;
     }
@@ -232,7 +233,7 @@ static void note_telling(struct application *a)
 static void pass_own_calls(struct application *a)
 {
     struct member to;
-    SCOPED_FREE struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = nullptr;
     if (!member_find(a->store, a->body.to, &to)) {
         return;
     }
@@ -257,7 +258,7 @@ static unsigned find_terms_shown(const struct application *a)
     /* Only a visit that a staff member entered was agreed with the resident. The resident does not
      * know of one that another system or an outside contractor entered. */
     case OP_AGREE:
-        return a->context->member != NULL ? TERM_VISIT | TERM_PASSWORD | TERM_DUE : 0;
+        return a->context->member != nullptr ? TERM_VISIT | TERM_PASSWORD | TERM_DUE : 0;
     case OP_FOLLOW_UP:
         return str_equal(a->body.note, "reached") ? TERM_DUE : 0;
     case OP_CONFIRM:
@@ -333,7 +334,7 @@ void showings_catch_up(struct store *store, const struct hub_keys *keys)
         " AND t.kind = 'request' AND e.contact IS NULL AND e.box IS NOT NULL",
         "i", since);
     while (query_next(row)) {
-        json_auto_t *person = envelope_open(store, keys, query_int(row, 1), NULL);
+        json_auto_t *person = envelope_open(store, keys, query_int(row, 1), nullptr);
         db_run(store->db, "UPDATE holder_terms SET is_relayed = ?2 WHERE ticket = ?1", "si",
                query_text(row, 0), (int64_t)str_equal(row_text(person, "notify"), "neighbour"));
     }

@@ -73,7 +73,7 @@ bool truth_read_booking(struct store *store, const char *ticket, struct ticket_t
          * slots later. Passing no catalogue makes own_time_find ignore those slots. */
         bool has_come = status == BOOKING_STATUS_CHECKED_IN && terms->comes_at != 0;
         terms->comes_at =
-            own_time_find(has_come ? NULL : store_catalogue_locked(store), booked).comes_at;
+            own_time_find(has_come ? nullptr : store_catalogue_locked(store), booked).comes_at;
         terms->has_turns = booked.turn_at != 0 || terms->comes_at == 0;
     }
     terms->off = is_off ? TERMS_OFF : TERMS_ON;
@@ -98,10 +98,10 @@ static enum terms_state find_request_state(const struct request_status *status)
 bool truth_read_request(struct store *store, const char *ticket, struct ticket_terms *terms,
                         unsigned *quiet)
 {
-    struct arena arena = {0};
-    struct buf json = {0};
+    struct arena arena = {};
+    struct buf json = {};
     struct ticket_view view;
-    bool is_there = query_ticket_json(store, ticket, &json, NULL) &&
+    bool is_there = query_ticket_json(store, ticket, &json, nullptr) &&
                     ticket_view_parse(json.data, &arena, &view) == OK && view.is_request;
     struct request_limit limit = {.began_at = 0};
     for (size_t i = 0; is_there && i < view.events_len; i++) {

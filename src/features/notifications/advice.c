@@ -100,9 +100,10 @@ struct advice advice_for_queries(enum lang lang, enum messaging_kind kind, enum 
                                  struct arena *arena)
 {
     const char *right = messaging_query_right(kind, way);
-    return (struct advice){text_get(lang, way == MESSAGING_CALL ? MSG_CALL_TOLD_CANNOT_ASK_CALLS
-                                                                : MSG_CALL_TOLD_CANNOT_ASK_TEXTS),
-                           text_fmt(arena, lang, MSG_CALL_TOLD_GRANT, right != NULL ? right : "")};
+    return (struct advice){
+        text_get(lang, way == MESSAGING_CALL ? MSG_CALL_TOLD_CANNOT_ASK_CALLS
+                                             : MSG_CALL_TOLD_CANNOT_ASK_TEXTS),
+        text_fmt(arena, lang, MSG_CALL_TOLD_GRANT, right != nullptr ? right : "")};
 }
 
 bool advice_is_unconfirmed(const struct notification_entry *entry)
@@ -123,5 +124,6 @@ const char *advice_say_outcome(enum lang lang, const struct notification_entry *
     if (str_equal(entry->code, NOTIFICATION_DELIVERED)) {
         return text_get(lang, MSG_CALL_TOLD_DELIVERED);
     }
-    return notification_code_is_missed(entry->code) ? advice_for(lang, entry->code).problem : NULL;
+    return notification_code_is_missed(entry->code) ? advice_for(lang, entry->code).problem
+                                                    : nullptr;
 }

@@ -10,7 +10,7 @@
 #include "features/notifications/sealed.h"
 #include "lib/db/columns.h"
 
-enum { ACCOUNT_FIELDS = 10, TEMPLATE_ID_MAX = 63 };
+constexpr int ACCOUNT_FIELDS = 10, TEMPLATE_ID_MAX = 63;
 
 static const char *const account_fields[ACCOUNT_FIELDS] = {
     "url",    "call_url",     "secret", "key_id",  "sign_name",
@@ -147,7 +147,7 @@ size_t channel_list(struct store *store, const char *station, struct arena *aren
     struct query *query = db_query(
         store->db,
         SELECT_CHANNELS " WHERE ?2 = 1 OR (c.station IN('', ?1) AND c.party = '') ORDER BY c.id",
-        "si", station != NULL ? station : "", (int64_t)(station == NULL));
+        "si", station != nullptr ? station : "", (int64_t)(station == nullptr));
     while (n < room && query_next(query)) {
         n += read_channel(query, &(*out)[n]) ? 1 : 0;
     }
@@ -162,7 +162,7 @@ const char *channel_template_id(struct store *store, const char *channel, enum m
                                    "SELECT template_id FROM channel_template"
                                    " WHERE channel = ?1 AND way = ?2 AND name = ?3",
                                    "sss", channel, notification_way_name(way), name);
-    const char *id = query_next(query) ? arena_strdup(arena, query_text(query, 0)) : NULL;
+    const char *id = query_next(query) ? arena_strdup(arena, query_text(query, 0)) : nullptr;
     query_end(query);
     return id;
 }
@@ -201,7 +201,7 @@ const char *channel_open(struct store *store, const struct hub_keys *keys,
          (out->call_url[0] != '\0' && !is_official(out->kind, out->call_url)))) {
         return "not_official";
     }
-    return NULL;
+    return nullptr;
 }
 
 static json_t *make_account(const struct messaging_account *account)
@@ -212,7 +212,7 @@ static json_t *make_account(const struct messaging_account *account)
         account->keyword,   account->caller};
     json_t *object = json_object();
     for (size_t i = 0; i < ACCOUNT_FIELDS; i++) {
-        if (values[i] != NULL && values[i][0] != '\0') {
+        if (values[i] != nullptr && values[i][0] != '\0') {
             json_object_set_new(object, account_fields[i], json_string(values[i]));
         }
     }
@@ -232,7 +232,7 @@ static json_t *make_body(const struct channel_setup *setup)
     if (setup->daily_cap != 0) {
         json_object_set_new(body, "cap", json_integer(setup->daily_cap));
     }
-    if (setup->limits != NULL) {
+    if (setup->limits != nullptr) {
         json_object_set_new(body, "limits", json_string(setup->limits));
     }
     return body;
@@ -242,8 +242,9 @@ enum status channel_add(struct store *store, const struct channel_setup *setup, 
 {
     json_t *body = make_body(setup);
     json_object_set_new(body, "service", json_string(messaging_kind_name(setup->account.kind)));
-    json_object_set_new(body, "station", json_string(setup->station != NULL ? setup->station : ""));
-    if (setup->party != NULL) {
+    json_object_set_new(body, "station",
+                        json_string(setup->station != nullptr ? setup->station : ""));
+    if (setup->party != nullptr) {
         json_object_set_new(body, "party", json_string(setup->party));
     }
     return sealed_submit(store, OP_CHANNEL_ADD, body, make_account(&setup->account), out);
@@ -252,10 +253,10 @@ enum status channel_add(struct store *store, const struct channel_setup *setup, 
 enum status channel_set_templates(struct store *store, const struct channel_setup *setup,
                                   struct verdict *out)
 {
-    return sealed_submit(store, OP_CHANNEL_TEMPLATES, make_body(setup), NULL, out);
+    return sealed_submit(store, OP_CHANNEL_TEMPLATES, make_body(setup), nullptr, out);
 }
 
 enum status channel_remove(struct store *store, const char *id, struct verdict *out)
 {
-    return sealed_submit(store, OP_CHANNEL_REMOVE, json_pack("{ss}", "channel", id), NULL, out);
+    return sealed_submit(store, OP_CHANNEL_REMOVE, json_pack("{ss}", "channel", id), nullptr, out);
 }

@@ -14,7 +14,6 @@
 #ifndef FEATURES_NOTIFICATIONS_CHANNEL_H
 #define FEATURES_NOTIFICATIONS_CHANNEL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/crypto/keys.h"

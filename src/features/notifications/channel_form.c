@@ -11,8 +11,8 @@
 #include "features/matching/content.h"
 #include "features/notifications/pages.h"
 
-enum { FIELDS_MAX = 5 };
-enum { SECRET = 1, OPTIONAL = 2 };
+constexpr int FIELDS_MAX = 5;
+constexpr int SECRET = 1, OPTIONAL = 2;
 
 /* The names are those of the envelope's fields. */
 static const struct form_field {
@@ -70,7 +70,7 @@ static const struct ledger_deed *make_deed(const struct form *form, const char *
 {
     struct ledger_call *call = form->call;
     json_t *account = json_object();
-    for (size_t i = 0; form->fields[i].name != NULL; i++) {
+    for (size_t i = 0; form->fields[i].name != nullptr; i++) {
         json_object_set_new(account, form->fields[i].name, json_string(form->values[i]));
     }
     json_t *body = json_pack("{ss ss ss}", "channel", form->channel.id, "station", station,
@@ -88,13 +88,13 @@ static void show_form(struct form *form)
     struct ledger_call *call = form->call;
     call->page.up =
         form->is_new ? MESSAGES_CHANNELS : LP(call, MESSAGES_CHANNELS "/%s", form->channel.id);
-    ledger_title(call, message_pages_kind(call, form->channel.kind), NULL);
+    ledger_title(call, message_pages_kind(call, form->channel.kind), nullptr);
     if (form->channel.party[0] != '\0') {
         ledger_note(call, OUTLINE_INFO,
                     say(call, MSG_PARTY_ONLY_FOR, message_pages_party(call, form->channel.party)),
                     say(call, MSG_PARTY_ROBOTS_LINE));
     }
-    for (size_t i = 0; form->fields[i].name != NULL; i++) {
+    for (size_t i = 0; form->fields[i].name != nullptr; i++) {
         form->values[i] = add_field(form, &form->fields[i]);
     }
     ledger_submit(call, "channel.save", say(call, MSG_FIELDS_SAVE),
@@ -114,12 +114,12 @@ static bool begin_new(struct ledger_call *call, struct channel *out)
     const char *rest = call->args[1], *kind = id_set_next(call->arena, &rest);
     const char *party = id_set_next(call->arena, &rest);
     const struct partner *partner =
-        party != NULL ? catalogue_find_partner(call->catalogue, party) : NULL;
-    if (kind == NULL || !messaging_kind_find(kind, &out->kind)) {
+        party != nullptr ? catalogue_find_partner(call->catalogue, party) : nullptr;
+    if (kind == nullptr || !messaging_kind_find(kind, &out->kind)) {
         return false;
     }
-    if (party != NULL &&
-        (partner == NULL || !str_equal(partner->station, call->station) ||
+    if (party != nullptr &&
+        (partner == nullptr || !str_equal(partner->station, call->station) ||
          !messaging_kind_is_robot(out->kind) || !str_copy(out->party, sizeof out->party, party))) {
         return false;
     }

@@ -21,22 +21,22 @@ static const char *channel_of(const struct application *a)
 static bool may_manage(struct application *a, const char *station)
 {
     struct member signer;
-    return a->context->member == NULL ||
+    return a->context->member == nullptr ||
            (right_signer(a, &signer) && channel_may_manage(&signer, station));
 }
 
 static bool are_templates_valid(const json_t *body, enum messaging_way way)
 {
     json_t *templates = json_object_get(body, notification_way_name(way));
-    for (void *at = json_object_iter(templates); at != NULL;
+    for (void *at = json_object_iter(templates); at != nullptr;
          at = json_object_iter_next(templates, at)) {
         const char *id = json_string_value(json_object_iter_value(at));
-        if (id == NULL || !channel_template_id_is_valid(id) ||
+        if (id == nullptr || !channel_template_id_is_valid(id) ||
             !channel_template_id_is_valid(json_object_iter_key(at))) {
             return false;
         }
     }
-    return templates == NULL || json_is_object(templates);
+    return templates == nullptr || json_is_object(templates);
 }
 
 static bool are_settings_valid(const json_t *body)
@@ -53,7 +53,7 @@ static bool is_party_valid(struct application *a, enum messaging_kind kind,
                            const struct channel *old)
 {
     const char *party = row_text(a->body.json, "party");
-    if (old != NULL && old->party[0] != '\0') {
+    if (old != nullptr && old->party[0] != '\0') {
         return messaging_kind_is_robot(kind) && str_equal(old->station, a->body.station) &&
                (party[0] == '\0' || str_equal(party, old->party));
     }
@@ -61,7 +61,7 @@ static bool is_party_valid(struct application *a, enum messaging_kind kind,
         return true;
     }
     const struct partner *partner = catalogue_find_partner(store_catalogue_locked(a->store), party);
-    return old == NULL && messaging_kind_is_robot(kind) && partner != NULL &&
+    return old == nullptr && messaging_kind_is_robot(kind) && partner != nullptr &&
            str_equal(partner->station, a->body.station);
 }
 
@@ -73,10 +73,10 @@ static void add_judge(struct application *a)
                     messaging_kind_find(row_text(a->body.json, "service"), &kind) &&
                     are_settings_valid(a->body.json);
     bool replaces = channel_find(a->store, channel_of(a), &old);
-    is_valid = is_valid && is_party_valid(a, kind, replaces ? &old : NULL);
+    is_valid = is_valid && is_party_valid(a, kind, replaces ? &old : nullptr);
     /* A webhook has no host of its own, so only the operator adds one. */
     bool has_right = may_manage(a, a->body.station) && (!replaces || may_manage(a, old.station)) &&
-                     (!is_valid || kind != MESSAGING_WEBHOOK || a->context->member == NULL);
+                     (!is_valid || kind != MESSAGING_WEBHOOK || a->context->member == nullptr);
     if (!has_right) {
         verdict_set_by_hub(a, REASON_NO_RIGHT);
         return;
@@ -121,7 +121,7 @@ static void write_templates(struct application *a, enum messaging_way way)
 {
     const char *way_name = notification_way_name(way);
     json_t *templates = json_object_get(a->body.json, way_name);
-    for (void *at = json_object_iter(templates); at != NULL;
+    for (void *at = json_object_iter(templates); at != nullptr;
          at = json_object_iter_next(templates, at)) {
         const char *name = json_object_iter_key(at), *id = row_text(templates, name);
         db_run(a->store->db,
@@ -191,9 +191,8 @@ static void add_effect(struct application *a)
 }
 
 /* The message is queued in `heard`, so that a rebuild does not repeat it. */
-static void test_effect(struct application *a)
+static void test_effect([[maybe_unused]] struct application *a)
 {
-    (void)a;
 }
 
 /* ---- what follows in the outbox ---- */

@@ -10,7 +10,7 @@
 #include "features/notifications/trial.h"
 #include "features/notifications/webhook.h"
 
-enum { TESTS_SHOWN = 3, TEMPLATE_ID_MOST = 63, CAP_DIGITS = 6 };
+constexpr int TESTS_SHOWN = 3, TEMPLATE_ID_MOST = 63, CAP_DIGITS = 6;
 
 static const char *path_of(struct ledger_call *call, const struct channel *channel,
                            const char *rest)
@@ -48,7 +48,7 @@ static enum msg find_state(struct ledger_call *call, const struct channel *chann
         return MSG_CHANNEL_UNTRIED;
     }
     return channel->calls.sent_at == 0 &&
-                   trial_template(call->store, channel->id, MESSAGING_CALL) != NULL
+                   trial_template(call->store, channel->id, MESSAGING_CALL) != nullptr
                ? MSG_CHANNEL_CALLS_UNTRIED
                : MSG_CHANNEL_WORKING;
 }
@@ -87,7 +87,7 @@ void channel_pages_add_row(struct ledger_call *call, const struct channel *chann
 
 static void show_list(struct ledger_call *call)
 {
-    struct channel *channels = NULL;
+    struct channel *channels = nullptr;
     size_t n = channel_list(call->store, call->station, call->arena, &channels);
     message_pages_begin(call, MESSAGES_CHANNELS);
     if (n == 0) {
@@ -97,11 +97,11 @@ static void show_list(struct ledger_call *call)
     for (size_t i = 0; i < n; i++) {
         channel_pages_add_row(call, &channels[i]);
     }
-    if (call->memory != NULL) {
+    if (call->memory != nullptr) {
         ledger_tool(call, "channel.parties", "wrench", MSG_PARTY_ROBOTS, MESSAGES_PARTIES);
     }
-    if (!channel_may_manage(call->member, call->station) || call->memory == NULL) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_CHANNEL_AT_PC), NULL);
+    if (!channel_may_manage(call->member, call->station) || call->memory == nullptr) {
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CHANNEL_AT_PC), nullptr);
         return;
     }
     ledger_heading(call, say(call, MSG_CHANNEL_ADD));
@@ -125,17 +125,17 @@ static void add_test_tool(struct ledger_call *call, const struct channel *channe
     static const enum msg labels[] = {[MESSAGING_POST] = MSG_CHANNEL_TEST_POST,
                                       [MESSAGING_TEXT] = MSG_CHANNEL_TEST_SMS,
                                       [MESSAGING_CALL] = MSG_CHANNEL_TEST_CALL};
-    if (way != MESSAGING_POST && trial_template(call->store, channel->id, way) == NULL) {
+    if (way != MESSAGING_POST && trial_template(call->store, channel->id, way) == nullptr) {
         return;
     }
     json_t *body = json_pack("{ss ss}", "channel", channel->id, "way", notification_way_name(way));
-    ledger_add(call,
-               (struct outline_part){.kind = OUTLINE_TOOL,
-                                     .id = LP(call, "test.%s", notification_way_name(way)),
-                                     .icon = way == MESSAGING_CALL ? "phone" : "send",
-                                     .label = say(call, labels[way]),
-                                     .deed = ledger_deed(call, OP_CHANNEL_TEST, body, NULL, NULL,
-                                                         say(call, MSG_CHANNEL_TEST_QUEUED))});
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_TOOL,
+                         .id = LP(call, "test.%s", notification_way_name(way)),
+                         .icon = way == MESSAGING_CALL ? "phone" : "send",
+                         .label = say(call, labels[way]),
+                         .deed = ledger_deed(call, OP_CHANNEL_TEST, body, nullptr, nullptr,
+                                             say(call, MSG_CHANNEL_TEST_QUEUED))});
 }
 
 static void add_tools(struct ledger_call *call, const struct channel *channel)
@@ -149,7 +149,7 @@ static void add_tools(struct ledger_call *call, const struct channel *channel)
         ledger_tool(call, "channel.phone", "phone", MSG_CHANNEL_TEST_NEEDS_PHONE,
                     LP(call, MESSAGES_PHONES "/%s", call->member->id));
     }
-    if (call->memory != NULL && channel->kind != MESSAGING_WEBHOOK) {
+    if (call->memory != nullptr && channel->kind != MESSAGING_WEBHOOK) {
         ledger_tool(call, "channel.renew", "key", MSG_CHANNEL_RENEW,
                     LP(call, "messages/renew/%s", channel->id));
     }
@@ -159,7 +159,7 @@ static void add_tools(struct ledger_call *call, const struct channel *channel)
 
 static void add_tests(struct ledger_call *call, const struct channel *channel)
 {
-    struct notification_entry *tests = NULL;
+    struct notification_entry *tests = nullptr;
     size_t n = notification_list(call->store, CHANNEL_TEST_TOPIC, channel->id, call->arena, &tests);
     size_t shown = 0;
     /* An id can be used again, perhaps by another station. */
@@ -194,29 +194,30 @@ static enum group group_of(const struct message_template *template)
 
 static void add_templates(struct ledger_call *call, const struct channel *channel, enum group group)
 {
-    const struct message_template *template = NULL;
+    const struct message_template *template = nullptr;
     bool may_change = channel_may_manage(call->member, channel->station);
-    for (size_t i = 0; (template = template_at(i)) != NULL; i++) {
+    for (size_t i = 0; (template = template_at(i)) != nullptr; i++) {
         if (group_of(template) != group) {
             continue;
         }
         const char *id = channel_template_id(call->store, channel->id, template_way(template),
                                              template->name, call->arena);
-        bool is_older = template_find_short(template->name) != NULL;
-        if (is_older && id == NULL) {
+        bool is_older = template_find_short(template->name) != nullptr;
+        if (is_older && id == nullptr) {
             continue;
         }
         const char *label = message_pages_template(call, template->name);
         const char *go = path_of(call, channel, LP(call, "/%s", template->name));
         ledger_add(
-            call, (struct outline_part){
-                      .kind = OUTLINE_ROW,
-                      .id = LP(call, "template.%s", template->name),
-                      .label = is_older ? say(call, MSG_CHANNEL_OLDER_WORDING, label) : label,
-                      .line = id != NULL ? LP(call, "%s · %s", template->name, id) : template->name,
-                      .tag = say(call, id != NULL ? MSG_MESSAGES_IS_SET : MSG_MESSAGES_NOT_SET),
-                      .tone = id != NULL ? OUTLINE_GOOD : OUTLINE_INFO,
-                      .go = may_change ? go : NULL});
+            call,
+            (struct outline_part){
+                .kind = OUTLINE_ROW,
+                .id = LP(call, "template.%s", template->name),
+                .label = is_older ? say(call, MSG_CHANNEL_OLDER_WORDING, label) : label,
+                .line = id != nullptr ? LP(call, "%s · %s", template->name, id) : template->name,
+                .tag = say(call, id != nullptr ? MSG_MESSAGES_IS_SET : MSG_MESSAGES_NOT_SET),
+                .tone = id != nullptr ? OUTLINE_GOOD : OUTLINE_INFO,
+                .go = may_change ? go : nullptr});
     }
 }
 
@@ -232,7 +233,7 @@ static void add_settings(struct ledger_call *call, const struct channel *channel
                                      .label = say(call, MSG_CHANNEL_CAP),
                                      .line = say(call, MSG_CHANNEL_CAP_LINE),
                                      .tag = LN(call, channel->daily_cap),
-                                     .go = may_change ? path_of(call, channel, "/cap") : NULL});
+                                     .go = may_change ? path_of(call, channel, "/cap") : nullptr});
     ledger_heading(call, say(call, MSG_CHANNEL_RESIDENT_TEMPLATES));
     add_templates(call, channel, GROUP_RESIDENT_TEXTS);
     ledger_tool(call, "channel.calls", "phone", MSG_CHANNEL_CALL_TEMPLATES,
@@ -259,7 +260,7 @@ static void add_problem(struct ledger_call *call, const struct channel_health *h
         struct advice advice = advice_for(call->lang, health->last_failure.code);
         const char *problem = LP(call, "%s (%s)", advice.problem, health->last_failure.code);
         ledger_note(call, OUTLINE_WRONG,
-                    way != NULL ? say(call, MSG_CHANNEL_WAY_PROBLEM, way, problem) : problem,
+                    way != nullptr ? say(call, MSG_CHANNEL_WAY_PROBLEM, way, problem) : problem,
                     advice.remedy);
     }
 }
@@ -290,9 +291,9 @@ static void add_provider_health(struct ledger_call *call, const struct channel *
             ledger_note(call, OUTLINE_CAUTION, advice.problem, advice.remedy);
         }
     }
-    if (trial_template(call->store, channel->id, MESSAGING_TEXT) == NULL &&
-        trial_template(call->store, channel->id, MESSAGING_CALL) == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CHANNEL_NO_TEMPLATES), NULL);
+    if (trial_template(call->store, channel->id, MESSAGING_TEXT) == nullptr &&
+        trial_template(call->store, channel->id, MESSAGING_CALL) == nullptr) {
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CHANNEL_NO_TEMPLATES), nullptr);
     }
     add_way(call, MSG_CHANNEL_CALLS, &channel->calls);
     add_way(call, MSG_CHANNEL_TEXTS, &channel->texts);
@@ -300,7 +301,7 @@ static void add_provider_health(struct ledger_call *call, const struct channel *
 
 static void add_post_health(struct ledger_call *call, const struct channel *channel)
 {
-    add_problem(call, &channel->texts, NULL);
+    add_problem(call, &channel->texts, nullptr);
     if (channel->failing_since != 0) {
         ledger_fact(call, say(call, MSG_CHANNEL_FAILING_SINCE),
                     say_moment(call, channel->failing_since));
@@ -318,17 +319,17 @@ static void add_undelivered(struct ledger_call *call, const struct channel *chan
         return;
     }
     ledger_note(call, OUTLINE_CAUTION, say(call, MSG_WEBHOOK_UNDELIVERED, count),
-                is_gone ? say(call, MSG_WEBHOOK_TEST_FIRST) : NULL);
+                is_gone ? say(call, MSG_WEBHOOK_TEST_FIRST) : nullptr);
     if (!is_gone && channel_may_manage(call->member, call->station)) {
         json_t *body =
             json_pack("{ss ss si}", "channel", channel->id, "station", call->station, "resend", 1);
-        ledger_add(
-            call, (struct outline_part){.kind = OUTLINE_TOOL,
-                                        .id = "channel.resend",
-                                        .icon = "redo",
-                                        .label = say(call, MSG_WEBHOOK_RESEND),
-                                        .deed = ledger_deed(call, OP_CHANNEL_TEST, body, NULL, NULL,
-                                                            say(call, MSG_WEBHOOK_RESEND_QUEUED))});
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_TOOL,
+                             .id = "channel.resend",
+                             .icon = "redo",
+                             .label = say(call, MSG_WEBHOOK_RESEND),
+                             .deed = ledger_deed(call, OP_CHANNEL_TEST, body, nullptr, nullptr,
+                                                 say(call, MSG_WEBHOOK_RESEND_QUEUED))});
     }
 }
 
@@ -374,10 +375,10 @@ static void ask_to_remove(struct ledger_call *call, const struct channel *channe
 {
     ledger_title(call, say(call, MSG_CHANNEL_REMOVE_ASK, message_pages_kind(call, channel->kind)),
                  describe_scope(call, channel));
-    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CHANNEL_REMOVE_EFFECT), NULL);
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CHANNEL_REMOVE_EFFECT), nullptr);
     add_main(call, "trash", MSG_CHANNEL_REMOVE,
-             ledger_deed(call, OP_CHANNEL_REMOVE, json_pack("{ss}", "channel", channel->id), NULL,
-                         MESSAGES_CHANNELS, say(call, MSG_CHANNEL_REMOVED)));
+             ledger_deed(call, OP_CHANNEL_REMOVE, json_pack("{ss}", "channel", channel->id),
+                         nullptr, MESSAGES_CHANNELS, say(call, MSG_CHANNEL_REMOVED)));
 }
 
 /* Asks for a template's id, or for the daily cap if `template` is NULL. */
@@ -386,50 +387,50 @@ static void show_setting(struct ledger_call *call, const struct channel *channel
 {
     const char *name = call->args[2], *path = path_of(call, channel, LP(call, "/%s", name));
     const char *title =
-        template != NULL ? message_pages_template(call, name) : say(call, MSG_CHANNEL_CAP);
-    bool is_call = template != NULL && group_of(template) == GROUP_RESIDENT_CALLS;
+        template != nullptr ? message_pages_template(call, name) : say(call, MSG_CHANNEL_CAP);
+    bool is_call = template != nullptr && group_of(template) == GROUP_RESIDENT_CALLS;
     const char *list = path_of(call, channel, is_call ? "/calls" : "");
     ledger_form(call, MSG_MESSAGES_CHANNELS, LP(call, "channel/%s/%s", channel->id, name));
     const char *typed = ledger_typed(call, "value");
     int64_t cap = 0;
-    bool is_valid = template != NULL ? channel_template_id_is_valid(typed)
-                                     : str_to_int(typed, 1, CHANNEL_CAP_MAX, &cap);
+    bool is_valid = template != nullptr ? channel_template_id_is_valid(typed)
+                                        : str_to_int(typed, 1, CHANNEL_CAP_MAX, &cap);
     ledger_title(call, title,
                  say(call, template ? MSG_CHANNEL_TEMPLATE_ASK : MSG_CHANNEL_CAP_LINE));
     if (call->args[3][0] == '\0' || !is_valid) {
         call->page.up = list;
-        if (template != NULL) {
+        if (template != nullptr) {
             ledger_note(call, OUTLINE_INFO, say(call, MSG_CHANNEL_WORDING),
                         template_wording(template, channel->kind, call->arena));
         }
         if (call->args[3][0] != '\0') {
             ledger_note(call, OUTLINE_WRONG,
-                        template != NULL ? say(call, MSG_CHANNEL_TEMPLATE_WRONG)
-                                         : say(call, MSG_CHANNEL_CAP_WRONG, CHANNEL_CAP_MAX),
-                        NULL);
+                        template != nullptr ? say(call, MSG_CHANNEL_TEMPLATE_WRONG)
+                                            : say(call, MSG_CHANNEL_CAP_WRONG, CHANNEL_CAP_MAX),
+                        nullptr);
         }
         ledger_ask(call,
-                   (struct ledger_input){.kind = template != NULL ? LEDGER_TEXT : LEDGER_NUMBER,
-                                         .name = "value",
-                                         .text = template == NULL
-                                                     ? LN(call, channel->daily_cap)
-                                                     : channel_template_id(call->store, channel->id,
-                                                                           template_way(template),
-                                                                           name, call->arena),
-                                         .most = template != NULL ? TEMPLATE_ID_MOST : CAP_DIGITS,
-                                         .is_optional = template != NULL,
-                                         .then = LP(call, "%s/check", path)});
+                   (struct ledger_input){
+                       .kind = template != nullptr ? LEDGER_TEXT : LEDGER_NUMBER,
+                       .name = "value",
+                       .text = template == nullptr
+                                   ? LN(call, channel->daily_cap)
+                                   : channel_template_id(call->store, channel->id,
+                                                         template_way(template), name, call->arena),
+                       .most = template != nullptr ? TEMPLATE_ID_MOST : CAP_DIGITS,
+                       .is_optional = template != nullptr,
+                       .then = LP(call, "%s/check", path)});
         return;
     }
-    json_t *body = template != NULL
+    json_t *body = template != nullptr
                        ? json_pack("{ss s{ss}}", "channel", channel->id,
                                    notification_way_name(template_way(template)), name, typed)
                        : json_pack("{ss sI}", "channel", channel->id, "cap", (json_int_t)cap);
-    ledger_title(call, say(call, MSG_CHANNEL_CHECK), NULL);
+    ledger_title(call, say(call, MSG_CHANNEL_CHECK), nullptr);
     ledger_fact(call, title, typed[0] != '\0' ? typed : say(call, MSG_MESSAGES_NOT_SET));
-    add_main(
-        call, "check", MSG_MESSAGES_SAVE,
-        ledger_deed(call, OP_CHANNEL_TEMPLATES, body, NULL, list, say(call, MSG_MESSAGES_SAVED)));
+    add_main(call, "check", MSG_MESSAGES_SAVE,
+             ledger_deed(call, OP_CHANNEL_TEMPLATES, body, nullptr, list,
+                         say(call, MSG_MESSAGES_SAVED)));
 }
 
 bool channel_pages_show(struct ledger_call *call)
@@ -452,7 +453,7 @@ bool channel_pages_show(struct ledger_call *call)
     } else if (str_equal(action, "remove")) {
         ask_to_remove(call, &channel);
     } else if (messaging_kind_is_provider(channel.kind) &&
-               (str_equal(action, "cap") || template_find(action) != NULL)) {
+               (str_equal(action, "cap") || template_find(action) != nullptr)) {
         show_setting(call, &channel, template_find(action));
     } else {
         return messaging_kind_is_provider(channel.kind) && limit_pages_show(call, &channel);

@@ -162,7 +162,7 @@ static void fill_estate(struct claim *claim, struct row *row)
     }
     struct arena *arena = claim->arena;
     const struct estate *estate = estate_mark_open(claim->store, claim->keys, row->ref, arena);
-    estate = estate != NULL && record_use(claim, row) ? estate : NULL;
+    estate = estate != nullptr && record_use(claim, row) ? estate : nullptr;
     row->message.text = estate_mark_replace(arena, row->message.text, estate, false);
     row->message.data_json = estate_mark_replace(arena, row->message.data_json, estate, true);
     row->variables = estate_mark_replace(arena, row->variables, estate, true);
@@ -172,7 +172,7 @@ static bool fill_code(struct claim *claim, struct row *row)
 {
     row->message.phone = code_text_open(claim->keys, row->message.data_json, claim->arena);
     row->message.data_json = "";
-    if (row->message.phone == NULL) {
+    if (row->message.phone == nullptr) {
         return fail(claim, row, "no_number");
     }
     char *code = arena_alloc(claim->arena, PHONE_CODE_SIZE);
@@ -188,7 +188,7 @@ static bool put_link(struct claim *claim, const struct row *row, struct buf *out
 {
     char public_url[META_VALUE_MAX];
     if (str_equal(row->topic, NOTIFICATION_TOPIC_JOB)) {
-        buf_puts(out, row->reviewed_link != NULL ? row->reviewed_link : "");
+        buf_puts(out, row->reviewed_link != nullptr ? row->reviewed_link : "");
         return out->len > 0;
     }
     if (str_equal(row->topic, NOTIFICATION_TOPIC_REQUEST)) {
@@ -202,15 +202,15 @@ static bool put_link(struct claim *claim, const struct row *row, struct buf *out
  * web address that a person has typed can be tapped. */
 static void fill_link(struct claim *claim, struct row *row)
 {
-    SCOPED_BUF link = {0};
+    SCOPED_BUF link = {};
     if (!str_equal(row->topic, ROWS_TOPIC_HEALTH)) {
         row->message.text = chat_text_disarm_links(claim->arena, row->message.text);
     }
     if (row->link_alarm[0] != '\0' && put_link(claim, row, &link)) {
         row->message.text = arena_printf(claim->arena, "%s\n%s", row->message.text, link.data);
-        json_auto_t *data = json_loads(row->message.data_json, 0, NULL);
+        json_auto_t *data = json_loads(row->message.data_json, 0, nullptr);
         if (json_object_set_new(data, "link", json_string(link.data)) == 0) {
-            size_t size = json_dumpb(data, NULL, 0, JSON_COMPACT);
+            size_t size = json_dumpb(data, nullptr, 0, JSON_COMPACT);
             char *text = arena_alloc(claim->arena, size + 1);
             json_dumpb(data, text, size, JSON_COMPACT);
             row->message.data_json = text;
@@ -233,8 +233,8 @@ static const char *choose_template(struct claim *claim, const struct channel *ch
                                    const char *name)
 {
     const struct message_template *shorter = template_find_short(name);
-    return shorter != NULL && channel_template_id(claim->store, channel->id, MESSAGING_CALL,
-                                                  shorter->name, claim->arena) != NULL
+    return shorter != nullptr && channel_template_id(claim->store, channel->id, MESSAGING_CALL,
+                                                     shorter->name, claim->arena) != nullptr
                ? shorter->name
                : name;
 }
@@ -247,7 +247,7 @@ static bool turn_into_call(struct claim *claim, const struct channel *channel,
     db_run(claim->store->db, "UPDATE notification SET way = 'call', template = ?2 WHERE id = ?1",
            "is", row->id, name);
     return channel_template_id(claim->store, channel->id, MESSAGING_CALL,
-                               choose_template(claim, channel, name), claim->arena) == NULL &&
+                               choose_template(claim, channel, name), claim->arena) == nullptr &&
            reroute_or_fail(claim, row, "not_mobile");
 }
 
@@ -263,8 +263,8 @@ static bool passes_review(struct claim *claim, const struct channel *channel, st
                                     .variables_json = row->variables,
                                     .envelope_op = row->envelope_op,
                                     .way = row->message.way};
-    for (size_t m = 0; claim->store->mechanisms[m] != NULL; m++) {
-        if (claim->store->mechanisms[m]->review_message != NULL) {
+    for (size_t m = 0; claim->store->mechanisms[m] != nullptr; m++) {
+        if (claim->store->mechanisms[m]->review_message != nullptr) {
             claim->store->mechanisms[m]->review_message(claim->store, &review);
         }
     }
@@ -311,7 +311,7 @@ static bool may_go(struct claim *claim, const struct channel *channel, struct ro
 /* Gives the row to a provider that can send it now, if there is one. */
 static bool pass_on(struct claim *claim, const struct row *row, const struct phone_request *request)
 {
-    struct channel *others = NULL;
+    struct channel *others = nullptr;
     size_t n = str_equal(row->topic, CHANNEL_TEST_TOPIC)
                    ? 0
                    : channel_list(claim->store, row->station, claim->arena, &others);
@@ -365,7 +365,7 @@ static bool prepare(struct claim *claim, const struct channel *channel, struct r
                     struct messaging_account *account)
 {
     const char *problem = channel_open(claim->store, claim->keys, channel, claim->arena, account);
-    if (problem != NULL) {
+    if (problem != nullptr) {
         struct messaging_result result = {.outcome = MESSAGING_BROKEN};
         str_copy(result.code, sizeof result.code, problem);
         channel_note_result(claim->store, channel->id, row->message.way, &result, claim->now);
@@ -384,13 +384,13 @@ static bool prepare(struct claim *claim, const struct channel *channel, struct r
     const char *preferred =
         variables_preferred_template(row->variables, row->message.way, claim->arena);
     bool has_preferred =
-        preferred != NULL && channel_template_id(claim->store, channel->id, row->message.way,
-                                                 preferred, claim->arena) != NULL;
+        preferred != nullptr && channel_template_id(claim->store, channel->id, row->message.way,
+                                                    preferred, claim->arena) != nullptr;
     row->template_name =
         has_preferred ? preferred : choose_template(claim, channel, row->template_name);
     row->message.template_id = channel_template_id(claim->store, channel->id, row->message.way,
                                                    row->template_name, claim->arena);
-    if (row->message.template_id == NULL) {
+    if (row->message.template_id == nullptr) {
         return reroute_or_fail(claim, row, "no_template");
     }
     if (str_equal(row->topic, CODE_TEXT_TOPIC)) {
@@ -519,8 +519,8 @@ size_t notification_claim(struct store *store, const struct hub_keys *keys, stru
         store_meta_int_set(store, ROWS_META_RESTORED, now);
     }
     fail_expired(store, now);
-    struct channel *channels = NULL;
-    size_t n = channel_list(store, NULL, arena, &channels);
+    struct channel *channels = nullptr;
+    size_t n = channel_list(store, nullptr, arena, &channels);
     claim_priority(&claim, channels, n, NOTIFICATION_ALARM);
     claim_priority(&claim, channels, n, NOTIFICATION_URGENT);
     claim_priority(&claim, channels, n, NOTIFICATION_DRILL);
@@ -539,9 +539,9 @@ instant notification_next_due(struct store *store)
     if (next == 0) {
         return 0;
     }
-    SCOPED_ARENA arena = {0};
-    struct channel *channels = NULL;
-    size_t n = channel_list(store, NULL, &arena, &channels);
+    SCOPED_ARENA arena = {};
+    struct channel *channels = nullptr;
+    size_t n = channel_list(store, nullptr, &arena, &channels);
     for (size_t i = 0; i < n; i++) {
         for (int priority = NOTIFICATION_ALARM; priority <= NOTIFICATION_DRILL; priority++) {
             instant at = db_int(store->db, 0,

@@ -10,7 +10,7 @@
 #include "core/store/internal.h"
 #include "features/notifications/notification.h"
 
-enum { BOX_SIZE = PHONE_DIGITS + SEAL_OVERHEAD, KEY_DIGITS = 32 };
+constexpr int BOX_SIZE = PHONE_DIGITS + SEAL_OVERHEAD, KEY_DIGITS = 32;
 
 /* The messages' ref, by which one day's codes are counted. */
 static const char *name_day(struct arena *arena, instant now)
@@ -20,7 +20,7 @@ static const char *name_day(struct arena *arena, instant now)
 
 enum code_text_state code_text_find_state(struct store *store, const char *station, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     enum code_text_state state = CODE_TEXT_NO_CHANNEL;
     struct query *query =
         db_query(store->db,
@@ -42,7 +42,7 @@ bool code_text_queue(struct store *store, const struct hub_keys *keys, const cha
 {
     unsigned char box[BOX_SIZE];
     char hex[2 * BOX_SIZE + 1];
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     if (!phone_is_mobile(phone)) {
         return false;
     }
@@ -65,10 +65,10 @@ bool code_text_queue(struct store *store, const struct hub_keys *keys, const cha
 const char *code_text_open(const struct hub_keys *keys, const char *data, struct arena *arena)
 {
     unsigned char box[BOX_SIZE];
-    char *phone = NULL;
+    char *phone = nullptr;
     size_t len = 0;
     return hex_decode(data, box, sizeof box) &&
                    personal_open(keys, arena, box, sizeof box, &phone, &len) == OK
                ? arena_strndup(arena, phone, len)
-               : NULL;
+               : nullptr;
 }

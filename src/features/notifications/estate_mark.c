@@ -18,7 +18,7 @@ const char *estate_mark_make(struct arena *arena, enum lang lang, const char *ot
 
 bool estate_mark_is_in(const char *text)
 {
-    return strstr(text, OPENING) != NULL;
+    return strstr(text, OPENING) != nullptr;
 }
 
 const struct estate *estate_mark_open(struct store *store, const struct hub_keys *keys,
@@ -31,7 +31,7 @@ const struct estate *estate_mark_open(struct store *store, const struct hub_keys
 
 static const char *escape(struct arena *arena, const char *text)
 {
-    SCOPED_BUF quoted = {0};
+    SCOPED_BUF quoted = {};
     buf_put_json(&quoted, text);
     return arena_strndup(arena, quoted.data + 1, quoted.len - 2);
 }
@@ -40,13 +40,13 @@ const char *estate_mark_replace(struct arena *arena, const char *text, const str
                                 bool is_json)
 {
     const char *done = "";
-    for (const char *mark = strstr(text, OPENING); mark != NULL; mark = strstr(text, OPENING)) {
+    for (const char *mark = strstr(text, OPENING); mark != nullptr; mark = strstr(text, OPENING)) {
         const char *letter = mark + strlen(OPENING), *end = strstr(letter, CLOSING);
-        if (end == NULL || end == letter) {
+        if (end == nullptr || end == letter) {
             break;
         }
         const char *name = arena_strndup(arena, letter + 1, (size_t)(end - letter - 1));
-        if (estate != NULL) {
+        if (estate != nullptr) {
             name = text_in(estate->name, *letter == 'e' ? LANG_EN : LANG_ZH);
             name = is_json ? escape(arena, name) : name;
         }

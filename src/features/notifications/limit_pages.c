@@ -7,7 +7,7 @@
 #include "core/i18n/say.h"
 #include "features/notifications/pages.h"
 
-enum { LIMIT_DIGITS = 4 };
+constexpr int LIMIT_DIGITS = 4;
 
 static const char *label_of(const struct ledger_call *call, enum phone_limit limit)
 {
@@ -28,7 +28,7 @@ static const char *path_of(struct ledger_call *call, const struct channel *chann
 static const char *say_reserve(struct ledger_call *call, int kept, int most)
 {
     if (kept == 0) {
-        return NULL;
+        return nullptr;
     }
     if (kept == most) {
         return say(call, MSG_PHONE_LIMITS_ALL_KEPT);
@@ -41,13 +41,13 @@ void limit_pages_add_rows(struct ledger_call *call, const struct channel *channe
     ledger_heading(call, say(call, MSG_PHONE_LIMITS_TITLE));
     for (enum phone_limit limit = 0; limit < PHONE_LIMIT_COUNT; limit++) {
         int most = channel->limits.most[limit], kept = phone_limit_reserve(&channel->limits, limit);
-        ledger_add(call,
-                   (struct outline_part){.kind = OUTLINE_ROW,
-                                         .id = LP(call, "limit.%s", phone_limit_name(limit)),
-                                         .label = label_of(call, limit),
-                                         .line = say_reserve(call, kept, most),
-                                         .tag = say_most(call, most),
-                                         .go = may_change ? path_of(call, channel, limit) : NULL});
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = LP(call, "limit.%s", phone_limit_name(limit)),
+                                               .label = label_of(call, limit),
+                                               .line = say_reserve(call, kept, most),
+                                               .tag = say_most(call, most),
+                                               .go = may_change ? path_of(call, channel, limit)
+                                                                : nullptr});
     }
 }
 
@@ -57,10 +57,10 @@ static void ask(struct ledger_call *call, const struct channel *channel, enum ph
     ledger_note(call, OUTLINE_INFO,
                 say(call, MSG_PHONE_LIMITS_ASK,
                     say_most(call, phone_limits_usual(channel->kind).most[limit])),
-                NULL);
+                nullptr);
     if (call->args[3][0] != '\0') {
         ledger_note(call, OUTLINE_WRONG,
-                    say(call, MSG_PHONE_LIMITS_WRONG, LP(call, "%d", PHONE_LIMIT_MAX)), NULL);
+                    say(call, MSG_PHONE_LIMITS_WRONG, LP(call, "%d", PHONE_LIMIT_MAX)), nullptr);
     }
     ledger_ask(call,
                (struct ledger_input){.kind = LEDGER_NUMBER,
@@ -90,14 +90,14 @@ bool limit_pages_show(struct ledger_call *call, const struct channel *channel)
     }
     json_t *body =
         json_pack("{ss ss}", "channel", channel->id, "limits", LP(call, "%s=%d", name, (int)most));
-    ledger_title(call, say(call, MSG_CHANNEL_CHECK), NULL);
+    ledger_title(call, say(call, MSG_CHANNEL_CHECK), nullptr);
     ledger_fact(call, label_of(call, limit), say_most(call, most));
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_MAIN,
                                      .id = "channel.confirm",
                                      .icon = "check",
                                      .label = say(call, MSG_MESSAGES_SAVE),
-                                     .deed = ledger_deed(call, OP_CHANNEL_TEMPLATES, body, NULL,
+                                     .deed = ledger_deed(call, OP_CHANNEL_TEMPLATES, body, nullptr,
                                                          back, say(call, MSG_MESSAGES_SAVED))});
     return true;
 }

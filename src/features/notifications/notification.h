@@ -6,7 +6,6 @@
 #ifndef FEATURES_NOTIFICATIONS_NOTIFICATION_H
 #define FEATURES_NOTIFICATIONS_NOTIFICATION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

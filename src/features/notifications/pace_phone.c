@@ -27,7 +27,7 @@ void channel_count_message(struct store *store, const struct hub_keys *keys,
                            const struct channel *channel, const struct messaging_message *message,
                            instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     pace_note_try(store, channel, 0, pace_phone_target(keys, message, &arena), NOTIFICATION_ROUTINE,
                   now);
 }
@@ -44,7 +44,7 @@ bool pace_phone_is_double(struct store *store, const struct phone_request *reque
     if (str_equal(request->topic, CHANNEL_TEST_TOPIC)) {
         return false;
     }
-    SCOPED_ARENA scratch = {0};
+    SCOPED_ARENA scratch = {};
     bool is_double = false;
     struct query *query = db_query(
         store->db,
@@ -147,6 +147,6 @@ static struct phone_turn find_turn(struct store *store, const struct channel *ch
 struct phone_turn pace_phone_find_turn(struct store *store, const struct channel *channel,
                                        const struct phone_request *request, instant now)
 {
-    SCOPED_ARENA scratch = {0};
+    SCOPED_ARENA scratch = {};
     return find_turn(store, channel, request, &scratch, now);
 }

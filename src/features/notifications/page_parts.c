@@ -20,7 +20,7 @@ void message_pages_begin(struct ledger_call *call, const char *path)
                 {"tab.channels", MESSAGES_CHANNELS, MSG_MESSAGES_CHANNELS},
                 {"tab.phones", MESSAGES_PHONES, MSG_MESSAGES_PHONES}};
     call->page.up = "";
-    ledger_title(call, say(call, MSG_MESSAGES_TITLE), NULL);
+    ledger_title(call, say(call, MSG_MESSAGES_TITLE), nullptr);
     for (size_t i = 0; i < sizeof tabs / sizeof tabs[0]; i++) {
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_TAB,
@@ -40,13 +40,13 @@ const char *message_pages_kind(const struct ledger_call *call, enum messaging_ki
 const char *message_pages_template(const struct ledger_call *call, const char *name)
 {
     const char *label = text_word(call->lang, "message_template", name);
-    return label != NULL ? label : name;
+    return label != nullptr ? label : name;
 }
 
 const char *message_pages_party(const struct ledger_call *call, const char *party)
 {
     const struct partner *partner = catalogue_find_partner(call->catalogue, party);
-    return partner != NULL ? text_in(partner->name, call->lang) : party;
+    return partner != nullptr ? text_in(partner->name, call->lang) : party;
 }
 
 enum msg message_pages_failing(const struct channel *channel)
@@ -97,13 +97,14 @@ static const char *describe_recipient(struct ledger_call *call,
 static const char *describe_event(struct ledger_call *call, const char *type)
 {
     char *word = arena_strdup(call->arena, type), *dot = strchr(word, '.');
-    const char *label = NULL;
-    if (dot != NULL) {
+    const char *label = nullptr;
+    if (dot != nullptr) {
         *dot = '_';
-        label = str_starts(type, "request.") ? text_word(call->lang, "staff_news", dot + 1) : NULL;
+        label =
+            str_starts(type, "request.") ? text_word(call->lang, "staff_news", dot + 1) : nullptr;
     }
-    label = label != NULL ? label : text_word(call->lang, "message_event", word);
-    return label != NULL ? label : say(call, MSG_MESSAGE_EVENT_OTHER);
+    label = label != nullptr ? label : text_word(call->lang, "message_event", word);
+    return label != nullptr ? label : say(call, MSG_MESSAGE_EVENT_OTHER);
 }
 
 static const char *describe_subject(struct ledger_call *call,
@@ -151,10 +152,10 @@ void message_pages_add_entry(struct ledger_call *call, const struct notification
         LP(call, "%s · %s", text_moment(call->arena, call->lang, entry->created_at, call->now),
            describe_recipient(call, entry));
     const char *outcome = advice_say_outcome(call->lang, entry);
-    const char *tag = outcome != NULL ? outcome
-                                      : text_word(call->lang, "message_state",
-                                                  notification_state_name(entry->state));
-    if (entry->code[0] != '\0' && (outcome == NULL || advice_is_unconfirmed(entry))) {
+    const char *tag = outcome != nullptr ? outcome
+                                         : text_word(call->lang, "message_state",
+                                                     notification_state_name(entry->state));
+    if (entry->code[0] != '\0' && (outcome == nullptr || advice_is_unconfirmed(entry))) {
         line = LP(call, "%s · %s", line, advice_for(call->lang, entry->code).problem);
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,

@@ -10,12 +10,12 @@
 #include "core/store/internal.h"
 #include "features/notifications/advice.h"
 
-enum { LOG_ROWS = 50 };
+constexpr int LOG_ROWS = 50;
 
 static bool show_log(struct ledger_call *call)
 {
     int64_t before = INT64_MAX;
-    struct notification_entry *entries = NULL;
+    struct notification_entry *entries = nullptr;
     if (call->args[0][0] != '\0' && !str_to_int(call->args[1], 1, INT64_MAX, &before)) {
         return false;
     }
@@ -40,11 +40,11 @@ static bool show_log(struct ledger_call *call)
 
 static bool show_record(struct ledger_call *call)
 {
-    struct notification_entry *entries = NULL;
+    struct notification_entry *entries = nullptr;
     size_t n = notification_list(call->store, call->args[1], call->args[2], call->arena, &entries);
     size_t shown = 0;
     call->page.up = "messages";
-    ledger_title(call, say(call, MSG_MESSAGES_LOG), NULL);
+    ledger_title(call, say(call, MSG_MESSAGES_LOG), nullptr);
     for (size_t i = 0; i < n; i++) {
         if (str_equal(entries[i].station, call->station)) {
             message_pages_add_entry(call, &entries[i]);
@@ -52,7 +52,7 @@ static bool show_record(struct ledger_call *call)
         }
     }
     if (shown == 0) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_MESSAGES_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_MESSAGES_NONE), nullptr);
     }
     return call->args[2][0] != '\0';
 }
@@ -60,10 +60,10 @@ static bool show_record(struct ledger_call *call)
 static bool show(struct ledger_call *call)
 {
     const char *page = call->args[0];
-    if (call->keys == NULL) {
+    if (call->keys == nullptr) {
         call->page.up = "";
-        ledger_title(call, say(call, MSG_MESSAGES_TITLE), NULL);
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MESSAGES_OFFLINE), NULL);
+        ledger_title(call, say(call, MSG_MESSAGES_TITLE), nullptr);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MESSAGES_OFFLINE), nullptr);
         return true;
     }
     if (page[0] == '\0' || str_equal(page, "before")) {
@@ -87,8 +87,8 @@ static bool show(struct ledger_call *call)
 /* Channels are added at the PC, so a kiosk has nothing to show until there is one. */
 static void offer(struct ledger_call *call)
 {
-    struct channel *channels = NULL;
-    if (call->memory != NULL ||
+    struct channel *channels = nullptr;
+    if (call->memory != nullptr ||
         channel_list(call->store, call->station, call->arena, &channels) > 0) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.messages",
@@ -132,8 +132,8 @@ static void remind_of_visits(struct ledger_call *call)
 /* Failing channels share one row, because a network that is down makes all of them fail. */
 static void remind(struct ledger_call *call)
 {
-    struct channel *channels = NULL;
-    const struct channel *first = NULL;
+    struct channel *channels = nullptr;
+    const struct channel *first = nullptr;
     int failing = 0;
     size_t n = channel_list(call->store, call->station, call->arena, &channels);
     for (size_t i = 0; i < n; i++) {
@@ -147,7 +147,7 @@ static void remind(struct ledger_call *call)
     if (n > 0) {
         remind_of_visits(call);
     }
-    if (first == NULL) {
+    if (first == nullptr) {
         return;
     }
     struct advice advice = advice_for(call->lang, first->last_failure.code);

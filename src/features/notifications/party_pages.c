@@ -14,8 +14,8 @@ struct robots {
 
 static struct robots list_robots(struct ledger_call *call)
 {
-    struct robots robots = {0};
-    size_t len = channel_list(call->store, NULL, call->arena, &robots.all);
+    struct robots robots = {};
+    size_t len = channel_list(call->store, nullptr, call->arena, &robots.all);
     for (size_t i = 0; i < len; i++) {
         if (robots.all[i].party[0] != '\0' && str_equal(robots.all[i].station, call->station)) {
             robots.all[robots.n++] = robots.all[i];
@@ -77,7 +77,7 @@ static void show_all(struct ledger_call *call, struct robots robots)
         }
     }
     for (size_t i = 0; i < robots.n; i++) {
-        if (catalogue_find_partner(call->catalogue, robots.all[i].party) == NULL) {
+        if (catalogue_find_partner(call->catalogue, robots.all[i].party) == nullptr) {
             channel_pages_add_row(call, &robots.all[i]);
         }
     }
@@ -93,8 +93,8 @@ static void show_one(struct ledger_call *call, struct robots robots, const struc
             channel_pages_add_row(call, &robots.all[i]);
         }
     }
-    if (!channel_may_manage(call->member, call->station) || call->memory == NULL) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_CHANNEL_AT_PC), NULL);
+    if (!channel_may_manage(call->member, call->station) || call->memory == nullptr) {
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CHANNEL_AT_PC), nullptr);
         return;
     }
     ledger_heading(call, say(call, MSG_CHANNEL_ADD));
@@ -118,7 +118,7 @@ bool party_pages_show(struct ledger_call *call)
         show_all(call, list_robots(call));
         return true;
     }
-    if (partner == NULL || !str_equal(partner->station, call->station)) {
+    if (partner == nullptr || !str_equal(partner->station, call->station)) {
         return false;
     }
     show_one(call, list_robots(call), partner);

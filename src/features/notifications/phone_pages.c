@@ -20,7 +20,7 @@ static void add_member(struct ledger_call *call, const struct member *member)
                          .label = LP(call, "%s", member->name),
                          .tag = say(call, is_known ? MSG_MESSAGES_IS_SET : MSG_MESSAGES_NOT_SET),
                          .tone = is_known ? OUTLINE_GOOD : OUTLINE_CAUTION,
-                         .go = may_change ? LP(call, MESSAGES_PHONES "/%s", member->id) : NULL});
+                         .go = may_change ? LP(call, MESSAGES_PHONES "/%s", member->id) : nullptr});
 }
 
 void phone_pages_add_unknown_duties(struct ledger_call *call, const char *go)
@@ -43,7 +43,7 @@ void phone_pages_add_unknown_duties(struct ledger_call *call, const char *go)
                                                      text_in(duty->name, call->lang), duty->member),
                                         .line = say(call, MSG_STAFF_PHONE_DUTY_UNKNOWN_REMEDY),
                                         .go = go});
-        if (go != NULL) {
+        if (go != nullptr) {
             return;
         }
     }
@@ -51,13 +51,13 @@ void phone_pages_add_unknown_duties(struct ledger_call *call, const char *go)
 
 static void show_list(struct ledger_call *call)
 {
-    size_t room = member_list(call->store, call->station, NULL, 0);
+    size_t room = member_list(call->store, call->station, nullptr, 0);
     struct member *members = arena_array(call->arena, room, sizeof *members);
     size_t n = member_list(call->store, call->station, members, room);
     message_pages_begin(call, MESSAGES_PHONES);
     ledger_note(call, OUTLINE_INFO, say(call, MSG_STAFF_PHONE_WHY),
                 say(call, MSG_STAFF_PHONE_KEPT));
-    phone_pages_add_unknown_duties(call, NULL);
+    phone_pages_add_unknown_duties(call, nullptr);
     add_member(call, call->member);
     for (size_t i = 0; i < n && i < room; i++) {
         if (members[i].is_active && !str_equal(members[i].id, call->member->id)) {
@@ -88,12 +88,12 @@ static void confirm(struct ledger_call *call, const struct member *member, const
 {
     bool removes = phone[0] == '\0';
     if (removes) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_STAFF_PHONE_REMOVE_EFFECT), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_STAFF_PHONE_REMOVE_EFFECT), nullptr);
     } else {
         ledger_fact(call, say(call, MSG_STAFF_PHONE_NUMBER), text_phone(call->arena, phone));
     }
     if (!removes && !phone_is_mobile(phone)) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_STAFF_PHONE_NO_TEXTS), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_STAFF_PHONE_NO_TEXTS), nullptr);
     }
     ledger_add(
         call, (struct outline_part){
@@ -102,7 +102,7 @@ static void confirm(struct ledger_call *call, const struct member *member, const
                   .icon = removes ? "trash" : "check",
                   .label = say(call, removes ? MSG_STAFF_PHONE_REMOVE : MSG_MESSAGES_SAVE),
                   .deed = ledger_deed(call, OP_STAFF_PHONE, json_pack("{ss}", "member", member->id),
-                                      removes ? NULL : json_pack("{ss}", "phone", phone),
+                                      removes ? nullptr : json_pack("{ss}", "phone", phone),
                                       MESSAGES_PHONES, say(call, MSG_MESSAGES_SAVED))});
 }
 
@@ -119,7 +119,7 @@ static void show_form(struct ledger_call *call, const struct member *member, con
     }
     call->page.up = MESSAGES_PHONES;
     if (is_entered) {
-        ledger_note(call, OUTLINE_WRONG, say(call, MSG_STAFF_PHONE_WRONG), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_STAFF_PHONE_WRONG), nullptr);
     }
     ledger_ask(call, (struct ledger_input){.kind = LEDGER_PHONE,
                                            .name = "phone",
@@ -140,7 +140,7 @@ bool phone_pages_show(struct ledger_call *call)
     }
     const char *path = LP(call, MESSAGES_PHONES "/%s", member.id);
     bool is_known = staff_phone_is_known(call->store, member.id);
-    ledger_title(call, say(call, MSG_STAFF_PHONE_OF, member.name), NULL);
+    ledger_title(call, say(call, MSG_STAFF_PHONE_OF, member.name), nullptr);
     if (is_known && call->args[2][0] == '\0') {
         show_number(call, &member, path);
     } else if (is_known && str_equal(call->args[2], "remove")) {

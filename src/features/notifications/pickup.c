@@ -80,7 +80,7 @@ static bool read_due(struct store *store, struct arena *arena, instant now, stru
     if (!query_next(query)) {
         return false;
     }
-    *out = (struct question){0};
+    *out = (struct question){};
     struct messaging_message *message = &out->delivery.message;
     const char **texts[] = {
         &out->delivery.channel, &message->call_id,  &out->station,    &out->topic, &out->ref,
@@ -140,7 +140,7 @@ size_t pickup_claim(struct store *store, const struct hub_keys *keys, struct are
         struct channel channel;
         bool can_ask =
             channel_find(store, delivery->channel, &channel) &&
-            channel_open(store, keys, &channel, arena, &delivery->account) == NULL &&
+            channel_open(store, keys, &channel, arena, &delivery->account) == nullptr &&
             (delivery->message.way == MESSAGING_CALL || fill_phone(store, keys, arena, &question));
         plan_repeat(store, delivery, can_ask, now);
         if (can_ask) {

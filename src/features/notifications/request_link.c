@@ -14,8 +14,8 @@ static bool find_public_origin(struct store *store, const char *station, char ur
     static const char scheme[] = "HTTPS://";
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct station *found =
-        catalogue != NULL ? catalogue_find_station(catalogue, station) : NULL;
-    if (found == NULL || !found->has_counter_page ||
+        catalogue != nullptr ? catalogue_find_station(catalogue, station) : nullptr;
+    if (found == nullptr || !found->has_counter_page ||
         !store_setting_get(store, "public_url", url, META_VALUE_MAX) || !str_starts(url, scheme) ||
         str_equal(url, public_url_none)) {
         return false;
@@ -34,7 +34,7 @@ static bool find_own_origin(struct store *store, char url[META_VALUE_MAX])
                                               "//localhost:", "//[::]:", "//[::1]:"};
     bool is_usable = store_meta_get(store, "counter_url", url, META_VALUE_MAX) && url[0] != '\0';
     for (size_t i = 0; is_usable && i < sizeof local_hosts / sizeof local_hosts[0]; i++) {
-        is_usable = strstr(url, local_hosts[i]) == NULL;
+        is_usable = strstr(url, local_hosts[i]) == nullptr;
     }
     return is_usable;
 }

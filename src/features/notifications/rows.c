@@ -36,7 +36,7 @@ enum messaging_way rows_find_way(const char *name)
 
 static const char *or_empty(const char *text)
 {
-    return text != NULL ? text : "";
+    return text != nullptr ? text : "";
 }
 
 bool rows_begin(struct store *store, bool *is_own)
@@ -85,7 +85,7 @@ static struct query *query_routes_of(struct store *store, const char *station, c
         " AND ((?2 = 'post' AND c.kind NOT IN('aliyun', 'tencent'))"
         "  OR EXISTS (SELECT 1 FROM channel_template t WHERE t.channel = c.id AND t.way = ?2"
         "   AND t.name IN(?3, ?4))) ORDER BY is_failing, c.station DESC, c.id",
-        "sssss", or_empty(station), way_names[way], name, shorter != NULL ? shorter->name : name,
+        "sssss", or_empty(station), way_names[way], name, shorter != nullptr ? shorter->name : name,
         way == MESSAGING_POST ? or_empty(party) : "");
 }
 
@@ -206,7 +206,7 @@ void rows_insert(struct store *store, const struct notification *n, const char *
         "ssssssisssisssssssiiii", n->key, channel, or_empty(n->station), or_empty(n->topic),
         or_empty(n->ref), or_empty(n->type), (int64_t)n->priority, way_names[n->way],
         or_empty(n->member), or_empty(n->public_phone), n->envelope_op,
-        n->phone_field != NULL ? n->phone_field : "phone", or_empty(n->recipient),
+        n->phone_field != nullptr ? n->phone_field : "phone", or_empty(n->recipient),
         or_empty(n->text), or_empty(n->data_json), or_empty(n->link_alarm),
         or_empty(n->template_name), or_empty(n->variables_json), happened_at, now, not_before,
         expires_at);
@@ -320,12 +320,12 @@ void rows_announce(struct store *store, int64_t row, instant now)
     if (!query_next(query)) {
         return;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const char *topic = arena_strdup(&arena, query_text(query, 0));
     const char *ref = arena_strdup(&arena, query_text(query, 1));
     query_end(query);
-    for (size_t m = 0; store->mechanisms[m] != NULL; m++) {
-        if (store->mechanisms[m]->notified != NULL) {
+    for (size_t m = 0; store->mechanisms[m] != nullptr; m++) {
+        if (store->mechanisms[m]->notified != nullptr) {
             store->mechanisms[m]->notified(store, topic, ref, now);
         }
     }
@@ -333,8 +333,8 @@ void rows_announce(struct store *store, int64_t row, instant now)
 
 void rows_announce_channels(struct store *store, instant now)
 {
-    for (size_t m = 0; store->mechanisms[m] != NULL; m++) {
-        if (store->mechanisms[m]->channels_changed != NULL) {
+    for (size_t m = 0; store->mechanisms[m] != nullptr; m++) {
+        if (store->mechanisms[m]->channels_changed != nullptr) {
             store->mechanisms[m]->channels_changed(store, now);
         }
     }
@@ -382,7 +382,7 @@ bool notification_code_is_missed(const char *code)
 /* A row that one provider has refused is not held up if it goes straight to another. */
 static bool is_held_by_limit(const struct notification_entry *entry, instant next_at)
 {
-    enum { HELD_S = 20, HELD_TRIES = 3 };
+    constexpr int HELD_S = 20, HELD_TRIES = 3;
     return entry->state <= NOTIFICATION_SENDING && notification_code_is_limit(entry->code) &&
            (next_at >= entry->state_at + HELD_S || entry->tries >= HELD_TRIES);
 }

@@ -12,7 +12,7 @@
 
 static void wipe_strings(json_t *value)
 {
-    for (void *at = json_object_iter(value); at != NULL; at = json_object_iter_next(value, at)) {
+    for (void *at = json_object_iter(value); at != nullptr; at = json_object_iter_next(value, at)) {
         wipe_strings(json_object_iter_value(at));
     }
     for (size_t i = 0; i < json_array_size(value); i++) {
@@ -50,10 +50,10 @@ enum sealed_state sealed_read(struct store *store, const struct hub_keys *keys, 
 const char *sealed_read_estate(struct store *store, const struct hub_keys *keys, int64_t op,
                                struct arena *arena)
 {
-    json_t *object = envelope_open(store, keys, op, NULL);
+    json_t *object = envelope_open(store, keys, op, nullptr);
     const char *estate = "";
     json_t *answers = json_object_get(object, "fields");
-    for (void *at = json_object_iter(answers); at != NULL && estate[0] == '\0';
+    for (void *at = json_object_iter(answers); at != nullptr && estate[0] == '\0';
          at = json_object_iter_next(answers, at)) {
         estate = arena_strdup(arena, row_text(json_object_iter_value(at), "estate"));
     }
@@ -64,7 +64,7 @@ const char *sealed_read_estate(struct store *store, const struct hub_keys *keys,
 static enum status seal(struct store *store, json_t *secret, unsigned char **box,
                         struct envelope *out)
 {
-    SCOPED_SECRET_BUF plain = {0};
+    SCOPED_SECRET_BUF plain = {};
     char *text = json_dumps(secret, JSON_COMPACT);
     buf_puts(&plain, text);
     enum status status =
@@ -80,14 +80,14 @@ enum status sealed_submit(struct store *store, enum op_kind kind, json_t *body, 
     struct apply_context context = {.arrived_at = store->env->wall(store->env->ctx),
                                     .by_staff = true};
     struct envelope envelope;
-    SCOPED_FREE unsigned char *box = NULL;
-    enum status status = secret != NULL ? seal(store, secret, &box, &envelope) : OK;
+    SCOPED_FREE unsigned char *box = nullptr;
+    enum status status = secret != nullptr ? seal(store, secret, &box, &envelope) : OK;
     SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
-    if (status == OK && text == NULL) {
+    if (status == OK && text == nullptr) {
         status = ERR_PARSE;
     } else if (status == OK) {
-        status =
-            store_submit(store, kind, text, box != NULL ? &envelope : NULL, &context, NULL, out);
+        status = store_submit(store, kind, text, box != nullptr ? &envelope : nullptr, &context,
+                              nullptr, out);
     }
     json_decref(body);
     return status;
@@ -103,7 +103,7 @@ bool sealed_record_use(struct store *store, const char *station, const char *top
                        struct arena *arena)
 {
     struct access access = {.kind = OP_READ};
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     buf_puts(&body, "{\"by\":\"hub\"");
     put_text(&body, "station", station);
     put_text(&body, "path", arena_printf(arena, "messages/about/%s/%s", topic, ref));

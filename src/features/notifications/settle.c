@@ -34,7 +34,7 @@ static bool needs_person(const struct messaging_result *result)
 /* The pause after so many failures, which are at least one. */
 static int back_off_s(bool is_alarm, int failures)
 {
-    enum { STEPS = 6 };
+    constexpr int STEPS = 6;
     static const int alarm[STEPS] = {2, 5, 10, 20, 30, 30};
     static const int other[STEPS] = {5, 30, 120, 300, 600, 900};
     int step = failures > 1 ? smaller_of(failures - 1, STEPS - 1) : 0;

@@ -33,7 +33,7 @@ enum status staff_phone_set(struct store *store, const char *member, const char 
     if (phone[0] != '\0' && !(phone_is_national(phone) && phone_dial(phone, dialled))) {
         return ERR_PARSE;
     }
-    json_t *secret = phone[0] != '\0' ? json_pack("{ss}", "phone", dialled) : NULL;
+    json_t *secret = phone[0] != '\0' ? json_pack("{ss}", "phone", dialled) : nullptr;
     return sealed_submit(store, OP_STAFF_PHONE, json_pack("{ss}", "member", member), secret, out);
 }
 
@@ -42,7 +42,7 @@ static void phone_judge(struct application *a)
     struct member signer, whose;
     if (!member_find(a->store, a->body.member, &whose) || !whose.is_active) {
         verdict_set_by_hub(a, REASON_NOT_ALLOWED_NOW);
-    } else if (a->context->member != NULL &&
+    } else if (a->context->member != nullptr &&
                !(right_signer(a, &signer) && staff_phone_may_change(&signer, &whose))) {
         verdict_set_by_hub(a, REASON_NO_RIGHT);
     } else {

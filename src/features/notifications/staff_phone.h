@@ -5,8 +5,6 @@
 #ifndef FEATURES_NOTIFICATIONS_STAFF_PHONE_H
 #define FEATURES_NOTIFICATIONS_STAFF_PHONE_H
 
-#include <stdbool.h>
-
 #include "core/domain/member.h"
 #include "core/store/store.h"
 

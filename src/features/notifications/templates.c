@@ -10,13 +10,13 @@ static const struct message_template templates[] = {TEMPLATE_LIST(TEMPLATE_ROW)}
 
 const struct message_template *template_at(size_t index)
 {
-    return index < sizeof templates / sizeof templates[0] ? &templates[index] : NULL;
+    return index < sizeof templates / sizeof templates[0] ? &templates[index] : nullptr;
 }
 
 const struct message_template *template_find(const char *name)
 {
-    const struct message_template *template = NULL;
-    for (size_t i = 0; (template = template_at(i)) != NULL; i++) {
+    const struct message_template *template = nullptr;
+    for (size_t i = 0; (template = template_at(i)) != nullptr; i++) {
         if (str_equal(template->name, name)) {
             break;
         }
@@ -27,18 +27,18 @@ const struct message_template *template_find(const char *name)
 enum messaging_way template_way(const struct message_template *template)
 {
     const char *ending = strrchr(template->name, '_');
-    return ending != NULL && str_equal(ending, "_call") ? MESSAGING_CALL : MESSAGING_TEXT;
+    return ending != nullptr && str_equal(ending, "_call") ? MESSAGING_CALL : MESSAGING_TEXT;
 }
 
 const struct message_template *template_find_short(const char *name)
 {
     const char *ending = strrchr(name, '_');
-    if (ending == NULL || !str_equal(ending, "_call")) {
-        return NULL;
+    if (ending == nullptr || !str_equal(ending, "_call")) {
+        return nullptr;
     }
     size_t stem = (size_t)(ending - name);
-    const struct message_template *template = NULL;
-    for (size_t i = 0; (template = template_at(i)) != NULL; i++) {
+    const struct message_template *template = nullptr;
+    for (size_t i = 0; (template = template_at(i)) != nullptr; i++) {
         if (strncmp(template->name, name, stem) == 0 &&
             str_equal(template->name + stem, "_short_call")) {
             break;
@@ -57,8 +57,8 @@ bool template_is_for_staff(const struct message_template *template)
 static const char *find_wording(const char *name, struct arena *arena)
 {
     const char *wording = text_word(LANG_ZH, "template_parted", name);
-    wording = wording != NULL ? wording : text_word(LANG_ZH, "template_wording", name);
-    return wording != NULL
+    wording = wording != nullptr ? wording : text_word(LANG_ZH, "template_wording", name);
+    return wording != nullptr
                ? wording
                : text_word(LANG_ZH, "template_wording",
                            arena_strndup(arena, name, strlen(name) - strlen(RESIDENT_CALL_ENDING)));
@@ -69,7 +69,7 @@ const char *template_wording(const struct message_template *template, enum messa
 {
     const char *variable = template->variables, *wording = "";
     const char *rest = find_wording(template->name, arena);
-    for (int number = 1; strchr(rest, '$') != NULL; number++) {
+    for (int number = 1; strchr(rest, '$') != nullptr; number++) {
         int before = (int)strcspn(rest, "$"), len = (int)strcspn(variable, " ");
         wording = provider == MESSAGING_TENCENT
                       ? arena_printf(arena, "%s%.*s{%d}", wording, before, rest, number)

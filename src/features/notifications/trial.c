@@ -8,15 +8,15 @@
 #include "core/i18n/text.h"
 #include "features/notifications/rows.h"
 
-enum { VARIABLES_MAX = 8, TRIAL_LASTS_S = 15 * MINUTE_S };
+constexpr int VARIABLES_MAX = 8, TRIAL_LASTS_S = 15 * MINUTE_S;
 
 const struct message_template *trial_template(struct store *store, const char *channel,
                                               enum messaging_way way)
 {
-    SCOPED_ARENA arena = {0};
-    const struct message_template *template = NULL;
-    for (size_t i = 0; (template = template_at(i)) != NULL; i++) {
-        if (channel_template_id(store, channel, way, template->name, &arena) != NULL) {
+    SCOPED_ARENA arena = {};
+    const struct message_template *template = nullptr;
+    for (size_t i = 0; (template = template_at(i)) != nullptr; i++) {
+        if (channel_template_id(store, channel, way, template->name, &arena) != nullptr) {
             break;
         }
     }
@@ -47,13 +47,13 @@ struct messaging_message trial_message(const struct message_template *template, 
 {
     struct messaging_variable *variables = arena_array(arena, VARIABLES_MAX, sizeof *variables);
     struct messaging_message message = {
-        .way = template != NULL ? template_way(template) : MESSAGING_POST,
-        .text = template != NULL ? "" : text_get(LANG_ZH, MSG_CHANNEL_TEST_TEXT),
+        .way = template != nullptr ? template_way(template) : MESSAGING_POST,
+        .text = template != nullptr ? "" : text_get(LANG_ZH, MSG_CHANNEL_TEST_TEXT),
         .type = "channel.test",
         .data_json = "{}",
         .created_at = now,
         .variables = variables};
-    const char *at = template != NULL ? template->variables : "";
+    const char *at = template != nullptr ? template->variables : "";
     for (; *at != '\0' && message.variables_len < VARIABLES_MAX; at += strspn(at, " ")) {
         const char *name = arena_strndup(arena, at, strcspn(at, " "));
         variables[message.variables_len++] =
@@ -81,27 +81,28 @@ void trial_queue(struct application *a, const struct channel *channel)
     bool is_call = rows_find_way(row_text(a->body.json, "way")) == MESSAGING_CALL;
     enum messaging_way way = is_call ? MESSAGING_CALL : MESSAGING_TEXT;
     const struct message_template *template =
-        is_provider ? trial_template(a->store, channel->id, way) : NULL;
+        is_provider ? trial_template(a->store, channel->id, way) : nullptr;
     char key[2 * OP_ID_SIZE + 1];
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF variables = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF variables = {};
     struct messaging_message message = trial_message(template, now, &arena);
     hex_encode(a->op->id.bytes, sizeof a->op->id.bytes, key);
     put_variables(&message, &variables);
-    rows_insert(a->store,
-                &(struct notification){.key = key,
-                                       .station = channel->station,
-                                       .topic = CHANNEL_TEST_TOPIC,
-                                       .ref = channel->id,
-                                       .type = message.type,
-                                       .priority = NOTIFICATION_ROUTINE,
-                                       .way = is_provider ? way : MESSAGING_POST,
-                                       .member = is_provider ? a->body.by : NULL,
-                                       .text = message.text,
-                                       .data_json = message.data_json,
-                                       .template_name = template != NULL ? template->name : NULL,
-                                       .variables_json = variables.data,
-                                       .happened_at = a->judged_at,
-                                       .expires_at = a->judged_at + TRIAL_LASTS_S},
-                channel->id, now);
+    rows_insert(
+        a->store,
+        &(struct notification){.key = key,
+                               .station = channel->station,
+                               .topic = CHANNEL_TEST_TOPIC,
+                               .ref = channel->id,
+                               .type = message.type,
+                               .priority = NOTIFICATION_ROUTINE,
+                               .way = is_provider ? way : MESSAGING_POST,
+                               .member = is_provider ? a->body.by : nullptr,
+                               .text = message.text,
+                               .data_json = message.data_json,
+                               .template_name = template != nullptr ? template->name : nullptr,
+                               .variables_json = variables.data,
+                               .happened_at = a->judged_at,
+                               .expires_at = a->judged_at + TRIAL_LASTS_S},
+        channel->id, now);
 }

@@ -20,14 +20,14 @@ struct given {
 
 static struct given read_given(const char *json, struct arena *arena)
 {
-    json_auto_t *pairs = json_loads(json, 0, NULL);
+    json_auto_t *pairs = json_loads(json, 0, nullptr);
     struct given given = {.arena = arena, .n = json_array_size(pairs)};
     given.pairs = arena_array(arena, given.n, sizeof *given.pairs);
     for (size_t i = 0; i < given.n; i++) {
         const char *name = json_string_value(json_array_get(json_array_get(pairs, i), 0));
         const char *value = json_string_value(json_array_get(json_array_get(pairs, i), 1));
-        given.pairs[i].name = arena_strdup(arena, name != NULL ? name : "");
-        given.pairs[i].value = arena_strdup(arena, value != NULL ? value : "");
+        given.pairs[i].name = arena_strdup(arena, name != nullptr ? name : "");
+        given.pairs[i].value = arena_strdup(arena, value != nullptr ? value : "");
     }
     return given;
 }
@@ -51,12 +51,12 @@ static const char *fit_place(struct arena *arena, const char *place, size_t room
     char *name = arena_strdup(arena, place);
     char *second = strstr(name, phrase_fill(arena, LANG_ZH, MSG_SENSOR_HOME_EITHER, "", ""));
     const char *tail = "";
-    if (second != NULL) {
+    if (second != nullptr) {
         *second = '\0';
         tail = text_get(LANG_ZH, MSG_SENSOR_HOME_AND_OTHER);
     }
     char *building = strrchr(name, ' ');
-    if (building != NULL && utf8_count(building) + utf8_count(tail) < room) {
+    if (building != nullptr && utf8_count(building) + utf8_count(tail) < room) {
         *building = '\0';
         tail = arena_printf(arena, "%s%s", building + 1, tail);
     }
@@ -117,7 +117,7 @@ void variables_fill(const struct message_template *template, const char *json, s
     struct given given = read_given(json, arena);
     message->variables = given.pairs;
     message->variables_len = given.n;
-    if (template == NULL) {
+    if (template == nullptr) {
         return;
     }
     struct messaging_variable *variables =
@@ -138,7 +138,7 @@ const char *variables_preferred_template(const char *json, enum messaging_way wa
     struct given given = read_given(json, arena);
     const char *name = find(&given, "rather");
     if (name[0] == '\0') {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(arena, "%s%s", name, way == MESSAGING_CALL ? "_call" : "");
 }

@@ -13,7 +13,7 @@ static const char *name_place(struct ledger_call *call, const char *spot)
 {
     const char *name =
         poster_name_place(call->catalogue, call->station, spot, call->lang, call->arena);
-    return name != NULL ? name : say(call, MSG_POSTER_PLACE_GONE, spot);
+    return name != nullptr ? name : say(call, MSG_POSTER_PLACE_GONE, spot);
 }
 
 static void add_link(struct ledger_call *call, const char *icon, const char *label,
@@ -34,18 +34,18 @@ static const char *describe(struct ledger_call *call, const struct poster *poste
 
 static void show_list(struct ledger_call *call)
 {
-    struct poster *all = NULL;
+    struct poster *all = nullptr;
     size_t n = poster_list(call->store, call->station, call->arena, &all);
     ledger_title(call, say(call, MSG_POSTER_TITLE), say(call, MSG_POSTER_LINE));
     char kiosk[KIOSK_ID_SIZE];
     if (!jot_find_kiosk(call->store, call->station, kiosk)) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTER_NO_KIOSK), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTER_NO_KIOSK), nullptr);
     }
     if (!poster_offers_any(call->catalogue, call->station)) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTER_NO_KINDS), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTER_NO_KINDS), nullptr);
     }
     if (n == 0) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTER_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTER_NONE), nullptr);
     }
     for (size_t i = 0; i < n; i++) {
         add_link(call, "pin", name_place(call, all[i].spot), describe(call, &all[i]),
@@ -69,10 +69,10 @@ static void add_place(struct ledger_call *call, const char *id, const char *spot
         row.line = describe(call, &poster);
         row.go = LP(call, POSTERS_PATH "/one/%s", poster.id);
     } else {
-        row.line = spot[0] == '\0' ? say(call, MSG_POSTER_WHOLE_STATION) : NULL;
+        row.line = spot[0] == '\0' ? say(call, MSG_POSTER_WHOLE_STATION) : nullptr;
         row.deed = ledger_deed(call, OP_POSTER_ADD,
-                               json_pack("{ss ss}", "station", call->station, "spot", spot), NULL,
-                               POSTERS_PATH "/one/" LEDGER_OP, say(call, MSG_POSTER_MADE));
+                               json_pack("{ss ss}", "station", call->station, "spot", spot),
+                               nullptr, POSTERS_PATH "/one/" LEDGER_OP, say(call, MSG_POSTER_MADE));
     }
     ledger_add(call, row);
 }
@@ -109,7 +109,7 @@ static bool show_new(struct ledger_call *call)
         return true;
     }
     call->page.up = POSTERS_PATH "/new";
-    if (str_equal(call->args[1], "estate") && estate != NULL &&
+    if (str_equal(call->args[1], "estate") && estate != nullptr &&
         catalogue_is_for(estate->station, call->station)) {
         for (size_t i = 0; i < estate->buildings_len; i++) {
             for (int n = estate->buildings[i].first; n <= estate->buildings[i].last; n++) {
@@ -118,7 +118,7 @@ static bool show_new(struct ledger_call *call)
         }
         return true;
     }
-    if (!str_equal(call->args[1], "road") || road == NULL ||
+    if (!str_equal(call->args[1], "road") || road == nullptr ||
         !catalogue_is_for(road->station, call->station)) {
         return false;
     }
@@ -133,14 +133,14 @@ static bool show_new(struct ledger_call *call)
 
 static void show_revoke(struct ledger_call *call, const struct poster *poster)
 {
-    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTER_REVOKE_WARNING), NULL);
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTER_REVOKE_WARNING), nullptr);
     ledger_add(call,
                (struct outline_part){
                    .kind = OUTLINE_MAIN,
                    .id = "revoke",
                    .label = say(call, MSG_POSTER_REVOKE),
                    .deed = ledger_deed(call, OP_POSTER_REVOKE, json_pack("{ss}", "op", poster->id),
-                                       NULL, POSTERS_PATH, say(call, MSG_POSTER_REVOKED))});
+                                       nullptr, POSTERS_PATH, say(call, MSG_POSTER_REVOKED))});
 }
 
 static bool show_one(struct ledger_call *call)
@@ -157,12 +157,12 @@ static bool show_one(struct ledger_call *call)
     }
     call->page.up = POSTERS_PATH;
     if (str_equal(call->args[0], "sheet")) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTER_PRINT_ON_WEB), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTER_PRINT_ON_WEB), nullptr);
         return true;
     }
     ledger_note(call, OUTLINE_INFO,
                 say(call, poster.spot[0] == '\0' ? MSG_POSTER_ADVICE_STATION : MSG_POSTER_ADVICE),
-                NULL);
+                nullptr);
     ledger_tool(call, "ask_revoke", "close", MSG_POSTER_REVOKE,
                 LP(call, POSTERS_PATH "/one/%s/revoke", poster.id));
     if (poster.spot[0] == '\0') {
@@ -180,7 +180,7 @@ static bool show_one(struct ledger_call *call)
 static bool is_available(const struct ledger_call *call)
 {
     char value[META_VALUE_MAX];
-    return call->keys != NULL && poster_may_manage(call->member, call->station) &&
+    return call->keys != nullptr && poster_may_manage(call->member, call->station) &&
            store_setting_get(call->store, "phones", value, sizeof value) && str_equal(value, "on");
 }
 

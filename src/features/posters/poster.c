@@ -87,25 +87,27 @@ const char *poster_name_place(const struct catalogue *catalogue, const char *sta
 {
     const struct station *own = catalogue_find_station(catalogue, station);
     const char *first = strchr(spot, '/'), *last = strrchr(spot, '/');
-    if (own == NULL || first == last) {
-        return own != NULL && spot[0] == '\0' ? text_in(own->name, lang) : NULL;
+    if (own == nullptr || first == last) {
+        return own != nullptr && spot[0] == '\0' ? text_in(own->name, lang) : nullptr;
     }
     const char *id = arena_strndup(arena, first + 1, (size_t)(last - first - 1));
-    const struct road *road = str_starts(spot, "road/") ? catalogue_find_road(catalogue, id) : NULL;
-    const struct landmark *landmark = road != NULL ? road_find_landmark(road, last + 1) : NULL;
-    if (landmark != NULL && catalogue_is_for(road->station, station)) {
+    const struct road *road =
+        str_starts(spot, "road/") ? catalogue_find_road(catalogue, id) : nullptr;
+    const struct landmark *landmark =
+        road != nullptr ? road_find_landmark(road, last + 1) : nullptr;
+    if (landmark != nullptr && catalogue_is_for(road->station, station)) {
         return text_fmt(arena, lang, MSG_PLACE_NEAR, text_in(road->name, lang),
                         text_in(landmark->name, lang));
     }
     const struct estate *estate =
-        str_starts(spot, "estate/") ? catalogue_find_estate(catalogue, id) : NULL;
+        str_starts(spot, "estate/") ? catalogue_find_estate(catalogue, id) : nullptr;
     int64_t building = 0;
-    if (estate != NULL && catalogue_is_for(estate->station, station) &&
+    if (estate != nullptr && catalogue_is_for(estate->station, station) &&
         str_to_int(last + 1, 1, INT16_MAX, &building) &&
-        building_find_run(estate, building) != NULL) {
+        building_find_run(estate, building) != nullptr) {
         return building_address(estate, building, BUILDING_USUAL, lang, arena);
     }
-    return NULL;
+    return nullptr;
 }
 
 bool poster_accepts(const struct request_kind *kind, const char *station)
@@ -157,7 +159,7 @@ bool poster_may_manage(const struct member *member, const char *station)
 static bool has_right(struct application *a, const char *station)
 {
     struct member member;
-    return a->context->member == NULL ||
+    return a->context->member == nullptr ||
            (right_signer(a, &member) && poster_may_manage(&member, station));
 }
 
@@ -171,9 +173,9 @@ static enum reason object_to_add(struct application *a)
     if (!has_right(a, poster.station)) {
         return REASON_NO_RIGHT;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     bool is_known = poster_name_place(store_catalogue(a->store), poster.station, poster.spot,
-                                      LANG_ZH, &arena) != NULL;
+                                      LANG_ZH, &arena) != nullptr;
     return is_known && !poster_find_at(a->store, poster.station, poster.spot, &other)
                ? REASON_NONE
                : REASON_NOT_ALLOWED_NOW;

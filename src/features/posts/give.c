@@ -31,7 +31,7 @@ struct hand_over {
 
 static bool is_of_warden(const struct hand_over *giving)
 {
-    return giving->whose != NULL && giving->whose->role == MEMBER_WARDEN;
+    return giving->whose != nullptr && giving->whose->role == MEMBER_WARDEN;
 }
 
 static bool may_have(const struct ledger_call *call, const struct member *to,
@@ -59,7 +59,7 @@ static void list_receivers(struct hand_over *giving)
     struct ledger_call *call = giving->call;
     size_t (*list)(struct store *, const char *, struct member *, size_t) =
         is_of_warden(giving) ? member_list_wardens : member_list;
-    size_t room = list(call->store, call->station, NULL, 0), n = 0;
+    size_t room = list(call->store, call->station, nullptr, 0), n = 0;
     struct member *all = arena_array(call->arena, room + 1, sizeof *all);
     (void)list(call->store, call->station, all, room);
     for (size_t i = 0; i < room && all[i].is_active; i++) {
@@ -86,7 +86,7 @@ static const struct member *find_receiver(const struct hand_over *giving, const 
             return &giving->receivers[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool is_nobody(const struct member *to)
@@ -106,7 +106,7 @@ static const char *describe_receiver(struct ledger_call *call, const struct memb
     size_t n = 0;
     if (to->role == MEMBER_WARDEN) {
         warden_find_charge(call->store, to, &charge);
-        return charge.estate == NULL
+        return charge.estate == nullptr
                    ? say(call, MSG_WARDEN_ADMIN_NO_BUILDING)
                    : people_building_words(call->catalogue, call->lang, charge.estate->id,
                                            charge.building, call->arena);
@@ -119,32 +119,33 @@ static const char *describe_receiver(struct ledger_call *call, const struct memb
     if (n > 0) {
         return text_join(call->arena, call->lang, names, n);
     }
-    return is_nobody(to) ? NULL : text_word(call->lang, "counter_role", member_role_word(to->role));
+    return is_nobody(to) ? nullptr
+                         : text_word(call->lang, "counter_role", member_role_word(to->role));
 }
 
 const char *posts_find_obstacle(struct ledger_call *call, const struct member *to,
                                 struct works works)
 {
-    struct warden_charge charge = {.estate = NULL};
+    struct warden_charge charge = {.estate = nullptr};
     if (is_nobody(to)) {
-        return NULL;
+        return nullptr;
     }
     if (to->role == MEMBER_WARDEN) {
         warden_find_charge(call->store, to, &charge);
     }
     size_t elders = charge.elders_len;
     for (struct work *work = works.all; work < works.all + works.n; work++) {
-        elders += work->kind == WORK_ELDER && warden_find_elder(&charge, work->id) == NULL;
+        elders += work->kind == WORK_ELDER && warden_find_elder(&charge, work->id) == nullptr;
         if (!may_have(call, to, work)) {
             work_open(call, work);
             return say(call, MSG_POSTS_CANNOT, to->name, work->label);
         }
-        if (work->kind == WORK_BUILDING && charge.estate != NULL &&
+        if (work->kind == WORK_BUILDING && charge.estate != nullptr &&
             (!str_equal(charge.estate->id, work->id) || charge.building != work->building)) {
             return say(call, MSG_POSTS_HAS_BUILDING, to->name);
         }
     }
-    return elders > WARDEN_ELDERS_MAX ? say(call, MSG_POSTS_TOO_MANY, WARDEN_ELDERS_MAX) : NULL;
+    return elders > WARDEN_ELDERS_MAX ? say(call, MSG_POSTS_TOO_MANY, WARDEN_ELDERS_MAX) : nullptr;
 }
 
 struct ledger_deed *posts_make_deed(struct ledger_call *call, const struct work *work,
@@ -153,8 +154,8 @@ struct ledger_deed *posts_make_deed(struct ledger_call *call, const struct work 
     if (work->kind == WORK_DAY_OFF) {
         return ledger_deed(
             call, OP_CARE_BEGIN,
-            json_pack("{ss ss ss}", "person", work->id, "care", work->care, "caller", to->id), NULL,
-            NULL, "");
+            json_pack("{ss ss ss}", "person", work->id, "care", work->care, "caller", to->id),
+            nullptr, nullptr, "");
     }
     json_t *body = is_nobody(to) ? json_object() : json_pack("{ss}", "to", to->id);
     if (work->kind == WORK_REQUEST) {
@@ -167,7 +168,7 @@ struct ledger_deed *posts_make_deed(struct ledger_call *call, const struct work 
         json_object_set_new(body, "ticket", json_string(work->id));
         struct ledger_deed *deed =
             ledger_deed(call, work->kind == WORK_REQUEST ? OP_TRANSFER : OP_CALL_BACK, body,
-                        note[0] != '\0' ? json_pack("{ss}", "note", note) : NULL, NULL, "");
+                        note[0] != '\0' ? json_pack("{ss}", "note", note) : nullptr, nullptr, "");
         deed->erase_days = request_notes_erase_days(call->store, work->id);
         return deed;
     }
@@ -175,11 +176,11 @@ struct ledger_deed *posts_make_deed(struct ledger_call *call, const struct work 
         json_object_set_new(body, "person", json_string(work->id));
     }
     if (work->kind == WORK_FILE) {
-        return ledger_deed(call, OP_CARE_STEWARD, body, NULL, NULL, "");
+        return ledger_deed(call, OP_CARE_STEWARD, body, nullptr, nullptr, "");
     }
     json_object_set_new(body, "station", json_string(call->station));
     json_object_set_new(body, "member", json_string(work->holder));
-    return ledger_deed(call, OP_WARDEN_PASS, body, NULL, NULL, "");
+    return ledger_deed(call, OP_WARDEN_PASS, body, nullptr, nullptr, "");
 }
 
 const char *posts_say_given(struct ledger_call *call, const struct member *to, int64_t n)
@@ -215,8 +216,8 @@ const struct member *posts_ask_receiver(struct ledger_call *call, const struct m
     struct hand_over giving = {.call = call, .whose = whose, .works = works};
     list_receivers(&giving);
     if (giving.receivers_len == 0) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTS_NO_RECEIVER), NULL);
-        return NULL;
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTS_NO_RECEIVER), nullptr);
+        return nullptr;
     }
     return ask_receiver(&giving);
 }
@@ -249,14 +250,14 @@ static void show_rows(const struct hand_over *giving, const struct member *to)
     /* Show the note about handing over requests only if the list has a request. Requests are sorted
      * first, so it is enough to test the first item. */
     if (works.all[0].kind == WORK_REQUEST) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTS_GIVE_REQUESTS), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTS_GIVE_REQUESTS), nullptr);
     }
     struct ledger_window window = ledger_window(call, works.n);
     for (struct work *work = works.all + window.from; work < works.all + window.until; work++) {
         struct outline_part row = work_make_row(call, work);
         row.id = LP(call, "work.%td", work - works.all + 1);
         if (!str_equal(work->holder, to->id) &&
-            posts_find_obstacle(call, to, (struct works){work, 1}) == NULL) {
+            posts_find_obstacle(call, to, (struct works){work, 1}) == nullptr) {
             struct ledger_deed *deed = posts_make_deed(call, work, to, "");
             deed->said = posts_say_given(call, to, 1);
             row.deed = deed;
@@ -272,15 +273,15 @@ bool posts_show_give(struct ledger_call *call, const struct member *whose)
     struct hand_over giving = {.call = call, .whose = whose, .works = work_list(call, whose)};
     list_receivers(&giving);
     const struct member *to = find_receiver(&giving, call->args[2]);
-    ledger_title(call, say(call, MSG_POSTS_GIVE), whose != NULL ? whose->name : NULL);
-    call->page.up = whose != NULL ? LP(call, "posts/of/%s", whose->id) : "posts";
+    ledger_title(call, say(call, MSG_POSTS_GIVE), whose != nullptr ? whose->name : nullptr);
+    call->page.up = whose != nullptr ? LP(call, "posts/of/%s", whose->id) : "posts";
     if (giving.works.n == 0) {
         if (!work_put_untold(call, whose)) {
-            ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTS_NO_WORK), NULL);
+            ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTS_NO_WORK), nullptr);
         }
     } else if (giving.receivers_len == 0) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTS_NO_RECEIVER), NULL);
-    } else if (to == NULL) {
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTS_NO_RECEIVER), nullptr);
+    } else if (to == nullptr) {
         show_receivers(&giving);
     } else {
         show_rows(&giving, to);

@@ -25,7 +25,7 @@ static size_t list_cards(const struct roster_view *view, struct warden_links war
                                   str_equal(row_text(card->notes, "estate"), link->estate) &&
                                   row_int(card->notes, "building") == link->building;
             if (is_of_building == is_near && row_text(card->notes, "member")[0] == '\0' &&
-                (owner == NULL || owner == link || !owner->account.is_active)) {
+                (owner == nullptr || owner == link || !owner->account.is_active)) {
                 const char *post = row_text(card->notes, "post");
                 out[n++] = (struct ledger_option){
                     .id = arena_strdup(view->call->arena, card->id),
@@ -41,7 +41,7 @@ static size_t list_cards(const struct roster_view *view, struct warden_links war
 static const char *find_stored_answer(const struct warden_link *link)
 {
     if (!link->is_answered) {
-        return NULL;
+        return nullptr;
     }
     if (link->has_left) {
         return HAS_LEFT;
@@ -84,11 +84,11 @@ bool posts_show_link(struct ledger_call *call)
     struct roster_view view = {.call = call,
                                .roster = catalogue_find_roster(call->catalogue, call->station)};
     for (const struct warden_link *link = wardens.all; link < wardens.all + wardens.n; link++) {
-        if (view.roster != NULL && str_equal(link->account.id, call->args[1]) &&
+        if (view.roster != nullptr && str_equal(link->account.id, call->args[1]) &&
             link->account.is_active && str_equal(link->account.station, call->station)) {
             ledger_title(call, say(call, MSG_POSTS_LINK),
                          link->estate[0] == '\0'
-                             ? NULL
+                             ? nullptr
                              : people_building_words(call->catalogue, call->lang, link->estate,
                                                      link->building, call->arena));
             call->page.up = "posts";

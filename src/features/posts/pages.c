@@ -32,7 +32,7 @@ static const char *lead_to(struct ledger_call *call, const char *path)
         path += strlen(LEDGER_PAGES);
         return arena_strndup(call->arena, path, strcspn(path, "?"));
     }
-    return call->is_browser ? LP(call, LEDGER_TO_WEB "%s", path) : NULL;
+    return call->is_browser ? LP(call, LEDGER_TO_WEB "%s", path) : nullptr;
 }
 
 /* Requests and care files are left to the table of work, and so is a warden's charge on her own
@@ -41,7 +41,7 @@ static int put_mentions(struct ledger_call *call, const struct mention *first, b
                         bool is_of_one)
 {
     int n = 0;
-    for (const struct mention *one = first; one != NULL; one = one->next) {
+    for (const struct mention *one = first; one != nullptr; one = one->next) {
         if (one->is_stale != is_stale || one->kind == MENTION_REQUESTS ||
             one->kind == MENTION_FILES || (one->kind == MENTION_WARDEN && is_of_one)) {
             continue;
@@ -53,8 +53,8 @@ static int put_mentions(struct ledger_call *call, const struct mention *first, b
                    (struct outline_part){.kind = OUTLINE_ROW,
                                          .id = LP(call, "%s.%d", is_stale ? "stale" : "named", n),
                                          .label = one->label,
-                                         .line = is_stale ? one->line : NULL,
-                                         .tag = is_of_one ? NULL : one->name,
+                                         .line = is_stale ? one->line : nullptr,
+                                         .tag = is_of_one ? nullptr : one->name,
                                          .tone = OUTLINE_CAUTION,
                                          .go = lead_to(call, one->path)});
     }
@@ -65,7 +65,7 @@ static int put_mentions(struct ledger_call *call, const struct mention *first, b
 
 static void put_tabs(struct ledger_call *call, bool is_staff)
 {
-    ledger_title(call, say(call, MSG_POSTS_TITLE), NULL);
+    ledger_title(call, say(call, MSG_POSTS_TITLE), nullptr);
     call->page.up = "";
     for (int i = 0; i < 2; i++) {
         ledger_add(call,
@@ -101,15 +101,15 @@ static int put_unlinked(struct ledger_call *call)
 static bool show_waiting(struct ledger_call *call)
 {
     struct mention_search search = begin_search(call);
-    struct works files = work_list(call, NULL);
+    struct works files = work_list(call, nullptr);
     put_tabs(call, false);
     int n = put_mentions(call, mentions_list_departed(&search), true, false);
     n += put_unlinked(call);
     if (files.n > 0) {
         ledger_heading(call, say(call, MSG_POSTS_FILES));
-        work_put_table(call, files, NULL);
+        work_put_table(call, files, nullptr);
     } else if (n == 0) {
-        ledger_note(call, OUTLINE_GOOD, say(call, MSG_POSTS_NOTHING), NULL);
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_POSTS_NOTHING), nullptr);
     }
     return true;
 }
@@ -121,8 +121,8 @@ static const char *name_role(const struct ledger_call *call, const struct member
 
 static bool show_staff(struct ledger_call *call)
 {
-    size_t staff = member_list(call->store, call->station, NULL, 0);
-    size_t wardens = member_list_wardens(call->store, call->station, NULL, 0);
+    size_t staff = member_list(call->store, call->station, nullptr, 0);
+    size_t wardens = member_list_wardens(call->store, call->station, nullptr, 0);
     struct member *all = arena_array(call->arena, staff + wardens + 1, sizeof *all);
     (void)member_list(call->store, call->station, all, staff);
     (void)member_list_wardens(call->store, call->station, all + staff, wardens);
@@ -148,21 +148,21 @@ static const struct member *find_account(struct ledger_call *call, const char *i
     struct member *account = arena_alloc(call->arena, sizeof *account);
     if (!(is_manager(call) || str_equal(id, call->member->id)) ||
         !member_find_any(call->store, id, account)) {
-        return NULL;
+        return nullptr;
     }
     struct mention_search search = begin_search(call);
     return catalogue_is_for(account->station, call->station) ||
                    former_post_has_moved(call->store, account, call->station) ||
-                   (account->role == MEMBER_WARDEN && mentions_list(&search, id) != NULL)
+                   (account->role == MEMBER_WARDEN && mentions_list(&search, id) != nullptr)
                ? account
-               : NULL;
+               : nullptr;
 }
 
 bool posts_find_whose(struct ledger_call *call, const char *id, const struct member **whose)
 {
     bool is_station = str_equal(id, POSTS_STATION);
-    *whose = is_station ? NULL : find_account(call, id);
-    return is_station ? is_manager(call) : *whose != NULL;
+    *whose = is_station ? nullptr : find_account(call, id);
+    return is_station ? is_manager(call) : *whose != nullptr;
 }
 
 static const char *say_standing(struct ledger_call *call, const struct member *account,
@@ -192,14 +192,15 @@ static bool show_account(struct ledger_call *call, const struct member *account)
         call->page.up = call->is_browser ? "shift" : LEDGER_TO_DESK;
     }
     if (str_equal(call->args[2], "saved")) {
-        ledger_note(call, OUTLINE_GOOD, say(call, MSG_POSTS_SAVED), NULL);
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_POSTS_SAVED), nullptr);
     }
     if (account->role == MEMBER_WARDEN && account->is_active && is_here &&
-        catalogue_find_roster(call->catalogue, call->station) != NULL) {
+        catalogue_find_roster(call->catalogue, call->station) != nullptr) {
         ledger_tool(call, "posts.link", "steward", MSG_POSTS_LINK,
                     LP(call, "posts/link/%s", account->id));
     }
-    const struct mention *mentions = is_manager(call) ? mentions_list(&search, account->id) : NULL;
+    const struct mention *mentions =
+        is_manager(call) ? mentions_list(&search, account->id) : nullptr;
     (void)put_mentions(call, mentions, true, true);
     (void)put_mentions(call, mentions, false, true);
     ledger_heading(call, say(call, MSG_POSTS_WORK));
@@ -207,7 +208,7 @@ static bool show_account(struct ledger_call *call, const struct member *account)
     if (works.n > 0) {
         work_put_table(call, works, account);
     } else if (!has_untold) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTS_NO_WORK), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTS_NO_WORK), nullptr);
     }
     return true;
 }
@@ -217,20 +218,20 @@ static bool show_account(struct ledger_call *call, const struct member *account)
 static bool show(struct ledger_call *call)
 {
     const char *word = call->args[0];
-    if (call->keys == NULL) {
-        ledger_title(call, say(call, MSG_POSTS_TITLE), NULL);
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTS_OFFLINE), NULL);
+    if (call->keys == nullptr) {
+        ledger_title(call, say(call, MSG_POSTS_TITLE), nullptr);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTS_OFFLINE), nullptr);
         call->page.up = LEDGER_TO_DESK;
         return true;
     }
-    const struct member *whose = NULL;
+    const struct member *whose = nullptr;
     if (str_equal(word, "give")) {
         return !call->is_browser && posts_find_whose(call, call->args[1], &whose) &&
                posts_show_give(call, whose);
     }
     if (str_equal(word, "of")) {
         whose = find_account(call, call->args[1]);
-        return whose != NULL && show_account(call, whose);
+        return whose != nullptr && show_account(call, whose);
     }
     if (!is_manager(call)) {
         return false;
@@ -246,7 +247,7 @@ static bool show(struct ledger_call *call)
 
 static void offer(struct ledger_call *call)
 {
-    if (is_manager(call) && call->keys != NULL) {
+    if (is_manager(call) && call->keys != nullptr) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.posts",
                                                .icon = "swap",
@@ -256,5 +257,5 @@ static void offer(struct ledger_call *call)
     }
 }
 
-static const struct ledger ledger = {"posts", offer, NULL, show};
+static const struct ledger ledger = {"posts", offer, nullptr, show};
 const struct mechanism mechanism_posts = {.ledger = &ledger};

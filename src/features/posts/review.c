@@ -10,13 +10,13 @@ bool review_asks_about(const struct catalogue *catalogue, const struct warden_li
                        const char *station)
 {
     return warden_is_in_post(link, station) && !link->is_answered &&
-           catalogue_find_roster(catalogue, station) != NULL;
+           catalogue_find_roster(catalogue, station) != nullptr;
 }
 
 struct review_counts review_count(const struct mention_search *search,
                                   struct mention_accounts accounts)
 {
-    struct review_counts counts = {0};
+    struct review_counts counts = {};
     struct care_pairings files =
         care_list_pairings(search->store, search->station, accounts.staff, search->arena);
     struct warden_links wardens = accounts.wardens;
@@ -24,7 +24,7 @@ struct review_counts review_count(const struct mention_search *search,
         counts.uncovered += files.all[i].cover == CARE_UNCOVERED;
         counts.other_grid += files.all[i].cover == CARE_OTHER_GRID;
     }
-    for (const struct mention *one = mentions_list_pressing(search, accounts); one != NULL;
+    for (const struct mention *one = mentions_list_pressing(search, accounts); one != nullptr;
          one = one->next) {
         counts.places++;
     }

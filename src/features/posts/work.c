@@ -31,11 +31,11 @@
 
 static const char *read_title(struct ledger_call *call, const char *ticket, const char *kind)
 {
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     buf_puts(&text, "{\"ticket\":\"\"");
     matter_put_title(call->store, call->member, ticket, kind, &text);
     buf_putc(&text, '}');
-    json_auto_t *object = json_loads(text.data, 0, NULL);
+    json_auto_t *object = json_loads(text.data, 0, nullptr);
     const json_t *title = json_object_get(object, "title");
     return arena_strdup(
         call->arena,
@@ -70,7 +70,7 @@ static void add_requests(struct ledger_call *call, const char *holder, size_t mo
         const struct request_kind *kind =
             catalogue_find_request(call->catalogue, query_text(query, 1));
         bool is_open = query_int(query, 3) != 0;
-        if (!is_open && (kind == NULL || request_is_discreet(call->catalogue, kind))) {
+        if (!is_open && (kind == nullptr || request_is_discreet(call->catalogue, kind))) {
             continue;
         }
         out->all[out->n++] =
@@ -80,7 +80,7 @@ static void add_requests(struct ledger_call *call, const char *holder, size_t mo
                           .former = arena_strdup(call->arena, query_text(query, 2)),
                           .label = read_title(call, query_text(query, 0), query_text(query, 1)),
                           .place = number,
-                          .is_note = kind != NULL && kind->visitors == 0 &&
+                          .is_note = kind != nullptr && kind->visitors == 0 &&
                                      !request_is_discreet(call->catalogue, kind)};
     }
     query_end(query);
@@ -126,7 +126,7 @@ static struct works list_charge(struct ledger_call *call, const struct member *w
     struct works works = {arena_array(call->arena, WARDEN_ELDERS_MAX + 1, sizeof *works.all), 0};
     (void)str_copy(here.station, sizeof here.station, call->station);
     warden_find_kept(call->store, &here, &charge);
-    if (charge.estate != NULL) {
+    if (charge.estate != nullptr) {
         works.all[works.n++] = (struct work){
             .kind = WORK_BUILDING,
             .id = charge.estate->id,
@@ -153,7 +153,7 @@ static bool is_listed(const struct ledger_call *call, const struct care_pairing 
     if (file->cover != cover) {
         return false;
     }
-    if (whose == NULL) {
+    if (whose == nullptr) {
         return cover != CARE_COVERED;
     }
     return cover == CARE_UNCOVERED
@@ -182,7 +182,7 @@ static void add_calls(struct ledger_call *call, const char *holder, size_t most,
         }
         care_stand(call->store, &file, call->now, &standing);
         const struct care_due *due = care_due_by(&standing, CARE_BY_CALL);
-        if (due != NULL) {
+        if (due != nullptr) {
             out->all[out->n++] = (struct work){.kind = WORK_DAY_OFF,
                                                .id = arena_strdup(call->arena, file.person.id),
                                                .care = due->kind->id,
@@ -196,19 +196,19 @@ static void add_calls(struct ledger_call *call, const char *holder, size_t most,
 struct works work_list(struct ledger_call *call, const struct member *whose)
 {
     static const enum care_cover order[] = {CARE_UNCOVERED, CARE_OTHER_GRID, CARE_COVERED};
-    if (whose != NULL && whose->role == MEMBER_WARDEN) {
+    if (whose != nullptr && whose->role == MEMBER_WARDEN) {
         return list_charge(call, whose);
     }
     struct care_pairings files = care_list_pairings(
         call->store, call->station, colleagues_read(call->store, call->arena), call->arena);
     size_t requests =
-        whose == NULL
+        whose == nullptr
             ? 0
             : (size_t)db_int(call->store->db, 0, "SELECT count(*) FROM (" HELD_REQUESTS ") AS held",
                              "s", whose->id);
-    struct concerned_row *news = NULL;
+    struct concerned_row *news = nullptr;
     size_t news_n =
-        whose != NULL ? guest_list_own_calls(call->store, whose->id, call->now, &news) : 0;
+        whose != nullptr ? guest_list_own_calls(call->store, whose->id, call->now, &news) : 0;
     size_t room = requests + news_n + files.n;
     struct works works = {arena_array(call->arena, room + 1, sizeof *works.all), 0};
     if (requests > 0) {
@@ -230,7 +230,7 @@ struct works work_list(struct ledger_call *call, const struct member *whose)
             }
         }
     }
-    if (whose != NULL) {
+    if (whose != nullptr) {
         add_calls(call, whose->id, room, &works);
     }
     return works;
@@ -252,8 +252,8 @@ static void entitle_note(struct ledger_call *call, struct work *work)
     }
     bool may_open = member_matter(call->store, call->member, work->id, &matter) &&
                     member_may(call->member->role, RIGHT_OPEN_REQUEST, &matter);
-    json_auto_t *person = may_open ? ledger_open(call, query_int(row, 0)) : NULL;
-    json_auto_t *filing = json_loads(query_text(row, 2), 0, NULL);
+    json_auto_t *person = may_open ? ledger_open(call, query_int(row, 0)) : nullptr;
+    json_auto_t *filing = json_loads(query_text(row, 2), 0, nullptr);
     const char *words = jot_cut_words(person, call->arena);
     work->label = words[0] != '\0' ? words
                                    : jot_say_author(call->store, filing, query_int(row, 1),
@@ -267,7 +267,7 @@ void work_open(struct ledger_call *call, struct work *work)
     if (work->is_note) {
         entitle_note(call, work);
     }
-    if (work->label == NULL) {
+    if (work->label == nullptr) {
         (void)care_file_find(call->store, work->id, &one.file);
         one.may = care_may(call->member, &one.file);
         care_case_open(call, &one);
@@ -280,7 +280,7 @@ void work_open(struct ledger_call *call, struct work *work)
 
 bool work_put_untold(struct ledger_call *call, const struct member *whose)
 {
-    bool has_list = whose != NULL && whose->is_active && member_role_is_staff(whose->role) &&
+    bool has_list = whose != nullptr && whose->is_active && member_role_is_staff(whose->role) &&
                     catalogue_is_for(whose->station, call->station);
     size_t n = has_list ? guest_count_untold(call->store, whose, call->now) : 0;
     if (n > 0) {
@@ -290,7 +290,7 @@ bool work_put_untold(struct ledger_call *call, const struct member *whose)
                                          .icon = "phone",
                                          .label = say(call, MSG_UNTOLD_LEFT, n),
                                          .line = say(call, MSG_UNTOLD_LEFT_LINE),
-                                         .go = call->is_browser ? LEDGER_TO_WEB "/tell" : NULL});
+                                         .go = call->is_browser ? LEDGER_TO_WEB "/tell" : nullptr});
     }
     return n > 0;
 }
@@ -312,7 +312,7 @@ struct outline_part work_make_row(struct ledger_call *call, struct work *work)
                                                  : say(call, MSG_POSTS_FORMER_IS,
                                                        ledger_member_name(call, work->former));
     bool is_free = work->holder[0] == '\0';
-    const char *tag = NULL;
+    const char *tag = nullptr;
     if (is_free) {
         tag = say(call, MSG_CARE_NO_STEWARD);
     } else if (work->is_of_other_grid) {
@@ -366,10 +366,10 @@ void work_put_table(struct ledger_call *call, struct works works, const struct m
                                 .icon = "swap",
                                 .label = say(call, MSG_POSTS_GIVE),
                                 .go = LP(call, "%s/%s", call->is_browser ? "shift" : "posts/give",
-                                         whose != NULL ? whose->id : POSTS_STATION),
+                                         whose != nullptr ? whose->id : POSTS_STATION),
                                 .takes_ticks = call->is_browser};
     if (call->is_browser) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTS_GIVE_HINT), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTS_GIVE_HINT), nullptr);
         works = filter_by_former(call, works);
     }
     ledger_add(call, give);
@@ -384,7 +384,7 @@ void work_put_table(struct ledger_call *call, struct works works, const struct m
         if (call->is_browser) {
             holder.tag = row.tag;
             holder.tone = work->holder[0] == '\0' ? row.tone : OUTLINE_INFO;
-            row.tag = NULL;
+            row.tag = nullptr;
         }
         ledger_add(call, row);
         ledger_value(call, work_name_kind(call, work));

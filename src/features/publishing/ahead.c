@@ -26,9 +26,9 @@ static bool is_reworded(const json_t *was, const json_t *now)
 {
     const char *key;
     json_t *value;
-    bool is = was != NULL && now != NULL && json_typeof(was) == json_typeof(now) &&
+    bool is = was != nullptr && now != nullptr && json_typeof(was) == json_typeof(now) &&
               json_array_size(was) == json_array_size(now);
-    if (!is || json_object_get(was, "zh") != NULL) {
+    if (!is || json_object_get(was, "zh") != nullptr) {
         return is;
     }
     for (size_t i = 0; i < json_array_size(was); i++) {
@@ -94,7 +94,7 @@ static void amend(struct store *store, struct arena *arena, struct content_row *
         prepare(store->mechanisms, &rows.all[i], now);
     }
     for (struct publication_row *row = turn_find_next(rows);
-         row != NULL && turn_find_time(row) <= now; row = turn_find_next(rows)) {
+         row != nullptr && turn_find_time(row) <= now; row = turn_find_next(rows)) {
         json_t *after = turn_foresee(store->mechanisms, row, rows, copy, day_of_instant(now));
         json_decref(copy);
         copy = after;

@@ -11,13 +11,13 @@
 
 static bool is_stopped(const json_t *copy, const struct thing *record)
 {
-    return json_object_get(copy_object(copy, record->kind, record->id), "stopped") != NULL;
+    return json_object_get(copy_object(copy, record->kind, record->id), "stopped") != nullptr;
 }
 
 static void add_holders(json_t *names, const json_t *pieces)
 {
     for (size_t i = 0; i < json_array_size(pieces); i++) {
-        json_auto_t *piece = json_loads(json_string_value(json_array_get(pieces, i)), 0, NULL);
+        json_auto_t *piece = json_loads(json_string_value(json_array_get(pieces, i)), 0, nullptr);
         json_object_set_new(names, json_word(piece, "of"), json_true());
     }
 }
@@ -47,9 +47,9 @@ static bool is_to_undo(const struct edit *undo, const json_t *holders)
     enum content_kind kind = thing_kind(&undo->thing);
     thing_name(&undo->thing, name);
     bool has_returned = (kind == CONTENT_SERIES || kind == CONTENT_ROOM) && edit_is_whole(undo) &&
-                        undo->now == NULL;
+                        undo->now == nullptr;
     return kind == CONTENT_ORIGIN || str_equal(undo->thing.key, "declines") ||
-           (json_object_get(holders, name) != NULL && !has_returned);
+           (json_object_get(holders, name) != nullptr && !has_returned);
 }
 
 /* Returns whether the edits have made this record for a programme that they added. */
@@ -58,7 +58,8 @@ static bool has_added(const json_t *edits, const struct thing *record)
     size_t at = edits_find(edits, record);
     struct edit edit = edit_at(edits, at);
     return at < json_array_size(edits) && thing_kind(record) == CONTENT_ORIGIN &&
-           edit_is_whole(&edit) && edit.was == NULL && json_object_get(edit.now, "stopped") == NULL;
+           edit_is_whole(&edit) && edit.was == nullptr &&
+           json_object_get(edit.now, "stopped") == nullptr;
 }
 
 json_t *completion_list_undoing(const struct mechanism *const *features, const json_t *edits,
@@ -80,7 +81,7 @@ json_t *completion_list_undoing(const struct mechanism *const *features, const j
     json_decref(holders);
     if (!switches) {
         json_decref(undoing);
-        return removes ? json_array() : NULL;
+        return removes ? json_array() : nullptr;
     }
     return undoing;
 }
@@ -100,16 +101,16 @@ json_t *completion_find_undoing(struct store *store, const struct publication_ro
 {
     return is_overlapped(store, row)
                ? completion_list_undoing(store->mechanisms, row->edits, before, after)
-               : NULL;
+               : nullptr;
 }
 
 void completion_request(struct store *store, const struct publication_row *row,
                         const json_t *before, const json_t *after, bool is_latest_decision)
 {
-    enum { FIRST_OF_ALL = 1 }; /* It must run before another publication begins or ends. */
+    constexpr int FIRST_OF_ALL = 1; /* It must run before another publication begins or ends. */
     json_t *undoing =
-        !store->is_rebuilding ? completion_find_undoing(store, row, before, after) : NULL;
-    if (undoing == NULL) {
+        !store->is_rebuilding ? completion_find_undoing(store, row, before, after) : nullptr;
+    if (undoing == nullptr) {
         return;
     }
     json_auto_t *request = json_pack("{s:s, s:o, s:b}", "station", row->station, "undoing", undoing,
@@ -126,7 +127,7 @@ json_t *completion_take_request(struct store *store, const char *id)
 {
     struct query *query =
         db_query(store->db, "SELECT value FROM meta WHERE key = " REQUEST_KEY, "s", id);
-    json_t *request = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    json_t *request = query_next(query) ? json_loads(query_text(query, 0), 0, nullptr) : nullptr;
     query_end(query);
     db_run(store->db, "DELETE FROM meta WHERE key = " REQUEST_KEY, "s", id);
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", DUE_COMPLETION, id);
@@ -161,15 +162,15 @@ static void add_kept_tiles(const struct mechanism *const *features, const json_t
                            const json_t *after, json_t *leftovers)
 {
     for (size_t i = 0; i < json_array_size(pieces); i++) {
-        json_auto_t *piece = json_loads(json_string_value(json_array_get(pieces, i)), 0, NULL);
+        json_auto_t *piece = json_loads(json_string_value(json_array_get(pieces, i)), 0, nullptr);
         const json_t *tile = json_object_get(piece, "value");
         const json_t *menu = json_object_get(after, json_word(piece, "of"));
-        bool is_tile = copy_is_of_kind(json_word(piece, "of"), "menu") && menu != NULL &&
+        bool is_tile = copy_is_of_kind(json_word(piece, "of"), "menu") && menu != nullptr &&
                        json_array_size(json_object_get(piece, "path")) == 1;
-        json_auto_t *offer = is_tile ? offer_find(features, after, tile) : NULL;
+        json_auto_t *offer = is_tile ? offer_find(features, after, tile) : nullptr;
         const struct thing thing = {"menu", json_word(menu, "id"), json_word(tile, "id"), ""};
-        if (offer != NULL && copy_holder(after, &thing) == NULL) {
-            leftover_add(leftovers, after, &(struct edit){thing, NULL, tile}, LEFTOVER_ERROR);
+        if (offer != nullptr && copy_holder(after, &thing) == nullptr) {
+            leftover_add(leftovers, after, &(struct edit){thing, nullptr, tile}, LEFTOVER_ERROR);
         }
     }
 }
@@ -188,7 +189,7 @@ void completion_update_leftovers(const struct mechanism *const *features,
     for (size_t i = 0; i < json_array_size(row->edits); i++) {
         struct edit edit = edit_at(row->edits, i);
         if (edit_is_whole(&edit) && has_switch(edits, after, &edit.thing) &&
-            (edit.was != NULL) != (copy_holder(after, &edit.thing) != NULL)) {
+            (edit.was != nullptr) != (copy_holder(after, &edit.thing) != nullptr)) {
             leftover_add(leftovers, after, &(struct edit){edit.thing, edit.now, edit.was},
                          LEFTOVER_ERROR);
         }

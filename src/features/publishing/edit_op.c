@@ -26,7 +26,7 @@ bool publication_may(struct store *store, const struct member *member, const cha
 bool edit_is_shared(const json_t *copy, const struct edit *edit)
 {
     const char *whose = edit_station(copy, edit);
-    return whose != NULL && whose[0] == '\0';
+    return whose != nullptr && whose[0] == '\0';
 }
 
 bool edits_touch_shared(const json_t *copy, const json_t *edits)
@@ -76,7 +76,7 @@ const json_t *edit_op_member(const struct application *a, const char *name)
 /* The hub's operator signs nothing, and may do everything. */
 static bool find_editor(struct application *a, struct member *out)
 {
-    if (a->context->member == NULL && a->context->by_staff && str_equal(a->op->kiosk, "hub")) {
+    if (a->context->member == nullptr && a->context->by_staff && str_equal(a->op->kiosk, "hub")) {
         *out = (struct member){.role = MEMBER_HEAD};
         return true;
     }
@@ -90,7 +90,7 @@ bool edit_op_is_in_form(const struct application *a)
     const json_t *stations = edit_op_member(a, "stations");
     instant starts_at = row_int(a->body.json, "starts_at"),
             ends_at = row_int(a->body.json, "ends_at");
-    bool is = stations == NULL || json_is_array(stations);
+    bool is = stations == nullptr || json_is_array(stations);
     for (size_t i = 0; i < json_array_size(stations); i++) {
         is = is && json_is_string(json_array_get(stations, i));
     }
@@ -104,7 +104,7 @@ static bool may_edit(struct application *a, const struct member *member, const j
 {
     const struct thing *thing = &edit->thing;
     const char *whose = edit_station(copy, edit), *rival = editable_rival(thing_kind(thing));
-    if (copy_object(copy, thing->kind, thing->id) == NULL &&
+    if (copy_object(copy, thing->kind, thing->id) == nullptr &&
         db_int(a->store->db, 0, "SELECT 1 FROM content WHERE kind IN(?1, ?3) AND id = ?2", "sss",
                thing->kind, thing->id, rival) != 0) {
         return false;
@@ -115,11 +115,11 @@ static bool may_edit(struct application *a, const struct member *member, const j
             json_array_size(edit_op_member(a, "edits"))) {
         return false;
     }
-    if (thing->item[0] == '\0' && thing->key[0] == '\0' && edit->now != NULL &&
+    if (thing->item[0] == '\0' && thing->key[0] == '\0' && edit->now != nullptr &&
         !str_equal(json_word(edit->now, "station"), whose)) {
         return false;
     }
-    return whose == NULL || str_equal(whose, a->body.station) ||
+    return whose == nullptr || str_equal(whose, a->body.station) ||
            (whose[0] == '\0' && publication_may(a->store, member, ""));
 }
 
@@ -137,7 +137,7 @@ static struct edit_outcome work_out(struct application *a, const json_t *copy, c
 {
     const struct judged_content *judged = &a->store->judged;
     return outcome_work_out_again(
-        (struct outcome_rules){a->store->mechanisms, NULL, day_of_instant(edit_op_now(a)), rule,
+        (struct outcome_rules){a->store->mechanisms, nullptr, day_of_instant(edit_op_now(a)), rule,
                                false, is_inexact},
         copy, edits, &(struct edit_outcome){.copy = judged->after, .checked = judged->before});
 }
@@ -151,7 +151,7 @@ struct edit_outcome edit_op_work_out(struct application *a, const json_t *copy, 
 static enum reason judge_whole(struct application *a, const struct member *member, json_t *copy,
                                const json_t *wanted)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     json_auto_t *after = json_copy(copy);
     tile_order_prepare(after, wanted);
     json_auto_t *prepared = json_copy(after);
@@ -180,7 +180,7 @@ static enum reason judge_whole(struct application *a, const struct member *membe
                      ? live_guard_judge_content(a->store, edits, after, edit_op_now(a))
                      : live_guard_judge(a->store, edits, edit_op_now(a));
     }
-    if (reason == REASON_NONE && a->store->judged.after == NULL) {
+    if (reason == REASON_NONE && a->store->judged.after == nullptr) {
         a->store->judged.before = json_incref(copy);
         a->store->judged.after = json_incref(after);
     }
@@ -229,7 +229,7 @@ void edit_op_judge(struct application *a)
         a->store->judged.rows = parsed_rows_create();
         json_auto_t *copy =
             edit_op_read_content(a->store, a->body.station, edit_op_member(a, "edits"));
-        if (copy_object(copy, "station", a->body.station) != NULL) {
+        if (copy_object(copy, "station", a->body.station) != nullptr) {
             judge_edits(a, &member, copy);
         } else {
             verdict_set_by_hub(a, REASON_UNSOUND);

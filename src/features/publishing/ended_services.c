@@ -10,19 +10,19 @@ static const char *describe(struct ledger_call *call, const struct service *serv
 {
     const struct series *series = service->action == SERVICE_ACTION_SERIES
                                       ? catalogue_find_series(call->catalogue, service->action_ref)
-                                      : NULL;
-    return series != NULL && catalogue_is_for(series->station, call->station) &&
+                                      : nullptr;
+    return series != nullptr && catalogue_is_for(series->station, call->station) &&
                    ended_is_object(call->catalogue, CONTENT_SERIES, series->id, call->now)
                ? say(call, MSG_ENDED_SERVICE, text_in(service->name, call->lang),
                      text_in(series->name, call->lang))
-               : NULL;
+               : nullptr;
 }
 
 static void remind(struct ledger_call *call)
 {
     for (size_t i = 0; i < call->catalogue->services_len; i++) {
         const char *label = describe(call, &call->catalogue->services[i]);
-        if (label != NULL && member_may_publish(call->member)) {
+        if (label != nullptr && member_may_publish(call->member)) {
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                    .id = "ended",
                                                    .icon = "calendar",
@@ -40,25 +40,24 @@ static bool show(struct ledger_call *call)
     if (!member_may_publish(call->member) || call->args[0][0] != '\0') {
         return false;
     }
-    ledger_title(call, say(call, MSG_ENDED_TITLE), NULL);
+    ledger_title(call, say(call, MSG_ENDED_TITLE), nullptr);
     call->page.up = LEDGER_TO_DESK;
     for (size_t i = 0; i < call->catalogue->services_len; i++) {
         const char *label = describe(call, &call->catalogue->services[i]);
-        if (label != NULL) {
+        if (label != nullptr) {
             ledger_note(call, OUTLINE_CAUTION, label, say(call, MSG_ENDED_HELP));
             n++;
         }
     }
     if (n == 0) {
-        ledger_note(call, OUTLINE_GOOD, say(call, MSG_ENDED_NONE), NULL);
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_ENDED_NONE), nullptr);
     }
     return true;
 }
 
 /* Only the reminder leads to this page. */
-static void offer(struct ledger_call *call)
+static void offer([[maybe_unused]] struct ledger_call *call)
 {
-    (void)call;
 }
 
 static const struct ledger pages = {

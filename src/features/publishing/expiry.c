@@ -6,7 +6,7 @@
 #include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 
-enum { WARNING_DAYS = 31, WARNINGS_MAX = 3 };
+constexpr int WARNING_DAYS = 31, WARNINGS_MAX = 3;
 
 struct warning {
     const char *label;
@@ -26,7 +26,7 @@ static const char *check_calendar(struct ledger_call *call, day_number today)
     day_number last = catalogue->calendar.known_until;
     /* Content without any calendar works by weekdays alone, and has nothing that runs out. */
     if ((last == 0 && catalogue->feasts_len == 0) || last - today >= WARNING_DAYS) {
-        return NULL;
+        return nullptr;
     }
     return last >= today ? say(call, MSG_EXPIRY_CALENDAR, format_day(call, last))
                          : say(call, MSG_EXPIRY_CALENDAR_OVER, date_of_day(today).year);
@@ -60,13 +60,13 @@ static const char *check_terms(struct ledger_call *call, day_number today)
     }
     return is_needed && last != 0 && last - today < WARNING_DAYS
                ? say(call, MSG_EXPIRY_TERM, format_day(call, last))
-               : NULL;
+               : nullptr;
 }
 
 /* Returns one bit for the day's weekday, or another one if it is a holiday. */
 static uint32_t day_type(const struct calendar *calendar, day_number day)
 {
-    enum { HOLIDAY = SUNDAY + 1 };
+    constexpr int HOLIDAY = SUNDAY + 1;
     bool is_holiday = days_contain(calendar->holidays, calendar->holidays_len, day);
     return 1U << (is_holiday ? (unsigned)HOLIDAY : (unsigned)weekday_of_day(day));
 }
@@ -75,7 +75,7 @@ static uint32_t day_type(const struct calendar *calendar, day_number day)
  * month or, for holidays, the last year. A single swap is no such habit. */
 static bool is_planned_by_dates(const struct ledger_call *call, day_number day)
 {
-    enum { HABIT_DAYS = 3, YEAR_DAYS = 366 };
+    constexpr int HABIT_DAYS = 3, YEAR_DAYS = 366;
     const struct calendar *calendar = &call->catalogue->calendar;
     struct station_rota rota = {call->catalogue->duties, call->catalogue->duties_len};
     bool is_holiday = days_contain(calendar->holidays, calendar->holidays_len, day);
@@ -111,7 +111,7 @@ static const char *check_rota(struct ledger_call *call, day_number today)
             return say(call, MSG_EXPIRY_ROTA, format_day(call, day));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static size_t list_warnings(struct ledger_call *call, struct warning out[WARNINGS_MAX])
@@ -126,7 +126,7 @@ static size_t list_warnings(struct ledger_call *call, struct warning out[WARNING
          CONTENT_DUTY}};
     size_t n = 0;
     for (size_t i = 0; i < WARNINGS_MAX; i++) {
-        if (all[i].label != NULL) {
+        if (all[i].label != nullptr) {
             out[n++] = all[i];
         }
     }
@@ -161,11 +161,11 @@ static bool show(struct ledger_call *call)
         return false;
     }
     size_t n = list_warnings(call, warnings);
-    ledger_title(call, say(call, MSG_EXPIRY_TITLE), NULL);
+    ledger_title(call, say(call, MSG_EXPIRY_TITLE), nullptr);
     call->page.up = LEDGER_TO_DESK;
     for (size_t i = 0; i < n; i++) {
         ledger_note(call, OUTLINE_CAUTION, warnings[i].label, say(call, warnings[i].help));
-        if (call->memory != NULL) { /* only a browser has the editor */
+        if (call->memory != nullptr) { /* only a browser has the editor */
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                    .id = LP(call, "open.%zu", i),
                                                    .icon = "calendar",
@@ -176,15 +176,14 @@ static bool show(struct ledger_call *call)
         }
     }
     if (n == 0) {
-        ledger_note(call, OUTLINE_GOOD, say(call, MSG_EXPIRY_NONE), NULL);
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_EXPIRY_NONE), nullptr);
     }
     return true;
 }
 
 /* Only the warning leads to this page. */
-static void offer(struct ledger_call *call)
+static void offer([[maybe_unused]] struct ledger_call *call)
 {
-    (void)call;
 }
 
 static const struct ledger expiry_ledger = {

@@ -30,8 +30,8 @@ static bool is_programme(const char *name)
 
 static json_t *make_value(const char *name, const json_t *object)
 {
-    json_t *value = json_object(), *member = NULL;
-    const char *key = NULL;
+    json_t *value = json_object(), *member = nullptr;
+    const char *key = nullptr;
     bool is_whole = !is_programme(name);
     json_object_foreach((json_t *)object, key, member)
     {
@@ -55,7 +55,7 @@ static void add_rotas(json_t *values, const json_t *copy)
         char name[THING_NAME_SIZE];
         const json_t *duty = json_array_get(duties, i);
         thing_name(&(struct thing){.kind = "duty", .id = json_word(duty, "station")}, name);
-        if (json_object_get(values, name) == NULL) {
+        if (json_object_get(values, name) == nullptr) {
             json_object_set_new(values, name, json_array());
         }
         json_array_append_new(json_object_get(values, name), make_value(name, duty));
@@ -66,8 +66,8 @@ static void add_rotas(json_t *values, const json_t *copy)
 static json_t *list_values(const json_t *copy)
 {
     json_t *years = json_object(), *values = json_pack("{s:o}", TIMETABLE_CALENDAR, years);
-    json_t *object = NULL;
-    const char *name = NULL;
+    json_t *object = nullptr;
+    const char *name = nullptr;
     json_object_foreach((json_t *)copy, name, object)
     {
         if (copy_is_of_kind(name, "calendar")) {
@@ -110,7 +110,7 @@ static struct publication_rows copy_concerned(const struct forecast *forecast)
         if (!is_missed && forecast_is_concerned(row.edits) &&
             edits_are_daily(forecast->features, row.edits)) {
             row.edits = json_deep_copy(row.edits);
-            row.leftovers = NULL;
+            row.leftovers = nullptr;
             rows.all[rows.n++] = row;
         }
     }
@@ -122,17 +122,17 @@ static json_t *list_steps(const struct forecast *forecast)
     struct publication_rows rows = copy_concerned(forecast);
     json_t *steps = json_array(), *copy = json_incref((json_t *)forecast->today);
     add_step(steps, forecast->now, copy);
-    for (struct publication_row *row = turn_find_next(rows); row != NULL;
+    for (struct publication_row *row = turn_find_next(rows); row != nullptr;
          row = turn_find_next(rows)) {
         instant at = turn_find_time(row) > forecast->now ? turn_find_time(row) : forecast->now;
         struct turning turning = {forecast->features,
-                                  NULL,
+                                  nullptr,
                                   day_of_instant(at),
                                   true,
                                   true,
                                   forecast->rebases_all,
                                   false,
-                                  at == forecast->now ? forecast->checked : NULL};
+                                  at == forecast->now ? forecast->checked : nullptr};
         copy = turn_foresee_as(turning, row, rows, copy);
         add_step(steps, at, copy);
     }
@@ -146,10 +146,10 @@ static json_t *list_steps(const struct forecast *forecast)
 static bool add_period(json_t *periods, instant from, json_t *value)
 {
     const json_t *last = json_array_get(json_array_get(periods, json_array_size(periods) - 1), 1);
-    if (!json_equal(last, value != NULL ? value : json_null())) {
+    if (!json_equal(last, value != nullptr ? value : json_null())) {
         json_array_append_new(periods, json_pack("[I, O?]", (json_int_t)from, value));
     }
-    return value == NULL;
+    return value == nullptr;
 }
 
 /* Returns the latest version that was published, or else the first that is planned. */
@@ -158,15 +158,15 @@ static json_t *find_object(const struct forecast *forecast, const json_t *steps,
 {
     const json_t *old = json_object_get(forecast->timelines, name);
     json_t *object = json_object_get(forecast->today, name);
-    object = object != NULL ? object : json_object_get(forecast->before, name);
-    if (object == NULL && json_object_get(old, "is_planned") == NULL) {
+    object = object != nullptr ? object : json_object_get(forecast->before, name);
+    if (object == nullptr && json_object_get(old, "is_planned") == nullptr) {
         object = json_object_get(old, "object");
     }
-    *is_planned = object == NULL;
-    for (size_t i = 0; object == NULL && i < json_array_size(steps); i++) {
+    *is_planned = object == nullptr;
+    for (size_t i = 0; object == nullptr && i < json_array_size(steps); i++) {
         object = json_object_get(json_object_get(json_array_get(steps, i), "copy"), name);
     }
-    return object != NULL ? object : json_object_get(old, "object");
+    return object != nullptr ? object : json_object_get(old, "object");
 }
 
 /* Returns NULL if the object has always been, and will stay, as the content says. */
@@ -176,11 +176,11 @@ static json_t *make_timeline(const struct forecast *forecast, const json_t *step
     const json_t *old = json_object_get(forecast->timelines, name);
     const json_t *past = json_object_get(old, "periods");
     json_t *periods = json_array();
-    bool is_ever_absent = json_object_get(forecast->today, name) == NULL, is_planned = false;
+    bool is_ever_absent = json_object_get(forecast->today, name) == nullptr, is_planned = false;
     /* The rota keeps its own past (features/rota/past.h), and a new station has none. */
     bool has_past = !copy_is_of_kind(name, "duty") &&
-                    (value_before != NULL || !copy_is_of_kind(name, "station"));
-    if (has_past && old == NULL) {
+                    (value_before != nullptr || !copy_is_of_kind(name, "station"));
+    if (has_past && old == nullptr) {
         (void)add_period(periods, 0, value_before);
     }
     for (size_t i = 0; has_past && i < json_array_size(past); i++) {
@@ -197,7 +197,7 @@ static json_t *make_timeline(const struct forecast *forecast, const json_t *step
     }
     if (json_array_size(periods) == 1) {
         json_decref(periods);
-        return NULL;
+        return nullptr;
     }
     if (forecast_is_of_hours(name)) {
         return json_pack("{s:s, s:o}", "station", strchr(name, '/') + 1, "periods", periods);
@@ -205,16 +205,16 @@ static json_t *make_timeline(const struct forecast *forecast, const json_t *step
     json_t *object = find_object(forecast, steps, name, &is_planned);
     bool keeps_object = is_programme(name) && is_ever_absent;
     return json_pack("{s:s, s:o, s:O*, s:o*}", "station",
-                     json_word(object != NULL ? object : old, "station"), "periods", periods,
-                     "object", keeps_object ? object : NULL, "is_planned",
-                     keeps_object && is_planned ? json_true() : NULL);
+                     json_word(object != nullptr ? object : old, "station"), "periods", periods,
+                     "object", keeps_object ? object : nullptr, "is_planned",
+                     keeps_object && is_planned ? json_true() : nullptr);
 }
 
 json_t *forecast_timelines(const struct forecast *forecast)
 {
     json_t *steps = list_steps(forecast), *before = list_values(forecast->before);
-    json_t *names = json_copy(before), *timelines = json_object(), *unused = NULL;
-    const char *name = NULL;
+    json_t *names = json_copy(before), *timelines = json_object(), *unused = nullptr;
+    const char *name = nullptr;
     json_object_update(names, (json_t *)forecast->timelines);
     for (size_t i = 0; i < json_array_size(steps); i++) {
         json_object_update(names, json_object_get(json_array_get(steps, i), "values"));
@@ -222,7 +222,7 @@ json_t *forecast_timelines(const struct forecast *forecast)
     json_object_foreach(names, name, unused)
     {
         json_t *timeline = make_timeline(forecast, steps, name, json_object_get(before, name));
-        if (timeline != NULL) {
+        if (timeline != nullptr) {
             json_object_set_new(timelines, name, timeline);
         }
     }

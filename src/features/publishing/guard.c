@@ -19,7 +19,7 @@ static const char *family_of(const struct thing *thing)
     if (kind == CONTENT_REQUEST || kind == CONTENT_JOT) {
         return "request";
     }
-    return kind == CONTENT_SERIES || kind == CONTENT_ROOM ? "bookable" : NULL;
+    return kind == CONTENT_SERIES || kind == CONTENT_ROOM ? "bookable" : nullptr;
 }
 
 static json_t *read_marks(struct store *store, const struct thing *thing)
@@ -27,16 +27,16 @@ static json_t *read_marks(struct store *store, const struct thing *thing)
     struct query *query =
         db_query(store->db, "SELECT marks FROM content_privacy WHERE family = ?1 AND id = ?2", "ss",
                  family_of(thing), thing->id);
-    json_t *marks = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    json_t *marks = query_next(query) ? json_loads(query_text(query, 0), 0, nullptr) : nullptr;
     query_end(query);
-    return marks != NULL ? marks : json_object();
+    return marks != nullptr ? marks : json_object();
 }
 
 static enum reason judge_object(struct store *store, const struct thing *thing,
                                 const json_t *before, const json_t *after)
 {
     const json_t *object = copy_object(after, thing->kind, thing->id);
-    if (family_of(thing) == NULL) {
+    if (family_of(thing) == nullptr) {
         return REASON_NONE;
     }
     json_auto_t *marks = read_marks(store, thing);
@@ -50,7 +50,7 @@ static enum reason judge_object(struct store *store, const struct thing *thing,
 static bool lacks_picture(struct store *store, const struct thing *thing, const json_t *after)
 {
     const json_t *object = copy_object(after, thing->kind, thing->id);
-    return editable_has_picture(thing_kind(thing)) && object != NULL && is_hub(store) &&
+    return editable_has_picture(thing_kind(thing)) && object != nullptr && is_hub(store) &&
            !picture_is_here(store, json_word(object, "picture"));
 }
 
@@ -74,9 +74,9 @@ json_t *guard_filter(struct store *store, const json_t *edits, const json_t *bef
         struct edit edit = edit_at(edits, i);
         const json_t *object = copy_object(before, edit.thing.kind, edit.thing.id);
         /* An object that stays confidential needs its neutral title. */
-        bool is_allowed = !(str_equal(edit.thing.key, "shown") && edit.now == NULL &&
+        bool is_allowed = !(str_equal(edit.thing.key, "shown") && edit.now == nullptr &&
                             json_is_true(json_object_get(object, "confidential")));
-        if (is_allowed && family_of(&edit.thing) != NULL) {
+        if (is_allowed && family_of(&edit.thing) != nullptr) {
             char name[THING_NAME_SIZE];
             thing_name(&edit.thing, name);
             json_auto_t *after = json_pack("{s:O*}", name, object);
@@ -143,9 +143,9 @@ void guard_keep_retired(struct application *a, const struct thing *thing, const 
         return;
     }
     struct store *store = a->store;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     json_auto_t *object = json_copy((json_t *)copy_object(before, thing->kind, thing->id));
-    if (json_object_get(object, "urgencies") != NULL && shares_title(before, object)) {
+    if (json_object_get(object, "urgencies") != nullptr && shares_title(before, object)) {
         json_object_set_new(object, "confidential", json_true());
         json_object_set(object, "shown", json_object_get(object, "name"));
     }
@@ -161,10 +161,10 @@ void guard_remember(struct application *a, const struct thing *thing, const json
                     const json_t *after)
 {
     struct store *store = a->store;
-    if (copy_object(after, thing->kind, thing->id) == NULL) {
+    if (copy_object(after, thing->kind, thing->id) == nullptr) {
         guard_keep_retired(a, thing, before);
     }
-    if (family_of(thing) == NULL) {
+    if (family_of(thing) == nullptr) {
         return;
     }
     json_auto_t *marks = read_marks(store, thing);
@@ -185,14 +185,14 @@ json_t *guard_read_marks(struct store *store)
     struct query *query = db_query(store->db, "SELECT family, id, marks FROM content_privacy", "");
     while (query_next(query)) {
         json_object_set_new(json_object_get(all, query_text(query, 0)), query_text(query, 1),
-                            json_loads(query_text(query, 2), 0, NULL));
+                            json_loads(query_text(query, 2), 0, nullptr));
     }
     return all;
 }
 
 const json_t *guard_find_marks(const json_t *all, const struct thing *thing)
 {
-    return family_of(thing) != NULL
+    return family_of(thing) != nullptr
                ? json_object_get(json_object_get(all, family_of(thing)), thing->id)
-               : NULL;
+               : nullptr;
 }

@@ -14,8 +14,8 @@ const char *kept_name_entry(const json_t *entry)
     for (size_t i = 0; name[0] == '\0' && i < sizeof keys / sizeof keys[0]; i++) {
         name = json_text(json_object_get(entry, keys[i]), LANG_ZH);
     }
-    const char *member = json_object_size(entry) == 1 ? groups_parse_member(entry).id : NULL;
-    return member != NULL ? member : name;
+    const char *member = json_object_size(entry) == 1 ? groups_parse_member(entry).id : nullptr;
+    return member != nullptr ? member : name;
 }
 
 size_t kept_find_entry(const json_t *list, const char *name)
@@ -45,7 +45,7 @@ static json_t *find_base(const struct edit *edit, struct publication_rows others
             undo_row(copy, &others.all[r]);
         }
     }
-    return edit_fit(copy, edit) == EDIT_FITS ? copy_get(copy, &edit->thing) : NULL;
+    return edit_fit(copy, edit) == EDIT_FITS ? copy_get(copy, &edit->thing) : nullptr;
 }
 
 /* Returns the content as the row's author saw it, as far as the edits tell. The caller owns it. */
@@ -108,20 +108,21 @@ static bool update_piece(json_t *piece, const json_t *drafted, const json_t *las
     const json_t *value = json_object_get(piece, "value");
     const json_t *was = follow_path(drafted, piece), *now = follow_path(lasting, piece);
     const char *name = kept_name_entry(value);
-    bool is_entry = json_object_get(piece, "after") != NULL;
-    if (value == NULL || now == NULL || json_equal(was, now) || (is_entry && name[0] == '\0')) {
+    bool is_entry = json_object_get(piece, "after") != nullptr;
+    if (value == nullptr || now == nullptr || json_equal(was, now) ||
+        (is_entry && name[0] == '\0')) {
         return true;
     }
     if (is_entry) {
         size_t at = kept_find_entry(now, name);
         was = json_array_get(was, kept_find_entry(was, name));
         if (at == json_array_size(now)) {
-            return was == NULL;
+            return was == nullptr;
         }
         json_object_set_new(piece, "after", name_neighbours(now, at));
         now = json_array_get(now, at);
     }
-    const struct merge_versions versions = {was != NULL ? was : value, value, now};
+    const struct merge_versions versions = {was != nullptr ? was : value, value, now};
     json_object_set_new(piece, "value",
                         merge_values(&(struct merge){.rule = MERGE_YIELD}, versions));
     return true;
@@ -146,7 +147,7 @@ static void append_later_tiles(json_t *texts, const struct publication_row *row,
             const json_t *tile = json_array_get(tiles, i);
             const struct thing thing = {copy_is_of_kind(name, "season") ? "season" : "menu",
                                         json_word(menu, "id"), json_word(tile, "id"), ""};
-            if (copy_holder(before, &thing) != NULL && copy_holder(after, &thing) == NULL &&
+            if (copy_holder(before, &thing) != nullptr && copy_holder(after, &thing) == nullptr &&
                 edits_find(row->edits, &thing) == json_array_size(row->edits)) {
                 json_auto_t *piece =
                     json_pack("{s:s, s:[s], s:O, s:o}", "of", name, "path", KEY_ORDER, "value",
@@ -164,8 +165,8 @@ static json_t *update_pieces(const json_t *texts, const json_t *earlier, const j
     json_t *updated = json_array();
     for (size_t i = 0; i < json_array_size(texts); i++) {
         const char *text = kept_name_entry(json_array_get(texts, i));
-        json_auto_t *piece = json_place(earlier, text) < 0 ? json_loads(text, 0, NULL) : NULL;
-        if (piece == NULL) {
+        json_auto_t *piece = json_place(earlier, text) < 0 ? json_loads(text, 0, nullptr) : nullptr;
+        if (piece == nullptr) {
             json_array_append(updated, json_array_get(texts, i));
         } else if (update_piece(piece, drafted, lasting)) {
             append_piece(updated, piece);
@@ -177,15 +178,15 @@ static json_t *update_pieces(const json_t *texts, const json_t *earlier, const j
 void kept_follow(const struct publication_row *row, struct publication_rows others,
                  const json_t *before, json_t *after)
 {
-    json_t *drafted = NULL, *lasting = NULL;
+    json_t *drafted = nullptr, *lasting = nullptr;
     for (size_t i = 0; i < json_array_size(row->edits); i++) {
         struct edit edit = edit_at(row->edits, i);
         const struct thing kept = {edit.thing.kind, edit.thing.id, "", "kept"};
         const json_t *texts = json_object_get(copy_holder(after, &kept), kept.key);
-        if (texts == NULL || !(edit_is_whole(&edit) || thing_equal(&edit.thing, &kept))) {
+        if (texts == nullptr || !(edit_is_whole(&edit) || thing_equal(&edit.thing, &kept))) {
             continue;
         }
-        bool is_first = drafted == NULL;
+        bool is_first = drafted == nullptr;
         if (is_first) {
             drafted = make_drafted(row, others, before);
             lasting = make_lasting(row, others, before);
@@ -195,7 +196,7 @@ void kept_follow(const struct publication_row *row, struct publication_rows othe
         if (is_first) {
             append_later_tiles(updated, row, before, lasting, after);
         }
-        (void)copy_set(after, &kept, json_array_size(updated) > 0 ? updated : NULL);
+        (void)copy_set(after, &kept, json_array_size(updated) > 0 ? updated : nullptr);
     }
     json_decref(drafted);
     json_decref(lasting);

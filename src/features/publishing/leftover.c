@@ -35,15 +35,15 @@ void leftover_add_copies(json_t *leftovers, const json_t *copy, const json_t *un
             struct edit edit = edit_at(undone, i);
             const json_t *menu = thing_kind(&edit.thing) == CONTENT_MENU
                                      ? copy_object(copy, "menu", edit.thing.id)
-                                     : NULL;
+                                     : nullptr;
             bool is_copy = json_day(json_object_get(season, "until")) >= today &&
                            str_equal(json_word(menu, "station"), json_word(season, "station")) &&
                            str_equal(json_word(menu, "audience"), json_word(season, "audience")) &&
-                           edit.was != NULL && !edit_is_order(&edit) &&
+                           edit.was != nullptr && !edit_is_order(&edit) &&
                            edits_tell_of(undone, &edit);
             edit.thing.kind = "season";
             edit.thing.id = json_word(season, "id");
-            if (is_copy && edit_is_in(copy, &(struct edit){edit.thing, NULL, edit.was})) {
+            if (is_copy && edit_is_in(copy, &(struct edit){edit.thing, nullptr, edit.was})) {
                 leftover_add(leftovers, copy, &edit, LEFTOVER_COPIED);
             }
         }

@@ -25,13 +25,14 @@ enum reason live_guard_judge_content(struct store *store, const json_t *edits, c
     if (!is_hub(store) || !can_matter(edits)) {
         return REASON_NONE;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct catalogue next;
     struct application trial = {.store = store, .judged_at = now};
     bool loads = copy_load_catalogue(store->mechanisms, after, 0, &arena, &next) == OK;
     trial.verdict.reason = loads ? REASON_NONE : REASON_UNSOUND;
-    for (size_t m = 0; trial.verdict.reason == REASON_NONE && store->mechanisms[m] != NULL; m++) {
-        if (store->mechanisms[m]->judge_load != NULL) {
+    for (size_t m = 0; trial.verdict.reason == REASON_NONE && store->mechanisms[m] != nullptr;
+         m++) {
+        if (store->mechanisms[m]->judge_load != nullptr) {
             store->mechanisms[m]->judge_load(&trial, &next);
         }
     }
@@ -44,7 +45,7 @@ static enum reason judge(struct store *store, const json_t *edits, enum merge_ru
     if (!is_hub(store) || !can_matter(edits)) {
         return REASON_NONE;
     }
-    json_auto_t *before = publication_read_all_content(store, NULL);
+    json_auto_t *before = publication_read_all_content(store, nullptr);
     struct edit_outcome outcome =
         outcome_work_out((struct outcome_rules){store->mechanisms, store, day_of_instant(now), rule,
                                                 rule != MERGE_UNDO, false},

@@ -35,7 +35,7 @@ static bool must_stay(const json_t *edits, const char *id, const json_t *in_forc
             has_facts |= is_of_keys(&edit, FACT_KEYS);
         }
     }
-    return notice != NULL && !notice_has_effect(notice) && keeps_words && has_facts;
+    return notice != nullptr && !notice_has_effect(notice) && keeps_words && has_facts;
 }
 
 json_t *notice_end_hold(json_t *edits, const json_t *in_force)

@@ -27,12 +27,12 @@ void outcome_fini(struct edit_outcome *outcome)
     json_decref(outcome->accepted);
     json_decref(outcome->leftover);
     json_decref(outcome->checked);
-    *outcome = (struct edit_outcome){0};
+    *outcome = (struct edit_outcome){};
 }
 
 static enum merge_rule choose_rule(struct outcome_rules rules, const struct edit *edit)
 {
-    bool is_removal = edit->thing.key[0] == '\0' && edit->now == NULL;
+    bool is_removal = edit->thing.key[0] == '\0' && edit->now == nullptr;
     return rules.is_start && (is_removal || edit_is_of_timetable(edit)) ? MERGE_PREVAIL
                                                                         : rules.rule;
 }
@@ -46,7 +46,7 @@ static bool keep_privacy(const struct trial *trial, const struct edit *step)
                             : json_incref((json_t *)step->now);
     int refused = 0;
     edit_append(edits, &(struct edit){step->thing, step->was, safe});
-    if (trial->rules.store != NULL) {
+    if (trial->rules.store != nullptr) {
         json_decref(guard_filter(trial->rules.store, edits, trial->before, &refused));
     }
     bool has_loss = refused > 0 || !merge_is_same(safe, step->now);
@@ -84,8 +84,8 @@ static enum leftover_reason try_edit(struct trial *trial, const struct edit *edi
 static void try_edits(struct trial *trial)
 {
     outcome_fini(&trial->outcome);
-    trial->outcome =
-        (struct edit_outcome){json_copy((json_t *)trial->before), json_array(), json_array(), NULL};
+    trial->outcome = (struct edit_outcome){json_copy((json_t *)trial->before), json_array(),
+                                           json_array(), nullptr};
     if (!trial->rules.is_inexact) {
         tile_order_prepare(trial->outcome.copy, trial->edits);
     }
@@ -106,7 +106,7 @@ static bool has_failed(enum leftover_reason reason)
 
 static size_t find_group(struct trial *trial, size_t i)
 {
-    if (trial->groups == NULL) {
+    if (trial->groups == nullptr) {
         trial->groups = edits_find_groups(trial->edits, trial->arena);
     }
     return trial->groups[i];
@@ -135,14 +135,14 @@ static bool hold_groups(struct trial *trial)
  * that the errors name become keys of `faulty`, which may be NULL. */
 static bool complete(struct trial *trial, json_t *faulty)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct outcome_rules rules = trial->rules;
     json_auto_t *done =
         release_complete(rules.features, trial->before, trial->outcome.copy, rules.today);
-    bool is_checked = trial->earlier != NULL &&
+    bool is_checked = trial->earlier != nullptr &&
                       json_equal(trial->earlier->checked, trial->before) &&
                       json_equal(trial->earlier->copy, trial->outcome.copy);
-    struct content_problems problems = is_checked ? (struct content_problems){0}
+    struct content_problems problems = is_checked ? (struct content_problems){}
                                                   : edits_check(rules.features, trial->outcome.copy,
                                                                 done, rules.today, LANG_EN, &arena);
     bool is_sound = true;
@@ -177,7 +177,7 @@ static bool try_with_hold(struct trial *trial, size_t group, enum leftover_reaso
         return false;
     }
     try_edits(trial);
-    bool is_sound = complete(trial, NULL);
+    bool is_sound = complete(trial, nullptr);
     if (!is_sound) {
         (void)change_hold(trial, group, wanted, old);
     }
@@ -200,7 +200,7 @@ static void hold_unsound(struct trial *trial)
         (void)try_with_hold(trial, i % trial->n, LEFTOVER_ERROR, LEFTOVER_NONE);
     }
     try_edits(trial);
-    (void)complete(trial, NULL);
+    (void)complete(trial, nullptr);
 }
 
 /* No op of an earlier release is this large, whether it begins or ends, so they replay as before.
@@ -222,7 +222,8 @@ static void hold_faulty(struct trial *trial)
         has_held = false;
         for (int is_all = 0; !has_held && is_all <= 1; is_all++) {
             for (size_t i = 0; i < trial->n; i++) {
-                if (is_all || json_object_get(faulty, edit_at(trial->edits, i).thing.id) != NULL) {
+                if (is_all ||
+                    json_object_get(faulty, edit_at(trial->edits, i).thing.id) != nullptr) {
                     has_held |=
                         change_hold(trial, find_group(trial, i), LEFTOVER_NONE, LEFTOVER_ERROR);
                 }
@@ -235,13 +236,13 @@ static void hold_faulty(struct trial *trial)
 struct edit_outcome outcome_work_out(struct outcome_rules rules, const json_t *before,
                                      const json_t *edits)
 {
-    return outcome_work_out_again(rules, before, edits, NULL);
+    return outcome_work_out_again(rules, before, edits, nullptr);
 }
 
 struct edit_outcome outcome_work_out_again(struct outcome_rules rules, const json_t *before,
                                            const json_t *edits, const struct edit_outcome *earlier)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     size_t n = json_array_size(edits);
     struct trial trial = {.rules = rules,
                           .before = before,
@@ -255,7 +256,7 @@ struct edit_outcome outcome_work_out_again(struct outcome_rules rules, const jso
     if (hold_groups(&trial)) {
         try_edits(&trial);
     }
-    if (complete(&trial, NULL)) {
+    if (complete(&trial, nullptr)) {
         trial.outcome.checked = json_incref((json_t *)before);
     } else {
         (is_large(&trial) ? hold_faulty : hold_unsound)(&trial);

@@ -18,7 +18,7 @@ static void mark_weeks(json_t *edits)
     for (size_t i = 0; i < json_array_size(edits); i++) {
         json_t *edit = json_array_get(edits, i);
         if (str_equal(edit_at(edits, i).thing.key, "week") &&
-            json_object_get(edit, "asked") == NULL) {
+            json_object_get(edit, "asked") == nullptr) {
             json_object_set_new(edit, "asked", json_pack("[o]", json_copy(edit)));
         }
     }
@@ -51,18 +51,18 @@ static bool undo_in_removed(json_t *theirs, const struct edit *undo, const char 
     struct thing holder = {undo->thing.kind, undo->thing.id, item, ""};
     size_t at = edits_find(theirs, &holder);
     struct edit removal = edit_at(theirs, at);
-    if (removal.was == NULL || removal.now != NULL) {
+    if (removal.was == nullptr || removal.now != nullptr) {
         return false;
     }
     if (thing_equal(&holder, &undo->thing)) {
-        return undo->now == NULL && json_array_remove(theirs, at) == 0;
+        return undo->now == nullptr && json_array_remove(theirs, at) == 0;
     }
     char name[THING_NAME_SIZE];
     thing_name(&holder, name);
     json_auto_t *copy = item[0] != '\0' ? json_pack("{s:{s:[O]}}", name, KEY_ORDER, removal.was)
                                         : json_pack("{s:O}", name, removal.was);
     (void)edit_merge(&(struct merge){.rule = MERGE_UNDO}, copy, undo);
-    replace_edit(theirs, at, &(struct edit){holder, copy_holder(copy, &holder), NULL});
+    replace_edit(theirs, at, &(struct edit){holder, copy_holder(copy, &holder), nullptr});
     return true;
 }
 
@@ -111,7 +111,7 @@ static bool undo_in_later(json_t *theirs, const json_t *ending, json_t *undoing,
                    (!json_is_array(later.now) || merge_is_same(later.now, edit_at(ending, i).now));
     struct edit asked = edit_at(json_object_get(json_array_get(theirs, at), "asked"), 0);
     bool has_dates = asked.thing.key[0] != '\0';
-    json_auto_t *now = NULL;
+    json_auto_t *now = nullptr;
     if (has_dates) {
         now = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, &asked, was);
     } else if (is_same) {
@@ -132,10 +132,10 @@ static bool undo_in_later(json_t *theirs, const json_t *ending, json_t *undoing,
 const struct publication_row *overlap_find_next(const struct publication_row *row,
                                                 struct publication_rows others, int64_t revision)
 {
-    const struct publication_row *next = NULL;
+    const struct publication_row *next = nullptr;
     for (size_t r = 0; r < others.n; r++) {
         const struct publication_row *other = &others.all[r];
-        if (other->revision > revision && (next == NULL || other->revision < next->revision) &&
+        if (other->revision > revision && (next == nullptr || other->revision < next->revision) &&
             is_other(row, other, PUBLICATION_IN_FORCE)) {
             next = other;
         }
@@ -148,7 +148,7 @@ json_t *overlap_unwind(struct store *store, const struct publication_row *ending
 {
     json_t *undoing = edits_inverse(ending->edits);
     for (const struct publication_row *later = overlap_find_next(ending, others, ending->revision);
-         later != NULL; later = overlap_find_next(ending, others, later->revision)) {
+         later != nullptr; later = overlap_find_next(ending, others, later->revision)) {
         bool has_changed = false;
         for (size_t i = 0; i < json_array_size(undoing); i++) {
             struct edit undo = edit_at(undoing, i);
@@ -157,7 +157,7 @@ json_t *overlap_unwind(struct store *store, const struct publication_row *ending
                            undo_in_removed(later->edits, &undo, "") ||
                            undo_in_later(later->edits, ending->edits, undoing, i, &merges[i]);
         }
-        if (has_changed && store != NULL) {
+        if (has_changed && store != nullptr) {
             publication_row_write(store, later);
         }
     }
@@ -171,11 +171,11 @@ static bool is_overtaken(const struct publication_row *row, const struct publica
     const struct thing stopped = {edit->thing.kind, edit->thing.id, "", "stopped"};
     size_t at = edits_find(later->edits, &stopped);
     bool decides = edit_is_whole(edit)
-                       ? row->ends_at != 0 || json_object_get(edit->now, stopped.key) != NULL
+                       ? row->ends_at != 0 || json_object_get(edit->now, stopped.key) != nullptr
                        : edits_find(row->edits, &stopped) < json_array_size(row->edits);
     return thing_kind(&stopped) == CONTENT_ORIGIN && decides &&
            at < json_array_size(later->edits) &&
-           (later->ends_at == 0 || edit_at(later->edits, at).now == NULL);
+           (later->ends_at == 0 || edit_at(later->edits, at).now == nullptr);
 }
 
 static bool is_reversed(const json_t *theirs, const struct edit *edit)
@@ -190,7 +190,7 @@ json_t *overlap_drop_overtaken(const struct publication_row *row, struct publica
 {
     json_t *edits = json_copy(row->edits);
     for (const struct publication_row *later = overlap_find_next(row, others, row->revision);
-         later != NULL; later = overlap_find_next(row, others, later->revision)) {
+         later != nullptr; later = overlap_find_next(row, others, later->revision)) {
         bool overtakes = false;
         for (size_t i = 0; !overtakes && i < json_array_size(edits); i++) {
             struct edit edit = edit_at(edits, i);
@@ -248,7 +248,7 @@ void overlap_rebase_plans(struct store *store, const struct publication_row *tur
             }
             has_changed |= rebase_plan(plan->edits, &edit);
         }
-        if (has_changed && store != NULL) {
+        if (has_changed && store != nullptr) {
             publication_row_write(store, plan);
         }
     }

@@ -4,7 +4,7 @@
 
 struct page_edit page_edit_begin(struct ledger_call *call)
 {
-    struct content_row *rows = NULL;
+    struct content_row *rows = nullptr;
     size_t n = store_content(call->store, call->station, call->arena, &rows);
     json_t *before = copy_of_rows(rows, n);
     return (struct page_edit){call, before, json_copy(before)};
@@ -23,5 +23,5 @@ struct ledger_deed *page_edit_publish(struct ledger_call *call, json_t *edits, c
 {
     json_t *body =
         json_pack("{ss so sb}", "station", call->station, "edits", edits, "keeps_draft", 1);
-    return ledger_deed(call, OP_EDIT, body, NULL, then, said);
+    return ledger_deed(call, OP_EDIT, body, nullptr, then, said);
 }

@@ -28,8 +28,8 @@ static bool gains_user(const json_t *in_force, const json_t *before, const json_
     for (size_t i = 0; i < json_array_size(records); i++) {
         const json_t *names = json_object_get(json_array_get(records, i), "objects");
         const char *first = json_string_value(json_array_get(names, 0));
-        gains |= json_place(names, name) > 0 && json_object_get(before, first) == NULL &&
-                 json_object_get(after, first) != NULL;
+        gains |= json_place(names, name) > 0 && json_object_get(before, first) == nullptr &&
+                 json_object_get(after, first) != nullptr;
     }
     return gains && !is_programme(in_force, object);
 }
@@ -43,8 +43,8 @@ static bool is_of_companions(const json_t *in_force, const struct edit *edit)
     for (size_t side = 0; side < 2; side++) {
         for (size_t i = 0; is && i < json_array_size(sides[side]); i++) {
             const char *id = json_string_value(json_array_get(sides[side], i));
-            is = id != NULL && (json_place(sides[1 - side], id) >= 0 ||
-                                !is_programme(in_force, &(struct thing){"request", id, "", ""}));
+            is = id != nullptr && (json_place(sides[1 - side], id) >= 0 ||
+                                   !is_programme(in_force, &(struct thing){"request", id, "", ""}));
         }
     }
     return is;
@@ -62,13 +62,13 @@ static bool has_offer(const struct mechanism *const *features, const json_t *cop
                       const json_t *tile)
 {
     json_auto_t *offer = offer_find(features, copy, tile);
-    return offer != NULL;
+    return offer != nullptr;
 }
 
 static bool is_missing(const json_t *copy, const struct edit *edit)
 {
-    return edit->thing.key[0] == '\0' && edit->now == NULL &&
-           copy_holder(copy, &edit->thing) == NULL;
+    return edit->thing.key[0] == '\0' && edit->now == nullptr &&
+           copy_holder(copy, &edit->thing) == nullptr;
 }
 
 void sharing_bring_back(const struct mechanism *const *features, const json_t *in_force,
@@ -127,7 +127,7 @@ void sharing_accept_forms(const json_t *in_force, const json_t *recorded, json_t
 
 static bool is_creation(const struct edit *edit)
 {
-    return edit->thing.key[0] == '\0' && edit->was == NULL;
+    return edit->thing.key[0] == '\0' && edit->was == nullptr;
 }
 
 static bool starts_programme(const json_t *in_force, const json_t *edits)
@@ -188,22 +188,22 @@ void sharing_hand_down(struct store *store, const struct mechanism *const *featu
                        struct publication_rows others)
 {
     const struct publication_row *first = overlap_find_next(ending, others, ending->revision);
-    if (first == NULL || !starts_programme(in_force, ending->edits)) {
+    if (first == nullptr || !starts_programme(in_force, ending->edits)) {
         return;
     }
     json_auto_t *bare = json_copy((json_t *)in_force);
-    set_created(bare, ending->edits, NULL);
-    for (const struct publication_row *later = first; later != NULL;
+    set_created(bare, ending->edits, nullptr);
+    for (const struct publication_row *later = first; later != nullptr;
          later = overlap_find_next(ending, others, later->revision)) {
-        set_created(bare, later->edits, NULL);
+        set_created(bare, later->edits, nullptr);
     }
-    for (const struct publication_row *later = first; later != NULL;
+    for (const struct publication_row *later = first; later != nullptr;
          later = overlap_find_next(ending, others, later->revision)) {
         size_t n = json_array_size(later->edits);
         if (starts_programme(in_force, later->edits)) {
             hand_to(features, in_force, bare, ending->edits, later->edits);
         }
-        if (store != NULL && json_array_size(later->edits) > n) {
+        if (store != nullptr && json_array_size(later->edits) > n) {
             publication_row_write(store, later);
         }
     }

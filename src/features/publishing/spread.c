@@ -35,11 +35,12 @@ json_t *publication_find_copies(struct store *store, const char *station, const 
         " AND edits <> '[]' AND (others <> '[]' OR origin <> station) ORDER BY at, op",
         "s", station);
     while (query_next(query)) {
-        json_auto_t *published = json_loads(query_text(query, 0), 0, NULL);
-        json_auto_t *others =
-            is_correction(published, edits) ? json_loads(query_text(query, 1), 0, NULL) : NULL;
+        json_auto_t *published = json_loads(query_text(query, 0), 0, nullptr);
+        json_auto_t *others = is_correction(published, edits)
+                                  ? json_loads(query_text(query, 1), 0, nullptr)
+                                  : nullptr;
         const char *origin = query_text(query, 2);
-        if (others != NULL && !str_equal(origin, station)) {
+        if (others != nullptr && !str_equal(origin, station)) {
             json_object_set_new(copies, origin, json_string(origin));
         }
         for (size_t i = 0; i < json_array_size(others); i++) {

@@ -27,7 +27,7 @@ static instant find_over_at(const json_t *timeline)
 static void write_row(struct store *store, const char *name, const json_t *timeline)
 {
     db_run(store->db, "DELETE FROM timeline WHERE name = ?1", "s", name);
-    if (timeline != NULL) {
+    if (timeline != nullptr) {
         SCOPED_FREE char *body = json_dumps(timeline, JSON_COMPACT | JSON_SORT_KEYS);
         db_run(store->db,
                "INSERT INTO timeline(name, station, over_at, body) VALUES(?1, ?2, ?3, ?4)", "ssis",
@@ -39,7 +39,7 @@ static void write_row(struct store *store, const char *name, const json_t *timel
  * within the size of an answer. */
 static bool can_drop_first(const json_t *periods, instant now)
 {
-    enum { PERIODS_MIN = 64, PERIODS_MAX = 500 };
+    constexpr int PERIODS_MIN = 64, PERIODS_MAX = 500;
     size_t n = json_array_size(periods);
     instant until = json_integer_value(json_array_get(json_array_get(periods, 1), 0));
     return n > PERIODS_MAX || (n > PERIODS_MIN && until < now - REPLICA_KEPT_S);
@@ -48,13 +48,13 @@ static bool can_drop_first(const json_t *periods, instant now)
 static void tell_kiosks(struct store *store, const char *name, const char *station,
                         const json_t *timeline, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     json_t *latest = json_deep_copy(timeline), *periods = json_object_get(latest, "periods");
     while (can_drop_first(periods, now)) {
         json_array_remove(periods, 0);
     }
     SCOPED_FREE char *body =
-        latest != NULL ? json_dumps(latest, JSON_COMPACT | JSON_SORT_KEYS) : NULL;
+        latest != nullptr ? json_dumps(latest, JSON_COMPACT | JSON_SORT_KEYS) : nullptr;
     feed_put(store, "timeline", arena_printf(&arena, KEY_PREFIX "%s", name),
              station[0] != '\0' ? arena_printf(&arena, "station:%s", station) : "*", body);
     json_decref(latest);
@@ -64,8 +64,8 @@ static void tell_kiosks(struct store *store, const char *name, const char *stati
 static bool write_changed(struct store *store, const json_t *old, const json_t *timelines,
                           instant now)
 {
-    json_t *all = json_copy((json_t *)old), *latest = NULL;
-    const char *name = NULL;
+    json_t *all = json_copy((json_t *)old), *latest = nullptr;
+    const char *name = nullptr;
     bool has_changed = false;
     json_object_update(all, (json_t *)timelines);
     json_object_foreach(all, name, latest)
@@ -110,18 +110,18 @@ json_t *timeline_begin(struct application *a)
                     db_int(a->store->db, 0, "SELECT 1 FROM timeline LIMIT 1", "") != 0;
     return is_dated && db_int(a->store->db, 0, "SELECT 1 FROM content LIMIT 1", "") != 0
                ? read_copy(a->store, false)
-               : NULL;
+               : nullptr;
 }
 
 /* An op of an earlier release starts no timeline of hours, so that it replays as it did. */
 static void drop_new_hours(json_t *timelines, const json_t *old)
 {
-    const char *name = NULL;
-    json_t *timeline = NULL;
-    void *next = NULL;
+    const char *name = nullptr;
+    json_t *timeline = nullptr;
+    void *next = nullptr;
     json_object_foreach_safe(timelines, next, name, timeline)
     {
-        if (forecast_is_of_hours(name) && json_object_get(old, name) == NULL) {
+        if (forecast_is_of_hours(name) && json_object_get(old, name) == nullptr) {
             json_object_del(timelines, name);
         }
     }
@@ -129,7 +129,7 @@ static void drop_new_hours(json_t *timelines, const json_t *old)
 
 bool timeline_follow(struct application *a, json_t *before)
 {
-    if (before == NULL) {
+    if (before == nullptr) {
         return false;
     }
     struct store *store = a->store;
@@ -144,7 +144,7 @@ bool timeline_follow(struct application *a, json_t *before)
                                                            : revision_in_force(store);
     json_auto_t *timelines =
         forecast_timelines(&(struct forecast){store->mechanisms, old, before, today, rows, now,
-                                              a->verdict.rules < RULES_SEPARATE_PLANS, NULL});
+                                              a->verdict.rules < RULES_SEPARATE_PLANS, nullptr});
     if (a->verdict.rules < RULES_DATED_HOURS) {
         drop_new_hours(timelines, old);
     }
@@ -161,18 +161,17 @@ bool timeline_follow(struct application *a, json_t *before)
 
 /* ---- replication ---- */
 
-static void merge_row(struct store *store, const char *key, const char *text, const json_t *body)
+static void merge_row(struct store *store, const char *key, [[maybe_unused]] const char *text,
+                      const json_t *body)
 {
-    (void)text;
     if (str_starts(key, KEY_PREFIX)) {
         write_row(store, key + strlen(KEY_PREFIX), body);
         publication_amended(store);
     }
 }
 
-static void drop_rows(struct store *store, const char *own)
+static void drop_rows(struct store *store, [[maybe_unused]] const char *own)
 {
-    (void)own;
     db_run(store->db,
            "DELETE FROM timeline WHERE '" KEY_PREFIX "' || name"
            " NOT IN (SELECT key FROM stage WHERE tbl = 'timeline')",
@@ -195,6 +194,6 @@ static void forget(struct store *store, instant before)
 }
 
 const struct replica_row timeline_rows[] = {
-    {"timeline", PHASE_CONTENT, NULL, merge_row, drop_rows, is_over, forget},
+    {"timeline", PHASE_CONTENT, nullptr, merge_row, drop_rows, is_over, forget},
     {0},
 };

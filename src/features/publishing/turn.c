@@ -17,7 +17,7 @@ static json_t *apply(struct turning turning, const json_t *edits, const json_t *
                      enum edit_force force, int *left_out)
 {
     int unfit = 0;
-    json_auto_t *allowed = turning.store != NULL
+    json_auto_t *allowed = turning.store != nullptr
                                ? guard_filter(turning.store, edits, before, left_out)
                                : json_copy((json_t *)edits);
     release_extend(turning.features, before, allowed, turning.today);
@@ -44,7 +44,7 @@ static size_t find_removal(const struct publication_row *row, const struct publi
     size_t at = edits_find(other->edits, object);
     return other->state == PUBLICATION_IN_FORCE && !str_equal(other->id, row->id) &&
                    str_equal(other->station, row->station) && at < json_array_size(other->edits) &&
-                   edit_at(other->edits, at).now == NULL
+                   edit_at(other->edits, at).now == nullptr
                ? at
                : SIZE_MAX;
 }
@@ -53,7 +53,7 @@ static size_t find_removal(const struct publication_row *row, const struct publi
 static bool is_move(const struct edit *edit, struct session_ref *session)
 {
     return thing_kind(&edit->thing) == CONTENT_CHANGE && edit_is_whole(edit) &&
-           session_id_parse(json_word(edit->was != NULL ? edit->was : edit->now, "session"),
+           session_id_parse(json_word(edit->was != nullptr ? edit->was : edit->now, "session"),
                             session);
 }
 
@@ -71,13 +71,13 @@ static json_t *add_retired(struct turning turning, const struct publication_row 
         struct thing object = {moves ? "series" : edit.thing.kind,
                                moves ? session.bookable : edit.thing.id, "", ""};
         bool is_wanted =
-            (moves || (is_programme(&edit) && !(edit_is_whole(&edit) && edit.now != NULL))) &&
-            copy_object(copy, object.kind, object.id) == NULL;
+            (moves || (is_programme(&edit) && !(edit_is_whole(&edit) && edit.now != nullptr))) &&
+            copy_object(copy, object.kind, object.id) == nullptr;
         for (size_t r = 0; is_wanted && r < others.n; r++) {
             size_t at = find_removal(row, &others.all[r], &object);
             if (at != SIZE_MAX) {
                 struct edit removal = edit_at(others.all[r].edits, at);
-                (void)edit_apply(copy, &(struct edit){object, NULL, removal.was});
+                (void)edit_apply(copy, &(struct edit){object, nullptr, removal.was});
             }
         }
     }
@@ -106,7 +106,7 @@ static json_t *retire_again(struct turning turning, const struct publication_row
                 edit_append(other->edits, &edit);
             }
         }
-        if (turning.store != NULL) {
+        if (turning.store != nullptr) {
             publication_row_write(turning.store, other);
         }
     }
@@ -119,11 +119,12 @@ static json_t *remove_retired(struct turning turning, const struct publication_r
                               struct publication_rows others, const json_t *before, json_t *lifted,
                               json_t *after)
 {
-    json_auto_t *added = lifted != before ? edits_between(turning.features, before, lifted) : NULL;
+    json_auto_t *added =
+        lifted != before ? edits_between(turning.features, before, lifted) : nullptr;
     for (size_t i = 0; i < json_array_size(added); i++) {
         struct edit removal = {.thing = edit_at(added, i).thing};
         removal.was = copy_object(after, removal.thing.kind, removal.thing.id);
-        if (edit_is_whole(&removal) && removal.was != NULL) {
+        if (edit_is_whole(&removal) && removal.was != nullptr) {
             after = retire_again(turning, row, others, &removal, after);
         }
     }
@@ -138,12 +139,12 @@ static void forget_created(struct turning turning, const struct publication_row 
     for (size_t i = 0; turning.has_dates && i < json_array_size(row->edits); i++) {
         struct edit edit = edit_at(row->edits, i);
         enum content_kind kind = thing_kind(&edit.thing);
-        bool is_created = edit_is_whole(&edit) && edit.was == NULL &&
+        bool is_created = edit_is_whole(&edit) && edit.was == nullptr &&
                           (is_programme(&edit) || kind == CONTENT_CHANGE || kind == CONTENT_NOTICE);
         for (size_t r = 0; is_created && r < others.n; r++) {
             struct publication_row *other = &others.all[r];
             if (json_array_remove(other->edits, find_removal(row, other, &edit.thing)) == 0 &&
-                turning.store != NULL) {
+                turning.store != nullptr) {
                 publication_row_write(turning.store, other);
             }
         }
@@ -163,7 +164,7 @@ static json_t *merge_start(struct turning turning, struct publication_row *row,
     json_t *after = json_incref(outcome.copy);
     *left_out += leftovers_count(outcome.leftover);
     row->needs_attention |= json_array_size(outcome.leftover) > 0;
-    row->leftovers = row->leftovers != NULL ? row->leftovers : json_array();
+    row->leftovers = row->leftovers != nullptr ? row->leftovers : json_array();
     json_array_extend(row->leftovers, outcome.leftover);
     outcome_fini(&outcome);
     return after;
@@ -204,7 +205,7 @@ json_t *turn_begin(struct turning turning, struct publication_row *row,
         struct edit edit = edit_at(row->edits, i);
         if ((thing_find_key(turning.features, &edit.thing, &key) ||
              editable_find_key(turning.features, &edit.thing, &other)) &&
-            copy_holder(before, &edit.thing) != NULL && edit_is_in(before, &edit) &&
+            copy_holder(before, &edit.thing) != nullptr && edit_is_in(before, &edit) &&
             (!turning.merges || edits_tell_of(row->edits, &edit))) {
             edit_append(done, &(struct edit){edit.thing, edit.now, edit.now});
         } else if (turning.merges && left_out == 0 && edit_is_of_dates(&edit) &&
@@ -213,7 +214,7 @@ json_t *turn_begin(struct turning turning, struct publication_row *row,
             edit_append(done, &(struct edit){edit.thing, dates, dates});
         }
     }
-    overlap_remember_dates(done, turning.merges ? row->edits : NULL);
+    overlap_remember_dates(done, turning.merges ? row->edits : nullptr);
     row->left_out += left_out;
     if (json_array_size(done) == 0 && left_out > 0) {
         row->state = PUBLICATION_UNFIT; /* The edits stay, so that staff can edit them again. */
@@ -246,7 +247,7 @@ static json_t *hand_down(struct store *store, const struct publication_row *endi
             const struct publication_row *later = &others.all[r];
             json_t *theirs = json_array_get(later->edits, find_key(later->edits, &ours.thing));
             const json_t *was = json_object_get(theirs, "was");
-            is_handed = theirs != NULL && later->state == PUBLICATION_IN_FORCE &&
+            is_handed = theirs != nullptr && later->state == PUBLICATION_IN_FORCE &&
                         later->revision > ending->revision &&
                         str_equal(later->station, ending->station) &&
                         (was == ours.now || json_equal(was, ours.now));
@@ -254,7 +255,7 @@ static json_t *hand_down(struct store *store, const struct publication_row *endi
                 json_object_del(theirs, "was");
                 json_object_set(theirs, "was", (json_t *)ours.was);
             }
-            if (is_handed && store != NULL) {
+            if (is_handed && store != nullptr) {
                 publication_row_write(store, later);
             }
         }
@@ -269,7 +270,7 @@ static json_t *merge_end(struct turning turning, struct publication_row *row,
                          struct publication_rows others, const json_t *before)
 {
     size_t n = json_array_size(row->edits);
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct merge *merges = arena_array(&arena, n + 1, sizeof *merges);
     json_auto_t *undoing = overlap_unwind(turning.store, row, others, merges);
     struct edit_outcome outcome =
@@ -284,7 +285,7 @@ static json_t *merge_end(struct turning turning, struct publication_row *row,
     for (size_t i = 0; i < n; i++) {
         struct edit edit = edit_at(row->edits, i);
         if ((merges[i].has_clash || merges[i].has_stale_english) &&
-            edits_tell_of(row->edits, &edit) && copy_holder(after, &edit.thing) != NULL) {
+            edits_tell_of(row->edits, &edit) && copy_holder(after, &edit.thing) != nullptr) {
             leftover_add(outcome.leftover, after, &(struct edit){edit.thing, edit.now, edit.was},
                          merges[i].has_clash ? LEFTOVER_CLASH : LEFTOVER_ENGLISH);
         }
@@ -306,7 +307,7 @@ json_t *turn_end(struct turning turning, struct publication_row *row,
     if (turning.merges) {
         json_t *recorded = row->edits;
         row->edits = overlap_drop_overtaken(row, others);
-        json_auto_t *held = turning.is_inexact ? NULL : notice_end_hold(row->edits, in_force);
+        json_auto_t *held = turning.is_inexact ? nullptr : notice_end_hold(row->edits, in_force);
         sharing_bring_back(turning.features, in_force, recorded, row->edits);
         sharing_hand_down(turning.store, turning.features, in_force, row, others);
         json_t *lifted = add_retired(turning, row, others, in_force);
@@ -343,11 +344,11 @@ instant turn_find_time(const struct publication_row *row)
 
 struct publication_row *turn_find_next(struct publication_rows rows)
 {
-    struct publication_row *next = NULL;
+    struct publication_row *next = nullptr;
     for (size_t i = 0; i < rows.n; i++) {
         struct publication_row *row = &rows.all[i];
         bool turns = is_planned(row) || (row->state == PUBLICATION_IN_FORCE && row->ends_at != 0);
-        if (turns && (next == NULL || turn_find_time(row) < turn_find_time(next) ||
+        if (turns && (next == nullptr || turn_find_time(row) < turn_find_time(next) ||
                       (turn_find_time(row) == turn_find_time(next) && is_planned(next) &&
                        !is_planned(row)))) {
             next = row;
@@ -359,8 +360,9 @@ struct publication_row *turn_find_next(struct publication_rows rows)
 json_t *turn_foresee(const struct mechanism *const *features, struct publication_row *row,
                      struct publication_rows rows, const json_t *in_force, day_number today)
 {
-    return turn_foresee_as((struct turning){features, NULL, today, true, true, false, false, NULL},
-                           row, rows, in_force);
+    return turn_foresee_as(
+        (struct turning){features, nullptr, today, true, true, false, false, nullptr}, row, rows,
+        in_force);
 }
 
 json_t *turn_foresee_as(struct turning turning, struct publication_row *row,

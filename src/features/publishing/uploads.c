@@ -4,7 +4,7 @@
 #include "core/store/internal.h"
 
 #define DUE_KIND "upload"
-_Static_assert(sizeof DUE_KIND <= sizeof((struct due_row){0}).kind, "the name of the job fits");
+static_assert(sizeof DUE_KIND <= sizeof((struct due_row){}).kind, "the name of the job fits");
 
 void uploads_put(struct store *store, const struct uploaded_picture *picture, const void *bytes,
                  size_t len, instant now)
@@ -34,9 +34,9 @@ bool uploads_find(struct store *store, const char *hash, struct uploaded_picture
 
 /* Taking the last load back restores what its op and that of the load before it name. The large
  * bodies of those ops are searched last, and so only for a picture that is about to go. */
-static void delete_unneeded(struct store *store, const struct due_row *due, instant now)
+static void delete_unneeded(struct store *store, [[maybe_unused]] const struct due_row *due,
+                            instant now)
 {
-    (void)due;
     db_run(
         store->db,
         "DELETE FROM uploaded_picture WHERE abs(at - ?1) >= ?2"

@@ -21,9 +21,9 @@
 #include "features/requests/answers.h"
 
 /* A request without an envelope is found by its open answers for at least this long. */
-enum { OPEN_WORDS_S = 366 * DAY_S };
+constexpr int OPEN_WORDS_S = 366 * DAY_S;
 /* Enough for most blocks, so that growing leaves no copies of names behind. */
-enum { TEXT_ROOM = 60000 };
+constexpr int TEXT_ROOM = 60000;
 
 struct builder {
     const struct quick_reader *reader;
@@ -43,21 +43,21 @@ static bool find_name(struct store *store, enum record_kind kind, const char *id
     *out = (struct text){"", ""};
     if (kind == RECORD_REQUEST) {
         const struct request_kind *request = retired_find_request(store, id, arena);
-        *out = request != NULL ? request->name : *out;
-        return request != NULL && !request->is_confidential;
+        *out = request != nullptr ? request->name : *out;
+        return request != nullptr && !request->is_confidential;
     }
     if (kind == RECORD_BOOKING) {
         const struct series *series = retired_find_bookable(store, id, arena);
-        *out = series != NULL ? series->name : *out;
-        return series != NULL && !series->is_confidential;
+        *out = series != nullptr ? series->name : *out;
+        return series != nullptr && !series->is_confidential;
     }
     if (kind == RECORD_LOAN) {
         const struct lendable *lendable = catalogue_find_lendable(catalogue, id);
-        *out = lendable != NULL ? lendable->article.name
-                                : retired_find_name(store, CONTENT_LENDABLE, id, "", arena);
+        *out = lendable != nullptr ? lendable->article.name
+                                   : retired_find_name(store, CONTENT_LENDABLE, id, "", arena);
     } else {
         const struct estate *estate = catalogue_find_estate(catalogue, id);
-        *out = estate != NULL ? estate->name : *out;
+        *out = estate != nullptr ? estate->name : *out;
     }
     return true;
 }
@@ -77,7 +77,7 @@ static uint64_t hash_labels(uint64_t hash, const struct catalogue *catalogue)
 
 int64_t block_digest_subject(struct store *store, const char *key)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct text name;
     bool is_found = find_name(store, (enum record_kind)(key[0] - '0'), key + 1, &arena, &name);
     uint64_t hash = hash_part(hash_part(HASH_BEGIN, name.zh), text_in(name, LANG_EN));
@@ -93,11 +93,11 @@ static bool begin_line(struct builder *builder, const struct record *record, boo
 {
     struct block *block = builder->block;
     /* Older ops may hold any text where an id belongs. */
-    if (strpbrk(record->subject, " \t\n") != NULL) {
+    if (strpbrk(record->subject, " \t\n") != nullptr) {
         return false;
     }
     const char *key = arena_printf(&builder->arena, " %d%s ", (int)record->kind, record->subject);
-    if (strstr(block->subjects.data, key) == NULL) {
+    if (strstr(block->subjects.data, key) == nullptr) {
         buf_puts(&block->subjects, key + 1);
     }
     if (!find_name(builder->reader->store, record->kind, record->subject, &builder->arena, name)) {
@@ -124,14 +124,14 @@ static bool put_label(struct builder *builder, const json_t *place)
         store_catalogue_locked(builder->reader->store), row_text(place, "estate"));
     int64_t number = row_int(place, "building");
     const char *label = building_find_label(estate, number, LANG_ZH);
-    if (label != NULL) {
+    if (label != nullptr) {
         const char *english = building_find_label(estate, number, LANG_EN);
         if (!str_equal(english, label)) {
             terms_fold_text(english, &builder->block->text);
         }
         terms_fold_label(estate->name.zh, label, &builder->arena, &builder->block->text);
     }
-    return label != NULL;
+    return label != nullptr;
 }
 
 /* ---- tickets ---- */
@@ -141,8 +141,8 @@ static void put_answers(struct builder *builder, const char *ticket, const json_
     if (json_object_size(json_object_get(said, "fields")) == 0) {
         return;
     }
-    const char *id = NULL;
-    json_t *value = NULL;
+    const char *id = nullptr;
+    json_t *value = nullptr;
     json_object_foreach(json_object_get(said, "fields"), id, value)
     {
         if (json_is_object(value)) {
@@ -152,7 +152,7 @@ static void put_answers(struct builder *builder, const char *ticket, const json_
     json_auto_t *pairs = answers_read(builder->reader->store, ticket, said, LANG_ZH);
     for (size_t i = 0; i < json_array_size(pairs); i++) {
         const char *answer = json_string_value(json_array_get(json_array_get(pairs, i), 1));
-        if (answer != NULL) {
+        if (answer != nullptr) {
             terms_fold_text(answer, &builder->block->text);
         }
     }
@@ -176,7 +176,7 @@ static void put_person(struct builder *builder, const char *ticket, struct query
     buf_putc(out, '\t');
     terms_fold_phone(row_text(person, "phone"), out);
     buf_putc(out, '\t');
-    if (person != NULL) {
+    if (person != nullptr) {
         /* "address" is the form of address, which follows the surname. */
         terms_fold_text(arena_printf(&builder->arena, "%s%s", row_text(person, "name"),
                                      row_text(person, "address")),
@@ -203,7 +203,7 @@ static void put_tickets(struct builder *builder, enum record_kind kind, struct q
         }
         put_name(name, &block->text);
         if (kind == RECORD_REQUEST) {
-            json_auto_t *body = json_loads(query_text(query, OPEN_PART), 0, NULL);
+            json_auto_t *body = json_loads(query_text(query, OPEN_PART), 0, nullptr);
             put_answers(builder, record.id, body);
             instant until = query_int(query, MADE_AT) + OPEN_WORDS_S;
             block->until = until > block->until ? until : block->until;
@@ -249,7 +249,8 @@ static void put_step_text(struct builder *builder, const struct record *request,
 {
     struct text name;
     if (text[0] != '\0' && begin_line(builder, request, true, &name)) {
-        buf_printf(&builder->block->text, "%s\t\t", strpbrk(author, "\t\n") == NULL ? author : "");
+        buf_printf(&builder->block->text, "%s\t\t",
+                   strpbrk(author, "\t\n") == nullptr ? author : "");
         terms_fold_text(text, &builder->block->text);
         buf_putc(&builder->block->text, '\n');
         builder->block->until = INT64_MAX;
@@ -333,7 +334,7 @@ static void put_residents(struct builder *builder)
                  " AND o.code = 'accepted' ORDER BY e.op DESC",
                  "ii", builder->first, builder->last);
     while (query_next(query)) {
-        json_auto_t *body = json_loads(query_text(query, 1), 0, NULL);
+        json_auto_t *body = json_loads(query_text(query, 1), 0, nullptr);
         put_resident(builder, query_int(query, 0), body);
         arena_wipe(&builder->arena);
     }
@@ -369,7 +370,7 @@ bool block_split_line(char *line, struct record *out)
     char *parts[6];
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
         char *tab = strchr(i > 0 ? parts[i - 1] : line, '\t');
-        if (tab == NULL) {
+        if (tab == nullptr) {
             return false;
         }
         *tab = i < 4 ? '\0' : '\t';
@@ -403,7 +404,7 @@ void block_encrypt(const struct copy_key *key, int64_t id, const struct buf *tex
 bool block_decrypt(const struct copy_key *key, int64_t id, const void *box, size_t len,
                    struct buf *out)
 {
-    if (out->data != NULL) {
+    if (out->data != nullptr) {
         keys_wipe(out->data, out->len);
     }
     out->len = 0;

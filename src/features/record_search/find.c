@@ -30,7 +30,7 @@ struct finder {
 };
 
 /* Enough for most requests, so that growing leaves no copies of names behind. */
-enum { JOINED_ROOM = 16384 };
+constexpr int JOINED_ROOM = 16384;
 
 static bool works_at(const struct member *member, const char *station)
 {
@@ -107,7 +107,7 @@ static void name_unlent(struct finder *finder, const char *body)
     for (size_t i = 0; i < catalogue->stations_len && !finder->results.is_by_number; i++) {
         const char *station = catalogue->stations[i].id;
         const struct lendable *lendable = catalogue_find_scanned(catalogue, station, body);
-        if (lendable != NULL && may_see_loans(finder->search->member, station)) {
+        if (lendable != nullptr && may_see_loans(finder->search->member, station)) {
             finder->results.is_by_number = true;
             finder->results.unlent_code = arena_strdup(finder->search->arena, body);
             finder->results.unlent_name = lendable->article.name;
@@ -159,7 +159,7 @@ static bool matches_with_steps(struct finder *finder, const struct record *recor
 {
     struct buf *joined = &finder->joined;
     buf_append(joined, record->text,
-               end != NULL ? (size_t)(end - record->text) : strlen(record->text));
+               end != nullptr ? (size_t)(end - record->text) : strlen(record->text));
     met_steps_put(&finder->steps, record->id, author, joined);
     bool is_match = terms_match(&finder->terms, joined->data);
     keys_wipe(joined->data, joined->len);
@@ -181,7 +181,7 @@ static bool is_own_note(const struct record_search *search, const char *ticket, 
     const char *id = arena_strdup(arena, query_text(query, 0));
     query_end(query);
     const struct request_kind *form = retired_find_request(search->store, id, arena);
-    return form != NULL && form->visitors == 0;
+    return form != nullptr && form->visitors == 0;
 }
 
 static bool may_find_request(struct finder *finder, const struct record *record,
@@ -191,7 +191,7 @@ static bool may_find_request(struct finder *finder, const struct record *record,
     const struct member *member = search->member;
     const struct request_kind *kind = retired_find_request(search->store, record->subject, arena);
     struct right_matter matter;
-    if (kind == NULL || kind->is_confidential ||
+    if (kind == nullptr || kind->is_confidential ||
         !member_matter(search->store, member, record->id, &matter)) {
         return false;
     }
@@ -206,7 +206,8 @@ static bool may_find_request(struct finder *finder, const struct record *record,
     /* The author of any form reads her answers back until somebody takes the request. */
     bool may_read_back = matter.is_waiting ? amendment_is_author(search->store, member, record->id)
                                            : is_own_note(search, record->id, arena);
-    return matches_with_steps(finder, record, may_read_back ? NULL : record->personal, member->id);
+    return matches_with_steps(finder, record, may_read_back ? nullptr : record->personal,
+                              member->id);
 }
 
 static bool may_find_ticket(struct finder *finder, const struct record *record, struct arena *arena)
@@ -219,7 +220,7 @@ static bool may_find_ticket(struct finder *finder, const struct record *record, 
         return works_at(search->member, record->station) && may_find_request(finder, record, arena);
     }
     const struct series *series = retired_find_bookable(search->store, record->subject, arena);
-    return series != NULL && !series->is_confidential &&
+    return series != nullptr && !series->is_confidential &&
            member_may(search->member->role, RIGHT_OPEN_BOOKING,
                       &(struct right_matter){.is_booking = true,
                                              .is_of_station = member_expects(
@@ -239,7 +240,7 @@ static void consider_resident(struct finder *finder, const struct record *record
     const struct estate *estate = catalogue_find_estate(finder->catalogue, record->subject);
     struct right_matter matter = {.is_of_station = true,
                                   .is_of_own_grid =
-                                      estate != NULL && member_has_grid(member, estate->grid)};
+                                      estate != nullptr && member_has_grid(member, estate->grid)};
     int64_t op = 0;
     if (!member_may(member->role, RIGHT_CARE, &matter) ||
         !str_to_int(record->id, 1, INT64_MAX, &op)) {
@@ -262,7 +263,7 @@ static bool is_wanted(const struct finder *finder, enum record_kind kind)
 
 static void consider_ticket(struct finder *finder, const struct record *record)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     bool may_find = may_find_ticket(finder, record, &arena);
     if (may_find) {
         add_hit(finder, record->kind, &finder->results.of[record->kind],
@@ -272,7 +273,7 @@ static void consider_ticket(struct finder *finder, const struct record *record)
 
 static void consider_request_with_steps(struct finder *finder, const struct record *record)
 {
-    if (matches_with_steps(finder, record, NULL, NULL)) {
+    if (matches_with_steps(finder, record, nullptr, nullptr)) {
         consider_ticket(finder, record);
     }
     met_steps_forget(&finder->steps, record->id);
@@ -301,13 +302,13 @@ static bool may_match(const struct finder *finder, const char *line)
 {
     return line[0] == BLOCK_STEP ||
            (line[0] == '0' + RECORD_REQUEST && finder->steps.all.len > 0) ||
-           strstr(line, finder->terms.needle) != NULL;
+           strstr(line, finder->terms.needle) != nullptr;
 }
 
 static bool search_block(void *ctx, char *text)
 {
     struct finder *finder = ctx;
-    for (char *end; (end = strchr(text, '\n')) != NULL; text = end + 1) {
+    for (char *end; (end = strchr(text, '\n')) != nullptr; text = end + 1) {
         *end = '\0';
         if (may_match(finder, text)) {
             consider_line(finder, text);
@@ -369,7 +370,7 @@ static struct record_results run(const struct record_search *search, const char 
     finder.namesakes.all =
         arena_array(search->arena, search->most[RECORD_RESIDENT], sizeof(struct record_hit));
     finder.catalogue = store_catalogue(search->store);
-    if (finder.catalogue == NULL) {
+    if (finder.catalogue == nullptr) {
         return finder.results;
     }
     find_by_item(&finder, typed);
@@ -392,12 +393,12 @@ static struct record_results run(const struct record_search *search, const char 
 /* Returns the last word of a name such as "Emma Carter", or NULL for any other text. */
 static const char *find_surname(const char *typed)
 {
-    const char *last = NULL;
+    const char *last = nullptr;
     size_t words = 0;
     for (const char *at = typed + strspn(typed, " "); *at != '\0'; at += strspn(at, " ")) {
         size_t small = strspn(at + 1, "abcdefghijklmnopqrstuvwxyz");
         if (*at < 'A' || *at > 'Z' || small == 0) {
-            return NULL;
+            return nullptr;
         }
         if (at == typed || at[-1] == ' ') {
             last = at;
@@ -405,7 +406,7 @@ static const char *find_surname(const char *typed)
         }
         at += 1 + small;
     }
-    return words > 1 ? last : NULL;
+    return words > 1 ? last : nullptr;
 }
 
 /* Many forms ask only for the surname, but staff are told the whole name. */
@@ -414,9 +415,9 @@ struct record_results record_search_run(const struct record_search *search, cons
     struct record_results results = run(search, typed);
     const char *surname = find_surname(typed);
     for (int kind = 0; kind < RECORD_KINDS; kind++) {
-        surname = results.of[kind].n > 0 ? NULL : surname;
+        surname = results.of[kind].n > 0 ? nullptr : surname;
     }
-    return surname != NULL ? run(search, surname) : results;
+    return surname != nullptr ? run(search, surname) : results;
 }
 
 #define LOAN_COLUMNS(FIRST, NEXT)                                                                  \
@@ -440,10 +441,11 @@ bool record_search_read_loan(const struct record_search *search, const char *tic
     }
     const char *item = query_text(query, LOAN_COLUMN_ITEM);
     const struct lendable *lendable = catalogue_find_lendable(catalogue, item);
-    const char *name = text_in(lendable != NULL ? lendable->article.name
-                                                : retired_find_name(search->store, CONTENT_LENDABLE,
-                                                                    item, item, search->arena),
-                               lang);
+    const char *name =
+        text_in(lendable != nullptr
+                    ? lendable->article.name
+                    : retired_find_name(search->store, CONTENT_LENDABLE, item, item, search->arena),
+                lang);
     *out = (struct record_loan){
         .name = arena_strdup(search->arena, name),
         .code = arena_strdup(search->arena, query_text(query, LOAN_COLUMN_THING)),

@@ -14,7 +14,7 @@
 #define META_CONTENT "search_content"
 
 /* In records. Kiosks wait for a step of the writer, and the staff member waits for a search. */
-enum { STEP_COST_MOST = 64, SEARCH_COST_MOST = 1000 };
+constexpr int STEP_COST_MOST = 64, SEARCH_COST_MOST = 1000;
 
 static int64_t find_last_block(struct store *store)
 {
@@ -33,7 +33,7 @@ static void drop_subject(struct store *store, const char *key)
 
 static void follow_content(struct store *store, const struct catalogue *catalogue)
 {
-    SCOPED_BUF changed = {0};
+    SCOPED_BUF changed = {};
     uint64_t hash = hash_word(hash_word(HASH_BEGIN, (uint64_t)catalogue->revision),
                               (uint64_t)catalogue->edition);
     int64_t stamp = (int64_t)(hash >> 1);
@@ -55,7 +55,7 @@ static void follow_content(struct store *store, const struct catalogue *catalogu
 
 static void note_subjects(struct store *store, char *subjects)
 {
-    for (char *key = subjects + 1, *end; (end = strchr(key, ' ')) != NULL; key = end + 1) {
+    for (char *key = subjects + 1, *end; (end = strchr(key, ' ')) != nullptr; key = end + 1) {
         *end = '\0';
         db_run(store->db,
                "INSERT INTO search_subject(key, digest) VALUES(?1, ?2) ON CONFLICT DO NOTHING",
@@ -69,7 +69,7 @@ static int store_block(const struct quick_reader *reader, int64_t id)
 {
     struct db *db = reader->store->db;
     struct block block;
-    SCOPED_BUF box = {0};
+    SCOPED_BUF box = {};
     block_make(reader, id, &block);
     if (block.subjects.len > 1) {
         block_encrypt(&reader->key, id, &block.text, &box);
@@ -105,8 +105,8 @@ static void store_missing(struct store *store, const struct hub_keys *keys)
 bool record_index_catch_up(struct store *store, const struct hub_keys *keys, bool has_time)
 {
     int64_t full = find_last_block(store);
-    const struct catalogue *catalogue = full > 0 ? store_catalogue_locked(store) : NULL;
-    if (catalogue == NULL) {
+    const struct catalogue *catalogue = full > 0 ? store_catalogue_locked(store) : nullptr;
+    if (catalogue == nullptr) {
         return false;
     }
     if (store_meta_int(store, META_VERSION, 0) != terms_version()) {
@@ -156,7 +156,7 @@ static void read_missing(struct reading *reading, int64_t id)
 
 static void read_stored(struct reading *reading, int64_t known, instant now)
 {
-    SCOPED_SECRET_BUF text = {0};
+    SCOPED_SECRET_BUF text = {};
     struct query *query = db_query(reading->reader.store->db,
                                    "SELECT id, box FROM search_block WHERE id < ?1"
                                    " AND (until > ?2 OR box IS NULL) ORDER BY id DESC",
@@ -177,7 +177,7 @@ bool record_index_read(struct store *store, const struct hub_keys *keys, instant
                        record_index_visit *visit, void *ctx)
 {
     struct reading reading = {.visit = visit, .ctx = ctx, .is_whole = true, .wants_more = true};
-    if (store_catalogue_locked(store) == NULL) {
+    if (store_catalogue_locked(store) == nullptr) {
         return true;
     }
     quick_reader_init(&reading.reader, store, keys);

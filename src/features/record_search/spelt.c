@@ -8,9 +8,9 @@
 #include "lib/ime/tones.h"
 
 /* A set of places in the word is a uint64_t, in which bit i stands before letter i. */
-enum { LETTERS_LEAST = 2, LETTERS_MOST = 63 };
+constexpr int LETTERS_LEAST = 2, LETTERS_MOST = 63;
 /* The characters that take three bytes. The few rarer ones are found only as characters. */
-enum { POINTS = 0x10000 };
+constexpr int POINTS = 0x10000;
 
 /* The places at which the word has a syllable, its first letter, or its zh, ch or sh. */
 struct syllable {
@@ -80,7 +80,7 @@ const struct spelt *spelt_make(const char *word, struct arena *arena)
 {
     size_t len = strspn(word, "abcdefghijklmnopqrstuvwxyz");
     if (word[len] != '\0' || len < LETTERS_LEAST || len > LETTERS_MOST) {
-        return NULL;
+        return nullptr;
     }
     struct spelt *spelt = arena_alloc(arena, sizeof *spelt);
     *spelt =
@@ -116,7 +116,7 @@ static struct progress advance(const struct spelt *spelt, struct progress from, 
     struct progress to = {0, 0};
     const struct tone_row *row =
         bsearch(&point, tone_rows, tone_rows_len, sizeof *tone_rows, compare_point);
-    for (size_t k = 0; row != NULL && k < TONE_READINGS_MAX && row->readings[k] != 0; k++) {
+    for (size_t k = 0; row != nullptr && k < TONE_READINGS_MAX && row->readings[k] != 0; k++) {
         const struct syllable *syllable = &spelt->syllables[row->readings[k] / 8];
         to.by_syllables |= (from.by_syllables & syllable->whole) << syllable->len;
         to.by_initials |= (from.by_initials & syllable->initial) << 1 |

@@ -4,8 +4,6 @@
 #ifndef FEATURES_RECORD_SEARCH_SPELT_H
 #define FEATURES_RECORD_SEARCH_SPELT_H
 
-#include <stdbool.h>
-
 #include "base/arena.h"
 
 struct spelt;

@@ -32,7 +32,7 @@ void met_steps_add(struct met_steps *steps, const struct record *step, struct ar
                            .text = arena_strdup(arena, step->personal),
                            .previous = find_latest(steps, step->id)};
     buf_append(&steps->all, &met, sizeof met);
-    steps->latest = steps->latest != NULL ? steps->latest : json_object();
+    steps->latest = steps->latest != nullptr ? steps->latest : json_object();
     json_object_set_new(steps->latest, step->id,
                         json_integer((json_int_t)(steps->all.len / sizeof met)));
 }
@@ -47,7 +47,7 @@ void met_steps_put(const struct met_steps *steps, const char *ticket, const char
 {
     for (size_t place = find_latest(steps, ticket); place != 0;) {
         struct met_step step = read_step(steps, place);
-        if (author == NULL || str_equal(author, step.author)) {
+        if (author == nullptr || str_equal(author, step.author)) {
             buf_puts(out, step.text);
         }
         place = step.previous;
@@ -62,7 +62,7 @@ void met_steps_forget(struct met_steps *steps, const char *ticket)
 bool met_steps_find_any(const struct met_steps *steps, struct record *out)
 {
     void *first = json_object_iter(steps->latest);
-    if (first == NULL) {
+    if (first == nullptr) {
         return false;
     }
     struct met_step step = read_step(steps, find_latest(steps, json_object_iter_key(first)));

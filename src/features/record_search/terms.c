@@ -21,8 +21,8 @@
 #define AGAIN '~'
 
 /* Raise it with every change to the folding, or to what block.c writes. */
-enum { TERMS_FORM = 6 };
-enum { PHONE_END = 4, PHONE_SPACED_LEAST = 10, CHARACTER_BYTES = 3 };
+constexpr int TERMS_FORM = 6;
+constexpr int PHONE_END = 4, PHONE_SPACED_LEAST = 10, CHARACTER_BYTES = 3;
 
 int64_t terms_version(void)
 {
@@ -57,7 +57,7 @@ static const char *take_suffix(const char **text)
     if (kind == 0 ||
         ((kind == ADDRESS_UNIT || kind == ADDRESS_ROOM) && peek(*text, &bytes) == ' ' &&
          at - address_skip_spaces(*text) == CHARACTER_BYTES && utf8_is_chinese(peek(at, &bytes)))) {
-        return NULL;
+        return nullptr;
     }
     *text = at;
     if (kind == ADDRESS_BUILDING) {
@@ -71,7 +71,7 @@ static const char *take_suffix(const char **text)
 
 /* ---- parts of an address ---- */
 
-enum { NAME_MOST = 7, UNIT_MOST = 2, NAME_SIZE = 32, ROOMS_A_FLOOR = 100 };
+constexpr int NAME_MOST = 7, UNIT_MOST = 2, NAME_SIZE = 32, ROOMS_A_FLOOR = 100;
 
 struct address_part {
     char name[NAME_SIZE];
@@ -149,14 +149,14 @@ static struct address_part read_part(const char *at, bool has_prefix)
         return part;
     }
     /* 张三 社保 names no group, and 501 门锁 no unit. */
-    const char *mark = is_numeral && address_peek(at, &bytes) == ' ' ? NULL : take_suffix(&at),
+    const char *mark = is_numeral && address_peek(at, &bytes) == ' ' ? nullptr : take_suffix(&at),
                *rest = at;
-    if (mark != NULL && strpbrk(mark, "@%") != NULL && strlen(part.name) > UNIT_MOST) {
+    if (mark != nullptr && strpbrk(mark, "@%") != nullptr && strlen(part.name) > UNIT_MOST) {
         return part;
     }
-    if (mark != NULL && take_word(&rest, ADDRESS_WITHIN) && take_name(&rest, part.name)) {
+    if (mark != nullptr && take_word(&rest, ADDRESS_WITHIN) && take_name(&rest, part.name)) {
         part.end = rest;
-    } else if (is_announced || (mark != NULL && mark[0] != '\0')) {
+    } else if (is_announced || (mark != nullptr && mark[0] != '\0')) {
         part.mark = is_announced ? part.mark : mark;
         part.end = at;
     }
@@ -182,9 +182,9 @@ static const char *fold_floor_and_room(const char *at, struct buf *out)
     int floor = address_take_number(&at);
     int room = floor > 0 && take_word(&at, ADDRESS_FLOOR) ? address_take_number(&at) : -1;
     const char *mark = take_suffix(&at);
-    bool is_room = mark != NULL ? mark[0] == '\0' : *at == '\0' || *at == ' ';
+    bool is_room = mark != nullptr ? mark[0] == '\0' : *at == '\0' || *at == ' ';
     if (room <= 0 || !is_room || (room >= ROOMS_A_FLOOR && room / ROOMS_A_FLOOR != floor)) {
-        return NULL;
+        return nullptr;
     }
     buf_printf(out, " <%d%02d> ", floor, room % ROOMS_A_FLOOR);
     return at;
@@ -198,17 +198,17 @@ static bool fold(const char *text, enum folding how, struct buf *out)
 {
     uint32_t last = 0;
     bool has_gap = false, has_part = false;
-    const char *after_prefix = NULL;
+    const char *after_prefix = nullptr;
     while (*text != '\0') {
         size_t bytes = 0;
         char encoded[4];
         uint32_t point = peek(text, &bytes);
         bool is_in_word = !has_gap && is_alphanumeric(last) && point >= 'a' && point <= 'z';
         struct address_part part = point == ' ' || is_in_word
-                                       ? (struct address_part){0}
+                                       ? (struct address_part){}
                                        : read_part(text, text == after_prefix);
-        has_part = has_part || part.end != NULL;
-        if (part.end != NULL && how != AS_WRITTEN) {
+        has_part = has_part || part.end != nullptr;
+        if (part.end != nullptr && how != AS_WRITTEN) {
             /* 甲3号楼 gets half the mark, so that 3号楼 does not find it. */
             buf_printf(out, " <%s>%.*s ", part.name, text == after_prefix ? 1 : 2, part.mark);
             text = part.end;
@@ -217,8 +217,9 @@ static bool fold(const char *text, enum folding how, struct buf *out)
         }
         if (ascii_is_digit(point)) {
             /* A record keeps the floor too, so that 5楼 still finds it. */
-            const char *end = how != AS_SOUGHT || has_part ? fold_floor_and_room(text, out) : NULL;
-            bool is_replaced = end != NULL && how == AS_SOUGHT;
+            const char *end =
+                how != AS_SOUGHT || has_part ? fold_floor_and_room(text, out) : nullptr;
+            bool is_replaced = end != nullptr && how == AS_SOUGHT;
             text = is_replaced ? end : fold_number(text, out);
             if (how != AS_WRITTEN && !is_replaced) {
                 (void)take_suffix(&text);
@@ -264,7 +265,7 @@ void terms_fold_label(const char *estate, const char *label, struct arena *arena
                  (unsigned char)estate[strlen(estate) - 1] >= 0x80;
     const char *text = arena_printf(arena, "%s%s%s", estate, joins ? "" : " ", label);
     terms_fold_text(text, out);
-    if (read_part(label, false).end != NULL) {
+    if (read_part(label, false).end != nullptr) {
         return;
     }
     /* A1 is also called A1栋, and 东楼 东座. */
@@ -289,7 +290,7 @@ void terms_fold_phone(const char *phone, struct buf *out)
     char dialled[PHONE_SIZE];
     SCOPED_WIPE(dialled);
     const char *at = phone_dial(phone, dialled) ? dialled : phone;
-    if (strpbrk(at, DIGITS) != NULL) {
+    if (strpbrk(at, DIGITS) != nullptr) {
         buf_putc(out, '=');
         for (; *at != '\0'; at++) {
             buf_append(out, at, ascii_is_digit((unsigned char)*at));
@@ -344,7 +345,7 @@ static void mark_door(const char *typed, struct terms *terms, struct arena *aren
 {
     const char *dash = strchr(typed, '-');
     int dashes = 0;
-    for (; dash != NULL && *dash == '-'; dash += 1 + ascii_count_digits(dash + 1)) {
+    for (; dash != nullptr && *dash == '-'; dash += 1 + ascii_count_digits(dash + 1)) {
         dashes++;
     }
     if (dashes != 2) {
@@ -353,8 +354,8 @@ static void mark_door(const char *typed, struct terms *terms, struct arena *aren
     for (size_t i = 0; i + 2 < terms->n; i++) {
         struct sought_term *three = &terms->all[i];
         if (three[0].text[0] == '<' && three[1].text[0] == '<' && three[2].text[0] == '<' &&
-            strpbrk(three[0].text, "@%") == NULL && strpbrk(three[1].text, "@#%") == NULL) {
-            const char *mark = strchr(three[0].text, '#') == NULL ? TERMS_BUILDING : "";
+            strpbrk(three[0].text, "@%") == nullptr && strpbrk(three[1].text, "@#%") == nullptr) {
+            const char *mark = strchr(three[0].text, '#') == nullptr ? TERMS_BUILDING : "";
             three[0] =
                 (struct sought_term){.text = arena_printf(arena, "%s%s", three[0].text, mark)};
             three[1] = (struct sought_term){.text = arena_printf(arena, "%s%%", three[1].text)};
@@ -368,18 +369,19 @@ static const char *find_needle(const struct terms *terms, struct arena *arena)
     const char *needle = "";
     for (size_t i = 0; i < terms->n; i++) {
         const struct sought_term *term = &terms->all[i];
-        if (term->phone != NULL) {
+        if (term->phone != nullptr) {
             return arena_strndup(arena, term->phone + strlen(term->phone) - 1 - PHONE_END,
                                  PHONE_END);
         }
-        needle = term->spelt == NULL && strlen(term->text) > strlen(needle) ? term->text : needle;
+        needle =
+            term->spelt == nullptr && strlen(term->text) > strlen(needle) ? term->text : needle;
     }
     return needle;
 }
 
 struct terms terms_parse(const char *typed, struct arena *arena)
 {
-    SCOPED_SECRET_BUF folded = {0};
+    SCOPED_SECRET_BUF folded = {};
     char *text = arena_strdup(arena, typed);
     utf8_tidy_typed(text);
     join_phones(text);
@@ -405,7 +407,7 @@ struct terms terms_parse(const char *typed, struct arena *arena)
 static const char *find_number(const char *folded, const char *from, const char *number)
 {
     const char *at = strstr(from, number);
-    for (; at != NULL && from != folded && strpbrk(number, "@#%") == NULL;
+    for (; at != nullptr && from != folded && strpbrk(number, "@#%") == nullptr;
          at = strstr(at + 1, number)) {
         const char *start = at;
         while (start > from && *start != AGAIN && *start != TERMS_TEXT_END) {
@@ -423,16 +425,16 @@ bool terms_match(const struct terms *terms, const char *folded)
     const char *numbers = folded;
     for (size_t i = 0; i < terms->n; i++) {
         const struct sought_term *term = &terms->all[i];
-        if (term->phone != NULL && strstr(folded, term->phone) != NULL) {
+        if (term->phone != nullptr && strstr(folded, term->phone) != nullptr) {
             continue;
         }
         bool is_number = term->text[0] == '<';
         const char *at =
             is_number ? find_number(folded, numbers, term->text) : strstr(folded, term->text);
-        if (at == NULL && (term->spelt == NULL || !spelt_is_in(term->spelt, folded))) {
+        if (at == nullptr && (term->spelt == nullptr || !spelt_is_in(term->spelt, folded))) {
             return false;
         }
-        numbers = is_number && at != NULL ? at + 1 : numbers;
+        numbers = is_number && at != nullptr ? at + 1 : numbers;
     }
     return true;
 }
@@ -456,5 +458,5 @@ bool terms_begin(const struct terms *terms, const char *folded)
 {
     const struct sought_term *first = &terms->all[0];
     return is_first_text(folded, first->text) || is_first_text(folded, terms->first_word) ||
-           (first->spelt != NULL && spelt_is_whole(first->spelt, folded, TERMS_TEXT_END));
+           (first->spelt != nullptr && spelt_is_whole(first->spelt, folded, TERMS_TEXT_END));
 }

@@ -11,7 +11,6 @@
 #ifndef FEATURES_RECORD_SEARCH_TERMS_H
 #define FEATURES_RECORD_SEARCH_TERMS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -163,7 +163,7 @@ static void add_entry(struct ledger_call *call, const struct entry *entry)
     ledger_value(call, entry->details->phone);
     ledger_value(call, word_detail(call, entry, DETAIL_CLASSES));
     ledger_value(call, say_file(call, person));
-    ledger_value(call, seen_at != 0 ? text_date_year(call->arena, call->lang, seen_at) : NULL);
+    ledger_value(call, seen_at != 0 ? text_date_year(call->arena, call->lang, seen_at) : nullptr);
 }
 
 static void add_comparison(const struct pair *pair)
@@ -211,11 +211,12 @@ bool register_show_merge(struct ledger_call *call)
     if (call->args[1][0] == '\0') {
         ticks = ledger_ticks(call);
     }
-    ledger_title(call, say(call, MSG_REGISTER_MERGE_TITLE), NULL);
+    ledger_title(call, say(call, MSG_REGISTER_MERGE_TITLE), nullptr);
     call->page.up = "people";
     if (ticks.n != 2 || !find_pair(call, ticks.ids, &pair)) {
         ledger_note(call, OUTLINE_INFO,
-                    say(call, ticks.n != 2 ? MSG_REGISTER_TICK_TWO : MSG_REGISTER_PAIR_GONE), NULL);
+                    say(call, ticks.n != 2 ? MSG_REGISTER_TICK_TWO : MSG_REGISTER_PAIR_GONE),
+                    nullptr);
         return true;
     }
     ledger_form(call, MSG_REGISTER_MERGE_TITLE,

@@ -17,7 +17,7 @@ bool register_open(struct ledger_call *call, const char *id, struct entry *out)
 {
     struct person person;
     return people_find_for(call, id, &person) && !person_has_ended(&person) &&
-           pick_by_number(call, person.number, out) && out->details != NULL;
+           pick_by_number(call, person.number, out) && out->details != nullptr;
 }
 
 const struct ledger_deed *register_tell_apart(struct ledger_call *call, const struct entry *one,

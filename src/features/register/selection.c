@@ -11,7 +11,7 @@
 #include "features/residents/details.h"
 #include "features/residents/pick.h"
 
-enum { AGE_MOST = 150, ADULT_AGE = 18 };
+constexpr int AGE_MOST = 150, ADULT_AGE = 18;
 
 enum tab { HERE, NEEDS, FILED, UNFILED, PARTIAL, ALIKE, HOSPITAL, ENDED, TABS };
 static const struct {
@@ -98,7 +98,7 @@ static struct filters ask_filters(struct ledger_call *call)
     filters.estate =
         pick_estate(call, ledger_filter(call, "estate", say(call, MSG_FILES_ESTATE),
                                         say(call, MSG_REGISTER_ALL_ESTATES), options, n));
-    if (filters.estate != NULL) {
+    if (filters.estate != nullptr) {
         options = pick_building_options(call, filters.estate, &n);
         filters.building =
             pick_building(call, filters.estate,
@@ -106,7 +106,7 @@ static struct filters ask_filters(struct ledger_call *call)
                                         say(call, MSG_REGISTER_ALL_BUILDINGS), options, n));
     }
     ask_age(call, &filters);
-    options = pick_class_options_with(call, NULL, &n);
+    options = pick_class_options_with(call, nullptr, &n);
     if (n > 0) {
         filters.class = ledger_filter(call, "class", say(call, MSG_PEOPLE_CLASSES),
                                       say(call, MSG_REGISTER_ALL_CLASSES), options, n);
@@ -117,7 +117,7 @@ static struct filters ask_filters(struct ledger_call *call)
 static bool fits_building(const struct filters *filters, const struct listing_building *building)
 {
     return (filters->grid[0] == '\0' || str_equal(filters->grid, building->grid)) &&
-           (filters->estate == NULL || str_equal(filters->estate->id, building->estate)) &&
+           (filters->estate == nullptr || str_equal(filters->estate->id, building->estate)) &&
            (filters->building == 0 || filters->building == building->number);
 }
 
@@ -140,9 +140,9 @@ static bool fits_person(const struct filters *filters, const struct listing_row 
 static void find_rows(struct register_selection *selection, const struct filters *filters,
                       enum tab tab, size_t counts[TABS], struct arena *arena)
 {
-    const struct listing_building *building = NULL;
+    const struct listing_building *building = nullptr;
     uint32_t *found = arena_array(arena, selection->listing.n, sizeof *found);
-    size_t by_tabs[1U << TABS] = {0};
+    size_t by_tabs[1U << TABS] = {};
     bool fits = false;
     for (uint32_t i = 0; i < selection->listing.n; i++) {
         const struct listing_row *row = &selection->listing.rows[i];
@@ -171,7 +171,7 @@ static void find_rows(struct register_selection *selection, const struct filters
 static void sort_by_age(struct register_selection *selection, const struct filters *filters,
                         struct arena *arena)
 {
-    size_t starts[AGE_MOST + 3] = {0};
+    size_t starts[AGE_MOST + 3] = {};
     uint32_t *sorted = arena_array(arena, selection->n, sizeof *sorted);
     const struct listing_row *rows = selection->listing.rows;
     for (size_t i = 0; i < selection->n; i++) {
@@ -190,7 +190,7 @@ static void sort_by_age(struct register_selection *selection, const struct filte
 static void add_tabs(struct ledger_call *call, const struct register_selection *selection,
                      const size_t counts[TABS])
 {
-    bool has_care = catalogue_find_care(call->catalogue, call->station) != NULL;
+    bool has_care = catalogue_find_care(call->catalogue, call->station) != nullptr;
     for (enum tab tab = 0; tab < TABS; tab++) {
         if (has_care || (tab != FILED && tab != UNFILED)) {
             ledger_add(
@@ -211,7 +211,7 @@ static void add_tabs(struct ledger_call *call, const struct register_selection *
 bool register_select(struct ledger_call *call, struct register_selection *out)
 {
     enum tab tab = HERE;
-    size_t counts[TABS] = {0};
+    size_t counts[TABS] = {};
     while (call->args[0][0] != '\0' && tab < TABS && !str_equal(call->args[1], tabs[tab].word)) {
         tab++;
     }

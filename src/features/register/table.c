@@ -18,7 +18,7 @@
 #include "features/residents/pages.h"
 #include "lib/db/rehearsal.h"
 
-enum { EXPORT_ROWS_MOST = 10000, PHONE_TAIL = 4, MOBILE_HEAD = 3, MOBILE_DIGITS = 11 };
+constexpr int EXPORT_ROWS_MOST = 10000, PHONE_TAIL = 4, MOBILE_HEAD = 3, MOBILE_DIGITS = 11;
 
 struct table {
     struct ledger_call *call;
@@ -58,16 +58,16 @@ static void add_tools(const struct table *table)
 {
     struct ledger_call *call = table->call;
     const struct register_selection *selection = &table->selection;
-    struct import_run *runs = NULL;
-    const char *place = selection->estate != NULL ? LP(call, "/%s", selection->estate->id) : "";
+    struct import_run *runs = nullptr;
+    const char *place = selection->estate != nullptr ? LP(call, "/%s", selection->estate->id) : "";
     if (selection->building != 0) {
         place = LP(call, "%s/%d", place, (int)selection->building);
-        ledger_tool(call, "people.lift", NULL, MSG_PEOPLE_LIFT_ASK,
+        ledger_tool(call, "people.lift", nullptr, MSG_PEOPLE_LIFT_ASK,
                     LP(call, "people/lift%s", place));
     }
-    ledger_tool(call, "people.import", NULL, MSG_IMPORT_TITLE, PEOPLE_IMPORT_PATH);
+    ledger_tool(call, "people.import", nullptr, MSG_IMPORT_TITLE, PEOPLE_IMPORT_PATH);
     if (import_run_list(call->store, call->station, call->arena, &runs) > 0) {
-        ledger_tool(call, "people.imports", NULL, MSG_IMPORTS_TITLE, IMPORTS_PATH);
+        ledger_tool(call, "people.imports", nullptr, MSG_IMPORTS_TITLE, IMPORTS_PATH);
     }
     if (may_export(call) && selection->n > 0 && selection->n <= EXPORT_ROWS_MOST) {
         ledger_offer_export(call, say(call, MSG_REGISTER_EXPORT, selection->n));
@@ -86,8 +86,8 @@ static void add_tick_tools(const struct table *table)
         const char *word, *icon;
         enum msg label;
     } tools[] = {{table->has_care, "files", "heart", MSG_REGISTER_FILES},
-                 {table->has_classes, "classes", NULL, MSG_REGISTER_CLASSES},
-                 {true, "merge", NULL, MSG_REGISTER_MERGE_TICKED},
+                 {table->has_classes, "classes", nullptr, MSG_REGISTER_CLASSES},
+                 {true, "merge", nullptr, MSG_REGISTER_MERGE_TICKED},
                  {may_export(table->call), "export", "doc", MSG_TABLE_EXPORT}};
     struct ledger_call *call = table->call;
     for (size_t i = 0; i < sizeof tools / sizeof tools[0]; i++) {
@@ -150,7 +150,7 @@ static const char *mask_phone(struct ledger_call *call, const char *phone)
 {
     size_t len = strlen(phone);
     if (len <= PHONE_TAIL || phone[ascii_count_digits(phone)] != '\0') {
-        return len > 0 ? "****" : NULL;
+        return len > 0 ? "****" : nullptr;
     }
     return LP(call, "%.*s%s**** %s", len == MOBILE_DIGITS ? MOBILE_HEAD : 0, phone,
               len == MOBILE_DIGITS ? " " : "", phone + len - PHONE_TAIL);
@@ -160,8 +160,8 @@ static void add_care(struct ledger_call *call, const struct listing_row *row, co
 {
     struct care_file file;
     if ((row->flags & LISTING_HAS_FILE) == 0 || !care_file_find(call->store, person, &file)) {
-        ledger_value(call, NULL);
-        ledger_value(call, NULL);
+        ledger_value(call, nullptr);
+        ledger_value(call, nullptr);
         return;
     }
     instant at = register_find_last_visit(call, person);
@@ -169,7 +169,7 @@ static void add_care(struct ledger_call *call, const struct listing_row *row, co
         date_of_day(day_of_instant(at)).year == date_of_day(day_of_instant(call->now)).year;
     ledger_value(call, file.steward[0] != '\0' ? ledger_member_name(call, file.steward)
                                                : say(call, MSG_REGISTER_NO_STEWARD));
-    const char *day = NULL;
+    const char *day = nullptr;
     if (at != 0) {
         day = is_this_year && !call->is_export ? text_date(call->arena, call->lang, at)
                                                : text_date_year(call->arena, call->lang, at);
@@ -181,10 +181,11 @@ static void add_values(const struct table *table, const struct listing_row *row,
                        const struct entry *entry)
 {
     struct ledger_call *call = table->call;
-    const struct person_details *details = entry->details != NULL ? entry->details : &details_none;
+    const struct person_details *details =
+        entry->details != nullptr ? entry->details : &details_none;
     int age = details_find_age(row->born, date_of_day(day_of_instant(call->now)));
     ledger_value(call, detail_words(details, DETAIL_SEX, call->catalogue, call->lang, call->arena));
-    ledger_value(call, age >= 0 ? LN(call, age) : NULL);
+    ledger_value(call, age >= 0 ? LN(call, age) : nullptr);
     ledger_value(call, pick_address(call, entry));
     ledger_value(call, call->is_export ? details->phone : mask_phone(call, details->phone));
     if (table->has_classes) {
@@ -207,7 +208,7 @@ static void add_likeness(struct ledger_call *call, const struct entry *entry,
                          const struct listing_row *row, const struct listing_row *like)
 {
     struct entry older;
-    if (!pick_by_number(call, like->number, &older) || older.details == NULL) {
+    if (!pick_by_number(call, like->number, &older) || older.details == nullptr) {
         return;
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_REMARK,
@@ -216,11 +217,11 @@ static void add_likeness(struct ledger_call *call, const struct entry *entry,
                                                         pick_address(call, &older)),
                                            .line = alike_say(alike_compare(row, like), call->lang),
                                            .is_personal = true});
-    ledger_add(call,
-               (struct outline_part){.kind = OUTLINE_BUTTON,
-                                     .id = LP(call, "apart.%d", (int)row->number),
-                                     .label = say(call, MSG_REGISTER_APART),
-                                     .deed = register_tell_apart(call, entry, older.person, NULL)});
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_BUTTON,
+                         .id = LP(call, "apart.%d", (int)row->number),
+                         .label = say(call, MSG_REGISTER_APART),
+                         .deed = register_tell_apart(call, entry, older.person, nullptr)});
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_BUTTON,
                          .id = LP(call, "merge.%d", (int)row->number),
@@ -243,16 +244,16 @@ static void add_resident(const struct table *table, uint32_t index)
                (struct outline_part){
                    .kind = OUTLINE_ROW,
                    .id = LP(call, "person.%d", (int)row->number),
-                   .label = entry.details != NULL
+                   .label = entry.details != nullptr
                                 ? entry.details->name
                                 : people_number_words(person, call->lang, call->arena),
-                   .tag = has_state ? people_say_state(call->store, person, call->lang) : NULL,
+                   .tag = has_state ? people_say_state(call->store, person, call->lang) : nullptr,
                    .tone = has_state ? OUTLINE_CAUTION : OUTLINE_INFO,
                    .go = LP(call, PEOPLE_TO_RESIDENT "/%s", person->id),
-                   .tick = person_has_ended(person) ? NULL : person->id,
+                   .tick = person_has_ended(person) ? nullptr : person->id,
                    .is_personal = true});
     add_values(table, row, &entry);
-    if (call->is_export || table->is_of_ticks || entry.details == NULL) {
+    if (call->is_export || table->is_of_ticks || entry.details == nullptr) {
         return;
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
@@ -268,9 +269,10 @@ static void add_resident(const struct table *table, uint32_t index)
 static struct table make_table(struct ledger_call *call)
 {
     size_t classes = 0;
-    (void)pick_class_options_with(call, NULL, &classes);
+    (void)pick_class_options_with(call, nullptr, &classes);
     return (struct table){.call = call,
-                          .has_care = catalogue_find_care(call->catalogue, call->station) != NULL,
+                          .has_care =
+                              catalogue_find_care(call->catalogue, call->station) != nullptr,
                           .has_classes = classes > 0};
 }
 
@@ -316,10 +318,10 @@ bool register_show_table(struct ledger_call *call)
         ledger_note(
             call, OUTLINE_INFO,
             say(call, table.selection.listing.n > 0 ? MSG_TABLE_NO_MATCH : MSG_REGISTER_EMPTY),
-            NULL);
+            nullptr);
         return true;
     }
-    if (call->is_export && call->page.export_label == NULL) {
+    if (call->is_export && call->page.export_label == nullptr) {
         return true;
     }
     if (!str_equal(table.selection.tab, "ended")) {
@@ -341,7 +343,7 @@ bool register_show_export(struct ledger_call *call)
     ledger_title(call, say(call, MSG_REGISTER_TICKED), say(call, MSG_PEOPLE_COUNT, count));
     call->page.up = "people";
     if (table.selection.n == 0) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_REGISTER_NONE_TICKED), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_REGISTER_NONE_TICKED), nullptr);
         return true;
     }
     ledger_offer_export(call, say(call, MSG_REGISTER_EXPORT, count));

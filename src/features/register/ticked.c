@@ -45,12 +45,12 @@ static struct ticked begin(struct ledger_call *call, enum msg title, bool lacks_
     ledger_title(call, say(call, title), say(call, MSG_PEOPLE_COUNT, ticked.n));
     call->page.up = "people";
     if (ticks.n == 0) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_REGISTER_NONE_TICKED), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_REGISTER_NONE_TICKED), nullptr);
     } else if (ticked.skipped > 0) {
         ledger_note(call, OUTLINE_CAUTION,
                     say(call, lacks_file ? MSG_REGISTER_FILES_SKIPPED : MSG_REGISTER_SKIPPED,
                         ticked.skipped),
-                    NULL);
+                    nullptr);
     }
     return ticked;
 }
@@ -69,7 +69,7 @@ static void add_names(struct ledger_call *call, const struct ticked *ticked)
 
 static const char *ask_steward(struct ledger_call *call)
 {
-    size_t room = member_list(call->store, call->station, NULL, 0), n = 0;
+    size_t room = member_list(call->store, call->station, nullptr, 0), n = 0;
     struct member *all = arena_array(call->arena, room + 1, sizeof *all);
     struct ledger_option *options = arena_array(call->arena, room + 1, sizeof *options);
     member_list(call->store, call->station, all, room);
@@ -111,7 +111,7 @@ static const char *ask_kinds(struct ledger_call *call, const struct care_plan *p
 static void join(struct ledger_call *call, struct ledger_deed *first, enum op_kind kind,
                  json_t *body)
 {
-    ledger_deed_join(first, ledger_deed(call, kind, body, NULL, NULL, ""));
+    ledger_deed_join(first, ledger_deed(call, kind, body, nullptr, nullptr, ""));
 }
 
 static void join_family(struct ledger_call *call, struct ledger_deed *first,
@@ -129,20 +129,20 @@ static void join_family(struct ledger_call *call, struct ledger_deed *first,
 bool register_show_files(struct ledger_call *call)
 {
     const struct care_plan *plan = catalogue_find_care(call->catalogue, call->station);
-    struct ledger_deed *all = NULL;
-    if (plan == NULL) {
+    struct ledger_deed *all = nullptr;
+    if (plan == nullptr) {
         return false;
     }
     struct ticked ticked = begin(call, MSG_REGISTER_FILES, true);
     if (ticked.n == 0) {
         return true;
     }
-    ledger_form(call, MSG_REGISTER_FILES, NULL);
+    ledger_form(call, MSG_REGISTER_FILES, nullptr);
     const char *steward = ask_steward(call), *kinds = ask_kinds(call, plan);
     for (size_t i = 0; i < ticked.n; i++) {
         const char *id = ticked.all[i].person->id;
         struct ledger_deed *deed =
-            ledger_deed(call, OP_CARE_OPEN, json_pack("{ss}", "person", id), NULL,
+            ledger_deed(call, OP_CARE_OPEN, json_pack("{ss}", "person", id), nullptr,
                         REGISTER_LIST "/filed", say(call, MSG_FILES_OPENED, ticked.n));
         join_family(call, deed,
                     &(struct care_case){.file.person = *ticked.all[i].person,
@@ -172,13 +172,13 @@ bool register_show_classes(struct ledger_call *call)
         {.id = "drop", .label = say(call, MSG_REGISTER_CLASS_DROP)}};
     struct ledger_field field = {
         .kind = LEDGER_FIELD_ONE, .name = "class", .label = say(call, MSG_PEOPLE_CLASSES)};
-    struct ledger_deed *all = NULL;
+    struct ledger_deed *all = nullptr;
     field.options = pick_class_options(call, &field.options_len);
     struct ticked ticked = begin(call, MSG_REGISTER_CLASSES, false);
     if (field.options_len == 0 || ticked.n == 0) {
         return field.options_len > 0;
     }
-    ledger_form(call, MSG_REGISTER_CLASSES, NULL);
+    ledger_form(call, MSG_REGISTER_CLASSES, nullptr);
     const char *class = ledger_field(call, field);
     const char *way =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
@@ -195,7 +195,7 @@ bool register_show_classes(struct ledger_call *call)
                                                   say(call, MSG_PEOPLE_SAVED)));
         }
     }
-    if (all == NULL && ledger_form_is_good(call)) {
+    if (all == nullptr && ledger_form_is_good(call)) {
         ledger_field_error(call, "way", say(call, MSG_REGISTER_CLASS_SAME));
     }
     add_names(call, &ticked);

@@ -70,23 +70,23 @@ static struct record *find_record(struct remote_agent *agent, const char *id)
             return &agent->records[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void set_record(struct remote_agent *agent, const char *id, enum remote_state state)
 {
     struct record *record = find_record(agent, id);
-    if (record == NULL && agent->records_len == RECORDS_MAX) {
+    if (record == nullptr && agent->records_len == RECORDS_MAX) {
         memmove(agent->records, agent->records + 1, --agent->records_len * sizeof *record);
     }
-    record = record != NULL ? record : &agent->records[agent->records_len++];
+    record = record != nullptr ? record : &agent->records[agent->records_len++];
     (void)str_copy(record->id, sizeof record->id, id);
     record->state = state;
 }
 
 static bool save_record(struct remote_agent *agent, const char *id, enum remote_state state)
 {
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     set_record(agent, id, state);
     for (size_t i = 0; i < agent->records_len; i++) {
         buf_printf(&text, "%s %s\n", agent->records[i].id,
@@ -101,15 +101,15 @@ static bool save_record(struct remote_agent *agent, const char *id, enum remote_
 
 static void load_records(struct remote_agent *agent)
 {
-    SCOPED_ARENA arena = {0};
-    char *text = NULL, *rest = NULL;
+    SCOPED_ARENA arena = {};
+    char *text = nullptr, *rest = nullptr;
     size_t len = 0;
     enum status status = file_read(&arena, agent->path, FILE_MAX, &text, &len);
     if (status != OK && status != ERR_NOT_FOUND) {
         LOG_ERR("cannot read %s: %s", agent->path, status_text(status));
     }
-    for (char *line = status == OK ? strtok_r(text, "\n", &rest) : NULL; line != NULL;
-         line = strtok_r(NULL, "\n", &rest)) {
+    for (char *line = status == OK ? strtok_r(text, "\n", &rest) : nullptr; line != nullptr;
+         line = strtok_r(nullptr, "\n", &rest)) {
         char *name = line + strcspn(line, " ");
         if (*name != '\0') {
             *name++ = '\0';
@@ -131,7 +131,7 @@ static struct task *find_task(struct remote_agent *agent, const char *id)
             return &agent->tasks[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* NULL: there is no room. The hub lists the command again in its next answer. */
@@ -139,11 +139,11 @@ static struct task *add_task(struct remote_agent *agent, const char *id, enum re
 {
     const struct record *record = find_record(agent, id);
     if (agent->tasks_len == TASKS_MAX) {
-        return NULL;
+        return nullptr;
     }
     struct task *task = &agent->tasks[agent->tasks_len++];
     *task = (struct task){.kind = kind, .state = REMOTE_ASKED};
-    if (record != NULL) {
+    if (record != nullptr) {
         task->state = record->state;
     } else if (kind == REMOTE_KIND_COUNT) {
         task->state = REMOTE_UNSUPPORTED;
@@ -178,7 +178,7 @@ struct remote_agent *remote_agent_open(const struct remote_agent_setup *setup)
     struct remote_agent *agent = xalloc(sizeof *agent);
     memset(agent, 0, sizeof *agent);
     agent->setup = *setup;
-    pthread_mutex_init(&agent->mutex, NULL);
+    pthread_mutex_init(&agent->mutex, nullptr);
     (void)snprintf(agent->path, sizeof agent->path, "%s/commands", setup->dir);
     load_records(agent);
     for (size_t i = 0; i < agent->records_len; i++) {
@@ -191,7 +191,7 @@ struct remote_agent *remote_agent_open(const struct remote_agent_setup *setup)
 
 void remote_agent_close(struct remote_agent *agent)
 {
-    if (agent == NULL) {
+    if (agent == nullptr) {
         return;
     }
     for (size_t i = 0; i < agent->tasks_len; i++) {
@@ -212,17 +212,17 @@ static bool take_command(struct remote_agent *agent, const json_t *command)
         return false;
     }
     struct task *known = find_task(agent, id);
-    struct task *task = known != NULL
+    struct task *task = known != nullptr
                             ? known
                             : add_task(agent, id, remote_kind_parse(row_text(command, "command")));
-    if (task == NULL) {
+    if (task == nullptr) {
         return false;
     }
     enum remote_state state = remote_state_parse(row_text(command, "state"));
     task->state_at_hub = remote_state_is_open(state) ? state : REMOTE_ASKED;
     task->until_ms = now_ms(agent) + 1000 * (left_s < REMOTE_LIFE_S ? left_s : REMOTE_LIFE_S);
     task->is_listed = true;
-    return known == NULL;
+    return known == nullptr;
 }
 
 void remote_agent_take_commands(struct remote_agent *agent, const json_t *commands)
@@ -279,7 +279,7 @@ void remote_agent_confirm_report(struct remote_agent *agent)
 {
     pthread_mutex_lock(&agent->mutex);
     struct task *task = find_task(agent, agent->sent.id);
-    if (task != NULL) {
+    if (task != nullptr) {
         task->state_at_hub = agent->sent.state;
     }
     drop_ended_tasks(agent);
@@ -306,7 +306,7 @@ static struct task *find_under_way(struct remote_agent *agent)
             return &agent->tasks[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void end_task(struct remote_agent *agent, struct task *task, enum remote_state state)
@@ -345,7 +345,7 @@ static void run_task(struct remote_agent *agent, struct task *task, enum remote_
                                                  [REMOTE_USE_STAFF] = REMOTE_DECLINED_STAFF,
                                                  [REMOTE_USE_ALARM] = REMOTE_DECLINED_ALARM};
     if (use == REMOTE_USE_NONE || task->kind == REMOTE_LOG) {
-        if (remote_kind_has_result(task->kind) || find_under_way(agent) == NULL) {
+        if (remote_kind_has_result(task->kind) || find_under_way(agent) == nullptr) {
             start_task(agent, task);
         }
     } else if (task->kind == REMOTE_SCREENSHOT) {
@@ -376,7 +376,7 @@ void remote_agent_finish(struct remote_agent *agent, enum remote_state state)
 {
     pthread_mutex_lock(&agent->mutex);
     struct task *task = find_under_way(agent);
-    if (task != NULL) {
+    if (task != nullptr) {
         end_task(agent, task, state);
     }
     pthread_mutex_unlock(&agent->mutex);

@@ -109,7 +109,7 @@ bool remote_find_result(struct store *store, const char *kiosk, enum remote_kind
         !is_within(out->ended_at, REMOTE_KEPT_S, now_of(store))) {
         return false;
     }
-    if (result == NULL) {
+    if (result == nullptr) {
         return true;
     }
     query = db_query(store->db,
@@ -145,11 +145,11 @@ static void put_station(struct store *store, const char *id, struct buf *body)
 static enum status set_state(struct store *store, const struct remote_command *command,
                              enum remote_state state)
 {
-    struct buf body = {0};
+    struct buf body = {};
     buf_printf(&body, "{\"op\":\"%s\"", command->id);
     put_station(store, command->kiosk, &body);
     put_text(&body, "state", remote_state_name(state));
-    return admin_submit(store, NULL, OP_REMOTE_STATE, &body);
+    return admin_submit(store, nullptr, OP_REMOTE_STATE, &body);
 }
 
 /* Ends the kiosk's expired commands, deletes its old results, and plans the next such round. */
@@ -214,7 +214,7 @@ static enum status withdraw_opposite(struct store *store, const struct remote_re
 static enum status add_command(struct store *store, const struct member *by,
                                const struct remote_request *request)
 {
-    struct buf body = {0};
+    struct buf body = {};
     enum status status = withdraw_opposite(store, request);
     if (status != OK) {
         return status;
@@ -271,7 +271,7 @@ void remote_put_open(struct store *store, const char *kiosk, struct buf *out)
 /* The log is shown in a terminal too, where a control character could be a command. */
 static bool clean_log(char *text, size_t len, struct buf *out)
 {
-    if (memchr(text, '\0', len) != NULL || !utf8_is_valid(text, len)) {
+    if (memchr(text, '\0', len) != nullptr || !utf8_is_valid(text, len)) {
         return false;
     }
     utf8_strip_controls(text, true);
@@ -296,7 +296,7 @@ static bool check_result(enum remote_kind kind, const char *hex, struct buf *out
 static enum status take_result(struct store *store, const struct remote_command *command,
                                const char *hex)
 {
-    SCOPED_BUF result = {0};
+    SCOPED_BUF result = {};
     bool is_good = check_result(command->kind, hex, &result);
     if (is_good) {
         db_run(store->db,

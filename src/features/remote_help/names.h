@@ -3,8 +3,6 @@
 #ifndef FEATURES_REMOTE_HELP_NAMES_H
 #define FEATURES_REMOTE_HELP_NAMES_H
 
-#include <stdbool.h>
-
 #include "base/instant.h"
 #include "core/domain/op.h"
 

@@ -16,7 +16,7 @@
 #include "features/requests/notes.h"
 #include "features/requests/words.h"
 
-enum { ANSWERED_WITHIN_S = 10, READ_AT_ONCE_MAX = 40 };
+constexpr int ANSWERED_WITHIN_S = 10, READ_AT_ONCE_MAX = 40;
 
 enum reason additions_find_objection(const struct request_status *status, int64_t count)
 {
@@ -101,7 +101,7 @@ static void forget(struct store *store, int64_t op, const json_t *body)
 static bool has_personal_data(struct store *store, const struct hub_keys *keys, const char *ticket)
 {
     int64_t op = db_int(store->db, 0, "SELECT op FROM request WHERE ticket = ?1", "s", ticket);
-    json_auto_t *person = envelope_open(store, keys, op, NULL);
+    json_auto_t *person = envelope_open(store, keys, op, nullptr);
     return row_text(person, "name")[0] != '\0' || row_text(person, "phone")[0] != '\0' ||
            json_object_size(json_object_get(person, "fields")) > 0;
 }
@@ -132,9 +132,9 @@ const struct addition *additions_list(struct store *store, const struct hub_keys
                                       const struct member *member, const char *ticket,
                                       struct arena *arena)
 {
-    const struct addition *first = NULL;
-    if (keys == NULL) {
-        return NULL;
+    const struct addition *first = nullptr;
+    if (keys == nullptr) {
+        return nullptr;
     }
     struct query *row =
         db_query(store->db,
@@ -149,10 +149,10 @@ const struct addition *additions_list(struct store *store, const struct hub_keys
                                  .at = query_int(row, 2),
                                  .is_read = query_int(row, 3) != 0,
                                  .next = first};
-        if (member != NULL ? may_read(store, member, one->ticket)
-                           : str_equal(one->ticket, ticket)) {
+        if (member != nullptr ? may_read(store, member, one->ticket)
+                              : str_equal(one->ticket, ticket)) {
             one->text = typed_read_op(store, keys, one->op, "note", arena).text;
-            json_auto_t *envelope = envelope_open(store, keys, one->op, NULL);
+            json_auto_t *envelope = envelope_open(store, keys, one->op, nullptr);
             one->draft = arena_strdup(arena, row_text(envelope, NOTE_DRAFT_MEMBER));
             first = one->text[0] != '\0' ? one : first; /* A recording may still be arriving. */
         }
@@ -163,7 +163,7 @@ const struct addition *additions_list(struct store *store, const struct hub_keys
 const char *additions_join_unread(const struct addition *list, struct arena *arena)
 {
     const char *all = "";
-    for (; list != NULL; list = list->next) {
+    for (; list != nullptr; list = list->next) {
         all = list->is_read ? all : arena_printf(arena, "%s%s\n", all, list->text);
     }
     return all;
@@ -189,17 +189,18 @@ static const char *read_phone(const char *words, struct arena *arena)
 const char *additions_find_phone(struct store *store, const struct addition *list,
                                  const char *ticket, const char *stored, struct arena *arena)
 {
-    while (list != NULL &&
+    while (list != nullptr &&
            !(str_equal(list->ticket, ticket) && public_words_have_phone(list->text))) {
         list = list->next;
     }
-    const char *phone = list != NULL && stored[0] != '\0' ? read_phone(list->text, arena) : stored;
-    if (list == NULL || str_equal(phone, stored) ||
+    const char *phone =
+        list != nullptr && stored[0] != '\0' ? read_phone(list->text, arena) : stored;
+    if (list == nullptr || str_equal(phone, stored) ||
         db_int(store->db, 0,
                "SELECT 1 FROM op WHERE n > ?2 AND kind = 'contact' AND code = 'accepted'"
                " AND body ->> 'ticket' = ?1 AND body ->> 'amends' IS NULL LIMIT 1",
                "si", ticket, list->op) != 0) {
-        return NULL;
+        return nullptr;
     }
     return phone;
 }
@@ -215,8 +216,8 @@ static bool is_with_colleague(struct store *store, const struct member *member, 
 void additions_note_reading(struct store *store, const struct member *member,
                             const struct addition *list, struct access *access)
 {
-    json_t *body = json_loads(access->body, 0, NULL), *ids = json_array();
-    for (; list != NULL && json_array_size(ids) < READ_AT_ONCE_MAX; list = list->next) {
+    json_t *body = json_loads(access->body, 0, nullptr), *ids = json_array();
+    for (; list != nullptr && json_array_size(ids) < READ_AT_ONCE_MAX; list = list->next) {
         if (!list->is_read && !is_with_colleague(store, member, list->ticket)) {
             struct query *row =
                 db_query(store->db, "SELECT lower(hex(id)) FROM op WHERE n = ?1", "i", list->op);
@@ -226,7 +227,7 @@ void additions_note_reading(struct store *store, const struct member *member,
         }
     }
     if (json_array_size(ids) > 0 && json_object_set(body, "additions", ids) == 0 &&
-        json_dumpb(body, NULL, 0, JSON_COMPACT) < sizeof access->body) {
+        json_dumpb(body, nullptr, 0, JSON_COMPACT) < sizeof access->body) {
         access->body[json_dumpb(body, access->body, sizeof access->body, JSON_COMPACT)] = '\0';
     }
     json_decref(ids);
@@ -235,11 +236,11 @@ void additions_note_reading(struct store *store, const struct member *member,
 
 static void mark_read(struct application *a)
 {
-    const json_t *ids = a->kind == OP_READ ? json_object_get(a->body.json, "additions") : NULL;
+    const json_t *ids = a->kind == OP_READ ? json_object_get(a->body.json, "additions") : nullptr;
     for (size_t i = 0; i < json_array_size(ids); i++) {
         const char *hex = json_string_value(json_array_get(ids, i));
         struct op_id id;
-        if (hex != NULL && hex_decode(hex, id.bytes, sizeof id.bytes)) {
+        if (hex != nullptr && hex_decode(hex, id.bytes, sizeof id.bytes)) {
             db_run(a->store->db,
                    "UPDATE request_addition SET is_read = 1"
                    " WHERE is_read = 0 AND op IN (SELECT n FROM op WHERE id = ?1)",

@@ -38,14 +38,14 @@ static const char *say_one(const struct answer_reader *reader, const struct fiel
         return rest[0] == '\0' ? day : say(reader, half, day);
     }
     const struct option *option = field_find_option(field, id);
-    const char *name = option != NULL ? text_in(option->name, reader->lang) : "";
-    for (size_t i = 0; option != NULL && rest[0] != '\0' && i < option->details_len; i++) {
+    const char *name = option != nullptr ? text_in(option->name, reader->lang) : "";
+    for (size_t i = 0; option != nullptr && rest[0] != '\0' && i < option->details_len; i++) {
         if (str_equal(option->details[i].id, rest + 1)) {
             return say(reader, MSG_REQUESTS_PAIR, name,
                        text_in(option->details[i].name, reader->lang));
         }
     }
-    *is_whole = *is_whole && option != NULL && rest[0] == '\0';
+    *is_whole = *is_whole && option != nullptr && rest[0] == '\0';
     return name;
 }
 
@@ -71,8 +71,8 @@ const char *answers_say_fixed(const struct answer_reader *reader, const struct f
 
 static const char *append(const struct answer_reader *reader, const char *text, const char *more)
 {
-    return more == NULL || more[0] == '\0' ? text
-                                           : arena_printf(reader->arena, "%s %s", text, more);
+    return more == nullptr || more[0] == '\0' ? text
+                                              : arena_printf(reader->arena, "%s %s", text, more);
 }
 
 static const char *name_place(const struct answer_reader *reader, const json_t *place,
@@ -81,29 +81,30 @@ static const char *name_place(const struct answer_reader *reader, const json_t *
     const struct estate *estate =
         catalogue_recall_estate(reader->catalogue, row_text(place, "estate"));
     const struct road *road = catalogue_find_road(reader->catalogue, row_text(place, "road"));
-    if (estate != NULL) {
+    if (estate != nullptr) {
         return building_address(estate, is_exact ? row_int(place, "building") : 0, BUILDING_USUAL,
                                 reader->lang, reader->arena);
     }
-    const struct landmark *landmark =
-        road != NULL && is_exact ? road_find_landmark(road, row_text(place, "landmark")) : NULL;
+    const struct landmark *landmark = road != nullptr && is_exact
+                                          ? road_find_landmark(road, row_text(place, "landmark"))
+                                          : nullptr;
     const struct road *other =
-        landmark != NULL ? catalogue_find_road(reader->catalogue, landmark->crossing) : NULL;
-    if (other != NULL) {
+        landmark != nullptr ? catalogue_find_road(reader->catalogue, landmark->crossing) : nullptr;
+    if (other != nullptr) {
         return say(reader, MSG_PLACE_CROSSING_OF, text_in(road->name, reader->lang),
                    text_in(other->name, reader->lang));
     }
-    return append(reader, road != NULL ? text_in(road->name, reader->lang) : "",
-                  landmark != NULL ? text_in(landmark->name, reader->lang) : "");
+    return append(reader, road != nullptr ? text_in(road->name, reader->lang) : "",
+                  landmark != nullptr ? text_in(landmark->name, reader->lang) : "");
 }
 
 const char *answers_name_amenity(const struct answer_reader *reader, const char *spot)
 {
     const struct amenity *amenity =
-        reader->catalogue != NULL && str_starts(spot, AMENITY_SPOT)
+        reader->catalogue != nullptr && str_starts(spot, AMENITY_SPOT)
             ? catalogue_find_amenity(reader->catalogue, spot + strlen(AMENITY_SPOT))
-            : NULL;
-    return amenity != NULL ? text_in(amenity->name, reader->lang) : "";
+            : nullptr;
+    return amenity != nullptr ? text_in(amenity->name, reader->lang) : "";
 }
 
 const char *answers_name_point(const struct answer_reader *reader, const char *station,
@@ -113,9 +114,9 @@ const char *answers_name_point(const struct answer_reader *reader, const char *s
         return text_in(point->name, reader->lang);
     }
     const char *label = building_find_plan_label(reader->catalogue, station, point, reader->lang);
-    return label != NULL
+    return label != nullptr
                ? label
-               : building_name(NULL, point->number, BUILDING_USUAL, reader->lang, reader->arena);
+               : building_name(nullptr, point->number, BUILDING_USUAL, reader->lang, reader->arena);
 }
 
 /* An answer does not name its plan, and plans may share ids, so the names that the visitor read
@@ -125,8 +126,9 @@ static const char *say_point(const struct answer_reader *reader, const char *id,
     for (size_t i = 0; i < reader->catalogue->plans_len; i++) {
         const struct ground_plan *plan = &reader->catalogue->plans[i];
         const struct plan_point *point = plan_find_point(plan, id);
-        if (point != NULL && strstr(shown, text_in(plan->name, LANG_EN)) != NULL &&
-            (text_is_empty(point->name) || strstr(shown, text_in(point->name, LANG_EN)) != NULL)) {
+        if (point != nullptr && strstr(shown, text_in(plan->name, LANG_EN)) != nullptr &&
+            (text_is_empty(point->name) ||
+             strstr(shown, text_in(point->name, LANG_EN)) != nullptr)) {
             return say(reader, MSG_PLACE_NEAR, text_in(plan->name, reader->lang),
                        answers_name_point(reader, plan->station, point));
         }
@@ -138,8 +140,8 @@ static const char *say_door(const struct answer_reader *reader, const json_t *pl
                             const char *shown, bool *is_whole)
 {
     const char *point = row_text(place, "point"), *room = row_text(place, "room");
-    const char *text = point[0] != '\0' && shown != NULL ? say_point(reader, point, shown)
-                                                         : name_place(reader, place, true);
+    const char *text = point[0] != '\0' && shown != nullptr ? say_point(reader, point, shown)
+                                                            : name_place(reader, place, true);
     int64_t unit = row_int(place, "unit"), spoken_s = row_int(place, "note_s");
     *is_whole = text[0] != '\0' && (row_text(place, "landmark")[0] == '\0' ||
                                     !str_equal(text, name_place(reader, place, false)));
@@ -162,8 +164,9 @@ static json_t *find_value(const json_t *part, const struct field *field)
 bool answers_place_is_typed(const struct field *field, const json_t *personal)
 {
     const json_t *place = find_value(personal, field);
-    return field->class != FIELD_CLASS_PERSONAL && json_object_get(place, "room") == NULL &&
-           (json_object_get(place, "words") != NULL || json_object_get(place, "note_s") != NULL);
+    return field->class != FIELD_CLASS_PERSONAL && json_object_get(place, "room") == nullptr &&
+           (json_object_get(place, "words") != nullptr ||
+            json_object_get(place, "note_s") != nullptr);
 }
 
 static const char *find_shown(const json_t *part, const struct field *field)
@@ -191,13 +194,13 @@ const char *answers_say_place(const struct answer_reader *reader, const struct f
             json_object_del(place, parts[i].name);
         }
     }
-    const char *shown = find_shown(find_value(filing, field) != NULL ? filing : personal, field);
+    const char *shown = find_shown(find_value(filing, field) != nullptr ? filing : personal, field);
     const char *text = detail == PLACE_SHOWS_AREA ? name_place(reader, place, false)
                                                   : say_door(reader, place, shown, &is_whole);
     /* The content has lost the place, so only the words that the visitor read are left. */
-    if (!is_whole && detail == PLACE_SHOWS_ALL && shown != NULL) {
+    if (!is_whole && detail == PLACE_SHOWS_ALL && shown != nullptr) {
         const char *words = row_text(place, "words");
-        text = append(reader, shown, strstr(shown, words) == NULL ? words : "");
+        text = append(reader, shown, strstr(shown, words) == nullptr ? words : "");
     }
     text = arena_strdup(reader->arena, text);
     return text;
@@ -208,9 +211,9 @@ const char *answers_say_place(const struct answer_reader *reader, const struct f
 static bool needs_words(enum lang lang, const struct field *field, const json_t *pair)
 {
     const char *question = json_string_value(json_array_get(pair, 0));
-    return field != NULL &&
-           (question == NULL || (lang == LANG_ZH && !str_equal(question, field->label.zh) &&
-                                 strpbrk(question, "\xE4\xE5\xE6\xE7\xE8\xE9") == NULL));
+    return field != nullptr &&
+           (question == nullptr || (lang == LANG_ZH && !str_equal(question, field->label.zh) &&
+                                    strpbrk(question, "\xE4\xE5\xE6\xE7\xE8\xE9") == nullptr));
 }
 
 /* Whether an editor has renamed a chosen option since the visitor read `shown`. */
@@ -218,13 +221,13 @@ static bool is_renamed(const struct answer_reader *reader, const struct field *f
                        const json_t *value, const char *shown)
 {
     size_t n = json_is_array(value) ? json_array_size(value) : 1;
-    for (size_t i = 0; shown != NULL && i < n; i++) {
+    for (size_t i = 0; shown != nullptr && i < n; i++) {
         const char *id = json_string_value(json_is_array(value) ? json_array_get(value, i) : value);
         const struct option *option =
-            id != NULL
+            id != nullptr
                 ? field_find_option(field, arena_strndup(reader->arena, id, strcspn(id, ".")))
-                : NULL;
-        if (option != NULL && filed_option_is_renamed(option, shown)) {
+                : nullptr;
+        if (option != nullptr && filed_option_is_renamed(option, shown)) {
             return true;
         }
     }
@@ -252,11 +255,11 @@ const char *answers_say_filed(const struct answer_reader *reader, const struct f
         bool is_whole = true;
         const char *words = field->kind == FIELD_PLACE ? say_door(reader, value, shown, &is_whole)
                                                        : say_all(reader, field, value, &is_whole);
-        if (is_whole || (shown == NULL && field->kind == FIELD_PLACE)) {
+        if (is_whole || (shown == nullptr && field->kind == FIELD_PLACE)) {
             return words;
         }
     }
-    return shown == NULL
+    return shown == nullptr
                ? ""
                : building_update_shown(reader->catalogue, value, arena_strdup(reader->arena, shown),
                                        reader->lang, reader->arena);
@@ -265,10 +268,10 @@ const char *answers_say_filed(const struct answer_reader *reader, const struct f
 /* Typed and spoken answers have no other words, and neither has one whose question is lost. */
 static json_t *copy_value(json_t *value, struct arena *arena)
 {
-    if (value == NULL || json_is_string(value) || json_object_get(value, "note_s") != NULL) {
+    if (value == nullptr || json_is_string(value) || json_object_get(value, "note_s") != nullptr) {
         return json_incref(value);
     }
-    size_t len = json_dumpb(value, NULL, 0, JSON_COMPACT | JSON_ENCODE_ANY);
+    size_t len = json_dumpb(value, nullptr, 0, JSON_COMPACT | JSON_ENCODE_ANY);
     char *text = arena_alloc(arena, len + 1);
     return json_stringn(text, json_dumpb(value, text, len, JSON_COMPACT | JSON_ENCODE_ANY));
 }
@@ -276,22 +279,22 @@ static json_t *copy_value(json_t *value, struct arena *arena)
 json_t *answers_list(const struct catalogue *catalogue, const struct request_kind *form,
                      const json_t *part, enum lang lang)
 {
-    SCOPED_SECRET_ARENA arena = {0};
+    SCOPED_SECRET_ARENA arena = {};
     json_t *shown = json_object_get(part, "shown"), *fields = json_object_get(part, "fields");
-    json_t *all = shown != NULL ? shown : fields, *list = json_array();
+    json_t *all = shown != nullptr ? shown : fields, *list = json_array();
     struct answer_reader reader = {catalogue, LANG_ZH, &arena};
-    for (void *at = json_object_iter(all); at != NULL; at = json_object_iter_next(all, at)) {
+    for (void *at = json_object_iter(all); at != nullptr; at = json_object_iter_next(all, at)) {
         const char *id = json_object_iter_key(at);
         const json_t *pair = json_object_get(shown, id);
         if (str_equal(id, FILING_COST) && json_string_length(json_array_get(pair, 1)) == 0) {
             continue;
         }
-        const struct field *field = form != NULL ? request_find_field(form, id) : NULL;
-        field = needs_words(lang, field, pair) ? field : NULL;
+        const struct field *field = form != nullptr ? request_find_field(form, id) : nullptr;
+        field = needs_words(lang, field, pair) ? field : nullptr;
         const char *question = id;
-        if (field != NULL) {
+        if (field != nullptr) {
             question = field->label.zh;
-        } else if (pair != NULL) {
+        } else if (pair != nullptr) {
             question = json_string_value(json_array_get(pair, 0));
         }
         const char *words = answers_say_filed(&reader, field, part, id);
@@ -305,14 +308,15 @@ json_t *answers_list(const struct catalogue *catalogue, const struct request_kin
 
 json_t *answers_read(struct store *store, const char *ticket, const json_t *part, enum lang lang)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct query *row = db_query(
         store->db, "SELECT " REQUEST_FIRST_KIND " FROM request r WHERE ticket = ?1", "s", ticket);
     const struct request_kind *form =
-        query_next(row) ? retired_find_request(store, query_text(row, 0), &arena) : NULL;
+        query_next(row) ? retired_find_request(store, query_text(row, 0), &arena) : nullptr;
     query_end(row);
-    bool is_answer = json_object_get(json_object_get(part, "shown"), QUERY_SHOWN_POSTING) != NULL;
-    json_auto_t *whole = is_answer ? json_deep_copy(part) : NULL;
+    bool is_answer =
+        json_object_get(json_object_get(part, "shown"), QUERY_SHOWN_POSTING) != nullptr;
+    json_auto_t *whole = is_answer ? json_deep_copy(part) : nullptr;
     filing_add_posting(store, whole);
     return answers_list(store_catalogue_locked(store), form, is_answer ? whole : part, lang);
 }

@@ -23,11 +23,11 @@ static void run_replacement(struct store *store, const struct due_row *due, inst
 {
     const struct env *env = store->env;
     struct apply_context context = {.arrived_at = now, .by_staff = true};
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     struct envelope envelope;
     struct verdict verdict;
     struct op_id id;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     char word[DOOR_WORD_SIZE];
     SCOPED_WIPE(word);
     uint32_t random = 0;

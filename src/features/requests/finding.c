@@ -14,7 +14,7 @@ bool finding_fits(const struct catalogue *catalogue, const struct request_kind *
 {
     return !request_is_discreet(catalogue, kind) && kind->answer_hours == 0 &&
            (kind->visitors == 0 || kind->is_joinable || kind->is_on_the_way ||
-            (request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN) != NULL &&
+            (request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN) != nullptr &&
              kind->contact.phone != PHONE_REQUIRED));
 }
 
@@ -27,7 +27,7 @@ bool finding_is(struct store *store, const char *ticket)
 
 static bool is_finding(const struct application *a)
 {
-    return json_object_get(a->body.json, FINDING_MEMBER) != NULL;
+    return json_object_get(a->body.json, FINDING_MEMBER) != nullptr;
 }
 
 static const char *finder_of(const struct application *a)
@@ -53,11 +53,11 @@ void finding_judge(struct application *a, const struct request_kind *kind, const
     }
     const json_t *found = json_object_get(a->body.json, FINDING_MEMBER);
     const struct urgency *urgency =
-        kind != NULL ? request_find_urgency(kind, a->body.urgency) : NULL;
+        kind != nullptr ? request_find_urgency(kind, a->body.urgency) : nullptr;
     instant until = json_integer_value(found);
     if (!may_take(a, station)) {
         verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
-    } else if (urgency == NULL || !finding_fits(store_catalogue_locked(a->store), kind) ||
+    } else if (urgency == nullptr || !finding_fits(store_catalogue_locked(a->store), kind) ||
                !json_is_integer(found)) {
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
     } else if (until != 0 && !urgency->is_danger) {

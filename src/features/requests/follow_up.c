@@ -22,14 +22,14 @@ static day_number find_chosen_day(struct store *store, const char *ticket)
     if (!query_next(row)) {
         return 0;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct date date;
     day_number day = 0;
     const struct request_kind *kind = retired_find_request(store, query_text(row, 0), &arena);
-    json_auto_t *body = json_loads(query_text(row, 1), 0, NULL);
+    json_auto_t *body = json_loads(query_text(row, 1), 0, nullptr);
     query_end(row);
     /* A due time that differs from its twin's would tell a confidential request. */
-    bool is_plain = kind != NULL && !retired_is_discreet(store, true, kind->id);
+    bool is_plain = kind != nullptr && !retired_is_discreet(store, true, kind->id);
     for (size_t i = 0; is_plain && day == 0 && i < kind->fields_len; i++) {
         const char *answer = row_text(json_object_get(body, "fields"), kind->fields[i].id);
         day =
@@ -53,11 +53,11 @@ bool follow_up_is_contacted(struct store *store, const char *ticket)
 /* The columns from `first` on are a form, an urgency and its former terms. */
 static int32_t read_days(struct store *store, struct query *row, int first)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct request_kind *kind = retired_find_request(store, query_text(row, first), &arena);
     const struct urgency *urgency =
         promised_read(kind, query_text(row, first + 1), query_text(row, first + 2), &arena);
-    return urgency != NULL ? urgency->days_after_contact : 0;
+    return urgency != nullptr ? urgency->days_after_contact : 0;
 }
 
 /* Returns the working days that follow the contact, or 0 if none is awaited. The contact that the
@@ -95,7 +95,7 @@ bool follow_up_awaits_contact(struct store *store, const char *ticket)
 static void judge_contact(struct application *a, const struct station *station)
 {
     struct term term = {.unit = TERM_WORKING_DAYS, .n = find_days(a->store, a->body.ticket)};
-    if (term.n == 0 || station == NULL) {
+    if (term.n == 0 || station == nullptr) {
         verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
         return;
     }
@@ -111,7 +111,8 @@ static void judge_contact(struct application *a, const struct station *station)
 
 void follow_up_judge_visit(struct application *a, const struct station *station)
 {
-    if (is_hub(a->store) && station != NULL && follow_up_awaits_contact(a->store, a->body.ticket)) {
+    if (is_hub(a->store) && station != nullptr &&
+        follow_up_awaits_contact(a->store, a->body.ticket)) {
         judge_contact(a, station);
     }
 }

@@ -14,14 +14,14 @@
 /* The kind of a staff item, whose detail is the op's row. */
 #define LOST_MOVE "lost_move"
 
-enum { ANSWERED_WITHIN_S = 10 };
+constexpr int ANSWERED_WITHIN_S = 10;
 
 void hints_hear_refusal(struct application *a)
 {
     struct member member;
     if (request_is_move_of(a->kind, MOVER_STAFF) && !str_equal(a->op->kiosk, "hub") &&
         a->context->arrived_at - a->judged_at > ANSWERED_WITHIN_S && right_signer(a, &member)) {
-        SCOPED_ARENA arena = {0};
+        SCOPED_ARENA arena = {};
         staff_add(a, LOST_MOVE, a->body.ticket, arena_printf(&arena, "%lld", (long long)a->n));
     }
 }
@@ -38,25 +38,25 @@ static const char *say_lost_move(struct store *store, const char *ticket, enum l
                " ORDER BY i.n DESC LIMIT 1",
                "s", ticket);
     if (op == 0) {
-        return NULL;
+        return nullptr;
     }
     struct query *row = db_query(store->db,
                                  "SELECT m.name, o.kind FROM op o"
                                  " JOIN member m ON m.id = (o.body ->> 'by') WHERE o.n = ?1",
                                  "i", op);
     if (!query_next(row)) {
-        return NULL;
+        return nullptr;
     }
     const char *move = text_word(lang, "staff_move", query_text(row, 1));
     const char *sentence = text_fmt(arena, lang, MSG_HINTS_LOST_MOVE, query_text(row, 0),
-                                    move != NULL ? move : text_get(lang, MSG_HINTS_CALL));
+                                    move != nullptr ? move : text_get(lang, MSG_HINTS_CALL));
     query_end(row);
     return sentence;
 }
 
 static void put_hint(const char *zh, const char *en, struct buf *out)
 {
-    if (zh != NULL && en != NULL) {
+    if (zh != nullptr && en != nullptr) {
         buf_puts(out, out->data[out->len - 1] == '[' ? "{\"zh\":" : ",{\"zh\":");
         buf_put_json(out, zh);
         put_text(out, "en", en);
@@ -99,8 +99,8 @@ static void put_chosen_days(struct store *store, const char *ticket, day_number 
 void hints_put(struct store *store, const struct member *member, const char *ticket, instant now,
                bool is_browser, struct buf *out)
 {
-    SCOPED_ARENA arena = {0};
-    struct request_standing standing = {0};
+    SCOPED_ARENA arena = {};
+    struct request_standing standing = {};
     struct right_matter rights;
     struct agreed agreed;
     if (!member_matter(store, member, ticket, &rights)) {
@@ -113,7 +113,7 @@ void hints_put(struct store *store, const struct member *member, const char *tic
     }
     buf_puts(out, ",\"hints\":[");
     const char *lost = say_lost_move(store, ticket, LANG_ZH, &arena);
-    put_hint(lost, lost != NULL ? say_lost_move(store, ticket, LANG_EN, &arena) : NULL, out);
+    put_hint(lost, lost != nullptr ? say_lost_move(store, ticket, LANG_EN, &arena) : nullptr, out);
     if (agreed.until > now && !rights.is_confidential &&
         agreed_visit_is_on_hold(&standing.status)) {
         put_message(MSG_PASSED_VISIT_ON_HOLD, out);

@@ -27,7 +27,7 @@ bool jot_repair_is_needed(struct store *store)
 /* The phone number stays empty if the envelope does not open. */
 static void read_phone(struct store *store, const struct hub_keys *keys, struct jot_repair *repair)
 {
-    json_auto_t *person = envelope_open(store, keys, repair->op, NULL);
+    json_auto_t *person = envelope_open(store, keys, repair->op, nullptr);
     (void)str_copy(repair->phone, sizeof repair->phone, row_text(person, "phone"));
 }
 

@@ -13,7 +13,7 @@
 #include "features/requests/words.h"
 
 /* For a request that has no envelope, and whose kind the content has lost. */
-enum { ERASE_DAYS_USUAL = 90 };
+constexpr int ERASE_DAYS_USUAL = 90;
 
 bool request_notes_may_write(enum member_role role, enum op_kind kind,
                              const struct right_matter *request)
@@ -42,7 +42,7 @@ int32_t request_notes_erase_days(struct store *store, const char *ticket)
         const struct request_kind *kind = catalogue_find_request(catalogue, query_text(query, 0));
         if (!query_is_null(query, 1)) {
             days = (int32_t)query_int(query, 1);
-        } else if (kind != NULL) {
+        } else if (kind != nullptr) {
             days = kind->contact.erase_days;
         }
         query_end(query);
@@ -56,7 +56,7 @@ static bool has_right(struct application *a)
 {
     struct member member;
     struct right_matter request;
-    if (a->context->member == NULL) {
+    if (a->context->member == nullptr) {
         return true; /* the hub's operator */
     }
     return right_signer(a, &member) && member_matter(a->store, &member, a->body.ticket, &request) &&

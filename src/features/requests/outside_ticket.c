@@ -15,7 +15,7 @@ const struct station *outside_ticket_find_station(struct store *store,
                  " WHERE t.number = ?1 AND (o.body ->> 'via') IS NOT NULL",
                  "s", number);
     if (!query_next(query)) {
-        return NULL;
+        return nullptr;
     }
     const struct station *station = catalogue_find_station(catalogue, query_text(query, 0));
     query_end(query);

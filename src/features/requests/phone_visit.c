@@ -18,7 +18,7 @@ bool phone_visit_is_ordered_by(const struct request_kind *kind)
 
 static bool can_wait(const struct urgency *urgency)
 {
-    return urgency != NULL && !urgency->is_danger && urgency->term.unit != TERM_MINUTES &&
+    return urgency != nullptr && !urgency->is_danger && urgency->term.unit != TERM_MINUTES &&
            urgency->term.unit != TERM_HOURS;
 }
 
@@ -34,9 +34,9 @@ bool phone_visit_is_unconfirmed(struct store *store, const char *ticket)
     if (!query_next(row)) {
         return false;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct request_kind *kind = retired_find_request(store, query_text(row, 0), &arena);
-    bool is_so = kind != NULL && !retired_is_discreet(store, true, kind->id) &&
+    bool is_so = kind != nullptr && !retired_is_discreet(store, true, kind->id) &&
                  phone_visit_is_ordered_by(kind) &&
                  can_wait(request_find_urgency(kind, query_text(row, 1)));
     query_end(row);

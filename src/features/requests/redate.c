@@ -20,7 +20,7 @@
     column " = CASE WHEN " column " <= ?3 THEN " column " WHEN " column " - ?2 > ?3 THEN ?3"       \
            " ELSE " column " - ?2 END"
 
-enum { AHEAD_S = DAY_S, ROUND_MAX = 100 };
+constexpr int AHEAD_S = DAY_S, ROUND_MAX = 100;
 
 /* After the hub's clock is set back, schedules a job to correct the requests dated in the future.
  * The job's key is the clock's error in seconds, estimated as if the last operation under the wrong
@@ -45,15 +45,15 @@ static void plan(struct store *store, const char *kind, instant now)
 static instant find_due(struct store *store, struct query *row, int64_t shift, instant now)
 {
     enum { TICKET, FILED_AT, DUE_AT, PROMISED_AT, STATION, KIND, URGENCY, FORMER };
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct station *station = catalogue_find_station(catalogue, query_text(row, STATION));
     const struct urgency *urgency =
         promised_read(catalogue_find_request(catalogue, query_text(row, KIND)),
                       query_text(row, URGENCY), query_text(row, FORMER), &arena);
     instant filed_at = query_int(row, FILED_AT) - shift, due_at = query_int(row, DUE_AT);
-    if (due_at != 0 && due_at == query_int(row, PROMISED_AT) && urgency != NULL &&
-        station != NULL) {
+    if (due_at != 0 && due_at == query_int(row, PROMISED_AT) && urgency != nullptr &&
+        station != nullptr) {
         due_at = catalogue_due(catalogue, station, &urgency->term, filed_at < now ? filed_at : now);
     } else if (due_at >= query_int(row, FILED_AT)) {
         due_at -= shift;
@@ -64,7 +64,7 @@ static instant find_due(struct store *store, struct query *row, int64_t shift, i
 static void run(struct store *store, const struct due_row *due, instant now)
 {
     char ticket[TICKET_SIZE] = "", body[128];
-    int64_t shift = strtoll(due->key, NULL, 10);
+    int64_t shift = strtoll(due->key, nullptr, 10);
     for (int i = 0; i < ROUND_MAX; i++) {
         struct query *row = db_query(
             store->db,

@@ -8,16 +8,16 @@ static const char *find_kind(const struct reference_target *target)
 {
     const struct request_kind *found = catalogue_find_request(target->catalogue, target->id);
     const struct station *station = catalogue_find_station(target->catalogue, target->station);
-    for (size_t i = 0; station != NULL && i < station->declines_len; i++) {
-        found = str_equal(station->declines[i], target->id) ? NULL : found;
+    for (size_t i = 0; station != nullptr && i < station->declines_len; i++) {
+        found = str_equal(station->declines[i], target->id) ? nullptr : found;
     }
-    return found != NULL ? text_in(found->shown, target->lang) : NULL;
+    return found != nullptr ? text_in(found->shown, target->lang) : nullptr;
 }
 
 static const char *find_helper(const struct reference_target *target)
 {
     const struct staff *found = catalogue_find_staff(target->catalogue, target->id);
-    return found != NULL ? text_in(found->name, target->lang) : NULL;
+    return found != nullptr ? text_in(found->name, target->lang) : nullptr;
 }
 
 static const struct reference_row references[] = {

@@ -33,7 +33,7 @@ static bool has_left(struct store *store, const char *id)
         return !member.is_active;
     }
     const struct staff *staff = catalogue_find_staff(store_catalogue_locked(store), id);
-    return staff != NULL && staff->is_retired;
+    return staff != nullptr && staff->is_retired;
 }
 
 /* Whether the owner is a system whose last key for moving this request has been revoked. */
@@ -42,14 +42,14 @@ static bool is_locked_out(struct store *store, const char *ticket, const char *o
     if (passed_measure_system(owner) == 0) {
         return false;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct query *row = db_query(
         store->db,
         "SELECT k.station FROM request r JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1"
         " AND ?2 IN (SELECT name || '" PASSED_SYSTEM_ENDING "' FROM api_key WHERE revoked_at <> 0)",
         "ss", ticket, owner);
     bool is_out = query_next(row);
-    const char **handlers = NULL;
+    const char **handlers = nullptr;
     size_t n = is_out ? api_key_list_handlers(store, query_text(row, 0), &arena, &handlers) : 0;
     query_end(row);
     for (size_t i = 0; i < n; i++) {
@@ -98,7 +98,7 @@ static void submit(struct store *store, const char *owner, const char *ticket,
                    const struct due_row *due, instant now)
 {
     char key[CONTENT_ID_SIZE + TICKET_SIZE];
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     snprintf(key, sizeof key, "%s/%s", owner, ticket);
     buf_puts(&body, "{\"member\":");
     buf_put_json(&body, owner);

@@ -37,14 +37,13 @@ static bool show(struct ledger_call *call)
                                     .hint = say(call, MSG_REQUESTS_REPLY_HINT)});
     ledger_submit(call, "reply.send", say(call, completes ? MSG_REPLY_COMPLETE : MSG_REPLY_TITLE),
                   ledger_deed(call, kind, json_pack("{ss ss}", "ticket", ticket, "note", words),
-                              NULL, call->page.up, say(call, MSG_STAFF_SAID_REPLY)));
+                              nullptr, call->page.up, say(call, MSG_STAFF_SAID_REPLY)));
     return true;
 }
 
 /* The page is reached only from a request. */
-static void offer(struct ledger_call *call)
+static void offer([[maybe_unused]] struct ledger_call *call)
 {
-    (void)call;
 }
 
-const struct ledger request_reply_page = {"reply", offer, NULL, show};
+const struct ledger request_reply_page = {"reply", offer, nullptr, show};

@@ -46,7 +46,7 @@ static void add_alike(struct store *store, struct untaken sort, instant since, s
 size_t untaken_list(struct store *store, const char *station, instant since, untaken_filter *wants,
                     struct arena *arena, struct untaken **out)
 {
-    SCOPED_BUF found = {0};
+    SCOPED_BUF found = {};
     /* The index alone answers this, unless a promise has changed. */
     struct query *query =
         db_query(store->db,

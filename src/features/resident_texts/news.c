@@ -89,7 +89,7 @@ static const char *date_words(const struct gathering *g, instant at)
 static const char *write_variables(struct arena *arena, enum news_kind kind,
                                    const char *const values[VALUES_MAX])
 {
-    SCOPED_BUF json = {0};
+    SCOPED_BUF json = {};
     const char *name = templates[kind].variables;
     buf_putc(&json, '[');
     for (size_t i = 0; i < VALUES_MAX && *name != '\0'; i++) {
@@ -335,14 +335,14 @@ static bool read_request(const struct gathering *g, struct asked *r)
     (void)heard_read(g->store, r->subject.ticket, &r->heard);
     r->from = r->heard.truth.visit_at;
     r->until = r->heard.truth.visit_until;
-    if (kind != NULL && !request_is_discreet(g->catalogue, kind)) {
+    if (kind != nullptr && !request_is_discreet(g->catalogue, kind)) {
         r->subject.what =
             shorten(g->arena, kind->visitors != 0 ? kind->name.zh
                                                   : text_get(LANG_ZH, MSG_CALLER_YOUR_MATTER));
     }
     read_steps(g, r);
     r->wording = wording_of(g->catalogue, kind);
-    r->promises_arrival = urgency != NULL && urgency->is_arrival;
+    r->promises_arrival = urgency != nullptr && urgency->is_arrival;
     return true;
 }
 
@@ -555,7 +555,7 @@ static void gather_booking(struct gathering *g, struct subject subject)
             retired_find_bookable(g->store, query_text(query, 0), g->arena);
         status = booking_status_of(query_text(query, 2));
         b.created_at = query_int(query, 1);
-        if (series != NULL) {
+        if (series != nullptr) {
             b.subject.station = series->station[0] != '\0' ? series->station : subject.station;
             b.subject.what = series->is_confidential ? "" : shorten(g->arena, series->name.zh);
         }
@@ -584,7 +584,7 @@ static void gather_booking(struct gathering *g, struct subject subject)
  * might go to a resident who has already brought the item back. */
 static void gather_loan(struct gathering *g, struct subject subject)
 {
-    enum { FRESH_LOAN_S = 30 * MINUTE_S };
+    constexpr int FRESH_LOAN_S = 30 * MINUTE_S;
     struct query *query = db_query(g->store->db,
                                    "SELECT grp, lent_at, due_at, station FROM loan WHERE op = ?1"
                                    " AND returned_at IS NULL AND is_lost = 0 AND thing <> ''",
@@ -614,9 +614,9 @@ static void gather_loan(struct gathering *g, struct subject subject)
 const struct news *news_list(struct store *store, const char *slip, instant now,
                              struct arena *arena)
 {
-    struct gathering g = {store, store_catalogue_locked(store), arena, now, slip, NULL};
-    if (g.catalogue == NULL) {
-        return NULL;
+    struct gathering g = {store, store_catalogue_locked(store), arena, now, slip, nullptr};
+    if (g.catalogue == nullptr) {
+        return nullptr;
     }
     struct query *query = db_query(store->db,
                                    "SELECT t.op, t.number, coalesce(k.station, '') FROM ticket t"

@@ -21,7 +21,7 @@
 
 /* An unsent message to a resident expires at this time of day (10:00), on the day after it could
  * first have been sent. */
-enum { STALE_S = 10 * HOUR_S };
+constexpr int STALE_S = 10 * HOUR_S;
 
 static bool has_provider(struct store *store)
 {
@@ -115,7 +115,7 @@ static void take_back(struct store *store, const char *ticket, instant changed_a
  * resident. */
 static void take_back_undelivered(struct store *store, const char *slip, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct query *query = db_query(
         store->db,
         "SELECT t.number, n.happened_at FROM notification n JOIN ticket t ON t.op = n.envelope_op"
@@ -135,9 +135,9 @@ static void take_back_undelivered(struct store *store, const char *slip, instant
  * time. */
 static void attend_slip(struct store *store, const char *slip, instant since, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     instant next = 0;
-    for (const struct news *news = news_list(store, slip, now, &arena); news != NULL;
+    for (const struct news *news = news_list(store, slip, now, &arena); news != nullptr;
          news = news->next) {
         if (news->happened_at > now) {
             next = next == 0 || news->happened_at < next ? news->happened_at : next;
@@ -235,7 +235,7 @@ static const struct news *find_news(struct store *store, const struct message_re
     bool is_neutral =
         str_equal(review->template_name, news_template_name(NEWS_NEUTRAL_NEWS, review->way));
     for (const struct news *news = news_list(store, review->ref, review->now, review->arena);
-         news != NULL; news = news->next) {
+         news != nullptr; news = news->next) {
         bool is_same =
             str_equal(news_template_name(news->kind, review->way), review->template_name) &&
             str_equal(news->variables_json, review->variables_json);
@@ -244,7 +244,7 @@ static const struct news *find_news(struct store *store, const struct message_re
             return news;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns a code for why the resident cannot get this message, or NULL. `choice` is the resident's
@@ -254,7 +254,7 @@ static const char *find_obstacle(const struct message_review *review, const stru
 {
     bool is_mobile = phone_is_mobile(dialled);
     if (str_equal(choice, "text")) {
-        return is_mobile && review->way == MESSAGING_TEXT ? NULL : "cannot_hear";
+        return is_mobile && review->way == MESSAGING_TEXT ? nullptr : "cannot_hear";
     }
     if (str_equal(choice, "family") && news->kind == NEWS_NEUTRAL_NEWS) {
         return "confidential";
@@ -264,7 +264,7 @@ static const char *find_obstacle(const struct message_review *review, const stru
          * knows. */
         return "other_way";
     }
-    return phone_is_national(dialled) ? NULL : "not_dialable";
+    return phone_is_national(dialled) ? nullptr : "not_dialable";
 }
 
 static void review_way(struct store *store, const struct news *news, struct message_review *review)
@@ -281,7 +281,7 @@ static void review_way(struct store *store, const struct news *news, struct mess
     review->has_decrypted = true;
     review->code = phone_dial(values[0], dialled) ? find_obstacle(review, news, values[1], dialled)
                                                   : "no_number";
-    if (review->code != NULL) {
+    if (review->code != nullptr) {
         review->action = REVIEW_FAIL;
     } else if (review->way == MESSAGING_TEXT && !phone_is_mobile(dialled)) {
         review->action = REVIEW_CALL;
@@ -295,7 +295,7 @@ static void review_message(struct store *store, struct message_review *review)
     }
     review->until = news_daytime_from(review->now);
     const struct news *news = find_news(store, review);
-    if (news == NULL) {
+    if (news == nullptr) {
         review->action = REVIEW_WITHDRAW;
         review->code = "outdated";
     } else if (review->until > review->now) {

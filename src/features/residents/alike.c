@@ -11,7 +11,7 @@
 
 /* A row is compared with at most so many earlier ones, so a dormitory behind one door, or a table
  * with one phone number for everybody, costs no more than other rows. */
-enum { COMPARED_MOST = 32, DAYS_IN_BIRTH = 100 };
+constexpr int COMPARED_MOST = 32, DAYS_IN_BIRTH = 100;
 
 static bool has_day(const struct listing_row *row)
 {
@@ -53,16 +53,16 @@ const char *alike_say(enum likeness_kind kind, enum lang lang)
                                      [ALIKE_NAME_AND_PHONE] = MSG_REGISTER_ALIKE_PHONE,
                                      [ALIKE_NAME_AND_DOOR] = MSG_REGISTER_ALIKE_DOOR,
                                      [ALIKE_BUT_FOR_NAME] = MSG_REGISTER_ALIKE_BUT_NAME};
-    return kind != ALIKE_NOT ? text_get(lang, words[kind]) : NULL;
+    return kind != ALIKE_NOT ? text_get(lang, words[kind]) : nullptr;
 }
 
 const struct listing_row *alike_find(struct listing listing, const struct listing_row *row)
 {
-    const struct listing_row *best = NULL;
+    const struct listing_row *best = nullptr;
     enum likeness_kind surest = ALIKE_NOT;
     for (size_t i = 0; i < listing.n; i++) {
         enum likeness_kind kind = alike_compare(row, &listing.rows[i]);
-        if (kind != ALIKE_NOT && (best == NULL || kind < surest)) {
+        if (kind != ALIKE_NOT && (best == nullptr || kind < surest)) {
             best = &listing.rows[i];
             surest = kind;
         }
@@ -93,7 +93,7 @@ static struct lookup read_apart(struct ledger_call *call)
                                    " CROSS JOIN resident o ON o.id = a.other WHERE p.station = ?1",
                                    "s", call->station);
     while (query_next(query)) {
-        lookup_add(&apart, pair_key(query_int(query, 0), query_int(query, 1)), NULL);
+        lookup_add(&apart, pair_key(query_int(query, 0), query_int(query, 1)), nullptr);
     }
     return apart;
 }
@@ -103,7 +103,7 @@ static void try_pair(struct pairing *pairing, uint32_t i, uint32_t k)
     const struct listing_row *a = &pairing->rows[i], *b = &pairing->rows[k];
     uint32_t *older = &pairing->older[a->number > b->number ? i : k];
     if (alike_compare(a, b) != ALIKE_NOT && *older == 0 &&
-        lookup_next(&pairing->apart, pair_key(a->number, b->number), NULL) == NULL) {
+        lookup_next(&pairing->apart, pair_key(a->number, b->number), nullptr) == nullptr) {
         *older = 1 + (a->number > b->number ? k : i);
     }
 }
@@ -112,7 +112,7 @@ static void try_pair(struct pairing *pairing, uint32_t i, uint32_t k)
  * the processor's cache rules out nearly all others before they cost a look into a large table. */
 static void pair_by_keys(struct pairing *pairing, uint32_t *keys, uint32_t n, struct arena *arena)
 {
-    enum { BITS = 1 << 20, WORD = 64 };
+    constexpr int BITS = 1 << 20, WORD = 64;
     uint64_t *once = arena_array(arena, 2 * BITS / WORD, sizeof *once), *twice = once + BITS / WORD;
     struct lookup rows = lookup_make(arena, n / 8);
     for (uint32_t i = 0; i < n; i++) {
@@ -125,9 +125,9 @@ static void pair_by_keys(struct pairing *pairing, uint32_t *keys, uint32_t n, st
         if (keys[i] == 0 || (twice[keys[i] % BITS / WORD] >> keys[i] % WORD & 1U) == 0) {
             continue;
         }
-        const struct lookup_link *link = NULL;
+        const struct lookup_link *link = nullptr;
         for (int left = COMPARED_MOST;
-             left > 0 && (link = lookup_next(&rows, keys[i], link)) != NULL; left--) {
+             left > 0 && (link = lookup_next(&rows, keys[i], link)) != nullptr; left--) {
             try_pair(pairing, i, (uint32_t)((uint32_t *)link->item - keys));
         }
         lookup_add(&rows, keys[i], &keys[i]);

@@ -5,7 +5,7 @@
 static const struct rule hardship_rules[] = {
     ID, TEXT("name", REQUIRED, NAME), TEXT("line", OPTIONAL, LINE), FOUND_BY, FLAG("in_public"),
 };
-SHAPE(hardship, "a class of need", NULL);
+SHAPE(hardship, "a class of need", nullptr);
 
 static const struct section sections[] = {
     {"hardships", CONTENT_HARDSHIP, SECTION_LIST, SCOPE_ANY, &hardship_shape},

@@ -7,7 +7,7 @@
 #include "lib/db/columns.h"
 
 /* A running import writes many times a second. */
-enum { SILENT_S = 10 };
+constexpr int SILENT_S = 10;
 
 /* ---- reading ---- */
 

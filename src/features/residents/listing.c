@@ -17,7 +17,7 @@
 
 /* A block is the number of its rows, and then for each row its number, birth, door and flags, and
  * its name, phone number and classes with their NULs. Numbers are big-endian. */
-enum { COUNT_SIZE = 4, NUMBERS_SIZE = 13, TEXTS = 3, PHONE_TAIL = 4 };
+constexpr int COUNT_SIZE = 4, NUMBERS_SIZE = 13, TEXTS = 3, PHONE_TAIL = 4;
 
 struct listing_row listing_make_row(const struct listing_building *building,
                                     const struct person_details *details)
@@ -114,10 +114,11 @@ static size_t gather(const struct quick_reader *reader, struct block_place place
 
 static void put_occupant(const struct occupant *one, struct lookup *homes, struct buf *out)
 {
-    struct listing_row row = listing_make_row(NULL, &one->details);
+    struct listing_row row = listing_make_row(nullptr, &one->details);
     unsigned flags = row.flags | one->flags;
-    if ((flags & LISTING_HAS_ENDED) == 0 && lookup_next(homes, one->household, NULL) == NULL) {
-        lookup_add(homes, one->household, NULL);
+    if ((flags & LISTING_HAS_ENDED) == 0 &&
+        lookup_next(homes, one->household, nullptr) == nullptr) {
+        lookup_add(homes, one->household, nullptr);
         flags |= LISTING_BEGINS_HOME;
     }
     buf_put_u32(out, (uint32_t)one->number);
@@ -132,8 +133,8 @@ static void put_occupant(const struct occupant *one, struct lookup *homes, struc
 /* The caller wipes `out`. */
 static void make_block(const struct quick_reader *reader, struct block_place place, struct buf *out)
 {
-    SCOPED_SECRET_ARENA scratch = {0};
-    SCOPED_BUF gathered = {0};
+    SCOPED_SECRET_ARENA scratch = {};
+    SCOPED_BUF gathered = {};
     buf_reserve(out, gather(reader, place, &scratch, &gathered));
     struct occupant *all = (struct occupant *)(void *)gathered.data;
     size_t n = gathered.len / sizeof *all;
@@ -162,7 +163,7 @@ void listing_drop(struct store *store, const char *station, const char *estate, 
 
 static void store_block(const struct quick_reader *reader, struct block_place place)
 {
-    struct buf text = {0}, box = {0};
+    struct buf text = {}, box = {};
     make_block(reader, place, &text);
     buf_reserve(&box, text.len + COPY_OVERHEAD);
     copy_key_seal(&reader->key, row_of(place), text.data, text.len, (unsigned char *)box.data);
@@ -184,7 +185,7 @@ bool listing_catch_up(struct store *store, const struct hub_keys *keys, bool has
     if (!query_next(query)) {
         return false;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct block_place place = {arena_strdup(&arena, query_text(query, 0)),
                                 arena_strdup(&arena, query_text(query, 1)),
                                 (int32_t)query_int(query, 2)};
@@ -219,7 +220,7 @@ static const char *open_block(const struct quick_reader *reader, struct block_pl
     if (len > 0 && copy_key_open(&reader->key, row_of(place), box, len, opened)) {
         return opened;
     }
-    SCOPED_SECRET_BUF text = {0};
+    SCOPED_SECRET_BUF text = {};
     make_block(reader, place, &text);
     opened = memcpy(arena_alloc(arena, text.len), text.data, text.len);
     return opened;
@@ -236,10 +237,10 @@ static void open_blocks(struct ledger_call *call, struct buf *out)
     while (query_next(query)) {
         const struct estate *estate = catalogue_find_estate(call->catalogue, query_text(query, 0));
         struct block block = {{arena_strdup(call->arena, query_text(query, 0)),
-                               estate != NULL ? estate->grid : "", (int32_t)query_int(query, 1)},
-                              estate != NULL ? (size_t)(estate - call->catalogue->estates)
-                                             : SIZE_MAX,
-                              NULL};
+                               estate != nullptr ? estate->grid : "", (int32_t)query_int(query, 1)},
+                              estate != nullptr ? (size_t)(estate - call->catalogue->estates)
+                                                : SIZE_MAX,
+                              nullptr};
         if (ledger_may(call, RIGHT_CARE, block.building.grid)) {
             size_t len = 0;
             const unsigned char *box = query_blob(query, 2, &len);
@@ -290,8 +291,8 @@ static void add_rows(struct listing *listing, const struct block *block, struct 
 
 struct listing listing_read(struct ledger_call *call)
 {
-    SCOPED_BUF opened = {0};
-    if (call->keys != NULL) {
+    SCOPED_BUF opened = {};
+    if (call->keys != nullptr) {
         open_blocks(call, &opened);
     }
     struct block *blocks = (struct block *)(void *)opened.data;

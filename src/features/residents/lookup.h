@@ -37,8 +37,8 @@ static inline void lookup_add(struct lookup *lookup, uint64_t key, void *item)
 static inline const struct lookup_link *lookup_next(const struct lookup *lookup, uint64_t key,
                                                     const struct lookup_link *link)
 {
-    link = link != NULL ? link->next : lookup->buckets[hash_word(key, 0) % lookup->size];
-    while (link != NULL && link->key != key) {
+    link = link != nullptr ? link->next : lookup->buckets[hash_word(key, 0) % lookup->size];
+    while (link != nullptr && link->key != key) {
         link = link->next;
     }
     return link;

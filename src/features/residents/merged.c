@@ -84,10 +84,11 @@ struct lookup merged_index(struct store *store, const struct hub_keys *keys, con
                  " UNION SELECT kept_entry FROM resident_merged WHERE station = ?1)",
                  "s", station);
     while (query_next(query)) {
-        json_auto_t *body = json_loads(query_text(query, 1), 0, NULL);
+        json_auto_t *body = json_loads(query_text(query, 1), 0, nullptr);
         if (quick_reader_open(&reader, query_int(query, 0), arena, &details)) {
             int32_t building = (int32_t)row_int(body, "building");
-            lookup_add(&index, merged_make_key(row_text(body, "estate"), building, &details), NULL);
+            lookup_add(&index, merged_make_key(row_text(body, "estate"), building, &details),
+                       nullptr);
         }
     }
     quick_reader_fini(&reader);
@@ -100,14 +101,14 @@ const char *merged_find_duplicate(struct application *a)
     return id[0] != '\0' && db_int(a->store->db, 0, "SELECT op FROM resident_merged WHERE id = ?1",
                                    "s", id) == a->n
                ? id
-               : NULL;
+               : nullptr;
 }
 
 void merged_recall(struct application *a, const char *table)
 {
     char scope[sizeof "station:" + KIOSK_ID_SIZE];
     (void)snprintf(scope, sizeof scope, "station:%s", a->body.station);
-    feed_put(a->store, table, row_text(a->body.json, "merge"), scope, NULL);
+    feed_put(a->store, table, row_text(a->body.json, "merge"), scope, nullptr);
 }
 
 /* ---- the op ---- */
@@ -140,15 +141,15 @@ enum reason merged_why_not(struct application *a, const struct person *kept)
 {
     const json_t *body = a->body.json;
     struct person other;
-    bool is_apart = json_object_get(body, "apart") != NULL;
-    bool is_merge = json_object_get(body, "merge") != NULL;
-    if (json_object_get(body, "state") != NULL && (!is_merge || read_state(a) < 0)) {
+    bool is_apart = json_object_get(body, "apart") != nullptr;
+    bool is_merge = json_object_get(body, "merge") != nullptr;
+    if (json_object_get(body, "state") != nullptr && (!is_merge || read_state(a) < 0)) {
         return REASON_BAD_BODY;
     }
     if (!is_merge) {
         return is_apart ? why_not_other(a, "apart", &other) : REASON_NONE;
     }
-    if (kept == NULL || is_apart) {
+    if (kept == nullptr || is_apart) {
         return REASON_BAD_BODY;
     }
     enum reason reason = why_not_other(a, "merge", &other);

@@ -16,7 +16,7 @@
 #include "lib/db/rehearsal.h"
 
 /* Of one call of quick_copy_catch_up, which kiosks wait for. */
-enum { LOOKED_AT_MOST = 1000, OPENED_MOST = 100 };
+constexpr int LOOKED_AT_MOST = 1000, OPENED_MOST = 100;
 /* The op up to which all residents have their copies. */
 #define META_COPIED "residents_copied"
 
@@ -32,8 +32,8 @@ struct person_marks quick_copy_make_marks(const struct copy_key *key, const char
                                           int32_t building, const struct person_details *details,
                                           bool is_as_typed)
 {
-    struct person_marks marks = {0};
-    struct buf text = {0}, folded = {0};
+    struct person_marks marks = {};
+    struct buf text = {}, folded = {};
     person_name_put_folded(details->name, &folded);
     const char *name = is_as_typed ? details->name : folded.data;
     buf_printf(&text, "home\n%s\n%d\n%s", estate, (int)building, name);
@@ -75,7 +75,7 @@ enum { COLUMNS_NUMBERED(FORMER_COLUMNS) };
 
 struct lookup quick_copy_index_former(struct store *store, struct arena *arena)
 {
-    enum { USUAL_COUNT = 4096 };
+    constexpr int USUAL_COUNT = 4096;
     struct lookup index = lookup_make(arena, USUAL_COUNT);
     struct query *row =
         db_query(store->db,
@@ -103,7 +103,7 @@ void quick_reader_init(struct quick_reader *reader, struct store *store,
                        const struct hub_keys *keys)
 {
     *reader = (struct quick_reader){.store = store, .keys = keys};
-    if (keys != NULL) {
+    if (keys != nullptr) {
         copy_key_derive(keys, &reader->key);
     }
 }
@@ -129,14 +129,14 @@ static bool open_copy(const struct quick_reader *reader, int64_t op, const unsig
 bool quick_reader_open(const struct quick_reader *reader, int64_t op, struct arena *arena,
                        struct person_details *out)
 {
-    if (reader->keys == NULL) {
+    if (reader->keys == nullptr) {
         return false;
     }
     struct query *query =
         db_query(reader->store->db,
                  "SELECT box FROM resident_copy WHERE op = ?1 AND box IS NOT NULL", "i", op);
     if (!query_next(query)) {
-        return quick_reader_open_box(reader, op, NULL, 0, arena, out);
+        return quick_reader_open_box(reader, op, nullptr, 0, arena, out);
     }
     size_t len = 0;
     const unsigned char *box = query_blob(query, 0, &len);
@@ -149,7 +149,7 @@ bool quick_reader_open(const struct quick_reader *reader, int64_t op, struct are
 bool quick_reader_open_box(const struct quick_reader *reader, int64_t op, const unsigned char *box,
                            size_t len, struct arena *arena, struct person_details *out)
 {
-    if (reader->keys == NULL) {
+    if (reader->keys == nullptr) {
         return false;
     }
     if (len > 0 && open_copy(reader, op, box, len, arena, out)) {
@@ -157,7 +157,7 @@ bool quick_reader_open_box(const struct quick_reader *reader, int64_t op, const 
     }
     json_auto_t *sealed = ledger_open(
         &(struct ledger_call){.store = reader->store, .keys = reader->keys, .arena = arena}, op);
-    if (sealed == NULL) {
+    if (sealed == nullptr) {
         return false;
     }
     *out = person_details_take(sealed, arena);
@@ -172,10 +172,10 @@ void quick_copy_put(struct store *store, const struct copy_key *key, const struc
     const char *const *fields[] = FIELDS(details);
     struct person_marks marks =
         quick_copy_make_marks(key, person->estate, person->building, details, false);
-    struct buf plain = {0}, box = {0};
+    struct buf plain = {}, box = {};
     buf_reserve(&plain, 500);
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
-        const char *text = *fields[i] != NULL ? *fields[i] : "";
+        const char *text = *fields[i] != nullptr ? *fields[i] : "";
         buf_append(&plain, text, strlen(text) + 1);
     }
     buf_reserve(&box, plain.len + COPY_OVERHEAD);
@@ -191,7 +191,7 @@ void quick_copy_put(struct store *store, const struct copy_key *key, const struc
 
 static void copy_one(struct store *store, const struct hub_keys *keys, const char *id)
 {
-    SCOPED_SECRET_ARENA arena = {0};
+    SCOPED_SECRET_ARENA arena = {};
     struct quick_reader reader;
     struct person person;
     struct person_details details;

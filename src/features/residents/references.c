@@ -9,7 +9,7 @@
 /* The buildings of a removed estate count as found, because the estate itself is reported. */
 static const char *find_building(const struct reference_target *target)
 {
-    return catalogue_find_estate(target->catalogue, strchr(target->id, ' ') + 1) != NULL
+    return catalogue_find_estate(target->catalogue, strchr(target->id, ' ') + 1) != nullptr
                ? reference_find_building(target)
                : "";
 }
@@ -23,7 +23,7 @@ static const char *find_class(const struct reference_target *target)
             return text_in(hardship->name, target->lang);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const struct reference_row references[] = {

@@ -11,9 +11,9 @@
 
 json_t *card_open_details(struct store *store, const struct hub_keys *keys, int64_t op)
 {
-    json_t *details = envelope_open(store, keys, op, NULL);
-    if (details == NULL) {
-        return NULL;
+    json_t *details = envelope_open(store, keys, op, nullptr);
+    if (details == nullptr) {
+        return nullptr;
     }
     json_t *links = json_object();
     json_object_update(links, json_object_get(details, CARD_LINKS));
@@ -25,7 +25,7 @@ json_t *card_open_details(struct store *store, const struct hub_keys *keys, int6
                                    " WHERE x.record = ?1 AND o.code = 'accepted' ORDER BY x.op",
                                    "i", op);
     while (query_next(query)) {
-        json_auto_t *added = envelope_open(store, keys, query_int(query, 0), NULL);
+        json_auto_t *added = envelope_open(store, keys, query_int(query, 0), nullptr);
         json_object_update(links, json_object_get(added, CARD_LINKS));
         json_object_update_missing(details, added);
     }
@@ -45,7 +45,7 @@ static void add_errands(struct search *search, struct query *query, bool must_na
     while (query_next(query)) {
         int64_t op = query_int(query, 0);
         json_auto_t *person =
-            must_name_card ? envelope_open(search->store, search->keys, op, NULL) : NULL;
+            must_name_card ? envelope_open(search->store, search->keys, op, nullptr) : nullptr;
         const char *card = row_text(person, "card");
         if (!must_name_card || (strlen(card) == HASH_SIZE && card_has_key(&search->cards, card))) {
             buf_append(&search->ops, &op, sizeof op);
@@ -99,7 +99,7 @@ struct card_errands card_find_errands(struct store *store, const struct hub_keys
     }
     json_t *details = card_open_details(store, keys, op);
     json_t *links = json_object_get(details, CARD_LINKS);
-    for (void *at = json_object_iter(links); at != NULL; at = json_object_iter_next(links, at)) {
+    for (void *at = json_object_iter(links); at != nullptr; at = json_object_iter_next(links, at)) {
         add_by_link(&search, json_object_iter_key(at));
     }
     json_decref(details);
@@ -127,7 +127,7 @@ void card_find_erased(struct store *store, const struct hub_keys *keys,
                                      " ORDER BY e.op DESC",
                                      "b", phone, (size_t)HASH_SIZE);
     while (query_next(errands)) {
-        json_auto_t *person = envelope_open(store, keys, query_int(errands, 0), NULL);
+        json_auto_t *person = envelope_open(store, keys, query_int(errands, 0), nullptr);
         struct query *last =
             db_query(store->db,
                      "SELECT c.id FROM op o JOIN card c ON c.id = o.body ->> 'card'"
@@ -143,15 +143,15 @@ void card_find_erased(struct store *store, const struct hub_keys *keys,
 static bool is_listed(struct store *store, const struct hub_keys *keys, const char *card,
                       int64_t op)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct card_errands errands = card_find_errands(store, keys, card, &arena);
-    return bsearch(&op, errands.ops, errands.n, sizeof op, compare_falling) != NULL;
+    return bsearch(&op, errands.ops, errands.n, sizeof op, compare_falling) != nullptr;
 }
 
 bool card_find_of_errand(struct store *store, const struct hub_keys *keys, int64_t op,
                          char card[CARD_ID_SIZE])
 {
-    json_t *person = envelope_open(store, keys, op, NULL);
+    json_t *person = envelope_open(store, keys, op, nullptr);
     (void)str_copy(card, CARD_ID_SIZE, row_text(person, "card"));
     json_decref(person);
     /* If the errand's visit made a card, that is the next card from its kiosk. */
@@ -162,11 +162,11 @@ bool card_find_of_errand(struct store *store, const struct hub_keys *keys, int64
                                    " WHERE t.op = ?1 ORDER BY c.op LIMIT 1",
                                    "i", op);
     while (query_next(query)) {
-        json_auto_t *details = envelope_open(store, keys, query_int(query, 1), NULL);
+        json_auto_t *details = envelope_open(store, keys, query_int(query, 1), nullptr);
         const char *first = row_text(details, "ticket");
-        const json_t *links = card[0] == '\0' ? json_object_get(details, CARD_LINKS) : NULL;
-        bool is_linked = json_object_get(links, query_text(query, 2)) != NULL ||
-                         json_object_get(links, query_text(query, 3)) != NULL;
+        const json_t *links = card[0] == '\0' ? json_object_get(details, CARD_LINKS) : nullptr;
+        bool is_linked = json_object_get(links, query_text(query, 2)) != nullptr ||
+                         json_object_get(links, query_text(query, 3)) != nullptr;
         if (is_linked || (first[0] != '\0' && (str_equal(first, query_text(query, 2)) ||
                                                str_equal(first, query_text(query, 3))))) {
             (void)str_copy(card, CARD_ID_SIZE, query_text(query, 0));

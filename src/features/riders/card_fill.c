@@ -30,7 +30,7 @@ static json_t *open_details(struct store *store, const struct hub_keys *keys, co
 {
     if (card_find(store, card, store->env->wall(store->env->ctx)) != CARD_IN_FORCE ||
         card_find_parts(store, card) == 0) {
-        return NULL;
+        return nullptr;
     }
     return card_open_details(store, keys, card_find_op(store, card));
 }
@@ -67,19 +67,19 @@ static void copy_details(const json_t *details, json_t *person)
 static bool lacks_detail(const json_t *details, const json_t *fill)
 {
     const char *name = row_text(fill, "name");
-    return (name[0] != '\0' && json_object_get(details, name) == NULL) ||
+    return (name[0] != '\0' && json_object_get(details, name) == nullptr) ||
            (json_is_true(json_object_get(fill, "children")) &&
-            json_object_get(details, "children") == NULL) ||
-           (row_text(fill, "door")[0] != '\0' && find_door(details, "fields") == NULL);
+            json_object_get(details, "children") == nullptr) ||
+           (row_text(fill, "door")[0] != '\0' && find_door(details, "fields") == nullptr);
 }
 
 static void seal(struct store *store, const json_t *person, struct card_filling *out)
 {
     struct envelope sealed;
-    SCOPED_SECRET_BUF plain = {0};
+    SCOPED_SECRET_BUF plain = {};
     char *text = json_dumps(person, JSON_COMPACT);
     buf_puts(&plain, text);
-    if (envelope_seal(store, store->env, NULL, &plain, "", &out->box, &sealed) == OK) {
+    if (envelope_seal(store, store->env, nullptr, &plain, "", &out->box, &sealed) == OK) {
         sealed.erase_days = out->envelope.erase_days;
         out->envelope = sealed;
     }
@@ -91,9 +91,10 @@ static void fill(struct store *store, const struct hub_keys *keys, struct card_f
 {
     struct envelope *envelope = &out->envelope;
     char card[CARD_ID_SIZE] = "";
-    json_auto_t *person =
-        envelope->later_len == 0 ? envelope_open_box(keys, envelope->box, envelope->box_len) : NULL;
-    if (person != NULL) {
+    json_auto_t *person = envelope->later_len == 0
+                              ? envelope_open_box(keys, envelope->box, envelope->box_len)
+                              : nullptr;
+    if (person != nullptr) {
         (void)str_copy(card, sizeof card, row_text(person, "card"));
     } else if (envelope->has_contact && card_is_key(envelope->contact)) {
         memcpy(card, envelope->contact, HASH_SIZE);
@@ -102,19 +103,19 @@ static void fill(struct store *store, const struct hub_keys *keys, struct card_f
     (void)str_copy(out->estate, sizeof out->estate,
                    row_text(find_door(details, "fields"), "estate"));
     bool is_asked =
-        json_object_get(person, "fill") != NULL && card_is_key((const unsigned char *)card);
+        json_object_get(person, "fill") != nullptr && card_is_key((const unsigned char *)card);
     if (is_asked && card_find(store, card, 0) == CARD_UNKNOWN) {
         envelope->has_contact = true;
         memcpy(envelope->contact, card, HASH_SIZE);
     } else if (is_asked) {
         copy_details(details, person);
         /* After a restore, another kiosk may still bring the missing detail. */
-        if (details == NULL || !lacks_detail(details, json_object_get(person, "fill"))) {
+        if (details == nullptr || !lacks_detail(details, json_object_get(person, "fill"))) {
             json_object_del(person, "fill");
         }
         seal(store, person, out);
         envelope->has_contact =
-            details != NULL &&
+            details != nullptr &&
             card_read_contact(store, card_find_op(store, card), envelope->contact);
     }
 }
@@ -122,8 +123,8 @@ static void fill(struct store *store, const struct hub_keys *keys, struct card_f
 const struct envelope *card_fill(struct store *store, const struct hub_keys *keys, const char *body,
                                  const struct envelope *sent, struct card_filling *out)
 {
-    *out = (struct card_filling){.box = NULL};
-    if (sent == NULL || keys == NULL || strstr(body, "\"by_card\"") == NULL) {
+    *out = (struct card_filling){.box = nullptr};
+    if (sent == nullptr || keys == nullptr || strstr(body, "\"by_card\"") == nullptr) {
         return sent;
     }
     out->envelope = *sent;
@@ -143,7 +144,7 @@ void card_recover_contact(struct store *store, const struct hub_keys *keys,
 static const char *find_grid(struct store *store, const char *id, const char *station)
 {
     const struct estate *estate = catalogue_find_estate(store_catalogue_locked(store), id);
-    return estate != NULL && catalogue_is_for(estate->station, station) ? estate->grid : "";
+    return estate != nullptr && catalogue_is_for(estate->station, station) ? estate->grid : "";
 }
 
 /* The verdict keeps the grid, because a rebuild opens no envelope. */
@@ -154,7 +155,7 @@ static void set_grid(struct application *a)
         row_int(a->body.json, "by_card") != CARD_USE_WITH_DOOR) {
         return;
     }
-    if (a->context->estate != NULL && a->verdict.next[0] == '\0' && station_of_op(a, station)) {
+    if (a->context->estate != nullptr && a->verdict.next[0] == '\0' && station_of_op(a, station)) {
         (void)str_copy(a->verdict.next, sizeof a->verdict.next,
                        find_grid(a->store, a->context->estate, station));
     }
@@ -170,7 +171,7 @@ static bool must_wait(const struct envelope *envelope)
 
 static void note_waiting(struct application *a)
 {
-    if (a->envelope != NULL && must_wait(a->envelope) && row_int(a->body.json, "by_card") != 0) {
+    if (a->envelope != nullptr && must_wait(a->envelope) && row_int(a->body.json, "by_card") != 0) {
         db_run(a->store->db,
                "INSERT INTO stage(tbl, key, deleted, body)"
                " VALUES(" WAITING ", CAST(?1 AS TEXT), 0, '') ON CONFLICT DO NOTHING",
@@ -214,7 +215,7 @@ void card_fill_set_grid(struct store *store, int64_t op, const char *estate)
         str_copy(verdict.next, sizeof verdict.next, find_grid(store, estate, query_text(query, 2)));
     query_end(query);
     if (is_found) {
-        SCOPED_BUF data = {0};
+        SCOPED_BUF data = {};
         verdict_to_json(&verdict, &data);
         db_run(store->db, "UPDATE op SET data = ?2 WHERE n = ?1", "is", op, data.data);
         db_run(store->db, "UPDATE request SET grid = ?2 WHERE op = ?1", "is", op, verdict.next);
@@ -232,7 +233,7 @@ void card_fill_set_grid(struct store *store, int64_t op, const char *estate)
 /* Returns false if the envelope has to wait longer. */
 static bool fill_stored(struct store *store, const struct hub_keys *keys, int64_t op)
 {
-    struct card_filling filling = {.box = NULL};
+    struct card_filling filling = {.box = nullptr};
     struct envelope *envelope = &filling.envelope;
     struct op_id id = {{0}};
     size_t len = 0;
@@ -248,10 +249,10 @@ static bool fill_stored(struct store *store, const struct hub_keys *keys, int64_
         fill(store, keys, &filling);
     }
     query_end(query);
-    if (filling.box != NULL) {
+    if (filling.box != nullptr) {
         db_run(store->db, "UPDATE envelope SET key_id = ?2, box = ?3, contact = ?4 WHERE op = ?1",
                "isbb", op, envelope->key_id, envelope->box, envelope->box_len,
-               envelope->has_contact ? envelope->contact : NULL, (size_t)HASH_SIZE);
+               envelope->has_contact ? envelope->contact : nullptr, (size_t)HASH_SIZE);
         stored_envelope_rehash(store, op);
         card_fill_set_grid(store, op, filling.estate);
         search_block_drop(store, &id);
@@ -313,7 +314,7 @@ static void decide_addition(struct application *a)
     const char *card = row_text(a->body.json, "card");
     int64_t added = row_int(a->body.json, "parts");
     enum reason reason = REASON_NONE;
-    if (a->envelope == NULL || added <= 0 || added > CARD_PARTS_ALL) {
+    if (a->envelope == nullptr || added <= 0 || added > CARD_PARTS_ALL) {
         reason = REASON_BAD_BODY;
     } else if (card_find(a->store, card, a->judged_at) != CARD_IN_FORCE ||
                (added & ~card_lacks(card_find_parts(a->store, card))) != 0) {

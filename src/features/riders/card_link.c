@@ -35,7 +35,7 @@ bool card_link_is_offered(struct store *store, const char *ticket)
         catalogue_find_bookable(store_catalogue(store), query_text(row, 0));
     bool is_offered = !retired_is_discreet(store, is_request, query_text(row, 0)) &&
                       (is_request ? !complaint_is_about_staff(store, ticket)
-                                  : series != NULL && !series->is_collected);
+                                  : series != nullptr && !series->is_collected);
     query_end(row);
     return is_offered;
 }
@@ -49,7 +49,7 @@ static void decide(struct application *a)
 {
     struct member member;
     bool may =
-        a->context->member == NULL ||
+        a->context->member == nullptr ||
         (right_signer(a, &member) &&
          member_may(member.role, RIGHT_THINGS, &(struct right_matter){.is_of_station = true}));
     bool is_in_force =
@@ -57,7 +57,7 @@ static void decide(struct application *a)
     enum reason reason = REASON_NONE;
     if (!may) {
         reason = REASON_NO_RIGHT;
-    } else if (a->envelope == NULL) {
+    } else if (a->envelope == nullptr) {
         reason = REASON_BAD_BODY;
     } else if (!is_in_force) {
         reason = REASON_NO_CARD;
@@ -112,9 +112,10 @@ static bool show(struct ledger_call *call)
     } else {
         call->page.up = LEDGER_TO_GUESTS;
     }
-    if (call->keys == NULL || !card_link_is_offered(call->store, ticket)) {
+    if (call->keys == nullptr || !card_link_is_offered(call->store, ticket)) {
         ledger_note(call, OUTLINE_CAUTION,
-                    say(call, call->keys == NULL ? MSG_CARDS_OFFLINE : MSG_CARD_LINK_HIDDEN), NULL);
+                    say(call, call->keys == nullptr ? MSG_CARDS_OFFLINE : MSG_CARD_LINK_HIDDEN),
+                    nullptr);
         return true;
     }
     if (call->args[1][0] != '\0') {
@@ -124,7 +125,7 @@ static bool show(struct ledger_call *call)
                                                .go = call->page.up});
         return true;
     }
-    ledger_form(call, MSG_CARD_LINK_TITLE, NULL);
+    ledger_form(call, MSG_CARD_LINK_TITLE, nullptr);
     ask_card(call, rights.is_booking, card);
     ledger_submit(call, "card_link.save", say(call, MSG_CARD_LINK_TITLE),
                   ledger_deed(call, OP_CARD_LINK, json_pack("{ss}", "card", card),
@@ -136,11 +137,10 @@ static bool show(struct ledger_call *call)
 
 /* Adds no entry to the staff menu, because the page that links a ticket to a card is reached only
  * from that ticket's own page. */
-static void offer(struct ledger_call *call)
+static void offer([[maybe_unused]] struct ledger_call *call)
 {
-    (void)call;
 }
 
 static const struct op_row ops[] = {{OP_CARD_LINK, BY_STAFF, "card by", decide, apply}, {0}};
-static const struct ledger ledger = {"card_link", offer, NULL, show};
+static const struct ledger ledger = {"card_link", offer, nullptr, show};
 const struct mechanism mechanism_card_link = {.ops = ops, .ledger = &ledger};

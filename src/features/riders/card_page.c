@@ -221,7 +221,7 @@ static const char *ask_old_card(struct ledger_call *call, const struct holder *h
                                                     .name = "old",
                                                     .label = say(call, MSG_CARDS_OLD),
                                                     .hint = say(call, MSG_CARDS_OLD_HINT),
-                                                    .stored = is_chosen ? options[0].id : NULL,
+                                                    .stored = is_chosen ? options[0].id : nullptr,
                                                     .is_default = true,
                                                     .is_prompted = true,
                                                     .width = 4,
@@ -235,7 +235,7 @@ static struct ledger_deed *make_deed(struct ledger_call *call, const char *old, 
 {
     const char *then = call->is_browser ? CARD_CONFIRMATION_PATH : "";
     if (str_equal(old, NO_OLD_CARD)) {
-        return ledger_deed(call, OP_CARD_CONFIRM, json_pack("{ss}", "card", card), NULL, then,
+        return ledger_deed(call, OP_CARD_CONFIRM, json_pack("{ss}", "card", card), nullptr, then,
                            say(call, MSG_CARDS_CONFIRMED_ALONE));
     }
     json_auto_t *details =
@@ -257,7 +257,7 @@ static void show_form(struct ledger_call *call, bool is_stop)
 {
     char card[CARD_ID_SIZE] = "";
     struct holder holder = {.n = 0};
-    ledger_form(call, MSG_CARDS_TITLE, NULL);
+    ledger_form(call, MSG_CARDS_TITLE, nullptr);
     ledger_note(call, OUTLINE_INFO, say(call, MSG_CARDS_HOW),
                 say(call, MSG_CARDS_HOW_LINE, CARD_STOP_KEPT_DAYS));
     if (!is_stop) {
@@ -269,7 +269,7 @@ static void show_form(struct ledger_call *call, bool is_stop)
     enum msg label =
         is_stop || (has_number && card[0] == '\0') ? MSG_CARDS_STOP_GO : MSG_CARDS_CONFIRM;
     ledger_submit(call, is_stop ? "card.stop" : "card.confirm", say(call, label),
-                  old[0] != '\0' ? make_deed(call, old, card, phone) : NULL);
+                  old[0] != '\0' ? make_deed(call, old, card, phone) : nullptr);
 }
 
 static bool show(struct ledger_call *call)
@@ -283,8 +283,8 @@ static bool show(struct ledger_call *call)
     if (call->is_browser && !is_stop) {
         ledger_tool(call, "cards.stop", "close", MSG_CARDS_STOP, STOP_PATH);
     }
-    if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CARDS_OFFLINE), NULL);
+    if (call->keys == nullptr) {
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CARDS_OFFLINE), nullptr);
     } else {
         show_form(call, is_stop);
     }

@@ -19,7 +19,7 @@ static bool has_hash(struct store *store, const struct envelope *envelope, const
 bool card_relink_is_needed(const struct application *a)
 {
     const struct envelope *envelope = a->envelope;
-    return envelope != NULL && !envelope->has_contact && a->context->recorded != NULL &&
+    return envelope != nullptr && !envelope->has_contact && a->context->recorded != nullptr &&
            (op_makes_ticket(a->kind) || a->kind == OP_JOIN) &&
            row_int(a->body.json, "by_card") == 0 &&
            (envelope->later_len > 0 || !has_hash(a->store, envelope, a->op->envelope_hash));
@@ -67,9 +67,9 @@ bool card_relink(struct store *store, const struct hub_keys *keys, const struct 
     const char *phone = row_text(person, "phone");
     bool is_found = false, waits = false;
     if (phone[0] != '\0') {
-        is_found = cost != NULL && row_text(person, "card")[0] != '\0' &&
+        is_found = cost != nullptr && row_text(person, "card")[0] != '\0' &&
                    envelope_contact(store, cost, phone, envelope.contact) == OK;
-    } else if (person != NULL && hash_len == HASH_SIZE && !has_hash(store, &envelope, hash)) {
+    } else if (person != nullptr && hash_len == HASH_SIZE && !has_hash(store, &envelope, hash)) {
         is_found = try_cards(store, &envelope, hash, tried);
         waits = !is_found;
     }

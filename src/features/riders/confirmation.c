@@ -21,7 +21,7 @@ bool card_is_confirmed(struct store *store, const unsigned char key[HASH_SIZE])
 static bool may_confirm(struct application *a)
 {
     struct member member;
-    return a->context->member == NULL ||
+    return a->context->member == nullptr ||
            (right_signer(a, &member) &&
             member_may(member.role, RIGHT_THINGS, &(struct right_matter){.is_of_station = true}));
 }
@@ -84,7 +84,7 @@ static void decide_stop(struct application *a)
     enum reason reason = REASON_NONE;
     if (!may_confirm(a)) {
         reason = REASON_NO_RIGHT;
-    } else if (a->envelope == NULL || !a->envelope->has_contact) {
+    } else if (a->envelope == nullptr || !a->envelope->has_contact) {
         reason = REASON_BAD_BODY;
     } else if (is_hub(a->store) && !find_stopped(a)) {
         reason = REASON_NO_CARD;
@@ -118,7 +118,8 @@ enum status card_confirm_number(struct store *store, const char *card,
     }
     (void)snprintf(body, sizeof body, "{\"card\":\"%s\"}", card);
     struct apply_context context = {.arrived_at = now, .by_staff = true};
-    enum status status = store_submit(store, OP_CARD_CONFIRM, body, NULL, &context, NULL, &verdict);
+    enum status status =
+        store_submit(store, OP_CARD_CONFIRM, body, nullptr, &context, nullptr, &verdict);
     return status == OK && verdict.code != VERDICT_ACCEPTED ? ERR_NOT_FOUND : status;
 }
 

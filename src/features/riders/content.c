@@ -49,7 +49,7 @@ const struct amenity *catalogue_find_amenity(const struct catalogue *catalogue, 
             return &catalogue_amenities(catalogue)[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct gift *catalogue_gift(const struct catalogue *catalogue, const char *station,
@@ -67,7 +67,7 @@ const struct gift *catalogue_gift(const struct catalogue *catalogue, const char 
             return gift;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void add_amenities(struct search_list *items)

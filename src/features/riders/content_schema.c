@@ -17,7 +17,7 @@ static const struct rule amenity_rules[] = {
     INT("percent", OPTIONAL, 0, 100),
     DATE("broken_until", OPTIONAL),
 };
-DAILY_SHAPE(amenity, "an amenity", NULL, "broken_until name line");
+DAILY_SHAPE(amenity, "an amenity", nullptr, "broken_until name line");
 
 static const struct rule gift_rules[] = {
     ID,

@@ -63,7 +63,7 @@ size_t essentials_list_lacking(const struct catalogue *catalogue, const char *st
 {
     const struct station *station = catalogue_find_station(catalogue, station_id);
     size_t n = 0;
-    for (enum essential one = 0; station != NULL && one < ESSENTIAL_COUNT; one++) {
+    for (enum essential one = 0; station != nullptr && one < ESSENTIAL_COUNT; one++) {
         if ((station->lacks >> one & 1U) != 0 && !has_amenity(catalogue, station_id, one)) {
             out[n++] = (struct lacking_amenity){essentials[one].id, icons[one],
                                                 essentials_get_name(one), station->nearest[one]};

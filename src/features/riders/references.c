@@ -8,7 +8,7 @@ static const char *find_amenity(const struct reference_target *target)
 {
     const struct amenity *found =
         catalogue_find_amenity(target->catalogue, target->id + sizeof AMENITY_SPOT - 1);
-    return found != NULL ? text_in(found->name, target->lang) : NULL;
+    return found != nullptr ? text_in(found->name, target->lang) : nullptr;
 }
 
 static const struct reference_row references[] = {

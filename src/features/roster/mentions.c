@@ -57,8 +57,8 @@ static void add(struct finder *finder, enum mention_kind kind, bool is_stale, co
         return;
     }
     /* An object with a rule of its own is not listed again for its text, nor a phone twice. */
-    for (const struct mention *old = finder->first; old != NULL; old = old->next) {
-        bool is_same_place = path != NULL && old->path != NULL && str_equal(old->path, path);
+    for (const struct mention *old = finder->first; old != nullptr; old = old->next) {
+        bool is_same_place = path != nullptr && old->path != nullptr && str_equal(old->path, path);
         if (str_equal(old->member, finder->member->id) && is_same_place &&
             (kind == MENTION_TEXT || (str_equal(old->label, label) && kind != MENTION_FILES))) {
             return;
@@ -80,7 +80,7 @@ static const char *editor_path(const struct finder *finder, enum content_kind ki
                                const char *station)
 {
     const struct editable_kind *editable = editable_find(kind);
-    if (editable == NULL || kind == CONTENT_NOTICE) {
+    if (editable == nullptr || kind == CONTENT_NOTICE) {
         const char *at = station[0] != '\0' ? station : finder->search->station;
         return arena_printf(finder->search->arena, "/studio/%s/%s/%s/%s", at,
                             kind == CONTENT_MENU || kind == CONTENT_SEASON ? "tiles" : "thing",
@@ -97,7 +97,7 @@ static void compare_phone(struct finder *finder, const char *of_station, const c
 {
     const struct station *station = catalogue_find_station(finder->catalogue, of_station);
     char hers[PHONE_SIZE], ours[PHONE_SIZE];
-    if (station == NULL || !phone_dial(phone, hers) || !phone_is_mobile(hers)) {
+    if (station == nullptr || !phone_dial(phone, hers) || !phone_is_mobile(hers)) {
         return;
     }
     const char *const phones[] = {station->phone, station->night_phone, station->text_phone};
@@ -112,8 +112,8 @@ static void compare_phone(struct finder *finder, const char *of_station, const c
 /* Its weekdays or else its next date, and its hours. */
 static const char *say_shift(const struct mention_search *search, const struct duty *duty)
 {
-    enum { DAYS = 7, A_MONDAY = 4 }; /* 5 January 1970 */
-    const char *days[DAYS] = {NULL};
+    constexpr int DAYS = 7, A_MONDAY = 4; /* 5 January 1970 */
+    const char *days[DAYS] = {nullptr};
     size_t n = 0;
     for (int i = 0; i < DAYS; i++) {
         if ((duty->weekday_mask >> i & 1U) != 0) {
@@ -228,8 +228,9 @@ static void find_requests(struct finder *finder)
 static const char *name_post(const struct finder *finder, const char *station, const char *id)
 {
     const struct roster *roster = catalogue_find_roster(finder->catalogue, station);
-    const struct roster_term *post = roster != NULL ? roster_find_term(roster->posts, id) : NULL;
-    return post != NULL ? text_in(post->name, finder->search->lang) : id;
+    const struct roster_term *post =
+        roster != nullptr ? roster_find_term(roster->posts, id) : nullptr;
+    return post != nullptr ? text_in(post->name, finder->search->lang) : id;
 }
 
 static const char *card_path(const struct finder *finder, const char *card, const char *station)
@@ -247,7 +248,7 @@ static const char *review_path(const struct finder *finder, const char *station)
 static void find_posts(struct finder *finder, const char *station)
 {
     const struct mention_search *search = finder->search;
-    if (catalogue_find_roster(finder->catalogue, station) == NULL ||
+    if (catalogue_find_roster(finder->catalogue, station) == nullptr ||
         !is_asked_for(finder, station) || !catalogue_is_for(finder->member->station, station)) {
         return;
     }
@@ -262,8 +263,8 @@ static void find_posts(struct finder *finder, const char *station)
             finder->catalogue, station,
             roster_place_grid(search->store, query_text(query, 3), query_text(query, 2)));
         add(finder, MENTION_POST,
-            grid != NULL ? departed_has_left_grid(&finder->staff, finder->member, grid)
-                         : has_left(finder, station),
+            grid != nullptr ? departed_has_left_grid(&finder->staff, finder->member, grid)
+                            : has_left(finder, station),
             say(finder->search, MSG_MENTION_POST, name_post(finder, station, query_text(query, 1))),
             card_path(finder, query_text(query, 0), station));
     }
@@ -275,7 +276,7 @@ static bool choose(struct finder *finder, const char *id)
     for (size_t i = finder->staff.len; i-- > 0;) {
         if (str_equal(finder->staff.all[i].id, id)) {
             finder->member = &finder->staff.all[i];
-            return finder->id == NULL || str_equal(finder->id, id);
+            return finder->id == nullptr || str_equal(finder->id, id);
         }
     }
     return false;
@@ -322,7 +323,7 @@ static void find_rights(struct finder *finder, const char *station)
     while (query_next(query)) {
         const struct grid *grid =
             roster_find_grid(finder->catalogue, station, query_text(query, 2));
-        if (grid != NULL && choose(finder, query_text(query, 0)) && finder->member->is_active &&
+        if (grid != nullptr && choose(finder, query_text(query, 0)) && finder->member->is_active &&
             finder->member->role == MEMBER_OFFICER && member_has_grid(finder->member, grid->id) &&
             catalogue_is_for(finder->member->station, station)) {
             add(finder, MENTION_RIGHTS, true,
@@ -353,11 +354,11 @@ static void find_charge(struct finder *finder, const struct warden_link *link, c
     }
     (void)str_copy(here.station, sizeof here.station, station);
     warden_find_kept(search->store, &here, &charge);
-    if (charge.estate != NULL || charge.elders_len > 0) {
+    if (charge.estate != nullptr || charge.elders_len > 0) {
         add(finder, MENTION_WARDEN, is_stale,
             say(finder->search, MSG_MENTION_WARDEN,
-                charge.estate != NULL ? name_building(finder, charge.estate->id, charge.building)
-                                      : text_get(search->lang, MSG_WARDEN_ADMIN_NO_BUILDING),
+                charge.estate != nullptr ? name_building(finder, charge.estate->id, charge.building)
+                                         : text_get(search->lang, MSG_WARDEN_ADMIN_NO_BUILDING),
                 text_number(search->arena, (int64_t)charge.elders_len)),
             review_path(finder, station));
     }
@@ -386,7 +387,7 @@ static void find_warden(struct finder *finder, const struct warden_link *link, c
     const struct estate *estate = catalogue_find_estate(finder->catalogue, link->estate);
     bool is_here = str_equal(link->account.station, station);
     finder->member = &link->account;
-    if (is_here || (estate != NULL && str_equal(estate->station, station))) {
+    if (is_here || (estate != nullptr && str_equal(estate->station, station))) {
         find_charge(finder, link, station);
     }
     if (is_here && link->has_left && link->account.is_active) {
@@ -403,7 +404,7 @@ static void find_warden(struct finder *finder, const struct warden_link *link, c
 static const char *name_object(const json_t *object, enum lang lang)
 {
     const json_t *name = json_object_get(object, "name");
-    name = name != NULL ? name : json_object_get(object, "title");
+    name = name != nullptr ? name : json_object_get(object, "title");
     const char *language = lang == LANG_EN ? "en" : "zh";
     const char *own = json_is_string(name) ? json_string_value(name) : row_text(name, language);
     own = own[0] != '\0' ? own : row_text(name, "zh");
@@ -421,12 +422,12 @@ static bool is_harmless(const struct finder *finder, enum content_kind kind, con
 static void find_texts(struct finder *finder)
 {
     const struct mention_search *search = finder->search;
-    for (const struct named_text *text = finder->texts; text != NULL; text = text->next) {
-        if (strstr(text->body, finder->member->name) == NULL) {
+    for (const struct named_text *text = finder->texts; text != nullptr; text = text->next) {
+        if (strstr(text->body, finder->member->name) == nullptr) {
             continue;
         }
         int kind = content_kind_parse(text->kind);
-        json_auto_t *object = json_loads(text->body, 0, NULL);
+        json_auto_t *object = json_loads(text->body, 0, nullptr);
         const char *id = text->id;
         const char *station = kind == CONTENT_STATION ? id : row_text(object, "station");
         if (kind >= 0 && is_asked_for(finder, station) &&
@@ -434,7 +435,7 @@ static void find_texts(struct finder *finder)
             departed_is_in_text(&finder->staff, finder->member, station, text->body)) {
             const char *word = text_word(search->lang, "file_kind", text->kind);
             add(finder, MENTION_TEXT, has_left(finder, station),
-                say(finder->search, MSG_MENTION_TEXT, word != NULL ? word : text->kind,
+                say(finder->search, MSG_MENTION_TEXT, word != nullptr ? word : text->kind,
                     name_object(object, search->lang)),
                 editor_path(finder, (enum content_kind)kind, id, station));
         }
@@ -470,7 +471,7 @@ static void find_at_station(struct finder *finder, struct warden_links wardens, 
     }
     find_rights(finder, station);
     for (const struct warden_link *link = wardens.all; link < wardens.all + wardens.n; link++) {
-        if (finder->id == NULL || str_equal(link->account.id, finder->id)) {
+        if (finder->id == nullptr || str_equal(link->account.id, finder->id)) {
             find_warden(finder, link, station);
         }
     }
@@ -484,7 +485,7 @@ struct mention_accounts mentions_read_accounts(struct store *store, struct arena
 
 static bool is_wanted(const struct finder *finder, const struct member *member)
 {
-    return finder->id != NULL ? str_equal(member->id, finder->id) : !member->is_active;
+    return finder->id != nullptr ? str_equal(member->id, finder->id) : !member->is_active;
 }
 
 static const struct named_text *read_texts(const struct finder *finder)
@@ -511,7 +512,7 @@ static const struct mention *list(const struct mention_search *search,
                             .catalogue = store_catalogue_locked(search->store),
                             .staff = accounts.staff};
     finder.end = &finder.first;
-    finder.texts = scope == SCOPE_PRESSING ? NULL : read_texts(&finder);
+    finder.texts = scope == SCOPE_PRESSING ? nullptr : read_texts(&finder);
     for (size_t i = 0; i < finder.staff.len; i++) {
         finder.member = &finder.staff.all[i];
         if (is_wanted(&finder, finder.member)) {
@@ -533,11 +534,11 @@ const struct mention *mentions_list(const struct mention_search *search, const c
 
 const struct mention *mentions_list_departed(const struct mention_search *search)
 {
-    return list(search, mentions_read_accounts(search->store, search->arena), SCOPE_STALE, NULL);
+    return list(search, mentions_read_accounts(search->store, search->arena), SCOPE_STALE, nullptr);
 }
 
 const struct mention *mentions_list_pressing(const struct mention_search *search,
                                              struct mention_accounts accounts)
 {
-    return list(search, accounts, SCOPE_PRESSING, NULL);
+    return list(search, accounts, SCOPE_PRESSING, nullptr);
 }

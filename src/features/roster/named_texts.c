@@ -6,7 +6,7 @@
 #include "lib/db/db.h"
 
 /* A name's beginning is two Chinese characters. */
-enum { BEGINNING_BYTES = 6, SLOT_BITS = 16 };
+constexpr int BEGINNING_BYTES = 6, SLOT_BITS = 16;
 
 struct names {
     const char *const *all;
@@ -35,7 +35,7 @@ static bool has_any(const struct names *names, const char *text)
         }
     }
     for (size_t i = 0; names->has_short && i < names->n; i++) {
-        if (strlen(names->all[i]) < BEGINNING_BYTES && strstr(text, names->all[i]) != NULL) {
+        if (strlen(names->all[i]) < BEGINNING_BYTES && strstr(text, names->all[i]) != nullptr) {
             return true;
         }
     }
@@ -45,9 +45,9 @@ static bool has_any(const struct names *names, const char *text)
 const struct named_text *named_texts_find(struct store *store, const char *const *names, size_t n,
                                           struct arena *arena)
 {
-    const struct named_text *first = NULL, **end = &first;
+    const struct named_text *first = nullptr, **end = &first;
     if (n == 0) {
-        return NULL;
+        return nullptr;
     }
     struct names *wanted = arena_alloc(arena, sizeof *wanted);
     wanted->all = names;
@@ -67,7 +67,7 @@ const struct named_text *named_texts_find(struct store *store, const char *const
             struct named_text *one = arena_alloc(arena, sizeof *one);
             *one = (struct named_text){arena_strdup(arena, query_text(row, 0)),
                                        arena_strdup(arena, query_text(row, 1)),
-                                       arena_strdup(arena, query_text(row, 2)), NULL};
+                                       arena_strdup(arena, query_text(row, 2)), nullptr};
             *end = one;
             end = &one->next;
         }

@@ -7,8 +7,8 @@ static const char *find_post(const struct reference_target *target)
 {
     const struct roster *roster = catalogue_find_roster(target->catalogue, target->station);
     const struct roster_term *post =
-        roster != NULL ? roster_find_term(roster->posts, target->id) : NULL;
-    return post != NULL ? text_in(post->name, target->lang) : NULL;
+        roster != nullptr ? roster_find_term(roster->posts, target->id) : nullptr;
+    return post != nullptr ? text_in(post->name, target->lang) : nullptr;
 }
 
 static const struct reference_row references[] = {

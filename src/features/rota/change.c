@@ -30,7 +30,7 @@ const char *rota_find_kept_phone(const struct ledger_call *call, const struct du
 const char *rota_name_attends(enum duty_attends attends)
 {
 #define WORD(name, word) word,
-    static const char *const words[] = {NULL, DUTY_ATTENDS_LIST(WORD)};
+    static const char *const words[] = {nullptr, DUTY_ATTENDS_LIST(WORD)};
 #undef WORD
     return words[attends];
 }
@@ -49,7 +49,7 @@ static void put(struct page_edit *editor, json_t *duty)
     struct thing thing = {content_kind_word(CONTENT_DUTY), json_word(duty, "id"), "", ""};
     bool has_days = json_array_size(json_object_get(duty, "dates")) > 0 ||
                     json_array_size(json_object_get(duty, "weekdays")) > 0;
-    (void)copy_set(editor->after, &thing, has_days ? duty : NULL);
+    (void)copy_set(editor->after, &thing, has_days ? duty : nullptr);
     json_decref(duty);
 }
 
@@ -58,7 +58,7 @@ static void set_day(const struct page_edit *editor, json_t *duty, day_number day
 {
     const json_t *dates = json_object_get(duty, "dates");
     json_t *days = json_array();
-    if (dates == NULL) {
+    if (dates == nullptr) {
         for (int i = 0; i < WEEK_DAYS; i++) {
             if (i == (int)weekday_of_day(day)
                     ? is_in
@@ -95,7 +95,7 @@ static bool is_alike(const json_t *a, const json_t *b)
 {
     static const char *const keys[] = {"name",   "station", "member",    "phone", "attends",
                                        "starts", "ends",    "overnight", "during"};
-    bool is = (json_object_get(a, "dates") == NULL) == (json_object_get(b, "dates") == NULL);
+    bool is = (json_object_get(a, "dates") == nullptr) == (json_object_get(b, "dates") == nullptr);
     for (size_t i = 0; is && i < sizeof keys / sizeof keys[0]; i++) {
         const json_t *one = json_object_get(a, keys[i]), *other = json_object_get(b, keys[i]);
         is = one == other || json_equal(one, other);
@@ -124,8 +124,8 @@ static void give(struct page_edit *editor, json_t *like, day_number day, bool is
         int n = 0;
         do {
             edit_make_id(kind, call->station, LP(call, "%d %d", (int)day, n++), id);
-        } while (copy_object(editor->before, kind, id) != NULL ||
-                 copy_object(editor->after, kind, id) != NULL);
+        } while (copy_object(editor->before, kind, id) != nullptr ||
+                 copy_object(editor->after, kind, id) != nullptr);
         json_object_set_new(like, "id", json_string(id));
         set_day(editor, like, day, true);
         put(editor, like);
@@ -210,15 +210,15 @@ json_t *rota_edit(struct ledger_call *call, const struct rota_change *change)
     }
     if (!is_weekly && !week_is_dated(call->catalogue, call->station, change->day)) {
         keep_others(&editor, change);
-    } else if (change->replaced != NULL) {
+    } else if (change->replaced != nullptr) {
         change_day(&editor, change->replaced->id, change->day, false);
     }
     const struct duty *shift = &change->shift;
     json_t *duty =
         json_pack("{ss ss* ss* so* ss* so*}", "station", call->station, "starts",
-                  shift->follows_hours ? NULL : write_clock(call, shift->starts_s), "ends",
-                  shift->follows_hours ? NULL : write_clock(call, shift->ends_s), "overnight",
-                  shift->is_overnight ? json_true() : NULL, "attends",
+                  shift->follows_hours ? nullptr : write_clock(call, shift->starts_s), "ends",
+                  shift->follows_hours ? nullptr : write_clock(call, shift->ends_s), "overnight",
+                  shift->is_overnight ? json_true() : nullptr, "attends",
                   rota_name_attends(shift->attends), "during", during_make_json(shift->during));
     set_person(duty, &change->person, shift);
     give(&editor, duty, change->day, is_weekly);
@@ -247,7 +247,7 @@ static bool is_special(const struct ledger_call *call, day_number day)
 {
     return week_is_holiday(call->catalogue, day) ||
            station_find_closure(catalogue_find_station(call->catalogue, call->station),
-                                instant_of_day(day, 0), instant_of_day(day + 1, 0)) != NULL;
+                                instant_of_day(day, 0), instant_of_day(day + 1, 0)) != nullptr;
 }
 
 bool rota_can_repeat(const struct ledger_call *call, day_number day)

@@ -35,7 +35,7 @@ static bool is_open_question(const struct ledger_call *call, const struct duty *
 
 void rota_remind_attends(struct ledger_call *call)
 {
-    bool may = call->keys != NULL && call->member->role == MEMBER_HEAD;
+    bool may = call->keys != nullptr && call->member->role == MEMBER_HEAD;
     for (size_t i = 0; may && i < call->catalogue->duties_len; i++) {
         if (is_open_question(call, &call->catalogue->duties[i])) {
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
@@ -70,7 +70,7 @@ const char *rota_say_duty(struct ledger_call *call, const struct duty *duty)
 
 bool rota_show_attends(struct ledger_call *call)
 {
-    enum { ASKED_MAX = LEDGER_TYPED_MAX - 4 }; /* The reminder leads to the rest. */
+    constexpr int ASKED_MAX = LEDGER_TYPED_MAX - 4; /* The reminder leads to the rest. */
     struct page_edit edit = page_edit_begin(call);
     int asked = 0;
     ledger_form(call, MSG_ROTA_TITLE, "rota/attends");

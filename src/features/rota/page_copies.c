@@ -17,7 +17,7 @@ struct copied {
 static struct copied compare_hours(const struct ledger_call *call, const struct station *station,
                                    const struct duty *duty)
 {
-    const struct catalogue ordinary = {0};
+    const struct catalogue ordinary = {};
     struct desk_hours desk = station->desk;
     if (duty->starts_s != desk.opens_s || duty->ends_s != desk.closes_s ||
         duty->attends == DUTY_BY_PHONE) {
@@ -36,7 +36,7 @@ static struct copied compare_hours(const struct ledger_call *call, const struct 
         struct opening_day staffed =
             week_find_desk(is_weekly ? &ordinary : call->catalogue, station, day);
         if (staffed.n == 0) {
-            return (struct copied){0};
+            return (struct copied){};
         }
         copied.is_misleading |= !opening_day_covers(&staffed, duty->starts_s, duty->ends_s);
     }
@@ -47,11 +47,11 @@ static struct copied find_copied(const struct ledger_call *call, const struct du
 {
     if (!str_equal(duty->station, call->station) || duty->is_vacant ||
         duty_is_over(duty, call->now)) {
-        return (struct copied){0};
+        return (struct copied){};
     }
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
     struct copied copied =
-        duty->follows_hours ? (struct copied){0} : compare_hours(call, station, duty);
+        duty->follows_hours ? (struct copied){} : compare_hours(call, station, duty);
     bool is_desks = !duty->follows_phone && str_equal(duty->phone, station->phone);
     bool has_night = station->night_phone[0] != '\0';
     /* Without a night phone, the station's number may be the mobile that she carries. */
@@ -64,7 +64,7 @@ static struct copied find_copied(const struct ledger_call *call, const struct du
 
 void rota_remind_copies(struct ledger_call *call, bool is_only_if_misleading)
 {
-    bool may = call->keys != NULL && call->member->role == MEMBER_HEAD;
+    bool may = call->keys != nullptr && call->member->role == MEMBER_HEAD;
     for (size_t i = 0; may && i < call->catalogue->duties_len; i++) {
         struct copied copied = find_copied(call, &call->catalogue->duties[i]);
         if (is_only_if_misleading ? copied.is_misleading : copied.has_hours || copied.has_phone) {
@@ -83,16 +83,16 @@ static void remove_copies(struct page_edit *edit, const struct duty *duty)
 {
     struct copied copied = find_copied(edit->call, duty);
     if (copied.has_phone) {
-        (void)copy_set(edit->after, &(struct thing){"duty", duty->id, "", "phone"}, NULL);
+        (void)copy_set(edit->after, &(struct thing){"duty", duty->id, "", "phone"}, nullptr);
     }
     if (copied.has_hours) {
-        (void)copy_set(edit->after, &(struct thing){"duty", duty->id, "", "starts"}, NULL);
-        (void)copy_set(edit->after, &(struct thing){"duty", duty->id, "", "ends"}, NULL);
+        (void)copy_set(edit->after, &(struct thing){"duty", duty->id, "", "starts"}, nullptr);
+        (void)copy_set(edit->after, &(struct thing){"duty", duty->id, "", "ends"}, nullptr);
     }
     /* A day shift until midnight would otherwise become the night shift. */
     const struct station *station = catalogue_find_station(edit->call->catalogue, duty->station);
     if (copied.has_hours && duty->starts_s == station->desk.opens_s) {
-        (void)copy_set(edit->after, &(struct thing){"duty", duty->id, "", "overnight"}, NULL);
+        (void)copy_set(edit->after, &(struct thing){"duty", duty->id, "", "overnight"}, nullptr);
     }
 }
 
@@ -107,7 +107,7 @@ static const char *say_copied(struct ledger_call *call, const struct duty *duty,
 
 bool rota_show_copies(struct ledger_call *call)
 {
-    enum { ASKED_MAX = 16 }; /* The reminder leads to the rest. */
+    constexpr int ASKED_MAX = 16; /* The reminder leads to the rest. */
     struct ledger_option options[ASKED_MAX];
     const struct duty *duties[ASKED_MAX];
     const char *all = "";

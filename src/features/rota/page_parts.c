@@ -15,7 +15,7 @@ const char *rota_path(struct ledger_call *call, day_number day)
 
 const char *rota_name_step(struct ledger_call *call, const struct duty *duty)
 {
-    if (duty == NULL) {
+    if (duty == nullptr) {
         return "-";
     }
     uint64_t hash =
@@ -36,11 +36,11 @@ const char *rota_say_cell(struct ledger_call *call, const struct week_cell *cell
 {
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
     const struct week_row row = {.starts_s = cell->starts_s, .ends_s = cell->ends_s};
-    struct opening_day hours = duty != NULL
+    struct opening_day hours = duty != nullptr
                                    ? presence_find_shift(call->catalogue, station, duty, cell->day)
                                    : week_find_staffed(call->catalogue, station, &row, cell->day);
     const char *text =
-        rota_say_hours(call, cell->starts_s, duty != NULL ? duty->ends_s : cell->ends_s);
+        rota_say_hours(call, cell->starts_s, duty != nullptr ? duty->ends_s : cell->ends_s);
     for (int32_t i = 0; i < hours.n; i++) {
         const char *span = rota_say_hours(call, hours.spans[i].from_s, hours.spans[i].until_s);
         text = i > 0 ? LP(call, "%s %s", text, span) : span;

@@ -13,7 +13,7 @@
 #include "features/notifications/staff_phone.h"
 #include "features/rota/change.h"
 
-enum { NAME_MOST = 8 }; /* characters of a duty's name */
+constexpr int NAME_MOST = 8; /* characters of a duty's name */
 
 struct candidates {
     struct rota_person *people;
@@ -63,14 +63,14 @@ static void add(struct ledger_call *call, struct candidates *all, const struct w
         .label = text_in(person.name, call->lang),
         .line = has(cell, &person) ? say(call, MSG_ROTA_HAS_IT) : say(call, workload, shifts),
         .is_disabled = has(cell, &person) &&
-                       (all->replaced == NULL || !rota_is_person_of(all->replaced, &person))};
+                       (all->replaced == nullptr || !rota_is_person_of(all->replaced, &person))};
 }
 
 /* The colleagues who sign in here, and those whom the rota names without an account. */
 static struct candidates list_candidates(struct ledger_call *call, const struct week *week,
                                          const struct week_cell *cell, const struct duty *replaced)
 {
-    size_t room = member_list(call->store, call->station, NULL, 0) + 1;
+    size_t room = member_list(call->store, call->station, nullptr, 0) + 1;
     struct member *staff = arena_array(call->arena, room, sizeof *staff);
     size_t n = member_list(call->store, call->station, staff, room);
     size_t most = room + call->catalogue->duties_len;
@@ -133,7 +133,7 @@ static enum rota_scope ask_scope(struct ledger_call *call, const struct week_cel
                 say(call, MSG_ROTA_WEEKLY, text_weekday(call->lang, instant_of_day(cell->day, 0))),
             .line = say(call, MSG_ROTA_WEEKLY_LINE)};
     }
-    if (replaced != NULL && cell->state != WEEK_HOLIDAY && cell->state != WEEK_CLOSED) {
+    if (replaced != nullptr && cell->state != WEEK_HOLIDAY && cell->state != WEEK_CLOSED) {
         options[n++] = (struct ledger_option){
             .id = "all", .label = say(call, MSG_ROTA_ALL, text_in(replaced->name, call->lang))};
     }
@@ -145,9 +145,9 @@ static enum rota_scope ask_scope(struct ledger_call *call, const struct week_cel
         (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                               .name = "scope",
                               .label = say(call, MSG_ROTA_SCOPE),
-                              .stored = replaced != NULL && replaced->is_vacant ? "all" : "once",
+                              .stored = replaced != nullptr && replaced->is_vacant ? "all" : "once",
                               .is_default = true,
-                              .refreshes = replaced != NULL,
+                              .refreshes = replaced != nullptr,
                               .width = 4,
                               .options = options,
                               .options_len = n});
@@ -161,7 +161,7 @@ static enum rota_scope ask_scope(struct ledger_call *call, const struct week_cel
 static const struct duty *choose_duty(struct ledger_call *call, const struct week_cell *cell,
                                       const char *path)
 {
-    const struct duty *chosen = NULL;
+    const struct duty *chosen = nullptr;
     for (size_t i = 0; i < cell->n; i++) {
         chosen = str_equal(rota_name_step(call, cell->duties[i]), call->args[2]) ? cell->duties[i]
                                                                                  : chosen;
@@ -208,25 +208,25 @@ bool rota_show_shift(struct ledger_call *call, const struct week *week,
 {
     const char *path = LP(call, "%s/%s", rota_path(call, cell->day), call->args[1]);
     const struct duty *replaced = choose_duty(call, cell, path);
-    if (replaced == NULL && (cell->n > 0 || !str_equal(call->args[2], "-"))) {
+    if (replaced == nullptr && (cell->n > 0 || !str_equal(call->args[2], "-"))) {
         return false;
     }
     struct rota_change change = {.day = cell->day, .replaced = replaced};
     ledger_form(call, MSG_ROTA_TITLE, LP(call, "%s/%s", path, call->args[2]));
     ledger_title(call,
-                 replaced != NULL && cell->state != WEEK_HOLIDAY && cell->state != WEEK_CLOSED
+                 replaced != nullptr && cell->state != WEEK_HOLIDAY && cell->state != WEEK_CLOSED
                      ? say(call, MSG_ROTA_REPLACE, text_in(replaced->name, call->lang))
                      : say(call, MSG_ROTA_TAKE),
                  LP(call, "%s %s", text_day(call->arena, call->lang, instant_of_day(cell->day, 0)),
                     rota_say_cell(call, cell, replaced)));
     if (cell->state == WEEK_HOLIDAY) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_ROTA_HOLIDAY), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_ROTA_HOLIDAY), nullptr);
     }
     bool is_chosen = ask_person(call, week, cell, &change);
     change.scope = ask_scope(call, cell, replaced);
     rota_ask_shift(call, cell, &change);
     ledger_submit(call, "rota.save", say(call, MSG_ROTA_SAVE),
-                  is_chosen && ledger_form_is_good(call) ? publish(call, &change) : NULL);
+                  is_chosen && ledger_form_is_good(call) ? publish(call, &change) : nullptr);
     if (week_is_dated(call->catalogue, call->station, cell->day)) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                                .id = "rota.usual",

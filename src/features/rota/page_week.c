@@ -18,11 +18,11 @@
 #include "features/rota/change.h"
 #include "features/rota/past.h"
 
-enum { DAYS_AHEAD = 366 };
+constexpr int DAYS_AHEAD = 366;
 
 static bool may_change(const struct ledger_call *call)
 {
-    return call->keys != NULL && publication_may(call->store, call->member, call->station);
+    return call->keys != nullptr && publication_may(call->store, call->member, call->station);
 }
 
 static const char *say_day(struct ledger_call *call, day_number day)
@@ -52,7 +52,8 @@ static const char *say_past_names(struct ledger_call *call, struct week_cell cel
     bool has_desk = week_find_desk(call->catalogue,
                                    catalogue_find_station(call->catalogue, call->station), cell.day)
                         .n > 0;
-    for (size_t i = 0; then != NULL && i < then->duties_len && cell.n < WEEK_CELL_DUTIES_MAX; i++) {
+    for (size_t i = 0; then != nullptr && i < then->duties_len && cell.n < WEEK_CELL_DUTIES_MAX;
+         i++) {
         const struct duty *duty = &then->duties[i];
         if (!duty->is_vacant && duty->starts_s == cell.starts_s &&
             (has_desk || !duty->follows_hours) && week_lists(then, duty, call->station, cell.day) &&
@@ -71,7 +72,7 @@ static struct outline_part describe_manned(struct ledger_call *call, const struc
     const struct duty *duties[WEEK_CELL_DUTIES_MAX] = {cell.duties[0]};
     size_t n = 0;
     for (size_t i = 0; i < cell.n; i++) {
-        if (presence_say_shift(call->catalogue, cell.duties[i], cell.day, call->arena) != NULL) {
+        if (presence_say_shift(call->catalogue, cell.duties[i], cell.day, call->arena) != nullptr) {
             duties[n++] = cell.duties[i];
         }
     }
@@ -100,15 +101,15 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
     switch (cell->state) {
     case WEEK_OVER:
         part.label = say_past_names(call, *cell);
-        part.line = part.label[0] != '\0' ? say(call, MSG_ROTA_OVER) : NULL;
+        part.line = part.label[0] != '\0' ? say(call, MSG_ROTA_OVER) : nullptr;
         part.label = part.label[0] != '\0' ? part.label : say(call, MSG_ROTA_OVER);
         break;
     case WEEK_MANNED:
         return describe_manned(call, row, *cell);
     case WEEK_CLOSED:
-        part.label = say(call, closure != NULL && closure->closure->is_shut ? MSG_HOURS_SHUT
-                                                                            : MSG_ROTA_NOBODY);
-        part.line = may_change(call) ? say(call, MSG_ROTA_FILL) : NULL;
+        part.label = say(call, closure != nullptr && closure->closure->is_shut ? MSG_HOURS_SHUT
+                                                                               : MSG_ROTA_NOBODY);
+        part.line = may_change(call) ? say(call, MSG_ROTA_FILL) : nullptr;
         break;
     case WEEK_LEFT:
         part.mark = OUTLINE_RED;
@@ -129,7 +130,7 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
     case WEEK_DESK: {
         struct opening_day staffed = week_find_staffed(call->catalogue, station, row, cell->day);
         part.label = say(call, MSG_ROTA_DESK);
-        if (station->week != NULL || closure != NULL) {
+        if (station->week != nullptr || closure != nullptr) {
             part.line = spans_write(call->arena, &staffed, "–");
         }
         break;
@@ -151,7 +152,7 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
 static struct opening_day find_hours(const struct ledger_call *call, const struct station *station,
                                      enum presence_aspect aspect, day_number day)
 {
-    struct opening_day hours = {0};
+    struct opening_day hours = {};
     instant midnight = instant_of_day(day, 0), from = midnight;
     while (from < midnight + DAY_S && hours.n < OPENING_SPANS_MAX) {
         struct presence_span span =
@@ -181,19 +182,21 @@ static void put_door(struct ledger_call *call, const struct station *station, da
         if (until > call->now) {
             const struct notice *closure = station_find_closure(station, from, until);
             /* A station without weekly opening hours shows the staffed hours instead. */
-            struct opening_day hours = find_hours(
-                call, station, station->week != NULL ? PRESENCE_OPEN : PRESENCE_THERE, monday + i);
+            struct opening_day hours =
+                find_hours(call, station, station->week != nullptr ? PRESENCE_OPEN : PRESENCE_THERE,
+                           monday + i);
             part.id = LP(call, "%s.%d", hours.n > 0 ? "door" : "shut", i + 1);
             if (hours.n > 0) {
                 part.label = spans_write(call->arena, &hours, "–");
             } else {
-                part.label = say(call, station->week != NULL ? MSG_HOURS_SHUT : MSG_HOURS_NO_SHIFT);
+                part.label =
+                    say(call, station->week != nullptr ? MSG_HOURS_SHUT : MSG_HOURS_NO_SHIFT);
             }
-            part.line = closure != NULL ? text_in(closure->title, call->lang) : NULL;
-            part.mark = closure != NULL ? OUTLINE_YELLOW : part.mark;
-            part.go = may_change(call) && (hours.n > 0 || closure != NULL)
+            part.line = closure != nullptr ? text_in(closure->title, call->lang) : nullptr;
+            part.mark = closure != nullptr ? OUTLINE_YELLOW : part.mark;
+            part.go = may_change(call) && (hours.n > 0 || closure != nullptr)
                           ? closures_link_day(call, monday + i)
-                          : NULL;
+                          : nullptr;
         }
         ledger_add(call, part);
     }
@@ -212,7 +215,7 @@ static void put_table(struct ledger_call *call, const struct station *station,
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_CELL,
                                          .column = i + 1,
-                                         .id = is_today ? "rota.today" : NULL,
+                                         .id = is_today ? "rota.today" : nullptr,
                                          .label = is_today ? say(call, MSG_CARE_TAB_TODAY)
                                                            : text_weekday(call->lang, midnight),
                                          .line = text_date(call->arena, call->lang, midnight)});
@@ -232,9 +235,9 @@ static void put_table(struct ledger_call *call, const struct station *station,
             part.id = LP(call, "%s.%d.%02d%02d", is_over ? "over" : "shift", i + 1, minute / 60,
                          minute % 60);
             if (may && !is_over) {
-                part.go =
-                    LP(call, "%s/%d/%s", rota_path(call, week->monday + i), minute,
-                       rota_name_step(call, row->cells[i].n > 0 ? row->cells[i].duties[0] : NULL));
+                part.go = LP(
+                    call, "%s/%d/%s", rota_path(call, week->monday + i), minute,
+                    rota_name_step(call, row->cells[i].n > 0 ? row->cells[i].duties[0] : nullptr));
                 part.opens_here = true;
             }
             ledger_add(call, part);
@@ -254,14 +257,14 @@ static const char *print_cell(struct ledger_call *call, const struct week_row *r
     if (cell->state != WEEK_MANNED) {
         struct outline_part part = describe(call, row, cell);
         return LP(call, "\n%s %s",
-                  cell->state == WEEK_DESK && part.line != NULL
+                  cell->state == WEEK_DESK && part.line != nullptr
                       ? part.line
                       : rota_say_hours(call, cell->starts_s, cell->ends_s),
                   cell->state == WEEK_LEFT ? part.line : part.label);
     }
     for (size_t i = 0; i < cell->n; i++) {
         const struct duty *duty = cell->duties[i];
-        if (presence_say_shift(call->catalogue, duty, cell->day, call->arena) != NULL) {
+        if (presence_say_shift(call->catalogue, duty, cell->day, call->arena) != nullptr) {
             text = LP(call, "%s\n%s %s %s", text, rota_say_cell(call, cell, duty),
                       text_in(duty->name, call->lang), duty->phone);
         }
@@ -277,7 +280,7 @@ static void print_days(struct ledger_call *call, const struct station *station,
         instant from = instant_of_day(week->monday + i, 0);
         const struct notice **closures = station_list_closures(
             station, from > call->now ? from : call->now, from + DAY_S, call->arena);
-        for (; *closures != NULL && from + DAY_S > call->now; closures++) {
+        for (; *closures != nullptr && from + DAY_S > call->now; closures++) {
             text = LP(call, "%s\n%s", text, text_in((*closures)->title, call->lang));
         }
         for (const struct week_row *row = week->rows; row < week->rows + week->n; row++) {
@@ -304,7 +307,7 @@ static void put_verdict(struct ledger_call *call, const struct station *station,
                         const struct week *week)
 {
     int64_t left = count(week, WEEK_LEFT), gaps = count(week, WEEK_GAP) + count(week, WEEK_HOLIDAY);
-    const char *empty = gaps > 0 ? say(call, MSG_ROTA_GAPS, gaps) : NULL;
+    const char *empty = gaps > 0 ? say(call, MSG_ROTA_GAPS, gaps) : nullptr;
     if (left > 0) {
         ledger_note(call, OUTLINE_WRONG, say(call, MSG_ROTA_LEFT_N, left), empty);
     } else if (gaps > 0) {
@@ -313,8 +316,8 @@ static void put_verdict(struct ledger_call *call, const struct station *station,
                         ? say(call, MSG_ROTA_GAPS_NIGHT, station->night_phone)
                         : say(call, MSG_ROTA_GAPS_NO_NIGHT));
     }
-    if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_ROTA_OFFLINE), NULL);
+    if (call->keys == nullptr) {
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_ROTA_OFFLINE), nullptr);
     }
 }
 
@@ -337,7 +340,7 @@ static void put_tools(struct ledger_call *call, day_number monday)
     /* Show the "previous week" button if that week's rota can still be looked up, or if the week is
      * not over. It is not over on the next Monday, because Sunday's night shift lasts into it. */
     if (monday >= today || (monday > today - ROTA_KEPT_DAYS &&
-                            rota_recall(call, instant_of_day(monday, 0) - 1) != NULL)) {
+                            rota_recall(call, instant_of_day(monday, 0) - 1) != nullptr)) {
         ledger_tool(call, "rota.before", "back", MSG_ROTA_BEFORE, rota_path(call, monday - 1));
     }
     if (monday + WEEK_DAYS <= today + DAYS_AHEAD) {
@@ -383,7 +386,7 @@ static void show_week(struct ledger_call *call, const struct station *station,
 static bool show_repeat(struct ledger_call *call, day_number monday)
 {
     const char *days = say_repeated(call, monday);
-    ledger_title(call, say(call, MSG_ROTA_REPEAT), NULL);
+    ledger_title(call, say(call, MSG_ROTA_REPEAT), nullptr);
     ledger_note(call, OUTLINE_INFO, say(call, MSG_ROTA_REPEAT_DAYS, days),
                 say(call, MSG_ROTA_REPEAT_LINE));
     ledger_add(call, (struct outline_part){
@@ -399,7 +402,7 @@ static bool show_usual(struct ledger_call *call, day_number day)
 {
     ledger_title(call, say(call, MSG_ROTA_USUAL), say_day(call, day));
     ledger_note(call, OUTLINE_CAUTION, say(call, MSG_ROTA_USUAL_LINE),
-                week_is_holiday(call->catalogue, day) ? say(call, MSG_ROTA_HOLIDAY) : NULL);
+                week_is_holiday(call->catalogue, day) ? say(call, MSG_ROTA_HOLIDAY) : nullptr);
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "rota.save",
                                            .label = say(call, MSG_ROTA_USUAL),
@@ -451,9 +454,9 @@ static bool show(struct ledger_call *call)
      * Tuesday, because its Sunday night shift ends on Monday. */
     day_number next_monday = day - (day_number)weekday_of_day(day) + WEEK_DAYS;
     const struct catalogue *then =
-        next_monday < today ? rota_recall(call, instant_of_day(next_monday, 0) - 1) : NULL;
+        next_monday < today ? rota_recall(call, instant_of_day(next_monday, 0) - 1) : nullptr;
     struct week week =
-        week_make(then != NULL ? then : call->catalogue, station, day, call->now, call->arena);
+        week_make(then != nullptr ? then : call->catalogue, station, day, call->now, call->arena);
     if (call->args[1][0] != '\0') {
         return may_change(call) && next_monday >= today && show_change(call, &week, day);
     }

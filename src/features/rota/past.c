@@ -20,7 +20,7 @@ static json_t *pack_duty(const struct duty *duty)
                      text_in(duty->name, LANG_EN), "starts", (int)duty->starts_s, "ends",
                      (int)duty->ends_s, "weekdays", (int)duty->weekday_mask, "vacant",
                      (int)duty->is_vacant, "dates", dates, "follows",
-                     duty->follows_hours && !duty->is_overnight ? json_true() : NULL);
+                     duty->follows_hours && !duty->is_overnight ? json_true() : nullptr);
 }
 
 static void keep_station(struct db *db, const struct catalogue *catalogue, const char *station,
@@ -50,7 +50,7 @@ static void keep_station(struct db *db, const struct catalogue *catalogue, const
 static void keep(struct store *store, instant now)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
-    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->stations_len; i++) {
         keep_station(store->db, catalogue, catalogue->stations[i].id, now);
     }
 }
@@ -94,7 +94,7 @@ static struct duty unpack_duty(struct ledger_call *call, const json_t *row)
                          .dates = days,
                          .dates_len = json_array_size(dates),
                          .is_vacant = row_int(row, "vacant") != 0,
-                         .follows_hours = json_object_get(row, "follows") != NULL};
+                         .follows_hours = json_object_get(row, "follows") != nullptr};
 }
 
 const struct catalogue *rota_recall(struct ledger_call *call, instant at)
@@ -104,9 +104,9 @@ const struct catalogue *rota_recall(struct ledger_call *call, instant at)
                                    " AND since <= ?2 ORDER BY since DESC LIMIT 1",
                                    "si", call->station, at);
     if (!query_next(query)) {
-        return NULL;
+        return nullptr;
     }
-    json_auto_t *rows = json_loads(query_text(query, 0), 0, NULL);
+    json_auto_t *rows = json_loads(query_text(query, 0), 0, nullptr);
     query_end(query);
     struct catalogue *then = arena_alloc(call->arena, sizeof *then);
     struct duty *duties = arena_array(call->arena, json_array_size(rows) + 1, sizeof *duties);

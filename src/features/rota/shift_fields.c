@@ -12,7 +12,7 @@
 #include "core/parse/value.h"
 #include "features/rota/pages.h"
 
-enum { PHONE_TYPED_MOST = 20 };
+constexpr int PHONE_TYPED_MOST = 20;
 
 struct shift_form {
     struct ledger_call *call;
@@ -79,13 +79,13 @@ static void ask_hours(const struct shift_form *form)
     struct desk_hours desk = form->station->desk;
     bool can_follow = shift->is_overnight ? desk.closes_s < DAY_S : form->staffed.n > 0;
     shift->follows_hours = shift->follows_hours && can_follow;
-    int32_t starts_s =
-        ask_time(form,
-                 (struct ledger_field){.name = "starts",
-                                       .label = say(call, MSG_KEY_DUTY_STARTS),
-                                       .hint = can_follow ? say(call, MSG_ROTA_HOURS_HINT) : NULL,
-                                       .is_optional = can_follow},
-                 shift->starts_s);
+    int32_t starts_s = ask_time(
+        form,
+        (struct ledger_field){.name = "starts",
+                              .label = say(call, MSG_KEY_DUTY_STARTS),
+                              .hint = can_follow ? say(call, MSG_ROTA_HOURS_HINT) : nullptr,
+                              .is_optional = can_follow},
+        shift->starts_s);
     int32_t ends_s = ask_time(form,
                               (struct ledger_field){.name = "ends",
                                                     .label = say(call, MSG_KEY_DUTY_ENDS),
@@ -118,7 +118,7 @@ static void ask_place(const struct shift_form *form)
     instant from = instant_of_day(day, shift->starts_s), until = instant_of_day(day, shift->ends_s);
     from = from > call->now ? from : call->now;
     const struct notice *closure = station_find_closure(form->station, from, until);
-    bool is_open_question = station_find_absence(form->station, shift, from, until) != NULL;
+    bool is_open_question = station_find_absence(form->station, shift, from, until) != nullptr;
     struct duty absent = *shift;
     absent.attends = DUTY_AT_STATION;
     absent.during.n = 0;
@@ -128,25 +128,25 @@ static void ask_place(const struct shift_form *form)
         call,
         (struct ledger_field){
             .name = "attends",
-            .label = closure != NULL
+            .label = closure != nullptr
                          ? say(call, MSG_ROTA_IN_CLOSURE, text_in(closure->title, call->lang))
                          : say(call, MSG_KEY_DUTY_ATTENDS),
-            .stored = is_open_question ? NULL : rota_name_attends(shift->attends)},
-        closure != NULL &&
+            .stored = is_open_question ? nullptr : rota_name_attends(shift->attends)},
+        closure != nullptr &&
             (form->change->scope == ROTA_WEEKLY ||
              presence_find_shift(call->catalogue, form->station, &absent, day).n > 0));
     shift->attends =
         str_equal(place, rota_name_attends(DUTY_BY_PHONE)) ? DUTY_BY_PHONE : DUTY_AT_STATION;
     shift->during = str_equal(place, rota_name_attends(DUTY_AT_STATION))
                         ? during_list(form->station, from, until, call->arena)
-                        : (struct closure_ids){0};
+                        : (struct closure_ids){};
 }
 
 static void ask_phone(const struct shift_form *form)
 {
     struct ledger_call *call = form->call;
     const struct duty *replaced = form->change->replaced;
-    const char *kept = replaced != NULL ? rota_find_kept_phone(call, replaced) : "";
+    const char *kept = replaced != nullptr ? rota_find_kept_phone(call, replaced) : "";
     const char *phone =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_PHONE,
                                                  .name = "phone",
@@ -171,7 +171,7 @@ void rota_ask_shift(struct ledger_call *call, const struct week_cell *cell,
     const struct shift_form form = {call, station, change,
                                     week_find_desk(call->catalogue, station, cell->day)};
     struct duty *shift = &change->shift;
-    *shift = change->replaced != NULL ? *change->replaced : suggest_shift(&form, cell);
+    *shift = change->replaced != nullptr ? *change->replaced : suggest_shift(&form, cell);
     if (shift->attends == DUTY_UNCHOSEN) {
         bool is_by_day =
             station->desk.opens_s <= shift->starts_s && shift->ends_s <= station->desk.closes_s;
@@ -179,7 +179,7 @@ void rota_ask_shift(struct ledger_call *call, const struct week_cell *cell,
     }
     /* A stored copy of the desk's hours is not passed on to the next person. */
     if (form.staffed.n > 0 && shift->attends == DUTY_AT_STATION &&
-        (change->replaced != NULL || !is_desk_shared(&form)) &&
+        (change->replaced != nullptr || !is_desk_shared(&form)) &&
         shift->starts_s == station->desk.opens_s && shift->ends_s == station->desk.closes_s) {
         shift->follows_hours = true;
         shift->is_overnight = false;

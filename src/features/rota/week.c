@@ -102,8 +102,8 @@ static bool has_own_shifts(const struct catalogue *catalogue, const struct stati
             const struct opening_day office = {{{station->desk.opens_s, station->desk.closes_s}},
                                                day < SATURDAY};
             if ((duty->weekday_mask >> day & 1U) != 0 &&
-                week_overlaps(station->week != NULL ? &station->week->days[day][OPENING_STAFFED]
-                                                    : &office,
+                week_overlaps(station->week != nullptr ? &station->week->days[day][OPENING_STAFFED]
+                                                       : &office,
                               duty->starts_s, duty->ends_s)) {
                 return true;
             }
@@ -155,7 +155,7 @@ struct opening_day week_find_staffed(const struct catalogue *catalogue,
                                      const struct station *station, const struct week_row *row,
                                      day_number day)
 {
-    struct opening_day within = {0};
+    struct opening_day within = {};
     instant midnight = instant_of_day(day, 0),
             end = midnight + (row->ends_s < DAY_S ? row->ends_s : DAY_S);
     struct presence_span span = {.until = midnight + row->starts_s};
@@ -175,7 +175,7 @@ static bool is_covered(const struct catalogue *catalogue, const struct station *
 {
     for (instant at = from; at < until; at = presence_find_edge(catalogue, station, at)) {
         struct station_presence presence = presence_find(catalogue, station, at);
-        if (!presence.is_there && presence.phone.duty == NULL) {
+        if (!presence.is_there && presence.phone.duty == nullptr) {
             return false;
         }
     }
@@ -200,7 +200,7 @@ static enum week_state judge_empty(const struct catalogue *catalogue, const stru
     }
     struct opening_day usual = week_find_desk(catalogue, station, day);
     if (desk.n == 0 && week_overlaps(&usual, row->starts_s, row->ends_s) &&
-        station_find_closure(station, from, until) != NULL) {
+        station_find_closure(station, from, until) != nullptr) {
         return WEEK_CLOSED;
     }
     if (is_exact) {
@@ -234,7 +234,7 @@ static enum week_state judge_filled(const struct catalogue *catalogue,
         }
     }
     return station_find_absence(station, cell->duties[0], instant_of_day(cell->day, cell->starts_s),
-                                instant_of_day(cell->day, cell->ends_s)) != NULL
+                                instant_of_day(cell->day, cell->ends_s)) != nullptr
                ? WEEK_CLOSED
                : WEEK_HOLIDAY;
 }

@@ -27,13 +27,13 @@ bool sensor_event_is_fire(const json_t *type, const json_t *event)
 {
     const json_t *key = json_object_get(event, "fire");
     const char *id = json_string_value(json_object_get(event, "id"));
-    if (key != NULL) {
+    if (key != nullptr) {
         return json_is_true(key);
     }
-    if (id != NULL && is_fire_id(id)) {
+    if (id != nullptr && is_fire_id(id)) {
         return true;
     }
-    if (id != NULL && str_starts(id, "no-") && is_fire_id(id + strlen("no-"))) {
+    if (id != nullptr && str_starts(id, "no-") && is_fire_id(id + strlen("no-"))) {
         return false;
     }
     /* A battery that is on fire is a fire, but a smoke detector's flat battery is not. */
@@ -56,7 +56,7 @@ static void read_event(struct reader *reader, const json_t *type, const json_t *
     event->below = read_int(reader, row, "below", 0, 0, INT32_MAX);
     event->meaning = (enum sensor_meaning)read_word(reader, row, "means", meanings, SENSOR_REQUEST);
     event->is_fire = event->meaning == SENSOR_ALARM && sensor_event_is_fire(type, row);
-    event->is_fire_assumed = json_object_get(row, "fire") == NULL;
+    event->is_fire_assumed = json_object_get(row, "fire") == nullptr;
 }
 
 static void read_type(struct reader *reader, const json_t *row, void *out)
@@ -87,7 +87,7 @@ const struct sensor_type *catalogue_find_sensor_type(const struct catalogue *cat
             return &catalogue_sensor_types(catalogue)[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const struct catalogue_kind kinds[] = {

@@ -3,7 +3,7 @@
 #include "core/i18n/msg/alarms.h"
 #include "features/sensors/content.h"
 
-enum { FIELD_MAX = 60, BELOW_MAX = 1000000 };
+constexpr int FIELD_MAX = 60, BELOW_MAX = 1000000;
 
 static void check_event(struct checker *checker, const struct node *node)
 {

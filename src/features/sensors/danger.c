@@ -12,10 +12,10 @@
 bool sensor_alarm_is_fire(const struct catalogue *catalogue, const struct alarm *alarm)
 {
     const struct sensor_type *own =
-        catalogue != NULL ? catalogue_find_sensor_type(catalogue, alarm->kind) : NULL;
-    for (size_t i = 0; catalogue != NULL && i < catalogue_len(catalogue, CONTENT_SENSOR); i++) {
+        catalogue != nullptr ? catalogue_find_sensor_type(catalogue, alarm->kind) : nullptr;
+    for (size_t i = 0; catalogue != nullptr && i < catalogue_len(catalogue, CONTENT_SENSOR); i++) {
         const struct sensor_type *type = &catalogue_sensor_types(catalogue)[i];
-        for (size_t e = 0; (own == NULL || own == type) && e < type->events_len; e++) {
+        for (size_t e = 0; (own == nullptr || own == type) && e < type->events_len; e++) {
             if (type->events[e].is_fire &&
                 str_equal(text_in(type->events[e].name, LANG_ZH), alarm->what[LANG_ZH])) {
                 return true;
@@ -33,7 +33,7 @@ bool sensor_alarm_is_inside(const struct catalogue *catalogue, const struct alar
         return false;
     }
     const struct station *found = catalogue_find_station(catalogue, station);
-    return found != NULL && str_equal(text_in(found->name, LANG_ZH), alarm->where[LANG_ZH]);
+    return found != nullptr && str_equal(text_in(found->name, LANG_ZH), alarm->where[LANG_ZH]);
 }
 
 void sensor_judge_load(struct application *a, const struct catalogue *next)

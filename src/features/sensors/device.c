@@ -172,7 +172,7 @@ size_t sensor_device_list_of(struct store *store, const char *person, struct are
 
 bool sensor_device_follow_transfer(struct store *store, struct sensor_device *device)
 {
-    enum { TRANSFERS_MAX = 8 };
+    constexpr int TRANSFERS_MAX = 8;
     struct person person;
     int n = 0;
     for (; device->has_moved_away && n < TRANSFERS_MAX; n++) {
@@ -221,7 +221,7 @@ const char *sensor_device_grid(const struct catalogue *catalogue,
                                const struct sensor_device *device)
 {
     const struct estate *estate = catalogue_find_estate(catalogue, device->estate);
-    return estate != NULL ? estate->grid : "";
+    return estate != nullptr ? estate->grid : "";
 }
 
 const char *sensor_device_place(const struct catalogue *catalogue,
@@ -237,7 +237,7 @@ const char *sensor_device_place(const struct catalogue *catalogue,
         /* A text or a call has little room, so an estate is named once. */
         const struct estate *estate = catalogue_find_estate(catalogue, device->estate);
         const char *other =
-            estate != NULL && str_equal(device->estate, device->other_estate) &&
+            estate != nullptr && str_equal(device->estate, device->other_estate) &&
                     device->other_building != 0
                 ? building_name(estate, device->other_building, BUILDING_USUAL, lang, arena)
                 : people_building_words(catalogue, lang, device->other_estate,
@@ -245,13 +245,13 @@ const char *sensor_device_place(const struct catalogue *catalogue,
         return phrase_fill(arena, lang, MSG_SENSOR_HOME_EITHER, own, other);
     }
     const struct station *station = catalogue_find_station(catalogue, device->station);
-    return station != NULL ? text_in(station->name, lang) : device->station;
+    return station != nullptr ? text_in(station->name, lang) : device->station;
 }
 
 static const char *say_address(struct ledger_call *call, const char *estate, int32_t building,
                                int64_t entry)
 {
-    json_auto_t *sealed = entry != 0 ? ledger_open(call, entry) : NULL;
+    json_auto_t *sealed = entry != 0 ? ledger_open(call, entry) : nullptr;
     struct person_details details = person_details_take(sealed, call->arena);
     const char *door = people_door_words(&details, call->lang, call->arena);
     return LP(call, "%s%s%s",
@@ -279,7 +279,7 @@ const char *sensor_device_type_name(const struct catalogue *catalogue,
                                     const struct sensor_device *device, enum lang lang)
 {
     const struct sensor_type *type = catalogue_find_sensor_type(catalogue, device->type);
-    return type != NULL ? text_in(type->name, lang) : device->type;
+    return type != nullptr ? text_in(type->name, lang) : device->type;
 }
 
 bool sensor_device_is_silent(struct store *store, const struct sensor_device *device,

@@ -4,7 +4,7 @@
 #include "features/notifications/notification.h"
 
 /* A restart or an upgrade must not delay a true alert by a whole day. */
-enum { LATE_S = 2 * HOUR_S };
+constexpr int LATE_S = 2 * HOUR_S;
 
 void sensor_gap_detect(struct store *store, instant planned_at, instant now)
 {

@@ -83,8 +83,8 @@ void sensor_home_record_rules(struct application *a)
 /* A device at the same address takes the new entry, and any other keeps its old one. */
 static void follow_entry(struct application *a, const char *person, int64_t moves_along)
 {
-    SCOPED_ARENA arena = {0};
-    struct sensor_device *devices = NULL;
+    SCOPED_ARENA arena = {};
+    struct sensor_device *devices = nullptr;
     size_t n = sensor_device_list_of(a->store, person, &arena, &devices);
     db_run(a->store->db, FROM_REGISTER " WHERE d.person = ?1" OR_REPLACE IF_UNMOVED_OR_2, "si",
            person, moves_along);

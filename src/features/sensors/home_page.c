@@ -12,7 +12,7 @@ static void put_answer(struct ledger_call *call, const struct sensor_device *dev
 {
     json_t *body = json_pack("{ss ss ss sI}", "station", device->station, "op", device->id, "fate",
                              fate, "version", (json_int_t)person->version);
-    bool stays = door != NULL;
+    bool stays = door != nullptr;
     struct ledger_deed *deed = ledger_deed(call, OP_SENSOR_ATTACH, body, door, "sensors",
                                            say(call, MSG_SENSOR_HOME_SAVED));
     deed->erase_days = PEOPLE_ERASE_DAYS;
@@ -33,9 +33,9 @@ void sensor_home_ask(struct ledger_call *call, const struct sensor_device *devic
         return;
     }
     ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_HOME_ASK),
-                device->has_new_address ? say(call, MSG_SENSOR_HOME_ASK_LINE) : NULL);
+                device->has_new_address ? say(call, MSG_SENSOR_HOME_ASK_LINE) : nullptr);
     if (device->has_new_address) {
-        put_answer(call, device, &person, "moved", NULL);
+        put_answer(call, device, &person, "moved", nullptr);
     }
     json_auto_t *entry = ledger_open(call, device->entry);
     put_answer(
@@ -51,7 +51,7 @@ void sensor_home_ask(struct ledger_call *call, const struct sensor_device *devic
 void sensor_home_remind(struct ledger_call *call)
 {
     struct sensor_device device;
-    const char *path = NULL;
+    const char *path = nullptr;
     int64_t n = 0;
     struct query *query =
         db_query(call->store->db,

@@ -28,7 +28,7 @@
 #include "features/sensors/receive.h"
 #include "features/sensors/stray.h"
 
-enum { BUILDING_MAX = 9999 };
+constexpr int BUILDING_MAX = 9999;
 
 static bool take_device(const struct json_t *body, struct sensor_device *out)
 {
@@ -70,7 +70,7 @@ static enum reason check_attach(struct application *a)
             ? care_file_find(a->store, device.person, &file) && !file.is_over &&
                   str_equal(file.person.station, device.station)
             : device.estate[0] == '\0' ||
-                  (estate != NULL && str_equal(estate->station, device.station) &&
+                  (estate != nullptr && str_equal(estate->station, device.station) &&
                    people_building(a->store, device.estate, device.building, &building));
     if (!has_place) {
         return REASON_NOT_ALLOWED_NOW;
@@ -315,7 +315,7 @@ static void follow_erasure(struct application *a)
 static void follow_merge(struct application *a)
 {
     const char *duplicate = merged_find_duplicate(a);
-    if (duplicate == NULL) {
+    if (duplicate == nullptr) {
         return;
     }
     const char *person = row_text(a->body.json, "person");
@@ -358,11 +358,10 @@ static void put_silence(struct store *store, const char *id)
     }
 }
 
-static void merge_silence(struct store *store, const char *person, const char *text,
-                          const struct json_t *body)
+static void merge_silence(struct store *store, const char *person,
+                          [[maybe_unused]] const char *text, const struct json_t *body)
 {
-    (void)text;
-    set_silence(store, person, body != NULL ? row_int(body, "at") : 0);
+    set_silence(store, person, body != nullptr ? row_int(body, "at") : 0);
 }
 
 #define OF_DEVICES "raised_by LIKE '% (IoT)'"
@@ -370,11 +369,10 @@ static void merge_silence(struct store *store, const char *person, const char *t
 
 /* Follows the alarm's own merge. A kiosk needs the building only while the alarm is open, and a
  * restored hub may open one again. */
-static void merge_alarm_place(struct store *store, const char *key, const char *text,
-                              const struct json_t *body)
+static void merge_alarm_place(struct store *store, const char *key,
+                              [[maybe_unused]] const char *text, const struct json_t *body)
 {
     char id[ALARM_ID_SIZE];
-    (void)text;
     snprintf(id, sizeof id, "%.*s", ALARM_ID_SIZE - 1, key);
     db_run(store->db,
            "UPDATE alarm SET where_zh = CASE WHEN closed_at = 0 THEN ?2 ELSE '" NO_PLACE "' END,"
@@ -389,7 +387,7 @@ static void merge_alarm_place(struct store *store, const char *key, const char *
 static const char *find_type(const struct reference_target *target)
 {
     const struct sensor_type *type = catalogue_find_sensor_type(target->catalogue, target->id);
-    return type != NULL ? text_in(type->name, target->lang) : NULL;
+    return type != nullptr ? text_in(type->name, target->lang) : nullptr;
 }
 
 static void reset_strays(struct store *store, const char *kind, instant now)
@@ -415,13 +413,13 @@ static const struct op_row ops[] = {
     {0},
 };
 static const struct replica_row rows[] = {
-    {"silence", PHASE_LAST, put_silence, merge_silence, NULL, NULL, NULL},
-    {"alarm", PHASE_LAST, NULL, merge_alarm_place, NULL, NULL, NULL},
+    {"silence", PHASE_LAST, put_silence, merge_silence, nullptr, nullptr, nullptr},
+    {"alarm", PHASE_LAST, nullptr, merge_alarm_place, nullptr, nullptr, nullptr},
     {0},
 };
 static const enum op_kind vault_ops[] = {OP_SENSOR_ATTACH, OP_SENSOR_DETACH, OP_KIND_COUNT};
 static const struct vault_table vault_tables[] = {
-    {"silence", {"care_silence"}, "SELECT person FROM care_silence", NULL},
+    {"silence", {"care_silence"}, "SELECT person FROM care_silence", nullptr},
     {0},
 };
 static const struct vault_part vault = {vault_ops, vault_tables,

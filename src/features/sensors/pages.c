@@ -55,7 +55,7 @@ static void put_device(struct ledger_call *call, const struct sensor_device *dev
                 LP(call, "%s · %s", sensor_device_type_name(call->catalogue, device, call->lang),
                    device->code));
     ledger_fact(call, say(call, MSG_SENSOR_RESIDENT),
-                has_person ? people_label(call, &person) : NULL);
+                has_person ? people_label(call, &person) : nullptr);
     ledger_fact(
         call, say(call, MSG_SENSOR_PLACE),
         people_may(call, has_person ? person.grid : sensor_device_grid(call->catalogue, device))
@@ -106,7 +106,7 @@ static size_t list_strays(struct ledger_call *call, struct sensor_stray **out)
 
 static bool show_strays(struct ledger_call *call)
 {
-    struct sensor_stray one, *strays = NULL;
+    struct sensor_stray one, *strays = nullptr;
     if (find_stray(call, call->args[1], &one)) {
         ledger_title(call, say(call, MSG_SENSOR_WHICH_TYPE),
                      LP(call, "%s · %s", one.code, describe_stray(call, &one)));
@@ -137,7 +137,7 @@ static bool show_strays(struct ledger_call *call)
 /* Returns whether a stray has reported an alarm within a day, and then adds a row. */
 static bool put_stray_alarms(struct ledger_call *call)
 {
-    struct sensor_stray *strays = NULL;
+    struct sensor_stray *strays = nullptr;
     size_t len = list_strays(call, &strays);
     int64_t n = 0;
     for (size_t i = 0; i < len; i++) {
@@ -160,9 +160,9 @@ static const char *say_other_station(struct ledger_call *call, const struct sens
 {
     const struct estate *estate = catalogue_find_estate(call->catalogue, device->other_estate);
     const struct station *other =
-        estate != NULL ? catalogue_find_station(call->catalogue, estate->station) : NULL;
-    if (other == NULL || str_equal(other->id, device->station)) {
-        return NULL;
+        estate != nullptr ? catalogue_find_station(call->catalogue, estate->station) : nullptr;
+    if (other == nullptr || str_equal(other->id, device->station)) {
+        return nullptr;
     }
     const char *phone = presence_find(call->catalogue, other, call->now).phone.number;
     return LP(call, "%s %s",
@@ -181,7 +181,7 @@ static void put_door(struct ledger_call *call, const struct sensor_device *devic
     } else if (is_open && device->entry != 0) {
         ledger_fact(call, say(call, MSG_SENSOR_PLACE), sensor_device_address(call, device));
     }
-    if (is_open && has_person && call->keys != NULL) {
+    if (is_open && has_person && call->keys != nullptr) {
         care_alarm_put_whereabouts(call, person.id);
     }
     if (is_open && sensor_device_is_in_doubt(device)) {
@@ -195,7 +195,7 @@ static void put_door(struct ledger_call *call, const struct sensor_device *devic
 static void put_stray(struct ledger_call *call, const struct alarm *alarm, const char *source,
                       const char *code)
 {
-    struct sensor_stray *strays = NULL;
+    struct sensor_stray *strays = nullptr;
     const char *others = "";
     bool is_open = alarm->closed_at == 0;
     if (is_open || (str_equal(alarm->station, call->station) && may_see_pages(call))) {
@@ -217,7 +217,7 @@ static void put_stray(struct ledger_call *call, const struct alarm *alarm, const
         str_equal(device.station, alarm->station)) {
         put_door(call, &device, true);
     } else {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_LOOK_UP), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_LOOK_UP), nullptr);
     }
 }
 
@@ -252,12 +252,12 @@ static void put_obstacles(struct ledger_call *call)
     char kiosk[KIOSK_ID_SIZE];
     const struct request_kind *kind = catalogue_find_jot(call->catalogue, call->station);
     if (sensor_station_is_deaf(call->store, call->station)) {
-        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_DEAF), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_DEAF), nullptr);
     }
-    if (kind == NULL || jot_find_line(kind) == NULL) {
-        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_NO_FORM), NULL);
+    if (kind == nullptr || jot_find_line(kind) == nullptr) {
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_NO_FORM), nullptr);
     } else if (!jot_find_kiosk(call->store, call->station, kiosk)) {
-        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_NO_KIOSK), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_NO_KIOSK), nullptr);
     }
 }
 
@@ -307,11 +307,11 @@ static void put_row(struct ledger_call *call, const struct sensor_device *device
 
 static void show_list(struct ledger_call *call)
 {
-    struct sensor_device *devices = NULL;
-    struct sensor_stray *strays = NULL;
+    struct sensor_device *devices = nullptr;
+    struct sensor_stray *strays = nullptr;
     ledger_title(call, say(call, MSG_SENSOR_TITLE), say(call, MSG_SENSOR_LINE));
-    if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_NEEDS_HUB), NULL);
+    if (call->keys == nullptr) {
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_NEEDS_HUB), nullptr);
         return;
     }
     put_obstacles(call);
@@ -328,16 +328,16 @@ static void show_list(struct ledger_call *call)
     ledger_column(call, say(call, MSG_SENSOR_HEARD));
     ledger_column(call, say(call, MSG_SENSOR_UNFILED));
     for (size_t i = 0; i < n; i++) {
-        unfiled[i] = may_manage(call, &devices[i]) ? describe_unfiled(call, &devices[i]) : NULL;
-        if (unfiled[i] != NULL && sensor_device_is_in_doubt(&devices[i])) {
+        unfiled[i] = may_manage(call, &devices[i]) ? describe_unfiled(call, &devices[i]) : nullptr;
+        if (unfiled[i] != nullptr && sensor_device_is_in_doubt(&devices[i])) {
             unfiled[i] = say(call, MSG_SENSOR_HOME_TASK);
         }
-        if (unfiled[i] != NULL && unfiled[i][0] != '\0') {
+        if (unfiled[i] != nullptr && unfiled[i][0] != '\0') {
             put_row(call, &devices[i], unfiled[i]);
         }
     }
     for (size_t i = 0; i < n; i++) {
-        if (unfiled[i] != NULL && unfiled[i][0] == '\0') {
+        if (unfiled[i] != nullptr && unfiled[i][0] == '\0') {
             put_row(call, &devices[i], "");
         }
     }
@@ -351,16 +351,16 @@ static bool show_one(struct ledger_call *call)
         !may_manage(call, device)) {
         return false;
     }
-    ledger_title(call, sensor_device_type_name(call->catalogue, device, call->lang), NULL);
+    ledger_title(call, sensor_device_type_name(call->catalogue, device, call->lang), nullptr);
     put_device(call, device);
     if (str_equal(call->args[2], "detach")) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_DETACH_NOTE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_DETACH_NOTE), nullptr);
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_MAIN,
                              .id = "sensor.detach",
                              .label = say(call, MSG_SENSOR_DETACH),
                              .deed = ledger_deed(call, OP_SENSOR_DETACH,
-                                                 json_pack("{ss}", "op", device->id), NULL,
+                                                 json_pack("{ss}", "op", device->id), nullptr,
                                                  "sensors", say(call, MSG_SENSOR_DETACHED))});
         return true;
     }
@@ -368,10 +368,10 @@ static bool show_one(struct ledger_call *call)
     ledger_fact(call, say(call, MSG_SENSOR_SOURCE), device->source);
     ledger_fact(call, say(call, MSG_SENSOR_HEARD), describe_time(call, device->heard_at));
     ledger_fact(call, say(call, MSG_SENSOR_LIFE),
-                device->life_at != 0 ? describe_time(call, device->life_at) : NULL);
+                device->life_at != 0 ? describe_time(call, device->life_at) : nullptr);
     ledger_fact(call, say(call, MSG_SENSOR_UNFILED), describe_unfiled(call, device));
     if (!sensor_source_find(call->store, device->source, &source) || source.revoked_at != 0) {
-        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_REVOKED), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_REVOKED), nullptr);
     }
     sensor_home_ask(call, device);
     add_link(call, OUTLINE_TOOL, "sensor.ask_detach", say(call, MSG_SENSOR_DETACH),
@@ -383,7 +383,7 @@ static bool show_one(struct ledger_call *call)
 
 static void show_sources(struct ledger_call *call, const struct sensor_type *type)
 {
-    struct sensor_source *sources = NULL;
+    struct sensor_source *sources = nullptr;
     size_t n = sensor_source_list(call->store, call->arena, &sources), shown = 0;
     call->page.up = "sensors";
     ledger_title(call, say(call, MSG_SENSOR_WHICH_SOURCE), text_in(type->name, call->lang));
@@ -395,7 +395,7 @@ static void show_sources(struct ledger_call *call, const struct sensor_type *typ
         }
     }
     if (shown == 0) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_NO_SOURCE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_NO_SOURCE), nullptr);
     }
 }
 
@@ -436,18 +436,18 @@ static bool show_review(struct ledger_call *call, const struct sensor_device *de
     if (!may_manage(call, device)) {
         return false;
     }
-    ledger_title(call, say(call, MSG_SENSOR_REVIEW), NULL);
+    ledger_title(call, say(call, MSG_SENSOR_REVIEW), nullptr);
     put_device(call, device);
     if (has_person && (!care_file_find(call->store, device->person, &file) || file.is_over)) {
-        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_NO_FILE), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_NO_FILE), nullptr);
         return true;
     }
     if (sensor_device_find_attached(call->store, device->source, device->code, &other)) {
-        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_IN_USE), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_IN_USE), nullptr);
         return true;
     }
     ledger_note(call, OUTLINE_INFO, say(call, MSG_SENSOR_TRY),
-                has_person ? say(call, MSG_SENSOR_CONSENT) : NULL);
+                has_person ? say(call, MSG_SENSOR_CONSENT) : nullptr);
     json_t *body =
         json_pack("{ss ss ss ss ss ss si}", "station", device->station, "source", device->source,
                   "code", device->code, "type", device->type, "person", device->person, "estate",
@@ -456,8 +456,8 @@ static bool show_review(struct ledger_call *call, const struct sensor_device *de
                                            .id = "sensor.attach",
                                            .icon = "check",
                                            .label = say(call, MSG_SENSOR_ATTACH),
-                                           .deed = ledger_deed(call, OP_SENSOR_ATTACH, body, NULL,
-                                                               "sensors/one/" LEDGER_OP,
+                                           .deed = ledger_deed(call, OP_SENSOR_ATTACH, body,
+                                                               nullptr, "sensors/one/" LEDGER_OP,
                                                                say(call, MSG_SENSOR_ATTACHED))});
     return true;
 }
@@ -470,7 +470,7 @@ static bool show_step(struct ledger_call *call, struct sensor_device *device, co
     int64_t building = 0;
     ledger_keep(call);
     call->page.up = LP(call, "%s/where", base);
-    ledger_title(call, say(call, MSG_SENSOR_WHERE), NULL);
+    ledger_title(call, say(call, MSG_SENSOR_WHERE), nullptr);
     if (str_equal(step, "where")) {
         show_places(call, base);
         return true;
@@ -485,7 +485,7 @@ static bool show_step(struct ledger_call *call, struct sensor_device *device, co
         device->entry = person.op;
         return show_review(call, device);
     }
-    if (!str_equal(step, "in") || estate == NULL) {
+    if (!str_equal(step, "in") || estate == nullptr) {
         return str_equal(step, "here") && show_review(call, device);
     }
     if (!str_to_int(call->args[ARG_SECOND], 1, INT16_MAX, &building)) {
@@ -503,7 +503,7 @@ static bool show_new(struct ledger_call *call)
     struct sensor_stray stray;
     const struct sensor_type *type =
         catalogue_find_sensor_type(call->catalogue, call->args[ARG_TYPE]);
-    if (type == NULL || !catalogue_is_for(type->station, call->station)) {
+    if (type == nullptr || !catalogue_is_for(type->station, call->station)) {
         return false;
     }
     bool is_stray = find_stray(call, call->args[ARG_SOURCE], &stray);
@@ -515,7 +515,7 @@ static bool show_new(struct ledger_call *call)
     const char *base = LP(call, "sensors/new/%s/%s", type->id, call->args[ARG_SOURCE]);
     struct sensor_device *device = arena_alloc(call->arena, sizeof *device);
     *device = (struct sensor_device){.building = 0};
-    ledger_form(call, MSG_SENSOR_ATTACH, NULL);
+    ledger_form(call, MSG_SENSOR_ATTACH, nullptr);
     (void)str_copy(device->code, sizeof device->code,
                    is_stray ? stray.code : ledger_typed(call, "code"));
     (void)str_copy(device->source, sizeof device->source, source.name);
@@ -532,8 +532,8 @@ static bool show_new(struct ledger_call *call)
         return false;
     }
     ledger_title(call, say(call, MSG_SENSOR_CODE), say(call, MSG_SENSOR_CODE_LINE));
-    ledger_ask(call, (struct ledger_input){LEDGER_TEXT, "code", NULL, SENSOR_CODE_SIZE - 1, false,
-                                           LP(call, "%s/where", base)});
+    ledger_ask(call, (struct ledger_input){LEDGER_TEXT, "code", nullptr, SENSOR_CODE_SIZE - 1,
+                                           false, LP(call, "%s/where", base)});
     return true;
 }
 
@@ -546,10 +546,10 @@ static bool show(struct ledger_call *call)
         show_list(call);
         return true;
     }
-    if (call->keys != NULL && str_equal(call->args[0], "strays")) {
+    if (call->keys != nullptr && str_equal(call->args[0], "strays")) {
         return show_strays(call);
     }
-    return call->keys != NULL &&
+    return call->keys != nullptr &&
            (str_equal(call->args[0], "one") ? show_one(call)
                                             : str_equal(call->args[0], "new") && show_new(call));
 }
@@ -580,7 +580,7 @@ static void put_reminder(struct ledger_call *call, const char *id, const char *l
 
 static void remind(struct ledger_call *call)
 {
-    if (call->keys == NULL || !may_see_pages(call)) {
+    if (call->keys == nullptr || !may_see_pages(call)) {
         return;
     }
     (void)put_stray_alarms(call);

@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "core/store/body.h"
 
-enum { DEPTH_MAX = 4, MS_PER_S = 1000 };
+constexpr int DEPTH_MAX = 4, MS_PER_S = 1000;
 
 static const char *const format_words[] = {"onenet", "aep", "json"};
 
@@ -33,8 +33,8 @@ static json_t *load_json(const char *text, size_t len)
 {
     json_error_t error;
     json_t *root = json_loadb(text, len, JSON_ALLOW_NUL, &error);
-    return root == NULL && json_error_code(&error) == json_error_numeric_overflow
-               ? json_loadb(text, len, JSON_ALLOW_NUL | JSON_DECODE_INT_AS_REAL, NULL)
+    return root == nullptr && json_error_code(&error) == json_error_numeric_overflow
+               ? json_loadb(text, len, JSON_ALLOW_NUL | JSON_DECODE_INT_AS_REAL, nullptr)
                : root;
 }
 
@@ -81,12 +81,12 @@ static void add_value(struct sensor_push *push, const char *field, const char *t
 /* NOLINTNEXTLINE(misc-no-recursion): DEPTH_MAX limits it. */
 static void add_values(struct sensor_push *push, json_t *object, int depth, struct arena *arena)
 {
-    const char *field = NULL;
-    json_t *value = NULL;
+    const char *field = nullptr;
+    json_t *value = nullptr;
     json_object_foreach(object, field, value)
     {
         json_t *wrapped = json_object_get(value, "value");
-        json_t *inner = wrapped != NULL ? wrapped : value;
+        json_t *inner = wrapped != nullptr ? wrapped : value;
         add_value(push, field, text_of(inner, arena), arena);
         if (depth < DEPTH_MAX) {
             add_values(push, inner, depth + 1, arena);
@@ -96,8 +96,8 @@ static void add_values(struct sensor_push *push, json_t *object, int depth, stru
 
 static const char *read_onenet(const json_t *root, struct arena *arena, struct sensor_push *out)
 {
-    const char *field = NULL;
-    json_t *value = NULL;
+    const char *field = nullptr;
+    json_t *value = nullptr;
     out->msg = field_text(root, "msg", arena);
     out->nonce = field_text(root, "nonce", arena);
     out->signature = field_text(root, "signature", arena);
@@ -124,7 +124,8 @@ static const char *read_onenet(const json_t *root, struct arena *arena, struct s
     out->identity = id[0] != '\0' ? arena_printf(arena, "%s/%s", id, out->msg)
                                   : arena_printf(arena, "%lld/%s", (long long)out->at, out->msg);
     add_values(out, params, 1, arena);
-    return is_object ? NULL : "msg must be a string that holds a JSON object. Turn encryption off.";
+    return is_object ? nullptr
+                     : "msg must be a string that holds a JSON object. Turn encryption off.";
 }
 
 static void read_aep(const json_t *root, struct arena *arena, struct sensor_push *out)
@@ -148,9 +149,9 @@ static void read_plain(const json_t *root, struct arena *arena, struct sensor_pu
 const char *sensor_push_parse(enum sensor_format format, const char *body, size_t len,
                               struct arena *arena, struct sensor_push *out)
 {
-    const char *problem = NULL;
+    const char *problem = nullptr;
     *out = (struct sensor_push){.device = "", .msg = "", .nonce = "", .signature = ""};
-    json_auto_t *root = len <= SENSOR_PUSH_MAX ? load_json(body, len) : NULL;
+    json_auto_t *root = len <= SENSOR_PUSH_MAX ? load_json(body, len) : nullptr;
     if (!json_is_object(root)) {
         return "The body must be a JSON object of at most 32 kB.";
     }
@@ -162,22 +163,22 @@ const char *sensor_push_parse(enum sensor_format format, const char *body, size_
     } else {
         read_plain(root, arena, out);
     }
-    if (problem == NULL && (out->device[0] == '\0' || strlen(out->device) >= SENSOR_CODE_SIZE)) {
+    if (problem == nullptr && (out->device[0] == '\0' || strlen(out->device) >= SENSOR_CODE_SIZE)) {
         problem = "The push must name its device in at most 64 bytes.";
     }
-    return problem == NULL && out->at <= 0 ? "The push must have a time." : problem;
+    return problem == nullptr && out->at <= 0 ? "The push must have a time." : problem;
 }
 
 static bool is_below(const char *text, int32_t limit)
 {
-    char *end = NULL;
+    char *end = nullptr;
     double number = strtod(text, &end);
     return end != text && *end == '\0' && number < limit;
 }
 
 bool sensor_push_matches(const struct sensor_push *push, const struct sensor_event *event)
 {
-    for (const struct sensor_value *value = push->values; value != NULL; value = value->next) {
+    for (const struct sensor_value *value = push->values; value != nullptr; value = value->next) {
         if (str_equal(value->field, event->field) &&
             (event->is[0] == '\0' || str_equal(value->text, event->is)) &&
             (event->below == 0 || is_below(value->text, event->below))) {

@@ -121,13 +121,13 @@ static bool try_task(struct report *report, const char *event, const char *text,
         return true;
     }
     const struct request_kind *kind = catalogue_find_jot(report->catalogue, device->station);
-    const struct field *line = kind != NULL ? jot_find_line(kind) : NULL;
-    if (line == NULL || !jot_find_kiosk(report->store, device->station, kiosk)) {
+    const struct field *line = kind != nullptr ? jot_find_line(kind) : nullptr;
+    if (line == nullptr || !jot_find_kiosk(report->store, device->station, kiosk)) {
         return false;
     }
     const struct urgency *urgency = strncmp(event, LATE_EVENT, strlen(LATE_EVENT)) == 0
                                         ? &kind->urgencies[0]
-                                        : request_pick_urgency(kind, NULL, 0);
+                                        : request_pick_urgency(kind, nullptr, 0);
     make_ticket(report->store, ticket);
     submit(report, OP_FILE, event,
            json_pack("{ss ss ss ss ss s{ss} s{s[ss]}}", "ticket", ticket, "request", kind->id,
@@ -250,7 +250,7 @@ struct guess {
 /* Finds an alarm of any type that the push would raise. */
 static struct guess guess_alarm(const struct catalogue *catalogue, const struct sensor_push *push)
 {
-    for (size_t i = 0; catalogue != NULL && i < catalogue_len(catalogue, CONTENT_SENSOR); i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue_len(catalogue, CONTENT_SENSOR); i++) {
         const struct sensor_type *type = &catalogue_sensor_types(catalogue)[i];
         for (size_t e = 0; e < type->events_len; e++) {
             if (type->events[e].meaning == SENSOR_ALARM &&
@@ -259,7 +259,7 @@ static struct guess guess_alarm(const struct catalogue *catalogue, const struct 
             }
         }
     }
-    return (struct guess){NULL, NULL};
+    return (struct guess){nullptr, nullptr};
 }
 
 /* An installer may set off a whole box of detectors. The limit counts only alarms that still call
@@ -280,8 +280,8 @@ static void receive_stray(struct report *report, const char *source, const struc
 {
     struct sensor_device *device = &report->device;
     struct guess guess = guess_alarm(report->catalogue, push);
-    sensor_stray_note(report->store, source, push->device, guess.alarm != NULL, report->now);
-    if (guess.alarm == NULL) {
+    sensor_stray_note(report->store, source, push->device, guess.alarm != nullptr, report->now);
+    if (guess.alarm == nullptr) {
         return;
     }
     *device = (struct sensor_device){.building = 0};
@@ -362,7 +362,7 @@ static instant find_patience(struct report *report, const char *person,
     while (query_next(query)) {
         const struct sensor_type *type =
             catalogue_find_sensor_type(report->catalogue, query_text(query, 1));
-        instant own_s = type != NULL ? type->life_hours * (instant)HOUR_S : 0;
+        instant own_s = type != nullptr ? type->life_hours * (instant)HOUR_S : 0;
         if (own_s != 0 && (patience_s == 0 || own_s < patience_s)) {
             patience_s = own_s;
             id = arena_strdup(&report->arena, query_text(query, 0));
@@ -414,11 +414,11 @@ static void receive_attached(struct report *report, const struct sensor_push *pu
         report->at < device->attached_at - MINUTE_S && device->attached_at <= report->now;
     bool is_pushed_before = is_dated_before && report->pushed_at < device->attached_at - MINUTE_S;
     const struct sensor_event *guess =
-        type == NULL ? guess_alarm(report->catalogue, push).alarm : NULL;
-    if (guess != NULL) {
+        type == nullptr ? guess_alarm(report->catalogue, push).alarm : nullptr;
+    if (guess != nullptr) {
         raise_alarm(report, guess);
     }
-    for (size_t i = 0; type != NULL && i < type->events_len; i++) {
+    for (size_t i = 0; type != nullptr && i < type->events_len; i++) {
         if (sensor_push_matches(push, &type->events[i]) &&
             (!is_pushed_before || type->events[i].meaning == SENSOR_ALARM)) {
             is_alive = act_on(report, &type->events[i]) || is_alive;
@@ -466,7 +466,7 @@ enum sensor_news sensor_weigh(struct store *store, const char *source,
     if (push->is_offline) {
         return SENSOR_NO_NEWS;
     }
-    if (guess_alarm(catalogue, push).alarm != NULL) {
+    if (guess_alarm(catalogue, push).alarm != nullptr) {
         return SENSOR_HAS_EVENT;
     }
     if (!*is_attached) {
@@ -477,7 +477,7 @@ enum sensor_news sensor_weigh(struct store *store, const char *source,
                    : SENSOR_ONLY_HEARD;
     }
     const struct sensor_type *type = catalogue_find_sensor_type(catalogue, device.type);
-    for (size_t i = 0; type != NULL && i < type->events_len; i++) {
+    for (size_t i = 0; type != nullptr && i < type->events_len; i++) {
         if (sensor_push_matches(push, &type->events[i]) &&
             (type->events[i].meaning != SENSOR_LIFE ||
              (!is_noted(device.life_at, at, now) && device.other_estate[0] == '\0' &&
@@ -597,7 +597,7 @@ void sensor_watch(struct store *store, const struct due_row *due, instant now)
     if (has_lost_resident(&report)) {
         file_task(&report, "_resident", text_get(LANG_ZH, MSG_SENSOR_RESIDENT_GONE),
                   now - SILENT_AGAIN_S);
-    } else if (type == NULL) {
+    } else if (type == nullptr) {
         file_task(&report, "_type", text_get(LANG_ZH, MSG_SENSOR_TYPE_LOST), now - DAY_S);
     } else if (sensor_device_is_silent(store, device, type, now)) {
         /* A silence that began after the last task was closed is a new one. */
@@ -608,7 +608,7 @@ void sensor_watch(struct store *store, const struct due_row *due, instant now)
     if (device->has_new_address && !has_lost_resident(&report)) {
         file_task(&report, "_home", text_get(LANG_ZH, MSG_SENSOR_HOME_TASK), now - DAY_S);
     }
-    instant due_at = watch_life(&report, type != NULL ? type->life_hours : 0);
+    instant due_at = watch_life(&report, type != nullptr ? type->life_hours : 0);
     if (!device->has_new_address) {
         withdraw_home_task(&report);
     }

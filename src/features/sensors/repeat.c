@@ -6,12 +6,12 @@
 #include "lib/db/columns.h"
 
 /* By a device's own clock, a late report may be this much older than the one that overtook it. */
-enum { OVERTAKEN_S = 15 * MINUTE_S };
+constexpr int OVERTAKEN_S = 15 * MINUTE_S;
 
 /* This long after arriving, staff may have left again without closing the alarm. */
-enum { STAY_S = 10 * MINUTE_S };
+constexpr int STAY_S = 10 * MINUTE_S;
 
-enum { PUSH_KEPT_S = 3 * DAY_S };
+constexpr int PUSH_KEPT_S = 3 * DAY_S;
 
 bool sensor_repeat_note_push(struct store *store, const char *id, instant now)
 {

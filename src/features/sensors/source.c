@@ -78,29 +78,29 @@ const char *sensor_source_find_station(struct store *store, const struct catalog
 {
     struct sensor_source source;
     char kiosk[KIOSK_ID_SIZE];
-    if (catalogue == NULL || catalogue->stations_len == 0) {
+    if (catalogue == nullptr || catalogue->stations_len == 0) {
         return "";
     }
     const struct station *station = sensor_source_find(store, name, &source)
                                         ? catalogue_find_station(catalogue, source.station)
-                                        : NULL;
+                                        : nullptr;
     struct query *query =
         db_query(store->db,
                  "SELECT station FROM sensor_device WHERE source = ?1 AND detached_at = 0"
                  " GROUP BY station ORDER BY count(*) DESC, min(attached_at), station",
                  "s", name);
-    while (station == NULL && query_next(query)) {
+    while (station == nullptr && query_next(query)) {
         station = catalogue_find_station(catalogue, query_text(query, 0));
     }
     query_end(query);
-    for (size_t i = 0; station == NULL && i < catalogue->stations_len; i++) {
+    for (size_t i = 0; station == nullptr && i < catalogue->stations_len; i++) {
         struct kiosk_row row;
         if (jot_find_kiosk(store, catalogue->stations[i].id, kiosk) &&
             query_kiosk(store, kiosk, &row) && row.is_active) {
             station = &catalogue->stations[i];
         }
     }
-    return station != NULL ? station->id : station_find_oldest(store, catalogue)->id;
+    return station != nullptr ? station->id : station_find_oldest(store, catalogue)->id;
 }
 
 size_t sensor_source_list(struct store *store, struct arena *arena, struct sensor_source **out)
@@ -127,7 +127,7 @@ enum status sensor_source_add(struct store *store, struct sensor_source *source,
                               char secret[SENSOR_SECRET_SIZE])
 {
     char hash[SENSOR_HASH_SIZE];
-    struct buf body = {0};
+    struct buf body = {};
     make_secret(store->env, secret);
     make_secret(store->env, source->token);
     sensor_source_hash_secret(store->env, secret, hash);
@@ -136,15 +136,15 @@ enum status sensor_source_add(struct store *store, struct sensor_source *source,
     put_text(&body, "format", sensor_format_word(source->format));
     put_text(&body, "token", source->token);
     put_text(&body, "station", source->station);
-    return admin_submit(store, NULL, OP_SENSOR_SOURCE, &body);
+    return admin_submit(store, nullptr, OP_SENSOR_SOURCE, &body);
 }
 
 enum status sensor_source_revoke(struct store *store, const char *name)
 {
-    struct buf body = {0};
+    struct buf body = {};
     buf_puts(&body, "{\"name\":");
     buf_put_json(&body, name);
-    return admin_submit(store, NULL, OP_SENSOR_REVOKE, &body);
+    return admin_submit(store, nullptr, OP_SENSOR_REVOKE, &body);
 }
 
 /* ---- ops ---- */

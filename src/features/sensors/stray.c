@@ -64,7 +64,7 @@ static int compare_strays(const void *left, const void *right)
 size_t sensor_stray_list(struct store *store, const struct catalogue *catalogue,
                          const char *station, struct arena *arena, struct sensor_stray **out)
 {
-    struct sensor_source *sources = NULL;
+    struct sensor_source *sources = nullptr;
     size_t n = 0, room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM sensor_stray", "");
     size_t sources_len = room > 0 ? sensor_source_list(store, arena, &sources) : 0;
     *out = arena_array(arena, room, sizeof **out);

@@ -46,7 +46,7 @@ static void add_session(struct tally *tally, instant at, enum lang lang, struct 
     }
 }
 
-enum { SENTENCES_A_TALLY = 9 };
+constexpr int SENTENCES_A_TALLY = 9;
 
 static size_t describe_tally(const struct tally *tally, enum lang lang, struct arena *arena,
                              const char **out)
@@ -74,7 +74,7 @@ static size_t describe_tally(const struct tally *tally, enum lang lang, struct a
         const char *list = text_join(arena, lang, tally->off, tally->off_n);
         out[0] = text_fmt(
             arena, lang, MSG_AFFECTED_SESSIONS, out[0],
-            tally->station != NULL ? arena_printf(arena, "%s %s", tally->station, list) : list);
+            tally->station != nullptr ? arena_printf(arena, "%s %s", tally->station, list) : list);
     }
     return n;
 }
@@ -86,7 +86,8 @@ struct object_sentences affected_bookings(const struct studio *studio, enum lang
     if (promises->n == 0) {
         return (struct object_sentences){.n = 0};
     }
-    struct catalogue after = studio->everywhere != NULL ? *studio->everywhere : studio->catalogue;
+    struct catalogue after =
+        studio->everywhere != nullptr ? *studio->everywhere : studio->catalogue;
     catalogue_call_off(&after, promises->offs, promises->offs_n, arena);
     const struct promise_fate *fates = promise_decide(promises, &after, studio->now, arena);
     const char **all = arena_array(arena, SENTENCES_A_TALLY * promises->n, sizeof *all);
@@ -96,15 +97,15 @@ struct object_sentences affected_bookings(const struct studio *studio, enum lang
         const struct promise *promise = &promises->all[i];
         const struct series *series =
             timetable_find_programme(&studio->in_force, promise->programme);
-        series = series != NULL ? series : timetable_find_programme(&after, promise->programme);
-        if (series == NULL) {
+        series = series != nullptr ? series : timetable_find_programme(&after, promise->programme);
+        if (series == nullptr) {
             continue;
         }
         if (series != tally.series) {
             n += describe_tally(&tally, lang, arena, all + n);
             tally = (struct tally){.series = series, .off = tally.off};
             const struct station *station = catalogue_find_station(&after, series->station);
-            if (station != NULL && !str_equal(station->id, studio->station)) {
+            if (station != nullptr && !str_equal(station->id, studio->station)) {
                 tally.station = text_in(station->name, lang);
             }
         } else if (!str_equal(promise->session, promises->all[i - 1].session)) {
@@ -124,17 +125,17 @@ struct object_sentences objects_affected(const struct studio *studio, enum lang 
 {
     struct object_sentences bookings = affected_bookings(studio, lang, arena);
     size_t n = bookings.n;
-    for (const struct reference *one = studio->references; one != NULL; one = one->next) {
+    for (const struct reference *one = studio->references; one != nullptr; one = one->next) {
         n++;
     }
     const char **all = arena_array(arena, n, sizeof *all);
     for (n = 0; n < bookings.n; n++) {
         all[n] = bookings.all[n];
     }
-    for (const struct reference *one = studio->references; one != NULL; one = one->next) {
+    for (const struct reference *one = studio->references; one != nullptr; one = one->next) {
         const char *sentence =
             reference_describe_dangling(one, &studio->in_force, &studio->catalogue, lang, arena);
-        if (sentence != NULL) {
+        if (sentence != nullptr) {
             all[n++] = sentence;
         }
     }

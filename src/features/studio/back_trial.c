@@ -15,12 +15,12 @@ static json_t *foresee_end(struct back_trial *back, struct publication_row *row,
     json_t *after = turn_foresee(trial->features, row, others, trial->base, studio_today(trial));
     row->revision = begun;
     json_auto_t *undoing = completion_find_undoing(store, row, trial->base, after);
-    back->needs_completion = undoing != NULL;
+    back->needs_completion = undoing != nullptr;
     json_t *settled =
-        undoing != NULL && back->world.resettle != NULL
+        undoing != nullptr && back->world.resettle != nullptr
             ? back->world.resettle(store, trial->station, after, undoing, true, studio_today(trial))
-            : NULL;
-    if (settled == NULL) {
+            : nullptr;
+    if (settled == nullptr) {
         return after;
     }
     json_decref(after);

@@ -33,7 +33,7 @@ static json_t *merge_into_season(const struct studio *studio, const json_t *copy
         }
     }
     struct edit_outcome outcome = outcome_work_out(
-        (struct outcome_rules){studio->features, NULL, studio_today(studio), rule, true, false},
+        (struct outcome_rules){studio->features, nullptr, studio_today(studio), rule, true, false},
         copy, edits);
     json_t *after = json_incref(outcome.copy);
     outcome_fini(&outcome);
@@ -81,7 +81,7 @@ static void put_season(struct maker *maker, const json_t *copy, const json_t *se
         }
     }
     const char *name = json_text(json_object_get(season, "name"), maker->lang);
-    if (n > 0 && copy_holder(studio->copy, &thing) == NULL) {
+    if (n > 0 && copy_holder(studio->copy, &thing) == nullptr) {
         maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_COPIES_SEASON, name),
                        say(maker, MSG_COPIES_SEASON_PLANNED));
     } else if (n > 0) {
@@ -104,11 +104,11 @@ static json_t *add_planned_seasons(const struct studio *studio)
         const struct publication *one = &studio->records[r].publication;
         bool is_planned = one->state <= PUBLICATION_PLANNED && !one->is_going_back &&
                           one->starts_at > studio->now;
-        json_auto_t *edits = is_planned ? json_loads(one->edits, 0, NULL) : NULL;
+        json_auto_t *edits = is_planned ? json_loads(one->edits, 0, nullptr) : nullptr;
         for (size_t i = 0; i < json_array_size(edits); i++) {
             struct edit edit = edit_at(edits, i);
             if (thing_kind(&edit.thing) == CONTENT_SEASON && edit_is_whole(&edit) &&
-                edit.was == NULL) {
+                edit.was == nullptr) {
                 json_t *extended = json_copy(copy);
                 (void)edit_apply(extended, &edit);
                 json_decref(copy);
@@ -126,12 +126,11 @@ static bool is_missed(const struct studio *studio, const char *station)
     return json_place(studio->to, station) < 0 && json_place(studio->to, ALL_STATIONS) < 0;
 }
 
-static void add_stations(struct doing *doing, const struct studio_deed *deed)
+static void add_stations(struct doing *doing, [[maybe_unused]] const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
-    const char *station = NULL;
-    json_t *origin = NULL;
-    (void)deed;
+    const char *station = nullptr;
+    json_t *origin = nullptr;
     json_object_foreach(studio->copies, station, origin)
     {
         if (is_missed(studio, station) && str_equal(json_string_value(origin), studio->station)) {
@@ -146,8 +145,8 @@ static void put_stations(struct maker *maker)
     const struct studio *studio = maker->studio;
     const char **names =
         arena_array(maker->arena, json_object_size(studio->copies) + 1, sizeof *names);
-    const char *station = NULL, *source = NULL;
-    json_t *origin = NULL;
+    const char *station = nullptr, *source = nullptr;
+    json_t *origin = nullptr;
     size_t n = 0;
     json_object_foreach(studio->copies, station, origin)
     {
@@ -158,7 +157,7 @@ static void put_stations(struct maker *maker)
         }
     }
     bool may = studio->member.station[0] == '\0';
-    if (source != NULL) {
+    if (source != nullptr) {
         maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_COPIES_RECEIVED, source),
                        say(maker, MSG_COPIES_RECEIVED_LINE, source));
     }
@@ -166,7 +165,7 @@ static void put_stations(struct maker *maker)
         maker_put_note(
             maker, OUTLINE_CAUTION,
             say(maker, MSG_COPIES_STATIONS, text_join(maker->arena, maker->lang, names, n)),
-            may ? NULL : say(maker, MSG_COPIES_ASK));
+            may ? nullptr : say(maker, MSG_COPIES_ASK));
     }
     if (n > 0 && may) {
         maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,

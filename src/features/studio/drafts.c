@@ -26,8 +26,8 @@ static json_t *list_own(const struct studio *studio)
     const char *key;
     for (const struct unpublished *one = studio->drafts; one < studio->drafts + studio->drafts_n;
          one++) {
-        if (one->key != NULL && str_equal(one->member, studio->member.id)) {
-            json_object_set_new(all, one->key, json_loads(one->edits, 0, NULL));
+        if (one->key != nullptr && str_equal(one->member, studio->member.id)) {
+            json_object_set_new(all, one->key, json_loads(one->edits, 0, nullptr));
         }
     }
     json_object_foreach(studio->parked, key, parked)
@@ -49,7 +49,7 @@ static bool creates(const json_t *edits, const struct thing *thing)
     bool does = false;
     for (size_t i = 0; !does && i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        does = edit.was == NULL && edit.thing.key[0] == '\0' &&
+        does = edit.was == nullptr && edit.thing.key[0] == '\0' &&
                str_equal(edit.thing.id, thing->id) &&
                (edit.thing.item[0] == '\0' || str_equal(edit.thing.item, thing->item));
     }
@@ -95,7 +95,8 @@ static void find_free_key(const struct studio *studio, const json_t *own, char o
     do {
         (void)snprintf(number, sizeof number, "%d", n++);
         make_key(studio->member.id, number, out);
-    } while (json_object_get(own, out) != NULL || json_object_get(studio->parked, out) != NULL ||
+    } while (json_object_get(own, out) != nullptr ||
+             json_object_get(studio->parked, out) != nullptr ||
              (str_equal(studio->key, out) && json_array_size(studio->history) > 1));
 }
 
@@ -104,7 +105,7 @@ static void find_key(const struct studio *studio, json_t *own, const char *addre
 {
     bool is_home = home_has_menu(studio, thing), has_kind = thing->kind[0] != '\0';
     const struct thing holder = thing_of_holder(thing);
-    bool is_new = copy_holder(studio->base, &holder) == NULL;
+    bool is_new = copy_holder(studio->base, &holder) == nullptr;
     const char *key;
     json_t *edits;
     if (is_home) {
@@ -114,7 +115,7 @@ static void find_key(const struct studio *studio, json_t *own, const char *addre
     } else {
         make_key(address, "", out);
     }
-    bool has_own = json_object_get(own, out) != NULL;
+    bool has_own = json_object_get(own, out) != nullptr;
     json_object_foreach(own, key, edits)
     {
         /* A new object is edited in the draft that creates it. An existing object without a draft
@@ -131,19 +132,19 @@ void studio_open_draft(struct studio *studio, const char *address, const struct 
 {
     char key[DRAFT_KEY_SIZE];
     json_auto_t *own = list_own(studio);
-    if (json_object_get(own, studio->onward.key) == NULL) {
+    if (json_object_get(own, studio->onward.key) == nullptr) {
         studio->onward.address = 0;
     }
     if (studio->onward.address == hash_text(HASH_BEGIN, address)) {
         (void)str_copy(key, sizeof key, studio->onward.key);
-    } else if (thing == NULL) {
+    } else if (thing == nullptr) {
         find_free_key(studio, own, key);
     } else if (needs_mending(studio, thing)) {
         (void)str_copy(key, sizeof key, studio->key);
     } else {
         find_key(studio, own, address, thing, key);
     }
-    studio_switch_draft(studio, key, NULL);
+    studio_switch_draft(studio, key, nullptr);
 }
 
 /* Returns whether the path's first segment is in `pages`, a list with a space before and after each
@@ -152,7 +153,7 @@ static bool is_one_of(const char *path, const char *pages)
 {
     char name[STUDIO_PATH_SIZE + 2];
     (void)snprintf(name, sizeof name, " %.*s ", (int)strcspn(path, "/"), path);
-    return strstr(pages, name) != NULL;
+    return strstr(pages, name) != nullptr;
 }
 
 bool studio_is_about_draft(const char *path)
@@ -162,7 +163,7 @@ bool studio_is_about_draft(const char *path)
 
 void studio_open_draft_of_path(struct studio *studio, const char *path, bool is_changing)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct place place = place_of_path(path, &arena);
     if (studio_is_about_draft(path)) {
         studio_open_last_draft(studio);
@@ -175,7 +176,7 @@ void studio_open_draft_of_path(struct studio *studio, const char *path, bool is_
     } else if (str_equal(place.page, "home") || place.page[0] == '\0') {
         studio_open_draft(studio, "home", &(struct thing){"", "", "", ""});
     } else {
-        studio_open_draft(studio, path, NULL);
+        studio_open_draft(studio, path, nullptr);
     }
 }
 
@@ -191,7 +192,7 @@ void studio_open_last_draft(struct studio *studio)
     {
         last = key;
     }
-    studio_switch_draft(studio, last, NULL);
+    studio_switch_draft(studio, last, nullptr);
     json_decref(own);
 }
 
@@ -201,7 +202,7 @@ void studio_show_drafts(struct studio *studio)
     const char *key;
     json_object_foreach(own, key, edits)
     {
-        json_array_extend(all, edits_are_daily(studio->features, edits) ? edits : NULL);
+        json_array_extend(all, edits_are_daily(studio->features, edits) ? edits : nullptr);
     }
     studio_switch_draft(studio, DRAFT_KEY_ALL, all);
     json_decref(all);
@@ -222,7 +223,7 @@ const char *studio_draft_key(const struct studio *studio)
 void studio_open_draft_by_key(struct studio *studio, const char *key)
 {
     if (strlen(key) < DRAFT_KEY_SIZE && key[strspn(key, "0123456789abcdef")] == '\0') {
-        studio_switch_draft(studio, key, NULL);
+        studio_switch_draft(studio, key, nullptr);
     }
 }
 
@@ -244,7 +245,7 @@ static bool is_among(const struct outline_part *warning, struct object_sentences
     bool is = false;
     for (size_t i = 0; !is && i < known.n; i++) {
         is = str_equal(known.all[i], warning->label) ||
-             (warning->line != NULL && str_equal(known.all[i], warning->line));
+             (warning->line != nullptr && str_equal(known.all[i], warning->line));
     }
     return is;
 }
@@ -254,7 +255,7 @@ static bool is_among(const struct outline_part *warning, struct object_sentences
 static bool is_permanent(const struct studio *studio, const struct outline_part *warning,
                          enum lang lang, struct arena *arena)
 {
-    struct studio *trial = NULL;
+    struct studio *trial = nullptr;
     studio_open(&studio->back->world, &studio->member, studio->station, &trial);
     studio_begin_anew(trial);
     studio_follow(trial, &studio->back->world);
@@ -271,9 +272,9 @@ const char *studio_publish_unless_warned(struct studio *studio, struct object_se
                                          enum lang lang)
 {
     if (!studio_has_one_step(studio)) {
-        return NULL;
+        return nullptr;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct studio_world world = studio->back->world;
     studio_follow(studio, &world);
     struct studio_page page = studio_page(studio, STUDIO_REVIEW, lang, &arena);
@@ -282,5 +283,5 @@ const char *studio_publish_unless_warned(struct studio *studio, struct object_se
         is_warned = is_warned || (is_warning(part) && !is_among(part, known) &&
                                   !is_permanent(studio, part, lang, &arena));
     }
-    return is_warned ? NULL : objects_publish(studio, lang).body;
+    return is_warned ? nullptr : objects_publish(studio, lang).body;
 }

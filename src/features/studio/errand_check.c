@@ -11,7 +11,7 @@ static void confirm(struct doing *doing, const struct studio_deed *deed)
     const struct thing thing = {"page", deed->thing.id, "", "card"};
     json_t *after = json_copy(doing->studio->copy);
     json_auto_t *card = json_deep_copy(json_object_get(copy_holder(after, &thing), "card"));
-    if (card != NULL) {
+    if (card != nullptr) {
         json_object_set_new(card, "checked", json_make_day(studio_today(doing->studio)));
         (void)copy_set(after, &thing, card);
     }
@@ -26,7 +26,7 @@ void errand_check_put_offers(struct maker *maker)
         struct thing thing = edit_at(studio->edits, i).thing;
         const json_t *page = copy_object(studio->copy, thing.kind, thing.id);
         const json_t *card = json_object_get(page, "card");
-        if (!str_starts(thing.key, "card") || card == NULL || str_equal(thing.id, last) ||
+        if (!str_starts(thing.key, "card") || card == nullptr || str_equal(thing.id, last) ||
             errands_count_date(json_day(json_object_get(card, "checked"))) != 0) {
             continue;
         }

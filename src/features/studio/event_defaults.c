@@ -4,9 +4,9 @@
 #include "core/content/diff/copy.h"
 #include "core/content/facts/stated.h"
 
-enum { PARTY = 4, WAITING = 5, KIOSK_SHARE = 4 };
+constexpr int PARTY = 4, WAITING = 5, KIOSK_SHARE = 4;
 /* The first is what a missing `opens_days` means, and the last is its limit. */
-enum { USUAL_DAYS = 14, MONTH_DAYS = 35, QUARTER_DAYS = 92, YEAR_DAYS = 365 };
+constexpr int USUAL_DAYS = 14, MONTH_DAYS = 35, QUARTER_DAYS = 92, YEAR_DAYS = 365;
 
 static json_int_t get_number(const json_t *event, const char *key)
 {
@@ -84,10 +84,11 @@ void event_defaults_complete(json_t *event, day_number today)
         set_number(event, "party_max", fit_party(event));
     }
     if (json_is_true(json_object_get(event, "by_phone")) &&
-        json_object_get(event, "kiosk_places") == NULL) {
+        json_object_get(event, "kiosk_places") == nullptr) {
         set_number(event, "kiosk_places", fit_kiosk_places(event));
     }
-    if (json_object_get(event, "opens_days") == NULL && fit_opening(event, today) != USUAL_DAYS) {
+    if (json_object_get(event, "opens_days") == nullptr &&
+        fit_opening(event, today) != USUAL_DAYS) {
         set_number(event, "opens_days", fit_opening(event, today));
     }
 }
@@ -100,13 +101,14 @@ void event_defaults_follow(const json_t *was, json_t *now, day_number today)
     if (stated_is_same(was, now, "party_max") && get_number(was, "party_max") == PARTY) {
         set_number(now, "party_max", fit_party(now));
     }
-    if (stated_is_same(was, now, "kiosk_places") && json_object_get(was, "kiosk_places") != NULL &&
+    if (stated_is_same(was, now, "kiosk_places") &&
+        json_object_get(was, "kiosk_places") != nullptr &&
         get_number(was, "kiosk_places") == fit_kiosk_places(was)) {
         set_number(now, "kiosk_places", fit_kiosk_places(now));
     }
     /* An event that was open up to its last date stays so when that date moves. */
     json_int_t days =
-        json_object_get(was, "opens_days") != NULL ? get_number(was, "opens_days") : USUAL_DAYS;
+        json_object_get(was, "opens_days") != nullptr ? get_number(was, "opens_days") : USUAL_DAYS;
     day_number last = find_last_day(was);
     if (stated_is_same(was, now, "opens_days") && days >= USUAL_DAYS && last != 0 &&
         last - today <= days && find_last_day(now) > last && fit_opening(now, today) > days) {

@@ -8,14 +8,14 @@
 #include "core/content/catalogue/timetable.h"
 #include "features/studio/survey.h"
 
-enum { DEADLINE_DAYS = 31 };
+constexpr int DEADLINE_DAYS = 31;
 
 /* With a NULL id, any object of the kind counts. */
 static bool is_edited(const struct studio *studio, enum content_kind kind, const char *id)
 {
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct thing thing = edit_at(studio->edits, i).thing;
-        if (thing_kind(&thing) == kind && (id == NULL || str_equal(thing.id, id))) {
+        if (thing_kind(&thing) == kind && (id == nullptr || str_equal(thing.id, id))) {
             return true;
         }
     }
@@ -26,8 +26,8 @@ static void note_clash(struct survey *survey, const struct series *event)
 {
     struct room_clash clash = event_faults_find_clash(survey->after, event, survey->studio->now);
     const struct series *room =
-        clash.at != 0 ? catalogue_find_bookable(survey->after, clash.room) : NULL;
-    if (room != NULL) {
+        clash.at != 0 ? catalogue_find_bookable(survey->after, clash.room) : nullptr;
+    if (room != nullptr) {
         add_note(survey,
                  say(survey, MSG_EVENT_FAULT_CLASH, text_in(event->name, survey->lang),
                      text_in(clash.other->name, survey->lang),
@@ -40,7 +40,7 @@ static void note_clash(struct survey *survey, const struct series *event)
 static void note_crowding(struct survey *survey, const struct series *event)
 {
     const struct series *room = catalogue_find_bookable(survey->after, event->room);
-    int32_t most = room != NULL ? event_faults_measure_room(room) : 0;
+    int32_t most = room != nullptr ? event_faults_measure_room(room) : 0;
     if (most > 0 && event->bookable.turn_s == 0 && event->bookable.capacity > most) {
         add_note(survey,
                  say(survey, MSG_EVENT_FAULT_CROWDED, text_in(event->name, survey->lang),
@@ -54,12 +54,12 @@ static void note_missing_chinese(struct survey *survey, const struct series *eve
     const struct text texts[] = {event->name,       event->line,        event->facts.where,
                                  event->facts.whom, event->facts.bring, event->facts.not_done,
                                  event->facts.cost, event->question};
-    const char *found = NULL;
+    const char *found = nullptr;
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         const char *words = text_in(texts[i], LANG_ZH);
         found = event_faults_lacks_chinese(words) ? join(survey, found, words) : found;
     }
-    if (found != NULL) {
+    if (found != nullptr) {
         add_note(
             survey,
             say(survey, MSG_EVENT_FAULT_NOT_CHINESE, text_in(event->name, survey->lang), found),
@@ -86,7 +86,8 @@ static void note_shut_window(struct survey *survey, const struct series *one, bo
 static void note_passed_deadline(struct survey *survey, const struct series *event)
 {
     instant now = survey->studio->now;
-    if (event->bookable.capacity == 0 || catalogue_find_series(survey->before, event->id) != NULL) {
+    if (event->bookable.capacity == 0 ||
+        catalogue_find_series(survey->before, event->id) != nullptr) {
         return;
     }
     struct session_walk walk = timetable_walk(survey->after, event, day_of_instant(now),
@@ -107,7 +108,7 @@ static bool edits_closure(const struct survey *survey)
 {
     for (size_t i = 0; i < survey->after->notices_len; i++) {
         const struct notice *notice = &survey->after->notices[i];
-        if (notice->closure != NULL && is_edited(survey->studio, CONTENT_NOTICE, notice->id)) {
+        if (notice->closure != nullptr && is_edited(survey->studio, CONTENT_NOTICE, notice->id)) {
             return true;
         }
     }
@@ -117,8 +118,8 @@ static bool edits_closure(const struct survey *survey)
 void survey_note_events(struct survey *survey)
 {
     const struct studio *studio = survey->studio;
-    bool moves_hours = is_edited(studio, CONTENT_STATION, NULL) ||
-                       is_edited(studio, CONTENT_CALENDAR, NULL) || edits_closure(survey);
+    bool moves_hours = is_edited(studio, CONTENT_STATION, nullptr) ||
+                       is_edited(studio, CONTENT_CALENDAR, nullptr) || edits_closure(survey);
     for (size_t i = 0; i < survey->after->series_len; i++) {
         const struct series *event = &survey->after->series[i];
         bool is_own = is_edited(studio, CONTENT_SERIES, event->id);

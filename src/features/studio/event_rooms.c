@@ -27,13 +27,13 @@ void event_rooms_put_offers(struct maker *maker)
         const struct series *event = &studio->catalogue.series[i];
         const struct series *room =
             event_faults_find_named_room(&studio->catalogue, studio->station, event, studio->now);
-        if (room == NULL || (studio->is_at_kiosk && is_published(studio, event))) {
+        if (room == nullptr || (studio->is_at_kiosk && is_published(studio, event))) {
             continue;
         }
         const char *name = text_in(room->name, maker->lang);
         maker_put_note(maker, OUTLINE_CAUTION,
                        say(maker, MSG_EVENT_FAULT_UNHELD, text_in(event->name, maker->lang), name),
-                       NULL);
+                       nullptr);
         maker_put(maker,
                   (struct outline_part){.kind = OUTLINE_CHOICE,
                                         .id = FORMAT(maker, "hold.%s", event->id),

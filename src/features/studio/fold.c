@@ -8,13 +8,13 @@
 
 static bool has_many_updates(const json_t *copy, const json_t *edits)
 {
-    enum { LISTED_MAX = 30 };
+    constexpr int LISTED_MAX = 30;
     bool has = false;
     for (size_t i = 0; !has && i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         const json_t *record = edit_is_whole(&edit) ? edit.now : copy_holder(copy, &edit.thing);
         has = str_starts(json_word(record, "programme"), "update.") &&
-              json_object_get(record, "declined") == NULL;
+              json_object_get(record, "declined") == nullptr;
     }
     return has && json_array_size(edits) > LISTED_MAX;
 }

@@ -43,10 +43,10 @@ static json_t *read_answers(const struct studio *studio, const struct place *pla
         return json_incref(studio->group);
     }
     const json_t *tile =
-        place->thing.item[0] != '\0' ? copy_holder(studio->copy, &place->thing) : NULL;
+        place->thing.item[0] != '\0' ? copy_holder(studio->copy, &place->thing) : nullptr;
     const json_t *holds = json_object_get(tile, KEY_HOLDS);
     return json_pack("{s:s, s:O*, s:o}", "path", path, "name", json_object_get(tile, "name"),
-                     KEY_HOLDS, holds != NULL ? json_deep_copy(holds) : json_array());
+                     KEY_HOLDS, holds != nullptr ? json_deep_copy(holds) : json_array());
 }
 
 /* The same, to be changed. The studio owns them. */
@@ -71,8 +71,8 @@ static json_t *make_tile(const struct doing *doing, const struct studio *view,
     json_t *tile =
         json_array_size(holds) == 1 && first.kind != CONTENT_ROOM
             ? offer_for(view->features, view->copy, content_kind_word(first.kind), first.id)
-            : NULL;
-    if (tile != NULL) {
+            : nullptr;
+    if (tile != nullptr) {
         (void)tiles_fit(view->features, tile, doing->arena);
         json_object_set(tile, "name", name);
         return tile;
@@ -88,7 +88,7 @@ static json_t *make_tile(const struct doing *doing, const struct studio *view,
 static json_t *apply_answers(const struct doing *doing, const struct studio *view,
                              const json_t *answers, struct thing *thing)
 {
-    json_t *after = json_copy(view->copy), *tile = NULL;
+    json_t *after = json_copy(view->copy), *tile = nullptr;
     if (thing->item[0] != '\0') {
         tile = json_deep_copy(copy_holder(after, thing));
         const json_t *was = json_object_get(tile, "name");
@@ -113,15 +113,15 @@ static void finish(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
     json_t *answers = keep_answers(studio, &doing->place, doing->arena);
-    bool publishes = is_at_once(&doing->place) && json_object_get(answers, GROUP_LOOK) == NULL;
+    bool publishes = is_at_once(&doing->place) && json_object_get(answers, GROUP_LOOK) == nullptr;
     struct thing tile = thing_of_holder(&doing->place.thing);
     size_t n = json_array_size(json_object_get(answers, KEY_HOLDS));
-    if (deed != NULL) {
+    if (deed != nullptr) {
         json_object_set_new(answers, STEP_INSTEAD, json_string(deed->word));
     }
     const struct thing old = {tile.kind, tile.id, json_word(answers, STEP_INSTEAD), ""};
     bool lacks_room = needs_room(studio, &tile) &&
-                      (old.item[0] == '\0' || copy_holder(studio->copy, &old) == NULL);
+                      (old.item[0] == '\0' || copy_holder(studio->copy, &old) == nullptr);
     if (n == 0 || n > GROUP_HOLDS_MAX) {
         studio_say(studio, OUTLINE_WRONG,
                    n == 0 ? say(doing, MSG_GROUP_NONE_TICKED)
@@ -149,7 +149,7 @@ static void write_name(struct doing *doing, const json_t *name)
     if (doing->studio->is_at_kiosk) {
         doing->next = path_make(doing->arena, "group", &doing->place.thing, GROUP_TAB_LIKELY);
     } else {
-        finish(doing, NULL);
+        finish(doing, nullptr);
     }
 }
 
@@ -164,7 +164,7 @@ static void toggle(struct doing *doing, const struct studio_deed *deed)
 
 void studio_choose(struct studio *studio, const char *path, const char *const *ids, size_t n)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct place place = place_of_path(path, &arena);
     json_t *answers = keep_answers(studio, &place, &arena), *holds = json_array();
     json_object_del(answers, STEP_INSTEAD);
@@ -176,7 +176,7 @@ void studio_choose(struct studio *studio, const char *path, const char *const *i
         json_auto_t *entry = json_pack("{s:s}", word, id);
         if (str_equal(word, STEP_INSTEAD) || str_equal(word, GROUP_LOOK)) {
             json_object_set_new(answers, word, json_string(id));
-        } else if (groups_parse_member(entry).id != NULL) {
+        } else if (groups_parse_member(entry).id != nullptr) {
             json_array_append(holds, entry);
         }
     }
@@ -210,7 +210,7 @@ static void put_tiles(struct maker *maker, const struct studio *view)
                                      maker, json_text(json_object_get(tile, "name"), maker->lang)),
                                  .deed = view->is_at_kiosk ? DEED(maker, .run = finish,
                                                                   .word = json_word(tile, "id"))
-                                                           : NULL});
+                                                           : nullptr});
         }
     }
 }
@@ -257,8 +257,8 @@ static void ask_things(struct maker *maker, const json_t *answers)
                   .state = n > 0 ? OUTLINE_PLAIN : OUTLINE_DISABLED,
                   .icon = "check",
                   .label = say(maker, MSG_GROUP_DONE, n),
-                  .go = asks_more ? path_make(maker->arena, "group", tile, STEP_INSTEAD) : NULL,
-                  .deed = asks_more ? NULL : DEED(maker, .run = finish)});
+                  .go = asks_more ? path_make(maker->arena, "group", tile, STEP_INSTEAD) : nullptr,
+                  .deed = asks_more ? nullptr : DEED(maker, .run = finish)});
 }
 
 bool studio_make_group(struct maker *maker)
@@ -280,7 +280,8 @@ bool studio_make_group(struct maker *maker)
         return false;
     }
     const struct studio *view = maker->studio;
-    if (json_object_get(copy_holder(view->copy, &tile), is_new ? KEY_ORDER : KEY_HOLDS) == NULL ||
+    if (json_object_get(copy_holder(view->copy, &tile), is_new ? KEY_ORDER : KEY_HOLDS) ==
+            nullptr ||
         !thing_find_key(view->features, &(struct thing){tile.kind, "", "new", "name"},
                         &maker->key)) {
         return false;
@@ -288,7 +289,8 @@ bool studio_make_group(struct maker *maker)
     json_auto_t *answers = read_answers(maker->studio, place, maker->arena);
     maker->page.title = say(maker, is_new ? MSG_STUDIO_ADD : MSG_GROUP_CHANGE);
     maker_put_news(maker);
-    if (!view->is_at_kiosk || place->more[0] == '\0' || json_object_get(answers, "name") == NULL) {
+    if (!view->is_at_kiosk || place->more[0] == '\0' ||
+        json_object_get(answers, "name") == nullptr) {
         maker->page.path = path_make(maker->arena, "group", &place->thing, "");
         ask_name(maker, view, answers);
     } else if (str_equal(place->more, STEP_INSTEAD) && needs_room(view, &tile)) {

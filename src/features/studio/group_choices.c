@@ -36,7 +36,7 @@ static bool is_held(const json_t *tile, const struct groupable *thing)
 static const struct category *find_similar(const struct catalogue *catalogue, const json_t *answers)
 {
     const char *name = json_text(json_object_get(answers, "name"), LANG_ZH);
-    const struct category *best = NULL;
+    const struct category *best = nullptr;
     size_t len = strlen(name), most = 0;
     for (size_t i = 0; i < catalogue->categories_len; i++) {
         size_t shared = 0;
@@ -44,7 +44,7 @@ static const struct category *find_similar(const struct catalogue *catalogue, co
             char letter[5] = "";
             (void)utf8_next(name + at, len - at, &bytes);
             memcpy(letter, name + at, bytes);
-            shared += bytes > 1 && strstr(catalogue->categories[i].name.zh, letter) != NULL;
+            shared += bytes > 1 && strstr(catalogue->categories[i].name.zh, letter) != nullptr;
         }
         if (shared > most) {
             most = shared;
@@ -81,19 +81,19 @@ static struct candidates list_candidates(const struct maker *maker,
     for (size_t i = 0; i < n; i++) {
         const struct groupable *thing = &catalogue->groupables[i];
         offered[i] =
-            groups_is_offered(catalogue, thing, studio->station, studio->now) ? thing : NULL;
+            groups_is_offered(catalogue, thing, studio->station, studio->now) ? thing : nullptr;
     }
     const bool *is_paired = namesakes_pair(catalogue, studio->station, offered, n, maker->arena);
     for (size_t i = 0; i < n; i++) {
         const struct groupable *thing = &catalogue->groupables[i];
         if (!is_held(answers, thing) && !is_held(tile, thing) &&
-            (offered[i] == NULL || (is_paired[i] && thing->kind != CONTENT_SERVICE))) {
+            (offered[i] == nullptr || (is_paired[i] && thing->kind != CONTENT_SERVICE))) {
             continue;
         }
-        struct candidate one = {thing, .is_likely =
-                                           is_held(tile, thing) ||
-                                           (similar != NULL && groups_is_in(thing, similar->id)) ||
-                                           (namesake != NULL && groups_is_in(thing, namesake->id))};
+        struct candidate one = {
+            thing, .is_likely = is_held(tile, thing) ||
+                                (similar != nullptr && groups_is_in(thing, similar->id)) ||
+                                (namesake != nullptr && groups_is_in(thing, namesake->id))};
         for (size_t k = 0; k < list.n; k++) {
             if (str_equal(text_in(list.all[k].thing->name, maker->lang),
                           text_in(thing->name, maker->lang))) {
@@ -141,16 +141,16 @@ static void put_ticks(struct maker *maker, const struct candidates *list, const 
         }
         deed.thing = (struct thing){content_kind_word(one->thing->kind), one->thing->id, "", ""};
         const char *id = FORMAT(maker, "%s.%s", deed.thing.kind, deed.thing.id);
-        maker_put(
-            maker,
-            (struct outline_part){
-                .kind = OUTLINE_CHOICE,
-                .state = is_held(list->answers, one->thing) ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                .id = id,
-                .tick = id,
-                .label = maker_keep(maker, text_in(one->thing->name, maker->lang)),
-                .line = one->has_namesake ? tell_apart(maker, list->catalogue, one->thing) : NULL,
-                .deed = deed.run != NULL ? maker_keep_deed(maker, deed) : NULL});
+        maker_put(maker,
+                  (struct outline_part){
+                      .kind = OUTLINE_CHOICE,
+                      .state = is_held(list->answers, one->thing) ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                      .id = id,
+                      .tick = id,
+                      .label = maker_keep(maker, text_in(one->thing->name, maker->lang)),
+                      .line = one->has_namesake ? tell_apart(maker, list->catalogue, one->thing)
+                                                : nullptr,
+                      .deed = deed.run != nullptr ? maker_keep_deed(maker, deed) : nullptr});
     }
 }
 
@@ -160,7 +160,7 @@ void group_put_all(struct maker *maker, const struct catalogue *catalogue, const
     for (size_t i = 1; i < TABS; i++) {
         if (has_tab(&list, tabs[i])) {
             maker_put_heading(maker, text_word(maker->lang, "offer_group", tabs[i]));
-            put_ticks(maker, &list, tabs[i], (struct studio_deed){0});
+            put_ticks(maker, &list, tabs[i], (struct studio_deed){});
         }
     }
 }
@@ -199,18 +199,19 @@ const char *group_choose_icon(const struct catalogue *catalogue, const json_t *m
                               const json_t *answers)
 {
     const struct category *similar = find_similar(catalogue, answers);
-    const char *icon = NULL;
+    const char *icon = nullptr;
     for (size_t i = 0; i < catalogue->groupables_len; i++) {
         const struct groupable *thing = &catalogue->groupables[i];
         if (!is_held(answers, thing)) {
             continue;
         }
-        if (similar != NULL && groups_is_in(thing, similar->id) && !has_icon(menu, similar->icon)) {
+        if (similar != nullptr && groups_is_in(thing, similar->id) &&
+            !has_icon(menu, similar->icon)) {
             return similar->icon;
         }
-        icon = icon == NULL && !has_icon(menu, thing->icon) ? thing->icon : icon;
+        icon = icon == nullptr && !has_icon(menu, thing->icon) ? thing->icon : icon;
     }
-    return icon != NULL ? icon : "star";
+    return icon != nullptr ? icon : "star";
 }
 
 void group_put_link(struct maker *maker)

@@ -22,7 +22,7 @@ static const char *describe_change(const struct studio *studio, enum lang lang, 
     }
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit other = edit_at(edits, i);
-        if (other.thing.key[0] == '\0' && other.was == NULL) {
+        if (other.thing.key[0] == '\0' && other.was == nullptr) {
             /* This edit adds a tile. The description prefers it to the other edits, such as the
              * removal of a tile that made room for the new one. */
             edit = other;
@@ -58,7 +58,7 @@ bool home_put_warnings(struct maker *maker)
         if (!has_problem(before, &after.all[i])) {
             has_error = has_error || i < after.errors;
             maker_put_note(maker, i < after.errors ? OUTLINE_WRONG : OUTLINE_CAUTION,
-                           after.all[i].text, NULL);
+                           after.all[i].text, nullptr);
         }
     }
     plans_put_conflicts(maker);
@@ -78,7 +78,7 @@ static void publish(struct doing *doing)
     struct studio *studio = doing->studio;
     json_decref(studio->home.edits);
     studio->home.edits = json_incref(studio->edits);
-    if (objects_publish(studio, doing->lang).body != NULL) {
+    if (objects_publish(studio, doing->lang).body != nullptr) {
         await_answer(doing);
     } else {
         doing->next = STUDIO_REVIEW;
@@ -113,10 +113,9 @@ void home_publish_unless_warned(struct doing *doing)
     publish_step(doing);
 }
 
-void home_publish_draft(struct doing *doing, const struct studio_deed *deed)
+void home_publish_draft(struct doing *doing, [[maybe_unused]] const struct studio_deed *deed)
 {
     struct thing menu = thing_of_object(&doing->place.thing);
-    (void)deed;
     note_first_edits(doing->studio);
     doing->next = path_make(doing->arena, "home", &menu, "");
     publish(doing);
@@ -167,7 +166,7 @@ bool home_report(struct studio *studio, enum lang lang)
             return false;
         }
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     bool is_edit = studio->sending == OP_EDIT;
     studio_say(studio, OUTLINE_GOOD,
                text_fmt(&arena, lang, is_edit ? MSG_LIVE_HOME_PUBLISHED : MSG_STUDIO_UNDONE,

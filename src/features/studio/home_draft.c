@@ -5,7 +5,7 @@
 bool home_has_menu(const struct studio *studio, const struct thing *thing)
 {
     const json_t *menu = copy_object(studio->base, thing->kind, thing->id);
-    return !studio->is_at_kiosk && thing_has_tiles(thing) && menu != NULL &&
+    return !studio->is_at_kiosk && thing_has_tiles(thing) && menu != nullptr &&
            (thing_kind(thing) == CONTENT_MENU ||
             (json_day(json_object_get(menu, "from")) <= studio_today(studio) &&
              studio_today(studio) <= json_day(json_object_get(menu, "until"))));

@@ -25,7 +25,7 @@ static void put_part(struct maker *maker, enum outline_part_kind kind, const cha
     part.kind = kind;
     part.id = id;
     part.label = say(maker, label);
-    part.state = part.go != NULL || part.deed != NULL ? OUTLINE_PLAIN : OUTLINE_DISABLED;
+    part.state = part.go != nullptr || part.deed != nullptr ? OUTLINE_PLAIN : OUTLINE_DISABLED;
     maker_put(maker, part);
 }
 
@@ -54,7 +54,7 @@ static void move(struct doing *doing, const struct studio_deed *deed)
 static void delete_tile(struct doing *doing, const struct studio_deed *deed)
 {
     struct thing menu = thing_of_object(&deed->thing);
-    if (doing_set(doing, &deed->thing, NULL)) {
+    if (doing_set(doing, &deed->thing, nullptr)) {
         doing->next = path_make(doing->arena, "home", &menu, "");
     }
 }
@@ -62,11 +62,11 @@ static void delete_tile(struct doing *doing, const struct studio_deed *deed)
 static void put_move(struct maker *maker, const char *id, enum msg label, const json_t *ids, int to)
 {
     const struct thing *tile = &maker->place.thing;
-    const char *onto = to >= 0 ? json_string_value(json_array_get(ids, (size_t)to)) : NULL;
-    put_part(
-        maker, OUTLINE_BUTTON, id, label,
-        (struct outline_part){
-            .deed = onto != NULL ? DEED(maker, .run = move, .thing = *tile, .word = onto) : NULL});
+    const char *onto = to >= 0 ? json_string_value(json_array_get(ids, (size_t)to)) : nullptr;
+    put_part(maker, OUTLINE_BUTTON, id, label,
+             (struct outline_part){
+                 .deed = onto != nullptr ? DEED(maker, .run = move, .thing = *tile, .word = onto)
+                                         : nullptr});
 }
 
 /* While nothing waits to be published, the form of a group can publish it by itself. */
@@ -92,7 +92,7 @@ static void put_buttons(struct maker *maker, const json_t *edits)
     put_part(maker, OUTLINE_BUTTON, "delete", MSG_STUDIO_DELETE,
              (struct outline_part){.is_final = true,
                                    .deed = DEED(maker, .run = delete_tile, .thing = tile)});
-    if (json_object_get(copy_holder(maker->studio->copy, &tile), KEY_HOLDS) != NULL) {
+    if (json_object_get(copy_holder(maker->studio->copy, &tile), KEY_HOLDS) != nullptr) {
         put_part(maker, OUTLINE_BUTTON, "holds", MSG_GROUP_CHANGE,
                  link_to(maker, "group", tile, choose_when(edits)));
     }
@@ -124,9 +124,8 @@ static void put_tiles(struct maker *maker, const json_t *edits)
 
 /* ---- the changes that wait ---- */
 
-static void discard(struct doing *doing, const struct studio_deed *deed)
+static void discard(struct doing *doing, [[maybe_unused]] const struct studio_deed *deed)
 {
-    (void)deed;
     studio_step_to(doing->studio, json_array());
 }
 
@@ -140,7 +139,7 @@ static void put_changes(struct maker *maker, const json_t *edits)
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         struct edit_words words = words_of_edit(&maker->wording, &edit);
-        bool is_here = str_equal(edit.thing.id, maker->page.menu->id) || words.where == NULL;
+        bool is_here = str_equal(edit.thing.id, maker->page.menu->id) || words.where == nullptr;
         has_more = has_more || !thing_has_tiles(&edit.thing);
         if (edits_tell_of(edits, &edit)) {
             list = FORMAT(maker, "%s%s%s%s%s", list, list[0] != '\0' ? "\n" : "",
@@ -148,7 +147,7 @@ static void put_changes(struct maker *maker, const json_t *edits)
         }
     }
     maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_LIVE_HOME_WAITS),
-                   list[0] != '\0' ? list : NULL);
+                   list[0] != '\0' ? list : nullptr);
     review_put_clashes(maker);
     if (home_put_warnings(maker) || has_more || studio->first != 0 || studio->last != 0 ||
         json_array_size(studio->to) > 0 || json_array_size(studio->clashes) > 0) {
@@ -208,13 +207,13 @@ static void put_audiences(struct maker *maker)
                                                         all[i].visitor, studio_today(studio));
         const struct menu *usual =
             catalogue_find_menu(&studio->catalogue, studio->station, all[i].visitor);
-        if (menu == NULL || usual == NULL || menu->visitor != all[i].visitor) {
+        if (menu == nullptr || usual == nullptr || menu->visitor != all[i].visitor) {
             continue;
         }
-        if (copy_object(studio->base, "season", menu->id) == NULL || str_equal(id, usual->id)) {
+        if (copy_object(studio->base, "season", menu->id) == nullptr || str_equal(id, usual->id)) {
             menu = usual; /* The season is only a draft, or she has asked for the usual menu. */
         }
-        bool is_shown = maker->page.menu == NULL && (id[0] == '\0' || str_equal(id, menu->id));
+        bool is_shown = maker->page.menu == nullptr && (id[0] == '\0' || str_equal(id, menu->id));
         maker->page.menu = is_shown ? menu : maker->page.menu;
         maker_put(maker,
                   (struct outline_part){.kind = OUTLINE_TAB,
@@ -231,8 +230,8 @@ bool studio_make_home(struct maker *maker)
         put_audiences(maker);
     }
     const struct menu *menu = maker->page.menu;
-    maker->page.up = menu == NULL && maker->place.thing.id[0] != '\0' ? "home" : STUDIO_TO_DESK;
-    if (menu == NULL) {
+    maker->page.up = menu == nullptr && maker->place.thing.id[0] != '\0' ? "home" : STUDIO_TO_DESK;
+    if (menu == nullptr) {
         return false;
     }
     maker->page.path = make_path(maker->arena, menu, maker->place.thing.item);
@@ -246,8 +245,8 @@ bool studio_make_home(struct maker *maker)
     tiles_put_in_force(maker);
     if (json_array_size(edits) + json_array_size(maker->studio->clashes) > 0) {
         put_changes(maker, edits);
-    } else if (maker->studio->news == NULL) {
-        maker_put_note(maker, OUTLINE_INFO, say(maker, MSG_STUDIO_HINT), NULL);
+    } else if (maker->studio->news == nullptr) {
+        maker_put_note(maker, OUTLINE_INFO, say(maker, MSG_STUDIO_HINT), nullptr);
     }
     put_rows(maker, whole, edits);
     put_tiles(maker, edits);

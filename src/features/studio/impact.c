@@ -36,13 +36,13 @@ static bool edits_station(const struct studio *studio, const char *key)
 static bool reaches(const struct survey *survey, const struct edit *edit, const char *station)
 {
     const char *whose = edit_station(survey->studio->copy, edit);
-    if (whose == NULL || whose[0] != '\0' || str_equal(station, survey->studio->station) ||
+    if (whose == nullptr || whose[0] != '\0' || str_equal(station, survey->studio->station) ||
         !edits_tell_of(survey->studio->edits, edit)) {
         return false;
     }
     const struct request_kind *form =
-        is_form(&edit->thing) ? catalogue_find_request(survey->before, edit->thing.id) : NULL;
-    return form == NULL || request_is_offered(form, station);
+        is_form(&edit->thing) ? catalogue_find_request(survey->before, edit->thing.id) : nullptr;
+    return form == nullptr || request_is_offered(form, station);
 }
 
 static void list_stations(const struct survey *survey, struct impact *impact)
@@ -66,12 +66,12 @@ static void list_stations(const struct survey *survey, struct impact *impact)
 
 static void note_stations(struct survey *survey, const struct impact *impact)
 {
-    const char *names = NULL;
+    const char *names = nullptr;
     for (size_t i = 0; i < impact->stations_len; i++) {
         const json_t *name = json_object_get(survey->studio->stations, impact->stations[i]);
         names = join(survey, names, json_text(name, survey->lang));
     }
-    if (names != NULL) {
+    if (names != nullptr) {
         add_note(survey, say(survey, MSG_SHARED_OTHERS_CHANGE, names),
                  text_get(survey->lang, MSG_SHARED_OTHERS_CHANGE_LINE));
     }
@@ -87,12 +87,13 @@ struct edit_outcome impact_try_at(const struct studio *studio, const char *stati
 {
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);
-        if (edit_is_whole(&edit) && edit.was == NULL && json_word(edit.now, "station")[0] == '\0') {
+        if (edit_is_whole(&edit) && edit.was == nullptr &&
+            json_word(edit.now, "station")[0] == '\0') {
             (void)edit_apply(before, &edit);
         }
     }
     json_auto_t *theirs = edits_for_station(studio->edits, studio->base, before, station);
-    return outcome_work_out((struct outcome_rules){studio->features, NULL, studio_today(studio),
+    return outcome_work_out((struct outcome_rules){studio->features, nullptr, studio_today(studio),
                                                    MERGE_PREVAIL, false, false},
                             before, theirs);
 }
@@ -106,7 +107,7 @@ static json_t *list_missed(const struct survey *survey, const struct impact *imp
     json_t *name, *missed = json_array();
     json_object_foreach(studio->stations, id, name)
     {
-        if (!studio->is_at_kiosk && studio->taken_back == NULL && impact_goes_to(studio, id)) {
+        if (!studio->is_at_kiosk && studio->taken_back == nullptr && impact_goes_to(studio, id)) {
             json_auto_t *before = publication_read_content(survey->store, id);
             struct edit_outcome outcome = impact_try_at(studio, id, before);
             if (leftovers_count(outcome.leftover) > 0 ||
@@ -123,7 +124,7 @@ static json_t *list_missed(const struct survey *survey, const struct impact *imp
 static void note_missed(struct survey *survey, const json_t *missed)
 {
     const struct studio *studio = survey->studio;
-    const char *names = NULL, *rule = text_get(survey->lang, MSG_STUDIO_WHERE_LINE);
+    const char *names = nullptr, *rule = text_get(survey->lang, MSG_STUDIO_WHERE_LINE);
     bool is_unsure = false;
     for (size_t i = 0; i < json_array_size(missed); i++) {
         names = join(survey, names, json_text(json_array_get(missed, i), survey->lang));
@@ -132,9 +133,9 @@ static void note_missed(struct survey *survey, const json_t *missed)
         struct edit edit = edit_at(studio->edits, i);
         is_unsure = is_unsure || thing_kind(&edit.thing) != CONTENT_NOTICE;
     }
-    if (names != NULL) {
+    if (names != nullptr) {
         add_note(survey, say(survey, MSG_STUDIO_WHERE_MISSED, names), rule);
-    } else if (is_unsure && studio->taken_back == NULL && json_array_size(studio->to) > 0) {
+    } else if (is_unsure && studio->taken_back == nullptr && json_array_size(studio->to) > 0) {
         add_note(survey, text_get(survey->lang, MSG_STUDIO_WHERE_UNSURE), rule);
     }
 }
@@ -150,7 +151,7 @@ static enum alarm_level find_level(const struct survey *survey, const struct cat
     const struct escalation *settings =
         catalogue_find_escalation(catalogue, survey->studio->station);
     enum alarm_level highest = LEVEL_NONE;
-    for (size_t i = 0; form != NULL && i < form->urgencies_len; i++) {
+    for (size_t i = 0; form != nullptr && i < form->urgencies_len; i++) {
         enum alarm_level level = LEVEL_NONE;
         if (form->urgencies[i].is_danger) {
             level = LEVEL_DANGER;
@@ -165,13 +166,14 @@ static enum alarm_level find_level(const struct survey *survey, const struct cat
 static const char *name_silenced(const struct survey *survey, const struct request_kind *was,
                                  const struct request_kind *now)
 {
-    const char *names = NULL;
+    const char *names = nullptr;
     for (const struct field *field = was->fields; field < was->fields + was->fields_len; field++) {
-        const struct field *kept = now != NULL ? request_find_field(now, field->id) : NULL;
+        const struct field *kept = now != nullptr ? request_find_field(now, field->id) : nullptr;
         for (size_t i = 0; i < field->options_len; i++) {
             const struct option *old = &field->options[i];
-            const struct option *same = kept != NULL ? field_find_option(kept, old->id) : NULL;
-            enum alarm_level level = same != NULL && same->urgency >= 0
+            const struct option *same =
+                kept != nullptr ? field_find_option(kept, old->id) : nullptr;
+            enum alarm_level level = same != nullptr && same->urgency >= 0
                                          ? find_level(survey, survey->after, now, same->urgency)
                                          : LEVEL_NONE;
             if (old->urgency >= 0 &&
@@ -193,13 +195,13 @@ static void note_alarms(struct survey *survey, const struct request_kind *was)
     const struct request_kind *now = request_is_offered(was, station)
                                          ? catalogue_find_offered(survey->after, was->id, station)
                                          : catalogue_find_request(survey->after, was->id);
-    now = now != NULL ? now : catalogue_find_offered(survey->after, was->replaces, station);
+    now = now != nullptr ? now : catalogue_find_offered(survey->after, was->replaces, station);
     const char *answers = name_silenced(survey, was, now);
-    if (answers != NULL ||
+    if (answers != nullptr ||
         find_level(survey, survey->after, now, -1) < find_level(survey, survey->before, was, -1)) {
         add_note(survey,
-                 answers != NULL ? say(survey, MSG_SHARED_ANSWERS_SILENT, name, answers)
-                                 : say(survey, MSG_SHARED_FORM_SILENT, name),
+                 answers != nullptr ? say(survey, MSG_SHARED_ANSWERS_SILENT, name, answers)
+                                    : say(survey, MSG_SHARED_FORM_SILENT, name),
                  text_get(survey->lang, MSG_SHARED_SILENT_LINE));
     }
 }
@@ -209,32 +211,32 @@ static void note_alarms(struct survey *survey, const struct request_kind *was)
 /* New hours are held against every form. Otherwise only what the draft brings about is named. */
 static void note_promises(struct survey *survey)
 {
-    enum { NAMED_MAX = 3 };
+    constexpr int NAMED_MAX = 3;
     const struct studio *studio = survey->studio;
     const struct station *was = catalogue_find_station(survey->before, studio->station);
     const struct station *now = catalogue_find_station(survey->after, studio->station);
-    const char *others = NULL;
+    const char *others = nullptr;
     size_t n = 0;
-    for (size_t i = 0; was != NULL && now != NULL && i < survey->after->requests_len; i++) {
+    for (size_t i = 0; was != nullptr && now != nullptr && i < survey->after->requests_len; i++) {
         const struct request_kind *form = &survey->after->requests[i];
         const struct request_kind *old = catalogue_find_request(survey->before, form->id);
         const char *sentence =
             unkept_say(survey->after, now, form, studio->now, survey->lang, survey->arena);
         const char *known =
-            sentence != NULL && old != NULL && !edits_station(studio, "week")
+            sentence != nullptr && old != nullptr && !edits_station(studio, "week")
                 ? unkept_say(survey->before, was, old, studio->now, survey->lang, survey->arena)
-                : NULL;
-        if (sentence == NULL || (known != NULL && str_equal(known, sentence))) {
+                : nullptr;
+        if (sentence == nullptr || (known != nullptr && str_equal(known, sentence))) {
             continue;
         }
         if (n++ < NAMED_MAX) {
-            const char *advice = n == 1 ? text_get(survey->lang, MSG_HOURS_UNKEPT_LINE) : NULL;
+            const char *advice = n == 1 ? text_get(survey->lang, MSG_HOURS_UNKEPT_LINE) : nullptr;
             add_note(survey, sentence, promise_words_fit(now, advice, studio->now, survey->arena));
         } else {
             others = join(survey, others, text_in(form->name, survey->lang));
         }
     }
-    if (others != NULL) {
+    if (others != nullptr) {
         add_note(survey, text_get(survey->lang, MSG_HOURS_UNKEPT_OTHERS),
                  arena_strdup(survey->arena, others));
     }
@@ -247,7 +249,7 @@ static void note_stranded_requests(struct survey *survey)
     const struct studio *studio = survey->studio;
     const struct station *was = catalogue_find_station(survey->before, studio->station);
     const struct station *now = catalogue_find_station(survey->after, studio->station);
-    if (was == NULL || now == NULL || studio->is_at_kiosk) {
+    if (was == nullptr || now == nullptr || studio->is_at_kiosk) {
         return;
     }
     instant tomorrow = instant_of_day(day_of_instant(studio->now) + 1, 0), first = 0;
@@ -278,7 +280,7 @@ static instant find_shut_session(const struct survey *survey, const struct catal
                                  const struct series *series)
 {
     const struct station *station = catalogue_find_station(catalogue, survey->studio->station);
-    return station != NULL && series != NULL && catalogue_is_for(series->station, station->id)
+    return station != nullptr && series != nullptr && catalogue_is_for(series->station, station->id)
                ? unkept_find_session(catalogue, station, &series->bookable, survey->studio->now)
                : 0;
 }
@@ -286,7 +288,7 @@ static instant find_shut_session(const struct survey *survey, const struct catal
 static void note_shut_sessions(struct survey *survey)
 {
     const struct catalogue *before = survey->before, *after = survey->after;
-    const char *names = NULL;
+    const char *names = nullptr;
     for (size_t i = 0; i < after->series_len + after->rooms_len; i++) {
         const struct series *one =
             i < after->series_len ? &after->series[i] : &after->rooms[i - after->series_len];
@@ -299,7 +301,7 @@ static void note_shut_sessions(struct survey *survey)
                              text_day(survey->arena, survey->lang, at)));
         }
     }
-    if (names != NULL) {
+    if (names != nullptr) {
         add_note(survey, say(survey, MSG_HOURS_SHUT_SESSIONS, names),
                  text_get(survey->lang, MSG_HOURS_SHUT_SESSIONS_LINE));
     }
@@ -308,7 +310,7 @@ static void note_shut_sessions(struct survey *survey)
 /* A changed session has hours of its own, even if staff chose only another day or place for it. */
 static void note_kept_hours(struct survey *survey)
 {
-    const char *names = NULL;
+    const char *names = nullptr;
     for (size_t i = 0; i < survey->after->changes_len; i++) {
         const char *session = survey->after->changes[i].session;
         struct session_plan was, now;
@@ -327,7 +329,7 @@ static void note_kept_hours(struct survey *survey)
                                       text_span(survey->arena, now.starts_at, now.ends_at)));
         }
     }
-    if (names != NULL) {
+    if (names != nullptr) {
         add_note(survey, say(survey, MSG_STUDIO_HOURS_KEPT, names),
                  text_get(survey->lang, MSG_STUDIO_HOURS_KEPT_LINE));
     }
@@ -339,12 +341,12 @@ static const struct request_kind *find_form(const struct catalogue *catalogue,
                                             const struct menu_item *tile, const char *station)
 {
     const struct service *service =
-        tile->target == MENU_SERVICE ? catalogue_find_service(catalogue, tile->ref) : NULL;
-    if (service != NULL) {
+        tile->target == MENU_SERVICE ? catalogue_find_service(catalogue, tile->ref) : nullptr;
+    if (service != nullptr) {
         return services_find_form(catalogue, service, station);
     }
     return tile->target == MENU_REQUEST ? catalogue_find_offered(catalogue, tile->ref, station)
-                                        : NULL;
+                                        : nullptr;
 }
 
 static const struct menu_item *find_tile(const struct catalogue *catalogue, const char *menu,
@@ -358,19 +360,20 @@ static const struct menu_item *find_tile(const struct catalogue *catalogue, cons
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A line in the manager's own words cannot follow a promise, so she is asked to read it again. */
 static void note_tiles(struct survey *survey)
 {
-    const char *station = survey->studio->station, *lines = NULL;
+    const char *station = survey->studio->station, *lines = nullptr;
     for (size_t i = 0; i < survey->after->menus_len; i++) {
         const struct menu *menu = &survey->after->menus[i];
         for (size_t k = 0; catalogue_is_for(menu->station, station) && k < menu->items_len; k++) {
             const struct menu_item *now = &menu->items[k];
             const struct menu_item *was = find_tile(survey->before, menu->id, now->id);
-            if (was == NULL || text_is_empty(now->line) || !str_equal(was->line.zh, now->line.zh) ||
+            if (was == nullptr || text_is_empty(now->line) ||
+                !str_equal(was->line.zh, now->line.zh) ||
                 !services_promise_differs(find_form(survey->before, was, station),
                                           find_form(survey->after, now, station))) {
                 continue;
@@ -378,11 +381,11 @@ static void note_tiles(struct survey *survey)
             const char *line =
                 say(survey, MSG_SHARED_TILE_STILL_SAYS, text_in(now->name, survey->lang),
                     text_in(now->line, survey->lang));
-            lines =
-                lines != NULL && strstr(lines, line) != NULL ? lines : join(survey, lines, line);
+            lines = lines != nullptr && strstr(lines, line) != nullptr ? lines
+                                                                       : join(survey, lines, line);
         }
     }
-    if (lines != NULL) {
+    if (lines != nullptr) {
         add_note(survey, text_get(survey->lang, MSG_SHARED_CHECK_TILES), lines);
     }
 }
@@ -391,22 +394,23 @@ static void note_tiles(struct survey *survey)
 
 static void note_renamed_buildings(struct survey *survey, const struct estate *now)
 {
-    enum { LISTED_MAX = 6 };
+    constexpr int LISTED_MAX = 6;
     const struct estate *was = catalogue_find_estate(survey->before, now->id);
-    const char *list = NULL;
+    const char *list = nullptr;
     size_t n = 0;
     for (size_t i = 0; i < now->buildings_len; i++) {
         for (int32_t at = now->buildings[i].first; at <= now->buildings[i].last; at++) {
             const char *from = building_name(was, at, BUILDING_USUAL, LANG_ZH, survey->arena);
             const char *to = building_name(now, at, BUILDING_USUAL, LANG_ZH, survey->arena);
-            if (building_find_run(was, at) != NULL && !str_equal(from, to) && n++ <= LISTED_MAX) {
+            if (building_find_run(was, at) != nullptr && !str_equal(from, to) &&
+                n++ <= LISTED_MAX) {
                 list =
                     join(survey, list,
                          n > LISTED_MAX ? "…" : arena_printf(survey->arena, "%s → %s", from, to));
             }
         }
     }
-    if (list != NULL) {
+    if (list != nullptr) {
         add_note(survey, say(survey, MSG_BUILDING_RENAMED, text_in(now->name, survey->lang), list),
                  text_get(survey->lang, MSG_BUILDING_RENAMED_LINE));
     }
@@ -443,12 +447,12 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
         kinds |= UINT64_C(1) << thing_kind(&edit.thing);
     }
     /* A kiosk's screens hold on to its catalogue, which therefore must not be read anew here. */
-    const struct catalogue *before = NULL;
+    const struct catalogue *before = nullptr;
     if (kinds != 0) {
         before = studio->is_at_kiosk ? store_catalogue_locked(store) : store_catalogue(store);
     }
     struct survey survey = {studio, store, before, &studio->catalogue, .arena = arena};
-    if (survey.before == NULL) {
+    if (survey.before == nullptr) {
         return impact;
     }
     char phones[META_VALUE_MAX];

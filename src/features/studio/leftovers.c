@@ -12,10 +12,10 @@
 static json_t *read_leftovers(const struct mechanism *const *features,
                               const struct publication *publication)
 {
-    json_t *leftovers = json_loads(publication->leftovers, 0, NULL);
+    json_t *leftovers = json_loads(publication->leftovers, 0, nullptr);
     if (!edits_are_daily(features, leftovers)) {
         json_decref(leftovers);
-        return NULL;
+        return nullptr;
     }
     return leftovers;
 }
@@ -37,7 +37,7 @@ static const char *say_leftover(const struct wording *wording, const json_t *lef
 
 static const char *summarise(const struct wording *wording, const struct publication *publication)
 {
-    enum { QUOTED = 60 };
+    constexpr int QUOTED = 60;
     json_auto_t *leftovers = read_leftovers(wording->features, publication);
     size_t n = json_array_size(leftovers);
     const char *what = n > 0 ? words_brief(wording, say_leftover(wording, leftovers, 0), QUOTED)
@@ -68,7 +68,7 @@ static bool is_concerned(const struct member *member, const struct publication *
 const char *leftovers_remind(struct store *store, const struct member *member, const char *station,
                              enum lang lang, struct arena *arena)
 {
-    const struct publication *list = NULL, *latest = NULL;
+    const struct publication *list = nullptr, *latest = nullptr;
     int64_t count = 0;
     for (size_t i = publication_list_unfinished(store, station, arena, &list); i-- > 0;) {
         if (is_concerned(member, &list[i])) {
@@ -76,8 +76,8 @@ const char *leftovers_remind(struct store *store, const struct member *member, c
             count++;
         }
     }
-    if (latest == NULL) {
-        return NULL;
+    if (latest == nullptr) {
+        return nullptr;
     }
     json_auto_t *copy = publication_read_content(store, station);
     struct wording wording = {store_mechanisms(store), copy, lang,
@@ -91,7 +91,7 @@ const char *leftovers_remind(struct store *store, const struct member *member, c
 bool leftovers_were_made(const struct studio *studio, const struct publication *publication)
 {
     json_auto_t *leftovers =
-        publication->needs_attention ? NULL : read_leftovers(studio->features, publication);
+        publication->needs_attention ? nullptr : read_leftovers(studio->features, publication);
     return leftovers_count(leftovers) > 0 && leftovers_are_done(leftovers, studio->base);
 }
 
@@ -115,7 +115,7 @@ bool leftovers_put_links(struct maker *maker)
 
 static void take_undoing(struct doing *doing, const struct studio_deed *deed)
 {
-    studio_take(doing->studio, deed->word, NULL);
+    studio_take(doing->studio, deed->word, nullptr);
     doing->next = STUDIO_REVIEW;
 }
 
@@ -172,7 +172,7 @@ void leftovers_put(struct maker *maker, const struct publication *publication)
         const char *where = words_of_edit(&maker->wording, &edit).where;
         const char *why =
             say(maker, (enum msg)(MSG_LEFTOVER_WHY_CLASH + (reason - LEFTOVER_CLASH)));
-        bool has_place = where != NULL && where[0] != '\0';
+        bool has_place = where != nullptr && where[0] != '\0';
         maker_put(maker, (struct outline_part){
                              .kind = OUTLINE_ROW,
                              .label = say_leftover(&maker->wording, leftovers, i),

@@ -19,7 +19,7 @@
 #include "features/studio/objects.h"
 #include "features/studio/pages.h"
 
-enum { WEEK_DAYS = 7, DAY_MINUTES = 24 * 60, USUAL_MINUTES = 60, USUAL_PLACES = 20 };
+constexpr int WEEK_DAYS = 7, DAY_MINUTES = 24 * 60, USUAL_MINUTES = 60, USUAL_PLACES = 20;
 
 /* ---- the answers ---- */
 
@@ -76,9 +76,9 @@ static json_t *make_repeat(const char *days, day_number today)
 
 static int minutes_of(const json_t *clock)
 {
-    char *colon = NULL;
+    char *colon = nullptr;
     long hours = strtol(json_string_value(clock), &colon, 10);
-    return (int)(60 * hours + strtol(colon + 1, NULL, 10));
+    return (int)(60 * hours + strtol(colon + 1, nullptr, 10));
 }
 
 /* The end is no later than the day's last minute. */
@@ -140,14 +140,14 @@ static void choose_category(struct doing *doing, const struct studio_deed *deed)
 static const struct series *find_activity(struct maker *maker, const char *id)
 {
     const struct series *series = catalogue_find_series(&maker->studio->catalogue, id);
-    if (series == NULL || series->is_room ||
-        copy_object(maker->studio->base, "series", id) != NULL) {
-        return NULL;
+    if (series == nullptr || series->is_room ||
+        copy_object(maker->studio->base, "series", id) != nullptr) {
+        return nullptr;
     }
     const struct recurrence *recurrence = &series->bookable.recurrence;
     bool is_simple = recurrence->kind == RECUR_WEEKLY ||
                      (recurrence->kind == RECUR_DATES && recurrence->dates_len == 1);
-    return is_simple ? series : NULL;
+    return is_simple ? series : nullptr;
 }
 
 static void put_unpublished(struct maker *maker)
@@ -155,7 +155,7 @@ static void put_unpublished(struct maker *maker)
     const struct catalogue *catalogue = &maker->studio->catalogue;
     for (size_t i = 0; i < catalogue->series_len; i++) {
         const struct series *series = find_activity(maker, catalogue->series[i].id);
-        if (series != NULL) {
+        if (series != nullptr) {
             maker_put(maker,
                       (struct outline_part){.kind = OUTLINE_ROW,
                                             .id = FORMAT(maker, "item.%s", series->id),
@@ -171,8 +171,8 @@ static void ask_category(struct maker *maker, const struct series *series)
 {
     const struct catalogue *catalogue = &maker->studio->catalogue;
     maker->page.title = say(maker, MSG_NEW_ACTIVITY_CATEGORY);
-    if (series == NULL) {
-        if (maker->studio->news != NULL) {
+    if (series == nullptr) {
+        if (maker->studio->news != nullptr) {
             maker_put_travel(maker); /* to bring back an activity that was just deleted */
         }
         put_unpublished(maker);
@@ -181,7 +181,7 @@ static void ask_category(struct maker *maker, const struct series *series)
     bool is_alone = maker->studio->is_alone;
     for (size_t i = 0; i < catalogue->categories_len; i++) {
         const struct category *category = &catalogue->categories[i];
-        bool is_chosen = series != NULL && str_equal(series->category, category->id);
+        bool is_chosen = series != nullptr && str_equal(series->category, category->id);
         if (category->of == CATEGORY_OF_ACTIVITIES) {
             maker_put(maker,
                       (struct outline_part){
@@ -197,8 +197,8 @@ static void ask_category(struct maker *maker, const struct series *series)
         maker_put_note(maker, OUTLINE_CAUTION,
                        say(maker, is_alone ? MSG_NEW_ACTIVITY_NO_CATEGORY_ALONE
                                            : MSG_NEW_ACTIVITY_NO_CATEGORY),
-                       NULL);
-    } else if (series == NULL) {
+                       nullptr);
+    } else if (series == nullptr) {
         maker_put_note(
             maker, OUTLINE_INFO, say(maker, MSG_NEW_ACTIVITY_SIMPLE),
             say(maker, is_alone ? MSG_NEW_ACTIVITY_SIMPLE_ALONE : MSG_NEW_ACTIVITY_SIMPLE_LINE));
@@ -243,7 +243,7 @@ static void ask_weekdays(struct maker *maker, int mask)
 
 static void ask_date(struct maker *maker, day_number day)
 {
-    json_auto_t *chosen = day != 0 ? json_make_day(day) : NULL;
+    json_auto_t *chosen = day != 0 ? json_make_day(day) : nullptr;
     maker_put_days(maker, &(struct days){.shown = day,
                                          .least = studio_today(maker->studio),
                                          .chosen = chosen,
@@ -271,7 +271,7 @@ static void ask_days(struct maker *maker)
     } else {
         maker->page.title = say(maker, MSG_NEW_ACTIVITY_HOW_OFTEN);
         const struct series *series = find_activity(maker, maker->place.thing.id);
-        const char *now = series != NULL ? days_of_series(maker, series) : "";
+        const char *now = series != nullptr ? days_of_series(maker, series) : "";
         put_rhythm(maker, "once", MSG_NEW_ACTIVITY_ONCE, now[0] == 'd' ? now : "d");
         put_rhythm(maker, "weekly", MSG_NEW_ACTIVITY_WEEKLY, now[0] == 'w' ? now : "w");
         return;
@@ -341,7 +341,7 @@ static void write_start(struct doing *doing, const json_t *starts)
         studio_say(doing->studio, OUTLINE_WRONG, say(doing, MSG_NEW_ACTIVITY_TOO_LATE));
         return;
     }
-    if (object == NULL) {
+    if (object == nullptr) {
         doing->next = path_make(doing->arena, "activity", &next, TN(doing, minutes_of(starts)));
         return;
     }
@@ -361,7 +361,7 @@ static void write_first_name(struct doing *doing, const json_t *name)
                   category->icon, "repeat", make_repeat(answers->key, studio_today(doing->studio)),
                   "capacity", USUAL_PLACES);
     json_object_update_new(keys,
-                           make_times((int)strtol(doing->place.more, NULL, 10), USUAL_MINUTES));
+                           make_times((int)strtol(doing->place.more, nullptr, 10), USUAL_MINUTES));
     put_keys(doing, keys);
 }
 
@@ -380,7 +380,7 @@ static void ask_typed(struct maker *maker, const json_t *object)
     if (str_equal(name, "starts")) {
         maker->write = write_start;
     } else {
-        maker->write = object == NULL ? write_first_name : write_key;
+        maker->write = object == nullptr ? write_first_name : write_key;
     }
 }
 
@@ -414,7 +414,7 @@ static const char *words_of_days(struct maker *maker, const struct recurrence *r
 /* A session that has begun today can no longer be booked, so it is not named. */
 static void put_next_dates(struct maker *maker, const struct series *series, const json_t *object)
 {
-    enum { SHOWN = 3, AHEAD_DAYS = 3 * 366 };
+    constexpr int SHOWN = 3, AHEAD_DAYS = 3 * 366;
     const struct studio *studio = maker->studio;
     const struct recurrence *recurrence = &series->bookable.recurrence;
     const char *words[SHOWN];
@@ -427,7 +427,7 @@ static void put_next_dates(struct maker *maker, const struct series *series, con
         words[i] = words_of_day(&maker->wording, days[i]);
     }
     if (n == 0) {
-        maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_NEW_ACTIVITY_PAST), NULL);
+        maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_NEW_ACTIVITY_PAST), nullptr);
     } else if (recurrence->kind == RECUR_WEEKLY) {
         maker_put_note(maker, OUTLINE_INFO, say(maker, MSG_NEW_ACTIVITY_NEXT_DATES),
                        text_join(maker->arena, maker->lang, words, n));
@@ -488,7 +488,7 @@ static void show_all(struct maker *maker, const struct series *series, const jso
     put_typed(maker, object, "name");
     put_typed(maker, object, "line");
     put_answer(maker, "category", "category",
-               category != NULL ? text_in(category->name, maker->lang) : "");
+               category != nullptr ? text_in(category->name, maker->lang) : "");
     maker_put_publish(maker);
 }
 
@@ -525,11 +525,11 @@ static bool make_new(struct maker *maker)
         number_of_days(answers->key, 'w') != 0 || number_of_days(answers->key, 'd') != 0;
     int64_t starts = 0;
     if (answers->kind[0] == '\0') {
-        ask_category(maker, NULL);
+        ask_category(maker, nullptr);
         return true;
     }
     maker->page.up = "activity";
-    if (category == NULL || category->of != CATEGORY_OF_ACTIVITIES) {
+    if (category == nullptr || category->of != CATEGORY_OF_ACTIVITIES) {
         return false;
     }
     if (str_equal(answers->kind, "days")) {
@@ -542,7 +542,7 @@ static bool make_new(struct maker *maker)
                               : !str_equal(answers->kind, "starts"))) {
         return false;
     }
-    ask_typed(maker, NULL);
+    ask_typed(maker, nullptr);
     return true;
 }
 
@@ -551,11 +551,12 @@ bool studio_make_activity(struct maker *maker)
     const char *id = maker->place.thing.id;
     const struct series *series = find_activity(maker, id);
     maker->page.up = "daily";
-    if (!objects_may_create(maker->studio, CONTENT_SERIES) || (id[0] != '\0' && series == NULL)) {
+    if (!objects_may_create(maker->studio, CONTENT_SERIES) ||
+        (id[0] != '\0' && series == nullptr)) {
         return false;
     }
     maker_put_news(maker);
-    return series != NULL ? make_existing(maker, series) : make_new(maker);
+    return series != nullptr ? make_existing(maker, series) : make_new(maker);
 }
 
 void new_activity_put_elsewhere(struct maker *maker)

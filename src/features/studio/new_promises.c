@@ -26,7 +26,7 @@ static const char *say_text(const struct wording *wording, const json_t *object,
 
 static const char *say_dates(const struct wording *wording, const json_t *dates)
 {
-    enum { DATES_NAMED = 7 };
+    constexpr int DATES_NAMED = 7;
     const char *line = "";
     for (size_t i = 0; i < json_array_size(dates) && i <= DATES_NAMED; i++) {
         line =
@@ -39,26 +39,27 @@ static const char *say_dates(const struct wording *wording, const json_t *dates)
 static const char *say_times(const struct wording *wording, const struct edit *edit)
 {
     const char *when = say_text(wording, edit->now, "when");
-    if (when[0] != '\0' || json_object_get(edit->now, "repeat") == NULL) {
+    if (when[0] != '\0' || json_object_get(edit->now, "repeat") == nullptr) {
         return when;
     }
     const struct bookable times = stated_read_times(edit->now, wording->arena);
     const char *eve = thing_kind(&edit->thing) == CONTENT_SERIES
                           ? stated_say_eve(edit->now, wording->arena)
-                          : NULL;
+                          : nullptr;
     when = text_in(rhythm_say(wording->arena, &times), wording->lang);
     const json_t *dates = json_object_get(json_object_get(edit->now, "repeat"), "dates");
-    if (when[0] == '\0' && dates != NULL) {
+    if (when[0] == '\0' && dates != nullptr) {
         when = arena_printf(wording->arena, "%s %s–%s", say_dates(wording, dates),
                             json_word(edit->now, "starts"), json_word(edit->now, "ends"));
     }
-    return eve != NULL ? text_fmt(wording->arena, wording->lang, MSG_QUESTIONS_BOOK_BY, when, eve)
-                       : when;
+    return eve != nullptr
+               ? text_fmt(wording->arena, wording->lang, MSG_QUESTIONS_BOOK_BY, when, eve)
+               : when;
 }
 
 static const char *say_loan(const struct wording *wording, const json_t *lendable)
 {
-    const char *unit = json_object_get(lendable, "days") != NULL ? "days" : "hours";
+    const char *unit = json_object_get(lendable, "days") != nullptr ? "days" : "hours";
     json_auto_t *period = json_pack("{ss sO*}", "unit", unit, "n", json_object_get(lendable, unit));
     const char *length = stated_say_limit(period, wording->lang, wording->arena);
     return join(wording,
@@ -83,7 +84,8 @@ static const char *say_duty(const struct wording *wording, const json_t *duty)
                     ? arena_printf(wording->arena, "%s–%s", starts, json_word(duty, "ends"))
                     : text_get(wording->lang, followed));
     const char *place = text_word(wording->lang, "key_word.attends", attends);
-    return join(wording, join(wording, line, place != NULL ? place : ""), json_word(duty, "phone"));
+    return join(wording, join(wording, line, place != nullptr ? place : ""),
+                json_word(duty, "phone"));
 }
 
 static const char *say_number(const struct wording *wording, enum msg words, json_int_t number)
@@ -119,7 +121,7 @@ static const char *say_supply(const struct wording *wording, const json_t *suppl
     const char *line = text_fmt(wording->arena, wording->lang, MSG_PROGRAMMES_STOCK,
                                 say_amount(wording, supply, get_number(supply, "count")));
     line = join(wording, line,
-                quota == NULL
+                quota == nullptr
                     ? text_get(wording->lang, MSG_SUPPLY_NO_QUOTA)
                     : text_fmt(wording->arena, wording->lang, limit,
                                say_amount(wording, supply, get_number(quota, "times") * each)));
@@ -134,7 +136,7 @@ static const char *say_deadline(const struct wording *wording, const json_t *eve
     int32_t days = (before_s - starts_s + DAY_S - 1) / DAY_S;
     const char *time = rhythm_say_clock(wording->arena, days * DAY_S + starts_s - before_s);
     if (before_s == 0 || days == 1) {
-        return NULL;
+        return nullptr;
     }
     if (days == 0) {
         return text_fmt(wording->arena, wording->lang, MSG_EVENT_RULES_SAME_DAY, time);
@@ -146,29 +148,29 @@ static const char *say_deadline(const struct wording *wording, const json_t *eve
 const char *new_promises_say_booking(const struct wording *wording, const struct edit *edit,
                                      bool has_phones)
 {
-    enum { CLAUSES_MAX = 7, USUAL_OPENS_DAYS = 14 };
+    constexpr int CLAUSES_MAX = 7, USUAL_OPENS_DAYS = 14;
     const json_t *event = edit->now;
     if (thing_kind(&edit->thing) != CONTENT_SERIES || !edit_is_whole(edit) ||
         get_number(event, "capacity") == 0) {
-        return NULL;
+        return nullptr;
     }
     json_int_t party = get_number(event, "party_max"), waiting = get_number(event, "waiting_max"),
                turn = get_number(event, "turn_minutes"), kept = get_number(event, "kiosk_places");
     bool is_by_phone = has_phones && json_is_true(json_object_get(event, "by_phone"));
     const char *clauses[CLAUSES_MAX] = {
         say_number(wording, MSG_EVENT_RULES_PARTY, party > 0 ? party : 1),
-        turn > 0 ? say_number(wording, MSG_EVENT_RULES_TURN, turn) : NULL,
+        turn > 0 ? say_number(wording, MSG_EVENT_RULES_TURN, turn) : nullptr,
         waiting > 0 ? say_number(wording, MSG_EVENT_RULES_WAITING, waiting)
                     : text_get(wording->lang, MSG_EVENT_RULES_NO_WAITING),
         say_number(wording, MSG_EVENT_RULES_OPENS,
-                   json_object_get(event, "opens_days") != NULL ? get_number(event, "opens_days")
-                                                                : USUAL_OPENS_DAYS),
+                   json_object_get(event, "opens_days") != nullptr ? get_number(event, "opens_days")
+                                                                   : USUAL_OPENS_DAYS),
         say_deadline(wording, event),
         text_get(wording->lang, is_by_phone ? MSG_EVENT_RULES_PHONES : MSG_EVENT_RULES_NO_PHONES),
-        is_by_phone && kept > 0 ? say_number(wording, MSG_EVENT_RULES_KEPT, kept) : NULL};
+        is_by_phone && kept > 0 ? say_number(wording, MSG_EVENT_RULES_KEPT, kept) : nullptr};
     const char *sentence = clauses[0];
     for (size_t i = 1; i < CLAUSES_MAX; i++) {
-        if (clauses[i] != NULL) {
+        if (clauses[i] != nullptr) {
             sentence =
                 text_fmt(wording->arena, wording->lang, MSG_EVENT_RULES_AND, sentence, clauses[i]);
         }
@@ -182,24 +184,24 @@ const char *new_promises_append(const struct wording *wording, const struct stat
     const uint64_t promising = KIND(SERVICE) | KIND(SERIES) | KIND(ROOM) | KIND(QUEUE) |
                                KIND(REQUEST) | KIND(LENDABLE) | KIND(SUPPLY);
     enum content_kind kind = thing_kind(&edit->thing);
-    if (kind == CONTENT_DUTY && edit_is_whole(edit) && edit->now != NULL) {
+    if (kind == CONTENT_DUTY && edit_is_whole(edit) && edit->now != nullptr) {
         return join(wording, line, say_duty(wording, edit->now));
     }
-    if (!edit_is_whole(edit) || edit->now == NULL || (promising >> kind & 1U) == 0) {
+    if (!edit_is_whole(edit) || edit->now == nullptr || (promising >> kind & 1U) == 0) {
         return line;
     }
-    line =
-        join(wording, line,
-             promise_words_fit(kind == CONTENT_REQUEST ? station : NULL, say_times(wording, edit),
-                               instant_of_day(wording->today, 0), wording->arena));
+    line = join(wording, line,
+                promise_words_fit(kind == CONTENT_REQUEST ? station : nullptr,
+                                  say_times(wording, edit), instant_of_day(wording->today, 0),
+                                  wording->arena));
     const json_t *skipped = json_object_get(json_object_get(edit->now, "repeat"), "except");
-    if (skipped != NULL) {
+    if (skipped != nullptr) {
         line = join(wording, line,
                     text_fmt(wording->arena, wording->lang, MSG_EVENT_RULES_SKIPS,
                              say_dates(wording, skipped)));
     }
-    for (const char *keys = "where cost whom who bring not_done", *key = NULL;
-         (key = key_list_next(&keys, wording->arena)) != NULL;) {
+    for (const char *keys = "where cost whom who bring not_done", *key = nullptr;
+         (key = key_list_next(&keys, wording->arena)) != nullptr;) {
         line = join(wording, line, say_text(wording, edit->now, key));
     }
     json_int_t places = json_integer_value(json_object_get(edit->now, "capacity"));
@@ -213,7 +215,7 @@ const char *new_promises_append(const struct wording *wording, const struct stat
         const char *promise = say_text(wording, json_array_get(urgencies, i), "promise");
         const char *fitted =
             promise_words_fit(station, promise, instant_of_day(wording->today, 0), wording->arena);
-        line = join(wording, line, strstr(line, fitted) == NULL ? fitted : "");
+        line = join(wording, line, strstr(line, fitted) == nullptr ? fitted : "");
     }
     const char *terms = "";
     if (kind == CONTENT_LENDABLE) {

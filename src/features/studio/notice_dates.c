@@ -35,12 +35,12 @@ static json_t *make_dated(const struct studio *studio, const struct thing *text,
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
         const char *typed = json_text_only(json_object_get(notice, text->key), lang);
         const char *dated = notices_write_dates(typed, day, lang, arena);
-        words[lang] = dated != NULL ? dated : typed;
-        differs = differs || dated != NULL;
+        words[lang] = dated != nullptr ? dated : typed;
+        differs = differs || dated != nullptr;
     }
     bool has_other_days = json_day(json_object_get(notice, "until")) > day ||
                           json_day(json_object_get(notice, "from")) < day;
-    return differs && has_other_days ? json_make_text(words[LANG_ZH], words[LANG_EN]) : NULL;
+    return differs && has_other_days ? json_make_text(words[LANG_ZH], words[LANG_EN]) : nullptr;
 }
 
 /* Whether the notice says something new. It does not while 明天 in an old text needs the old day.
@@ -51,7 +51,7 @@ static bool is_reworded(const json_t *was, const json_t *now, struct arena *aren
     for (size_t i = 0; i < sizeof text_keys / sizeof text_keys[0]; i++) {
         const char *text = json_text(json_object_get(now, text_keys[i]), LANG_ZH);
         bool is_old = str_equal(text, json_text(json_object_get(was, text_keys[i]), LANG_ZH));
-        bool has_day_word = notices_write_dates(text, 0, LANG_ZH, arena) != NULL;
+        bool has_day_word = notices_write_dates(text, 0, LANG_ZH, arena) != nullptr;
         if (is_old && has_day_word) {
             return false;
         }
@@ -86,7 +86,7 @@ static void use_dates(struct doing *doing, const struct studio_deed *deed)
     for (size_t i = 0; i < sizeof text_keys / sizeof text_keys[0]; i++) {
         struct thing text = {"notice", deed->thing.id, "", text_keys[i]};
         json_auto_t *dated = make_dated(doing->studio, &text, doing->arena);
-        if (dated != NULL) {
+        if (dated != nullptr) {
             (void)copy_set(after, &text, dated);
         }
     }
@@ -95,20 +95,20 @@ static void use_dates(struct doing *doing, const struct studio_deed *deed)
 
 static void put_offer(struct maker *maker, const char *id)
 {
-    enum { QUOTED_MAX = 60 };
-    const char *line = NULL;
+    constexpr int QUOTED_MAX = 60;
+    const char *line = nullptr;
     for (size_t i = 0; i < sizeof text_keys / sizeof text_keys[0]; i++) {
         json_auto_t *dated = make_dated(
             maker->studio, &(struct thing){"notice", id, "", text_keys[i]}, maker->arena);
-        if (dated != NULL) {
+        if (dated != nullptr) {
             const char *quoted =
                 words_brief(&maker->wording, json_text(dated, maker->lang), QUOTED_MAX);
-            line =
-                line != NULL ? FORMAT(maker, "%s · %s", line, quoted) : maker_keep(maker, quoted);
+            line = line != nullptr ? FORMAT(maker, "%s · %s", line, quoted)
+                                   : maker_keep(maker, quoted);
         }
     }
-    if (line != NULL) {
-        maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_NOTICE_DATES_WARNING), NULL);
+    if (line != nullptr) {
+        maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_NOTICE_DATES_WARNING), nullptr);
         maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,
                                                .id = FORMAT(maker, "dates.%s", id),
                                                .label = say(maker, MSG_NOTICE_DATES_USE),
@@ -130,10 +130,10 @@ static void put_end_warning(struct maker *maker, const char *id)
         notices_warn_of_later_day(json_text(json_object_get(notice, "title"), LANG_ZH),
                                   json_text(json_object_get(notice, "body"), LANG_ZH),
                                   studio_today(studio), until, maker->lang, maker->arena);
-    if (warning == NULL && studio->last > until) {
+    if (warning == nullptr && studio->last > until) {
         warning = say(maker, MSG_NOTICE_DATES_ENDS_SOONER, words_of_day(&maker->wording, until));
     }
-    if (warning != NULL) {
+    if (warning != nullptr) {
         maker_put_note(maker, OUTLINE_CAUTION, warning,
                        maker_keep(maker, json_text(json_object_get(notice, "title"), maker->lang)));
     }
@@ -141,16 +141,16 @@ static void put_end_warning(struct maker *maker, const char *id)
 
 const json_t *notice_dates_find_only(const struct studio *studio)
 {
-    const char *id = NULL;
+    const char *id = nullptr;
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct thing thing = edit_at(studio->edits, i).thing;
-        if (thing_kind(&thing) != CONTENT_NOTICE || (id != NULL && !str_equal(id, thing.id))) {
-            return NULL;
+        if (thing_kind(&thing) != CONTENT_NOTICE || (id != nullptr && !str_equal(id, thing.id))) {
+            return nullptr;
         }
         id = thing.id;
     }
-    const json_t *notice = id != NULL ? copy_object(studio->copy, "notice", id) : NULL;
-    return studio->first == 0 && studio->last == 0 && !notice_has_effect(notice) ? notice : NULL;
+    const json_t *notice = id != nullptr ? copy_object(studio->copy, "notice", id) : nullptr;
+    return studio->first == 0 && studio->last == 0 && !notice_has_effect(notice) ? notice : nullptr;
 }
 
 void notice_dates_put_offers(struct maker *maker)

@@ -35,7 +35,7 @@ static const json_t *find_earlier(const json_t *earlier, const json_t *list, siz
     }
     return id[0] == '\0' && json_array_size(earlier) == json_array_size(list)
                ? json_array_get(earlier, place)
-               : NULL;
+               : nullptr;
 }
 
 /* ---- English that was left behind ---- */
@@ -48,7 +48,7 @@ static bool has_same(const json_t *a, const json_t *b, enum lang lang)
 json_t *objects_drop_old_english(const json_t *published, const json_t *was, const json_t *now)
 {
     /* Search words have both languages too, but neither is a translation of the other. */
-    if (json_word(now, "zh")[0] != '\0' && json_object_get(now, "id") == NULL) {
+    if (json_word(now, "zh")[0] != '\0' && json_object_get(now, "id") == nullptr) {
         bool is_written_ahead =
             has_same(published, was, LANG_ZH) && !has_same(published, was, LANG_EN);
         return has_same(was, now, LANG_EN) && !has_same(was, now, LANG_ZH) && !is_written_ahead
@@ -66,7 +66,7 @@ json_t *objects_drop_old_english(const json_t *published, const json_t *was, con
     json_object_foreach((json_t *)now, key, member)
     {
         const json_t *old = json_object_get(was, key);
-        if (old != NULL && old != member && !str_equal(key, "found_by")) {
+        if (old != nullptr && old != member && !str_equal(key, "found_by")) {
             json_object_set_new(
                 result, key,
                 objects_drop_old_english(json_object_get(published, key), old, member));
@@ -81,9 +81,9 @@ json_t *objects_drop_old_english(const json_t *published, const json_t *was, con
  */
 static bool names_other_number(const char *text, json_int_t number)
 {
-    enum { HOUR_MINUTES = 60, DAY_HOURS = 24 };
+    constexpr int HOUR_MINUTES = 60, DAY_HOURS = 24;
     bool has_number = false;
-    for (char *end = NULL; (text = strpbrk(text, "0123456789")) != NULL; text = end) {
+    for (char *end = nullptr; (text = strpbrk(text, "0123456789")) != nullptr; text = end) {
         long long named = strtoll(text, &end, 10);
         if (named == number || (number % HOUR_MINUTES == 0 && named == number / HOUR_MINUTES) ||
             (number % DAY_HOURS == 0 && named == number / DAY_HOURS)) {
@@ -104,7 +104,7 @@ static void check_promises(struct advisor *advisor, const json_t *earlier, const
         bool is_same_promise =
             str_equal(promise, json_text(json_object_get(was, "promise"), LANG_ZH));
         if (is_same_promise ? !json_equal(within, json_object_get(was, "within"))
-                            : n != NULL && names_other_number(promise, json_integer_value(n))) {
+                            : n != nullptr && names_other_number(promise, json_integer_value(n))) {
             warn(advisor, arena_printf(advisor->wording->arena, "urgencies.%zu.promise", i),
                  text_fmt(advisor->wording->arena, advisor->wording->lang,
                           MSG_OBJECTS_OTHER_PROMISE, promise));
@@ -146,16 +146,16 @@ static bool leads_to(const json_t *value, const json_t *object, const char *list
     if (json_is_true(json_object_get(value, "hidden"))) {
         return false;
     }
-    if (json_object_get(value, KEY_HOLDS) != NULL) {
+    if (json_object_get(value, KEY_HOLDS) != nullptr) {
         return false; /* A new object is in no tile's group yet. */
     }
     const json_t *also_in = json_object_get(object, KEY_ALSO_IN);
     const char *target = json_word(value, "target");
-    if (also_in != NULL && (str_equal(target, "services") || str_equal(target, "requests"))) {
+    if (also_in != nullptr && (str_equal(target, "services") || str_equal(target, "requests"))) {
         return true;
     }
     if (str_equal(ref, json_word(object, "id")) ||
-        (list != NULL && str_equal(json_word(value, "target"), list) &&
+        (list != nullptr && str_equal(json_word(value, "target"), list) &&
          (ref[0] == '\0' || str_equal(ref, json_word(object, "category"))))) {
         return true;
     }
@@ -180,10 +180,11 @@ static bool lacks_way(const struct mechanism *const *features, const json_t *aft
     enum content_kind kind = thing_kind(thing);
     /* A new activity brings the tile for all activities, an activity's page offers the queue that
      * is held during it, the list of services has the forms too, and the guide has each errand. */
-    bool is_listed = kind == CONTENT_SERIES || json_object_get(object, "card") != NULL ||
-                     json_object_get(object, "during") != NULL ||
+    bool is_listed = kind == CONTENT_SERIES || json_object_get(object, "card") != nullptr ||
+                     json_object_get(object, "during") != nullptr ||
                      (kind == CONTENT_REQUEST && leads_to(after, object, "services"));
-    return (list != NULL || kind == CONTENT_PAGE) && !is_listed && !leads_to(after, object, list);
+    return (list != nullptr || kind == CONTENT_PAGE) && !is_listed &&
+           !leads_to(after, object, list);
 }
 
 bool objects_needs_tile(const struct studio *studio, enum content_kind kind)
@@ -198,7 +199,7 @@ size_t objects_advise(const struct wording *wording, const json_t *after, const 
 {
     struct advisor advisor = {wording, out, 0};
     const json_t *object = copy_holder(after, thing);
-    if (copy_holder(wording->copy, thing) == NULL &&
+    if (copy_holder(wording->copy, thing) == nullptr &&
         lacks_way(wording->features, after, thing, object)) {
         warn(&advisor, OBJECT_PATH_HOMES, text_get(wording->lang, MSG_OBJECTS_NO_WAY));
     }
@@ -210,7 +211,7 @@ size_t objects_advise(const struct wording *wording, const json_t *after, const 
             json_text(json_object_get(object, "title"), LANG_ZH),
             json_text(json_object_get(object, "body"), LANG_ZH), wording->today,
             json_day(json_object_get(object, "until")), wording->lang, wording->arena);
-        if (warning != NULL) {
+        if (warning != nullptr) {
             warn(&advisor, "until", warning);
         }
     }

@@ -6,7 +6,7 @@
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 
-enum { OBSTACLES_MAX = 20 };
+constexpr int OBSTACLES_MAX = 20;
 
 struct obstacles {
     const char **all;
@@ -15,10 +15,10 @@ struct obstacles {
 
 static void add_once(struct obstacles *obstacles, const char *sentence)
 {
-    for (size_t i = 0; sentence != NULL && i < obstacles->n; i++) {
-        sentence = str_equal(obstacles->all[i], sentence) ? NULL : sentence;
+    for (size_t i = 0; sentence != nullptr && i < obstacles->n; i++) {
+        sentence = str_equal(obstacles->all[i], sentence) ? nullptr : sentence;
     }
-    if (sentence != NULL && obstacles->n < OBSTACLES_MAX) {
+    if (sentence != nullptr && obstacles->n < OBSTACLES_MAX) {
         obstacles->all[obstacles->n++] = sentence;
     }
 }
@@ -34,7 +34,7 @@ static const char *refuse_edit(const struct studio *studio, const json_t *after,
     }
     return edit_station(after, edit)[0] == '\0' && !studio->may_edit_shared
                ? text_get(lang, MSG_PROGRAMMES_SHARED_ONLY)
-               : NULL;
+               : nullptr;
 }
 
 const json_t *objects_content(const struct studio *studio)
@@ -61,7 +61,7 @@ struct studio *objects_open_trial(const struct studio *studio, struct store *sto
                                   const json_t *after)
 {
     const struct studio_world world = {store, .now = studio->now};
-    struct studio *trial = NULL;
+    struct studio *trial = nullptr;
     studio_open(&world, &studio->member, studio->station, &trial);
     studio_step_to(trial, edits_between(studio->features, studio->base, after));
     studio_follow(trial, &world);
@@ -90,7 +90,7 @@ static struct object_sentences list_obstacles(const struct studio *studio, const
         add_once(&obstacles, refuse_edit(studio, after, &edit, lang));
     }
     struct content_problems problems =
-        is_flawless ? (struct content_problems){0}
+        is_flawless ? (struct content_problems){}
                     : edits_check(studio->features, after, step, wording.today, lang, arena);
     for (size_t i = 0; i < problems.errors; i++) {
         const struct content_problem *error = &problems.all[i];
@@ -102,7 +102,7 @@ static struct object_sentences list_obstacles(const struct studio *studio, const
         }
     }
     add_once(&obstacles, objects_refuse_size(studio, after, edits, lang, arena));
-    add_once(&obstacles, studio->body.len > 0 ? text_get(lang, MSG_OBJECTS_SENDING) : NULL);
+    add_once(&obstacles, studio->body.len > 0 ? text_get(lang, MSG_OBJECTS_SENDING) : nullptr);
     return (struct object_sentences){obstacles.all, obstacles.n};
 }
 
@@ -120,9 +120,9 @@ bool objects_put_batch(struct studio *studio, const json_t *after, enum lang lan
     json_auto_t *edits = edits_between(studio->features, studio->base, after);
     bool is_flawless =
         edits_check(studio->features, after, edits, studio_today(studio), lang, arena).n == 0;
-    studio->flawless = is_flawless ? after : NULL;
+    studio->flawless = is_flawless ? after : nullptr;
     bool is_put = list_obstacles(studio, after, edits, is_flawless, lang, arena).n == 0 &&
                   objects_step(studio, json_copy((json_t *)after), lang);
-    studio->flawless = NULL;
+    studio->flawless = nullptr;
     return is_put;
 }

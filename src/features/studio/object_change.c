@@ -17,7 +17,7 @@
 #include "features/studio/page_photo.h"
 #include "features/studio/pages.h"
 
-enum { PROBLEMS_MAX = 100 };
+constexpr int PROBLEMS_MAX = 100;
 
 struct attempt {
     const struct studio *studio;
@@ -33,7 +33,7 @@ struct attempt {
 static void add_problem(struct attempt *attempt, enum content_severity severity, const char *path,
                         const char *text)
 {
-    if (text == NULL || attempt->n == PROBLEMS_MAX) {
+    if (text == nullptr || attempt->n == PROBLEMS_MAX) {
         return;
     }
     size_t at = severity == CONTENT_ERROR ? attempt->errors++ : attempt->n;
@@ -71,8 +71,8 @@ static json_t *normalise(const json_t *value)
             json_object_set_new(copy, key, normalise(member));
         }
     }
-    bool is_chinese = json_object_size(copy) == 1 && json_object_get(copy, "zh") != NULL &&
-                      json_object_get(value, "id") == NULL;
+    bool is_chinese = json_object_size(copy) == 1 && json_object_get(copy, "zh") != nullptr &&
+                      json_object_get(value, "id") == nullptr;
     if (json_is_array(value) || (json_is_object(value) && !is_chinese)) {
         return copy;
     }
@@ -86,7 +86,7 @@ static json_t *normalise(const json_t *value)
 static json_t *normalise_object(const json_t *object)
 {
     json_auto_t *named = json_is_object(object) ? json_copy((json_t *)object) : json_object();
-    if (json_object_get(named, "id") == NULL) {
+    if (json_object_get(named, "id") == nullptr) {
         json_object_set_new(named, "id", json_null());
     }
     return normalise(named);
@@ -120,7 +120,7 @@ static void create(struct attempt *attempt, json_t *object)
                        arena_strdup(attempt->wording.arena, json_word(object, "id")), "", ""};
     if (!editable_is_id(attempt->thing.id)) {
         refuse(attempt, "id", kind == CONTENT_TEXT ? MSG_LEDGER_MISSING : MSG_FILE_NO_YEAR);
-    } else if (copy_holder(studio->copy, &attempt->thing) != NULL) {
+    } else if (copy_holder(studio->copy, &attempt->thing) != nullptr) {
         refuse(attempt, "id", kind == CONTENT_TEXT ? MSG_OBJECTS_ONLY_ONE : MSG_OBJECTS_YEAR_TWICE);
     } else {
         (void)copy_set(attempt->after, &attempt->thing, object);
@@ -132,9 +132,10 @@ static void change_keys(struct attempt *attempt, const json_t *current, const js
     struct editable_key keys[EDITABLE_KEYS_MAX];
     size_t n = editable_keys(attempt->studio->features, attempt->change->kind, keys);
     json_auto_t *seen =
-        attempt->change->seen != NULL ? normalise_object(attempt->change->seen) : NULL;
+        attempt->change->seen != nullptr ? normalise_object(attempt->change->seen) : nullptr;
     for (size_t i = 0; i < n; i++) {
-        struct edit theirs = {attempt->thing, get_key(seen != NULL ? seen : current, keys[i].name),
+        struct edit theirs = {attempt->thing,
+                              get_key(seen != nullptr ? seen : current, keys[i].name),
                               get_key(current, keys[i].name)};
         const json_t *wanted = get_key(object, keys[i].name);
         theirs.thing.key = keys[i].name;
@@ -158,9 +159,9 @@ static void follow_room(const struct studio *studio, const json_t *current, json
     const json_t *was = copy_object(studio->copy, "room", json_word(current, "room"));
     const json_t *now = copy_object(studio->copy, "room", json_word(activity, "room"));
     const json_t *where = json_object_get(activity, "where");
-    bool is_cleared = where == NULL && json_object_get(current, "where") != NULL;
-    if (now != NULL && (now != was || is_cleared) &&
-        (where == NULL || json_equal(where, json_object_get(was, "name")))) {
+    bool is_cleared = where == nullptr && json_object_get(current, "where") != nullptr;
+    if (now != nullptr && (now != was || is_cleared) &&
+        (where == nullptr || json_equal(where, json_object_get(was, "name")))) {
         json_object_set_new(activity, "where", json_deep_copy(json_object_get(now, "name")));
     }
 }
@@ -176,12 +177,12 @@ static bool apply(struct attempt *attempt)
     attempt->is_split =
         !change->is_shared && objects_can_split(studio, change->kind, attempt->thing.id);
     if (attempt->is_split &&
-        shared_find_own(studio->copy, studio->station, attempt->thing.id) != NULL) {
+        shared_find_own(studio->copy, studio->station, attempt->thing.id) != nullptr) {
         refuse(attempt, "", MSG_SHARED_HAS_OWN);
     }
     add_problem(attempt, CONTENT_ERROR, "",
                 objects_refuse(studio, change->kind,
-                               current != NULL && !attempt->is_split &&
+                               current != nullptr && !attempt->is_split &&
                                    objects_is_shared(change->kind, current),
                                attempt->wording.lang));
     if (attempt->errors == 0) {
@@ -189,7 +190,7 @@ static bool apply(struct attempt *attempt)
             refuse(attempt, "",
                    editable_is_single(studio->features, change->kind) ? MSG_OBJECTS_ONLY_ONE
                                                                       : MSG_OBJECTS_NOT_MADE_HERE);
-        } else if (!is_new && current == NULL) {
+        } else if (!is_new && current == nullptr) {
             refuse(attempt, "", MSG_OBJECTS_GONE);
         }
     }
@@ -198,7 +199,7 @@ static bool apply(struct attempt *attempt)
     }
     json_auto_t *object = normalise_object(change->object);
     objects_name_entries(studio, change->kind, object);
-    follow_new_limits(change->seen != NULL ? change->seen : current, object,
+    follow_new_limits(change->seen != nullptr ? change->seen : current, object,
                       attempt->wording.arena);
     if (change->kind == CONTENT_SERIES) {
         follow_room(studio, is_new ? change->seen : current, object);
@@ -218,8 +219,8 @@ static void drop_old_english(struct attempt *attempt)
     json_t *after = objects_drop_old_english(studio->base, studio->copy, attempt->after);
     json_decref(attempt->after);
     attempt->after = after;
-    if (copy_holder(studio->copy, &attempt->thing) == NULL) {
-        json_auto_t *object = objects_drop_old_english(NULL, attempt->change->seen,
+    if (copy_holder(studio->copy, &attempt->thing) == nullptr) {
+        json_auto_t *object = objects_drop_old_english(nullptr, attempt->change->seen,
                                                        copy_holder(after, &attempt->thing));
         (void)copy_set(after, &attempt->thing, object);
     }
@@ -252,8 +253,8 @@ static void keep_private(struct attempt *attempt, const json_t *before)
 static void check_privacy(struct attempt *attempt)
 {
     keep_private(attempt, copy_holder(attempt->studio->base, &attempt->thing));
-    if (attempt->change->seen != NULL &&
-        copy_holder(attempt->studio->copy, &attempt->thing) == NULL) {
+    if (attempt->change->seen != nullptr &&
+        copy_holder(attempt->studio->copy, &attempt->thing) == nullptr) {
         keep_private(attempt, attempt->change->seen);
     }
 }
@@ -317,7 +318,7 @@ static void check_season(struct attempt *attempt, enum visitor visitor)
     const struct studio *studio = attempt->studio;
     const struct menu *menu =
         catalogue_menu_of_day(&studio->catalogue, studio->station, visitor, attempt->wording.today);
-    if (menu != NULL && menu->until != 0) {
+    if (menu != nullptr && menu->until != 0) {
         add_problem(attempt, CONTENT_WARNING, OBJECT_PATH_HOMES,
                     say(&attempt->wording, MSG_OBJECTS_SEASON_IS_ON,
                         words_of_day(&attempt->wording, menu->until),
@@ -340,7 +341,7 @@ static void place_tiles(struct attempt *attempt)
         }
     }
     if (change->kind == CONTENT_SERIES &&
-        copy_holder(attempt->studio->copy, &attempt->thing) == NULL &&
+        copy_holder(attempt->studio->copy, &attempt->thing) == nullptr &&
         !objects_add_events_tiles(attempt->studio, attempt->after, &attempt->thing,
                                   attempt->wording.arena)) {
         is_unreached = true;
@@ -377,7 +378,7 @@ static void advise(struct attempt *attempt)
     struct object_problem advice[OBJECT_ADVICE_MAX];
     const json_t *earlier = copy_holder(attempt->studio->copy, &attempt->thing);
     size_t n = objects_advise(&attempt->wording, attempt->after, &attempt->thing,
-                              earlier != NULL ? earlier : attempt->change->seen, advice);
+                              earlier != nullptr ? earlier : attempt->change->seen, advice);
     for (size_t i = 0; i < n; i++) {
         if (!str_equal(advice[i].path, OBJECT_PATH_HOMES)) {
             drop_warnings(attempt, advice[i].path);
@@ -438,7 +439,7 @@ struct object_result objects_try(const struct studio *studio, const struct objec
         }
         advise(&attempt);
         if (change->kind == CONTENT_REQUEST &&
-            shared_find_own(studio->copy, studio->station, attempt.thing.id) != NULL) {
+            shared_find_own(studio->copy, studio->station, attempt.thing.id) != nullptr) {
             add_problem(&attempt, CONTENT_WARNING, "", text_get(lang, MSG_SHARED_OWN_STAYS));
         }
         if (attempt.is_split && attempt.errors == 0) {
@@ -448,8 +449,8 @@ struct object_result objects_try(const struct studio *studio, const struct objec
             check_letter(&attempt, copy_holder(attempt.after, &attempt.thing));
         }
     }
-    if (content != NULL) {
-        *content = attempt.errors == 0 ? json_incref(attempt.after) : NULL;
+    if (content != nullptr) {
+        *content = attempt.errors == 0 ? json_incref(attempt.after) : nullptr;
     }
     json_decref(attempt.after);
     return (struct object_result){attempt.thing.id, attempt.problems, attempt.n, attempt.errors,
@@ -459,10 +460,10 @@ struct object_result objects_try(const struct studio *studio, const struct objec
 struct object_result objects_put(struct studio *studio, const struct object_change *change,
                                  enum lang lang, struct arena *arena)
 {
-    json_t *after = NULL;
+    json_t *after = nullptr;
     struct object_result result = objects_try(studio, change, lang, arena, &after);
     json_auto_t *before = json_incref(json_array_get(studio->history, studio->step));
-    bool is_busy = after != NULL && !objects_step(studio, after, lang);
+    bool is_busy = after != nullptr && !objects_step(studio, after, lang);
     result.is_step = json_array_get(studio->history, studio->step) != before;
     if (is_busy) {
         struct object_problem *busy = arena_alloc(arena, sizeof *busy);

@@ -90,7 +90,7 @@ void objects_name_new(const struct studio *studio, enum content_kind kind, json_
     if (kind == CONTENT_LENDABLE || kind == CONTENT_SUPPLY) {
         name_group(studio, object);
     }
-    if (kind == CONTENT_QUEUE && json_object_get(object, "letter") == NULL) {
+    if (kind == CONTENT_QUEUE && json_object_get(object, "letter") == nullptr) {
         while (letter[0] < 'Z' && is_taken(studio, "letter", letter)) {
             letter[0]++;
         }

@@ -31,7 +31,7 @@ static bool remove_id(json_t *value, const char *path, const char *id)
     }
     return json_is_string(value)
                ? str_equal(json_string_value(value), id)
-               : value != NULL && json_array_size(value) + json_object_size(value) == 0;
+               : value != nullptr && json_array_size(value) + json_object_size(value) == 0;
 }
 
 static void release_from(json_t *after, const struct thing *holder, const struct thing *retired)
@@ -45,13 +45,13 @@ static void release_from(json_t *after, const struct thing *holder, const struct
     }
     /* A figure without `of` would count everything. One of events keeps its past months instead. */
     bool counts_all = thing_kind(holder) == CONTENT_FIGURE &&
-                      json_object_get(copy_holder(after, holder), "of") != NULL &&
-                      json_object_get(object, "of") == NULL;
+                      json_object_get(copy_holder(after, holder), "of") != nullptr &&
+                      json_object_get(object, "of") == nullptr;
     if (counts_all) {
         json_object_set_new(object, "counts", json_string("entered"));
     }
     if (!counts_all || (events >> thing_kind(retired) & 1U) != 0) {
-        (void)copy_set(after, holder, thing_kind(holder) == CONTENT_BROADCAST ? NULL : object);
+        (void)copy_set(after, holder, thing_kind(holder) == CONTENT_BROADCAST ? nullptr : object);
     }
 }
 

@@ -9,7 +9,7 @@
 #include "features/studio/objects_private.h"
 #include "features/studio/page_photo.h"
 
-enum { SENTENCES_MAX = 40 };
+constexpr int SENTENCES_MAX = 40;
 
 struct sentences {
     const char **all;
@@ -29,10 +29,10 @@ struct retiring {
 
 static void add_once(struct sentences *sentences, const char *sentence)
 {
-    for (size_t i = 0; sentence != NULL && i < sentences->n; i++) {
-        sentence = str_equal(sentences->all[i], sentence) ? NULL : sentence;
+    for (size_t i = 0; sentence != nullptr && i < sentences->n; i++) {
+        sentence = str_equal(sentences->all[i], sentence) ? nullptr : sentence;
     }
-    if (sentence != NULL && sentences->n < SENTENCES_MAX) {
+    if (sentence != nullptr && sentences->n < SENTENCES_MAX) {
         sentences->all[sentences->n++] = sentence;
     }
 }
@@ -111,9 +111,9 @@ static void decline(struct retiring *retiring)
     if (retiring->is_declining) {
         (void)copy_set(retiring->after, &retiring->thing, form);
     }
-    if (retiring->is_declining && shared_find_own(studio->copy, studio->station, id) != NULL) {
+    if (retiring->is_declining && shared_find_own(studio->copy, studio->station, id) != nullptr) {
         add_once(&retiring->obstacles, text_get(retiring->wording.lang, MSG_SHARED_HAS_OWN));
-    } else if (shared_find(retiring->after, id) != NULL) {
+    } else if (shared_find(retiring->after, id) != nullptr) {
         shared_set_declined(retiring->after, studio->station, id, true);
         add_once(&retiring->also, text_get(retiring->wording.lang, MSG_SHARED_STAYS_ELSEWHERE));
     }
@@ -153,7 +153,7 @@ static void list_left_by_wall(struct retiring *retiring)
     const json_t *wall = copy_object(retiring->studio->copy, "wall", retiring->thing.id);
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         const char *id = json_string_value(json_object_get(wall, kinds[i]));
-        if (id != NULL && copy_object(retiring->after, kinds[i], id) != NULL) {
+        if (id != nullptr && copy_object(retiring->after, kinds[i], id) != nullptr) {
             add_once(&retiring->also, say(&retiring->wording, MSG_OBJECTS_STAYS_WITHOUT_WALL,
                                           name_holder(retiring, kinds[i], id)));
         }
@@ -183,7 +183,7 @@ static struct retiring try_retire(const struct studio *studio, enum content_kind
         add_once(&retiring.obstacles, objects_refuse(studio, kind, true, lang));
     } else {
         (void)objects_locate(studio, kind, entry.id, &retiring.thing);
-        (void)copy_set(retiring.after, &retiring.thing, NULL);
+        (void)copy_set(retiring.after, &retiring.thing, nullptr);
         release_references(studio->features, studio->copy, retiring.after, retiring.wording.today);
         objects_release(&retiring.wording, retiring.after, &retiring.thing);
         page_photos_settle(studio->copy, retiring.after, studio->station);

@@ -32,7 +32,7 @@ static bool opens(const struct studio *studio, const json_t *tile, const struct 
         return false;
     }
     json_auto_t *offer = offer_for(studio->features, studio->copy, thing->kind, thing->id);
-    return offer != NULL && offer_is_of(offer, tile);
+    return offer != nullptr && offer_is_of(offer, tile);
 }
 
 /* A ready-made service, such as the haircut, has the tile of the event that visitors book. */
@@ -65,7 +65,7 @@ unsigned objects_find_homes(const struct studio *studio, const struct object_men
 
 const struct catalogue *tiles_find_catalogue_in_force(const struct studio *studio)
 {
-    return studio->is_at_kiosk ? NULL : store_catalogue(studio->back->world.store);
+    return studio->is_at_kiosk ? nullptr : store_catalogue(studio->back->world.store);
 }
 
 enum tile_offer tiles_find_offer(const struct studio *studio, const struct menu_item *item)
@@ -73,16 +73,17 @@ enum tile_offer tiles_find_offer(const struct studio *studio, const struct menu_
     bool is_unchanged =
         item->target == MENU_SERIES && json_equal(copy_object(studio->base, "series", item->ref),
                                                   copy_object(studio->copy, "series", item->ref));
-    const struct catalogue *in_force = is_unchanged ? tiles_find_catalogue_in_force(studio) : NULL;
-    return ended_find_offer(in_force != NULL ? in_force : &studio->catalogue, studio->station, item,
-                            studio->now);
+    const struct catalogue *in_force =
+        is_unchanged ? tiles_find_catalogue_in_force(studio) : nullptr;
+    return ended_find_offer(in_force != nullptr ? in_force : &studio->catalogue, studio->station,
+                            item, studio->now);
 }
 
 /* Returns the id of a tile of the usual size whose target has ended, or NULL. */
 static const char *find_ended(const struct studio *studio, const json_t *menu, size_t skipped)
 {
     const struct catalogue *catalogue = &studio->catalogue;
-    bool is_season = json_object_get(menu, "until") != NULL;
+    bool is_season = json_object_get(menu, "until") != nullptr;
     const struct menu *all = is_season ? catalogue->seasons : catalogue->menus;
     for (size_t m = 0; m < (is_season ? catalogue->seasons_len : catalogue->menus_len); m++) {
         for (size_t i = 0; str_equal(all[m].id, json_word(menu, "id")) && i < all[m].items_len;
@@ -94,7 +95,7 @@ static const char *find_ended(const struct studio *studio, const json_t *menu, s
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static size_t count_normal(const json_t *menu)
@@ -106,16 +107,16 @@ static size_t count_normal(const json_t *menu)
 
 bool tiles_are_full(const struct studio *studio, const json_t *menu)
 {
-    return count_normal(menu) >= MENU_NORMAL_MAX && find_ended(studio, menu, 0) == NULL;
+    return count_normal(menu) >= MENU_NORMAL_MAX && find_ended(studio, menu, 0) == nullptr;
 }
 
 void tiles_make_room(const struct studio *studio, json_t *after, const struct thing *menu)
 {
     const json_t *object = copy_object(after, menu->kind, menu->id);
     const char *ended =
-        count_normal(object) > MENU_NORMAL_MAX ? find_ended(studio, object, 0) : NULL;
-    if (ended != NULL) {
-        (void)copy_set(after, &(struct thing){menu->kind, menu->id, ended, ""}, NULL);
+        count_normal(object) > MENU_NORMAL_MAX ? find_ended(studio, object, 0) : nullptr;
+    if (ended != nullptr) {
+        (void)copy_set(after, &(struct thing){menu->kind, menu->id, ended, ""}, nullptr);
     }
 }
 
@@ -126,8 +127,8 @@ json_t *objects_make_room(const struct studio *studio, const json_t *crowded, si
         const json_t *menu = copy_menu(crowded, audiences[a]);
         for (size_t i = 0; i < tiles && count_normal(menu) >= MENU_NORMAL_MAX; i++) {
             struct thing ended = {"menu", json_word(menu, "id"), find_ended(studio, menu, i), ""};
-            if (ended.item != NULL) {
-                (void)copy_set(copy, &ended, NULL);
+            if (ended.item != nullptr) {
+                (void)copy_set(copy, &ended, nullptr);
             }
         }
     }
@@ -149,7 +150,7 @@ bool objects_find_home(const struct studio *studio, enum visitor visitor, enum l
             id, arena_strdup(arena, json_text(json_object_get(tile, "name"), lang))};
     }
     *out = (struct object_home){tiles, json_array_size(ids), tiles_are_full(studio, menu)};
-    return menu != NULL;
+    return menu != nullptr;
 }
 
 void tiles_replace(json_t *after, const struct thing *tile, const char *old_id)
@@ -159,7 +160,7 @@ void tiles_replace(json_t *after, const struct thing *tile, const char *old_id)
     json_auto_t *order = json_pack("[s, s]", tile->item, old_id);
     (void)copy_set(after, &(struct thing){tile->kind, tile->id, tile->item, "size"}, size);
     (void)copy_set(after, &(struct thing){tile->kind, tile->id, "", KEY_ORDER}, order);
-    (void)copy_set(after, &old, NULL);
+    (void)copy_set(after, &old, nullptr);
 }
 
 static const char *refuse_place(const struct studio *studio, const struct wording *wording,
@@ -167,9 +168,9 @@ static const char *refuse_place(const struct studio *studio, const struct wordin
 {
     size_t large = 0;
     json_auto_t *ids = tile_order_list(menu, &large);
-    bool is_gone = place.tile != NULL && json_place(ids, place.tile) < 0;
-    if (!is_gone && (!tiles_are_full(studio, menu) || (place.tile != NULL && place.replaces))) {
-        return NULL;
+    bool is_gone = place.tile != nullptr && json_place(ids, place.tile) < 0;
+    if (!is_gone && (!tiles_are_full(studio, menu) || (place.tile != nullptr && place.replaces))) {
+        return nullptr;
     }
     return text_fmt(wording->arena, wording->lang,
                     is_gone ? MSG_OBJECTS_TILE_GONE : MSG_OBJECTS_HOME_FULL,
@@ -183,8 +184,8 @@ const char *objects_add_tile(const struct studio *studio, const struct wording *
     struct arena *arena = wording->arena;
     const json_t *menu = copy_menu(after, audiences[visitor]);
     json_auto_t *offer =
-        menu != NULL ? offer_for(wording->features, after, thing->kind, thing->id) : NULL;
-    if (offer == NULL) {
+        menu != nullptr ? offer_for(wording->features, after, thing->kind, thing->id) : nullptr;
+    if (offer == nullptr) {
         return text_get(wording->lang, MSG_OBJECTS_NO_TILE);
     }
     const json_t *tiles = json_object_get(menu, KEY_ORDER);
@@ -192,15 +193,15 @@ const char *objects_add_tile(const struct studio *studio, const struct wording *
     for (size_t i = 0; !is_there && i < json_array_size(tiles); i++) {
         is_there = opens_by_service(studio, json_array_get(tiles, i), thing);
     }
-    const char *refusal = is_there ? NULL : refuse_place(studio, wording, menu, place);
-    if (!is_there && refusal == NULL) {
+    const char *refusal = is_there ? nullptr : refuse_place(studio, wording, menu, place);
+    if (!is_there && refusal == nullptr) {
         struct thing tile = {"menu", arena_strdup(arena, json_word(menu, "id")), "", ""};
         json_auto_t *value = json_deep_copy(offer);
         (void)tiles_fit(wording->features, value, arena);
         tile.item = tiles_add(after, &tile, value, arena);
-        if (place.tile != NULL && place.replaces) {
+        if (place.tile != nullptr && place.replaces) {
             tiles_replace(after, &tile, place.tile);
-        } else if (place.tile != NULL) {
+        } else if (place.tile != nullptr) {
             (void)tiles_place(after, &tile, place.tile);
         }
         tiles_make_room(studio, after, &tile);
@@ -232,9 +233,9 @@ bool objects_add_events_tiles(const struct studio *studio, json_t *after, const 
         json_pack("{s:s}", "target", offer_list_target(studio->features, event->kind));
     json_auto_t *offer = offer_find(studio->features, after, wanted);
     bool is_reached = false, is_crowded_out = false;
-    for (enum visitor visitor = 0; offer != NULL && visitor < VISITOR_COUNT; visitor++) {
+    for (enum visitor visitor = 0; offer != nullptr && visitor < VISITOR_COUNT; visitor++) {
         const json_t *menu = copy_menu(after, audiences[visitor]);
-        if (menu == NULL || (whom != NULL && json_place(whom, audiences[visitor]) < 0)) {
+        if (menu == nullptr || (whom != nullptr && json_place(whom, audiences[visitor]) < 0)) {
             continue;
         }
         if (leads_to_events(studio, menu, event)) {
@@ -276,7 +277,7 @@ static void update_tiles_of(const struct studio *studio, json_t *after, const st
 {
     json_t *was = offer_for(studio->features, studio->copy, thing->kind, thing->id),
            *now = offer_for(studio->features, after, thing->kind, thing->id);
-    if (was != NULL && now != NULL && !json_equal(was, now)) {
+    if (was != nullptr && now != nullptr && !json_equal(was, now)) {
         (void)tiles_fit(studio->features, was, arena);
         (void)tiles_fit(studio->features, now, arena);
         update_menus(after, "menu", was, now);
@@ -306,8 +307,8 @@ enum tile_room objects_find_tile_room(const struct studio *studio, const json_t 
 {
     const json_t *menu = copy_menu(after, audiences[visitor]);
     json_auto_t *offer =
-        menu != NULL ? offer_for(studio->features, after, thing->kind, thing->id) : NULL;
-    bool is_wanted = offer != NULL && !tiles_has_offer(menu, offer);
+        menu != nullptr ? offer_for(studio->features, after, thing->kind, thing->id) : nullptr;
+    bool is_wanted = offer != nullptr && !tiles_has_offer(menu, offer);
     if (!is_wanted) {
         return TILE_UNWANTED;
     }
@@ -318,5 +319,5 @@ void objects_append_tile(const struct studio *studio, json_t *after, const struc
                          enum visitor visitor, struct arena *arena)
 {
     const struct wording wording = {studio->features, after, LANG_ZH, studio_today(studio), arena};
-    (void)objects_add_tile(studio, &wording, after, thing, visitor, (struct object_place){0});
+    (void)objects_add_tile(studio, &wording, after, thing, visitor, (struct object_place){});
 }

@@ -16,7 +16,7 @@ const char *objects_refuse(const struct studio *studio, enum content_kind kind, 
                            enum lang lang)
 {
     const struct editable_kind *editable = editable_find(kind);
-    if (editable == NULL || kind == CONTENT_ORIGIN) {
+    if (editable == nullptr || kind == CONTENT_ORIGIN) {
         return text_get(lang, MSG_OBJECTS_NOT_MADE_HERE);
     }
     /* An officer edits the station's hours and phones. */
@@ -26,7 +26,7 @@ const char *objects_refuse(const struct studio *studio, enum content_kind kind, 
     return (is_shared || !editable_can_belong(studio->features, kind, false)) &&
                    !studio->may_edit_shared
                ? text_get(lang, MSG_OBJECTS_SHARED_ONLY)
-               : NULL;
+               : nullptr;
 }
 
 bool objects_is_shared(enum content_kind kind, const json_t *object)
@@ -36,11 +36,11 @@ bool objects_is_shared(enum content_kind kind, const json_t *object)
 
 bool objects_can_split(const struct studio *studio, enum content_kind kind, const char *id)
 {
-    return kind == CONTENT_REQUEST && shared_find(studio->base, id) != NULL &&
-           shared_find(studio->copy, id) != NULL &&
+    return kind == CONTENT_REQUEST && shared_find(studio->base, id) != nullptr &&
+           shared_find(studio->copy, id) != nullptr &&
            (json_object_size(studio->stations) > 1 || !studio->may_edit_shared ||
             shared_is_declined(studio->copy, studio->station, id) ||
-            shared_find_own(studio->copy, studio->station, id) != NULL);
+            shared_find_own(studio->copy, studio->station, id) != nullptr);
 }
 
 bool objects_may_edit_everywhere(const struct studio *studio)
@@ -50,7 +50,7 @@ bool objects_may_edit_everywhere(const struct studio *studio)
 
 bool objects_may_edit(const struct studio *studio, enum content_kind kind)
 {
-    return objects_refuse(studio, kind, false, LANG_ZH) == NULL;
+    return objects_refuse(studio, kind, false, LANG_ZH) == nullptr;
 }
 
 bool objects_may_create(const struct studio *studio, enum content_kind kind)
@@ -64,11 +64,11 @@ bool objects_may_create(const struct studio *studio, enum content_kind kind)
 bool objects_may_edit_key(const struct studio *studio, enum content_kind kind, const char *key)
 {
     const struct editable_kind *editable = editable_find(kind);
-    if (editable == NULL || editable_is_fixed(editable, key)) {
+    if (editable == nullptr || editable_is_fixed(editable, key)) {
         return false;
     }
     if (week_replaces_key(content_kind_word(kind), key) &&
-        json_object_get(copy_object(studio->copy, "station", studio->station), "week") != NULL) {
+        json_object_get(copy_object(studio->copy, "station", studio->station), "week") != nullptr) {
         return false;
     }
     if (!editable->is_for_heads || studio->member.role == MEMBER_HEAD) {
@@ -76,7 +76,7 @@ bool objects_may_edit_key(const struct studio *studio, enum content_kind kind, c
     }
     struct content_key daily[CONTENT_KEYS_MAX];
     size_t len = strlen(key);
-    for (size_t i = 0, n = content_keys(studio->features, kind, NULL, daily); i < n; i++) {
+    for (size_t i = 0, n = content_keys(studio->features, kind, nullptr, daily); i < n; i++) {
         if (str_starts(daily[i].name, key) &&
             (daily[i].name[len] == '\0' || daily[i].name[len] == '.')) {
             return true;
@@ -101,7 +101,7 @@ size_t objects_count(const struct studio *studio, enum content_kind kind)
 size_t objects_kinds(const struct studio *studio, enum content_kind out[CONTENT_KIND_COUNT])
 {
     size_t n = 0;
-    for (size_t i = 0; editable_at(i) != NULL; i++) {
+    for (size_t i = 0; editable_at(i) != nullptr; i++) {
         if (objects_may_edit(studio, editable_at(i)->kind)) {
             out[n++] = editable_at(i)->kind;
         }
@@ -114,19 +114,19 @@ size_t objects_kinds(const struct studio *studio, enum content_kind out[CONTENT_
 const json_t *objects_locate(const struct studio *studio, enum content_kind kind, const char *id,
                              struct thing *thing)
 {
-    *thing = (struct thing){content_kind_word(kind), id != NULL ? id : "", "", ""};
+    *thing = (struct thing){content_kind_word(kind), id != nullptr ? id : "", "", ""};
     const char *for_staff = content_kind_word(CONTENT_JOT);
-    if (kind == CONTENT_REQUEST && copy_object(studio->copy, for_staff, thing->id) != NULL) {
+    if (kind == CONTENT_REQUEST && copy_object(studio->copy, for_staff, thing->id) != nullptr) {
         thing->kind = for_staff;
     }
-    return editable_is_id(thing->id) ? copy_holder(studio->copy, thing) : NULL;
+    return editable_is_id(thing->id) ? copy_holder(studio->copy, thing) : nullptr;
 }
 
 /* Due times and activities are counted by the calendars of this year and of later ones. */
 static bool is_calendar_in_use(const struct studio *studio, const struct thing *thing)
 {
     int64_t year = 0;
-    return thing_kind(thing) == CONTENT_CALENDAR && copy_holder(studio->base, thing) != NULL &&
+    return thing_kind(thing) == CONTENT_CALENDAR && copy_holder(studio->base, thing) != nullptr &&
            str_to_int(thing->id, date_of_day(studio_today(studio)).year, INT32_MAX, &year);
 }
 
@@ -134,15 +134,15 @@ bool objects_may_edit_one(const struct studio *studio, enum content_kind kind, c
 {
     struct thing thing;
     const json_t *object = objects_locate(studio, kind, id, &thing);
-    return object != NULL &&
+    return object != nullptr &&
            objects_refuse(studio, kind,
                           objects_is_shared(kind, object) && !objects_can_split(studio, kind, id),
-                          LANG_ZH) == NULL;
+                          LANG_ZH) == nullptr;
 }
 
 static enum object_state find_state(const json_t *published, const json_t *object)
 {
-    if (published == NULL) {
+    if (published == nullptr) {
         return OBJECT_NEW;
     }
     return json_equal(published, object) ? OBJECT_PUBLISHED : OBJECT_CHANGED;
@@ -154,7 +154,7 @@ static bool describe(const struct studio *studio, const struct object_menus *men
 {
     struct thing thing;
     const json_t *object = objects_locate(studio, kind, id, &thing);
-    if (object == NULL) {
+    if (object == nullptr) {
         return false;
     }
     struct wording wording = {studio->features, studio->copy, lang, studio_today(studio), arena};
@@ -224,10 +224,10 @@ bool objects_has_error(const struct studio *studio, const struct content_problem
 const char *objects_refuse_size(const struct studio *studio, const json_t *after,
                                 const json_t *edits, enum lang lang, struct arena *arena)
 {
-    enum { CHARACTER_BYTES = 3, ROUNDED_TO = 50 };
+    constexpr int CHARACTER_BYTES = 3, ROUNDED_TO = 50;
     size_t bytes = edits_measure(studio->features, edits);
     if (bytes <= edits_limit(edits) || bytes <= edits_measure(studio->features, studio->edits)) {
-        return NULL;
+        return nullptr;
     }
     json_auto_t *step = edits_between(studio->features, studio->copy, after);
     size_t own = edits_measure(studio->features, step);
@@ -245,7 +245,7 @@ bool objects_step(struct studio *studio, json_t *after, enum lang lang)
         json_decref(after);
         return false;
     }
-    studio_say(studio, OUTLINE_INFO, NULL);
+    studio_say(studio, OUTLINE_INFO, nullptr);
     studio->was_found = studio->was_refused = false;
     return studio_step(studio, after, STEP_LENIENT, lang);
 }

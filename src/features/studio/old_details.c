@@ -8,7 +8,7 @@
 #include "core/i18n/say.h"
 #include "features/studio/objects.h"
 
-enum { QUOTED_MAX = 120 };
+constexpr int QUOTED_MAX = 120;
 
 /* Returns content whose station has the old details. With 0 that is the content in force. With N it
  * is the draft's station with the Nth former detail, unless that detail is still in force. The
@@ -18,8 +18,8 @@ static json_t *make_before(const struct studio *studio, int former)
     if (former == 0) {
         return json_incref(studio->base);
     }
-    const char *key = NULL;
-    json_t *before = json_copy(studio->copy), *value = NULL;
+    const char *key = nullptr;
+    json_t *before = json_copy(studio->copy), *value = nullptr;
     json_object_foreach(json_array_get(studio->former, (size_t)former - 1), key, value)
     {
         const struct thing detail = {"station", studio->station, "", key};
@@ -68,11 +68,11 @@ static void put_warning(struct maker *maker, const struct stale_detail *one, con
 
 static bool is_listed(const struct stale_detail *list, const struct stale_detail *one)
 {
-    while (list != NULL &&
+    while (list != nullptr &&
            !(thing_equal(&list->object, &one->object) && str_equal(list->text, one->text))) {
         list = list->next;
     }
-    return list != NULL;
+    return list != nullptr;
 }
 
 /* Warns of texts in the unpublished edits `waiting` (JSON) that still have the station's old phone
@@ -81,14 +81,14 @@ static bool is_listed(const struct stale_detail *list, const struct stale_detail
 static void put_waiting(struct maker *maker, const char *waiting, enum msg state,
                         const struct stale_detail *listed)
 {
-    json_t *edits = json_loads(waiting, 0, NULL), *later = json_copy(maker->studio->copy);
+    json_t *edits = json_loads(waiting, 0, nullptr), *later = json_copy(maker->studio->copy);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         if (thing_kind(&edit.thing) != CONTENT_STATION) {
             (void)edit_merge(&(struct merge){.rule = MERGE_STRICT}, later, &edit);
         }
     }
-    for (const struct stale_detail *one = find_details(maker, later); one != NULL;
+    for (const struct stale_detail *one = find_details(maker, later); one != nullptr;
          one = one->next) {
         if (!is_listed(listed, one)) {
             put_warning(maker, one,
@@ -117,7 +117,7 @@ static void put_all_waiting(struct maker *maker, const struct stale_detail *list
     }
     for (const struct unpublished *one = studio->drafts; one < studio->drafts + studio->drafts_n;
          one++) {
-        bool is_open = str_equal(one->member, studio->member.id) && one->key != NULL &&
+        bool is_open = str_equal(one->member, studio->member.id) && one->key != nullptr &&
                        str_equal(one->key, studio->key);
         if (one->kiosk[0] == '\0' && !is_open) {
             put_waiting(maker, one->edits, MSG_PROGRAMMES_UNPUBLISHED, listed);
@@ -131,8 +131,8 @@ static void put_offers(struct maker *maker, const struct stale_detail *all,
                        const struct stale_detail *known, int former)
 {
     const struct studio *studio = maker->studio;
-    const char *mended = NULL;
-    for (const struct stale_detail *one = all; one != NULL; one = one->next) {
+    const char *mended = nullptr;
+    for (const struct stale_detail *one = all; one != nullptr; one = one->next) {
         const struct thing *object = &one->object;
         bool is_new = !is_listed(known, one);
         if (is_new) {
@@ -140,14 +140,14 @@ static void put_offers(struct maker *maker, const struct stale_detail *all,
                 maker, one,
                 words_with_kind(&maker->wording, object->kind, copy_holder(studio->copy, object)));
         }
-        if (is_new && one->mended != NULL) {
+        if (is_new && one->mended != nullptr) {
             const char *quoted = words_brief(&maker->wording, one->mended, QUOTED_MAX);
-            mended = mended != NULL ? FORMAT(maker, "%s · %s", mended, quoted) : quoted;
+            mended = mended != nullptr ? FORMAT(maker, "%s · %s", mended, quoted) : quoted;
         }
-        if (one->next != NULL && thing_equal(&one->next->object, object)) {
+        if (one->next != nullptr && thing_equal(&one->next->object, object)) {
             continue;
         }
-        if (mended != NULL && may_change(maker, object)) {
+        if (mended != nullptr && may_change(maker, object)) {
             const char *id = FORMAT(maker, "details.%s.%s", object->kind, object->id);
             maker_put(maker,
                       (struct outline_part){
@@ -157,7 +157,7 @@ static void put_offers(struct maker *maker, const struct stale_detail *all,
                           .line = mended,
                           .deed = DEED(maker, .run = replace, .thing = *object, .number = former)});
         }
-        mended = NULL;
+        mended = nullptr;
     }
 }
 
@@ -194,7 +194,7 @@ void old_details_put_offers(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
     const struct stale_detail *all = find_details(maker, studio->copy);
-    put_offers(maker, all, NULL, 0);
+    put_offers(maker, all, nullptr, 0);
     put_all_waiting(maker, all);
     for (size_t i = 0; i < json_array_size(studio->former); i++) {
         put_former(maker, (int)i + 1);

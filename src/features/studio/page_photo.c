@@ -15,7 +15,7 @@ static json_t *find_shown(const json_t *copy)
     json_t *object, *shown = json_object();
     json_object_foreach((json_t *)copy, name, object)
     {
-        if (json_object_get(object, "photo") != NULL) {
+        if (json_object_get(object, "photo") != nullptr) {
             json_object_set_new(shown, json_word(object, "photo"), json_true());
         }
     }
@@ -33,7 +33,7 @@ static void add_photo(json_t *copy, const char *kind, const json_t *page, const 
     json_object_set_new(photo, "id", json_string(id));
     json_object_set_new(photo, "station", json_string(station));
     json_object_set_new(changed, "photo", json_string(id));
-    if (copy_object(copy, "photo", id) == NULL) {
+    if (copy_object(copy, "photo", id) == nullptr) {
         (void)copy_set(copy, &(struct thing){"photo", id, "", ""}, photo);
     }
     (void)copy_set(copy, &(struct thing){kind, json_word(page, "id"), "", ""}, changed);
@@ -60,9 +60,9 @@ void page_photos_settle(const json_t *before, json_t *after, const char *station
     json_t *shown = find_shown(before), *still_shown = find_shown(after);
     for (size_t i = 0; i < json_array_size(photos); i++) {
         const char *id = json_word(json_array_get(photos, i), "id");
-        if (json_object_get(shown, id) != NULL && json_object_get(still_shown, id) == NULL &&
+        if (json_object_get(shown, id) != nullptr && json_object_get(still_shown, id) == nullptr &&
             str_starts(id, ID_PREFIX "-")) {
-            (void)copy_set(after, &(struct thing){"photo", id, "", ""}, NULL);
+            (void)copy_set(after, &(struct thing){"photo", id, "", ""}, nullptr);
         }
     }
     json_decref(still_shown);

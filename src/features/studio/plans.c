@@ -45,11 +45,11 @@ static struct publication_rows list_plans(const struct studio *studio, const jso
                                       .state =
                                           is_coming ? PUBLICATION_PLANNED : PUBLICATION_IN_FORCE,
                                       .revision = one->revision != 0 ? one->revision : one->at,
-                                      .edits = json_loads(one->edits, 0, NULL)};
+                                      .edits = json_loads(one->edits, 0, nullptr)};
         (void)str_copy(row.id, sizeof row.id, one->id);
         (void)str_copy(row.name, sizeof row.name, one->name);
         if (edits_are_daily(studio->features, row.edits) &&
-            (draft == NULL || are_related(draft, row.edits))) {
+            (draft == nullptr || are_related(draft, row.edits))) {
             rows.all[rows.n++] = row;
         } else {
             json_decref(row.edits);
@@ -63,10 +63,10 @@ static struct publication_rows list_plans(const struct studio *studio, const jso
 static json_t *play(const struct studio *studio, struct publication_rows rows, const json_t *today,
                     instant until, json_t *failures)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     json_t *copy = json_incref((json_t *)today);
     for (struct publication_row *row = turn_find_next(rows);
-         row != NULL && turn_find_time(row) < until; row = turn_find_next(rows)) {
+         row != nullptr && turn_find_time(row) < until; row = turn_find_next(rows)) {
         instant at = turn_find_time(row);
         json_t *after = turn_foresee(studio->features, row, rows, copy, day_of_instant(at));
         json_decref(copy);
@@ -91,7 +91,7 @@ static json_t *play(const struct studio *studio, struct publication_rows rows, c
 
 json_t *plans_foresee(const struct studio *studio, day_number first, day_number last)
 {
-    struct publication_rows rows = list_plans(studio, NULL);
+    struct publication_rows rows = list_plans(studio, nullptr);
     for (size_t i = 0; i < rows.n; i++) {
         if (rows.all[i].state == PUBLICATION_PLANNED &&
             day_of_instant(rows.all[i].starts_at) > first) {
@@ -99,7 +99,7 @@ json_t *plans_foresee(const struct studio *studio, day_number first, day_number 
         }
     }
     return play(studio, rows, studio->copy, first != 0 ? instant_of_day(last + 1, 0) : INT64_MAX,
-                NULL);
+                nullptr);
 }
 
 static void put_failure(struct maker *maker, const json_t *failure)
@@ -108,7 +108,7 @@ static void put_failure(struct maker *maker, const json_t *failure)
     bool ends = json_is_true(json_object_get(failure, "ends"));
     const char *name = json_word(failure, "name");
     const char *day = words_of_day(&maker->wording, day_of_instant(row_int(failure, "at") - ends));
-    const char *label = NULL;
+    const char *label = nullptr;
     if (name[0] == '\0') {
         label = say(maker, ends ? MSG_PLANS_OWN_END : MSG_PLANS_OWN_START, day);
     } else {
@@ -127,7 +127,7 @@ static void put_overrides(struct maker *maker, const struct publication_row *pla
     for (size_t i = 0; is_later && i < json_array_size(plan->edits); i++) {
         struct edit edit = edit_at(plan->edits, i);
         bool prevails = (edit_is_of_timetable(&edit) && !edit_is_of_dates(&edit)) ||
-                        (edit.thing.key[0] == '\0' && edit.now == NULL);
+                        (edit.thing.key[0] == '\0' && edit.now == nullptr);
         json_t *before = copy_get(maker->studio->base, &edit.thing),
                *after = copy_get(maker->studio->copy, &edit.thing);
         if (prevails && !merge_is_same(before, after) && !merge_is_same(after, edit.now)) {
@@ -151,8 +151,8 @@ void plans_put_conflicts(struct maker *maker)
         return;
     }
     struct publication_row draft = studio_make_row(studio, json_deep_copy(studio->edits));
-    json_t *with = json_object(), *without = json_object(), *failure = NULL;
-    const char *key = NULL;
+    json_t *with = json_object(), *without = json_object(), *failure = nullptr;
+    const char *key = nullptr;
     draft.station[0] = '\0';
     for (size_t i = 0; i < rows.n; i++) {
         put_overrides(maker, &rows.all[i], &draft);
@@ -165,7 +165,7 @@ void plans_put_conflicts(struct maker *maker)
     }
     json_object_foreach(with, key, failure)
     {
-        if (json_object_get(without, key) == NULL) {
+        if (json_object_get(without, key) == nullptr) {
             put_failure(maker, failure);
         }
     }

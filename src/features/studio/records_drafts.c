@@ -9,8 +9,8 @@
 static void take_draft(struct doing *doing, const struct studio_deed *deed)
 {
     const struct unpublished *draft = &doing->studio->drafts[deed->number];
-    if (!doing->studio->is_at_kiosk && draft->key != NULL) {
-        studio_switch_draft(doing->studio, draft->key, NULL);
+    if (!doing->studio->is_at_kiosk && draft->key != nullptr) {
+        studio_switch_draft(doing->studio, draft->key, nullptr);
     }
     studio_take(doing->studio, draft->edits, draft->id);
     if (!draft->is_orphan) {
@@ -22,20 +22,20 @@ static void take_draft(struct doing *doing, const struct studio_deed *deed)
 
 static bool may_publish(const struct studio *studio, const struct unpublished *draft)
 {
-    json_auto_t *edits = json_loads(draft->edits, 0, NULL);
+    json_auto_t *edits = json_loads(draft->edits, 0, nullptr);
     bool may = edits_are_daily(studio->features, edits);
     for (size_t i = 0; may && i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         const char *whose = edit_station(studio->base, &edit);
         may = (studio->member.role == MEMBER_HEAD || !edit_is_for_heads(studio->features, &edit)) &&
-              (whose == NULL || whose[0] != '\0' || studio->may_edit_shared);
+              (whose == nullptr || whose[0] != '\0' || studio->may_edit_shared);
     }
     return may;
 }
 
 static void open_draft(struct doing *doing, const struct studio_deed *deed)
 {
-    studio_switch_draft(doing->studio, deed->word, NULL);
+    studio_switch_draft(doing->studio, deed->word, nullptr);
     doing->next = STUDIO_REVIEW;
 }
 
@@ -45,20 +45,20 @@ static void put_own_drafts(struct maker *maker)
     size_t first = maker->page.n;
     for (const struct unpublished *one = studio->drafts; one < studio->drafts + studio->drafts_n;
          one++) {
-        if (one->key == NULL || !str_equal(one->member, studio->member.id) ||
+        if (one->key == nullptr || !str_equal(one->member, studio->member.id) ||
             str_equal(one->key, studio->key)) {
             continue;
         }
         if (maker->page.n == first) {
             maker_put_heading(maker, say(maker, MSG_STUDIO_OTHER_DRAFTS));
         }
-        json_auto_t *edits = json_loads(one->edits, 0, NULL);
+        json_auto_t *edits = json_loads(one->edits, 0, nullptr);
         const char *what =
-            edits_are_daily(studio->features, edits) ? records_summarise(maker, edits) : NULL;
+            edits_are_daily(studio->features, edits) ? records_summarise(maker, edits) : nullptr;
         maker_put(maker, (struct outline_part){
                              .kind = OUTLINE_ROW,
-                             .label = what != NULL ? maker_keep(maker, what)
-                                                   : say(maker, MSG_STUDIO_OWN_DRAFT),
+                             .label = what != nullptr ? maker_keep(maker, what)
+                                                      : say(maker, MSG_STUDIO_OWN_DRAFT),
                              .line = text_moment(maker->arena, maker->lang, one->at, studio->now)});
         maker_put(maker,
                   (struct outline_part){.kind = OUTLINE_BUTTON,
@@ -100,8 +100,8 @@ void records_put_drafts(struct maker *maker)
             maker_put(maker, (struct outline_part){
                                  .kind = OUTLINE_BUTTON,
                                  .id = FORMAT(maker, "take.%.40s%s",
-                                              draft->key != NULL ? draft->member : draft->id,
-                                              draft->key != NULL ? draft->key : ""),
+                                              draft->key != nullptr ? draft->member : draft->id,
+                                              draft->key != nullptr ? draft->key : ""),
                                  .label = say(maker, MSG_STUDIO_TAKE),
                                  .deed = DEED(maker, .run = take_draft, .number = (int)i)});
         }

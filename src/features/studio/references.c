@@ -22,8 +22,8 @@ static void add_edits_at(const struct studio *studio, struct store *store, const
 /* Returns the draft's edits at every station to which it goes. The caller owns them. */
 static json_t *list_edits_everywhere(const struct studio *studio, struct store *store)
 {
-    json_t *edits = json_copy(studio->edits), *name = NULL;
-    const char *id = NULL;
+    json_t *edits = json_copy(studio->edits), *name = nullptr;
+    const char *id = nullptr;
     json_object_foreach(studio->stations, id, name)
     {
         if (impact_goes_to(studio, id)) {
@@ -54,7 +54,7 @@ static const struct catalogue *load_everywhere(struct studio *studio, struct sto
     }
     json_decref(copy);
     json_decref(base);
-    return is_loaded ? catalogue : NULL;
+    return is_loaded ? catalogue : nullptr;
 }
 
 /* A year's first holiday may begin in December. */
@@ -92,7 +92,7 @@ void studio_read_references(struct studio *studio, struct store *store)
         struct thing thing = edit_at(studio->unplanned, i).thing;
         kinds |= UINT64_C(1) << thing_kind(&thing);
     }
-    if (studio->former == NULL && json_array_size(studio->edits) > 0) {
+    if (studio->former == nullptr && json_array_size(studio->edits) > 0) {
         studio->former = publication_list_former_details(store, studio->station);
     }
     json_decref(studio->copies);
@@ -106,15 +106,15 @@ void studio_read_references(struct studio *studio, struct store *store)
     studio->promises = may_affect && is_hub(store) ? promise_read(store, studio->now, &studio->read)
                                                    : (struct promises){.n = 0};
     bool reaches_others = edits_booked_year(studio) || json_array_size(studio->to) > 0 ||
-                          (studio->unplanned != NULL && (kinds & KIND(CALENDAR)) != 0);
+                          (studio->unplanned != nullptr && (kinds & KIND(CALENDAR)) != 0);
     studio->everywhere =
-        studio->promises.n > 0 && reaches_others ? load_everywhere(studio, store) : NULL;
-    if ((studio->references != NULL || studio->promises.n > 0) &&
-        studio->in_force.features == NULL) {
+        studio->promises.n > 0 && reaches_others ? load_everywhere(studio, store) : nullptr;
+    if ((studio->references != nullptr || studio->promises.n > 0) &&
+        studio->in_force.features == nullptr) {
         arena_reset(&studio->of_base);
         if (copy_load_catalogue(studio->features, studio->base, studio->revision, &studio->of_base,
                                 &studio->in_force) != OK) {
-            studio->references = NULL;
+            studio->references = nullptr;
             studio->promises.n = 0;
         } else {
             timetable_load(&studio->in_force, studio->timelines, &studio->of_base);

@@ -11,10 +11,10 @@ static void note_closures(struct survey *survey)
 {
     const struct closure_loss *one = closure_list_losses(
         survey->before, survey->after, survey->studio->station, survey->studio->now, survey->arena);
-    for (; one != NULL; one = one->next) {
+    for (; one != nullptr; one = one->next) {
         enum msg advice = one->is_duty ? MSG_CLOSURE_SWALLOWS_DUTY : MSG_CLOSURE_SWALLOWS_SESSION;
         add_note(survey, closure_say_loss(one, survey->lang, survey->arena),
-                 one->is_regular ? NULL : text_get(survey->lang, advice));
+                 one->is_regular ? nullptr : text_get(survey->lang, advice));
     }
 }
 
@@ -22,8 +22,8 @@ static void note_former_phones(struct survey *survey)
 {
     const struct station *was = catalogue_find_station(survey->before, survey->studio->station);
     const struct station *now = catalogue_find_station(survey->after, survey->studio->station);
-    const char *names = NULL;
-    for (size_t i = 0; was != NULL && now != NULL && i < survey->after->duties_len; i++) {
+    const char *names = nullptr;
+    for (size_t i = 0; was != nullptr && now != nullptr && i < survey->after->duties_len; i++) {
         const struct duty *duty = &survey->after->duties[i];
         if (str_equal(duty->station, now->id) && !duty_is_over(duty, survey->studio->now) &&
             (str_equal(duty->phone, was->phone) || str_equal(duty->phone, was->night_phone)) &&
@@ -31,7 +31,7 @@ static void note_former_phones(struct survey *survey)
             names = join(survey, names, text_in(duty->name, survey->lang));
         }
     }
-    if (names != NULL) {
+    if (names != nullptr) {
         add_note(survey, say(survey, MSG_ROTA_OLD_NUMBER, names),
                  text_get(survey->lang, MSG_ROTA_OLD_NUMBER_LINE));
     }
@@ -42,7 +42,7 @@ static void note_former_phones(struct survey *survey)
 static day_number find_empty_day(const struct survey *survey, const struct station *station,
                                  const struct duty *duty)
 {
-    const struct catalogue ordinary = {0};
+    const struct catalogue ordinary = {};
     day_number today = day_of_instant(survey->studio->now);
     bool is_weekly = duty->dates_len == 0;
     struct duty unclosed = *duty;
@@ -61,7 +61,7 @@ static day_number find_empty_day(const struct survey *survey, const struct stati
 static void note_empty_duties(struct survey *survey)
 {
     const struct station *station = catalogue_find_station(survey->after, survey->studio->station);
-    for (size_t i = 0; station != NULL && i < survey->after->duties_len; i++) {
+    for (size_t i = 0; station != nullptr && i < survey->after->duties_len; i++) {
         const struct duty *duty = &survey->after->duties[i];
         bool is_edited = false;
         for (size_t k = 0; !is_edited && k < json_array_size(survey->studio->edits); k++) {

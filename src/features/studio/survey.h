@@ -18,15 +18,16 @@ struct survey {
 static inline void add_note(struct survey *survey, const char *label, const char *line)
 {
     struct impact_note *note = arena_alloc(survey->arena, sizeof *note);
-    *note = (struct impact_note){label, line, NULL};
+    *note = (struct impact_note){label, line, nullptr};
     *survey->tail = note;
     survey->tail = &note->next;
 }
 
 static inline const char *join(const struct survey *survey, const char *list, const char *more)
 {
-    return list == NULL ? more
-                        : text_join(survey->arena, survey->lang, (const char *[]){list, more}, 2);
+    return list == nullptr
+               ? more
+               : text_join(survey->arena, survey->lang, (const char *[]){list, more}, 2);
 }
 
 /* Notes the duties and sessions that would not count, and the duties that keep a former phone. */

@@ -24,7 +24,7 @@ static bool needs_date(const struct edit *edit)
     static const char *const hours[] = {"starts", "ends", "overnight", "slot_minutes",
                                         "turn_minutes"};
     return edit_is_whole(edit)
-               ? edit->now == NULL
+               ? edit->now == nullptr
                : words_find((struct words){hours, sizeof hours / sizeof hours[0]}, key) >= 0;
 }
 
@@ -102,7 +102,7 @@ void timetable_put_question(struct maker *maker)
                                                 : say(maker, MSG_STUDIO_FOR_GOOD),
                                     .go = "when/last"});
     if ((studio->first >= tomorrow || studio->last != 0) && has_other_objects(studio)) {
-        maker_put_note(maker, OUTLINE_INFO, say(maker, MSG_TIMETABLE_OTHERS_WAIT), NULL);
+        maker_put_note(maker, OUTLINE_INFO, say(maker, MSG_TIMETABLE_OTHERS_WAIT), nullptr);
     }
 }
 
@@ -126,7 +126,7 @@ day_number timetable_find_missed_day(const struct studio *studio, const struct t
     const json_t *date = json_object_get(now, "date");
     day_number day = find_missed(studio, json_object_get(now, "session"));
     /* A move must begin by the old day, and last until the new one. */
-    if (date != NULL && (day == 0 || day >= studio->first)) {
+    if (date != nullptr && (day == 0 || day >= studio->first)) {
         day = find_missed(studio, date);
     }
     for (size_t k = 0; k < sizeof lists / sizeof lists[0]; k++) {
@@ -168,7 +168,7 @@ static json_t *set_day(const json_t *list, day_number day, bool is_in, day_numbe
     }
     if (json_array_size(days) == 0) {
         json_decref(days);
-        return NULL;
+        return nullptr;
     }
     return days;
 }
@@ -185,7 +185,7 @@ static void toggle_closed(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
     const struct series *room = catalogue_find_room(&studio->catalogue, doing->place.thing.id);
-    if (room == NULL) {
+    if (room == nullptr) {
         return;
     }
     const struct recurrence *days = &room->bookable.recurrence;
@@ -235,7 +235,7 @@ static void put_rooms(struct maker *maker)
                       .icon = room->icon,
                       .label = text_in(room->name, maker->lang),
                       .line = may ? say_closed(maker, room) : say(maker, MSG_STUDIO_IS_SHARED),
-                      .go = may ? path_make(maker->arena, "close", &thing, "") : NULL});
+                      .go = may ? path_make(maker->arena, "close", &thing, "") : nullptr});
     }
 }
 
@@ -244,16 +244,16 @@ bool studio_make_close(struct maker *maker)
     const struct studio *studio = maker->studio;
     const struct series *room = catalogue_find_room(&studio->catalogue, maker->place.thing.id);
     struct thing thing = closed_days_of(maker->place.thing.id), object = thing_of_object(&thing);
-    maker->page.up = room != NULL ? "close" : "daily";
-    if (studio->catalogue.rooms_len == 0 || (room != NULL && !maker_may(maker, &object))) {
+    maker->page.up = room != nullptr ? "close" : "daily";
+    if (studio->catalogue.rooms_len == 0 || (room != nullptr && !maker_may(maker, &object))) {
         return false;
     }
     maker->page.title =
-        room != NULL ? text_in(room->name, maker->lang) : say(maker, MSG_TIMETABLE_CLOSE);
+        room != nullptr ? text_in(room->name, maker->lang) : say(maker, MSG_TIMETABLE_CLOSE);
     maker->page.line =
-        say(maker, room != NULL ? MSG_TIMETABLE_CLOSE_DAYS : MSG_TIMETABLE_CLOSE_WHICH);
+        say(maker, room != nullptr ? MSG_TIMETABLE_CLOSE_DAYS : MSG_TIMETABLE_CLOSE_WHICH);
     maker_put_news(maker);
-    if (room == NULL) {
+    if (room == nullptr) {
         put_rooms(maker);
     } else {
         json_auto_t *closed = copy_get(studio->copy, &thing);

@@ -14,8 +14,8 @@ size_t unrecorded_list(struct store *store, const char *station, const char *pro
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct occasion *occasion = catalogue_occasion_of(catalogue, programme);
-    SCOPED_BUF found = {0};
-    if (occasion == NULL && catalogue->retired != NULL) {
+    SCOPED_BUF found = {};
+    if (occasion == nullptr && catalogue->retired != nullptr) {
         occasion = catalogue_occasion_of(catalogue->retired, programme);
     }
     struct query *query = db_query(
@@ -28,7 +28,7 @@ size_t unrecorded_list(struct store *store, const char *station, const char *pro
         "  AND r.minutes > 0 AND r.is_imported <> 0 AND r.programme IN(?1, ?5))"
         " ORDER BY day, session",
         "siiss", programme, instant_of_day(first, 0), instant_of_day(last + 1, 0), station,
-        occasion != NULL ? occasion->id : programme);
+        occasion != nullptr ? occasion->id : programme);
     while (query_next(query)) {
         struct unrecorded one = {arena_strdup(arena, query_text(query, 0)),
                                  (day_number)query_int(query, 1), query_int(query, 2)};
@@ -51,11 +51,11 @@ bool unrecorded_find(struct store *store, const char *station, const char *event
         db_int(store->db, 0,
                "SELECT min(starts_at) FROM booking WHERE session = ?1 AND state = 'checked_in'",
                "s", event);
-    if (!is_hub(store) || starts_at == 0 || series == NULL || series->is_room ||
+    if (!is_hub(store) || starts_at == 0 || series == nullptr || series->is_room ||
         !str_equal(series->station, station)) {
         return false;
     }
-    struct unrecorded *all = NULL;
+    struct unrecorded *all = nullptr;
     day_number day = day_of_instant(starts_at);
     size_t n = unrecorded_list(store, station, programme, day, day, arena, &all);
     for (size_t i = 0; i < n; i++) {

@@ -24,7 +24,7 @@ const char *ticket_say_use(struct arena *arena, enum lang lang, const struct ser
     if (!text_is_empty(series_purpose(room, purpose))) {
         parts[n++] = text_in(series_purpose(room, purpose), lang);
     }
-    return n > 0 ? text_join(arena, lang, parts, n) : NULL;
+    return n > 0 ? text_join(arena, lang, parts, n) : nullptr;
 }
 
 /* Returns the note of the first such event, or NULL if there is none. */
@@ -35,7 +35,7 @@ static const char *find_note(const struct ticket_view *view, const char *kind)
             return view->events[i].note;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void set_state(struct ticket_builder *b)
@@ -47,10 +47,10 @@ static void set_state(struct ticket_builder *b)
     bool is_offered = b->booking == BOOKING_STATUS_OFFERED;
     const char *words = booking_say(
         b->lang, is_offered && b->reading->is_pending ? BOOKING_STATUS_PROVISIONAL : b->booking);
-    if (find_note(b->view, op_kind_word(OP_COLLECT)) != NULL) {
+    if (find_note(b->view, op_kind_word(OP_COLLECT)) != nullptr) {
         b->out->state = say(b, MSG_NAMED_OUT);
     } else {
-        b->out->state = words != NULL ? words : b->view->state;
+        b->out->state = words != nullptr ? words : b->view->state;
     }
     b->out->is_open = booking_is_open(b->booking);
     if (b->booking == BOOKING_STATUS_CALLED_OFF) {
@@ -82,7 +82,7 @@ static void add_offer(struct ticket_builder *b)
 /* A reason could reveal what a confidential booking is for. */
 static const char *say_reason(const struct ticket_builder *b, struct text reason)
 {
-    return b->shows_programme && !text_is_empty(reason) ? text_in(reason, b->lang) : NULL;
+    return b->shows_programme && !text_is_empty(reason) ? text_in(reason, b->lang) : nullptr;
 }
 
 static void add_changes(struct ticket_builder *b)
@@ -90,19 +90,19 @@ static void add_changes(struct ticket_builder *b)
     const struct ticket_view *view = b->view;
     const struct catalogue *catalogue = b->reading->catalogue;
     const char *why = say_reason(b, catalogue_session_why(catalogue, view->session));
-    const char *was = NULL;
+    const char *was = nullptr;
     if (view->was_at != 0) {
         was = ticket_say_time(b, view->was_at, 0);
     } else if (view->turn_at == 0) { /* The session's end does not concern a time slot's holder. */
         was = find_note(view, "resized");
     }
-    if (was != NULL && !str_equal(was, text_span(b->arena, view->starts_at, view->ends_at))) {
+    if (was != nullptr && !str_equal(was, text_span(b->arena, view->starts_at, view->ends_at))) {
         ticket_add_notice(b, TICKET_WARNING, "alert", say(b, MSG_TICKET_MOVED, was), why);
-        why = NULL;
+        why = nullptr;
     }
     struct session_plan plan;
     if (catalogue_find_session(catalogue, view->session, &plan) &&
-        (plan.is_elsewhere || find_note(view, "relocated") != NULL)) {
+        (plan.is_elsewhere || find_note(view, "relocated") != nullptr)) {
         /* A typed number is told the new place too, so that nobody goes to the old one. */
         const char *words = plan.series->is_confidential
                                 ? say(b, MSG_SESSIONS_ELSEWHERE)
@@ -128,7 +128,7 @@ static void add_facts(struct ticket_builder *b)
                            LINE_TIME, "calendar", say(b, label),
                            at == 0 ? text_day(b->arena, b->lang, view->starts_at)
                                    : ticket_say_time(b, at, until),
-                           .left = is_ahead ? text_left(b->arena, b->lang, at, b->now) : NULL});
+                           .left = is_ahead ? text_left(b->arena, b->lang, at, b->now) : nullptr});
     if (at == 0 && b->out->is_open) {
         ticket_add_notice(b, TICKET_PLAIN, "clock", say(b, MSG_OWN_TIME_OPEN),
                           own_time_say_open(BOOKED_TIME(view), b->lang, b->arena));
@@ -136,11 +136,11 @@ static void add_facts(struct ticket_builder *b)
     const char *use =
         b->shows_programme && !is_off
             ? ticket_say_use(b->arena, b->lang, b->reading->series, view->guests, view->purpose)
-            : NULL;
+            : nullptr;
     ticket_add_fact(b, LINE_FACT, "users", MSG_HOURS_USE, use);
     const struct series *series = b->reading->series;
-    bool is_whole_room = series != NULL && series->is_room && series->bookable.capacity == 1;
-    if (use == NULL && (view->guests > 0 || !is_whole_room)) {
+    bool is_whole_room = series != nullptr && series->is_room && series->bookable.capacity == 1;
+    if (use == nullptr && (view->guests > 0 || !is_whole_room)) {
         const char *people = text_number(b->arena, view->guests > 0 ? view->guests : view->seats);
         ticket_add_fact(b, LINE_SUMMARY, "users", MSG_PAGE_SEATS, say(b, MSG_PAGE_SEATS_N, people));
     }
@@ -162,9 +162,9 @@ void ticket_build_booking(struct ticket_builder *b)
     if (b->booking == BOOKING_STATUS_CALLED_OFF) {
         const struct notice *notice =
             catalogue_find_session_notice(b->reading->catalogue, view->session);
-        const char *why = notice != NULL ? say_reason(b, notice->title) : NULL;
+        const char *why = notice != nullptr ? say_reason(b, notice->title) : nullptr;
         ticket_add_notice(b, TICKET_BAD, "alert", say(b, MSG_TICKET_CALLED_OFF),
-                          why != NULL ? why : say(b, MSG_TICKET_CALLED_OFF_HINT));
+                          why != nullptr ? why : say(b, MSG_TICKET_CALLED_OFF_HINT));
     } else if (booking_is_current(b->booking) && view->ends_at > b->now) {
         add_changes(b);
     }

@@ -33,7 +33,7 @@ static inline void ticket_add_line(struct ticket_builder *b, struct ticket_line 
 static inline void ticket_add_fact(struct ticket_builder *b, enum ticket_role role,
                                    const char *icon, enum msg label, const char *value)
 {
-    if (value != NULL && value[0] != '\0') {
+    if (value != nullptr && value[0] != '\0') {
         ticket_add_line(b, (struct ticket_line){role, icon, say(b, label), .value = value});
     }
 }

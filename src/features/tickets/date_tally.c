@@ -6,7 +6,7 @@
 
 struct date_tally date_tally_count(const struct slip_date *dates, size_t n, instant now)
 {
-    struct date_tally tally = {0};
+    struct date_tally tally = {};
     for (const struct slip_date *date = dates; date < dates + n; date++) {
         enum booking_status status = booking_status_of(date->state);
         tally.held += !booking_is_cancelled(status);
@@ -19,7 +19,7 @@ struct date_tally date_tally_count(const struct slip_date *dates, size_t n, inst
 const char *date_tally_say_result(struct date_tally tally, bool has_refused, enum lang lang)
 {
     bool is_partial = tally.booked > 0 && (tally.waiting > 0 || has_refused);
-    return is_partial ? text_get(lang, MSG_RESULT_BOOKED_SOME) : NULL;
+    return is_partial ? text_get(lang, MSG_RESULT_BOOKED_SOME) : nullptr;
 }
 
 const char *date_tally_say_count(struct date_tally tally, enum lang lang, struct arena *arena)

@@ -16,8 +16,9 @@ bool ticket_shows_programme(const struct ticket_reading *reading)
 {
     return reading->audience >= READER_CARD &&
            (reading->view.is_request
-                ? reading->kind != NULL && !request_is_discreet(reading->catalogue, reading->kind)
-                : reading->series != NULL && !reading->series->is_confidential);
+                ? reading->kind != nullptr &&
+                      !request_is_discreet(reading->catalogue, reading->kind)
+                : reading->series != nullptr && !reading->series->is_confidential);
 }
 
 struct text ticket_find_heading(const struct ticket_view *view, struct text title)
@@ -28,10 +29,10 @@ struct text ticket_find_heading(const struct ticket_view *view, struct text titl
 
 struct facts ticket_find_guide(const struct ticket_reading *reading)
 {
-    struct facts facts = {0};
+    struct facts facts = {};
     struct session_plan plan;
     if (!ticket_shows_programme(reading)) {
-        if (!reading->view.is_request && reading->series != NULL &&
+        if (!reading->view.is_request && reading->series != nullptr &&
             reading->audience >= READER_CARD) {
             facts.where = (struct text){text_get(LANG_ZH, MSG_TICKET_ASK_FOR_ROOM),
                                         text_get(LANG_EN, MSG_TICKET_ASK_FOR_ROOM)};
@@ -43,7 +44,7 @@ struct facts ticket_find_guide(const struct ticket_reading *reading)
             facts.cost = (struct text){subject->cost[LANG_ZH], subject->cost[LANG_EN]};
         }
         /* A form's cautions are for deciding whether to file it. */
-        facts.not_done = reading->is_kept ? (struct text){0} : facts.not_done;
+        facts.not_done = reading->is_kept ? (struct text){} : facts.not_done;
     } else {
         bool is_planned = catalogue_find_session(reading->catalogue, reading->view.session, &plan);
         facts = (is_planned ? plan.series : reading->series)->facts;
@@ -62,7 +63,7 @@ static void add_guide(struct ticket_builder *b, const struct facts *facts)
     }
     struct facts told = *facts;
     if (view->is_request && !request_is_open(view->status.state)) {
-        told.bring = (struct text){0};
+        told.bring = (struct text){};
     }
     const struct listed_facts list = fact_table_list(&told, FACT_ON_TICKET);
     for (const struct listed_fact *one = list.all; one < list.all + list.n; one++) {
@@ -74,14 +75,14 @@ static void add_guide(struct ticket_builder *b, const struct facts *facts)
     }
     const struct series *series =
         b->reading->audience >= READER_CARD
-            ? timetable_series_of(b->reading->catalogue, NULL, view->session)
-            : NULL;
-    if (series != NULL && b->out->is_open && booking_has_place(b->booking)) {
+            ? timetable_series_of(b->reading->catalogue, nullptr, view->session)
+            : nullptr;
+    if (series != nullptr && b->out->is_open && booking_has_place(b->booking)) {
         instant at = own_time_find(b->reading->catalogue, BOOKED_TIME(view)).comes_at;
         ticket_add_fact(b, LINE_GUIDE, "scan", MSG_SLIP_ARRIVAL,
                         own_time_say_arrival(series, at, b->now, b->lang, b->arena));
     }
-    if (series != NULL && series->is_collected) {
+    if (series != nullptr && series->is_collected) {
         ticket_add_fact(b, LINE_GUIDE, "users", MSG_SLIP_COLLECTING, say(b, MSG_SLIP_COLLECTED));
     }
 }
@@ -105,7 +106,7 @@ static const char *say_usual_next(const struct ticket_builder *b)
 {
     bool is_request = b->view->is_request;
     if (!b->reading->is_kept || (is_request && !is_usual(b))) {
-        return NULL;
+        return nullptr;
     }
     if (!is_request && b->booking == BOOKING_STATUS_WAITING && !b->view->has_phone) {
         return say(b, MSG_PAGE_WAITING_WITHOUT_PHONE);
@@ -119,8 +120,8 @@ static const char *say_usual_next(const struct ticket_builder *b)
     }
     const char *state =
         is_request ? request_told_word(&b->view->status) : booking_status_word(b->booking);
-    const char *here = b->reading->may_move ? text_word(b->lang, "phones_next", state) : NULL;
-    if (here != NULL) {
+    const char *here = b->reading->may_move ? text_word(b->lang, "phones_next", state) : nullptr;
+    if (here != nullptr) {
         return here;
     }
     return text_word(b->lang, is_request ? "page_request" : "page_booking", state);
@@ -139,7 +140,7 @@ const struct ticket_description *ticket_describe(const struct ticket_reading *re
         .arena = reading->arena,
         .shows_programme = shows_programme,
         .shows_history = reading->audience >= READER_SLIP && (shows_programme || !reading->is_kept),
-        .wording = wording_of(reading->catalogue, shows_programme ? reading->kind : NULL),
+        .wording = wording_of(reading->catalogue, shows_programme ? reading->kind : nullptr),
         .limit = {.began_at = view->created_at}};
     for (size_t i = 0; i < view->events_len; i++) {
         const struct ticket_event *event = &view->events[i];
@@ -148,8 +149,8 @@ const struct ticket_description *ticket_describe(const struct ticket_reading *re
         b.had_job |= str_starts(event->kind, JOB_EVENT_START);
     }
     (view->is_request ? ticket_build_request : ticket_build_booking)(&b);
-    const char *next = b.out->next != NULL ? b.out->next : say_usual_next(&b);
-    b.out->next = next != NULL && next[0] != '\0' ? next : NULL;
+    const char *next = b.out->next != nullptr ? b.out->next : say_usual_next(&b);
+    b.out->next = next != nullptr && next[0] != '\0' ? next : nullptr;
     struct facts guide = ticket_find_guide(reading);
     add_guide(&b, &guide);
     ticket_build_progress(&b, text_in(guide.where, b.lang));

@@ -35,7 +35,7 @@ static struct booking_move_facts facts_of(const struct ticket_reading *reading, 
 
 static bool is_for_children(const struct ticket_reading *reading)
 {
-    return reading->series != NULL && reading->series->is_collected;
+    return reading->series != nullptr && reading->series->is_collected;
 }
 
 static bool may_cancel(const struct ticket_reading *reading)
@@ -64,24 +64,24 @@ static bool may_arrive(const struct ticket_reading *reading)
 static const struct series *find_changeable(const struct ticket_reading *reading)
 {
     const struct ticket_view *view = &reading->view;
-    const struct series *series = reading->catalogue != NULL
+    const struct series *series = reading->catalogue != nullptr
                                       ? catalogue_find_bookable(reading->catalogue, view->programme)
-                                      : NULL;
+                                      : nullptr;
     struct booking_move_facts facts = facts_of(reading, false);
     facts.state = status_of(reading) == BOOKING_STATUS_CALLED_OFF ? BOOKING_BOOKED : facts.state;
-    return series != NULL && booking_judge_cancel(&facts, reading->now).code == VERDICT_ACCEPTED
+    return series != nullptr && booking_judge_cancel(&facts, reading->now).code == VERDICT_ACCEPTED
                ? timetable_series_of(reading->catalogue, series, view->session)
-               : NULL;
+               : nullptr;
 }
 
 /* The same for a change that keeps the length. Rooms are not booked on phones. */
 static const struct series *find_movable(const struct ticket_reading *reading)
 {
     const struct series *series = find_changeable(reading);
-    bool is_fixed = series != NULL && series->is_room &&
+    bool is_fixed = series != nullptr && series->is_room &&
                     (reading->way == WAY_PHONE ||
                      reading->view.ends_at - reading->view.starts_at > series->bookable.slot_s);
-    return is_fixed ? NULL : series;
+    return is_fixed ? nullptr : series;
 }
 
 static bool takes_bookings(const struct ticket_reading *reading, const struct bookable *bookable,
@@ -130,7 +130,7 @@ static bool may_change_date(const struct ticket_reading *reading)
 {
     const struct catalogue *catalogue = reading->catalogue;
     const char *own = reading->view.programme;
-    if (find_movable(reading) == NULL) {
+    if (find_movable(reading) == nullptr) {
         return false;
     }
     bool has_date = has_other_date(reading, catalogue_find_bookable(catalogue, own));
@@ -146,7 +146,7 @@ static bool may_change_turn(const struct ticket_reading *reading)
     const struct ticket_view *view = &reading->view;
     const struct series *series = find_movable(reading);
     struct turns turns;
-    if (series == NULL || !booking_has_place(status_of(reading))) {
+    if (series == nullptr || !booking_has_place(status_of(reading))) {
         return false;
     }
     turns_begin(&turns, &series->bookable, (int32_t)(view->ends_at - view->starts_at));
@@ -162,14 +162,14 @@ static bool may_change_turn(const struct ticket_reading *reading)
 static bool may_change_hours(const struct ticket_reading *reading)
 {
     const struct series *series = find_changeable(reading);
-    return series != NULL && series->is_room;
+    return series != nullptr && series->is_room;
 }
 
 /* Fewer people are always possible, and more of them until the deadline. */
 static bool may_change_party(const struct ticket_reading *reading)
 {
     const struct series *series = find_movable(reading);
-    if (series == NULL || status_of(reading) == BOOKING_STATUS_CALLED_OFF) {
+    if (series == nullptr || status_of(reading) == BOOKING_STATUS_CALLED_OFF) {
         return false;
     }
     return reading->view.seats > 1 ||
@@ -209,7 +209,7 @@ static bool may_correct(const struct ticket_reading *reading)
 /* The person who booked for children collects them, and a phone replaces no collector. */
 static bool may_rename(const struct ticket_reading *reading)
 {
-    return reading->series != NULL && reading->series->contact.name != NAME_NONE &&
+    return reading->series != nullptr && reading->series->contact.name != NAME_NONE &&
            may_correct(reading) && !(reading->way == WAY_PHONE && is_for_children(reading));
 }
 
@@ -228,7 +228,7 @@ static bool may_name_collectors(const struct ticket_reading *reading)
     return is_for_children(reading) && is_ahead(reading);
 }
 
-enum { KIOSK = 1 << WAY_KIOSK, PHONE = 1 << WAY_PHONE, DESK = 1 << WAY_DESK };
+constexpr int KIOSK = 1 << WAY_KIOSK, PHONE = 1 << WAY_PHONE, DESK = 1 << WAY_DESK;
 
 static const struct {
     unsigned ways;
@@ -332,7 +332,7 @@ struct consent_words ticket_word_consent(const struct ticket_reading *reading)
     struct consent_facts facts = {CONSENT_REQUEST, .erase_days = reading->view.erase_days};
     if (complaint_is_offered(reading->kind)) {
         facts.subject = CONSENT_COMPLAINT;
-    } else if (reading->kind != NULL && reading->kind->visitors == 1U << VISITOR_RIDER) {
+    } else if (reading->kind != nullptr && reading->kind->visitors == 1U << VISITOR_RIDER) {
         facts.subject = CONSENT_RIDERS_REQUEST;
     }
     struct consent_words words = consent_word(&facts, reading->lang, reading->arena);

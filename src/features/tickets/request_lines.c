@@ -21,9 +21,9 @@
 
 static const struct urgency *find_urgency(const struct ticket_builder *b)
 {
-    return b->reading->kind != NULL && (b->shows_programme || b->shows_history)
+    return b->reading->kind != nullptr && (b->shows_programme || b->shows_history)
                ? promised_read(b->reading->kind, b->view->urgency, b->view->promised, b->arena)
-               : NULL;
+               : nullptr;
 }
 
 static bool has_event(const struct ticket_view *view, enum op_kind kind, instant at)
@@ -40,14 +40,14 @@ static bool has_event(const struct ticket_view *view, enum op_kind kind, instant
 /* Only a first promise to come or to answer gives a request `came_at`. */
 static bool was_arrival_kept(const struct ticket_builder *b)
 {
-    return b->view->came_at != 0 && find_urgency(b) != NULL &&
+    return b->view->came_at != 0 && find_urgency(b) != nullptr &&
            has_event(b->view, OP_WORK, b->view->came_at);
 }
 
 static bool was_answer_promised(const struct ticket_builder *b)
 {
-    const struct urgency *urgency = b->view->came_at != 0 ? find_urgency(b) : NULL;
-    return urgency != NULL && !was_arrival_kept(b) &&
+    const struct urgency *urgency = b->view->came_at != 0 ? find_urgency(b) : nullptr;
+    return urgency != nullptr && !was_arrival_kept(b) &&
            (!urgency->is_arrival || has_event(b->view, OP_REPLY, b->view->came_at));
 }
 
@@ -77,7 +77,7 @@ static instant find_answer(const struct ticket_builder *b)
 {
     const struct urgency *urgency = find_urgency(b);
     bool is_promised =
-        urgency != NULL &&
+        urgency != nullptr &&
         ((was_answer_promised(b) && (is_first_limit(b->view) || !urgency->is_arrival)) ||
          (b->reading->kind->is_for_messages && !urgency->is_arrival));
     return is_promised ? find_in_limit(b->view, OP_REPLY) : 0;
@@ -97,7 +97,7 @@ static instant find_early_reply(const struct ticket_builder *b)
 static instant find_arrival(const struct ticket_builder *b)
 {
     const struct urgency *urgency = find_urgency(b);
-    bool counts = urgency != NULL &&
+    bool counts = urgency != nullptr &&
                   (urgency->is_arrival || (was_arrival_kept(b) && is_first_limit(b->view)));
     instant came_at = counts ? find_in_limit(b->view, OP_WORK) : 0;
     if (b->limit.is_replaced) {
@@ -113,12 +113,12 @@ static instant find_due(const struct ticket_builder *b)
     const struct ticket_view *view = b->view;
     const struct catalogue *catalogue = b->reading->catalogue;
     const struct station *station = b->reading->station;
-    if (view->status.role != REQUEST_ROLE_CLAIM || view->due_at == 0 || station == NULL) {
+    if (view->status.role != REQUEST_ROLE_CLAIM || view->due_at == 0 || station == nullptr) {
         return view->due_at;
     }
     for (const struct notice **all =
              station_list_closures(station, view->created_at, view->due_at, b->arena);
-         *all != NULL; all++) {
+         *all != nullptr; all++) {
         if (!presence_holds_between(catalogue, station, PRESENCE_WORKING, (*all)->closure->until,
                                     view->due_at)) {
             const struct term day = {.unit = TERM_WORKING_DAYS, .n = 1};
@@ -137,7 +137,7 @@ static struct timeliness judge_time(const struct ticket_builder *b)
                                      .first_due_at = view->first_due_at,
                                      .closed_at =
                                          view->closed_at != 0 ? view->closed_at : b->limit.done_at,
-                                     .came_at = find_urgency(b) != NULL ? view->came_at : 0,
+                                     .came_at = find_urgency(b) != nullptr ? view->came_at : 0,
                                      .has_come = find_arrival(b) != 0};
     return timeliness_judge(&facts, b->now);
 }
@@ -149,12 +149,13 @@ static const char *say_promise(const struct ticket_builder *b)
     const struct urgency *urgency = find_urgency(b);
     if (!b->shows_programme || b->limit.is_replaced || b->limit.is_contacted ||
         promise_words_ask_to_ring(urgency) ||
-        (urgency != NULL && urgency->days_after_contact > 0 && has_event(b->view, OP_MERGE, 0))) {
-        return NULL;
+        (urgency != nullptr && urgency->days_after_contact > 0 &&
+         has_event(b->view, OP_MERGE, 0))) {
+        return nullptr;
     }
     const char *words =
         promise_words_say(b->reading->station, urgency, b->view->created_at, b->lang, b->arena);
-    return words[0] != '\0' ? words : NULL;
+    return words[0] != '\0' ? words : nullptr;
 }
 
 static void set_mark(struct ticket_builder *b)
@@ -209,7 +210,7 @@ static const char *say_next(const struct ticket_builder *b, const struct wording
     if (is_answered(b)) {
         return "";
     }
-    if (own != NULL) {
+    if (own != nullptr) {
         return text_in(own->line, b->lang);
     }
     if (status->is_following && b->reading->audience == READER_NUMBER) {
@@ -220,7 +221,7 @@ static const char *say_next(const struct ticket_builder *b, const struct wording
     }
     bool is_back = b->shows_history && status->state == REQUEST_TAKEN && view->events_len > 0 &&
                    str_equal(view->events[view->events_len - 1].kind, JOB_EVENT_BACK);
-    return is_back ? say(b, MSG_PASSED_TOLD_BACK) : NULL;
+    return is_back ? say(b, MSG_PASSED_TOLD_BACK) : nullptr;
 }
 
 static void add_party(struct ticket_builder *b)
@@ -243,7 +244,7 @@ static void add_home(struct ticket_builder *b)
         note = op_kind_parse(b->view->events[i].kind) == OP_AGREE ? b->view->events[i].note : note;
     }
     if (phrase_is(note, MSG_VISITS_HOME) || phrase_is(note, MSG_VISITS_AWAY)) {
-        ticket_add_notice(b, TICKET_INFO, "home", text_said(b->lang, note), NULL);
+        ticket_add_notice(b, TICKET_INFO, "home", text_said(b->lang, note), nullptr);
     }
 }
 
@@ -266,11 +267,11 @@ static void add_visit(struct ticket_builder *b)
     if (has_slip && view->door_word[0] != '\0' && !view->is_word_sealed) {
         ticket_add_fact(b, LINE_SECRET, "key", MSG_TICKET_DOOR_WORD,
                         door_word_in(b->arena, b->lang, view->door_word));
-        ticket_add_notice(b, TICKET_WARNING, "shield", say(b, MSG_TICKET_DOOR_WORD_HINT), NULL);
+        ticket_add_notice(b, TICKET_WARNING, "shield", say(b, MSG_TICKET_DOOR_WORD_HINT), nullptr);
     } else if (!b->reading->is_kept) {
         enum msg how =
             has_slip && view->is_word_sealed ? MSG_SLIP_CODE_WORD_WAITS : MSG_TICKET_DOOR_WORD_SCAN;
-        ticket_add_notice(b, TICKET_INFO, "key", say(b, how), NULL);
+        ticket_add_notice(b, TICKET_INFO, "key", say(b, how), nullptr);
     }
 }
 
@@ -306,7 +307,7 @@ static void add_due(struct ticket_builder *b)
     struct timeliness time = judge_time(b);
     bool is_judged = is_completed && view->first_due_at != 0;
     if (is_judged && view->came_at != 0 && time.judged_at == view->came_at &&
-        find_urgency(b) != NULL) {
+        find_urgency(b) != nullptr) {
         add_arrival(b, view->first_due_at, time.judged_at);
     } else if (find_arrival(b) != 0 && (!is_completed || view->came_at == 0)) {
         add_arrival(b, view->due_at, find_arrival(b));
@@ -324,8 +325,8 @@ static void add_due(struct ticket_builder *b)
         ticket_add_line(
             b, (struct ticket_line){LINE_TIME, "clock", say(b, MSG_RESULT_DUE),
                                     say(b, MSG_DAY_BEFORE, ticket_say_time(b, due_at, 0)),
-                                    .promise = due_at == view->due_at ? say_promise(b) : NULL,
-                                    .left = left[0] != '\0' ? left : NULL});
+                                    .promise = due_at == view->due_at ? say_promise(b) : nullptr,
+                                    .left = left[0] != '\0' ? left : nullptr});
     }
 }
 
@@ -345,7 +346,7 @@ const char *ticket_find_face(int rating)
 {
     static const char *const faces[TICKET_RATINGS] = {"face-1", "face-2", "face-3", "face-4",
                                                       "face-5"};
-    return rating >= 1 && rating <= TICKET_RATINGS ? faces[rating - 1] : NULL;
+    return rating >= 1 && rating <= TICKET_RATINGS ? faces[rating - 1] : nullptr;
 }
 
 void ticket_build_request(struct ticket_builder *b)
@@ -359,10 +360,10 @@ void ticket_build_request(struct ticket_builder *b)
     b->answered_at = find_answer(b);
     b->replied_at = find_early_reply(b);
     b->out->is_answered = is_answered(b);
-    b->out->is_reworded = own != NULL;
+    b->out->is_reworded = own != nullptr;
     if (b->out->is_answered) {
         b->out->state = say(b, MSG_TICKET_REPLIED);
-    } else if (own != NULL) {
+    } else if (own != nullptr) {
         b->out->state = text_in(own->name, b->lang);
     } else {
         b->out->state = request_say(b->lang, status, TOLD_RESIDENT);

@@ -39,7 +39,7 @@ static const char *say_turn(const struct staff_reading *reading, const json_t *m
     }
     const char *next = text_word(
         lang, "counter_next", status->state == REQUEST_FILED ? "filed" : request_told_word(status));
-    return next == NULL || (status->is_unrated && !request_is_open(status->state))
+    return next == nullptr || (status->is_unrated && !request_is_open(status->state))
                ? request_say(lang, status, TOLD_STAFF)
                : next;
 }
@@ -114,17 +114,17 @@ static void add_moves(const struct staff_reading *reading, const json_t *matter,
     const json_t *moves = json_object_get(matter, "moves");
     for (size_t i = 0; i < json_array_size(moves); i++) {
         const char *word = json_string_value(json_array_get(moves, i));
-        int kind = word != NULL ? op_kind_parse(word) : -1;
+        int kind = word != nullptr ? op_kind_parse(word) : -1;
         if (kind >= 0) {
             out->moves[kind] = true;
         }
     }
-    const json_t *step = out->moves[OP_DONE] ? json_object_get(reading->answer, "step") : NULL;
+    const json_t *step = out->moves[OP_DONE] ? json_object_get(reading->answer, "step") : nullptr;
     out->step = pick(reading, json_object_get(step, "label"));
     out->step_path = row_text(step, "path");
     out->if_done = pick(reading, json_object_get(step, "if_done"));
-    out->main_move =
-        ticket_choose_main_move(status, out->moves[OP_TAKE], out->moves[OP_DONE] && step == NULL);
+    out->main_move = ticket_choose_main_move(status, out->moves[OP_TAKE],
+                                             out->moves[OP_DONE] && step == nullptr);
     /* Agreeing a time with the resident confirms a visit that a phone has ordered. */
     if (out->main_move == OP_DONE && out->moves[OP_AGREE] &&
         row_int(matter, "is_visit_unconfirmed") != 0) {

@@ -43,13 +43,13 @@ static const struct event_rule {
     {"merge", TOPIC_MERGE, 0},
     {"reopen", 0, ~TOPIC_WALL},
     {"transfer", 0, 0},
-    {NULL, 0, 0},
+    {nullptr, 0, 0},
 };
 
 static const struct event_rule *find_rule(const struct ticket_event *event)
 {
     const struct event_rule *rule = rules;
-    while (rule->kind != NULL && !str_equal(rule->kind, event->kind)) {
+    while (rule->kind != nullptr && !str_equal(rule->kind, event->kind)) {
         rule++;
     }
     return rule;
@@ -72,13 +72,13 @@ static bool is_news(const struct ticket_view *view, const struct ticket_event *e
 
 static const char *name_event(const struct ticket_builder *b, const struct ticket_event *event)
 {
-    const char *helped = NULL;
+    const char *helped = nullptr;
     if (!b->reading->is_kept) {
         helped = helped_event_words(b->arena, b->lang, event->kind, event->helper);
     } else if (event->helper[0] != '\0') {
         helped = text_word(b->lang, "helped_event", event->kind);
     }
-    if (helped != NULL) {
+    if (helped != nullptr) {
         return helped;
     }
     if (b->had_job && str_equal(event->kind, op_kind_word(OP_TAKE))) {
@@ -86,8 +86,8 @@ static const char *name_event(const struct ticket_builder *b, const struct ticke
     }
     const struct wording_step *own = wording_find_event(b->wording, event->kind);
     const char *name =
-        own != NULL ? text_in(own->name, b->lang) : text_word(b->lang, "event", event->kind);
-    return name != NULL ? name : event->kind;
+        own != nullptr ? text_in(own->name, b->lang) : text_word(b->lang, "event", event->kind);
+    return name != nullptr ? name : event->kind;
 }
 
 /* The note of a changed booking is its former time, hours or number of people. */
@@ -95,7 +95,7 @@ static const char *say_note(const struct ticket_builder *b, const struct ticket_
 {
     instant was_at = 0;
     bool is_rebook = str_equal(event->kind, op_kind_word(OP_REBOOK));
-    if (b->reading->is_kept && find_rule(event)->kind == NULL &&
+    if (b->reading->is_kept && find_rule(event)->kind == nullptr &&
         !str_starts(event->kind, JOB_EVENT_START)) {
         return "";
     }
@@ -128,7 +128,7 @@ void ticket_build_history(struct ticket_builder *b)
     size_t first = view->events_len;
     int64_t seats = view->seats, former = 0;
     int outdated = 0;
-    enum { UNFOLDED_MAX = 10 }; /* A page stays small, however much staff write. */
+    constexpr int UNFOLDED_MAX = 10; /* A page stays small, however much staff write. */
     int32_t unread = view->unread < UNFOLDED_MAX ? view->unread : UNFOLDED_MAX;
     for (size_t i = view->events_len; i > 0; i--) {
         const struct ticket_event *event = &view->events[i - 1];
@@ -137,15 +137,15 @@ void ticket_build_history(struct ticket_builder *b)
             seats = former;
         }
         if (!str_equal(event->kind, made)) {
-            steps[first--] =
-                (struct ticket_step){name_event(b, event),
-                                     say_note(b, event),
-                                     event->at,
-                                     .is_news = is_news(view, event, &outdated, &unread),
-                                     .is_reply = str_equal(event->kind, "reply"),
-                                     .is_done = str_equal(event->kind, op_kind_word(OP_DONE)),
-                                     .is_stock = phrase_is(event->note, MSG_STAFF_WORDS_DONE_1),
-                                     .is_own = wording_find_event(b->wording, event->kind) != NULL};
+            steps[first--] = (struct ticket_step){
+                name_event(b, event),
+                say_note(b, event),
+                event->at,
+                .is_news = is_news(view, event, &outdated, &unread),
+                .is_reply = str_equal(event->kind, "reply"),
+                .is_done = str_equal(event->kind, op_kind_word(OP_DONE)),
+                .is_stock = phrase_is(event->note, MSG_STAFF_WORDS_DONE_1),
+                .is_own = wording_find_event(b->wording, event->kind) != nullptr};
         }
     }
     /* A room that is booked as a whole has one seat, so "1 person" could be untrue. */
@@ -165,8 +165,8 @@ static struct ticket_step *add_step(struct ticket_builder *b, const char *event,
     const struct wording_step *own = wording_find_event(b->wording, event);
     struct ticket_step *step = &b->out->progress[b->out->progress_n++];
     enum msg usual_name = is_reached ? done : ahead;
-    *step = (struct ticket_step){own != NULL ? text_in(own->name, b->lang) : say(b, usual_name), "",
-                                 .is_own = own != NULL};
+    *step = (struct ticket_step){own != nullptr ? text_in(own->name, b->lang) : say(b, usual_name),
+                                 "", .is_own = own != nullptr};
     for (size_t i = 0; is_reached && i < b->view->events_len; i++) {
         const struct ticket_event *one = &b->view->events[i];
         step->at = str_equal(one->kind, event) && one->at >= b->limit.began_at ? one->at : step->at;
@@ -179,8 +179,8 @@ static void add_request_steps(struct ticket_builder *b)
 {
     const struct request_status *status = &b->view->status;
     bool is_done = request_is_completed(status->state);
-    bool has_own_end = wording_find(b->wording, WORDING_DONE) != NULL;
-    bool has_own_take = wording_find(b->wording, WORDING_TAKEN) != NULL;
+    bool has_own_end = wording_find(b->wording, WORDING_DONE) != nullptr;
+    bool has_own_take = wording_find(b->wording, WORDING_TAKEN) != nullptr;
     bool is_taken = !request_is_untaken(status->state) || b->limit.is_posted;
     bool names_station = b->had_job && !status->has_system;
     add_step(b, "", true, MSG_PHONES_STEP_RECEIVED, MSG_COUNT)->at = b->view->created_at;
@@ -199,7 +199,7 @@ static void add_request_steps(struct ticket_builder *b)
             ->is_state = !has_own_end;
     }
     /* Staff may settle it without the wall. */
-    if (wording_find(b->wording, WORDING_POSTED) != NULL && (b->limit.is_posted || !is_done)) {
+    if (wording_find(b->wording, WORDING_POSTED) != nullptr && (b->limit.is_posted || !is_done)) {
         add_step(b, EVENT_POSTED, b->limit.is_posted, MSG_EVENT_POSTED, MSG_EVENT_POSTED);
     }
     bool awaits_holder = is_done || status->passed == PASSED_FINISHED;

@@ -84,11 +84,11 @@ struct update_fetcher *update_fetcher_open(const char *data, const char *install
 {
     char line[LINE_SIZE] = "";
     struct update_fetcher opened = {.env = env, .data = data, .installer = installer};
-    if (installer != NULL) {
+    if (installer != nullptr) {
         read_line(installer, "platform", line);
     }
     if (!vitals_copy_word(opened.platform, line)) {
-        return NULL;
+        return nullptr;
     }
     struct update_fetcher *fetcher = xalloc(sizeof *fetcher);
     *fetcher = opened;
@@ -124,11 +124,11 @@ static int open_to_write(const struct update_fetcher *fetcher, const char *name)
 static void clear_folder(const struct update_fetcher *fetcher, const char *kept)
 {
     DIR *folder = opendir(path_of(fetcher, "").text);
-    if (folder == NULL) {
+    if (folder == nullptr) {
         return;
     }
     bool has_kept = faccessat(dirfd(folder), kept, F_OK, 0) == 0;
-    for (struct dirent *file = readdir(folder); file != NULL; file = readdir(folder)) {
+    for (struct dirent *file = readdir(folder); file != nullptr; file = readdir(folder)) {
         const char *name = file->d_name;
         if (str_equal(name, "request") ? !has_kept
                                        : update_id_is_valid(name) && !str_equal(name, kept)) {
@@ -158,9 +158,9 @@ static bool is_installer_unfinished(const struct update_fetcher *fetcher)
 static bool is_download_sound(const struct update_fetcher *fetcher)
 {
     const char *expected = fetcher->progress.update.id;
-    char id[UPDATE_ID_SIZE] = "", *bytes = NULL;
+    char id[UPDATE_ID_SIZE] = "", *bytes = nullptr;
     size_t len = 0;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     if (file_read(&arena, path_of(fetcher, expected).text, UPDATE_FILE_MAX, &bytes, &len) == OK) {
         update_file_compute_id(fetcher->env, bytes, len, id);
     }

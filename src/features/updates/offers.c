@@ -150,9 +150,9 @@ void update_put_part(struct store *store, const struct json_t *question, struct 
     struct query *query =
         db_query(store_db(store), "SELECT bytes FROM update_chunk WHERE offer = ?1 AND n = ?2",
                  "si", row_text(question, "id"), from / UPDATE_CHUNK_BYTES);
-    const char *chunk = query_next(query) ? query_blob(query, 0, &len) : NULL;
+    const char *chunk = query_next(query) ? query_blob(query, 0, &len) : nullptr;
     buf_putc(out, '{');
-    if (chunk != NULL && from >= 0 && max > 0 && skipped < len) {
+    if (chunk != nullptr && from >= 0 && max > 0 && skipped < len) {
         len -= skipped;
         buf_puts(out, "\"bytes\":");
         buf_put_json_hex(out, chunk + skipped, (int64_t)len < max ? len : (size_t)max);

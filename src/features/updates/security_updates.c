@@ -11,17 +11,17 @@
 #include "base/later.h"
 #include "base/scope.h"
 
-enum { SOURCES_MAX = 4096 };
+constexpr int SOURCES_MAX = 4096;
 
 /* Returns when the image's settings first named the present mirror, or 0 if they name none. */
 static instant find_mirror_named_at(const char *root, struct arena *arena)
 {
     const char *path = arena_printf(arena, "%s/etc/apt/sources.list", root);
-    char *text = NULL;
+    char *text = nullptr;
     size_t len = 0;
     struct stat file;
     bool has_mirror = file_read(arena, path, SOURCES_MAX, &text, &len) == OK &&
-                      strstr(text, "\ndeb ") != NULL && stat(path, &file) == 0;
+                      strstr(text, "\ndeb ") != nullptr && stat(path, &file) == 0;
     return has_mirror ? file.st_mtime : 0;
 }
 
@@ -30,10 +30,10 @@ static instant find_newest_list(const char *root, struct arena *arena)
 {
     DIR *folder = opendir(arena_printf(arena, "%s/var/lib/apt/lists", root));
     instant newest = 0;
-    if (folder == NULL) {
+    if (folder == nullptr) {
         return 0;
     }
-    for (const struct dirent *entry; (entry = readdir(folder)) != NULL;) {
+    for (const struct dirent *entry; (entry = readdir(folder)) != nullptr;) {
         struct stat file;
         if (fnmatch("*-security_*Release", entry->d_name, 0) == 0 &&
             fstatat(dirfd(folder), entry->d_name, &file, 0) == 0) {
@@ -46,7 +46,7 @@ static instant find_newest_list(const char *root, struct arena *arena)
 
 bool security_updates_are_overdue(const char *root, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     bool is_image = access(arena_printf(&arena, "%s/usr/local/lib/yizhan-image", root), F_OK) == 0;
     instant since = is_image ? find_mirror_named_at(root, &arena) : 0;
     if (since != 0) {

@@ -3,8 +3,6 @@
 #ifndef FEATURES_UPDATES_SECURITY_UPDATES_H
 #define FEATURES_UPDATES_SECURITY_UPDATES_H
 
-#include <stdbool.h>
-
 #include "base/instant.h"
 
 /* Debian signs its list of security updates anew at least once a week. */

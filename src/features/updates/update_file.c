@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "core/store/body.h"
 
-enum { TAR_BLOCK = 512, REPOSITORY_AT = 2 * TAR_BLOCK };
+constexpr int TAR_BLOCK = 512, REPOSITORY_AT = 2 * TAR_BLOCK;
 
 void update_file_compute_id(const struct env *env, const void *bytes, size_t len,
                             char out[UPDATE_ID_SIZE])
@@ -27,7 +27,7 @@ enum status update_file_describe(const struct env *env, const char *bytes, size_
     }
     *out = (struct update){.size = (int64_t)len};
     json_auto_t *about =
-        json_loadb(bytes + TAR_BLOCK, strnlen(bytes + TAR_BLOCK, TAR_BLOCK), 0, NULL);
+        json_loadb(bytes + TAR_BLOCK, strnlen(bytes + TAR_BLOCK, TAR_BLOCK), 0, nullptr);
     bool is_described = vitals_copy_word(out->platform, row_text(about, "platform")) &&
                         vitals_copy_word(out->version, row_text(about, "version")) &&
                         hex_decode(row_text(about, "hash"), expected, sizeof expected);

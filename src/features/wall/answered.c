@@ -12,7 +12,7 @@ struct answered_posting answered_make(const struct catalogue *catalogue, const s
     const struct page *page = catalogue_find_page(catalogue, wall->page);
     struct answered_posting made = {.id = ""};
     str_copy(made.id, sizeof made.id, posting->id);
-    str_copy(made.wall, sizeof made.wall, page != NULL ? page->name.zh : wall->id);
+    str_copy(made.wall, sizeof made.wall, page != nullptr ? page->name.zh : wall->id);
     str_copy(made.shown, sizeof made.shown, text_in(posting->words, lang));
     return made;
 }

@@ -6,17 +6,17 @@
 static const char *find_wall(const struct reference_target *target)
 {
     const struct wall *wall = catalogue_find_wall(target->catalogue, target->id);
-    if (wall == NULL) {
-        return NULL;
+    if (wall == nullptr) {
+        return nullptr;
     }
     const struct page *page = catalogue_find_page(target->catalogue, wall->page);
-    return page != NULL ? text_in(page->name, target->lang) : wall->id;
+    return page != nullptr ? text_in(page->name, target->lang) : wall->id;
 }
 
 static const char *find_photo(const struct reference_target *target)
 {
     const struct photo *photo = catalogue_find_photo(target->catalogue, target->id);
-    return photo != NULL ? text_in(photo->name, target->lang) : NULL;
+    return photo != nullptr ? text_in(photo->name, target->lang) : nullptr;
 }
 
 static const struct reference_row references[] = {

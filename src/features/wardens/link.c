@@ -25,11 +25,11 @@ enum {
 
 static struct warden_link read_link(struct query *row, struct arena *arena)
 {
-    json_auto_t *notes = json_loads(query_text(row, AT_NOTES), 0, NULL);
+    json_auto_t *notes = json_loads(query_text(row, AT_NOTES), 0, nullptr);
     struct warden_link link = {
         .account = {.role = MEMBER_WARDEN, .is_active = query_int(row, AT_IS_ACTIVE) != 0},
         .has_left = query_int(row, AT_HAS_LEFT) > 0,
-        .card = notes != NULL ? arena_strdup(arena, query_text(row, AT_LINKED)) : "",
+        .card = notes != nullptr ? arena_strdup(arena, query_text(row, AT_LINKED)) : "",
         .card_station = arena_strdup(arena, query_text(row, AT_CARD_STATION)),
         .card_post = arena_strdup(arena, row_text(notes, "post")),
         .card_estate = arena_strdup(arena, row_text(notes, "estate")),
@@ -46,7 +46,7 @@ static struct warden_link read_link(struct query *row, struct arena *arena)
 
 struct warden_links warden_list_links(struct store *store, struct arena *arena)
 {
-    size_t n = 0, most = member_list_wardens(store, "", NULL, 0);
+    size_t n = 0, most = member_list_wardens(store, "", nullptr, 0);
     struct warden_link *all = arena_array(arena, most + 1, sizeof *all);
     struct query *row =
         db_query(store->db,
@@ -72,7 +72,7 @@ const struct warden_link *warden_find_by_card(struct warden_links links, const c
             return &links.all[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool warden_is_in_post(const struct warden_link *link, const char *station)
@@ -103,7 +103,7 @@ static enum reason judge_link(struct application *a)
     if (card[0] == '\0') {
         return REASON_NONE;
     }
-    if (json_object_get(a->body.json, "left") != NULL) {
+    if (json_object_get(a->body.json, "left") != nullptr) {
         return REASON_BAD_BODY;
     }
     return db_int(a->store->db, 0,
@@ -118,10 +118,11 @@ static bool has_room(const struct warden_charge *charge, const struct warden_cha
                      const char *person)
 {
     if (person[0] != '\0') {
-        return charge->elders_len < WARDEN_ELDERS_MAX || warden_find_elder(charge, person) != NULL;
+        return charge->elders_len < WARDEN_ELDERS_MAX ||
+               warden_find_elder(charge, person) != nullptr;
     }
-    return charge->estate == NULL || (str_equal(charge->estate->id, given->estate->id) &&
-                                      charge->building == given->building);
+    return charge->estate == nullptr || (str_equal(charge->estate->id, given->estate->id) &&
+                                         charge->building == given->building);
 }
 
 static enum reason judge_pass(struct application *a)
@@ -132,7 +133,8 @@ static enum reason judge_pass(struct application *a)
     (void)str_copy(from.id, sizeof from.id, a->body.member);
     (void)str_copy(from.station, sizeof from.station, a->body.station);
     warden_find_kept(a->store, &from, &given);
-    if (person[0] != '\0' ? warden_find_elder(&given, person) == NULL : given.estate == NULL) {
+    if (person[0] != '\0' ? warden_find_elder(&given, person) == nullptr
+                          : given.estate == nullptr) {
         return REASON_NOT_ALLOWED_NOW;
     }
     if (a->body.to[0] == '\0') {
@@ -151,7 +153,7 @@ static void judge(struct application *a)
 {
     struct member by;
     bool may =
-        a->context->member == NULL || (right_signer(a, &by) && admin_may(&by, a->body.station));
+        a->context->member == nullptr || (right_signer(a, &by) && admin_may(&by, a->body.station));
     enum reason reason = REASON_NONE;
     if (!may) {
         reason = REASON_NO_RIGHT;
@@ -250,6 +252,6 @@ static const struct op_row ops[] = {
 static const struct derived_row derived[] = {{"warden_card", "member, card, has_left"}, {0}};
 static const enum op_kind vault_ops[] = {OP_WARDEN_PASS, OP_KIND_COUNT};
 static const struct vault_table vault_tables[] = {{0}};
-static const struct vault_part vault = {vault_ops, vault_tables, NULL};
+static const struct vault_part vault = {vault_ops, vault_tables, nullptr};
 const struct mechanism mechanism_warden_links = {
     .ops = ops, .derived = derived, .vault = &vault, .vet = vet, .attend = attend};

@@ -14,7 +14,7 @@
 #include "features/care/concern.h"
 #include "lib/db/columns.h"
 
-enum { CLOSED_SHOWN_S = 7 * DAY_S };
+constexpr int CLOSED_SHOWN_S = 7 * DAY_S;
 
 /* ---- elders ---- */
 
@@ -22,7 +22,7 @@ struct warden_elder warden_open_elder(const struct warden_reader *reader,
                                       const struct care_file *file, struct access_shown *shown)
 {
     const struct person *person = &file->person;
-    json_auto_t *sealed = envelope_open(reader->store, reader->keys, person->op, NULL);
+    json_auto_t *sealed = envelope_open(reader->store, reader->keys, person->op, nullptr);
     struct person_details details = person_details_take(sealed, reader->arena);
     access_add_shown(shown, person->id);
     return (struct warden_elder){
@@ -57,7 +57,7 @@ struct warden_visits warden_find_visits(const struct warden_reader *reader, cons
         .place = standing.place,
         .is_away = standing.place != CARE_AT_HOME && standing.alert == CARE_CALM &&
                    (care_find_follow_ups(&standing, reader->now) & questions) == 0,
-        .next_on = due != NULL ? due->day : 0};
+        .next_on = due != nullptr ? due->day : 0};
     struct query *last = db_query(
         reader->store->db,
         SELECT_VISIT_COLUMNS
@@ -85,7 +85,7 @@ struct warden_visits warden_find_visits(const struct warden_reader *reader, cons
     }
     visits.is_due = visits.has_alert ||
                     (visits.seen_at == 0 && !visits.is_away && file->person.state == PERSON_HERE &&
-                     (visits.knocked_at != 0 || (due != NULL && due->day <= today)));
+                     (visits.knocked_at != 0 || (due != nullptr && due->day <= today)));
     return visits;
 }
 
@@ -117,11 +117,11 @@ void warden_list_reports(const struct warden_reader *reader, const char *warden,
     out->n = 0;
     while (query_next(row)) {
         json_auto_t *sealed =
-            envelope_open(reader->store, reader->keys, query_int(row, AT_OP), NULL);
+            envelope_open(reader->store, reader->keys, query_int(row, AT_OP), nullptr);
         const char *finding =
             text_word(reader->lang, "warden_finding", row_text(sealed, "finding"));
         add_matter(row,
-                   finding != NULL ? finding : text_get(reader->lang, MSG_WARDEN_FINDING_OTHER),
+                   finding != nullptr ? finding : text_get(reader->lang, MSG_WARDEN_FINDING_OTHER),
                    arena_strdup(reader->arena, query_text(row, AT_MORE)), out);
     }
 }
@@ -134,12 +134,12 @@ static const char *find_public_title(const struct warden_reader *reader,
     const json_t *fields = json_object_get(filing, "fields");
     const struct field *where = request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN);
     const struct field *what = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
-    const json_t *place = where != NULL ? json_object_get(fields, where->id) : NULL;
+    const json_t *place = where != nullptr ? json_object_get(fields, where->id) : nullptr;
     if (!str_equal(row_text(place, "estate"), charge->estate->id) ||
         row_int(place, "building") != charge->building || row_text(place, "room")[0] != '\0') {
-        return NULL;
+        return nullptr;
     }
-    const char *answer = what != NULL ? row_text(fields, what->id) : "";
+    const char *answer = what != nullptr ? row_text(fields, what->id) : "";
     struct text chosen = filed_option_name(filing, what, answer, reader->arena);
     const char *name = text_in(kind->name, reader->lang);
     return !text_is_empty(chosen)
@@ -152,7 +152,7 @@ void warden_list_public(const struct warden_reader *reader, const struct warden_
 {
     const struct catalogue *catalogue = store_catalogue(reader->store);
     out->n = 0;
-    if (charge->estate == NULL) {
+    if (charge->estate == nullptr) {
         return;
     }
     struct query *row =
@@ -164,11 +164,11 @@ void warden_list_public(const struct warden_reader *reader, const struct warden_
     while (out->n < WARDEN_MATTERS_MAX && query_next(row)) {
         const struct request_kind *kind =
             catalogue_find_request(catalogue, query_text(row, AT_KIND));
-        json_auto_t *body = json_loads(query_text(row, AT_MORE), 0, NULL);
-        const char *title = kind == NULL || request_is_discreet(catalogue, kind)
-                                ? NULL
+        json_auto_t *body = json_loads(query_text(row, AT_MORE), 0, nullptr);
+        const char *title = kind == nullptr || request_is_discreet(catalogue, kind)
+                                ? nullptr
                                 : find_public_title(reader, charge, kind, body);
-        if (title != NULL) {
+        if (title != nullptr) {
             add_matter(row, title, "", out);
         }
     }

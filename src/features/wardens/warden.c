@@ -18,26 +18,27 @@ static const struct estate *find_estate(struct store *store, const struct member
                                         const char *id, int64_t building)
 {
     const struct catalogue *catalogue = store_catalogue(store);
-    const struct estate *estate = catalogue != NULL ? catalogue_find_estate(catalogue, id) : NULL;
-    for (size_t i = 0; estate != NULL && i < estate->buildings_len; i++) {
+    const struct estate *estate =
+        catalogue != nullptr ? catalogue_find_estate(catalogue, id) : nullptr;
+    for (size_t i = 0; estate != nullptr && i < estate->buildings_len; i++) {
         if (estate->buildings[i].first <= building && building <= estate->buildings[i].last) {
-            return catalogue_is_for(estate->station, warden->station) ? estate : NULL;
+            return catalogue_is_for(estate->station, warden->station) ? estate : nullptr;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool find_open_file(struct store *store, const struct member *warden, const char *person,
                            struct care_file *out)
 {
-    return person != NULL && care_file_find(store, person, out) && !out->is_over &&
+    return person != nullptr && care_file_find(store, person, out) && !out->is_over &&
            str_equal(out->person.station, warden->station);
 }
 
 void warden_find_kept(struct store *store, const struct member *warden, struct warden_charge *out)
 {
     char estate[CONTENT_ID_SIZE] = "";
-    *out = (struct warden_charge){.estate = NULL};
+    *out = (struct warden_charge){.estate = nullptr};
     struct query *query = db_query(
         store->db, "SELECT estate, building FROM warden WHERE member = ?1", "s", warden->id);
     if (query_next(query)) {
@@ -65,7 +66,7 @@ bool warden_has_left(struct store *store, const char *id)
 void warden_find_charge(struct store *store, const struct member *warden, struct warden_charge *out)
 {
     if (warden_has_left(store, warden->id)) {
-        *out = (struct warden_charge){.estate = NULL};
+        *out = (struct warden_charge){.estate = nullptr};
     } else {
         warden_find_kept(store, warden, out);
     }
@@ -78,7 +79,7 @@ const struct care_file *warden_find_elder(const struct warden_charge *charge, co
             return &charge->elders[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- assigning ---- */
@@ -87,9 +88,9 @@ static bool is_good_charge(struct store *store, const struct member *warden, con
 {
     struct care_file file;
     const json_t *people = json_object_get(wanted, "people");
-    bool is_good =
-        json_is_array(people) && json_array_size(people) <= WARDEN_ELDERS_MAX &&
-        find_estate(store, warden, row_text(wanted, "estate"), row_int(wanted, "building")) != NULL;
+    bool is_good = json_is_array(people) && json_array_size(people) <= WARDEN_ELDERS_MAX &&
+                   find_estate(store, warden, row_text(wanted, "estate"),
+                               row_int(wanted, "building")) != nullptr;
     for (size_t i = 0; is_good && i < json_array_size(people); i++) {
         is_good =
             find_open_file(store, warden, json_string_value(json_array_get(people, i)), &file);
@@ -99,7 +100,7 @@ static bool is_good_charge(struct store *store, const struct member *warden, con
 
 static bool find_warden(struct store *store, const char *id, struct member *out)
 {
-    return id != NULL && member_find_any(store, id, out) && out->role == MEMBER_WARDEN &&
+    return id != nullptr && member_find_any(store, id, out) && out->role == MEMBER_WARDEN &&
            out->is_active;
 }
 
@@ -107,8 +108,8 @@ enum status warden_assign(struct store *store, const struct member *by, const ch
                           const char *wanted, enum admin_refusal *refusal)
 {
     struct member account;
-    struct buf body = {0};
-    json_auto_t *json = json_loads(wanted, 0, NULL);
+    struct buf body = {};
+    json_auto_t *json = json_loads(wanted, 0, nullptr);
     if (!find_warden(store, warden, &account)) {
         *refusal = ADMIN_ENDED;
     } else if (!admin_may_now(store, by, account.station)) {
@@ -170,7 +171,7 @@ static void attend(struct application *a)
     const char *duplicate = merged_find_duplicate(a);
     if (a->kind == OP_MEMBER_END) {
         clear_charge(a);
-    } else if (duplicate != NULL) {
+    } else if (duplicate != nullptr) {
         follow_merge(a->store->db, duplicate, row_text(a->body.json, "person"));
     } else if (people_find_erased(a, &erased)) {
         db_run(a->store->db, "DELETE FROM warden_elder WHERE person = ?1", "s", erased.id);
@@ -205,7 +206,7 @@ static void judge_as(struct application *a, enum op_kind kind)
 {
     const struct apply_context *own = a->context;
     struct apply_context unsigned_context = *own;
-    unsigned_context.member = NULL;
+    unsigned_context.member = nullptr;
     a->context = &unsigned_context;
     op_row_of(a->store, kind)->judge(a);
     a->context = own;
@@ -216,8 +217,8 @@ static void judge_report(struct application *a, const struct member *warden)
     const struct request_kind *jot =
         catalogue_find_jot(store_catalogue_locked(a->store), warden->station);
     const struct chain_head *at = head_find(a->store, a->body.kiosk);
-    if (!a->op->has_envelope || a->body.ticket[0] != '\0' || jot == NULL ||
-        !str_equal(jot->id, a->body.request) || at == NULL ||
+    if (!a->op->has_envelope || a->body.ticket[0] != '\0' || jot == nullptr ||
+        !str_equal(jot->id, a->body.request) || at == nullptr ||
         !str_equal(at->station, warden->station)) {
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
         return;
@@ -237,12 +238,12 @@ static void judge_warden(struct application *a)
         return;
     }
     warden_find_charge(a->store, &warden, &charge);
-    bool is_own = warden_find_elder(&charge, person) != NULL;
+    bool is_own = warden_find_elder(&charge, person) != nullptr;
     if (is_own &&
         ((a->kind == OP_CARE_ENTER && may_enter(a)) || (a->kind == OP_CARE_UNDO && may_undo(a)))) {
         judge_as(a, a->kind);
     } else if (a->kind == OP_WARDEN_REPORT &&
-               (person[0] != '\0' ? is_own : charge.estate != NULL)) {
+               (person[0] != '\0' ? is_own : charge.estate != nullptr)) {
         judge_report(a, &warden);
     }
 }
@@ -267,8 +268,8 @@ static void refuse_report(struct application *a)
 static void pass_to_officer(struct application *a, const char *station, const char *grid,
                             const char *steward)
 {
-    SCOPED_ARENA arena = {0};
-    size_t n = member_list(a->store, station, NULL, 0);
+    SCOPED_ARENA arena = {};
+    size_t n = member_list(a->store, station, nullptr, 0);
     struct member *staff = arena_array(&arena, n + 1, sizeof *staff);
     const char *owner = "";
     member_list(a->store, station, staff, n);
@@ -306,7 +307,7 @@ static void report_effect(struct application *a)
     const char *grid = "";
     if (has_file) {
         grid = file.person.grid;
-    } else if (charge.estate != NULL) {
+    } else if (charge.estate != nullptr) {
         grid = charge.estate->grid;
     }
     filed.kind = OP_FILE;

@@ -34,11 +34,10 @@ struct api_state {
     struct key_cache *figures;
 };
 
-static void *open_state(const struct route_host *host)
+static void *open_state([[maybe_unused]] const struct route_host *host)
 {
-    (void)host;
     struct api_state *state = xalloc(sizeof *state);
-    pthread_mutex_init(&state->lock, NULL);
+    pthread_mutex_init(&state->lock, nullptr);
     state->figures = key_cache_create();
     return state;
 }
@@ -92,13 +91,13 @@ static void answer_busy(struct route_call *route)
 static const char *header_or_empty(struct http_request *request, const char *name)
 {
     const char *value = http_header(request, name);
-    return value != NULL ? value : "";
+    return value != nullptr ? value : "";
 }
 
 static const struct api_parameter *copy_query(struct route_call *route)
 {
-    struct api_parameter *parameters = NULL;
-    for (const struct route_value *value = route->query; value != NULL; value = value->next) {
+    struct api_parameter *parameters = nullptr;
+    for (const struct route_value *value = route->query; value != nullptr; value = value->next) {
         struct api_parameter *one = arena_alloc(&route->arena, sizeof *one);
         *one = (struct api_parameter){value->name, value->value, parameters};
         parameters = one;
@@ -106,10 +105,9 @@ static const struct api_parameter *copy_query(struct route_call *route)
     return parameters;
 }
 
-static enum route_next arrive(const struct route *row, struct route_call *route,
+static enum route_next arrive([[maybe_unused]] const struct route *row, struct route_call *route,
                               struct http_request *request)
 {
-    (void)row;
     struct api_state *state = route->ctx;
     struct api_call *call = route->work;
     *call = (struct api_call){.env = route->host->env,
@@ -172,11 +170,10 @@ static void end(struct route_call *route)
     api_end(route->work);
 }
 
-static enum route_next answer_description(const struct route *row, struct route_call *route,
-                                          struct http_request *request)
+static enum route_next answer_description([[maybe_unused]] const struct route *row,
+                                          struct route_call *route,
+                                          [[maybe_unused]] struct http_request *request)
 {
-    (void)row;
-    (void)request;
     return route_answer(route, 200, JSON_TYPE, api_openapi_text);
 }
 

@@ -8,8 +8,8 @@ const char *intake_say_consent(const struct intake *intake)
     const struct phone_in *call = &intake->call;
     struct outsiders outsiders = outsiders_read(call->store, call->station, call->arena);
     struct consent_facts facts =
-        call->kind != NULL ? consent_describe_request(intake->catalogue, &outsiders, call->kind)
-                           : consent_describe_booking(&outsiders, call->series);
+        call->kind != nullptr ? consent_describe_request(intake->catalogue, &outsiders, call->kind)
+                              : consent_describe_booking(&outsiders, call->series);
     return consent_word_paragraph(&facts, call->lang, call->arena);
 }
 
@@ -18,7 +18,7 @@ void intake_put_readers(struct intake *intake)
     struct html *html = &intake->html;
     struct outside_readers readers = phone_in_list_readers(&intake->call);
     const char *const sentences[] = {
-        intake->staff != NULL ? html_say(html, MSG_SHARING_ASK_ALOUD) : NULL,
+        intake->staff != nullptr ? html_say(html, MSG_SHARING_ASK_ALOUD) : nullptr,
         html_say(html, MSG_SHARING_WHAT), html_say(html, MSG_SHARING_IF_NOT),
         html_say(html, MSG_SHARING_LATER)};
     const char *hint =
@@ -29,8 +29,8 @@ void intake_put_readers(struct intake *intake)
             html_say(html, MSG_SHARING_ASK, text_in(readers.all[i].name, html->lang));
         intake_begin_group(intake,
                            (struct intake_field){name, label, hint, .classes = "choices sharing"});
-        intake_put_choice(intake, name, CONSENT_NO, html_say(html, MSG_SHARING_NO), NULL);
-        intake_put_choice(intake, name, CONSENT_YES, html_say(html, MSG_SHARING_YES), NULL);
+        intake_put_choice(intake, name, CONSENT_NO, html_say(html, MSG_SHARING_NO), nullptr);
+        intake_put_choice(intake, name, CONSENT_YES, html_say(html, MSG_SHARING_YES), nullptr);
         intake_end_group(intake, name);
     }
 }

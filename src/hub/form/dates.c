@@ -4,7 +4,7 @@
 #include "hub/form/fields.h"
 #include "service/staff_api/course.h"
 
-enum { WEEK = 7 };
+constexpr int WEEK = 7;
 
 static const char *name_tick(const struct intake *intake, const struct session_info *info)
 {
@@ -23,9 +23,9 @@ static void put_button(struct intake *intake, const struct agenda *agenda,
     for (size_t i = 0; i < n; i++) {
         names = arena_printf(html->arena, "%s%s ", names, name_tick(intake, dates[i]));
     }
-    const char *label = first == NULL ? html_say(html, MSG_COURSE_ALL)
-                                      : html_say(html, MSG_COURSE_WEEKLY,
-                                                 text_weekday(html->lang, first->starts_at));
+    const char *label = first == nullptr ? html_say(html, MSG_COURSE_ALL)
+                                         : html_say(html, MSG_COURSE_WEEKLY,
+                                                    text_weekday(html->lang, first->starts_at));
     html_write(html,
                "<input type=\"button\" class=\"btn little\" value=\"%s\" data-tick=\"%s\" hidden>",
                label, names);
@@ -35,15 +35,15 @@ static void put_button(struct intake *intake, const struct agenda *agenda,
 static void put_buttons(struct intake *intake, const struct agenda *agenda, const char *booked)
 {
     struct html *html = &intake->html;
-    size_t all = course_count(agenda, NULL, html->now);
+    size_t all = course_count(agenda, nullptr, html->now);
     unsigned weekdays = 0;
     html_write(html, "<div class=\"line\">");
-    put_button(intake, agenda, NULL);
+    put_button(intake, agenda, nullptr);
     for (const struct session_info *info = agenda->items; info < agenda->items + agenda->n;
          info++) {
         unsigned weekday = 1U << (info->day % WEEK);
         if (!session_is_bookable(info) || (weekdays & weekday) != 0 ||
-            (booked != NULL && !str_equal(booked, info->id))) {
+            (booked != nullptr && !str_equal(booked, info->id))) {
             continue;
         }
         size_t n = course_count(agenda, info, html->now);
@@ -83,7 +83,7 @@ static void put_tick(struct intake *intake, const struct session_info *info, boo
                                         .after = html_format(html, " <small>%s</small>", line),
                                         .is_chosen = true, .more = ATTRIBUTES(" disabled")});
     } else if (session_is_bookable(info)) {
-        intake_put_choice(intake, name_tick(intake, info), NULL, day, line);
+        intake_put_choice(intake, name_tick(intake, info), nullptr, day, line);
     } else {
         html_write(html, "<span class=\"choice lined full\">%s <small>%s</small></span>", day,
                    line);
@@ -102,15 +102,15 @@ void intake_put_dates(struct intake *intake, const char *first)
                                          .station = intake->call.station,
                                          .store = html->store,
                                          .now = html->now,
-                                         .is_by_phone = intake->staff == NULL,
-                                         .is_by_staff = intake->staff != NULL};
+                                         .is_by_phone = intake->staff == nullptr,
+                                         .is_by_staff = intake->staff != nullptr};
     const struct agenda_range range = {.from = day_of_instant(html->now),
                                        .days = series->bookable.opens_days + 1,
                                        .series = series->id};
     const struct agenda agenda = agenda_load(&source, &range, html->arena);
-    size_t n = course_list_dates(&agenda, NULL, html->now, dates);
-    bool is_open = phone_in_find_error(&intake->call, PHONE_IN_DATES) != NULL;
-    if (course_count(&agenda, NULL, html->now) == 0 && !is_open) {
+    size_t n = course_list_dates(&agenda, nullptr, html->now, dates);
+    bool is_open = phone_in_find_error(&intake->call, PHONE_IN_DATES) != nullptr;
+    if (course_count(&agenda, nullptr, html->now) == 0 && !is_open) {
         return;
     }
     for (size_t i = 0; i < n; i++) {
@@ -123,7 +123,7 @@ void intake_put_dates(struct intake *intake, const char *first)
     intake_begin_group(intake, (struct intake_field){.name = PHONE_IN_DATES,
                                                      .label = html_say(html, MSG_COURSE_WHICH)});
     for (size_t i = 0; i < n; i++) {
-        put_tick(intake, dates[i], first != NULL && str_equal(dates[i]->id, first));
+        put_tick(intake, dates[i], first != nullptr && str_equal(dates[i]->id, first));
     }
     intake_end_group(intake, PHONE_IN_DATES);
     html_write(html, "</details>\n");

@@ -18,10 +18,10 @@ static struct web_field describe(struct intake *intake, const struct intake_fiel
 {
     struct html *html = &intake->html;
     /* A kiosk has no mark for an optional question, so many hints say it. */
-    bool is_said = field->hint != NULL &&
-                   strstr(field->hint, text_get(html->lang, MSG_FORM_OPTIONAL_IN_HINT)) != NULL;
+    bool is_said = field->hint != nullptr &&
+                   strstr(field->hint, text_get(html->lang, MSG_FORM_OPTIONAL_IN_HINT)) != nullptr;
     const char *optional =
-        field->is_optional && !is_said ? html_say(html, MSG_FORM_OPTIONAL) : NULL;
+        field->is_optional && !is_said ? html_say(html, MSG_FORM_OPTIONAL) : nullptr;
     struct web_field out = {
         .label = field->label,
         .name = field->name,
@@ -32,8 +32,8 @@ static struct web_field describe(struct intake *intake, const struct intake_fiel
         .box = html_attribute(html, "data-if", field->shown_if)};
     /* The first wrong field gets the focus. */
     out.more = html_attributes(html, "%a%a", field->more,
-                               html_flag(out.error != NULL && !intake->has_focus, "autofocus"));
-    intake->has_focus = intake->has_focus || out.error != NULL;
+                               html_flag(out.error != nullptr && !intake->has_focus, "autofocus"));
+    intake->has_focus = intake->has_focus || out.error != nullptr;
     return out;
 }
 
@@ -67,19 +67,19 @@ void intake_begin_group(struct intake *intake, struct intake_field field)
     struct html *html = &intake->html;
     struct web_field group = describe(intake, &field);
     struct attributes wrong =
-        group.error != NULL
+        group.error != nullptr
             ? html_attributes(html, " aria-describedby=\"%s-hint\" tabindex=\"-1\"", group.id)
             : ATTRIBUTES("");
     html_write(html, "<fieldset%a%a%a><legend>%s%s</legend><div class=\"%s\">", group.box, wrong,
                group.more, group.label, group.beside,
-               field.classes != NULL ? field.classes : "choices");
+               field.classes != nullptr ? field.classes : "choices");
 }
 
 void intake_end_group(struct intake *intake, const char *name)
 {
     const char *error = phone_in_find_error(&intake->call, name);
     html_write(&intake->html, "</div>");
-    if (error != NULL) {
+    if (error != nullptr) {
         html_write(&intake->html, "<p class=\"error\" id=\"jot-%s-hint\">%s</p>", name, error);
     }
     html_write(&intake->html, "</fieldset>\n");
@@ -89,12 +89,12 @@ void intake_put_choice(struct intake *intake, const char *name, const char *valu
                        const char *label, const char *line)
 {
     struct html *html = &intake->html;
-    const char *sent = value != NULL ? value : "1";
-    html_choose(html,
-                (struct web_choice){label, name, sent, .classes = line != NULL ? "lined" : NULL,
-                                    .after = html_some(html, " <small>%s</small>", line),
-                                    .is_tick = value == NULL,
-                                    .is_chosen = str_equal(intake_value(intake, name), sent)});
+    const char *sent = value != nullptr ? value : "1";
+    html_choose(
+        html, (struct web_choice){label, name, sent, .classes = line != nullptr ? "lined" : nullptr,
+                                  .after = html_some(html, " <small>%s</small>", line),
+                                  .is_tick = value == nullptr,
+                                  .is_chosen = str_equal(intake_value(intake, name), sent)});
 }
 
 static enum msg choose_name_label(const struct contact_policy *policy, bool is_parent)
@@ -115,7 +115,7 @@ void intake_put_name(struct intake *intake, const struct contact_policy *policy)
 {
     struct html *html = &intake->html;
     bool is_surname = policy->name == NAME_SURNAME;
-    bool is_parent = intake->call.series != NULL && intake->call.series->is_collected;
+    bool is_parent = intake->call.series != nullptr && intake->call.series->is_collected;
     intake_put_input(intake,
                      (struct intake_field){
                          .name = PHONE_IN_NAME,

@@ -7,7 +7,7 @@
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/common.h"
 
-enum { NEAR_S = 400 * DAY_S };
+constexpr int NEAR_S = 400 * DAY_S;
 
 static void put_missed(struct html *html, const char *missed)
 {
@@ -32,14 +32,15 @@ bool losses_put(struct html *html, const struct ticket_view *view, const char *w
                 const char *missed, enum msg turn_gone)
 {
     instant chosen = 0;
-    bool is_gone = wanted != NULL && str_to_int(wanted, view->starts_at, view->ends_at, &chosen) &&
+    bool is_gone = wanted != nullptr &&
+                   str_to_int(wanted, view->starts_at, view->ends_at, &chosen) &&
                    chosen != view->turn_at && !view->is_changed && view->turn_at != 0;
     if (is_gone) {
         html_notice(html, "warn",
                     html_say(html, turn_gone, text_clock(html->arena, chosen),
                              text_clock(html->arena, view->turn_at)));
     }
-    put_missed(html, missed != NULL ? missed : "");
+    put_missed(html, missed != nullptr ? missed : "");
     return is_gone;
 }
 
@@ -52,7 +53,7 @@ const char *losses_say_refusal(const struct html *html, enum reason reason, int6
     if (reason == REASON_TOO_MANY_BOOKINGS) {
         return html_say(html, MSG_LIMIT_TOO_MANY_COUNT, limit);
     }
-    return words != NULL && limit > 0
+    return words != nullptr && limit > 0
                ? arena_printf(html->arena, "%s %s", words, html_say(html, MSG_REASON_LIMIT, limit))
                : words;
 }

@@ -66,7 +66,7 @@ static void put_option_extras(struct intake *intake, const struct field *field,
         intake_end_select(intake, name);
     }
     if (!text_is_empty(option->warning)) {
-        const char *tell = intake->call.member != NULL && !intake->call.is_finding
+        const char *tell = intake->call.member != nullptr && !intake->call.is_finding
                                ? html_say(html, MSG_INTAKE_TELL_CALLER)
                                : "";
         struct markup warning = html_format(
@@ -90,12 +90,12 @@ static void put_options(struct intake *intake, const struct field *field, struct
         size_t urgency = one->urgency >= 0 ? (size_t)one->urgency : kind->urgencies_len - 1;
         bool is_single = field->kind == FIELD_CHOICE;
         intake_put_choice(intake, is_single ? as.name : name_part(intake, field, "o", one),
-                          is_single ? one->id : NULL, own(intake, one->name),
-                          is_about_time ? due_words(intake, &kind->urgencies[urgency]) : NULL);
+                          is_single ? one->id : nullptr, own(intake, one->name),
+                          is_about_time ? due_words(intake, &kind->urgencies[urgency]) : nullptr);
     }
     if (field->kind == FIELD_CHOICE && as.is_optional) {
         intake_put_choice(intake, as.name, "", text_get(intake->call.lang, MSG_INTAKE_NO_ANSWER),
-                          NULL);
+                          nullptr);
     }
     intake_end_group(intake, as.name);
     for (size_t i = 0; i < field->options_len; i++) {
@@ -138,11 +138,11 @@ static void put_halfdays(struct intake *intake, const struct field *field, struc
                 intake,
                 phone_in_name(call, field,
                               arena_printf(call->arena, "h.%d.%d", (int)day, half % 2)),
-                NULL,
+                nullptr,
                 text_fmt(call->arena, call->lang, MSG_DAY_HALF,
                          text_day_near(call->arena, call->lang, instant_of_day(day, 0), call->now),
                          text_get(call->lang, half % 2 ? MSG_DAY_AFTERNOON : MSG_DAY_MORNING)),
-                NULL);
+                nullptr);
         }
     }
     intake_end_group(intake, as.name);
@@ -170,7 +170,7 @@ static void put_spots(struct intake *intake, const char *name)
         }
         html_write(html, "</optgroup>");
     }
-    if (plan != NULL) {
+    if (plan != nullptr) {
         html_write(html, "<optgroup label=\"%s\">", plan->name);
         for (size_t i = 0; i < plan->points_len; i++) {
             if (!text_is_empty(plan->points[i].name)) {
@@ -278,11 +278,12 @@ static void put_place(struct intake *intake, const struct field *field, struct i
         building_has_labels(intake->catalogue, call->station) ? put_labels(intake, field) : DIGITS;
     for (size_t i = 0; i < (field->place == PLACE_DOOR ? 3U : 1U); i++) {
         intake_put_input(
-            intake, (struct intake_field){
-                        .name = phone_in_name(call, field, numbers[i].part),
-                        .label = text_get(call->lang, numbers[i].label),
-                        .more = i == 0 ? building : DIGITS,
-                        .shown_if = is_spot ? arena_printf(call->arena, "%s=estate/", at) : NULL});
+            intake,
+            (struct intake_field){.name = phone_in_name(call, field, numbers[i].part),
+                                  .label = text_get(call->lang, numbers[i].label),
+                                  .more = i == 0 ? building : DIGITS,
+                                  .shown_if = is_spot ? arena_printf(call->arena, "%s=estate/", at)
+                                                      : nullptr});
     }
     if (!intake->is_place_folded) {
         intake_put_entrance(intake, field);
@@ -305,15 +306,15 @@ static void put_text_question(struct intake *intake, const struct field *field,
                               struct intake_field as)
 {
     struct html *html = &intake->html;
-    bool is_first = intake->call.member != NULL && intake->call.kind->visitors != 0 &&
-                    field == intake->call.kind->fields && intake->call.errors == NULL;
+    bool is_first = intake->call.member != nullptr && intake->call.kind->visitors != 0 &&
+                    field == intake->call.kind->fields && intake->call.errors == nullptr;
     const char *list =
-        field->options_len > 0 ? arena_printf(html->arena, "phrases-%s", field->id) : NULL;
+        field->options_len > 0 ? arena_printf(html->arena, "phrases-%s", field->id) : nullptr;
     as.more = html_attributes(html, " maxlength=\"%d\"%a%a",
                               field_text_limit(field_text_most(field), html->lang),
                               html_flag(is_first, "autofocus"), html_attribute(html, "list", list));
     intake_put_input(intake, as);
-    if (list != NULL) {
+    if (list != nullptr) {
         html_write(html, "<datalist id=\"%s\">", list);
         for (size_t i = 0; i < field->options_len; i++) {
             html_write(html, "<option value=\"%s\">", field->options[i].name);
@@ -422,11 +423,11 @@ static void put_amenities(struct intake *intake)
         intake_put_choice(intake, PHONE_IN_AMENITY, all[i].id, own(intake, all[i].name),
                           news[i].ticket[0] != '\0' && news[i].state.is_broken
                               ? text_get(call->lang, MSG_AMENITY_REPORTED)
-                              : NULL);
+                              : nullptr);
     }
     if (offered > 0) {
         intake_put_choice(intake, PHONE_IN_AMENITY, "", text_get(call->lang, MSG_AMENITY_OTHER),
-                          NULL);
+                          nullptr);
         intake_end_group(intake, PHONE_IN_AMENITY);
     }
 }
@@ -455,7 +456,7 @@ void intake_put_questions(struct intake *intake)
         has_words =
             has_words || (field->kind == FIELD_TEXT && field->condition.kind == CONDITION_NONE);
     }
-    if (intake->call.member != NULL && kind->visitors != 0 && !has_words) {
+    if (intake->call.member != nullptr && kind->visitors != 0 && !has_words) {
         intake_put_input(intake, (struct intake_field){
                                      .name = PHONE_IN_ADDITION,
                                      .label = text_get(intake->call.lang, MSG_ADDITION_LABEL),

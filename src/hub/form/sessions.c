@@ -15,7 +15,7 @@
 #include "service/staff_api/session_offers.h"
 
 /* More sessions than this are offered in a list instead of as buttons. */
-enum { BUTTONS_MAX = 12 };
+constexpr int BUTTONS_MAX = 12;
 
 bool intake_is_full(const struct session_offer *one)
 {
@@ -86,7 +86,7 @@ static void put_offers(struct intake *intake, const struct facts *usual,
             intake_put_choice(intake, field.name, one->id, time, places);
         }
     }
-    html_notice(html, "", n == 0 ? html_say(html, MSG_INTAKE_NO_SESSION) : NULL);
+    html_notice(html, "", n == 0 ? html_say(html, MSG_INTAKE_NO_SESSION) : nullptr);
     (is_list ? intake_end_select : intake_end_group)(intake, field.name);
 }
 
@@ -151,7 +151,7 @@ static void put_amount(struct intake *intake, const char *name, enum msg label, 
 static void put_children(struct intake *intake, int32_t most)
 {
     struct html *html = &intake->html;
-    const char *smaller = NULL;
+    const char *smaller = nullptr;
     for (int32_t i = 0; i < most; i++) {
         const char *number = text_number(html->arena, i + 1);
         intake_put_input(
@@ -163,8 +163,8 @@ static void put_children(struct intake *intake, int32_t most)
                 .hint = text_get(html->lang, MSG_NAMED_NAME_HINT),
                 .more = html_attributes(html, " maxlength=\"%d\"", PHONE_IN_NAME_MOST),
                 .shown_if = smaller});
-        smaller = smaller != NULL ? arena_printf(html->arena, "%s|%s", smaller, number)
-                                  : "!" PHONE_IN_SEATS "=1";
+        smaller = smaller != nullptr ? arena_printf(html->arena, "%s|%s", smaller, number)
+                                     : "!" PHONE_IN_SEATS "=1";
     }
 }
 
@@ -182,10 +182,10 @@ static void put_own_question(struct intake *intake)
                            .label = text_in(series->question, html->lang),
                            .hint = html_say(html, MSG_OWN_QUESTION_USE,
                                             text_number(html->arena, series->contact.erase_days))});
-    intake_put_choice(intake, PHONE_IN_ANSWER_CONSENT, NULL,
-                      html_say(html, intake->staff != NULL ? MSG_OWN_QUESTION_CALLER_AGREES
-                                                           : MSG_OWN_QUESTION_AGREE),
-                      NULL);
+    intake_put_choice(intake, PHONE_IN_ANSWER_CONSENT, nullptr,
+                      html_say(html, intake->staff != nullptr ? MSG_OWN_QUESTION_CALLER_AGREES
+                                                              : MSG_OWN_QUESTION_AGREE),
+                      nullptr);
     intake_end_group(intake, PHONE_IN_ANSWER_CONSENT);
     intake_put_input(intake, (struct intake_field){
                                  .name = PHONE_IN_ANSWER,
@@ -202,10 +202,10 @@ static void put_party(struct intake *intake, const struct choices *choices)
     struct html *html = &intake->html;
     const struct series *series = intake->call.series;
     html_write(html, "<div class=\"caller\">");
-    if (choices->asks_length || phone_in_find_error(&intake->call, PHONE_IN_MINUTES) != NULL) {
+    if (choices->asks_length || phone_in_find_error(&intake->call, PHONE_IN_MINUTES) != nullptr) {
         put_lengths(intake, choices);
     }
-    if (choices->party_max > 1 || phone_in_find_error(&intake->call, PHONE_IN_SEATS) != NULL) {
+    if (choices->party_max > 1 || phone_in_find_error(&intake->call, PHONE_IN_SEATS) != nullptr) {
         put_amount(intake, PHONE_IN_SEATS,
                    series->is_collected ? MSG_COURSE_CHILDREN : MSG_SESSION_PARTY,
                    choices->party_max);
@@ -232,7 +232,7 @@ static void put_party(struct intake *intake, const struct choices *choices)
                                                  .label = text_get(html->lang, MSG_HOURS_PURPOSE)});
         for (size_t i = 0; i < series->purposes_len; i++) {
             intake_put_choice(intake, PHONE_IN_PURPOSE, series->purposes[i].id,
-                              text_in(series->purposes[i].name, html->lang), NULL);
+                              text_in(series->purposes[i].name, html->lang), nullptr);
         }
         intake_end_group(intake, PHONE_IN_PURPOSE);
     }
@@ -248,12 +248,12 @@ static void put_turn_error(struct intake *intake)
 
 void intake_put_party(struct intake *intake, const char *session)
 {
-    struct choices choices = {0};
+    struct choices choices = {};
     add_choices(&choices, intake->call.series);
     intake_put_dates(intake, session);
     put_party(intake, &choices);
     if (!intake->is_waiting) {
-        intake_put_turns(intake, session, NULL);
+        intake_put_turns(intake, session, nullptr);
     }
     put_turn_error(intake);
     put_own_question(intake);
@@ -267,7 +267,7 @@ void intake_put_sharer(struct intake *intake)
         return;
     }
     html_write(html, "<div class=\"choices\">");
-    intake_put_choice(intake, PHONE_IN_SHARER, NULL, html_say(html, MSG_LIMIT_SHARER),
+    intake_put_choice(intake, PHONE_IN_SHARER, nullptr, html_say(html, MSG_LIMIT_SHARER),
                       html_say(html, MSG_LIMIT_SHARER_LINE));
     html_write(html, "</div>");
     /* A further child has a name of its own, and the same parent. */
@@ -300,20 +300,20 @@ static size_t keep_chosen_day(struct intake *intake, struct session_offer *all, 
 void intake_put_sessions(struct intake *intake, const struct series *usual)
 {
     struct html *html = &intake->html;
-    struct session_offer *all = NULL;
-    struct choices choices = {0};
+    struct session_offer *all = nullptr;
+    struct choices choices = {};
     size_t n = session_offers_list(html->store, usual, html->now, html->arena, &all);
     add_choices(&choices, n > 0 ? all[0].series : usual);
     for (size_t i = 1; i < n; i++) {
         add_choices(&choices, all[i].series);
     }
-    bool has_overview = usual->is_room && intake->staff != NULL;
+    bool has_overview = usual->is_room && intake->staff != nullptr;
     put_offers(intake, &usual->facts, all, has_overview ? keep_chosen_day(intake, all, n) : n);
     if (has_overview) {
         html_write(html, "<p><a href=\"" COUNTER_ROOT "/rooms%s\">%s</a></p>", ENCODED(html->query),
                    html_say(html, MSG_ROOM_HOURS_OTHERS));
     }
-    intake_put_dates(intake, NULL);
+    intake_put_dates(intake, nullptr);
     put_party(intake, &choices);
     for (struct rehearsal r =
              db_rehearse(store_db(html->store), usual->bookable.turn_s > 0 ? n : 0);

@@ -5,7 +5,6 @@
 #ifndef HUB_FORM_STAFF_PHONE_H
 #define HUB_FORM_STAFF_PHONE_H
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "core/pages/web_root.h"
@@ -17,7 +16,7 @@
 /* `cookies` is the header Cookie, or NULL. */
 static inline bool staff_phone_is_marked(const char *cookies)
 {
-    return cookies != NULL && strstr(cookies, STAFF_PHONE_MARK) != NULL;
+    return cookies != nullptr && strstr(cookies, STAFF_PHONE_MARK) != nullptr;
 }
 
 #endif

@@ -20,27 +20,28 @@ static struct text find_warning(const struct ticket_reading *reading, const json
             const char *id =
                 json_string_value(json_is_array(value) ? json_array_get(value, k) : value);
             const struct option *option =
-                id != NULL ? field_find_option(field, arena_strndup(arena, id, strcspn(id, ".")))
-                           : NULL;
-            if (option != NULL && !text_is_empty(option->warning)) {
+                id != nullptr ? field_find_option(field, arena_strndup(arena, id, strcspn(id, ".")))
+                              : nullptr;
+            if (option != nullptr && !text_is_empty(option->warning)) {
                 return warning_word_option(arena, reading->catalogue,
-                                           reading->station != NULL ? reading->station->id : "",
+                                           reading->station != nullptr ? reading->station->id : "",
                                            option);
             }
         }
     }
-    return (struct text){0};
+    return (struct text){};
 }
 
 const char *told_read_warning(struct store *store, const struct ticket_reading *reading)
 {
-    if (reading->kind == NULL || reading->view.closed_at != 0 || !ticket_shows_programme(reading)) {
+    if (reading->kind == nullptr || reading->view.closed_at != 0 ||
+        !ticket_shows_programme(reading)) {
         return "";
     }
     struct query *query = db_query(
         store_db(store), "SELECT o.body FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
         "s", reading->view.ticket);
-    json_auto_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    json_auto_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, nullptr) : nullptr;
     query_end(query);
     struct text warning = find_warning(reading, json_object_get(body, "fields"));
     return text_in(warning, reading->lang);
@@ -52,7 +53,7 @@ const char *told_put_facts(struct html *html, const struct ticket_view *view)
         public_ticket_read(html->store, view, html->lang, html->now, html->arena);
     const struct ticket_description *told = ticket_describe(&reading);
     for (const struct ticket_line *line = told->lines; line < told->lines + told->lines_n; line++) {
-        html_fact(html, line->label, line->role == LINE_GUIDE ? line->value : NULL);
+        html_fact(html, line->label, line->role == LINE_GUIDE ? line->value : nullptr);
     }
     return told_read_warning(html->store, &reading);
 }

@@ -16,7 +16,7 @@ static const char *list_sizes(struct html *html, const struct taken_turns *taken
         }
         sizes = arena_printf(html->arena, "%s|%d", sizes, (int)seeker.seats);
     }
-    return NULL;
+    return nullptr;
 }
 
 void intake_put_turns(struct intake *intake, const char *session, const char *shown_if)
@@ -40,14 +40,14 @@ void intake_put_turns(struct intake *intake, const char *session, const char *sh
         return;
     }
     const char *sent = intake_value(intake, PHONE_IN_TURN), *label = html_say(html, MSG_TURN_WHICH);
-    struct markup day =
-        html_some(html, " <small>%s</small>",
-                  shown_if != NULL ? text_day(html->arena, html->lang, plan.starts_at) : NULL);
+    struct markup day = html_some(
+        html, " <small>%s</small>",
+        shown_if != nullptr ? text_day(html->arena, html->lang, plan.starts_at) : nullptr);
     html_write(html, "<fieldset%a><legend>%s%s</legend><div class=\"choices turns\" data-first>",
                html_attribute(html, "data-if", shown_if), label, day);
     for (size_t i = 0; i < n; i++) {
         const char *value = text_number(html->arena, times[i]);
-        bool is_chosen = sent[0] != '\0' ? str_equal(sent, value) : i == 0 && shown_if == NULL;
+        bool is_chosen = sent[0] != '\0' ? str_equal(sent, value) : i == 0 && shown_if == nullptr;
         html_write(html, "<span%a>",
                    html_attribute(html, "data-if", list_sizes(html, &taken, seeker, times[i])));
         html_choose(html, (struct web_choice){text_clock(html->arena, times[i]), PHONE_IN_TURN,

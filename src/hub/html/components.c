@@ -7,7 +7,7 @@
 
 static bool is_given(const char *text)
 {
-    return text != NULL && text[0] != '\0';
+    return text != nullptr && text[0] != '\0';
 }
 
 static const char *add_classes(struct html *html, const char *own, const char *more)
@@ -17,7 +17,7 @@ static const char *add_classes(struct html *html, const char *own, const char *m
 
 struct markup markup_icon_as(struct html *html, const char *name, const char *classes)
 {
-    for (const struct counter_icon *icon = counter_icons; name && icon->name != NULL; icon++) {
+    for (const struct counter_icon *icon = counter_icons; name && icon->name != nullptr; icon++) {
         if (str_equal(icon->name, name)) {
             return html_format(html,
                                "<svg class=\"%s\" viewBox=\"%s\" aria-hidden=\"true\">%s</svg>",
@@ -42,7 +42,7 @@ void html_button(struct html *html, struct web_button button)
 {
     const char *classes = add_classes(html, "btn", button.classes);
     struct markup icon = markup_icon(html, button.icon);
-    if (button.href != NULL) {
+    if (button.href != nullptr) {
         html_write(html, "<a class=\"%s\" href=\"%s\"%a>%s%s%s</a>", classes, button.href,
                    button.more, icon, button.label, button.after);
     } else {
@@ -71,9 +71,9 @@ void html_notice_box(struct html *html, struct web_notice notice)
     const char *classes = add_classes(html, "notice", notice.classes);
     bool is_urgent = str_starts(classes, "notice bad") || str_starts(classes, "notice warn");
     const char *role = is_urgent ? "alert" : "status";
-    struct attributes all =
-        html_attributes(html, " class=\"%s\"%a%a", classes,
-                        html_attribute(html, "role", notice.is_outcome ? role : NULL), notice.more);
+    struct attributes all = html_attributes(
+        html, " class=\"%s\"%a%a", classes,
+        html_attribute(html, "role", notice.is_outcome ? role : nullptr), notice.more);
     if (notice.has_blocks) {
         html_write(html, "<div%a>%s</div>\n", all, notice.content);
     } else {
@@ -113,11 +113,11 @@ void html_fact(struct html *html, const char *label, const char *value)
 
 void html_card_begin(struct html *html, struct web_card card)
 {
-    assert(!card.is_live || card.id != NULL);
+    assert(!card.is_live || card.id != nullptr);
     html_write(html, "<section class=\"%s\"%a%a%a>", add_classes(html, "card", card.classes),
                html_attribute(html, "id", card.id), html_flag(card.is_live, "data-live"),
                card.more);
-    if (card.title != NULL) {
+    if (card.title != nullptr) {
         html_write(html, "<header><h2>%s</h2>%s</header>", card.title, card.beside);
     }
 }
@@ -138,7 +138,7 @@ void html_table_begin(struct html *html, struct web_table head)
     html_write(html, "<table class=\"%s\">%s<thead><tr>", add_classes(html, "table", head.classes),
                html_some(html, "<caption class=\"unseen\">%s</caption>", head.caption));
     for (size_t i = 0; i < head.n; i++) {
-        html_write(html, "%s", markup_column(html, NULL, html_say(html, head.columns[i])));
+        html_write(html, "%s", markup_column(html, nullptr, html_say(html, head.columns[i])));
     }
     html_write(html, "%s</tr></thead><tbody>\n", head.cells);
 }
@@ -152,8 +152,8 @@ void html_table_end(struct html *html)
 static void begin_field(struct html *html, const struct web_field *field)
 {
     const char *classes = add_classes(html, "field", field->classes);
-    if (field->id == NULL) {
-        assert(field->error == NULL && field->help == NULL);
+    if (field->id == nullptr) {
+        assert(field->error == nullptr && field->help == nullptr);
         html_write(html, "<label class=\"%s\"%a><span>%s%s</span>", classes, field->box,
                    field->label, field->beside);
     } else {
@@ -164,8 +164,8 @@ static void begin_field(struct html *html, const struct web_field *field)
 
 static const char *name_help(struct html *html, const struct web_field *field)
 {
-    bool has_some = field->error != NULL || field->help != NULL;
-    return has_some ? arena_printf(html->arena, "%s-hint", field->id) : NULL;
+    bool has_some = field->error != nullptr || field->help != nullptr;
+    return has_some ? arena_printf(html->arena, "%s-hint", field->id) : nullptr;
 }
 
 static struct attributes describe_control(struct html *html, const struct web_field *field)
@@ -173,20 +173,20 @@ static struct attributes describe_control(struct html *html, const struct web_fi
     return html_attributes(
         html, "%a%a%a%a", html_attribute(html, "id", field->id),
         html_attribute(html, "aria-describedby", name_help(html, field)),
-        html_attribute(html, "aria-invalid", field->error != NULL ? "true" : NULL),
+        html_attribute(html, "aria-invalid", field->error != nullptr ? "true" : nullptr),
         html_attribute(html, "name", field->name));
 }
 
 static void end_field(struct html *html, const struct web_field *field)
 {
-    if (field->error != NULL) {
+    if (field->error != nullptr) {
         html_write(html, "<p class=\"error\" id=\"%s\">%s</p>", name_help(html, field),
                    field->error);
-    } else if (field->help != NULL) {
+    } else if (field->help != nullptr) {
         html_write(html, "<p class=\"small\" id=\"%s\">%s</p>", name_help(html, field),
                    field->help);
     }
-    html_write(html, "%s\n", field->id != NULL ? MARKUP("</div>") : MARKUP("</label>"));
+    html_write(html, "%s\n", field->id != nullptr ? MARKUP("</div>") : MARKUP("</label>"));
 }
 
 void html_field(struct html *html, const struct web_field *field, struct markup content)
@@ -206,7 +206,7 @@ void html_input(struct html *html, struct web_field field)
 /* A browser drops the newline that follows the tag, and so keeps one that begins the value. */
 void html_textarea(struct html *html, struct web_field field)
 {
-    bool begins_with_newline = field.value != NULL && field.value[0] == '\n';
+    bool begins_with_newline = field.value != nullptr && field.value[0] == '\n';
     html_field(html, &field,
                html_format(html, "<textarea%a%a>%s%s</textarea>", describe_control(html, &field),
                            field.more, begins_with_newline ? "\n" : "", field.value));
@@ -232,7 +232,7 @@ void html_select_end(struct html *html, const struct web_field *field)
 
 void html_choose(struct html *html, struct web_choice choice)
 {
-    struct attributes value = choice.value != NULL
+    struct attributes value = choice.value != nullptr
                                   ? html_attributes(html, " value=\"%s\"", choice.value)
                                   : ATTRIBUTES("");
     html_write(html, "<label class=\"%s\"><input type=\"%s\" name=\"%s\"%a%a%a%a>%s%s%s</label>\n",

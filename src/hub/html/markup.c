@@ -8,7 +8,7 @@
 #include "base/url.h"
 #include "base/wipe.h"
 
-enum { SAY_VALUES_MAX = 9 };
+constexpr int SAY_VALUES_MAX = 9;
 
 /* How far a format has been read. */
 struct format_place {
@@ -60,7 +60,7 @@ static const char *get_string(const struct html *html, const struct html_value *
     }
     const char *string =
         value->type == HTML_TEXT ? text_in(value->text, html->lang) : value->string;
-    return string != NULL ? string : "";
+    return string != nullptr ? string : "";
 }
 
 static void put_escaped(struct buf *out, const char *text)
@@ -111,12 +111,12 @@ static void put_value(struct html *html, const struct format_place *place, const
         return;
     }
     const char *text = get_string(html, value);
-    if (place->quoted == NULL &&
+    if (place->quoted == nullptr &&
         value->type == (place->is_in_tag ? HTML_ATTRIBUTES : HTML_MARKUP)) {
         buf_puts(&html->out, text);
         return;
     }
-    assert(!place->is_in_tag || place->quoted != NULL);
+    assert(!place->is_in_tag || place->quoted != nullptr);
     if (place->is_address && at == place->quoted) {
         text = has_safe_scheme(text) ? text : "about:invalid";
     } else if (place->is_address && value->type != HTML_ENCODED) {
@@ -130,9 +130,9 @@ static void put_value(struct html *html, const struct format_place *place, const
 static void pass_sign(struct format_place *place, const char *format, const char *at)
 {
     if (place->is_in_tag && *at == '"') {
-        place->quoted = place->quoted == NULL ? at + 1 : NULL;
-        place->is_address = place->quoted != NULL && names_address(format, at);
-    } else if (place->quoted == NULL) {
+        place->quoted = place->quoted == nullptr ? at + 1 : nullptr;
+        place->is_address = place->quoted != nullptr && names_address(format, at);
+    } else if (place->quoted == nullptr) {
         place->is_in_tag = *at == '<' || (place->is_in_tag && *at != '>');
     }
 }
@@ -142,7 +142,7 @@ static void write_from(struct html *html, struct format_place place,
 {
     const char *format = values[0].string, *unwritten = format;
     size_t next = 1;
-    for (const char *at = strpbrk(format, "%<>\""); at != NULL; at = strpbrk(at + 1, "%<>\"")) {
+    for (const char *at = strpbrk(format, "%<>\""); at != nullptr; at = strpbrk(at + 1, "%<>\"")) {
         if (*at != '%') {
             pass_sign(&place, format, at);
             continue;
@@ -151,7 +151,7 @@ static void write_from(struct html *html, struct format_place place,
         if (at[1] == '%') {
             buf_putc(&html->out, '%');
         } else {
-            assert(next < n && strchr("sda", at[1]) != NULL);
+            assert(next < n && strchr("sda", at[1]) != nullptr);
             put_value(html, &place, at, &values[next++]);
         }
         unwritten = ++at + 1;
@@ -213,8 +213,8 @@ struct attributes html_attribute_unless_empty(struct html *html, const char *for
                                               const char *value)
 {
     const struct html_value values[] = {html_value_string(format), html_value_string(value)};
-    return value != NULL && value[0] != '\0' ? html_attribute_values(html, values, 2)
-                                             : ATTRIBUTES("");
+    return value != nullptr && value[0] != '\0' ? html_attribute_values(html, values, 2)
+                                                : ATTRIBUTES("");
 }
 
 const char *html_address_values(struct arena *arena, const struct html_value *values, size_t n)
@@ -241,8 +241,8 @@ const char *html_say_values(const struct html *html, const struct html_value *va
 
 const char *html_say_word(const struct html *html, const char *group, const char *word)
 {
-    const char *text = word != NULL ? text_word(html->lang, group, word) : "";
-    return text != NULL ? text : word;
+    const char *text = word != nullptr ? text_word(html->lang, group, word) : "";
+    return text != nullptr ? text : word;
 }
 
 struct markup markup_trust(const char *compiled_in)
@@ -252,5 +252,5 @@ struct markup markup_trust(const char *compiled_in)
 
 bool markup_is_empty(struct markup markup)
 {
-    return markup.html == NULL || markup.html[0] == '\0';
+    return markup.html == nullptr || markup.html[0] == '\0';
 }

@@ -117,7 +117,7 @@ struct attributes html_attribute_unless_empty(struct html *html, const char *for
                                               const char *value);
 
 /* Never called. The compiler checks a format against stand-ins of the types that printf takes. */
-char html_check_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
+[[gnu::format(printf, 1, 2)]] char html_check_format(const char *format, ...);
 
 // clang-format off
 #define HTML_STAND_IN(x) _Generic((x), struct text: "", struct markup: "", struct encoded: "", \

@@ -39,11 +39,11 @@ uint64_t http_client(struct http_request *request, uint64_t proxy)
 {
     uint64_t peer = http_peer(request);
     const char *via = http_header(request, "X-Forwarded-For");
-    if (via == NULL || !(http_peer_is_loopback(peer) || peer == proxy)) {
+    if (via == nullptr || !(http_peer_is_loopback(peer) || peer == proxy)) {
         return peer;
     }
     const char *comma = strrchr(via, ',');
-    const char *last = comma != NULL ? comma + 1 : via;
+    const char *last = comma != nullptr ? comma + 1 : via;
     last += strspn(last, " \t");
     /* Some proxies give their clients names instead of addresses. */
     return http_client_parse(last, &peer) ? peer : hash_text(HASH_BEGIN, last);

@@ -13,7 +13,7 @@ const char *http_header(struct http_request *request, const char *name)
 bool http_is_browser(struct http_request *request)
 {
     const char *accepted = http_header(request, MHD_HTTP_HEADER_ACCEPT);
-    return accepted != NULL && strstr(accepted, "text/html") != NULL;
+    return accepted != nullptr && strstr(accepted, "text/html") != nullptr;
 }
 
 const char *http_query(struct http_request *request, const char *name)
@@ -26,12 +26,11 @@ struct query_reader {
     void *ctx;
 };
 
-static enum MHD_Result read_query(void *ctx, enum MHD_ValueKind kind, const char *name,
-                                  const char *value)
+static enum MHD_Result read_query(void *ctx, [[maybe_unused]] enum MHD_ValueKind kind,
+                                  const char *name, const char *value)
 {
     const struct query_reader *reader = ctx;
-    (void)kind;
-    reader->take(reader->ctx, name, value != NULL ? value : "");
+    reader->take(reader->ctx, name, value != nullptr ? value : "");
     return MHD_YES;
 }
 

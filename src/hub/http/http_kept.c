@@ -20,26 +20,26 @@
 void http_kept_copy(struct http_kept *kept, const struct http_answer *answer)
 {
     kept->answer = *answer;
-    kept->body = answer->file == 0 ? xalloc(answer->body_len) : NULL;
-    if (kept->body != NULL && answer->body_len > 0) {
+    kept->body = answer->file == 0 ? xalloc(answer->body_len) : nullptr;
+    if (kept->body != nullptr && answer->body_len > 0) {
         memcpy(kept->body, answer->body, answer->body_len);
     }
-    if (answer->mac != NULL && !str_copy(kept->mac, sizeof kept->mac, answer->mac)) {
+    if (answer->mac != nullptr && !str_copy(kept->mac, sizeof kept->mac, answer->mac)) {
         assert(false);
     }
-    kept->location = answer->location != NULL ? xstrdup(answer->location) : NULL;
-    kept->disposition = answer->disposition != NULL ? xstrdup(answer->disposition) : NULL;
-    kept->cookies[0] = answer->cookie != NULL ? xstrdup(answer->cookie) : NULL;
-    kept->cookies[1] = answer->second_cookie != NULL ? xstrdup(answer->second_cookie) : NULL;
+    kept->location = answer->location != nullptr ? xstrdup(answer->location) : nullptr;
+    kept->disposition = answer->disposition != nullptr ? xstrdup(answer->disposition) : nullptr;
+    kept->cookies[0] = answer->cookie != nullptr ? xstrdup(answer->cookie) : nullptr;
+    kept->cookies[1] = answer->second_cookie != nullptr ? xstrdup(answer->second_cookie) : nullptr;
 }
 
 void http_kept_explain(struct http_kept *kept, struct http_request *request,
                        http_explainer *explain)
 {
     const struct http_answer plain = kept->answer;
-    SCOPED_SECRET_ARENA arena = {0};
+    SCOPED_SECRET_ARENA arena = {};
     struct http_answer page;
-    if (explain != NULL && plain.status >= MHD_HTTP_BAD_REQUEST && plain.type != NULL &&
+    if (explain != nullptr && plain.status >= MHD_HTTP_BAD_REQUEST && plain.type != nullptr &&
         str_starts(plain.type, "text/plain") && explain(request, plain.status, &arena, &page)) {
         page.retry_after_s = plain.retry_after_s;
         page.allow = plain.allow;
@@ -70,7 +70,7 @@ static void add_headers(struct MHD_Response *response, const struct http_kept *k
 {
     const struct http_answer *answer = &kept->answer;
     char number[16];
-    if (answer->type != NULL) {
+    if (answer->type != nullptr) {
         add_header(response, MHD_HTTP_HEADER_CONTENT_TYPE, answer->type);
     }
     add_header(response, MHD_HTTP_HEADER_CACHE_CONTROL, choose_cache_control(answer));
@@ -83,25 +83,25 @@ static void add_headers(struct MHD_Response *response, const struct http_kept *k
         snprintf(number, sizeof number, "%d", answer->refresh_s);
         add_header(response, "Refresh", number);
     }
-    if (answer->allow != NULL) {
+    if (answer->allow != nullptr) {
         add_header(response, MHD_HTTP_HEADER_ALLOW, answer->allow);
     }
-    if (answer->mac != NULL) {
+    if (answer->mac != nullptr) {
         add_header(response, "Yizhan-Mac", kept->mac);
     }
-    if (answer->policy != NULL) {
+    if (answer->policy != nullptr) {
         add_header(response, "Content-Security-Policy", answer->policy);
         /* A ticket's address holds its token: it must not travel on in a Referer. */
         add_header(response, "Referrer-Policy", "no-referrer");
     }
-    if (kept->location != NULL) {
+    if (kept->location != nullptr) {
         add_header(response, MHD_HTTP_HEADER_LOCATION, kept->location);
     }
-    if (kept->disposition != NULL) {
+    if (kept->disposition != nullptr) {
         add_header(response, MHD_HTTP_HEADER_CONTENT_DISPOSITION, kept->disposition);
     }
     for (size_t i = 0; i < 2; i++) {
-        if (kept->cookies[i] != NULL) {
+        if (kept->cookies[i] != nullptr) {
             add_header(response, MHD_HTTP_HEADER_SET_COOKIE, kept->cookies[i]);
         }
     }
@@ -115,14 +115,14 @@ struct MHD_Response *http_kept_make_response(struct http_kept *kept, const char 
 {
     /* Terminals' only: where a visitor chooses part of a page, its length would tell the rest. */
     bool is_packed =
-        kept->answer.mac != NULL && http_pack(encodings, &kept->body, &kept->answer.body_len);
+        kept->answer.mac != nullptr && http_pack(encodings, &kept->body, &kept->answer.body_len);
     struct MHD_Response *response =
         kept->answer.file != 0
             ? MHD_create_response_from_fd64(kept->answer.body_len, kept->answer.file)
             : MHD_create_response_from_buffer(kept->answer.body_len, kept->body,
                                               MHD_RESPMEM_PERSISTENT);
-    if (response == NULL) {
-        return NULL;
+    if (response == nullptr) {
+        return nullptr;
     }
     kept->answer.file = 0; /* The library closes it. */
     add_headers(response, kept, is_last);
@@ -134,7 +134,7 @@ struct MHD_Response *http_kept_make_response(struct http_kept *kept, const char 
 
 void http_kept_fini(struct http_kept *kept)
 {
-    if (kept->body != NULL) {
+    if (kept->body != nullptr) {
         keys_wipe(kept->body, kept->answer.body_len);
     }
     if (kept->answer.file != 0) {
@@ -144,7 +144,7 @@ void http_kept_fini(struct http_kept *kept)
     free(kept->location);
     free(kept->disposition);
     for (size_t i = 0; i < 2; i++) {
-        if (kept->cookies[i] != NULL) {
+        if (kept->cookies[i] != nullptr) {
             keys_wipe(kept->cookies[i], strlen(kept->cookies[i]));
         }
         free(kept->cookies[i]);

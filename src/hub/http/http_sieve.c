@@ -36,13 +36,13 @@ static void follow_parts(struct http_sieve *sieve, char byte)
 
 void http_sieve_feed(struct http_sieve *sieve, const char *data, size_t len)
 {
-    if (sieve->text == NULL) {
+    if (sieve->text == nullptr) {
         sieve->text = xalloc(SIEVE_TEXT_MAX + 1);
     }
     for (size_t i = 0; i < len && !sieve->is_overfull; i++) {
         if (sieve->is_skipping && sieve->matched == 0) {
             const char *line_end = memchr(data + i, '\r', len - i);
-            if (line_end == NULL) {
+            if (line_end == nullptr) {
                 break;
             }
             i = (size_t)(line_end - data);
@@ -63,9 +63,9 @@ void http_sieve_feed(struct http_sieve *sieve, const char *data, size_t len)
 
 void http_sieve_fini(struct http_sieve *sieve)
 {
-    if (sieve->text != NULL) {
+    if (sieve->text != nullptr) {
         wipe_memory(sieve->text, SIEVE_TEXT_MAX + 1);
         free(sieve->text);
     }
-    *sieve = (struct http_sieve){0};
+    *sieve = (struct http_sieve){};
 }

@@ -4,7 +4,6 @@
 #ifndef HUB_HTTP_HTTP_SIEVE_H
 #define HUB_HTTP_HTTP_SIEVE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum { SIEVE_TEXT_MAX = 16 * 1024, SIEVE_PART_MAX = 4 * 1024, SIEVE_BOUNDARY_MAX = 72 };

@@ -15,7 +15,7 @@
 #define GAP MARKUP("<span data-undrawn></span>")
 
 /* The report has Chinese before English, and the normal type size before the large one. */
-enum { LOOKS = 4, MISFITS_SHOWN = 8 };
+constexpr int LOOKS = 4, MISFITS_SHOWN = 8;
 
 struct drawn {
     const json_t *looks;
@@ -102,7 +102,7 @@ static void put_page_links(struct html *html, const struct drawn *drawn, size_t 
             html,
             "<a aria-label=\"%s\" id=\"preview-page-%d-%d\" href=\"%s\" target=\"_blank\"%a>%d</a>",
             page_name(html, look, page), look, page, picture_link(html, drawn, look, page),
-            html_attribute(html, "aria-current", page == 0 ? "true" : NULL), page + 1);
+            html_attribute(html, "aria-current", page == 0 ? "true" : nullptr), page + 1);
     }
     html_write(html, "</p>\n");
 }
@@ -170,7 +170,7 @@ static json_t *gather_misfits(const struct html *html, const struct drawn *drawn
                 const json_t *misfit = json_array_get(misfits, i);
                 const char *text = json_word(misfit, "text");
                 enum msg msg = choose_misfit_message(json_word(misfit, "problem"));
-                if (json_object_get(all, text) == NULL) {
+                if (json_object_get(all, text) == nullptr) {
                     json_object_set_new(all, text,
                                         json_string(text_fmt(html->arena, html->lang, msg,
                                                              page_name(html, look, page), text)));
@@ -190,7 +190,7 @@ static void put_misfits(struct html *html, const struct drawn *drawn)
     } else {
         html_write(html, "<div class=\"preview-misfits\"><b>%s</b><ul>",
                    html_say(html, MSG_PREVIEW_CARD_MISFITS, n));
-        for (void *at = json_object_iter(all); at != NULL && shown++ < MISFITS_SHOWN;
+        for (void *at = json_object_iter(all); at != nullptr && shown++ < MISFITS_SHOWN;
              at = json_object_iter_next(all, at)) {
             html_write(html, "<li>%s</li>", json_string_value(json_object_iter_value(at)));
         }
@@ -232,13 +232,13 @@ static void put_no_picture(struct html *html, enum msg why)
 static void put_body(struct html *html, const struct preview_order *order, bool has_time)
 {
     char key[PREVIEW_KEY_SIZE] = "";
-    struct preview_bytes bytes = {0};
+    struct preview_bytes bytes = {};
     enum preview_outcome outcome = has_time
                                        ? previews_report(order->previews, order->member,
                                                          order->input, key, html->arena, &bytes)
                                        : PREVIEW_BUSY;
     json_auto_t *report =
-        outcome == PREVIEW_DONE ? json_loadb(bytes.data, bytes.len, 0, NULL) : NULL;
+        outcome == PREVIEW_DONE ? json_loadb(bytes.data, bytes.len, 0, nullptr) : nullptr;
     struct drawn drawn = {json_object_get(report, "variants"), key, order->screen};
     if (json_array_size(drawn.looks) == LOOKS) {
         put_drawn(html, &drawn, json_integer_value(json_object_get(report, "at")));
@@ -259,7 +259,7 @@ static void order_body(struct html *html, const struct preview_card *card)
     str_copy(order.member, sizeof order.member, card->member);
     order.input =
         xstrdup(preview_request_write(&card->request, order.screen, html->store, html->arena));
-    if (card->order != NULL) {
+    if (card->order != nullptr) {
         free(card->order->input);
         *card->order = order;
         html_write(html, "%s", GAP);
@@ -273,7 +273,7 @@ const char *preview_card_fill(const struct preview_order *order, bool has_time, 
                               struct arena *arena)
 {
     const char *gap = strstr(page, GAP.html);
-    if (gap == NULL) {
+    if (gap == nullptr) {
         return page; /* A refusal has replaced the page. */
     }
     struct html html = {.arena = arena, .lang = order->lang, .now = order->now};
@@ -285,14 +285,16 @@ const char *preview_card_fill(const struct preview_order *order, bool has_time, 
 
 void preview_card_put(struct html *html, const struct preview_card *card)
 {
-    const char *follow =
-        card->follow != NULL ? arena_printf(html->arena, COUNTER_ROOT "%s", card->follow) : NULL;
+    const char *follow = card->follow != nullptr
+                             ? arena_printf(html->arena, COUNTER_ROOT "%s", card->follow)
+                             : nullptr;
     html_write(
         html,
         "<section id=\"preview\" class=\"preview-card\" aria-labelledby=\"preview-title\"%a%a%a"
         " data-stale=\"%s\"><div class=\"preview-head\"><h2 id=\"preview-title\">%s</h2>",
         html_attribute(html, "data-form", card->form), html_attribute(html, "data-follow", follow),
-        html_attribute(html, "data-pending", card->is_pending && !card->is_incomplete ? "1" : NULL),
+        html_attribute(html, "data-pending",
+                       card->is_pending && !card->is_incomplete ? "1" : nullptr),
         html_say(html, MSG_PREVIEW_CARD_STALE), html_say(html, MSG_PREVIEW_CARD_TITLE));
     if (card->is_incomplete) {
         put_no_picture(html, MSG_PREVIEW_CARD_INCOMPLETE);
@@ -301,7 +303,7 @@ void preview_card_put(struct html *html, const struct preview_card *card)
     } else {
         order_body(html, card);
     }
-    if (card->form != NULL) {
+    if (card->form != nullptr) {
         html_button(html,
                     (struct web_button){
                         html_say(html, MSG_PREVIEW_CARD_AGAIN), .classes = "little preview-again",

@@ -27,12 +27,12 @@ struct previews *previews_create(const struct env *env, const char *program)
 {
     struct previews *previews = xalloc(sizeof *previews);
     previews->env = env;
-    if (program != NULL) {
+    if (program != nullptr) {
         str_copy(previews->program, sizeof previews->program, program);
     } else {
         file_beside_program("yizhan-preview", "/usr/lib/yizhan-hub", previews->program);
     }
-    pthread_mutex_init(&previews->mutex, NULL);
+    pthread_mutex_init(&previews->mutex, nullptr);
     return previews;
 }
 
@@ -131,7 +131,7 @@ static enum preview_outcome fetch(struct previews *previews, const char *name,
                                   const char *const *words, const char *input, struct arena *arena,
                                   struct preview_bytes *out)
 {
-    SCOPED_BUF output = {0};
+    SCOPED_BUF output = {};
     if (recall(previews, name, arena, out)) {
         return PREVIEW_DONE;
     }
@@ -150,7 +150,7 @@ enum preview_outcome previews_report(struct previews *previews, const char *memb
                                      const char *input, char key[PREVIEW_KEY_SIZE],
                                      struct arena *arena, struct preview_bytes *out)
 {
-    const char *const words[] = {previews->program, NULL};
+    const char *const words[] = {previews->program, nullptr};
     struct preview_bytes bytes = {input, strlen(input)};
     unsigned char hash[HASH_SIZE];
     previews->env->hash(previews->env->ctx, input, bytes.len, hash);
@@ -174,8 +174,8 @@ enum preview_outcome previews_picture(struct previews *previews, const char *mem
                                  lang,
                                  "--page",
                                  number,
-                                 page.is_large ? "--large" : NULL,
-                                 NULL};
+                                 page.is_large ? "--large" : nullptr,
+                                 nullptr};
     const char *name =
         arena_printf(arena, "%s/%s/%s-%d-%s", member, key, lang, page.is_large, number);
     struct preview_bytes input;

@@ -4,8 +4,6 @@
 #ifndef HUB_PREVIEW_PREVIEWS_H
 #define HUB_PREVIEW_PREVIEWS_H
 
-#include <stdbool.h>
-
 #include "base/arena.h"
 #include "base/child.h"
 #include "base/lang.h"

@@ -16,7 +16,7 @@
 #include "features/publishing/forecast.h"
 #include "lib/db/db.h"
 
-enum { USUAL_WIDTH_PX = 1080, USUAL_HEIGHT_PX = 1920, PICTURE_BYTES_MAX = 4 << 20 };
+constexpr int USUAL_WIDTH_PX = 1080, USUAL_HEIGHT_PX = 1920, PICTURE_BYTES_MAX = 4 << 20;
 
 /* The kinds of content that are not copied wholesale to the kiosk preview, which does not need
  * them. Staff entries are also left out because they hold the hashes of staff badges. */
@@ -69,7 +69,7 @@ static void put_row(struct buf *out, const struct content_row *row)
 
 static void put_picture(struct buf *out, const char *hash, struct store *store, struct arena *arena)
 {
-    SCOPED_BUF bytes = {0};
+    SCOPED_BUF bytes = {};
     int64_t size = 0;
     if (hash[0] != '\0' && picture_get(store, hash, 0, PICTURE_BYTES_MAX, &bytes, &size)) {
         char *hex = arena_alloc(arena, 2 * bytes.len + 1);
@@ -143,7 +143,7 @@ static bool is_redrafted(const struct preview_request *request, const char *key,
     struct query *query = db_query(
         store_db(store), "SELECT body FROM feed WHERE tbl = 'content' AND key = ?1", "s", name);
     json_auto_t *before = json_pack(
-        "{s:o*}", name, query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL);
+        "{s:o*}", name, query_next(query) ? json_loads(query_text(query, 0), 0, nullptr) : nullptr);
     query_end(query);
     json_auto_t *after = json_pack("{s:O*}", name, json_object_get(request->copy, name));
     json_auto_t *edits = edits_between(store_mechanisms(store), before, after);
@@ -157,12 +157,12 @@ static void add_turns(json_t *row, const struct preview_request *request, struct
 {
     const json_t *session = json_object_get(row, "b");
     const json_t *event = copy_object(request->copy, "series", request->id);
-    if (json_object_get(event, "turn_minutes") != NULL &&
+    if (json_object_get(event, "turn_minutes") != nullptr &&
         str_equal(json_word(session, "programme"), request->id) &&
         json_integer_value(json_object_get(session, "starts_at")) > request->at) {
-        SCOPED_BUF answer = {0};
+        SCOPED_BUF answer = {};
         taken_turns_put(store, json_word(row, "k"), &answer);
-        json_object_set_new(row, "asked", json_loads(answer.data, 0, NULL));
+        json_object_set_new(row, "asked", json_loads(answer.data, 0, nullptr));
     }
 }
 
@@ -182,7 +182,7 @@ static void put_feed(struct buf *out, const struct preview_request *request, str
     while (query_next(query)) {
         json_array_append_new(read, json_pack("{s:s, s:s, s:o*}", "t", query_text(query, 0), "k",
                                               query_text(query, 1), "b",
-                                              json_loads(query_text(query, 2), 0, NULL)));
+                                              json_loads(query_text(query, 2), 0, nullptr)));
     }
     for (size_t i = 0; i < json_array_size(read); i++) {
         json_t *row = json_array_get(read, i);
@@ -211,7 +211,7 @@ const char *preview_request_write(const struct preview_request *request,
                                   struct preview_screen screen, struct store *store,
                                   struct arena *arena)
 {
-    SCOPED_BUF out = {0};
+    SCOPED_BUF out = {};
     size_t n = 0;
     const struct content_row *rows = copy_to_rows(request->copy, arena, &n);
     buf_puts(&out, "{\"station\":");

@@ -15,7 +15,7 @@
 
 #define LETTERS "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 
-enum { NUMBER_LEN = TICKET_SIZE - 1, HEX_LEN = 32 };
+constexpr int NUMBER_LEN = TICKET_SIZE - 1, HEX_LEN = 32;
 
 /* A link has a code of one or two parts with a dot between them, or words, or both. The readers of
  * codes take either case. */
@@ -37,11 +37,11 @@ static const struct shape {
 
 static const struct shape *find_shape(const char *path)
 {
-    const struct shape *found = NULL;
+    const struct shape *found = nullptr;
     for (size_t i = 0; i < sizeof shapes / sizeof shapes[0]; i++) {
         const char *start = shapes[i].start;
         if (str_starts(path, start) ||
-            (found == NULL && strncasecmp(path, start, strlen(start)) == 0)) {
+            (found == nullptr && strncasecmp(path, start, strlen(start)) == 0)) {
             found = &shapes[i];
         }
     }
@@ -87,7 +87,7 @@ static const char *take_code(const char *text, const size_t lens[2], char *out)
             text += blank - 1;
             continue;
         }
-        if (strchr(LETTERS, *text) != NULL) {
+        if (strchr(LETTERS, *text) != nullptr) {
             taken++;
         } else if (*text == '.' && part == 0 && lens[1] > 0) {
             part = 1;
@@ -97,7 +97,7 @@ static const char *take_code(const char *text, const size_t lens[2], char *out)
         }
         out[len++] = *text;
     }
-    while (len > 0 && strchr(".-", out[len - 1]) != NULL) {
+    while (len > 0 && strchr(".-", out[len - 1]) != nullptr) {
         len--;
     }
     out[len] = '\0';
@@ -113,7 +113,7 @@ static void take_words(const char *text, char *out)
             out[len++] = (char)tolower(text[i]);
         }
     }
-    while (len > 0 && strchr("./", out[len - 1]) != NULL) {
+    while (len > 0 && strchr("./", out[len - 1]) != nullptr) {
         len--;
     }
     out[len] = '\0';
@@ -122,7 +122,7 @@ static void take_words(const char *text, char *out)
 const char *passed_link_repair_path(struct arena *arena, const char *path)
 {
     const struct shape *shape = find_shape(path);
-    if (shape == NULL) {
+    if (shape == nullptr) {
         return path;
     }
     const char *rest = decode_again(arena, path + strlen(shape->start));

@@ -14,7 +14,7 @@ void route_keep_value(void *ctx, const char *name, const char *value)
 
 const char *route_query(const struct route_call *call, const char *name)
 {
-    for (const struct route_value *one = call->query; one != NULL; one = one->next) {
+    for (const struct route_value *one = call->query; one != nullptr; one = one->next) {
         if (str_equal(one->name, name)) {
             return one->value;
         }

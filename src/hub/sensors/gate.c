@@ -22,7 +22,7 @@ struct sensor_gate *sensor_gate_create(const struct env *env)
 {
     struct sensor_gate *gate = xalloc(sizeof *gate);
     *gate = (struct sensor_gate){.env = env};
-    pthread_mutex_init(&gate->lock, NULL);
+    pthread_mutex_init(&gate->lock, nullptr);
     return gate;
 }
 
@@ -42,7 +42,7 @@ bool sensor_gate_admits(struct sensor_gate *gate, const char *secret, instant no
         gate->second = now;
         gate->guesses = 0;
     }
-    bool is_admitted = gate->hashes.len == 0 || strstr(gate->hashes.data, hash) != NULL;
+    bool is_admitted = gate->hashes.len == 0 || strstr(gate->hashes.data, hash) != nullptr;
     if (!is_admitted && gate->guesses < GATE_GUESSES_A_SECOND) {
         gate->guesses++;
         is_admitted = true;
@@ -53,9 +53,9 @@ bool sensor_gate_admits(struct sensor_gate *gate, const char *secret, instant no
 
 void sensor_gate_learn(struct sensor_gate *gate, struct store *reader)
 {
-    SCOPED_SECRET_ARENA arena = {0};
-    struct buf hashes = {0};
-    struct sensor_source *sources = NULL;
+    SCOPED_SECRET_ARENA arena = {};
+    struct buf hashes = {};
+    struct sensor_source *sources = nullptr;
     int64_t failures = store_failures(reader);
     size_t n = sensor_source_list(reader, &arena, &sources);
     for (size_t i = 0; i < n; i++) {

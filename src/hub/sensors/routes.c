@@ -21,13 +21,12 @@ struct delivery {
 static const char *header_or_empty(struct http_request *request, const char *name)
 {
     const char *value = http_header(request, name);
-    return value != NULL ? value : "";
+    return value != nullptr ? value : "";
 }
 
-static enum route_next arrive(const struct route *route, struct route_call *call,
+static enum route_next arrive([[maybe_unused]] const struct route *route, struct route_call *call,
                               struct http_request *request)
 {
-    (void)route;
     struct delivery *delivery = call->work;
     if (!request->is_tls && !http_peer_is_loopback(http_peer(request))) {
         return route_answer(call, 403, TEXT_TYPE, "From another machine, push by HTTPS.\n");
@@ -95,7 +94,7 @@ static enum route_next read_push(struct route_call *call, struct store *reader)
     }
     const char *problem = sensor_push_parse(source->format, call->body, call->body_len,
                                             &call->arena, &delivery->push);
-    if (problem != NULL) {
+    if (problem != nullptr) {
         return refuse(call, 400, problem);
     }
     if (source->format == SENSOR_JSON) { /* Only a retry has the same id. */
@@ -118,9 +117,8 @@ static void change(struct route_call *call, struct store *store)
         sensor_receive(store, delivery->source.name, &delivery->push, call->now);
 }
 
-static void finish(struct route_call *call, struct store *reader)
+static void finish(struct route_call *call, [[maybe_unused]] struct store *reader)
 {
-    (void)reader;
     if (call->outcome != ROUTE_RECORDED) {
         (void)route_answer(call, 503, TEXT_TYPE, "The push is not stored yet. Send it again.\n");
         return;

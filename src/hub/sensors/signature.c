@@ -9,12 +9,12 @@
 #include "base/scope.h"
 #include "base/str.h"
 
-enum { MD5_SIZE = 16, SHA256_SIZE = 32, TOLERANCE_S = 300 };
+constexpr int MD5_SIZE = 16, SHA256_SIZE = 32, TOLERANCE_S = 300;
 
 /* The time does not depend on where the two differ. In an address a + may arrive as a space. */
 static bool is_digest(const unsigned char *digest, size_t size, const char *text, size_t len)
 {
-    SCOPED_SECRET_BUF expected = {0};
+    SCOPED_SECRET_BUF expected = {};
     base64_put(digest, size, &expected);
     unsigned difference = expected.len != len;
     for (size_t i = 0; i < len && i < expected.len; i++) {
@@ -27,7 +27,7 @@ bool signature_check_onenet(const char *token, const char *nonce, const char *ms
                             const char *signature)
 {
     unsigned char digest[MD5_SIZE];
-    SCOPED_SECRET_BUF text = {0};
+    SCOPED_SECRET_BUF text = {};
     buf_printf(&text, "%s%s%s", token, nonce, msg);
     return gnutls_hash_fast(GNUTLS_DIG_MD5, text.data, text.len, digest) == 0 &&
            is_digest(digest, sizeof digest, signature, strlen(signature));
@@ -37,7 +37,7 @@ bool signature_check_webhook(const char *token, const struct webhook_headers *he
                              const char *body, instant now)
 {
     unsigned char digest[SHA256_SIZE];
-    struct buf text = {0};
+    struct buf text = {};
     int64_t sent_at = 0;
     size_t prefix = strlen("v1,");
     buf_printf(&text, "%s.%s.%s", headers->id, headers->timestamp, body);

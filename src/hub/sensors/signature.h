@@ -2,8 +2,6 @@
 #ifndef HUB_SENSORS_SIGNATURE_H
 #define HUB_SENSORS_SIGNATURE_H
 
-#include <stdbool.h>
-
 #include "base/instant.h"
 
 /* The headers of Standard Webhooks. */

@@ -22,7 +22,7 @@
 #include "hub/public/files.h"
 #include "hub/public/frame/page.h"
 
-enum { REFRESH_S = 15 };
+constexpr int REFRESH_S = 15;
 
 struct link_page {
     struct html html;
@@ -47,7 +47,7 @@ bool alarm_page_can_take(struct store *store, const char *alarm, const char *mem
 enum status alarm_page_take(struct store *store, const char *alarm, const char *member, instant now)
 {
     struct apply_context context = {.arrived_at = now, .by_staff = true};
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     struct op_id op;
     struct verdict verdict;
     if (!alarm_page_can_take(store, alarm, member)) {
@@ -56,7 +56,7 @@ enum status alarm_page_take(struct store *store, const char *alarm, const char *
     buf_printf(&body, "{\"op\":\"%s\"", alarm);
     put_text(&body, "member", member);
     buf_putc(&body, '}');
-    return store_submit(store, OP_ALARM_TAKE_BY_LINK, body.data, NULL, &context, &op, &verdict);
+    return store_submit(store, OP_ALARM_TAKE_BY_LINK, body.data, nullptr, &context, &op, &verdict);
 }
 
 /* ---- parts ---- */
@@ -71,8 +71,8 @@ static const char *name_of(struct link_page *page, const char *id)
 static const char *station_name(const struct link_page *page, const char *id)
 {
     const struct station *station =
-        page->catalogue != NULL ? catalogue_find_station(page->catalogue, id) : NULL;
-    return station != NULL ? text_in(station->name, page->html.lang) : id;
+        page->catalogue != nullptr ? catalogue_find_station(page->catalogue, id) : nullptr;
+    return station != nullptr ? text_in(station->name, page->html.lang) : id;
 }
 
 /* A link to this page. It keeps the visitor's name only if that is the name of who is going. */
@@ -111,13 +111,15 @@ static void put_facts(struct link_page *page)
 {
     struct html *html = &page->html;
     const struct alarm *alarm = &page->alarm;
-    const struct station *station =
-        page->catalogue != NULL ? catalogue_find_station(page->catalogue, alarm->station) : NULL;
+    const struct station *station = page->catalogue != nullptr
+                                        ? catalogue_find_station(page->catalogue, alarm->station)
+                                        : nullptr;
     bool is_sos = alarm->kind[0] == '\0';
     struct text where = {alarm->where[LANG_ZH], alarm->where[LANG_EN]};
     struct reach reach;
     reach_find(html->store, REACH_ALARM, alarm->id, &reach);
-    const char *place = text_in(is_sos && station != NULL ? station->address : where, html->lang);
+    const char *place =
+        text_in(is_sos && station != nullptr ? station->address : where, html->lang);
     const char *name = station_name(page, alarm->station);
     html_write(html, "<div class=\"card\"><dl class=\"body facts\">");
     html_fact(html, TEXT(page, MSG_ALARM_LINK_WHAT),
@@ -139,9 +141,10 @@ static void put_call(struct link_page *page, const char *number, enum msg label)
     char dialled[PHONE_SIZE];
     const char *link =
         html_address(page->html.arena, "tel:%s", phone_dial(number, dialled) ? dialled : number);
-    html_button(&page->html, (struct web_button){FMT(page, label, number), "phone",
-                                                 label == MSG_ALARM_LINK_DUTY_PHONE ? "wide" : NULL,
-                                                 .href = link});
+    html_button(&page->html,
+                (struct web_button){FMT(page, label, number), "phone",
+                                    label == MSG_ALARM_LINK_DUTY_PHONE ? "wide" : nullptr,
+                                    .href = link});
 }
 
 static void put_calls(struct link_page *page)
@@ -162,11 +165,11 @@ static void put_calls(struct link_page *page)
 static void put_login(struct link_page *page, enum msg label)
 {
     struct html *html = &page->html;
-    SCOPED_BUF link = {0};
+    SCOPED_BUF link = {};
     const char *path = request_link_put(html->store, page->alarm.station, "", &link)
                            ? strstr(link.data, COUNTER_ROOT "/matter/")
-                           : NULL;
-    if (path != NULL) {
+                           : nullptr;
+    if (path != nullptr) {
         const char *address = arena_printf(html->arena, "%.*s" COUNTER_ROOT "/ledger/alarm/one/%s",
                                            (int)(path - link.data), link.data, page->alarm.id);
         html_button(
@@ -186,7 +189,7 @@ static enum group group_of(const struct link_page *page, const struct member *me
     }
     for (size_t i = 0; i < page->duties_len; i++) {
         const struct duty *duty = page->duties[i].duty;
-        if (duty != NULL &&
+        if (duty != nullptr &&
             (duty->member[0] != '\0' ? str_equal(duty->member, member->id)
                                      : str_equal(text_in(duty->name, LANG_ZH), member->name))) {
             return GROUP_ON_DUTY;
@@ -238,7 +241,7 @@ static void put_names(struct link_page *page, const struct member *members, size
 static void put_form(struct link_page *page)
 {
     struct html *html = &page->html;
-    struct member *members = NULL;
+    struct member *members = nullptr;
     size_t n = list_candidates(page, &members), neighbours = 0;
     for (size_t i = 0; i < n; i++) {
         neighbours += group_of(page, &members[i]) == GROUP_NEIGHBOUR;
@@ -349,9 +352,9 @@ static void write_taken(struct link_page *page)
 static int write_page(struct link_page *page)
 {
     struct html *html = &page->html;
-    if (page->request->alarm == NULL ||
+    if (page->request->alarm == nullptr ||
         !alarm_find(html->store, page->request->alarm, &page->alarm)) {
-        bool is_forged = page->request->alarm == NULL;
+        bool is_forged = page->request->alarm == nullptr;
         begin(page, "over", TEXT(page, is_forged ? MSG_ALARM_LINK_FORGED : MSG_ALARM_LINK_UNKNOWN),
               "");
         html_outcome(

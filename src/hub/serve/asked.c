@@ -8,12 +8,12 @@
 const struct counter_file *asked_find_file(const struct http_request *request)
 {
     const char *name = request->path + strlen(COUNTER_ROOT);
-    for (const struct counter_file *file = counter_files; file->name != NULL; file++) {
+    for (const struct counter_file *file = counter_files; file->name != nullptr; file++) {
         if (name[0] == '/' && str_equal(name + 1, file->name)) {
             return file;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void add_query(void *ctx, const char *name, const char *value)
@@ -29,17 +29,17 @@ struct counter_request asked_read(struct http_request *request, bool is_for_all)
 {
     const char *scheme = http_header(request, "X-Forwarded-Proto");
     bool is_form = str_equal(request->method, "POST");
-    const char *body = request->body != NULL ? request->body : "";
+    const char *body = request->body != nullptr ? request->body : "";
     struct counter_request asked = {
         .path = request->path + strlen(COUNTER_ROOT),
         .cookies = http_header(request, "Cookie"),
         .host = http_header(request, "Host"),
         .agent = http_header(request, "User-Agent"),
         .has_own_certificate = request->is_tls,
-        .form = is_form ? body : NULL,
-        .form_len = request->body != NULL ? request->body_len : 0,
-        .is_secure = request->is_tls || (scheme != NULL && str_equal(scheme, "https")),
-        .is_by_itself = http_header(request, "Yizhan-Refresh") != NULL,
+        .form = is_form ? body : nullptr,
+        .form_len = request->body != nullptr ? request->body_len : 0,
+        .is_secure = request->is_tls || (scheme != nullptr && str_equal(scheme, "https")),
+        .is_by_itself = http_header(request, "Yizhan-Refresh") != nullptr,
         .is_for_all = is_for_all,
     };
     http_each_query(request, add_query, &asked);
@@ -48,6 +48,7 @@ struct counter_request asked_read(struct http_request *request, bool is_for_all)
 
 bool asked_is_refresh(const struct counter_request *asked)
 {
-    return asked->is_by_itself && asked->form == NULL && !str_equal(asked->path, COUNTER_PULSE) &&
-           !str_equal(asked->path, COUNTER_ALERTS) && !str_equal(asked->path, "/here");
+    return asked->is_by_itself && asked->form == nullptr &&
+           !str_equal(asked->path, COUNTER_PULSE) && !str_equal(asked->path, COUNTER_ALERTS) &&
+           !str_equal(asked->path, "/here");
 }

@@ -44,10 +44,10 @@ static enum status open_authority(struct counter_port *port, const struct http_a
     char beside[PATH_MAX], authority[PATH_MAX], folder[PATH_MAX] = "";
     location_name_file(beside, port->db, ".key");
     location_name_file(authority, port->db, ".counter.crt");
-    bool is_relative = authority[0] != '/' && getcwd(folder, sizeof folder) != NULL;
+    bool is_relative = authority[0] != '/' && getcwd(folder, sizeof folder) != nullptr;
     snprintf(port->authority, sizeof port->authority, "%s%s%s", is_relative ? folder : "",
              is_relative ? "/" : "", authority);
-    return tls_counter_open(port->key != NULL ? port->key : beside, port->authority, address,
+    return tls_counter_open(port->key != nullptr ? port->key : beside, port->authority, address,
                             port->env, &port->tls, why, why_size);
 }
 
@@ -66,7 +66,7 @@ static enum status start(struct counter_port *port, char *why, size_t why_size)
         return ERR_PARSE;
     }
     enum status status = try_address(address, why, why_size);
-    if (status == OK && port->tls == NULL) {
+    if (status == OK && port->tls == nullptr) {
         status = open_authority(port, &address, why, why_size);
     }
     if (status == OK) {
@@ -79,7 +79,7 @@ static enum status start(struct counter_port *port, char *why, size_t why_size)
 bool counter_port_open(struct counter_port *port)
 {
     char why[sizeof port->problem] = "";
-    if (port->option == NULL || port->http != NULL) {
+    if (port->option == nullptr || port->http != nullptr) {
         return false;
     }
     if (start(port, why, sizeof why) == OK) {
@@ -96,7 +96,7 @@ bool counter_port_open(struct counter_port *port)
 
 enum status counter_port_note(const struct counter_port *port, struct store *store)
 {
-    bool is_on = port->http != NULL;
+    bool is_on = port->http != nullptr;
     const char *const rows[][2] = {{"counter_url", is_on ? http_url(port->http) : ""},
                                    {"counter_authority", is_on ? port->authority : ""},
                                    {META_COUNTER_PROBLEM, port->problem}};

@@ -10,9 +10,9 @@
 #include "base/str.h"
 #include "hub/serve/metrics.h"
 
-enum { SERVICES_MAX = 8, RETRY_S = 5 };
+constexpr int SERVICES_MAX = 8, RETRY_S = 5;
 /* A crowd's forms must not use up the memory for bodies, which kiosks share. */
-enum { CROWD_BODY_MAX = 16 * 1024, CROWD_PATIENCE_MS = 10000 };
+constexpr int CROWD_BODY_MAX = 16 * 1024, CROWD_PATIENCE_MS = 10000;
 
 struct open_service {
     const struct route_service *service;
@@ -67,7 +67,7 @@ static bool expects_crowds(const struct passage *passage)
 static void wait_in_lane(long gap_ms)
 {
     if (gap_ms > 0) {
-        (void)nanosleep(&(struct timespec){gap_ms / 1000, gap_ms % 1000 * 1000000}, NULL);
+        (void)nanosleep(&(struct timespec){gap_ms / 1000, gap_ms % 1000 * 1000000}, nullptr);
     }
 }
 
@@ -77,10 +77,10 @@ static void send_answer(struct passage *passage, int pause_ms)
     struct route_call *call = &passage->call;
     struct arena arena = call->arena;
     assert(call->answer.status != 0);
-    if (passage->dispatch->answers != NULL) {
+    if (passage->dispatch->answers != nullptr) {
         atomic_fetch_add(&passage->dispatch->answers[call->answer.status / 100 % HTTP_CLASSES], 1);
     }
-    if (passage->route->end != NULL) {
+    if (passage->route->end != nullptr) {
         passage->route->end(call);
     }
     if (pause_ms > 0) {
@@ -94,8 +94,8 @@ static void send_answer(struct passage *passage, int pause_ms)
 
 static void answer_busy(struct passage *passage)
 {
-    passage->call.answer = (struct http_answer){0};
-    if (passage->route->service->answer_busy != NULL) {
+    passage->call.answer = (struct http_answer){};
+    if (passage->route->service->answer_busy != nullptr) {
         passage->route->service->answer_busy(&passage->call);
     } else {
         (void)route_answer(&passage->call, 503, "text/plain; charset=utf-8",
@@ -117,7 +117,7 @@ static void run_finish(struct reader_job *step, struct store *reader)
     if (store_outages(reader) != outages && passage->call.outcome == ROUTE_RECORDED) {
         /* The answer may lack something, so the sender is asked to send the same again. */
         passage->call.outcome = ROUTE_UNRECORDED;
-        passage->call.answer = (struct http_answer){0};
+        passage->call.answer = (struct http_answer){};
         passage->route->finish(&passage->call, reader);
     }
     store_let_go(reader);
@@ -160,7 +160,7 @@ static void run_change(void *ctx, struct store *store)
     struct passage *passage = ctx;
     begin_step(passage);
     passage->route->change(&passage->call, store);
-    crash_set_place((struct crash_place){0});
+    crash_set_place((struct crash_place){});
 }
 
 /* The time that the lane has spent on reading the request counts towards the gap. */
@@ -224,7 +224,7 @@ static struct open_service *find_service(struct dispatch *dispatch,
             return &dispatch->services[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 void dispatch_handle(struct dispatch *dispatch, const struct route *route,
@@ -243,12 +243,12 @@ void dispatch_handle(struct dispatch *dispatch, const struct route *route,
                             .work = passage->work,
                             .method = str_equal(request->method, "HEAD") ? "GET" : request->method,
                             .rest = request->path + strlen(route->path),
-                            .body = request->body != NULL ? request->body : "",
+                            .body = request->body != nullptr ? request->body : "",
                             .body_len = request->body_len,
                             .client = client};
     begin_step(passage);
     http_each_query(request, route_keep_value, call);
-    if (route->arrive != NULL && route->arrive(route, call, request) == ROUTE_ANSWERS) {
+    if (route->arrive != nullptr && route->arrive(route, call, request) == ROUTE_ANSWERS) {
         http_defer(request);
         send_answer(passage, route->service->refusal_pause_ms);
         return;
@@ -273,23 +273,23 @@ bool dispatch_lacks_journal(const struct dispatch *dispatch)
 
 const struct route *dispatch_find(const struct dispatch *dispatch, const char *path)
 {
-    for (const struct route *const *list = dispatch->setup.table; *list != NULL; list++) {
-        for (const struct route *route = *list; route->path != NULL; route++) {
+    for (const struct route *const *list = dispatch->setup.table; *list != nullptr; list++) {
+        for (const struct route *route = *list; route->path != nullptr; route++) {
             if (route->is_prefix ? str_starts(path, route->path) : str_equal(path, route->path)) {
                 return route;
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void open_service(struct dispatch *dispatch, const struct route_service *service)
 {
-    if (find_service(dispatch, service) == NULL) {
+    if (find_service(dispatch, service) == nullptr) {
         assert(dispatch->services_len < SERVICES_MAX);
         struct open_service *opened = &dispatch->services[dispatch->services_len++];
         opened->service = service;
-        opened->ctx = service->open != NULL ? service->open(&dispatch->setup.host) : NULL;
+        opened->ctx = service->open != nullptr ? service->open(&dispatch->setup.host) : nullptr;
     }
 }
 
@@ -297,8 +297,8 @@ void dispatch_create(const struct dispatch_setup *setup, struct dispatch **out)
 {
     struct dispatch *dispatch = xalloc(sizeof *dispatch);
     dispatch->setup = *setup;
-    for (const struct route *const *list = setup->table; *list != NULL; list++) {
-        for (const struct route *route = *list; route->path != NULL; route++) {
+    for (const struct route *const *list = setup->table; *list != nullptr; list++) {
+        for (const struct route *route = *list; route->path != nullptr; route++) {
             open_service(dispatch, route->service);
         }
     }
@@ -317,8 +317,8 @@ void dispatch_count_in(struct dispatch *dispatch, atomic_ullong *answers)
 
 void dispatch_destroy(struct dispatch *dispatch)
 {
-    for (size_t i = 0; dispatch != NULL && i < dispatch->services_len; i++) {
-        if (dispatch->services[i].service->close != NULL) {
+    for (size_t i = 0; dispatch != nullptr && i < dispatch->services_len; i++) {
+        if (dispatch->services[i].service->close != nullptr) {
             dispatch->services[i].service->close(dispatch->services[i].ctx);
         }
     }

@@ -46,7 +46,7 @@ static void put_head(struct html *html, const struct drill *drill)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     const struct station *station =
-        catalogue != NULL ? catalogue_find_station(catalogue, drill->station) : NULL;
+        catalogue != nullptr ? catalogue_find_station(catalogue, drill->station) : nullptr;
     bool is_chinese = html->lang == LANG_ZH;
     html_write(html,
                "<!doctype html>\n<html lang=\"%s\"><head><meta charset=\"utf-8\">"
@@ -60,23 +60,23 @@ static void put_head(struct html *html, const struct drill *drill)
                html_attribute(html, "class", drill->state == DRILL_PASSED ? "passed" : ""),
                is_chinese ? "en" : "zh", is_chinese ? "en" : "zh-CN",
                html_say(html, MSG_LANG_SWITCH), html_say(html, choose_heading(drill)),
-               station != NULL ? text_in(station->name, html->lang) : drill->station);
+               station != nullptr ? text_in(station->name, html->lang) : drill->station);
 }
 
 static const char *name_with_station(struct html *html, const struct member *member)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     const struct station *station =
-        catalogue != NULL ? catalogue_find_station(catalogue, member->station) : NULL;
-    return station != NULL ? html_say(html, MSG_ALARM_NEXT_DOOR, text_in(station->name, html->lang),
-                                      member->name)
-                           : member->name;
+        catalogue != nullptr ? catalogue_find_station(catalogue, member->station) : nullptr;
+    return station != nullptr ? html_say(html, MSG_ALARM_NEXT_DOOR,
+                                         text_in(station->name, html->lang), member->name)
+                              : member->name;
 }
 
 /* The station's own staff come first. */
 static void put_form(struct html *html, const struct drill *drill)
 {
-    size_t room = member_list(html->store, "", NULL, 0);
+    size_t room = member_list(html->store, "", nullptr, 0);
     struct member *members = arena_array(html->arena, room + 1, sizeof *members);
     size_t n = member_list(html->store, "", members, room);
     html_write(html, "<form method=\"post\"><fieldset><legend>%s</legend><div class=\"names\">",
@@ -106,14 +106,14 @@ static const char *say_why_running(struct html *html, const struct alarm_page_re
     enum drill_refusal refusal = drill_check_taking(html->store, request->alarm, request->member);
     return request->member[0] != '\0' && refusal != DRILL_ALLOWED
                ? html_say_word(html, "drill_refusal", drill_refusal_word(refusal))
-               : NULL;
+               : nullptr;
 }
 
 bool drill_page_write(struct arena *arena, struct store *reader,
                       const struct alarm_page_request *request, struct hub_page *out)
 {
     struct drill drill;
-    if (request->alarm == NULL || !drill_find(reader, request->alarm, &drill)) {
+    if (request->alarm == nullptr || !drill_find(reader, request->alarm, &drill)) {
         return false;
     }
     struct html html = {

@@ -26,7 +26,7 @@ struct taking {
 /* The page says what came of it. The address is relative, because a proxy may have added a path. */
 static void answer_taking(const struct taking *taking, const char *why)
 {
-    SCOPED_BUF link = {0};
+    SCOPED_BUF link = {};
     buf_printf(&link, "?lang=%s&as=%s%s%s", taking->lang == LANG_EN ? "en" : "zh", taking->member,
                why[0] != '\0' ? "&why=" : "", why);
     struct routes *routes = taking->routes;
@@ -64,7 +64,7 @@ static void begin_taking(struct routes *routes, struct http_request *request,
         .request = request,
         .lang = asked->lang};
     (void)str_copy(taking->alarm, sizeof taking->alarm, asked->alarm);
-    form_take(request->body != NULL ? request->body : "", "member", taking->member,
+    form_take(request->body != nullptr ? request->body : "", "member", taking->member,
               sizeof taking->member);
     if (taking->member[0] == '\0' || taking->member[strspn(taking->member, id_letters)] != '\0') {
         taking->member[0] = '\0';
@@ -83,7 +83,7 @@ static void begin_taking(struct routes *routes, struct http_request *request,
 static const char *query_or_empty(struct http_request *request, const char *name)
 {
     const char *value = http_query(request, name);
-    return value != NULL ? value : "";
+    return value != nullptr ? value : "";
 }
 
 /* No rate limit applies. Phones share their carrier's addresses, so a stranger could use it up
@@ -96,7 +96,7 @@ void routes_handle_alarm(struct routes *routes, struct http_request *request)
     bool is_genuine = alarm_link_check(routes->keys, path + strlen(ALARM_LINK_PATH), alarm);
     const char *lang_name = "lang", *lang = query_or_empty(request, lang_name);
     passed_link_repair_parameter(&routes->arena, &lang_name, &lang);
-    struct alarm_page_request asked = {.alarm = is_genuine ? alarm : NULL,
+    struct alarm_page_request asked = {.alarm = is_genuine ? alarm : nullptr,
                                        .member = query_or_empty(request, "as"),
                                        .why = query_or_empty(request, "why"),
                                        .lang = str_equal(lang, "en") ? LANG_EN : LANG_ZH,

@@ -83,15 +83,15 @@ static int take_address(const char *option, const char *text, struct http_addres
 static int take_public(const char *const *values, struct settings *out)
 {
     const char *phones = values[VALUE_PHONES], *proxy = values[VALUE_PROXY];
-    out->takes_phones = phones != NULL && str_equal(phones, "on");
-    if (phones != NULL && !out->takes_phones && !str_equal(phones, "off")) {
+    out->takes_phones = phones != nullptr && str_equal(phones, "on");
+    if (phones != nullptr && !out->takes_phones && !str_equal(phones, "off")) {
         return options_complain(&program, "--phones “%s”: expected on or off", phones);
     }
-    if (proxy != NULL && !http_client_parse(proxy, &out->proxy)) {
+    if (proxy != nullptr && !http_client_parse(proxy, &out->proxy)) {
         return options_complain(&program, "--proxy “%s”: expected an IP address, such as 10.0.0.2",
                                 proxy);
     }
-    out->has_public = values[VALUE_PUBLIC_LISTEN] != NULL;
+    out->has_public = values[VALUE_PUBLIC_LISTEN] != nullptr;
     return out->has_public
                ? take_address("--public-listen", values[VALUE_PUBLIC_LISTEN], &out->public_address)
                : 0;
@@ -104,7 +104,7 @@ static int settings_take(const char *const *values, struct settings *out)
     *out = (struct settings){
         .db = values[VALUE_DB], .content = values[VALUE_CONTENT], .key = values[VALUE_KEY]};
     const char *problem = location_check(out->db);
-    if (problem != NULL) {
+    if (problem != nullptr) {
         return options_complain(&program, "--db: %s", problem);
     }
     if (is_directory(out->db)) {
@@ -113,7 +113,7 @@ static int settings_take(const char *const *values, struct settings *out)
                                 "SQLite file",
                                 out->db);
     }
-    out->has_tls = values[VALUE_TLS] != NULL;
+    out->has_tls = values[VALUE_TLS] != nullptr;
     int wrong = take_address("--listen", values[VALUE_LISTEN], &out->address);
     if (wrong == 0 && out->has_tls) {
         wrong = take_address("--tls", values[VALUE_TLS], &out->tls_address);
@@ -124,16 +124,16 @@ static int settings_take(const char *const *values, struct settings *out)
         return wrong;
     }
     out->heartbeat = values[VALUE_HEARTBEAT];
-    if (out->heartbeat != NULL && !messaging_url_is_valid(out->heartbeat)) {
+    if (out->heartbeat != nullptr && !messaging_url_is_valid(out->heartbeat)) {
         return options_complain(&program, "--heartbeat: expected an http:// or https:// URL "
                                           "without a user name");
     }
-    if (out->content != NULL && !is_directory(out->content)) {
+    if (out->content != nullptr && !is_directory(out->content)) {
         return options_complain(
             &program, "--content “%s”: expected a content directory, such as kiosk-config",
             out->content);
     }
-    if (!public_url_normalise(url != NULL ? url : public_url_none, out->public_url)) {
+    if (!public_url_normalise(url != nullptr ? url : public_url_none, out->public_url)) {
         return options_complain(&program,
                                 "--public-url “%s”: expected http:// or https:// and a host, at "
                                 "most %d characters of A–Z 0–9 and $%%*+-./:",
@@ -144,7 +144,7 @@ static int settings_take(const char *const *values, struct settings *out)
 
 enum options_result settings_parse(int argc, char **argv, struct settings *out)
 {
-    const char *values[VALUES_LEN] = {NULL};
+    const char *values[VALUES_LEN] = {nullptr};
     const char *arguments[1];
     for (int i = 1; i < argc; i++) {
         location_hide_password(argv[i]);

@@ -15,7 +15,7 @@
 #define LOG_MODULE "standby"
 #include "base/log.h"
 
-enum { TRY_PAUSE_NS = 250 * 1000 * 1000, RETRY_AFTER_S = 2 };
+constexpr int TRY_PAUSE_NS = 250 * 1000 * 1000, RETRY_AFTER_S = 2;
 
 /* The port for kiosks' TLS stays closed, which sends them to their reserve address at once. */
 struct listeners {
@@ -35,7 +35,7 @@ static void refuse(struct http_request *request, const char *type, const char *b
 
 void standby_ask_to_reload(struct http_request *request)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct html html = {.arena = &arena, .lang = LANG_ZH};
     const char *title = html_say(&html, MSG_STANDBY_TITLE);
     html_write(&html,
@@ -68,11 +68,9 @@ static void answer_try_again(void *ctx, struct http_request *request)
     }
 }
 
-static size_t body_max(void *ctx, const char *method, const char *path)
+static size_t body_max([[maybe_unused]] void *ctx, [[maybe_unused]] const char *method,
+                       [[maybe_unused]] const char *path)
 {
-    (void)ctx;
-    (void)method;
-    (void)path;
     return 1 << 20;
 }
 
@@ -112,7 +110,7 @@ static void close_listeners(struct listeners *listeners)
 {
     struct http *all[] = {listeners->plain, listeners->public, listeners->counter.http};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        if (all[i] != NULL) {
+        if (all[i] != nullptr) {
             http_stop(all[i]);
             http_join(all[i]);
             http_destroy(all[i]);
@@ -136,14 +134,14 @@ static void keep_trying(struct standby *standby, struct lease *lease, struct lis
             logged = status;
         }
         watchdog_feed(&watchdog, env->mono_ms(env->ctx));
-        standby->is_asked_to_end =
-            sigtimedwait(standby->signals, NULL, &(struct timespec){.tv_nsec = TRY_PAUSE_NS}) > 0;
+        standby->is_asked_to_end = sigtimedwait(standby->signals, nullptr,
+                                                &(struct timespec){.tv_nsec = TRY_PAUSE_NS}) > 0;
     }
 }
 
 enum status standby_wait(struct standby *standby, struct lease *lease, char *why, size_t why_size)
 {
-    struct listeners listeners = {0};
+    struct listeners listeners = {};
     enum status status = OK;
     if (!standby->has_reached_database) {
         status = lease_take(lease, why, why_size);

@@ -15,7 +15,8 @@
 #define LOG_MODULE "health"
 #include "base/log.h"
 
-enum { REFRESH_MS = 10000, LOOK_MS = HEALTH_LOOK_EVERY_S * 1000, HTTP_OK = 200, HTTP_MOVED = 300 };
+constexpr int REFRESH_MS = 10000, LOOK_MS = HEALTH_LOOK_EVERY_S * 1000, HTTP_OK = 200,
+              HTTP_MOVED = 300;
 
 enum look_state { LOOK_RUNNING, LOOK_STORED, LOOK_FAILED };
 
@@ -40,7 +41,7 @@ struct monitor {
 
 void monitor_refresh(struct monitor *monitor)
 {
-    if (monitor == NULL) {
+    if (monitor == nullptr) {
         return;
     }
     struct shell_figures figures;
@@ -89,7 +90,7 @@ static void judge(struct reader_job *job, struct store *reader)
     /* The alarm chain sends its own messages. */
     health_judge(&monitor->health,
                  (HEALTH_OF_ALL & ~(unsigned)HEALTH_OF_FEATURES) | dismissal_find_parts(reader));
-    monitor->health.store = NULL;
+    monitor->health.store = nullptr;
     monitor->reporting = (struct shell_job){.request = {.change = report, .change_ctx = monitor},
                                             .done = end_report};
     if (shell_submit(monitor->setup.shell, &monitor->reporting) != SHELL_TAKEN) {
@@ -157,7 +158,7 @@ static void *run(void *ctx)
             look_at_ms = env->mono_ms(env->ctx) + LOOK_MS;
             if (!look(monitor)) {
                 monitor->was_away = true;
-            } else if (monitor->setup.heartbeat_url != NULL && can_serve(&monitor->health)) {
+            } else if (monitor->setup.heartbeat_url != nullptr && can_serve(&monitor->health)) {
                 beat(monitor);
             }
         }
@@ -168,7 +169,7 @@ static void *run(void *ctx)
         is_stopping = monitor->thread.is_stopping;
         thread_unlock(&monitor->thread);
     }
-    return NULL;
+    return nullptr;
 }
 
 enum status monitor_start(const struct monitor_setup *setup, struct monitor **out)
@@ -178,8 +179,8 @@ enum status monitor_start(const struct monitor_setup *setup, struct monitor **ou
     monitor->was_away = true;
     monitor->signs = hub_signs_open(setup->db);
     hub_sign_set(monitor->signs, SIGN_RUNNING, true);
-    if (setup->heartbeat_url != NULL && link_curl_open(&monitor->curl) != OK) {
-        monitor->curl = (struct link_curl){0}; /* Each heartbeat then fails. */
+    if (setup->heartbeat_url != nullptr && link_curl_open(&monitor->curl) != OK) {
+        monitor->curl = (struct link_curl){}; /* Each heartbeat then fails. */
     }
     thread_init(&monitor->thread);
     *out = monitor;
@@ -194,15 +195,14 @@ static void note_stop(void *ctx, struct store *store)
     }
 }
 
-static void ignore_answer(struct shell_job *job, const struct hub_answer *answer)
+static void ignore_answer([[maybe_unused]] struct shell_job *job,
+                          [[maybe_unused]] const struct hub_answer *answer)
 {
-    (void)job;
-    (void)answer;
 }
 
 void monitor_note_stop(struct monitor *monitor)
 {
-    if (monitor != NULL) {
+    if (monitor != nullptr) {
         monitor->stopping = (struct shell_job){
             .request = {.change = note_stop, .change_ctx = monitor}, .done = ignore_answer};
         (void)shell_submit(monitor->setup.shell, &monitor->stopping);
@@ -211,7 +211,7 @@ void monitor_note_stop(struct monitor *monitor)
 
 void monitor_end(struct monitor *monitor)
 {
-    if (monitor != NULL) {
+    if (monitor != nullptr) {
         thread_stop(&monitor->thread);
         thread_join(&monitor->thread);
     }
@@ -219,7 +219,7 @@ void monitor_end(struct monitor *monitor)
 
 void monitor_destroy(struct monitor *monitor)
 {
-    if (monitor == NULL) {
+    if (monitor == nullptr) {
         return;
     }
     if (monitor->signs >= 0) {

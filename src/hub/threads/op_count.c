@@ -39,7 +39,7 @@ void op_count_create(struct readers *readers, struct op_count **out)
     struct op_count *count = xalloc(sizeof *count);
     count->job = (struct reader_job){.lane = readers_lane("metrics", "ops"), .run = run_round};
     count->readers = readers;
-    pthread_mutex_init(&count->mutex, NULL);
+    pthread_mutex_init(&count->mutex, nullptr);
     *out = count;
 }
 

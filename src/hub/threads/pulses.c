@@ -58,11 +58,11 @@ static void release(struct pulses *pulses, struct held *held, enum pulse_word wo
 static bool has_news(struct pulses *pulses, struct look *look, const struct pulse *pulse)
 {
     struct finding *found = look->findings;
-    while (found != NULL &&
+    while (found != nullptr &&
            (found->after != pulse->after || !str_equal(found->station, pulse->station))) {
         found = found->next;
     }
-    if (found == NULL) {
+    if (found == nullptr) {
         found = arena_alloc(&look->arena, sizeof *found);
         *found =
             (struct finding){.next = look->findings,
@@ -114,7 +114,7 @@ static void look_at_all(struct pulses *pulses)
                         .is_changed = version != pulses->seen_version};
     pulses->seen_version = version;
     look_at_deadlines(pulses, &look);
-    for (struct held *held = TAILQ_FIRST(&pulses->held), *next; held != NULL; held = next) {
+    for (struct held *held = TAILQ_FIRST(&pulses->held), *next; held != nullptr; held = next) {
         next = TAILQ_NEXT(held, others);
         look_at(pulses, &look, held);
     }
@@ -134,12 +134,12 @@ static void *run(void *ctx)
         }
     }
     thread_unlock(&pulses->thread);
-    return NULL;
+    return nullptr;
 }
 
 void pulses_hold(struct pulses *pulses, const struct pulse *pulse, void *request)
 {
-    struct held *held = xalloc(sizeof *held), *oldest = NULL;
+    struct held *held = xalloc(sizeof *held), *oldest = nullptr;
     size_t n = 0;
     *held = (struct held){.pulse = *pulse,
                           .request = request,
@@ -148,7 +148,7 @@ void pulses_hold(struct pulses *pulses, const struct pulse *pulse, void *request
     if (TAILQ_EMPTY(&pulses->held)) {
         thread_wake(&pulses->thread);
     }
-    for (struct held *other = TAILQ_FIRST(&pulses->held); other != NULL;
+    for (struct held *other = TAILQ_FIRST(&pulses->held); other != nullptr;
          other = TAILQ_NEXT(other, others)) {
         if (other->pulse.session == pulse->session && n++ == 0) {
             oldest = other;
@@ -187,12 +187,12 @@ enum status pulses_start(const struct store_options *options, struct counter *co
 
 void pulses_end(struct pulses *pulses)
 {
-    if (pulses == NULL) {
+    if (pulses == nullptr) {
         return;
     }
     thread_stop(&pulses->thread);
     thread_join(&pulses->thread);
-    for (struct held *held = TAILQ_FIRST(&pulses->held), *next; held != NULL; held = next) {
+    for (struct held *held = TAILQ_FIRST(&pulses->held), *next; held != nullptr; held = next) {
         next = TAILQ_NEXT(held, others);
         release(pulses, held, PULSE_SAME);
     }

@@ -62,14 +62,14 @@ static bool has_background_room(const struct readers *readers)
 /* The oldest job whose lane is free, or NULL. Background jobs come last. */
 static struct reader_job *find_ready(const struct readers *readers)
 {
-    struct reader_job *background = NULL;
+    struct reader_job *background = nullptr;
     bool has_room = has_background_room(readers);
-    for (struct reader_job *job = TAILQ_FIRST(&readers->queue); job != NULL;
+    for (struct reader_job *job = TAILQ_FIRST(&readers->queue); job != nullptr;
          job = TAILQ_NEXT(job, queue)) {
         if (!job->is_background && !must_wait(readers, job)) {
             return job;
         }
-        if (job->is_background && has_room && background == NULL && !must_wait(readers, job)) {
+        if (job->is_background && has_room && background == nullptr && !must_wait(readers, job)) {
             background = job;
         }
     }
@@ -93,7 +93,7 @@ static bool start_thread(struct readers *readers)
  * connections have already loaded the content and planned their statements. The mutex is held. */
 static void dispatch(struct readers *readers)
 {
-    if (find_ready(readers) == NULL) {
+    if (find_ready(readers) == nullptr) {
         return;
     }
     for (size_t i = 0; i < readers->started; i++) {
@@ -117,7 +117,7 @@ static void wake_all(struct readers *readers)
 static bool open_store(struct reader *reader)
 {
     char why[512] = "";
-    if (reader->store == NULL &&
+    if (reader->store == nullptr &&
         store_open(&reader->readers->options, &reader->store, why, sizeof why) != OK) {
         LOG_ERR("staff pages have one thread less: %s", why);
         return false;
@@ -133,7 +133,7 @@ static void *run(void *ctx)
     pthread_mutex_lock(&readers->mutex);
     while (is_open && !(readers->is_stopping && TAILQ_EMPTY(&readers->queue))) {
         struct reader_job *job = find_ready(readers);
-        if (job == NULL) {
+        if (job == nullptr) {
             pthread_cond_wait(&reader->called, &readers->mutex);
             continue;
         }
@@ -145,14 +145,14 @@ static void *run(void *ctx)
         dispatch(readers);
         pthread_mutex_unlock(&readers->mutex);
         job->run(job, reader->store);
-        crash_set_place((struct crash_place){0});
+        crash_set_place((struct crash_place){});
         pthread_mutex_lock(&readers->mutex);
         reader->is_busy = false;
     }
     reader->has_ended = true;
     wake_all(readers);
     pthread_mutex_unlock(&readers->mutex);
-    return NULL;
+    return nullptr;
 }
 
 enum status readers_start(const struct store_options *options, struct readers **out, char *why,
@@ -169,9 +169,9 @@ enum status readers_start(const struct store_options *options, struct readers **
     } else {
         readers->background_max = (size_t)half;
     }
-    pthread_mutex_init(&readers->mutex, NULL);
+    pthread_mutex_init(&readers->mutex, nullptr);
     for (size_t i = 0; i < READERS_MAX; i++) {
-        pthread_cond_init(&readers->all[i].called, NULL);
+        pthread_cond_init(&readers->all[i].called, nullptr);
     }
     TAILQ_INIT(&readers->queue);
     enum status status = store_open(&readers->options, &readers->all[0].store, why, why_size);
@@ -192,7 +192,7 @@ enum status readers_start(const struct store_options *options, struct readers **
 static bool has_lane_room(const struct readers *readers, const struct reader_job *next)
 {
     size_t n = 0;
-    for (const struct reader_job *job = TAILQ_FIRST(&readers->queue); job != NULL;
+    for (const struct reader_job *job = TAILQ_FIRST(&readers->queue); job != nullptr;
          job = TAILQ_NEXT(job, queue)) {
         n += job->lane == next->lane && job->is_of_crowd == next->is_of_crowd;
     }
@@ -221,7 +221,7 @@ void readers_continue(struct readers *readers, struct reader_job *job)
 
 void readers_end(struct readers *readers)
 {
-    if (readers == NULL) {
+    if (readers == nullptr) {
         return;
     }
     pthread_mutex_lock(&readers->mutex);
@@ -229,7 +229,7 @@ void readers_end(struct readers *readers)
     wake_all(readers);
     pthread_mutex_unlock(&readers->mutex);
     for (size_t i = 0; i < readers->started; i++) {
-        pthread_join(readers->all[i].id, NULL);
+        pthread_join(readers->all[i].id, nullptr);
     }
     for (size_t i = 0; i < READERS_MAX; i++) {
         store_close(readers->all[i].store);

@@ -7,7 +7,6 @@
 #ifndef HUB_THREADS_READERS_H
 #define HUB_THREADS_READERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/queue.h>

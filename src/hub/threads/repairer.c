@@ -9,7 +9,7 @@
 #define LOG_MODULE "repairer"
 #include "base/log.h"
 
-enum { HTTP_OK = 200 };
+constexpr int HTTP_OK = 200;
 
 struct repairer {
     struct shell_job job; /* first, so that one leads to the other */
@@ -69,7 +69,7 @@ static void *run(void *ctx)
         LOG_INFO("repaired the contact keys of %d requests that staff had noted", count);
     }
     keys_wipe(&repairer->repair, sizeof repairer->repair);
-    return NULL;
+    return nullptr;
 }
 
 enum status repairer_start(struct shell *shell, const struct hub_keys *keys, struct repairer **out)
@@ -84,7 +84,7 @@ enum status repairer_start(struct shell *shell, const struct hub_keys *keys, str
 
 void repairer_end(struct repairer *repairer)
 {
-    if (repairer != NULL) {
+    if (repairer != nullptr) {
         thread_join(&repairer->thread);
         thread_fini(&repairer->thread);
         free(repairer);

@@ -164,7 +164,7 @@ static void renew_slots(struct sender *sender)
         if (slot->state == SLOT_FREE && started < sender->claimed_len) {
             const struct delivery *delivery = &sender->claimed[started++];
             *slot = (struct slot){SLOT_SENDING, delivery->row, .kind = delivery->account.kind,
-                                  .is_question = delivery->message.call_id != NULL};
+                                  .is_question = delivery->message.call_id != nullptr};
             transport_start(sender->transport, i, &delivery->account, &delivery->message);
         }
     }
@@ -238,7 +238,7 @@ static void finish(struct sender *sender)
     int64_t end_ms = mono_ms(sender) + GRACE_MS;
     sender->is_ending = true;
     while (transport_count(sender->transport) > 0 && mono_ms(sender) < end_ms) {
-        transport_wait(sender->transport, NULL, 0, TICK_MS);
+        transport_wait(sender->transport, nullptr, 0, TICK_MS);
         collect_results(sender);
     }
     transport_abort(sender->transport);
@@ -263,7 +263,7 @@ static void *run(void *ctx)
         thread_unlock(&sender->thread);
         if (is_stopping) {
             finish(sender);
-            return NULL;
+            return nullptr;
         }
         int pause = pause_ms(sender, due);
         if (pause == 0) {
@@ -320,7 +320,7 @@ enum status sender_start(struct sender *sender)
 
 void sender_stop(struct sender *sender)
 {
-    if (sender != NULL) {
+    if (sender != nullptr) {
         thread_stop(&sender->thread);
         wake(sender);
         thread_join(&sender->thread);
@@ -329,7 +329,7 @@ void sender_stop(struct sender *sender)
 
 void sender_destroy(struct sender *sender)
 {
-    if (sender == NULL) {
+    if (sender == nullptr) {
         return;
     }
     const int fds[] = {sender->wake[0], sender->wake[1], sender->watch};

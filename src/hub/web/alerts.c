@@ -22,7 +22,7 @@
 #include "hub/web/shell/html.h"
 #include "lib/db/db.h"
 
-enum { URGENT_NEW_S = 16 * HOUR_S };
+constexpr int URGENT_NEW_S = 16 * HOUR_S;
 
 /* From the most pressing to the least. */
 enum alert_kind { ALERT_ALARM, ALERT_CALL, ALERT_CONFIRM, ALERT_URGENT };
@@ -49,7 +49,7 @@ struct bundle {
 /* A mark is too short to give away a ticket's number. */
 static void bundle_add(struct bundle *bundle, struct arena *arena, const char *id, const char *link)
 {
-    enum { MARKS_MAX = 40, MARK_MASK = 0xffff };
+    constexpr int MARKS_MAX = 40, MARK_MASK = 0xffff;
     if (bundle->count++ == 0) {
         *bundle = (struct bundle){.count = 1, .marks = "", .link = link};
     }
@@ -85,7 +85,7 @@ static void put_take(const struct watcher *watcher, const char *path)
     (void)str_copy(place->station, sizeof place->station, watcher->station);
     struct ledger_page page = ledger_make(&asker, place, html->arena);
     const struct outline_part *take = ledger_page_part(&page, "alarm.take");
-    if (take == NULL || take->deed == NULL) {
+    if (take == nullptr || take->deed == nullptr) {
         return;
     }
     html_form(html, COUNTER_LEDGER, "");
@@ -94,7 +94,7 @@ static void put_take(const struct watcher *watcher, const char *path)
     html_hidden(html, "turn", text_number(html->arena, alarm.lapsed_at));
     html_hidden(html, "part", take->id);
     html_hidden(html, "deed", ledger_deed_mark(html->arena, take));
-    html_submit(html, take->label, NULL);
+    html_submit(html, take->label, nullptr);
 }
 
 /* The caller closes the <div>. */
@@ -140,8 +140,8 @@ static struct ringing *add_ringing(const struct watcher *watcher, const char *st
     struct ledger_asker asker = {
         .store = html->store, .member = watcher->member, .now = html->now, .lang = html->lang};
     struct ringing *ringing = arena_alloc(html->arena, sizeof *ringing);
-    *ringing =
-        (struct ringing){*watcher, ledger_list_ringing(&asker, station, html->arena), name, NULL};
+    *ringing = (struct ringing){*watcher, ledger_list_ringing(&asker, station, html->arena), name,
+                                nullptr};
     ringing->watcher.station = station;
     return ringing;
 }
@@ -151,7 +151,7 @@ static const struct ringing *list_ringing(const struct watcher *watcher)
 {
     struct html *html = watcher->html;
     const struct catalogue *catalogue = store_catalogue(html->store);
-    struct ringing *first = add_ringing(watcher, watcher->station, NULL), *last = first;
+    struct ringing *first = add_ringing(watcher, watcher->station, nullptr), *last = first;
     if (station_choice_is_offered(catalogue, watcher->member)) {
         const char *open = " ";
         struct query *query = db_query(
@@ -162,7 +162,7 @@ static const struct ringing *list_ringing(const struct watcher *watcher)
         for (size_t i = 0; i < catalogue->stations_len; i++) {
             const struct station *station = &catalogue->stations[i];
             if (!str_equal(station->id, watcher->station) &&
-                strstr(open, arena_printf(html->arena, " %s ", station->id)) != NULL) {
+                strstr(open, arena_printf(html->arena, " %s ", station->id)) != nullptr) {
                 last->next = add_ringing(watcher, station->id, text_in(station->name, html->lang));
                 last = last->next;
             }
@@ -188,8 +188,8 @@ static bool rings_before(const struct ringing *first, const struct ringing *ring
 static void put_reminders(const struct ringing *first, enum alert_kind kind)
 {
     struct html *html = first->watcher.html;
-    struct bundle bundle = {0};
-    for (const struct ringing *one = first; one != NULL; one = one->next) {
+    struct bundle bundle = {};
+    for (const struct ringing *one = first; one != nullptr; one = one->next) {
         const struct watcher *watcher = &one->watcher;
         for (size_t i = 0; i < one->reminders.n; i++) {
             const struct outline_part *part = &one->reminders.parts[i];
@@ -199,7 +199,7 @@ static void put_reminders(const struct ringing *first, enum alert_kind kind)
                 continue;
             }
             const char *link = ledger_link(html->arena, part->go), *label = part->label;
-            if (one->name != NULL) {
+            if (one->name != nullptr) {
                 link = arena_printf(html->arena, "%s?station=%s", link, watcher->station);
                 label = arena_printf(html->arena, "%s · %s", one->name, label);
             }
@@ -221,8 +221,8 @@ static void put_reminders(const struct ringing *first, enum alert_kind kind)
 static void put_discreet(const struct watcher *watcher)
 {
     struct html *html = watcher->html;
-    struct bundle bundle = {0};
-    struct alarm *alarms = NULL;
+    struct bundle bundle = {};
+    struct alarm *alarms = nullptr;
     size_t n = life_list_discreet(html->store, watcher->member, html->arena, &alarms);
     for (size_t i = 0; i < n; i++) {
         if (alarms[i].taken_at == 0) {
@@ -241,7 +241,7 @@ static void put_discreet(const struct watcher *watcher)
 static void put_calls(const struct watcher *watcher)
 {
     struct html *html = watcher->html;
-    struct bundle bundle = {0};
+    struct bundle bundle = {};
     size_t room = call_count_open(html->store);
     struct call_row *calls = arena_array(html->arena, room + 1, sizeof *calls);
     size_t n = room > 0 ? call_open(html->store, watcher->member->station, calls, room) : 0;
@@ -259,21 +259,21 @@ static bool is_urgent(struct store *store, const struct untaken *sort, struct ar
 {
     const struct catalogue *catalogue = store_catalogue(store);
     const struct request_kind *kind =
-        catalogue != NULL ? retired_find_request(store, sort->kind, arena) : NULL;
+        catalogue != nullptr ? retired_find_request(store, sort->kind, arena) : nullptr;
     const struct urgency *urgency = promised_read(kind, sort->urgency, sort->former, arena);
-    return urgency != NULL &&
+    return urgency != nullptr &&
            escalation_is_urgent(catalogue_find_escalation(catalogue, sort->station), urgency);
 }
 
 static void put_urgent(const struct watcher *watcher)
 {
     struct html *html = watcher->html;
-    struct bundle bundle = {0};
-    struct untaken *rows = NULL;
+    struct bundle bundle = {};
+    struct untaken *rows = nullptr;
     size_t n = untaken_list(html->store, watcher->member->station, html->now - URGENT_NEW_S,
                             is_urgent, html->arena, &rows);
     for (size_t i = 0; i < n; i++) {
-        struct alarm *alarms = NULL;
+        struct alarm *alarms = nullptr;
         if (life_list(html->store, rows[i].ticket, html->arena, &alarms) > 0 &&
             alarms[0].closed_at == 0) {
             continue; /* Its alarm has a line. */
@@ -286,7 +286,7 @@ static void put_urgent(const struct watcher *watcher)
 
 void alerts_put(const struct watcher *watcher)
 {
-    bool is_watching = watcher->member != NULL;
+    bool is_watching = watcher->member != nullptr;
     html_write(watcher->html, "<div id=\"alerts\" role=\"alert\"%a>",
                html_flag(!is_watching, "data-unwatched"));
     if (is_watching) {

@@ -9,6 +9,6 @@ const char *ledger_deed_mark(struct arena *arena, const struct outline_part *par
 {
     const struct ledger_deed *deed = part->deed;
     uint64_t hash = hash_part(hash_part(HASH_BEGIN, op_kind_word(deed->kind)), deed->body);
-    hash = hash_part(hash, deed->personal != NULL ? deed->personal : "");
+    hash = hash_part(hash, deed->personal != nullptr ? deed->personal : "");
     return arena_printf(arena, "%" PRIx64, hash & 0xffffff); /* too little to tell of anybody */
 }

@@ -20,7 +20,7 @@ void counter_discard_draft(struct turn *turn, const char *key)
 
 const char *counter_add_query(struct arena *arena, const char *link, const char *query)
 {
-    return arena_printf(arena, "%s%c%s", link, strchr(link, '?') != NULL ? '&' : '?', query);
+    return arena_printf(arena, "%s%c%s", link, strchr(link, '?') != nullptr ? '&' : '?', query);
 }
 
 /* The form was written under a login that is over. Its page is shown again, after signing in if
@@ -82,7 +82,7 @@ enum counter_next counter_store_draft(struct turn *turn)
     job->later.type = answer->type;
     buf_append(&job->later.body, answer->body, answer->body_len);
     (void)str_copy(job->later.location, sizeof job->later.location,
-                   answer->location != NULL ? answer->location : "");
+                   answer->location != nullptr ? answer->location : "");
     job->uses_kept = false;
     return COUNTER_CHANGES;
 }
@@ -99,5 +99,5 @@ void counter_answer_later(struct counter_job *job, bool is_stored, struct arena 
         .body = body->len > 0 ? arena_strndup(arena, body->data, body->len) : "",
         .body_len = body->len,
         .location =
-            job->later.location[0] != '\0' ? arena_strdup(arena, job->later.location) : NULL};
+            job->later.location[0] != '\0' ? arena_strdup(arena, job->later.location) : nullptr};
 }

@@ -72,7 +72,8 @@ static struct attributes mark_current(bool is_current)
 /* Returns the link to this page in the other language. */
 static struct web_button switch_language(struct html *html, const char *classes)
 {
-    bool has_query = html->query != NULL && html->query[0] != '\0', is_zh = html->lang == LANG_ZH;
+    bool has_query = html->query != nullptr && html->query[0] != '\0',
+         is_zh = html->lang == LANG_ZH;
     return (struct web_button){html_say(html, MSG_LANG_SWITCH), .classes = classes,
                                .href = arena_printf(html->arena, "%s%slang=%s",
                                                     has_query ? html->query : "",
@@ -84,8 +85,8 @@ static const char *name_station(const struct html *html, const char *id)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     const struct station *station =
-        catalogue != NULL ? catalogue_find_station(catalogue, id) : NULL;
-    return station != NULL ? text_in(station->name, html->lang) : "";
+        catalogue != nullptr ? catalogue_find_station(catalogue, id) : nullptr;
+    return station != nullptr ? text_in(station->name, html->lang) : "";
 }
 
 /* Returns the URL of a menu page. If the page is about one station, the URL names that station, so
@@ -102,7 +103,7 @@ static struct markup make_switch(struct html *html, const struct navigation *nav
                                  const char *classes)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
-    const struct nav_page *page = navigation->current != NULL
+    const struct nav_page *page = navigation->current != nullptr
                                       ? navigation->current
                                       : navigation_find_first(navigation, navigation->entry);
     size_t mark = html_mark(html);
@@ -120,8 +121,9 @@ static struct markup make_switch(struct html *html, const struct navigation *nav
         html_write(html,
                    "<li><a href=\"" COUNTER_ROOT COUNTER_LEDGER "/" LEDGER_AT_STATION
                    "%s?to=%s\" data-part=\"at.%s\"%a>%s</a></li>",
-                   station->id, ENCODED(page != NULL ? page->path : ""), station->id,
-                   html_attribute(html, "aria-current", is_chosen ? "true" : NULL), station->name);
+                   station->id, ENCODED(page != nullptr ? page->path : ""), station->id,
+                   html_attribute(html, "aria-current", is_chosen ? "true" : nullptr),
+                   station->name);
     }
     html_write(html, "</ul></details>");
     return html_cut(html, mark);
@@ -154,10 +156,10 @@ static void put_entry(const struct turn *turn, struct html *html,
 static void put_side(const struct turn *turn, struct html *html,
                      const struct navigation *navigation)
 {
-    const struct nav_label *last = NULL;
+    const struct nav_label *last = nullptr;
     html_write(
         html, "<nav class=\"side\" aria-label=\"%s\">%s\n", html_say(html, MSG_WEB_MENU),
-        html->station != NULL
+        html->station != nullptr
             ? make_switch(html, navigation, "")
             : html_format(html, "<p class=\"brand\">%s<span>%s<small>%s</small></span></p>",
                           markup_icon(html, "home"),
@@ -165,14 +167,14 @@ static void put_side(const struct turn *turn, struct html *html,
                           html_say(html, MSG_COUNTER_TITLE)));
     for (enum nav_entry entry = NAV_TODAY; entry < NAV_ENTRIES; entry++) {
         const struct nav_page *page = navigation_find_first(navigation, entry);
-        if (page == NULL || (!page->is_used && entry != navigation->entry &&
-                             nav_labels[entry].group != MSG_WEB_GROUP_DUTY)) {
+        if (page == nullptr || (!page->is_used && entry != navigation->entry &&
+                                nav_labels[entry].group != MSG_WEB_GROUP_DUTY)) {
             continue;
         }
-        if (last == NULL || last->group != nav_labels[entry].group) {
+        if (last == nullptr || last->group != nav_labels[entry].group) {
             const char *group = text_get(html->lang, nav_labels[entry].group);
             html_write(html, "%s<p class=\"group\">%s</p><ul aria-label=\"%s\">\n",
-                       last != NULL ? MARKUP("</ul>") : MARKUP(""), group, group);
+                       last != nullptr ? MARKUP("</ul>") : MARKUP(""), group, group);
         }
         last = &nav_labels[entry];
         put_entry(turn, html, navigation, page);
@@ -188,8 +190,8 @@ static void put_side(const struct turn *turn, struct html *html,
  * station does not use gets a tab only while the user is viewing such an unused page. */
 static bool has_tab(const struct navigation *navigation, const struct nav_page *page)
 {
-    return page->entry == navigation->entry && page->under == NULL &&
-           (page->is_used || (navigation->current != NULL && !navigation->current->is_used));
+    return page->entry == navigation->entry && page->under == nullptr &&
+           (page->is_used || (navigation->current != nullptr && !navigation->current->is_used));
 }
 
 /* Writes the tabs of the current menu entry, if it has several pages. */
@@ -220,9 +222,9 @@ static struct markup make_related(const struct turn *turn, struct html *html,
                                   const struct navigation *navigation)
 {
     size_t mark = html_mark(html);
-    for (size_t i = 0; navigation->found != NULL && i < navigation->n; i++) {
+    for (size_t i = 0; navigation->found != nullptr && i < navigation->n; i++) {
         const struct nav_page *page = &navigation->pages[i];
-        if (page->is_used && page->under != NULL && page->under[0] != '\0' &&
+        if (page->is_used && page->under != nullptr && page->under[0] != '\0' &&
             str_equal(page->under, navigation->found->path)) {
             html_button(html, (struct web_button){page->label, .classes = "related",
                                                   .href = link_page(turn, navigation, page)});
@@ -238,7 +240,7 @@ static enum nav_entry choose_phone_tab(const struct navigation *navigation)
     static const enum nav_entry wanted[] = {NAV_CARE, NAV_ARRIVALS, NAV_LENDING};
     for (size_t i = 0; i < sizeof wanted / sizeof wanted[0]; i++) {
         const struct nav_page *page = navigation_find_first(navigation, wanted[i]);
-        if (page != NULL && page->is_used) {
+        if (page != nullptr && page->is_used) {
             return wanted[i];
         }
     }
@@ -284,7 +286,7 @@ static void put_search(struct html *html)
  * signed in on a phone that is linked to the account. Otherwise the markup is empty. */
 static struct markup make_pin_item(const struct turn *turn, struct html *html)
 {
-    if (turn->member.role != MEMBER_HEAD || turn->session == NULL ||
+    if (turn->member.role != MEMBER_HEAD || turn->session == nullptr ||
         turn->session->phone[0] != '\0') {
         return MARKUP("");
     }
@@ -299,7 +301,7 @@ static void put_own_menu(const struct turn *turn, struct html *html)
     while (utf8_is_continuation(name[initial])) {
         initial++;
     }
-    struct web_button language = switch_language(html, NULL);
+    struct web_button language = switch_language(html, nullptr);
     html_write(html,
                "<details class=\"menu own pc-only\"><summary class=\"btn plain\">"
                "<span class=\"avatar\" aria-hidden=\"true\">%s</span><span class=\"name\">%s</span>"
@@ -324,7 +326,7 @@ static void put_top(const struct turn *turn, struct html *html, const struct nav
                     bool has_intake)
 {
     html_write(html, "<div class=\"top\">%s%s",
-               html->station != NULL
+               html->station != nullptr
                    ? make_switch(html, navigation, "phone-only")
                    : html_format(html, "<b class=\"phone-only name\">%s</b>", turn->member.name),
                make_button(html, MSG_WEB_SEARCH, "search", "plain phone-only end",
@@ -350,7 +352,8 @@ static void put_top(const struct turn *turn, struct html *html, const struct nav
  * because the fault may keep staff from signing in or reaching the administration pages. */
 static void put_fault(struct html *html)
 {
-    enum fault fault = html->store != NULL ? fault_find(store_path(html->store), NULL) : FAULT_NONE;
+    enum fault fault =
+        html->store != nullptr ? fault_find(store_path(html->store), nullptr) : FAULT_NONE;
     if (fault != FAULT_NONE) {
         html_write(html, "<p class=\"fault\" role=\"alert\"><b>%s</b> <span>%s</span></p>\n",
                    html_say_word(html, "trouble_says", fault_name(fault)),
@@ -372,7 +375,7 @@ static void put_stale(struct html *html)
 
 static void put_outside(const struct turn *turn, struct html *html)
 {
-    put_head(turn, html, NULL);
+    put_head(turn, html, nullptr);
     html_write(
         html,
         "<header class=\"pinned\"><div class=\"top\"><b>%s</b>"
@@ -389,10 +392,10 @@ static void put_inside(const struct turn *turn, struct html *html)
 {
     struct navigation navigation = navigation_make(turn);
     bool has_intake = navigation.station[0] != '\0';
-    const struct nav_page *page = navigation.found != NULL
+    const struct nav_page *page = navigation.found != nullptr
                                       ? navigation.found
                                       : navigation_find_first(&navigation, navigation.entry);
-    put_head(turn, html, turn->title == NULL && page != NULL ? page->label : turn->title);
+    put_head(turn, html, turn->title == nullptr && page != nullptr ? page->label : turn->title);
     html_write(html, "<a class=\"skip\" href=\"#main\">%s</a>", html_say(html, MSG_WEB_SKIP));
     put_side(turn, html, &navigation);
     html_write(html, "<header class=\"pinned\">");
@@ -451,7 +454,7 @@ static void init_page(const struct turn *turn, struct html *html)
                           .lang = turn->lang,
                           .author = &turn->author,
                           .query = turn->query,
-                          .station = turn_chooses_station(turn) ? turn_station(turn) : NULL,
+                          .station = turn_chooses_station(turn) ? turn_station(turn) : nullptr,
                           .now = turn->counter->env->wall(turn->counter->env->ctx)};
     counter_make_token(turn, html->token);
 }
@@ -489,7 +492,7 @@ void frame_begin_side(struct turn *turn, struct html *html, const char *title)
 
 void frame_end_side(const struct turn *turn, struct html *html, const char *classes)
 {
-    struct web_button language = switch_language(html, NULL);
+    struct web_button language = switch_language(html, nullptr);
     html_write(html,
                "<ul><li><a href=\"%s\">%s%s</a></li>"
                "<li><a class=\"language\" href=\"%s\"%a>%s%s</a></li><li>",
@@ -521,7 +524,7 @@ void frame_begin_bare(const struct turn *turn, struct html *html)
     if (!member_role_is_staff(turn->member.role)) {
         put_outsider_head(turn, html);
     } else {
-        put_head(turn, html, NULL);
+        put_head(turn, html, nullptr);
         html_write(html, "<header class=\"pinned\"><div id=\"alerts\" role=\"alert\"></div>");
         put_stale(html);
         outbox_put_box(html);
@@ -546,7 +549,7 @@ void counter_refuse(struct turn *turn, int status, enum msg msg)
     struct html html;
     bool is_warden = turn->found == SESSION_IN && turn->member.role == MEMBER_WARDEN;
     bool is_viewer = turn->found == SESSION_IN && turn->member.role == MEMBER_VIEWER;
-    frame_begin(turn, &html, NULL, "refusal");
+    frame_begin(turn, &html, nullptr, "refusal");
     enum msg home = MSG_COUNTER_TO_DESK;
     if (is_warden) {
         home = MSG_WARDEN_HOME;
@@ -556,7 +559,7 @@ void counter_refuse(struct turn *turn, int status, enum msg msg)
     html_write(&html,
                "<div class=\"card\"><div class=\"body stack\"><h1 class=\"why\">%s</h1>"
                "<p>%s</p></div></div></main>\n",
-               html_say(&html, msg), make_button(&html, home, NULL, NULL, COUNTER_ROOT));
+               html_say(&html, msg), make_button(&html, home, nullptr, nullptr, COUNTER_ROOT));
     counter_answer_page(turn->answer, status, html_end(&html));
 }
 
@@ -567,7 +570,7 @@ static void put_pages(const struct turn *turn, struct html *html,
 {
     for (size_t i = 0; i < navigation->n; i++) {
         const struct nav_page *page = &navigation->pages[i];
-        if (page->entry == entry && (page->is_used && page->under == NULL) == are_in_menu &&
+        if (page->entry == entry && (page->is_used && page->under == nullptr) == are_in_menu &&
             !page->is_overview) {
             html_write(html,
                        "<li>%s<span class=\"grow\">"
@@ -609,14 +612,14 @@ enum counter_next frame_show_more(struct turn *turn)
     turn->path = "/more";
     frame_begin(turn, &html, title, "column more");
     html_begin_head(&html, title);
-    html_write(
-        &html, "</div><div class=\"stack\"><div class=\"line\">%s%s%s%s",
-        make_button(&html, MSG_MY_MONTH_TITLE, "chart", NULL, COUNTER_ROOT "/my_month"),
-        make_button(&html, MSG_STAFF_HAND_OVER, "swap", NULL, COUNTER_ROOT COUNTER_LEDGER "/shift"),
-        make_button(&html, MSG_LINK_TITLE, "phone", NULL, COUNTER_ROOT "/link"),
-        markup_button(&html, switch_language(&html, NULL)));
+    html_write(&html, "</div><div class=\"stack\"><div class=\"line\">%s%s%s%s",
+               make_button(&html, MSG_MY_MONTH_TITLE, "chart", nullptr, COUNTER_ROOT "/my_month"),
+               make_button(&html, MSG_STAFF_HAND_OVER, "swap", nullptr,
+                           COUNTER_ROOT COUNTER_LEDGER "/shift"),
+               make_button(&html, MSG_LINK_TITLE, "phone", nullptr, COUNTER_ROOT "/link"),
+               markup_button(&html, switch_language(&html, nullptr)));
     html_form(&html, "/out", "out");
-    html_submit(&html, html_say(&html, MSG_COUNTER_SIGN_OUT), NULL);
+    html_submit(&html, html_say(&html, MSG_COUNTER_SIGN_OUT), nullptr);
     html_write(&html, "</div>\n");
     for (enum nav_entry entry = NAV_TODAY; entry < NAV_ENTRIES; entry++) {
         if (entry == NAV_TODAY || nav_labels[entry].group != nav_labels[entry - 1].group) {
@@ -633,12 +636,12 @@ enum counter_next frame_show_overview(struct turn *turn)
     struct html html;
     struct navigation navigation = navigation_make(turn);
     const struct nav_page *first = navigation_find_first(&navigation, turn->entry);
-    if (first == NULL || !first->is_overview) {
-        counter_redirect(turn->answer, first != NULL ? link_page(turn, &navigation, first)
-                                                     : COUNTER_ROOT "/more");
+    if (first == nullptr || !first->is_overview) {
+        counter_redirect(turn->answer, first != nullptr ? link_page(turn, &navigation, first)
+                                                        : COUNTER_ROOT "/more");
         return COUNTER_ANSWERS;
     }
-    frame_begin(turn, &html, NULL, "column more");
+    frame_begin(turn, &html, nullptr, "column more");
     html_begin_head(&html, first->label);
     html_write(&html, "</div><div class=\"card\"><ul class=\"rows\">\n");
     put_pages(turn, &html, &navigation, turn->entry, true);

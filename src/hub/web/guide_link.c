@@ -60,7 +60,7 @@ static const struct {
 
 static const char *find_page(const struct turn *turn, enum nav_entry entry)
 {
-    const char *path = turn->path != NULL ? turn->path : turn->request->path;
+    const char *path = turn->path != nullptr ? turn->path : turn->request->path;
     if (turn->found != SESSION_IN) {
         return str_starts(path, "/guide") ? "" : "/login";
     }

@@ -7,14 +7,14 @@
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
 
-enum { FIND_MOST = 400 };
+constexpr int FIND_MOST = 400;
 
 static const char *read_value(const struct turn *turn, const char *name)
 {
     const char *form = turn->request->form;
     const char *value =
-        form != NULL ? form_take_pasted(form, name, false, turn->arena) : turn_query(turn, name);
-    return value != NULL ? value : "";
+        form != nullptr ? form_take_pasted(form, name, false, turn->arena) : turn_query(turn, name);
+    return value != nullptr ? value : "";
 }
 
 static const char *read_path(const struct turn *turn, const char *name)
@@ -36,7 +36,7 @@ struct ledger_address ledger_address_read(const struct turn *turn, const char *p
                                      .inner = "",
                                      .find = read_hex(turn, "words", FIND_MOST),
                                      .ticks = read_hex(turn, "ticks", DRAFT_TAB_SIZE - 1)};
-    if (address.open[0] != '\0' && turn->request->form != NULL) {
+    if (address.open[0] != '\0' && turn->request->form != nullptr) {
         address.list = read_path(turn, "list");
         address.inner = path;
     } else if (address.open[0] != '\0') {

@@ -91,28 +91,28 @@ static const struct {
     /* The path of the page that links to this one, or NULL if this page has its own tab. */
     const char *under;
 } written_pages[] = {
-    {NAV_TODAY, MSG_WEB_NAV_TODAY, "", NULL, 0, NULL},
-    {NAV_REQUESTS, MSG_WEB_NAV_REQUESTS, "/requests", NULL, 0, NULL},
-    {NAV_ARRIVALS, MSG_WEB_NAV_ARRIVALS, "/guests", NULL, USES_BOOKINGS | USES_QUEUES, NULL},
-    {NAV_TELL, MSG_STAFF_TELL, "/tell", NULL, USES_BOOKINGS, NULL},
-    {NAV_LENDING, MSG_SHELF_TITLE, "/shelf", NULL, USES_STOCK, NULL},
+    {NAV_TODAY, MSG_WEB_NAV_TODAY, "", nullptr, 0, nullptr},
+    {NAV_REQUESTS, MSG_WEB_NAV_REQUESTS, "/requests", nullptr, 0, nullptr},
+    {NAV_ARRIVALS, MSG_WEB_NAV_ARRIVALS, "/guests", nullptr, USES_BOOKINGS | USES_QUEUES, nullptr},
+    {NAV_TELL, MSG_STAFF_TELL, "/tell", nullptr, USES_BOOKINGS, nullptr},
+    {NAV_LENDING, MSG_SHELF_TITLE, "/shelf", nullptr, USES_STOCK, nullptr},
     {NAV_RESIDENTS, MSG_RIGHTS_TITLE, "/rights", may_administer, USES_ESTATES, REGISTER},
-    {NAV_EMERGENCY, MSG_CHAIN_TITLE, "/alarm_chain", NULL, 0, NULL},
-    {NAV_ACTIVITIES, MSG_PARTICIPANTS_TITLE, "/sessions", NULL, USES_BOOKINGS, NULL},
-    {NAV_ACTIVITIES, MSG_ROOM_HOURS_TITLE, "/rooms", NULL, USES_ROOMS, NULL},
+    {NAV_EMERGENCY, MSG_CHAIN_TITLE, "/alarm_chain", nullptr, 0, nullptr},
+    {NAV_ACTIVITIES, MSG_PARTICIPANTS_TITLE, "/sessions", nullptr, USES_BOOKINGS, nullptr},
+    {NAV_ACTIVITIES, MSG_ROOM_HOURS_TITLE, "/rooms", nullptr, USES_ROOMS, nullptr},
     {NAV_ACTIVITIES, MSG_EDITOR_ACTIVITIES, COUNTER_CONTENT "/series", may_edit, USES_BOOKINGS,
      "/sessions"},
-    {NAV_SCREEN, MSG_EDITOR_STUDIO, COUNTER_STUDIO, may_edit, 0, NULL},
-    {NAV_SCREEN, MSG_EDITOR_KIND_NOTICE, COUNTER_CONTENT "/notice", may_edit, 0, NULL},
-    {NAV_SCREEN, MSG_NOTICE_FORM_POSTERS_TITLE, COUNTER_CONTENT "/posters", may_edit, 0, NULL},
-    {NAV_SCREEN, MSG_EDITOR_KIND_LOOK, COUNTER_CONTENT "/look", may_edit, 0, NULL},
-    {NAV_CONTENT, MSG_EDITOR_TITLE, COUNTER_CONTENT, may_edit, 0, NULL},
-    {NAV_CONTENT, MSG_ERRANDS_TITLE, "/errands", may_edit, 0, NULL},
+    {NAV_SCREEN, MSG_EDITOR_STUDIO, COUNTER_STUDIO, may_edit, 0, nullptr},
+    {NAV_SCREEN, MSG_EDITOR_KIND_NOTICE, COUNTER_CONTENT "/notice", may_edit, 0, nullptr},
+    {NAV_SCREEN, MSG_NOTICE_FORM_POSTERS_TITLE, COUNTER_CONTENT "/posters", may_edit, 0, nullptr},
+    {NAV_SCREEN, MSG_EDITOR_KIND_LOOK, COUNTER_CONTENT "/look", may_edit, 0, nullptr},
+    {NAV_CONTENT, MSG_EDITOR_TITLE, COUNTER_CONTENT, may_edit, 0, nullptr},
+    {NAV_CONTENT, MSG_ERRANDS_TITLE, "/errands", may_edit, 0, nullptr},
     {NAV_HOURS, MSG_HOURS_CHANGE_WEEK, "/hours", may_administer, 0, CALENDAR},
-    {NAV_FIGURES, MSG_WEB_NAV_FIGURES, "/figures", may_see_figures, 0, NULL},
-    {NAV_FIGURES, MSG_USE_TITLE, "/figures/use", may_see_figures, 0, NULL},
-    {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer, 0, NULL},
-    {NAV_SETTINGS, MSG_PROGRAMMES_SETTINGS, SETTINGS, may_edit, 0, NULL},
+    {NAV_FIGURES, MSG_WEB_NAV_FIGURES, "/figures", may_see_figures, 0, nullptr},
+    {NAV_FIGURES, MSG_USE_TITLE, "/figures/use", may_see_figures, 0, nullptr},
+    {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer, 0, nullptr},
+    {NAV_SETTINGS, MSG_PROGRAMMES_SETTINGS, SETTINGS, may_edit, 0, nullptr},
 };
 
 /* Maps each ledger (a page generated from data) to its menu entry, by the start of its path. Within
@@ -128,45 +128,45 @@ static const struct {
      * means that this page has its own tab. */
     const char *under;
 } ledgers[] = {
-    {"check-ins", NAV_ARRIVALS, USES_CHECK_INS, NULL},
-    {"contact", NAV_ARRIVALS, 0, NULL},
-    {"reply", NAV_REQUESTS, 0, NULL},
-    {"shift", NAV_TODAY, 0, NULL},
-    {"card_link", NAV_REQUESTS, 0, NULL},
+    {"check-ins", NAV_ARRIVALS, USES_CHECK_INS, nullptr},
+    {"contact", NAV_ARRIVALS, 0, nullptr},
+    {"reply", NAV_REQUESTS, 0, nullptr},
+    {"shift", NAV_TODAY, 0, nullptr},
+    {"card_link", NAV_REQUESTS, 0, nullptr},
     {"corrections", NAV_ARRIVALS, USES_BOOKINGS | USES_CHECK_INS, "/guests"},
-    {"loans", NAV_LENDING, 0, NULL},
+    {"loans", NAV_LENDING, 0, nullptr},
     {"cards", NAV_LENDING, USES_STOCK, "/shelf"},
     {"people/needs", NAV_RESIDENTS, 0, REGISTER},
-    {"people", NAV_RESIDENTS, 0, NULL},
+    {"people", NAV_RESIDENTS, 0, nullptr},
     {"imports", NAV_RESIDENTS, 0, REGISTER},
-    {"care", NAV_CARE, 0, NULL},
-    {"alarm", NAV_EMERGENCY, 0, NULL},
-    {"response", NAV_EMERGENCY, 0, NULL},
+    {"care", NAV_CARE, 0, nullptr},
+    {"alarm", NAV_EMERGENCY, 0, nullptr},
+    {"response", NAV_EMERGENCY, 0, nullptr},
     {"messages", NAV_EMERGENCY, 0, "/alarm_chain"},
-    {"events", NAV_ACTIVITIES, 0, NULL},
-    {"phone-pages", NAV_ACTIVITIES, USES_BOOKINGS, NULL},
-    {"walls", NAV_WISHES, 0, NULL},
-    {"concerns", NAV_WISHES, 0, NULL},
-    {"matching", NAV_MATCHING, 0, NULL},
-    {"volunteers", NAV_TEAMS, 0, NULL},
-    {"roster", NAV_TEAMS, 0, NULL},
-    {"rota", NAV_HOURS, 0, NULL},
+    {"events", NAV_ACTIVITIES, 0, nullptr},
+    {"phone-pages", NAV_ACTIVITIES, USES_BOOKINGS, nullptr},
+    {"walls", NAV_WISHES, 0, nullptr},
+    {"concerns", NAV_WISHES, 0, nullptr},
+    {"matching", NAV_MATCHING, 0, nullptr},
+    {"volunteers", NAV_TEAMS, 0, nullptr},
+    {"roster", NAV_TEAMS, 0, nullptr},
+    {"rota", NAV_HOURS, 0, nullptr},
     {"closures", NAV_HOURS, 0, CALENDAR},
-    {"expiry", NAV_CONTENT, 0, NULL},
-    {"ended", NAV_CONTENT, 0, NULL},
-    {"posters", NAV_CONTENT, 0, NULL},
+    {"expiry", NAV_CONTENT, 0, nullptr},
+    {"ended", NAV_CONTENT, 0, nullptr},
+    {"posters", NAV_CONTENT, 0, nullptr},
     {"strike", NAV_SETTINGS, 0, SETTINGS},
-    {"sensors", NAV_CARE, 0, NULL},
-    {"moves", NAV_CARE, 0, NULL},
+    {"sensors", NAV_CARE, 0, nullptr},
+    {"moves", NAV_CARE, 0, nullptr},
     {"figures", NAV_FIGURES, 0, ""},
     {"map", NAV_FIGURES, 0, ""},
     {"reports", NAV_FIGURES, 0, ""},
     {"supplement", NAV_FIGURES, 0, ""},
     {"portrait", NAV_FIGURES, 0, ""},
     {"posts", NAV_ADMIN, USES_GRIDS | USES_ROTA, "/admin"},
-    {"clock", NAV_ADMIN, 0, NULL},
-    {UNCONFIRMED_PAGE, NAV_ADMIN, 0, NULL},
-    {NULL, NAV_FIGURES, 0, NULL},
+    {"clock", NAV_ADMIN, 0, nullptr},
+    {UNCONFIRMED_PAGE, NAV_ADMIN, 0, nullptr},
+    {nullptr, NAV_FIGURES, 0, nullptr},
 };
 
 /* Menu entries that have no main page. If one of them has several pages, clicking it opens a list
@@ -194,7 +194,7 @@ static bool is_at_or_below(const char *path, const char *top)
 static size_t find_ledger(const char *path)
 {
     size_t row = 0;
-    while (ledgers[row].word != NULL && !is_at_or_below(path, ledgers[row].word)) {
+    while (ledgers[row].word != nullptr && !is_at_or_below(path, ledgers[row].word)) {
         row++;
     }
     return row;
@@ -203,10 +203,10 @@ static size_t find_ledger(const char *path)
 const char *navigation_find_instead(const char *path)
 {
     const char *last = strrchr(path, '/');
-    if (is_at_or_below(path, "reports") && last != NULL && str_equal(last, "/coming")) {
+    if (is_at_or_below(path, "reports") && last != nullptr && str_equal(last, "/coming")) {
         return "/sessions";
     }
-    return str_equal(path, "loans") ? "/shelf" : NULL;
+    return str_equal(path, "loans") ? "/shelf" : nullptr;
 }
 
 bool navigation_is_live(const char *path)
@@ -226,7 +226,7 @@ static struct ledger_page list_ledgers(const struct turn *turn)
                                  .lang = turn->lang};
     /* Kiosks and browsers share the ledgers (pages generated from data), but some are for browsers
      * only. A non-NULL ledger_memory marks the caller as a browser, so an empty one is passed. */
-    return ledger_make_with(&asker, place, &(struct ledger_memory){0}, turn->arena);
+    return ledger_make_with(&asker, place, &(struct ledger_memory){}, turn->arena);
 }
 
 static bool is_needed(const struct navigation *navigation, unsigned needs)
@@ -262,7 +262,7 @@ static void add_ledgers(struct navigation *navigation, const struct outline *off
         for (size_t i = 0; i < offered->n; i++) {
             const struct outline_part *part = &offered->parts[i];
             if (part->kind == OUTLINE_ROW && find_ledger(part->go) == row &&
-                navigation_find_instead(part->go) == NULL) {
+                navigation_find_instead(part->go) == nullptr) {
                 navigation->pages[navigation->n++] =
                     (struct nav_page){.entry = ledgers[row].entry,
                                       .path = arena_printf(arena, COUNTER_LEDGER "/%s", part->go),
@@ -285,7 +285,7 @@ static void add_written(struct navigation *navigation, const struct turn *turn,
         enum nav_entry entry = written_pages[i].entry;
         bool is_last = entry == NAV_EMERGENCY || entry == NAV_RESIDENTS;
         if (is_last == is_after_ledgers &&
-            (written_pages[i].may_open == NULL || written_pages[i].may_open(turn))) {
+            (written_pages[i].may_open == nullptr || written_pages[i].may_open(turn))) {
             navigation->pages[navigation->n++] =
                 (struct nav_page){.entry = written_pages[i].entry,
                                   .path = path,
@@ -306,7 +306,7 @@ static const struct nav_page *find_page(const struct navigation *navigation, con
             return &navigation->pages[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Some pages have no tab and are reached by a link on a parent page (`under`). Gives each of them a
@@ -315,11 +315,11 @@ static void give_tabs_to_orphans(struct navigation *navigation)
 {
     for (struct nav_page *page = navigation->pages; page < navigation->pages + navigation->n;
          page++) {
-        if (page->under != NULL) {
+        if (page->under != nullptr) {
             const struct nav_page *above = page->under[0] != '\0'
                                                ? find_page(navigation, page->under)
                                                : navigation_find_first(navigation, page->entry);
-            page->under = above != NULL && above->is_used ? page->under : NULL;
+            page->under = above != nullptr && above->is_used ? page->under : nullptr;
         }
     }
 }
@@ -339,7 +339,7 @@ static const char *place_in_menu(const char *path, struct arena *arena)
     if (kind == CONTENT_DUTY) {
         return CALENDAR "/duties";
     }
-    if (editable == NULL || editable->shelf == SHELF_OFFERS || kind == CONTENT_NOTICE ||
+    if (editable == nullptr || editable->shelf == SHELF_OFFERS || kind == CONTENT_NOTICE ||
         kind == CONTENT_LOOK) {
         return path;
     }
@@ -348,7 +348,7 @@ static const char *place_in_menu(const char *path, struct arena *arena)
 
 static void mark_current(struct navigation *navigation, const struct turn *turn)
 {
-    const char *path = turn->path != NULL ? turn->path : turn->request->path;
+    const char *path = turn->path != nullptr ? turn->path : turn->request->path;
     const char *known = place_in_menu(path, turn->arena);
     navigation->entry = turn->entry;
     if (turn->entry == NAV_NONE && str_starts(path, COUNTER_LEDGER "/")) {
@@ -363,7 +363,7 @@ static void mark_current(struct navigation *navigation, const struct turn *turn)
     /* The review of a draft and the record of a past publication can show changes to any kind of
      * content, so no menu entry or tab is highlighted for them. */
     if (str_starts(path, COUNTER_STUDIO "/") &&
-        (str_equal(strrchr(path, '/'), "/" STUDIO_REVIEW) || strstr(path, "/record/") != NULL)) {
+        (str_equal(strrchr(path, '/'), "/" STUDIO_REVIEW) || strstr(path, "/record/") != nullptr)) {
         navigation->entry = NAV_NONE;
         return;
     }
@@ -375,28 +375,28 @@ static void mark_current(struct navigation *navigation, const struct turn *turn)
         bool is_borrowed = page->is_used && page->entry != NAV_TODAY;
         if ((page->entry == navigation->entry || is_borrowed) &&
             is_at_or_below(known, page->path) &&
-            (navigation->current == NULL ||
+            (navigation->current == nullptr ||
              strlen(page->path) > strlen(navigation->current->path))) {
             navigation->current = page;
         }
     }
     const struct nav_page *found = navigation->found = navigation->current;
-    if (found != NULL && found->under != NULL) {
+    if (found != nullptr && found->under != nullptr) {
         navigation->current = found->under[0] != '\0'
                                   ? find_page(navigation, found->under)
                                   : navigation_find_first(navigation, found->entry);
-    } else if (found == NULL && navigation->entry == NAV_MATCHING) {
+    } else if (found == nullptr && navigation->entry == NAV_MATCHING) {
         /* The pages that match residents' needs with offers of help share one tab. Some of them do
          * not lie below that tab's path, so the loop above found no tab for them. */
         navigation->current = navigation_find_first(navigation, NAV_MATCHING);
     }
     navigation->entry =
-        navigation->current != NULL ? navigation->current->entry : navigation->entry;
+        navigation->current != nullptr ? navigation->current->entry : navigation->entry;
 }
 
 static int64_t count_waiting(const struct desk *desk, const struct queue *queue)
 {
-    struct queue_state state = {0};
+    struct queue_state state = {};
     if (desk->member.station[0] == '\0' || catalogue_is_for(queue->station, desk->member.station)) {
         queue_read(desk->store, queue->id, desk->now, &state);
     }
@@ -408,7 +408,7 @@ static void count_work(struct navigation *navigation, const struct turn *turn)
     const struct env *env = turn->counter->env;
     const char *station = turn->member.station;
     struct desk desk = {.store = turn->store, .now = env->wall(env->ctx), .member = turn->member};
-    struct alarm *alarms = NULL;
+    struct alarm *alarms = nullptr;
     navigation->counts[NAV_REQUESTS] = matter_count_open(turn->store, station);
     navigation->counts[NAV_TELL] = (int64_t)guests_count_concerned(&desk);
     navigation->counts[NAV_LENDING] = shelf_count_work(
@@ -423,7 +423,7 @@ static void count_work(struct navigation *navigation, const struct turn *turn)
             kiosk_count_troubled(turn->store, navigation->station, desk.now, turn->arena);
     }
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    size_t n = catalogue != NULL ? catalogue->queues_len : 0;
+    size_t n = catalogue != nullptr ? catalogue->queues_len : 0;
     (void)str_copy(desk.member.station, sizeof desk.member.station, navigation->station);
     for (struct rehearsal r = db_rehearse(store_db(turn->store), n); n > 0 && rehearsal_next(&r);) {
         (void)count_waiting(&desk, &catalogue->queues[r.i]);
@@ -454,11 +454,11 @@ struct navigation navigation_make(const struct turn *turn)
 const struct nav_page *navigation_find_first(const struct navigation *navigation,
                                              enum nav_entry entry)
 {
-    const struct nav_page *first = NULL;
+    const struct nav_page *first = nullptr;
     for (size_t i = 0; i < navigation->n; i++) {
         const struct nav_page *page = &navigation->pages[i];
-        if (page->entry == entry && page->under == NULL &&
-            (first == NULL || (page->is_used && !first->is_used))) {
+        if (page->entry == entry && page->under == nullptr &&
+            (first == nullptr || (page->is_used && !first->is_used))) {
             first = page;
         }
     }

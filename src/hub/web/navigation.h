@@ -3,7 +3,6 @@
 #ifndef HUB_WEB_NAVIGATION_H
 #define HUB_WEB_NAVIGATION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,7 @@
 #include "core/store/records/query.h"
 #include "hub/form/form.h"
 
-enum { NAME_BYTES = 16 };
+constexpr int NAME_BYTES = 16;
 
 static bool make_id(const struct turn *turn, const char *name, struct op_id *id)
 {
@@ -55,20 +55,20 @@ static void put_state(struct turn *turn, struct buf *out)
         const char *why = verdict.reason == REASON_NOT_ALLOWED_NOW
                               ? text_get(turn->lang, MSG_OUTBOX_CHANGED)
                               : ledger_news(turn->lang, OK, &verdict, "").label;
-        put_text(out, "why", why != NULL ? why : "");
+        put_text(out, "why", why != nullptr ? why : "");
     }
     buf_putc(out, '}');
 }
 
 enum counter_next outbox_answer_state(struct turn *turn)
 {
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     if (turn->found != SESSION_IN) {
         buf_puts(&text, "{}");
     } else {
         put_state(turn, &text);
     }
-    if (turn->found == SESSION_IN && turn_query(turn, "quiet") != NULL) {
+    if (turn->found == SESSION_IN && turn_query(turn, "quiet") != nullptr) {
         turn->session->outcome = OUTCOME_NOTHING;
         turn->session->deed.is_there = false;
     }

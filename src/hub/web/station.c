@@ -9,7 +9,7 @@
 #define STATION_COOKIE "yizhan_station"
 #define AT_STATION COUNTER_LEDGER "/" LEDGER_AT_STATION
 
-enum { STATION_COOKIE_S = 365 * DAY_S };
+constexpr int STATION_COOKIE_S = 365 * DAY_S;
 
 bool turn_chooses_station(const struct turn *turn)
 {
@@ -20,33 +20,33 @@ bool turn_chooses_station(const struct turn *turn)
 static const char *find_here(const struct turn *turn)
 {
     const char *form = turn->request->form;
-    const char *here = form != NULL ? form_take_pasted(form, "here", false, turn->arena)
-                                    : turn_query(turn, "here");
-    return here != NULL ? here : "";
+    const char *here = form != nullptr ? form_take_pasted(form, "here", false, turn->arena)
+                                       : turn_query(turn, "here");
+    return here != nullptr ? here : "";
 }
 
 static const char *find_in_cookie(const struct turn *turn)
 {
     const char *cookies = turn->request->cookies;
-    const char *at = cookies != NULL ? strstr(cookies, STATION_COOKIE "=") : NULL;
-    at = at != NULL ? at + strlen(STATION_COOKIE "=") : "";
+    const char *at = cookies != nullptr ? strstr(cookies, STATION_COOKIE "=") : nullptr;
+    at = at != nullptr ? at + strlen(STATION_COOKIE "=") : "";
     return arena_strndup(turn->arena, at, strcspn(at, ";"));
 }
 
 const char *turn_station(const struct turn *turn)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    if (turn->member.station[0] != '\0' || catalogue == NULL) {
+    if (turn->member.station[0] != '\0' || catalogue == nullptr) {
         return turn->member.station;
     }
     const char *const ids[] = {turn->station, find_here(turn), turn->session->station,
                                find_in_cookie(turn)};
-    const struct station *station = NULL;
-    for (size_t i = 0; station == NULL && i < sizeof ids / sizeof ids[0]; i++) {
+    const struct station *station = nullptr;
+    for (size_t i = 0; station == nullptr && i < sizeof ids / sizeof ids[0]; i++) {
         station = catalogue_find_station(catalogue, ids[i]);
     }
-    station = station != NULL ? station : station_find_oldest(turn->store, catalogue);
-    return station != NULL ? arena_strdup(turn->arena, station->id) : "";
+    station = station != nullptr ? station : station_find_oldest(turn->store, catalogue);
+    return station != nullptr ? arena_strdup(turn->arena, station->id) : "";
 }
 
 const char *turn_query_station(const struct turn *turn, const char *station)
@@ -84,7 +84,7 @@ const char *station_link_page(const struct turn *turn, const char *path, const c
 enum counter_next station_take_switch(struct turn *turn)
 {
     const char *to = turn_query(turn, "to"), *station = turn_station(turn);
-    bool is_page = to != NULL && to[0] == '/' &&
+    bool is_page = to != nullptr && to[0] == '/' &&
                    to[strspn(to, "abcdefghijklmnopqrstuvwxyz0123456789-_/")] == '\0';
     if (turn_chooses_station(turn)) {
         turn->answer->cookie = arena_printf(

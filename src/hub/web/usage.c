@@ -6,8 +6,8 @@
 unsigned usage_find(const struct catalogue *catalogue, const char *station)
 {
     const struct station *own =
-        catalogue != NULL ? catalogue_find_station(catalogue, station) : NULL;
-    if (own == NULL) {
+        catalogue != nullptr ? catalogue_find_station(catalogue, station) : nullptr;
+    if (own == nullptr) {
         return 0;
     }
     unsigned uses = (own->check_in.hours > 0 ? USES_CHECK_INS : 0U) |

@@ -36,7 +36,7 @@ enum record_id {
     ID_BEGIN = 0x809,
 };
 
-enum { INDEXES = UINT16_MAX + 1, VERSION_97 = 0x600 };
+constexpr int INDEXES = UINT16_MAX + 1, VERSION_97 = 0x600;
 
 struct place {
     uint32_t row, column, style;
@@ -78,7 +78,7 @@ static struct record_text take_text(struct excel *x)
 
 static void read_font(struct excel *x)
 {
-    enum { STRUCK = 8, BLACK = 8, SYSTEM_COLOURS = 64, UNUSED_INDEX = 4 };
+    constexpr int STRUCK = 8, BLACK = 8, SYSTEM_COLOURS = 64, UNUSED_INDEX = 4;
     records_skip(&x->in, 2);
     x->fonts_len += x->fonts_len == UNUSED_INDEX;
     x->struck_fonts[x->fonts_len] = (take16(x) & STRUCK) != 0;
@@ -103,7 +103,7 @@ static void read_sheet_name(struct excel *x)
         gather_fail(x->gather, SPREADSHEET_TOO_LARGE);
         return;
     }
-    struct sheet sheet = {0};
+    struct sheet sheet = {};
     x->offsets[x->book->n] = records_take(&x->in, 4);
     sheet.is_hidden = (records_take(&x->in, 1) & 3) != 0;
     bool is_table = records_take(&x->in, 1) == 0;
@@ -189,7 +189,7 @@ static void put_number(struct excel *x, struct place place, double number)
 
 static double take_short_number(struct excel *x)
 {
-    enum { IS_HUNDREDTHS = 1, IS_WHOLE = 2 };
+    constexpr int IS_HUNDREDTHS = 1, IS_WHOLE = 2;
     uint32_t packed = records_take(&x->in, 4), value = packed & ~3U;
     double number = (packed & IS_WHOLE) != 0 ? (int32_t)value / 4.0 : number_of(value, 0);
     return (packed & IS_HUNDREDTHS) != 0 ? number / 100 : number;
@@ -221,7 +221,7 @@ static void end_formula(struct excel *x)
 
 static void read_formula(struct excel *x, struct place place)
 {
-    enum { NO_NUMBER = 0xFFFF, TRUTH = 1, ERROR = 2 };
+    constexpr int NO_NUMBER = 0xFFFF, TRUTH = 1, ERROR = 2;
     uint32_t low = records_take(&x->in, 4), high = records_take(&x->in, 4), kind = low & 0xFF;
     end_formula(x);
     if (low == 0 && high == 0) {
@@ -253,7 +253,7 @@ static void read_cell(struct excel *x)
     struct place place = take_place(x);
     if (id == ID_SHARED_TEXT) {
         size_t index = records_take(&x->in, 4);
-        struct record_text text = {0};
+        struct record_text text = {};
         if (index >= x->texts.len / sizeof text) {
             gather_fail(x->gather, SPREADSHEET_DAMAGED);
             return;
@@ -294,12 +294,12 @@ static struct span take_span(struct excel *x)
 
 static void read_rule(struct excel *x)
 {
-    enum { HAS_FORMAT = 1 << 25, HAS_FONT = 1 << 26, FONT_FLAGS_AT = 68, STRUCK = 0x80 };
+    constexpr int HAS_FORMAT = 1 << 25, HAS_FONT = 1 << 26, FONT_FLAGS_AT = 68, STRUCK = 0x80;
     struct arena *arena = x->gather->arena;
     records_skip(&x->in, 6);
     uint32_t parts = records_take(&x->in, 4);
     bool is_format_long = (take16(x) & 1) != 0;
-    if ((parts & HAS_FONT) == 0 || x->sheet->struck_by_rule != NULL) {
+    if ((parts & HAS_FONT) == 0 || x->sheet->struck_by_rule != nullptr) {
         return;
     }
     size_t format_size = (parts & HAS_FORMAT) != 0 ? take16(x) : 0;
@@ -315,7 +315,7 @@ static void read_rule(struct excel *x)
 
 static void read_layout(struct excel *x)
 {
-    enum { ROW_IS_HIDDEN = 0x20, OBJECT_DROP_DOWN = 0x14, OBJECT_COMMENT = 0x19 };
+    constexpr int ROW_IS_HIDDEN = 0x20, OBJECT_DROP_DOWN = 0x14, OBJECT_COMMENT = 0x19;
     if (x->in.id == ID_ROW) {
         uint16_t row = take16(x);
         records_skip(&x->in, 10);
@@ -352,7 +352,7 @@ static void read_layout(struct excel *x)
  * here, so a skipped record holds none. */
 static void read_sheet_record(struct excel *x)
 {
-    enum { VERSION_BITS = 0x600, FIRST_CELL = 0x02 };
+    constexpr int VERSION_BITS = 0x600, FIRST_CELL = 0x02;
     uint32_t kind = x->in.id & ~(uint32_t)VERSION_BITS;
     x->in.id = kind == ID_FORMULA ? kind : x->in.id;
     switch (x->in.id) {
@@ -381,7 +381,7 @@ static void read_sheet_record(struct excel *x)
 /* Some programs save 0 for every formula, so a 0 counts only beside a formula with a result. */
 static void end_sheet(struct excel *x)
 {
-    struct place place = {0};
+    struct place place = {};
     end_formula(x);
     for (size_t at = 0; at < x->zeros.len; at += sizeof place) {
         memcpy(&place, x->zeros.data + at, sizeof place);

@@ -14,7 +14,7 @@
 #include "core/spreadsheet/helper.h"
 #include "hub/xls/readers.h"
 
-enum { MEMORY_MAX = 512 << 20 };
+constexpr int MEMORY_MAX = 512 << 20;
 
 /* The alarm ends this process even if its caller has died. A core dump would hold personal data. */
 static void limit_self(void)
@@ -34,7 +34,7 @@ static void put(const void *bytes, size_t len)
 static void put_text(GHashTable *numbers, const char *text)
 {
     uint32_t number = GPOINTER_TO_UINT(g_hash_table_lookup(numbers, text));
-    bool is_new = text != NULL && number == 0;
+    bool is_new = text != nullptr && number == 0;
     number = is_new ? g_hash_table_size(numbers) + 1 : number;
     put(&number, sizeof number);
     if (is_new) {
@@ -46,7 +46,7 @@ static void put_text(GHashTable *numbers, const char *text)
 
 static void put_book(enum spreadsheet_result result, const struct workbook *book)
 {
-    GHashTable *numbers = g_hash_table_new(NULL, NULL);
+    GHashTable *numbers = g_hash_table_new(nullptr, nullptr);
     struct helper_answer answer = {
         HELPER_LAYOUT, result, result == SPREADSHEET_READ ? (uint32_t)book->n : 0, book->is_1904};
     put(&answer, sizeof answer);
@@ -72,8 +72,8 @@ int main(int argc, char **argv)
     }
     limit_self();
     char chunk[BUFSIZ];
-    SCOPED_BUF input = {0};
-    SCOPED_ARENA arena = {0};
+    SCOPED_BUF input = {};
+    SCOPED_ARENA arena = {};
     /* The hub joins the lines of a cell if its caller wants that. */
     struct gather gather = {.arena = &arena, .keeps_lines = true};
     struct workbook book = {.sheets =

@@ -4,7 +4,7 @@
 
 #include "base/utf8.h"
 
-enum { CONTINUE = 0x3C, HEADER_SIZE = 4, TEXT_IS_WIDE = 1, HAS_PHONETICS = 4, HAS_RUNS = 8 };
+constexpr int CONTINUE = 0x3C, HEADER_SIZE = 4, TEXT_IS_WIDE = 1, HAS_PHONETICS = 4, HAS_RUNS = 8;
 
 /* A file for two versions of Excel has both streams, and its Book is that of Excel 95. */
 static int find_workbook(GsfInfile *file)
@@ -12,10 +12,10 @@ static int find_workbook(GsfInfile *file)
     int book = -1;
     for (int i = 0; i < gsf_infile_num_children(file); i++) {
         const char *name = gsf_infile_name_by_index(file, i);
-        if (name != NULL && g_ascii_strcasecmp(name, "Workbook") == 0) {
+        if (name != nullptr && g_ascii_strcasecmp(name, "Workbook") == 0) {
             return i;
         }
-        book = name != NULL && g_ascii_strcasecmp(name, "Book") == 0 ? i : book;
+        book = name != nullptr && g_ascii_strcasecmp(name, "Book") == 0 ? i : book;
     }
     return book;
 }
@@ -24,18 +24,18 @@ struct records records_open(struct gather *gather, const void *bytes, size_t len
 {
     struct records in = {.gather = gather};
     g_autoptr(GObject) memory = G_OBJECT(gsf_input_memory_new(bytes, (gsf_off_t)len, FALSE));
-    g_autoptr(GObject) file = G_OBJECT(gsf_infile_msole_new(GSF_INPUT(memory), NULL));
-    int index = file != NULL ? find_workbook(GSF_INFILE(file)) : -1;
+    g_autoptr(GObject) file = G_OBJECT(gsf_infile_msole_new(GSF_INPUT(memory), nullptr));
+    int index = file != nullptr ? find_workbook(GSF_INFILE(file)) : -1;
     if (index < 0) {
-        gather_fail(gather, file != NULL ? SPREADSHEET_OTHER_FORMAT : SPREADSHEET_DAMAGED);
+        gather_fail(gather, file != nullptr ? SPREADSHEET_OTHER_FORMAT : SPREADSHEET_DAMAGED);
         return in;
     }
     g_autoptr(GObject) stream = G_OBJECT(gsf_infile_child_by_index(GSF_INFILE(file), index));
-    size_t size = stream != NULL ? (size_t)gsf_input_size(GSF_INPUT(stream)) : 0;
+    size_t size = stream != nullptr ? (size_t)gsf_input_size(GSF_INPUT(stream)) : 0;
     if (size > 0 && size <= len) {
         in.stream = gsf_input_read(GSF_INPUT(stream), size, arena_alloc(gather->arena, size));
     }
-    in.len = in.stream != NULL ? size : 0;
+    in.len = in.stream != nullptr ? size : 0;
     return in;
 }
 

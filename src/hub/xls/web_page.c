@@ -12,7 +12,7 @@
 #include "base/utf8.h"
 #include "hub/xls/readers.h"
 
-enum { TABLES_MAX = 16, DEPTH_MAX = 256, SPAN_MAX = 65534, STYLE_SIZE = 1024 };
+constexpr int TABLES_MAX = 16, DEPTH_MAX = 256, SPAN_MAX = 65534, STYLE_SIZE = 1024;
 
 /* An element passes these on to the elements within it. */
 struct look {
@@ -47,32 +47,32 @@ struct page {
 
 static bool is_among(const char *name, const char *const *names)
 {
-    while (*names != NULL && !str_equal(*names, name)) {
+    while (*names != nullptr && !str_equal(*names, name)) {
         names++;
     }
-    return *names != NULL;
+    return *names != nullptr;
 }
-#define IS_AMONG(name, ...) is_among((name), (const char *const[]){__VA_ARGS__, NULL})
+#define IS_AMONG(name, ...) is_among((name), (const char *const[]){__VA_ARGS__, nullptr})
 
 static const char *find_attribute(const xmlChar **attributes, const char *name)
 {
-    for (; attributes != NULL && attributes[0] != NULL; attributes += 2) {
+    for (; attributes != nullptr && attributes[0] != nullptr; attributes += 2) {
         if (str_equal((const char *)attributes[0], name)) {
-            return attributes[1] != NULL ? (const char *)attributes[1] : "";
+            return attributes[1] != nullptr ? (const char *)attributes[1] : "";
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *attribute(const xmlChar **attributes, const char *name)
 {
     const char *value = find_attribute(attributes, name);
-    return value != NULL ? value : "";
+    return value != nullptr ? value : "";
 }
 
 static size_t span_of(const xmlChar **attributes, const char *name)
 {
-    long n = strtol(attribute(attributes, name), NULL, 10);
+    long n = strtol(attribute(attributes, name), nullptr, 10);
     if (n < 1) {
         return 1;
     }
@@ -84,7 +84,7 @@ static size_t span_of(const xmlChar **attributes, const char *name)
 
 static void add_colour(struct look *look, const char *value)
 {
-    for (; value != NULL && *value != '\0' && *value != ';'; value++) {
+    for (; value != nullptr && *value != '\0' && *value != ';'; value++) {
         look->colour = (uint8_t)(1 + (look->colour * 31 + (unsigned char)*value) % UINT8_MAX);
     }
 }
@@ -98,14 +98,15 @@ static struct look look_within(struct look look, const char *name, const xmlChar
             style[len++] = (char)tolower((unsigned char)*at);
         }
     }
-    look.is_struck |= IS_AMONG(name, "s", "strike", "del") || strstr(style, "line-through") != NULL;
-    look.is_hidden |= strstr(style, "display:none") != NULL;
-    look.overflows = strstr(style, "mso-ignore:colspan") != NULL;
+    look.is_struck |=
+        IS_AMONG(name, "s", "strike", "del") || strstr(style, "line-through") != nullptr;
+    look.is_hidden |= strstr(style, "display:none") != nullptr;
+    look.overflows = strstr(style, "mso-ignore:colspan") != nullptr;
     look.is_unread |= IS_AMONG(name, "title", "xml", "rt");
     add_colour(&look, attribute(attributes, "bgcolor"));
     add_colour(&look, attribute(attributes, "color"));
     add_colour(&look, strstr(style, "background"));
-    add_colour(&look, strstr(style, ";color:") != NULL ? strstr(style, ";color:") + 1 : NULL);
+    add_colour(&look, strstr(style, ";color:") != nullptr ? strstr(style, ";color:") + 1 : nullptr);
     return look;
 }
 
@@ -129,10 +130,10 @@ static void put_wide(struct page *page, size_t column, struct tall_cell wide)
  * rounds or hides it, but not a date, a time or a percentage, which only the text makes clear. */
 static void apply_number(struct cell *cell, const char *number, struct arena *arena)
 {
-    char digits[SPREADSHEET_TEXT_MAX] = "", *end = NULL;
+    char digits[SPREADSHEET_TEXT_MAX] = "", *end = nullptr;
     const char *full = number[0] != '\0' ? number : cell->text;
     double value = strtod(full, &end);
-    if (end == full || *end != '\0' || !isfinite(value) || strpbrk(cell->text, ":%") != NULL) {
+    if (end == full || *end != '\0' || !isfinite(value) || strpbrk(cell->text, ":%") != nullptr) {
         return;
     }
     const char *at = cell->text + strcspn(cell->text, "0123456789");
@@ -143,8 +144,8 @@ static void apply_number(struct cell *cell, const char *number, struct arena *ar
     }
     if (strtod(cell->text, &end) == value && *end == '\0') {
         cell->is_number = true;
-    } else if (cell->text[0] == '#' || strstr(digits, "E+") != NULL ||
-               (digits[0] != '\0' && fabs(strtod(digits, NULL) - fabs(value)) <= 0.5)) {
+    } else if (cell->text[0] == '#' || strstr(digits, "E+") != nullptr ||
+               (digits[0] != '\0' && fabs(strtod(digits, nullptr) - fabs(value)) <= 0.5)) {
         cell->text = arena_printf(arena, "%.15G", value);
         cell->is_number = true;
     }
@@ -160,7 +161,7 @@ static void end_text(struct page *page)
     if (page->is_in_cell) {
         struct tall_cell own = page->own;
         own.cell = cell;
-        if (page->number != NULL) {
+        if (page->number != nullptr) {
             apply_number(&own.cell, page->number, page->gather->arena);
         }
         if (table->column < SPREADSHEET_COLUMNS_MAX) {
@@ -206,7 +207,7 @@ static void begin_cell(struct page *page, const xmlChar **attributes)
     page->own.rows_left = span_of(attributes, "rowspan");
     page->own.overflows = look_now(page)->overflows;
     const char *number = find_attribute(attributes, "x:num");
-    page->number = number != NULL ? arena_strdup(page->gather->arena, number) : NULL;
+    page->number = number != nullptr ? arena_strdup(page->gather->arena, number) : nullptr;
 }
 
 /* ---- the parser's events ---- */
@@ -242,7 +243,7 @@ static void on_begin(void *parser, const xmlChar *element, const xmlChar **attri
     } else if (str_equal(name, "tr")) {
         begin_row(page);
     } else if (str_equal(name, "table")) {
-        page->tables[++page->table] = (struct table){0};
+        page->tables[++page->table] = (struct table){};
     } else if (IS_AMONG(name, "img", "input")) {
         page->sheet->has_drawing |= !str_equal(attribute(attributes, "type"), "hidden");
     }
@@ -281,7 +282,7 @@ static void on_style_or_script(void *parser, const xmlChar *text, int len)
 {
     struct page *page = page_of(parser);
     if (strstr(arena_strndup(page->gather->arena, (const char *)text, (size_t)len),
-               "line-through") != NULL) {
+               "line-through") != nullptr) {
         page->sheet->struck_by_rule = "";
     }
 }
@@ -303,7 +304,7 @@ static bool is_cut_off(const char *text)
 /* Moves past an entity such as &#55360; or &#xD840; and returns its number, or returns 0. */
 static unsigned long take_entity(const char **at)
 {
-    char *end = NULL;
+    char *end = nullptr;
     if (!str_starts(*at, "&#")) {
         return 0;
     }
@@ -318,7 +319,7 @@ static unsigned long take_entity(const char **at)
  * question mark, so that the loss is noticed. */
 static uint32_t take_surrogates(const char **at)
 {
-    enum { HIGH = 0xD800, LOW = 0xDC00, SPAN = 0x400, FIRST = 0x10000 };
+    constexpr int HIGH = 0xD800, LOW = 0xDC00, SPAN = 0x400, FIRST = 0x10000;
     const char *end = *at;
     unsigned long high = take_entity(&end) - HIGH;
     if (high >= SPAN + SPAN) {
@@ -340,11 +341,11 @@ static const char *mend(const char *text, size_t len, struct arena *arena)
     char *mended = arena_alloc(arena, len + 1), *to = mended;
     for (const char *at = text; *at != '\0';) {
         bool is_condition = *at == '<' && (str_starts(at, "<![if") || str_starts(at, "<![endif"));
-        const char *end = is_condition ? at + 1 + strcspn(at + 1, "<]") : NULL;
+        const char *end = is_condition ? at + 1 + strcspn(at + 1, "<]") : nullptr;
         uint32_t rare = *at == '&' ? take_surrogates(&at) : 0;
         if (rare != 0) {
             to += utf8_put(rare, to);
-        } else if (end != NULL && str_starts(end, "]>")) {
+        } else if (end != nullptr && str_starts(end, "]>")) {
             at = end + strlen("]>");
         } else if (*at == '&' && str_starts(at, "&nbsp")) {
             at += strlen("&nbsp");
@@ -360,8 +361,8 @@ static const char *mend(const char *text, size_t len, struct arena *arena)
 void web_page_read(struct gather *gather, const char *text, size_t len, struct workbook *book)
 {
     struct page *page = arena_alloc(gather->arena, sizeof *page);
-    htmlParserCtxt *parser = is_cut_off(text) ? NULL : htmlNewParserCtxt();
-    if (parser == NULL) {
+    htmlParserCtxt *parser = is_cut_off(text) ? nullptr : htmlNewParserCtxt();
+    if (parser == nullptr) {
         gather_fail(gather, SPREADSHEET_DAMAGED);
         return;
     }
@@ -375,7 +376,7 @@ void web_page_read(struct gather *gather, const char *text, size_t len, struct w
                                     .ignorableWhitespace = on_text,
                                     .cdataBlock = on_style_or_script};
     text = mend(text, len, gather->arena);
-    xmlFreeDoc(htmlCtxtReadMemory(parser, text, (int)strlen(text), NULL, "UTF-8",
+    xmlFreeDoc(htmlCtxtReadMemory(parser, text, (int)strlen(text), nullptr, "UTF-8",
                                   HTML_PARSE_RECOVER | HTML_PARSE_NONET | HTML_PARSE_IGNORE_ENC |
                                       HTML_PARSE_NOERROR | HTML_PARSE_NOWARNING | XML_PARSE_HUGE));
     if (parser->disableSAX != 0) { /* The parser gave up before the end. */

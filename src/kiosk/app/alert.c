@@ -33,7 +33,7 @@ static const struct alarm *find_earlier(struct app *app, const struct alarm *ope
 {
     char kiosk[META_VALUE_MAX];
     if (len == 0 || !store_meta_get(app->setup.store, "kiosk", kiosk, sizeof kiosk)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < len; i++) {
         if (open[i].kind[0] == '\0' && str_equal(open[i].kiosk, kiosk) &&
@@ -41,7 +41,7 @@ static const struct alarm *find_earlier(struct app *app, const struct alarm *ope
             return &open[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 void alert_load(struct app *app)
@@ -52,10 +52,10 @@ void alert_load(struct app *app)
         alarm_list_current(store, app->setup.station, app->setup.now, &app->model.arena);
     const struct alarm *open = alarms.all;
     evacuation_load(app, alarms);
-    for (size_t i = 0; i < alarms.n && alert->ringing == NULL; i++) {
-        alert->ringing = open[i].taken_at == 0 ? &open[i] : NULL;
+    for (size_t i = 0; i < alarms.n && alert->ringing == nullptr; i++) {
+        alert->ringing = open[i].taken_at == 0 ? &open[i] : nullptr;
     }
-    if (alert->ringing != NULL) {
+    if (alert->ringing != nullptr) {
         struct alarm_origin *origin = arena_alloc(&app->model.arena, sizeof *origin);
         *origin =
             alarm_names_find_origin(store, app->setup.catalogue, alert->ringing, &app->model.arena);
@@ -65,10 +65,10 @@ void alert_load(struct app *app)
     if (app->visit.sos.id[0] != '\0') {
         load_pressed(app);
     }
-    if (alert->own == NULL) {
+    if (alert->own == nullptr) {
         alert->own = find_earlier(app, open, alarms.n);
     }
-    if (alert->own != NULL) {
+    if (alert->own != nullptr) {
         /* An older hub gets the alarm ahead of its op, which waits (service/sync/exchange.h). */
         alert->is_told = app->link.problem == SYNC_VERSION ||
                          (alarm_is_told(store, alert->own) && app->link.state != LINK_NONE);
@@ -82,5 +82,5 @@ void alert_load(struct app *app)
 
 bool alert_is_waited_for(const struct app *app)
 {
-    return app->model.alert.own != NULL && app->model.alert.own->closed_at == 0;
+    return app->model.alert.own != nullptr && app->model.alert.own->closed_at == 0;
 }

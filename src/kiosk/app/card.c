@@ -17,7 +17,7 @@
 static void read_row(struct app *app)
 {
     struct rider *rider = &app->visit.rider;
-    if (app->setup.store != NULL) {
+    if (app->setup.store != nullptr) {
         rider->standing = card_find(app->setup.store, rider->card, app->setup.now);
         rider->parts = card_find_parts(app->setup.store, rider->card);
     }
@@ -84,7 +84,7 @@ static bool is_in_anonymous_form(const struct app *app)
 
 bool card_is_in_use(const struct app *app)
 {
-    return app->visit.rider.has_card && app->setup.catalogue != NULL &&
+    return app->visit.rider.has_card && app->setup.catalogue != nullptr &&
            !is_in_anonymous_form(app) &&
            !draft_is_discreet(&app->visit.draft, app->setup.catalogue);
 }
@@ -228,9 +228,9 @@ static void take_errands(struct rider *rider, const json_t *answer)
 
 static void take_reports(struct rider *rider, const char *text)
 {
-    json_auto_t *answer = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
+    json_auto_t *answer = json_loads(text, JSON_REJECT_DUPLICATES, nullptr);
     const json_t *reports = json_object_get(answer, "reports");
-    rider->has_answer = json_is_object(answer) && json_object_get(answer, "error") == NULL;
+    rider->has_answer = json_is_object(answer) && json_object_get(answer, "error") == nullptr;
     rider->is_confirmed = json_is_true(json_object_get(answer, "confirmed"));
     rider->can_confirm = json_is_false(json_object_get(answer, "confirmed"));
     rider->reports_n = 0;
@@ -249,7 +249,7 @@ static void take_reports(struct rider *rider, const char *text)
 void rider_ask_reports(struct app *app, struct effects *effects)
 {
     struct rider *rider = &app->visit.rider;
-    struct buf out = {0};
+    struct buf out = {};
     if (!rider->has_card) {
         return;
     }

@@ -20,7 +20,7 @@ void card_begin(struct app *app)
 void card_offer_draft(struct app *app)
 {
     struct intent intent;
-    if (intent_compose(&app->visit.draft, app->setup.catalogue, 0, NULL, &intent)) {
+    if (intent_compose(&app->visit.draft, app->setup.catalogue, 0, nullptr, &intent)) {
         card_details_take(&intent, &app->visit.draft, app->setup.catalogue, CARD_PARTS_ALL,
                           &app->visit.offer);
         app_go(app, SCREEN_CARD_OFFER, "");
@@ -54,7 +54,7 @@ int64_t card_count_earlier(const struct app *app, const char *phone)
 void card_link_earlier(const struct app *app, struct intent_person *person)
 {
     const struct memo *memo = &app->visit.memo;
-    SCOPED_BUF links = {0};
+    SCOPED_BUF links = {};
     size_t end = strlen(person->json) - 1;
     for (size_t i = 0; i < memo->errands_n; i++) {
         if (str_equal(memo->errands[i].phone, person->phone)) {

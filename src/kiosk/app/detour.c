@@ -11,10 +11,10 @@
 static void go_directly(struct app *app, enum screen_id screen, const char *ref)
 {
     const struct request_kind *kind =
-        screen == SCREEN_FORM && ref != NULL && app->setup.catalogue != NULL
+        screen == SCREEN_FORM && ref != nullptr && app->setup.catalogue != nullptr
             ? catalogue_find_request(app->setup.catalogue, ref)
-            : NULL;
-    if (kind != NULL && kind->fields_len == 0) {
+            : nullptr;
+    if (kind != nullptr && kind->fields_len == 0) {
         draft_begin_request(&app->visit.draft, kind);
         by_service_note(&app->visit.draft, app->setup.catalogue, app->setup.station,
                         app_location(app)->screen == SCREEN_SERVICE ? app_location(app)->ref : "");
@@ -43,10 +43,10 @@ enum screen_id detour_skip_opening(const struct app *app, enum screen_id screen,
 {
     const struct catalogue *catalogue = app->setup.catalogue;
     const struct request_kind *kind =
-        screen == SCREEN_REQUEST && ref != NULL
+        screen == SCREEN_REQUEST && ref != nullptr
             ? catalogue_find_offered(catalogue, ref, app->setup.station)
-            : NULL;
-    return kind != NULL && !needs_opening(catalogue, kind) ? SCREEN_FORM : screen;
+            : nullptr;
+    return kind != nullptr && !needs_opening(catalogue, kind) ? SCREEN_FORM : screen;
 }
 
 void detour_go(struct app *app, enum screen_id screen, const char *ref)
@@ -54,10 +54,10 @@ void detour_go(struct app *app, enum screen_id screen, const char *ref)
     bool begins_request = screen == SCREEN_REQUEST ||
                           (screen == SCREEN_FORM && app_location(app)->screen == SCREEN_SERVICE);
     const struct wall *wall =
-        begins_request && ref != NULL
+        begins_request && ref != nullptr
             ? catalogue_wall_answered_by(app->setup.catalogue, app->setup.station, ref)
-            : NULL;
-    if (wall == NULL) {
+            : nullptr;
+    if (wall == nullptr) {
         go_directly(app, detour_skip_opening(app, screen, ref), ref);
         return;
     }

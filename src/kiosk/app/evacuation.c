@@ -14,10 +14,10 @@ void evacuation_load(struct app *app, struct current_alarms alarms)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
     const struct alarm *open = alarms.all;
-    if (catalogue == NULL || catalogue_len(catalogue, CONTENT_SENSOR) == 0) {
+    if (catalogue == nullptr || catalogue_len(catalogue, CONTENT_SENSOR) == 0) {
         return;
     }
-    for (size_t i = 0; i < alarms.n && app->model.evacuation == NULL; i++) {
+    for (size_t i = 0; i < alarms.n && app->model.evacuation == nullptr; i++) {
         if (is_current(&open[i], app->setup.now) &&
             sensor_alarm_is_inside(catalogue, &open[i], app->setup.station)) {
             app->model.evacuation = &open[i];

@@ -7,7 +7,7 @@
 #include "kiosk/app/speak.h"
 
 /* The visitor is told something within five seconds even if a thread hangs. */
-enum { PATIENCE_MS = 4500 };
+constexpr int PATIENCE_MS = 4500;
 
 bool listen_is_offered(const struct app *app)
 {

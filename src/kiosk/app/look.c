@@ -5,21 +5,21 @@
 
 static bool is_here(const struct app *app, const struct photo *photo)
 {
-    return photo != NULL && app->setup.store != NULL &&
+    return photo != nullptr && app->setup.store != nullptr &&
            picture_is_here(app->setup.store, photo->picture);
 }
 
 static bool has_lost_activity(const struct app *app, const struct notice *poster)
 {
-    return poster->series != NULL && poster->series[0] != '\0' &&
-           look_find_activity(app->setup.catalogue, poster, app->setup.now) == NULL;
+    return poster->series != nullptr && poster->series[0] != '\0' &&
+           look_find_activity(app->setup.catalogue, poster, app->setup.now) == nullptr;
 }
 
 static const struct notice *choose_poster(struct app *app)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
-    if (catalogue == NULL || app->setup.has_lost_time) {
-        return NULL;
+    if (catalogue == nullptr || app->setup.has_lost_time) {
+        return nullptr;
     }
     day_number today = day_of_instant(app->setup.now);
     size_t *shown = arena_array(&app->model.arena, catalogue->notices_len, sizeof *shown), n = 0;
@@ -31,18 +31,18 @@ static const struct notice *choose_poster(struct app *app)
             shown[n++] = i;
         }
     }
-    return n > 0 ? &catalogue->notices[shown[(size_t)(app->setup.now / MINUTE_S) % n]] : NULL;
+    return n > 0 ? &catalogue->notices[shown[(size_t)(app->setup.now / MINUTE_S) % n]] : nullptr;
 }
 
 struct draw_image look_make_image(const struct photo *photo)
 {
-    return photo != NULL ? (struct draw_image){photo->picture, photo->width, photo->height}
-                         : (struct draw_image){.hash = NULL};
+    return photo != nullptr ? (struct draw_image){photo->picture, photo->width, photo->height}
+                            : (struct draw_image){.hash = nullptr};
 }
 
 void look_load(struct app *app)
 {
     const struct photo *logo = look_find_logo(app->setup.catalogue, app->setup.station);
-    app->model.logo = look_make_image(is_here(app, logo) ? logo : NULL);
+    app->model.logo = look_make_image(is_here(app, logo) ? logo : nullptr);
     app->model.poster = choose_poster(app);
 }

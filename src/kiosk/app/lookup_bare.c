@@ -73,7 +73,7 @@ static struct number_rights find_rights(const struct app *app, const json_t *ans
 {
     struct number_claim claim = lookup_find_claim(app);
     struct number_rights rights = {.shows_details = lookup_has_code(app)};
-    if (answer != NULL) {
+    if (answer != nullptr) {
         /* The hub allows a date of a scanned slip for a while, even to the next visitor. */
         rights.shows_details = json_is_true(json_object_get(answer, "details"));
         rights.may_move = json_is_true(json_object_get(answer, "may_move")) &&

@@ -3,8 +3,6 @@
 #ifndef KIOSK_APP_LOOKUP_BARE_H
 #define KIOSK_APP_LOOKUP_BARE_H
 
-#include <stdbool.h>
-
 struct app;
 
 /* Whether the open ticket was found by such a code. */

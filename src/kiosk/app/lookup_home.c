@@ -8,8 +8,8 @@ void lookup_guess_home(struct app *app)
 {
     struct kiosk_row issuer;
     struct lookup *lookup = &app->visit.lookup;
-    bool is_known = app->setup.store != NULL &&
-                    query_ticket_key(app->setup.store, lookup->slip, &issuer) != NULL;
+    bool is_known = app->setup.store != nullptr &&
+                    query_ticket_key(app->setup.store, lookup->slip, &issuer) != nullptr;
     lookup->home = (struct lookup_home){
         .is_elsewhere = is_known && !catalogue_is_for(issuer.station, app->setup.station)};
 }
@@ -33,7 +33,7 @@ void lookup_take_home(struct app *app, const json_t *station)
                                  .staffed_at = row_int(station, "staffed_at")};
     lookup_take_words(station, "name", &home->name);
     lookup_take_words(station, "address", &home->address);
-    for (size_t i = 0; fact_rows[i].key != NULL; i++) {
+    for (size_t i = 0; fact_rows[i].key != nullptr; i++) {
         if ((fact_rows[i].surfaces & FACT_ON_SLIP) != 0) {
             lookup_take_words(station, fact_rows[i].key, &home->facts[i]);
         }

@@ -3,8 +3,6 @@
 #ifndef KIOSK_APP_MISSED_H
 #define KIOSK_APP_MISSED_H
 
-#include <stdbool.h>
-
 #include "core/domain/session.h"
 #include "features/missed_words/missed_words.h"
 

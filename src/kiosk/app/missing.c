@@ -7,11 +7,11 @@
 #include "kiosk/app/ring.h"
 #include "kiosk/app/screen.h"
 
-enum { PAGES_MAX = 40, MARK_PX = 6, MARK_GAP_PX = 4 };
+constexpr int PAGES_MAX = 40, MARK_PX = 6, MARK_GAP_PX = 4;
 
 struct tap missing_lead(struct tap tap, const char *id)
 {
-    if (tap.state == TAP_DISABLED && id != NULL) {
+    if (tap.state == TAP_DISABLED && id != nullptr) {
         tap.action = (struct action){ACT_MISSING, 0, id};
     }
     return tap;
@@ -23,20 +23,20 @@ static const char *find_lack(const struct app *app, const struct draw_list *list
                              const struct draw_node *node)
 {
     if (node->enabled != NODE_DISABLED) {
-        return NULL;
+        return nullptr;
     }
     switch (node->action.kind) {
     case ACT_MISSING:
         return node->action.ref;
     case ACT_REOPEN:
-        return app->visit.lookup.reason == 0 ? "why" : NULL;
+        return app->visit.lookup.reason == 0 ? "why" : nullptr;
     case ACT_LOOK_UP:
-        if (draw_find_id(list, "field.number") != NULL) {
+        if (draw_find_id(list, "field.number") != nullptr) {
             return "field.number";
         }
-        return draft_phone_is_whole(app->visit.lookup.phone) ? NULL : "field.phone";
+        return draft_phone_is_whole(app->visit.lookup.phone) ? nullptr : "field.phone";
     default:
-        return NULL;
+        return nullptr;
     }
 }
 
@@ -44,8 +44,8 @@ static const char *find_lack(const struct app *app, const struct draw_list *list
 static const struct draw_cmd *find_button(const struct app *app, const struct draw_list *list,
                                           const struct draw_cmd *after)
 {
-    while ((after = draw_next_node(list, after)) != NULL &&
-           find_lack(app, list, &after->node) == NULL) {
+    while ((after = draw_next_node(list, after)) != nullptr &&
+           find_lack(app, list, &after->node) == nullptr) {
     }
     return after;
 }
@@ -55,7 +55,7 @@ static const struct draw_cmd *find_control(const struct draw_list *list, const c
                                            const struct draw_cmd *after)
 {
     size_t len = strlen(id);
-    while ((after = draw_next_node(list, after)) != NULL) {
+    while ((after = draw_next_node(list, after)) != nullptr) {
         const char *own = after->node.id;
         if (strncmp(own, id, len) == 0 && (own[len] == '\0' || own[len] == '.')) {
             break;
@@ -68,17 +68,17 @@ static const struct draw_cmd *find_control(const struct draw_list *list, const c
 static const struct draw_cmd *turn_to(struct app *app, const char *id)
 {
     int was = app_location(app)->page;
-    const struct draw_cmd *found = find_control(app_frame(app), id, NULL);
-    for (int page = 0; found == NULL && page < PAGES_MAX; page++) {
+    const struct draw_cmd *found = find_control(app_frame(app), id, nullptr);
+    for (int page = 0; found == nullptr && page < PAGES_MAX; page++) {
         app_location_mutable(app)->page = page;
         app->is_stale = true;
-        found = find_control(app_frame(app), id, NULL);
+        found = find_control(app_frame(app), id, nullptr);
         const struct draw_cmd *next = draw_find_id(app_frame(app), "nav.next");
-        if (next == NULL || next->node.enabled == NODE_DISABLED) {
+        if (next == nullptr || next->node.enabled == NODE_DISABLED) {
             break;
         }
     }
-    if (found == NULL) {
+    if (found == nullptr) {
         app_location_mutable(app)->page = was;
     }
     return found;
@@ -88,17 +88,17 @@ void missing_tap(struct app *app, int from_x, int from_y, int x, int y, struct e
 {
     char id[2 * CONTENT_ID_SIZE];
     const struct draw_list *list = app_frame(app);
-    const struct draw_cmd *button = find_button(app, list, NULL);
-    while (button != NULL && !box_contains(button->seen, x, y)) {
+    const struct draw_cmd *button = find_button(app, list, nullptr);
+    while (button != nullptr && !box_contains(button->seen, x, y)) {
         button = find_button(app, list, button);
     }
-    if (button == NULL || !box_contains(button->seen, from_x, from_y) ||
+    if (button == nullptr || !box_contains(button->seen, from_x, from_y) ||
         !str_copy(id, sizeof id, find_lack(app, list, &button->node))) {
         return;
     }
     const struct draw_cmd *control = turn_to(app, id);
     app->is_stale = true;
-    if (control != NULL && control->node.role == ROLE_INPUT &&
+    if (control != nullptr && control->node.role == ROLE_INPUT &&
         control->node.action.kind == ACT_GO) {
         app_act(app, &(struct action){ACT_GO, control->node.action.arg, ""}, effects);
     } else {
@@ -116,17 +116,18 @@ static struct box enclose(struct box a, struct box b)
 
 void missing_mark(const struct app *app, struct draw_list *list)
 {
-    const struct draw_cmd *button = app->visit.missing != 0 ? find_button(app, list, NULL) : NULL;
-    const char *id = button != NULL ? find_lack(app, list, &button->node) : NULL;
-    if (id == NULL || app->visit.missing != hash_text(ring_page(app), id)) {
+    const struct draw_cmd *button =
+        app->visit.missing != 0 ? find_button(app, list, nullptr) : nullptr;
+    const char *id = button != nullptr ? find_lack(app, list, &button->node) : nullptr;
+    if (id == nullptr || app->visit.missing != hash_text(ring_page(app), id)) {
         return;
     }
-    const struct draw_cmd *control = find_control(list, id, NULL);
-    if (control == NULL) {
+    const struct draw_cmd *control = find_control(list, id, nullptr);
+    if (control == nullptr) {
         return;
     }
     struct box box = control->seen;
-    while ((control = find_control(list, id, control)) != NULL) {
+    while ((control = find_control(list, id, control)) != nullptr) {
         box = enclose(box, control->seen);
     }
     const struct style *style = &app->style;

@@ -8,9 +8,9 @@
 #include "kiosk/app/wifi_code.h"
 #include "service/sync/client.h"
 
-enum { LOOK_MS = 10 * 1000 };
+constexpr int LOOK_MS = 10 * 1000;
 /* 1 November 2026, before this code was written. A clock that shows less has lost its battery. */
-enum { EARLIEST_TIME = 1793491200 };
+constexpr int EARLIEST_TIME = 1793491200;
 
 static enum diagnosis diagnose_failure(const struct app *app)
 {
@@ -75,7 +75,7 @@ const struct wifi_network *network_connected(const struct app *app)
             return &news->networks[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool is_joining(const struct network *network)

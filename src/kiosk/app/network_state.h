@@ -2,7 +2,6 @@
 #ifndef KIOSK_APP_NETWORK_STATE_H
 #define KIOSK_APP_NETWORK_STATE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "base/wipe.h"
 
-enum { AGAIN_AFTER_MS = MINUTE_S * 1000 };
+constexpr int AGAIN_AFTER_MS = MINUTE_S * 1000;
 
 bool own_lookup_is_set_up(const struct app *app)
 {
@@ -15,7 +15,7 @@ bool own_lookup_is_set_up(const struct app *app)
 
 void own_lookup_load(struct app *app)
 {
-    if (app->setup.store != NULL) {
+    if (app->setup.store != nullptr) {
         app->model.outsiders =
             outsiders_read(app->setup.store, app->setup.station, &app->model.arena);
     }
@@ -31,8 +31,8 @@ void own_lookup_ask(struct app *app, enum own_ask ask, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
     struct own_lookup *own = &lookup->own;
-    SCOPED_BUF question = {0};
-    if (own->ask_id != 0 || app->link.state != LINK_ONLINE || app->setup.store == NULL) {
+    SCOPED_BUF question = {};
+    if (own->ask_id != 0 || app->link.state != LINK_ONLINE || app->setup.store == nullptr) {
         return;
     }
     if (ask == OWN_ASK_ANOTHER_CODE && app->setup.at_ms - own->sent_ms < AGAIN_AFTER_MS) {
@@ -146,7 +146,7 @@ bool own_lookup_answered(struct app *app, const struct event *event)
     /* An answer for a visitor who has gone to another page is dropped. */
     if (app_location(app)->screen ==
         (own->asked == OWN_ASK_CODE ? SCREEN_OWN_PHONE : SCREEN_OWN_CODE)) {
-        json_auto_t *answer = json_loads(event->text, JSON_REJECT_DUPLICATES, NULL);
+        json_auto_t *answer = json_loads(event->text, JSON_REJECT_DUPLICATES, nullptr);
         take_answer(app, answer);
     }
     return true;

@@ -18,7 +18,7 @@ bool promise_holds(const struct app *app, const struct urgency *urgency)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
     const struct station *station = catalogue_find_station(catalogue, app->setup.station);
-    if (station == NULL || app->link.state == LINK_OFFLINE) {
+    if (station == nullptr || app->link.state == LINK_OFFLINE) {
         return false;
     }
     if (app->model.can_reach_staff &&
@@ -43,7 +43,7 @@ bool promise_holds_for_kind(const struct app *app, const struct request_kind *ki
 static const struct station *find_promiser(const struct app *app)
 {
     return app_location(app)->screen == SCREEN_TICKET && app->visit.lookup.home.is_elsewhere
-               ? NULL
+               ? nullptr
                : catalogue_find_station(app->setup.catalogue, app->setup.station);
 }
 
@@ -63,9 +63,9 @@ const char *promise_fit(const struct app *app, const char *text, struct arena *a
 
 static bool is_unreached(const struct app *app, const struct untaken_request *request)
 {
-    return app->setup.store != NULL &&
+    return app->setup.store != nullptr &&
            promise_find_unreached(app->setup.store, app->setup.catalogue, request,
-                                  app->setup.now) != NULL;
+                                  app->setup.now) != nullptr;
 }
 
 void promise_check_ticket(const struct app *app, struct lookup_ticket *ticket)

@@ -9,7 +9,7 @@ enum remote_use app_find_use(const struct app *app, int64_t quiet_ms, int64_t no
         return REMOTE_USE_STAFF;
     }
     /* The screen may name the home in which somebody needs help. */
-    if (app->model.alert.ringing != NULL || alert_is_waited_for(app)) {
+    if (app->model.alert.ringing != nullptr || alert_is_waited_for(app)) {
         return REMOTE_USE_ALARM;
     }
     return visit_is_on(app) || now_ms < quiet_ms ? REMOTE_USE_VISIT : REMOTE_USE_NONE;

@@ -10,7 +10,7 @@
 /* The home screen has no idle timeout that would end a visit, so there a visit counts as ended
  * after NEXT_VISIT_MS without input. The time in service is stored after WRITE_AFTER_MS at the
  * latest, so that a power cut loses little. */
-enum { NEXT_VISIT_MS = IDLE_AFTER_S * 1000, WRITE_AFTER_MS = HOUR_S * 1000 };
+constexpr int NEXT_VISIT_MS = IDLE_AFTER_S * 1000, WRITE_AFTER_MS = HOUR_S * 1000;
 
 static void add_item(struct use_visit *visit, enum use_what what, const char *prefix,
                      const char *id)
@@ -54,7 +54,7 @@ static bool shows_discreet(const struct app *app)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
     const struct location *location = app_location(app);
-    const struct service *service = NULL;
+    const struct service *service = nullptr;
     switch (location->screen) {
     case SCREEN_SOS:
         return true;
@@ -67,7 +67,7 @@ static bool shows_discreet(const struct app *app)
         return is_discreet(catalogue, false, location->ref);
     case SCREEN_SERVICE:
         service = catalogue_find_service(catalogue, location->ref);
-        return service != NULL && service->action != SERVICE_ACTION_PAGE &&
+        return service != nullptr && service->action != SERVICE_ACTION_PAGE &&
                is_discreet(catalogue, service->action == SERVICE_ACTION_REQUEST,
                            service->action_ref);
     default:
@@ -129,8 +129,8 @@ static void watch(struct use_counter *counter, const struct app *app, const stru
                            visit->draft_crisis != CRISIS_NONE || shows_discreet(app);
     const struct page *page = location->screen == SCREEN_PAGE || location->screen == SCREEN_POLICY
                                   ? catalogue_find_page(app->setup.catalogue, location->ref)
-                                  : NULL;
-    if (page != NULL && page->is_errand) {
+                                  : nullptr;
+    if (page != nullptr && page->is_errand) {
         add_item(&counter->visit, USE_ERRAND, "", errands_resolve(page, app->setup.station)->id);
     } else if (app->lasting.use.tile[0] != '\0') {
         add_item(&counter->visit, USE_TILE, "", app->lasting.use.tile);

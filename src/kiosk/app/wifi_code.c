@@ -11,7 +11,7 @@
 
 #define PREFIX "WIFI:"
 #define HEX_DIGITS "0123456789abcdefABCDEF"
-enum { VALUE_SIZE = 128, WPA_PASSWORD_LEAST = 8 };
+constexpr int VALUE_SIZE = 128, WPA_PASSWORD_LEAST = 8;
 
 enum field { FIELD_TYPE, FIELD_SSID, FIELD_PASSWORD, FIELD_HIDDEN, FIELD_EAP, FIELD_COUNT };
 static const char *const keys[FIELD_COUNT] = {"T:", "S:", "P:", "H:", "E:"};
@@ -52,7 +52,7 @@ bool wifi_password_is_valid(enum wifi_security security, const char *password)
 
 static bool is_escape(const char *at)
 {
-    return at[0] == '\\' && at[1] != '\0' && strchr("\\;,:\"", at[1]) != NULL;
+    return at[0] == '\\' && at[1] != '\0' && strchr("\\;,:\"", at[1]) != nullptr;
 }
 
 /* The semicolon that ends the field, or NULL if the code was cut short. */
@@ -61,7 +61,7 @@ static const char *find_end(const char *at)
     while (*at != '\0' && *at != ';') {
         at += is_escape(at) ? 2 : 1;
     }
-    return *at == ';' ? at : NULL;
+    return *at == ';' ? at : nullptr;
 }
 
 /* Quotation marks that are not escaped and enclose the value are no part of it. */
@@ -91,7 +91,7 @@ static bool decode_value(const char *at, const char *end, char out[VALUE_SIZE])
     for (; at < end; at++) {
         unsigned char byte = (unsigned char)*at;
         if (byte == '%' && strspn(at + 1, HEX_DIGITS) >= 2) {
-            byte = (unsigned char)strtoul((char[]){at[1], at[2], '\0'}, NULL, 16);
+            byte = (unsigned char)strtoul((char[]){at[1], at[2], '\0'}, nullptr, 16);
             at += 2;
         }
         if (byte < ' ' || len + 1 == VALUE_SIZE) {
@@ -107,7 +107,7 @@ static bool read_fields(const char *at, struct fields *fields)
 {
     while (*at != '\0' && *at != ';') {
         const char *end = fields->is_percent_encoded ? strchr(at, ';') : find_end(at);
-        if (end == NULL) {
+        if (end == nullptr) {
             return false;
         }
         for (int i = 0; i < FIELD_COUNT; i++) {
@@ -134,7 +134,7 @@ static enum join_result read_security(struct fields *fields, enum wifi_security 
     for (char *at = type; *at != '\0'; at++) {
         *at = (char)(*at >= 'a' && *at <= 'z' ? *at - 'a' + 'A' : *at);
     }
-    if (strstr(type, "EAP") != NULL || fields->values[FIELD_EAP][0] != '\0') {
+    if (strstr(type, "EAP") != nullptr || fields->values[FIELD_EAP][0] != '\0') {
         return JOIN_ENTERPRISE;
     }
     if (str_equal(type, "WEP")) {
@@ -186,7 +186,7 @@ static enum join_result read_code(const char *text, bool is_percent_encoded, str
 {
     struct fields fields = {.is_percent_encoded = is_percent_encoded};
     SCOPED_WIPE(fields);
-    *out = (struct wifi_join){0};
+    *out = (struct wifi_join){};
     return wifi_code_is_meant(text) && utf8_is_valid(text, strlen(text)) &&
                    read_fields(text + strlen(PREFIX), &fields)
                ? take_fields(&fields, out)
@@ -195,10 +195,10 @@ static enum join_result read_code(const char *text, bool is_percent_encoded, str
 
 enum join_result wifi_code_parse(const char *text, struct wifi_join *out)
 {
-    struct wifi_join decoded = {0};
+    struct wifi_join decoded = {};
     SCOPED_WIPE(decoded);
     enum join_result result = read_code(text, false, out);
-    if (strchr(text, '%') != NULL && read_code(text, true, &decoded) == JOIN_NONE) {
+    if (strchr(text, '%') != nullptr && read_code(text, true, &decoded) == JOIN_NONE) {
         if (result == JOIN_NONE) {
             out->other.name = decoded.name;
             memcpy(out->other.password, decoded.password, sizeof decoded.password);

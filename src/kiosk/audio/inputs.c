@@ -9,7 +9,7 @@
 #include "base/utf8.h"
 #include "lib/speech/opus.h"
 
-enum { DEVICE_SAMPLES = 1024, FRAME_SAMPLES = OPUS_RATE_HZ / LOUDNESS_FRAMES_PER_S };
+constexpr int DEVICE_SAMPLES = 1024, FRAME_SAMPLES = OPUS_RATE_HZ / LOUDNESS_FRAMES_PER_S;
 
 struct input_meter {
     struct sound_input input;
@@ -54,7 +54,7 @@ static int find_input(const char *wanted, const char **found)
     int fits = 0;
     for (int i = 0, n = SDL_GetNumAudioDevices(SDL_TRUE); i < n; i++) {
         const char *name = SDL_GetAudioDeviceName(i, SDL_TRUE);
-        if (name != NULL && has_part(name, wanted)) {
+        if (name != nullptr && has_part(name, wanted)) {
             *found = name;
             fits++;
             if (strlen(name) == strlen(wanted)) {
@@ -74,15 +74,15 @@ static SDL_AudioDeviceID open_input(const char *name, SDL_AudioCallback take, vo
                           .samples = DEVICE_SAMPLES,
                           .callback = take,
                           .userdata = ctx};
-    *out = describe_input(name != NULL ? name : "", INPUT_CLOSED);
-    return SDL_OpenAudioDevice(name, SDL_TRUE, &spec, NULL, 0);
+    *out = describe_input(name != nullptr ? name : "", INPUT_CLOSED);
+    return SDL_OpenAudioDevice(name, SDL_TRUE, &spec, nullptr, 0);
 }
 
 SDL_AudioDeviceID inputs_open(const char *wanted, SDL_AudioCallback take, void *ctx,
                               struct sound_input *out)
 {
-    const char *name = NULL;
-    int fits = wanted != NULL ? find_input(wanted, &name) : 1;
+    const char *name = nullptr;
+    int fits = wanted != nullptr ? find_input(wanted, &name) : 1;
     if (fits == 1) {
         return open_input(name, take, ctx, out);
     }
@@ -123,7 +123,7 @@ struct input_meters *inputs_start_meters(const struct sound_input *own)
     int n = SDL_GetNumAudioDevices(SDL_TRUE);
     for (int i = 0; i < n && meters->n < SOUND_INPUTS_MAX - 1; i++) {
         const char *name = SDL_GetAudioDeviceName(i, SDL_TRUE);
-        if (name == NULL || str_equal(describe_input(name, INPUT_CLOSED).name, own->name)) {
+        if (name == nullptr || str_equal(describe_input(name, INPUT_CLOSED).name, own->name)) {
             continue;
         }
         struct input_meter *meter = &meters->items[meters->n++];

@@ -65,7 +65,7 @@ void loudness_measure(struct loudness *loudness, const int16_t *samples, size_t 
 
 static int grade_level(int level)
 {
-    enum { FIRST_GRADE = 16 * LEVEL_PER_STEP };
+    constexpr int FIRST_GRADE = 16 * LEVEL_PER_STEP;
     int grade = 0;
     for (; level >= FIRST_GRADE && grade < NOTE_LEVEL_MOST; level /= 2) {
         grade++;

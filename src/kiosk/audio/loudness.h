@@ -3,7 +3,6 @@
 #ifndef KIOSK_AUDIO_LOUDNESS_H
 #define KIOSK_AUDIO_LOUDNESS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -16,7 +16,7 @@
 #define LOG_MODULE "recogniser"
 #include "base/log.h"
 
-_Static_assert((int)WYOMING_RATE_HZ == (int)OPUS_RATE_HZ, "recordings are sent as they are");
+static_assert((int)WYOMING_RATE_HZ == (int)OPUS_RATE_HZ, "recordings are sent as they are");
 
 enum {
     CHECK_LIMIT_MS = 5000,
@@ -108,8 +108,8 @@ static void copy_words(char out[NOTE_WORDS_SIZE], const char *text)
 static void transcribe(struct recogniser *self, struct recogniser_job job,
                        const struct buf *samples)
 {
-    SCOPED_SECRET_BUF raw = {0};
-    SCOPED_SECRET_ARENA arena = {0};
+    SCOPED_SECRET_BUF raw = {};
+    SCOPED_SECRET_ARENA arena = {};
     self->running = job.id;
     enum status status =
         wyoming_transcribe(&(struct wyoming_call){&self->address, job.limit_ms, is_wanted, self},
@@ -117,7 +117,7 @@ static void transcribe(struct recogniser *self, struct recogniser_job job,
                            samples->len / sizeof(int16_t), &raw);
     if (is_wanted(self)) {
         struct note_news news = {.id = job.id, .kind = status == OK ? NOTE_HEARD : NOTE_UNANSWERED};
-        copy_words(news.words, transcript_clean(&arena, raw.data != NULL ? raw.data : ""));
+        copy_words(news.words, transcript_clean(&arena, raw.data != nullptr ? raw.data : ""));
         self->calls.news(self->calls.ctx, &news);
         wipe_memory(&news, sizeof news);
         self->failed_jobs = status == OK ? 0 : self->failed_jobs + 1;
@@ -140,7 +140,7 @@ static void *run(void *ctx)
         }
         struct recogniser_job job = self->job;
         struct buf samples = self->samples;
-        self->samples = (struct buf){0};
+        self->samples = (struct buf){};
         is_over = self->thread.is_stopping;
         thread_unlock(&self->thread);
         if (samples.len > 0) {
@@ -148,13 +148,13 @@ static void *run(void *ctx)
         }
         buf_wipe(&samples);
     }
-    return NULL;
+    return nullptr;
 }
 
 struct recogniser *recogniser_start(const char *uri, const struct recogniser_calls *calls)
 {
-    if (uri == NULL) {
-        return NULL;
+    if (uri == nullptr) {
+        return nullptr;
     }
     struct recogniser *self = xalloc(sizeof *self);
     *self = (struct recogniser){.calls = *calls};
@@ -162,14 +162,14 @@ struct recogniser *recogniser_start(const char *uri, const struct recogniser_cal
     if (!wyoming_parse_uri(uri, &self->address) || thread_start(&self->thread, run, self) != OK) {
         LOG_ERR("the speech recogniser is unavailable: its thread cannot be started");
         recogniser_end(self);
-        return NULL;
+        return nullptr;
     }
     return self;
 }
 
 enum recogniser_health recogniser_get_health(struct recogniser *self)
 {
-    if (self == NULL) {
+    if (self == nullptr) {
         return RECOGNISER_ABSENT;
     }
     thread_lock(&self->thread);
@@ -180,7 +180,7 @@ enum recogniser_health recogniser_get_health(struct recogniser *self)
 
 void recogniser_want(struct recogniser *self, int64_t id)
 {
-    if (self != NULL) {
+    if (self != nullptr) {
         thread_lock(&self->thread);
         self->wanted = id;
         thread_unlock(&self->thread);
@@ -190,7 +190,7 @@ void recogniser_want(struct recogniser *self, int64_t id)
 void recogniser_submit(struct recogniser *self, struct recogniser_job job, const int16_t *samples,
                        size_t n)
 {
-    if (self == NULL) {
+    if (self == nullptr) {
         return;
     }
     thread_lock(&self->thread);
@@ -205,7 +205,7 @@ void recogniser_submit(struct recogniser *self, struct recogniser_job job, const
 
 void recogniser_end(struct recogniser *self)
 {
-    if (self != NULL) {
+    if (self != nullptr) {
         thread_stop(&self->thread);
         thread_join(&self->thread);
         thread_fini(&self->thread);

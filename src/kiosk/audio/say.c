@@ -17,15 +17,15 @@
 #include "lib/speech/wave.h"
 #include "service/registry/features.h"
 
-enum { WHY_SIZE = 400, SAY_CHARACTERS_MAX = 2000 };
+constexpr int WHY_SIZE = 400, SAY_CHARACTERS_MAX = 2000;
 
 static enum status load_readings(const char *content, struct speak_reader *reader,
                                  char why[WHY_SIZE])
 {
-    SCOPED_ARENA arena = {0};
-    struct content_report report = {0};
+    SCOPED_ARENA arena = {};
+    struct content_report report = {};
     struct catalogue catalogue;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     struct env env;
     if (env_real_init(&env) != OK) {
@@ -41,7 +41,7 @@ static enum status load_readings(const char *content, struct speak_reader *reade
                        content);
     }
     if (status == OK) {
-        struct speak_texts *texts = NULL;
+        struct speak_texts *texts = nullptr;
         speak_texts_make(&catalogue, "", LANG_ZH, &texts);
         speak_reader_take(reader, texts);
     }
@@ -51,8 +51,8 @@ static enum status load_readings(const char *content, struct speak_reader *reade
 static enum status prepare_text(const char *text, enum lang lang, const char *content,
                                 struct buf *said, char why[WHY_SIZE])
 {
-    struct speak_reader reader = {0};
-    enum status status = content != NULL ? load_readings(content, &reader, why) : OK;
+    struct speak_reader reader = {};
+    enum status status = content != nullptr ? load_readings(content, &reader, why) : OK;
     if (status == OK) {
         const struct said_reader calls = speak_reader_said(&reader);
         said_put(text, lang, &calls, said);
@@ -77,7 +77,7 @@ static bool append_samples(void *ctx, const int16_t *samples, size_t n)
 /* After OK, `why` is empty or holds a warning. */
 static enum status make_sound(const char *said, struct buf *sound, char why[WHY_SIZE])
 {
-    struct voice *voice = NULL;
+    struct voice *voice = nullptr;
     enum status status = voice_open(&voice, why, WHY_SIZE);
     if (status == OK) {
         status = voice_say(voice, said, append_samples, sound);
@@ -98,7 +98,7 @@ static enum status write_sound(const struct buf *sound, char why[WHY_SIZE])
         (void)snprintf(why, WHY_SIZE, "--say: the text has no words or numbers");
         return ERR_PARSE;
     }
-    SCOPED_BUF file = {0};
+    SCOPED_BUF file = {};
     wave_pack(&wave, &file);
     bool is_written = fwrite(file.data, file.len, 1, stdout) == 1 && fflush(stdout) == 0;
     if (!is_written) {
@@ -110,8 +110,8 @@ static enum status write_sound(const struct buf *sound, char why[WHY_SIZE])
 int say_write_wave(const struct program *program, const char *text, const char *lang,
                    const char *content)
 {
-    bool is_english = lang != NULL && str_equal(lang, "en");
-    if (lang != NULL && !is_english && !str_equal(lang, "zh")) {
+    bool is_english = lang != nullptr && str_equal(lang, "en");
+    if (lang != nullptr && !is_english && !str_equal(lang, "zh")) {
         return options_complain(program, "--lang “%s”: expected zh or en", lang);
     }
     if (!utf8_is_valid(text, strlen(text)) || utf8_count(text) > SAY_CHARACTERS_MAX) {
@@ -122,10 +122,10 @@ int say_write_wave(const struct program *program, const char *text, const char *
         return options_complain(program, "--say writes sound; add “> FILE.wav” or “| aplay”");
     }
     char why[WHY_SIZE] = "";
-    struct buf said = {0}, sound = {0};
+    struct buf said = {}, sound = {};
     enum status status = prepare_text(text, is_english ? LANG_EN : LANG_ZH, content, &said, why);
     if (status == OK) {
-        status = make_sound(said.data != NULL ? said.data : "", &sound, why);
+        status = make_sound(said.data != nullptr ? said.data : "", &sound, why);
     }
     if (status == OK) {
         status = write_sound(&sound, why);

@@ -63,7 +63,7 @@ static enum voice_outcome run_ahead(struct station_voice *self, const char *text
 /* Returns whether the command works. */
 static bool test_command(struct station_voice *self)
 {
-    struct buf sound = {0};
+    struct buf sound = {};
     char why[WHY_SIZE] = "";
     enum voice_outcome outcome =
         run_ahead(self, text_get(self->setup.lang, MSG_MACHINE_SENTENCE), &sound, why);
@@ -92,15 +92,15 @@ static bool test_command(struct station_voice *self)
 static bool make_clip(struct station_voice *self)
 {
     const char *text = clip_plan_next(&self->plan);
-    if (text == NULL) {
+    if (text == nullptr) {
         return false;
     }
-    SCOPED_BUF sound = {0};
+    SCOPED_BUF sound = {};
     char why[WHY_SIZE] = "";
     enum voice_outcome outcome = run_ahead(self, text, &sound, why);
     bool works = outcome == VOICE_SPOKEN || (outcome != VOICE_UNWANTED && test_command(self));
     if (works) {
-        clip_plan_put(&self->plan, outcome == VOICE_SPOKEN ? &sound : NULL);
+        clip_plan_put(&self->plan, outcome == VOICE_SPOKEN ? &sound : nullptr);
     }
     return works;
 }
@@ -131,7 +131,7 @@ static void *run(void *arg)
         }
         struct speak_texts *texts = self->texts;
         bool needs_test = self->needs_test || self->has_failed;
-        self->texts = NULL;
+        self->texts = nullptr;
         self->needs_test = false;
         thread_unlock(&self->thread);
         if (texts) {
@@ -140,7 +140,7 @@ static void *run(void *arg)
         }
         has_work = is_running(self) && (!needs_test || test_command(self)) && make_clip(self);
     }
-    return NULL;
+    return nullptr;
 }
 
 void station_voice_create(const struct station_voice_setup *setup, struct station_voice **out)
@@ -183,10 +183,10 @@ void station_voice_destroy(struct station_voice *self)
 static const int16_t *say_now(struct station_voice *self, const struct voice_call *call,
                               struct arena *arena, size_t *n)
 {
-    SCOPED_SECRET_BUF sound = {0};
+    SCOPED_SECRET_BUF sound = {};
     struct wave wave;
     char why[WHY_SIZE] = "";
-    const int16_t *samples = NULL;
+    const int16_t *samples = nullptr;
     enum voice_outcome outcome = voice_command_run(call, &sound, why, sizeof why);
     if (outcome == VOICE_SPOKEN && wave_read(sound.data, sound.len, &wave) == OK) {
         samples = wave_samples(&wave, arena, n);
@@ -208,7 +208,7 @@ const int16_t *station_voice_say(struct station_voice *self, const char *text,
     thread_lock(&self->thread);
     bool is_usable = !self->has_failed && !self->is_passed_over;
     thread_unlock(&self->thread);
-    if (samples != NULL || is_wanted == NULL || !is_usable || !voice_command_suits(text)) {
+    if (samples != nullptr || is_wanted == nullptr || !is_usable || !voice_command_suits(text)) {
         return samples;
     }
     const struct voice_call call = {self->setup.command, text,      self->setup.env,

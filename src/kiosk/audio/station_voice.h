@@ -6,8 +6,6 @@
 #ifndef KIOSK_AUDIO_STATION_VOICE_H
 #define KIOSK_AUDIO_STATION_VOICE_H
 
-#include <stdbool.h>
-
 #include "base/env.h"
 #include "base/lang.h"
 #include "kiosk/precompute/voice_clips.h"

@@ -24,13 +24,13 @@ const char *call_hours_say(const struct canvas *canvas, const struct request_kin
 {
     const struct app_setup *setup = &canvas->app->setup;
     const struct station *station = catalogue_find_station(setup->catalogue, setup->station);
-    if (station == NULL || kind->contact.phone == PHONE_NONE || asks_for_time(kind) ||
+    if (station == nullptr || kind->contact.phone == PHONE_NONE || asks_for_time(kind) ||
         urgency->is_danger ||
         (urgency->term.unit != TERM_WORKING_DAYS && urgency->term.unit != TERM_DESK_HOURS)) {
-        return NULL;
+        return nullptr;
     }
     const struct opening_week *week = station_find_hours(station, setup->now).week;
     const char *hours =
-        week != NULL ? opening_say(canvas->arena, canvas->lang, week, OPENING_STAFFED) : "";
-    return hours[0] != '\0' ? hours : NULL;
+        week != nullptr ? opening_say(canvas->arena, canvas->lang, week, OPENING_STAFFED) : "";
+    return hours[0] != '\0' ? hours : nullptr;
 }

@@ -13,8 +13,8 @@ static bool stays_on_result(const struct app *app)
     const struct intent *intent = &app->visit.submission.intent;
     const struct request_kind *kind =
         intent->kind == OP_FILE ? catalogue_find_request(app->setup.catalogue, intent->file.request)
-                                : NULL;
-    return kind != NULL && !request_is_discreet(app->setup.catalogue, kind);
+                                : nullptr;
+    return kind != nullptr && !request_is_discreet(app->setup.catalogue, kind);
 }
 
 void form_help_follow(struct app *app)
@@ -44,7 +44,7 @@ void form_help_follow(struct app *app)
     const struct request_kind *kind =
         visit->draft.kind == DRAFT_REQUEST
             ? catalogue_find_request(app->setup.catalogue, visit->draft.ref)
-            : NULL;
+            : nullptr;
     enum crisis crisis = n > 0 ? draft_find_crisis(&visit->draft, kind) : CRISIS_NONE;
     if (heard[0] != '\0') {
         crisis = crisis_pick(crisis, crisis_find_heard(heard));
@@ -77,10 +77,10 @@ static const char *say_reading(const struct canvas *canvas)
         .crisis = app->visit.draft_crisis,
         .is_offline = app->link.state == LINK_OFFLINE,
         .can_reach = app->model.can_reach_staff,
-        .station = is_known ? catalogue_find_station(catalogue, app->setup.station) : NULL,
+        .station = is_known ? catalogue_find_station(catalogue, app->setup.station) : nullptr,
         .kind =
             catalogue_find_request(catalogue, is_sent ? sent->file.request : app->visit.draft.ref)};
-    if (form.kind != NULL) {
+    if (form.kind != nullptr) {
         form.urgency = is_sent ? request_find_urgency(form.kind, sent->file.urgency)
                                : draft_urgency(&app->visit.draft, form.kind);
     }
@@ -91,7 +91,7 @@ static struct banner make_banner(const struct canvas *canvas)
 {
     const struct crisis_help *help = crisis_find_help(canvas->app->visit.draft_crisis);
     return (struct banner){
-        help->is_red ? TONE_RED : TONE_YELLOW, NULL,
+        help->is_red ? TONE_RED : TONE_YELLOW, nullptr,
         arena_printf(canvas->arena, "%s\n%s", T(canvas, help->title), say_numbers(canvas, "\n")),
         say_reading(canvas)};
 }

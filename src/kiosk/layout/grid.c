@@ -3,9 +3,9 @@
 
 /* Of a panel 1080 wide, with much room: the least height of choices and words. So many choices then
  * make a list. A grid of more columns than SPREAD_MOST has counted them from its width. */
-enum { WIDE_CHOICE_PX = 132, LIST_CHOICES = 5, SPREAD_MOST = 6 };
+constexpr int WIDE_CHOICE_PX = 132, LIST_CHOICES = 5, SPREAD_MOST = 6;
 /* Of the same panel: the least width of a choice whose label wraps, and the gap between two. */
-enum { CELL_PX = 400, CHOICE_GAP_PX = 16 };
+constexpr int CELL_PX = 400, CHOICE_GAP_PX = 16;
 
 struct key_grid {
     const void *items;
@@ -59,7 +59,7 @@ static void put_choices(struct column *column, struct box box, const struct choi
                         size_t n, int columns)
 {
     box.h = 0;
-    if (column->ui.list != NULL) {
+    if (column->ui.list != nullptr) {
         input_choices(&column->ui, box, choices, n, columns);
     }
     for (size_t i = 0; i < n; i++) {

@@ -10,7 +10,7 @@
 const char *hours_say_day(const struct canvas *canvas, const struct station *station,
                           enum presence_aspect aspect, day_number day)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
     instant midnight = instant_of_day(day, 0), end = midnight + DAY_S, now = canvas->app->setup.now;
     /* Hours that staff entered today count from that minute, but visitors read them whole. */
     const struct station_period so_far = {CONTENT_STATION, now - second_of_instant(now), now,
@@ -30,7 +30,7 @@ const char *hours_say_day(const struct canvas *canvas, const struct station *sta
         const char *one = arena_printf(canvas->arena, "%s–%s", text_clock(canvas->arena, span.from),
                                        span.until == end ? T(canvas, MSG_HOURS_MIDNIGHT)
                                                          : text_clock(canvas->arena, span.until));
-        text = text != NULL ? TF(canvas, MSG_HOURS_JOIN_SPANS, text, one) : one;
+        text = text != nullptr ? TF(canvas, MSG_HOURS_JOIN_SPANS, text, one) : one;
         at = span.until;
     }
     return text;
@@ -40,18 +40,18 @@ const char *hours_say_day(const struct canvas *canvas, const struct station *sta
 static const char *say_today(const struct canvas *canvas, const struct station *station)
 {
     instant now = canvas->app->setup.now;
-    bool has_week = station_find_hours(station, now).week != NULL;
+    bool has_week = station_find_hours(station, now).week != nullptr;
     const char *hours = hours_say_day(canvas, station, has_week ? PRESENCE_OPEN : PRESENCE_THERE,
                                       day_of_instant(now));
     struct presence_span events =
-        hours == NULL && has_week
+        hours == nullptr && has_week
             ? on_offer_find_events(canvas->app->setup.catalogue, station->id, day_of_instant(now))
-            : (struct presence_span){0};
+            : (struct presence_span){};
     if (events.from != 0) {
         return TF(canvas, MSG_OPENING_EVENTS_TODAY,
                   text_span(canvas->arena, events.from, events.until));
     }
-    if (hours == NULL) {
+    if (hours == nullptr) {
         return T(canvas, has_week ? MSG_OPENING_SHUT_TODAY : MSG_OPENING_NO_DESK_TODAY);
     }
     return TF(canvas, has_week ? MSG_OPENING_OPEN_TODAY : MSG_OPENING_DESK_TODAY, hours);
@@ -68,7 +68,7 @@ static const char *say_phone(const struct canvas *canvas)
 static void add_line(struct summary *summary, const char *icon, const char *text, enum type type)
 {
     bool is_bold = summary->n == 0;
-    summary->lines[summary->n++] = (struct summary_line){summary->is_tight ? NULL : icon, text,
+    summary->lines[summary->n++] = (struct summary_line){summary->is_tight ? nullptr : icon, text,
                                                          type, is_bold ? FACE_BOLD : FACE_REGULAR};
 }
 
@@ -79,15 +79,16 @@ static void add_brief(const struct canvas *canvas, const struct station *station
     struct banner desk = written_tell_desk(canvas);
     bool is_large = style->type_scale == SCALE_LARGE, is_upright = style->orientation == PORTRAIT;
     const char *today = say_today(canvas, station), *phone = say_phone(canvas);
-    const char *staff = desk.line != NULL && !is_large
+    const char *staff = desk.line != nullptr && !is_large
                             ? TF(canvas, MSG_OPENING_AND_THEN, desk.title, desk.line)
                             : desk.title;
-    add_line(summary, NULL, staff, is_upright && !is_large ? TYPE_BODY : TYPE_SMALL);
+    add_line(summary, nullptr, staff, is_upright && !is_large ? TYPE_BODY : TYPE_SMALL);
     if (is_upright) {
-        add_line(summary, NULL, arena_printf(canvas->arena, "%s · %s", today, phone), TYPE_SMALL);
+        add_line(summary, nullptr, arena_printf(canvas->arena, "%s · %s", today, phone),
+                 TYPE_SMALL);
     } else {
-        add_line(summary, NULL, today, TYPE_SMALL);
-        add_line(summary, NULL, phone, TYPE_SMALL);
+        add_line(summary, nullptr, today, TYPE_SMALL);
+        add_line(summary, nullptr, phone, TYPE_SMALL);
     }
 }
 
@@ -97,7 +98,7 @@ static const char *say_week(const struct canvas *canvas, const struct station *s
     instant now = canvas->app->setup.now;
     const char *rest = station_say_kind(station, OPENING_STAFFED, now, canvas->lang, canvas->arena);
     const char *comma = TF(canvas, MSG_HOURS_JOIN_GROUPS, "", ""), *lines = "";
-    for (const char *at = strstr(rest, comma); at != NULL && strchr(at, ':') != NULL;
+    for (const char *at = strstr(rest, comma); at != nullptr && strchr(at, ':') != nullptr;
          at = strstr(rest, comma)) {
         lines = arena_printf(canvas->arena, "%s%.*s\n", lines, (int)(at - rest), rest);
         rest = at + strlen(comma);
@@ -112,8 +113,8 @@ static void add_card(const struct canvas *canvas, const struct station *station,
 {
     struct banner desk = written_tell_desk(canvas);
     add_line(summary, "user",
-             desk.line != NULL ? TF(canvas, MSG_OPENING_AND_THEN, desk.title, desk.line)
-                               : desk.title,
+             desk.line != nullptr ? TF(canvas, MSG_OPENING_AND_THEN, desk.title, desk.line)
+                                  : desk.title,
              TYPE_BODY);
     add_line(summary, "clock", say_today(canvas, station), TYPE_BODY);
     add_line(summary, "phone", say_phone(canvas), TYPE_BODY);
@@ -129,7 +130,7 @@ struct summary hours_summarise(const struct canvas *canvas, enum hours_size size
 {
     const struct app *app = canvas->app;
     struct summary summary = {.is_tight = size == HOURS_BRIEF};
-    if (id != NULL) {
+    if (id != nullptr) {
         summary.tap = (struct tap){.id = id, .action = {ACT_GO, SCREEN_OPENING, ""}};
     }
     /* A kiosk that has lost the time cannot tell which day it is. */
@@ -148,7 +149,7 @@ struct summary hours_summarise(const struct canvas *canvas, enum hours_size size
     /* Large words beside the tiles need the whole width. */
     bool is_narrow = app->style.orientation == LANDSCAPE && app->style.type_scale == SCALE_LARGE;
     for (size_t i = 0; is_narrow && i < summary.n; i++) {
-        summary.lines[i].icon = NULL;
+        summary.lines[i].icon = nullptr;
     }
     return summary;
 }

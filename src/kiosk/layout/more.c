@@ -5,14 +5,14 @@
 void more_put_note(const struct canvas *canvas, struct column *column, enum msg words, int64_t more)
 {
     if (more > 0) {
-        column_banner(
-            column, &(struct banner){TONE_BLUE, "info", TF(canvas, words, TN(canvas, more)), NULL});
+        column_banner(column, &(struct banner){TONE_BLUE, "info",
+                                               TF(canvas, words, TN(canvas, more)), nullptr});
     }
 }
 
 static void put_link(struct column *column, const char *id, const char *title, int64_t index)
 {
-    struct row row = {.tap = {.id = id, .action = {ACT_SHOW, index, NULL}},
+    struct row row = {.tap = {.id = id, .action = {ACT_SHOW, index, nullptr}},
                       .icon = "list",
                       .title = title,
                       .end = ROW_CHEVRON};

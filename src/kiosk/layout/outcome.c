@@ -2,7 +2,7 @@
 #include "kiosk/layout/column.h"
 
 /* The share of a wide window that the poster takes. */
-enum { POSTER_PERCENT = 40 };
+constexpr int POSTER_PERCENT = 40;
 
 /* The body in one column of this part of the page. */
 static struct column measure_body(const struct canvas *canvas, struct box part, column_body *body)

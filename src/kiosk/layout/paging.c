@@ -26,7 +26,7 @@ static struct layout layout_across(struct box box, enum column_plan plan, int pa
 static int count_pages(const struct canvas *canvas, const struct layout *layout, column_body *body,
                        struct measured *out)
 {
-    enum { RUNS_MAX = 4 };
+    constexpr int RUNS_MAX = 4;
     struct column *run = &out->run;
     out->layout = *layout;
     for (int i = 1;; i++) {
@@ -55,7 +55,7 @@ static enum column_air air_of(const struct canvas *canvas, struct layout layout,
 
 /* The ways there are, the one to try first first. Those from the `usual` one on are tried only if a
  * group did not fit in an earlier one. */
-enum { LAYOUTS_MAX = 6 };
+constexpr int LAYOUTS_MAX = 6;
 struct layouts {
     struct layout all[LAYOUTS_MAX];
     size_t n, usual;
@@ -245,13 +245,13 @@ static struct column_tail place_tail(const struct measured *chosen, struct box s
             return (struct column_tail){page, spare};
         }
     }
-    return (struct column_tail){0};
+    return (struct column_tail){};
 }
 
 /* Outside the pages' clip: it stands above them. */
 static void view_title(struct column column)
 {
-    struct box none = {0};
+    struct box none = {};
     if (column.title) {
         chrome_title(column.canvas, &none, column.title, column.line);
     }
@@ -288,7 +288,7 @@ static int view_column(const struct canvas *canvas, struct box rest, struct box 
     const struct style *style = &canvas->app->style;
     struct box box = box_inset(rest, style->margin_px, style->gap_px);
     draw_name(canvas->ui.list, name);
-    struct measured chosen = {0};
+    struct measured chosen = {};
     int pages = choose(canvas, box, body, &chosen);
     if (chosen.run.wanted_mends.keeps_lists) {
         struct column_mends mends = chosen.layout.mends;
@@ -299,7 +299,7 @@ static int view_column(const struct canvas *canvas, struct box rest, struct box 
     struct layout layout = chosen.layout;
     if (pages == 1) {
         layout.air = air_of(canvas, layout, body);
-        view_title(column_run(canvas, &layout, &(struct column){0}, body));
+        view_title(column_run(canvas, &layout, &(struct column){}, body));
         return 0;
     }
     struct column_mends wanted = chosen.run.wanted_mends;
@@ -333,15 +333,15 @@ static int view_column(const struct canvas *canvas, struct box rest, struct box 
 int chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
                   column_body *body)
 {
-    return view_column(canvas, rest, (struct box){0}, id, name, body);
+    return view_column(canvas, rest, (struct box){}, id, name, body);
 }
 
 int chrome_count_pages(const struct canvas *canvas, struct box rest, column_body *body)
 {
     const struct style *style = &canvas->app->style;
-    struct measured chosen = {0};
+    struct measured chosen = {};
     int pages = choose(canvas, box_inset(rest, style->margin_px, style->gap_px), body, &chosen);
-    return pages - (place_tail(&chosen, (struct box){0}, pages, body).page > 0 ? 1 : 0);
+    return pages - (place_tail(&chosen, (struct box){}, pages, body).page > 0 ? 1 : 0);
 }
 
 void chrome_column_spare(const struct canvas *canvas, struct box rest, struct box spare,
@@ -352,7 +352,7 @@ void chrome_column_spare(const struct canvas *canvas, struct box rest, struct bo
 
 struct button chrome_read_on(const struct canvas *canvas, int page)
 {
-    return (struct button){.tap = {.id = "nav.on", .action = {ACT_PAGE, page, NULL}},
+    return (struct button){.tap = {.id = "nav.on", .action = {ACT_PAGE, page, nullptr}},
                            .label = T(canvas, MSG_NAV_READ_ON),
                            .icon = "down",
                            .kind = BUTTON_FILLED};
@@ -373,9 +373,9 @@ void chrome_column_submit(const struct canvas *canvas, struct box rest, const ch
         }
     }
     own.ui = widget_dry(&canvas->ui);
-    chrome_bottom(&own, &rest, NULL, 0);
+    chrome_bottom(&own, &rest, nullptr, 0);
     own.ui = canvas->ui;
-    int next = view_column(&own, rest, (struct box){0}, id, name, body);
+    int next = view_column(&own, rest, (struct box){}, id, name, body);
     bool is_early = own.is_submitting && next > 0;
     shown[k++] = chrome_read_on(canvas, next);
     chrome_bottom(canvas, &whole, is_early ? shown : mains, is_early ? k : n);
@@ -384,8 +384,8 @@ void chrome_column_submit(const struct canvas *canvas, struct box rest, const ch
 void chrome_gone(const struct canvas *canvas, struct box rest)
 {
     draw_name(canvas->ui.list, T(canvas, MSG_CATALOGUE_GONE));
-    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_bottom(canvas, &rest, nullptr, 0);
     int margin = canvas->app->style.margin_px;
     widget_banner(&canvas->ui, box_inset(rest, margin, margin),
-                  &(struct banner){TONE_YELLOW, "info", T(canvas, MSG_CATALOGUE_GONE), NULL});
+                  &(struct banner){TONE_YELLOW, "info", T(canvas, MSG_CATALOGUE_GONE), nullptr});
 }

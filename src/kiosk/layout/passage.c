@@ -36,12 +36,12 @@ static const char *paragraphs_fitting(const struct canvas *canvas, struct column
                                       const char *heading, const char *text, enum type type,
                                       const char **rest)
 {
-    enum { PART_LEAST_BYTES = 32 };
+    constexpr int PART_LEAST_BYTES = 32;
     char *part = arena_printf(canvas->arena, "%s", text);
-    char *cut = NULL;
-    *rest = NULL;
+    char *cut = nullptr;
+    *rest = nullptr;
     while (column_height(column, put_section, heading, part, type) > column->box.h &&
-           (cut = strrchr(part, '\n')) != NULL) {
+           (cut = strrchr(part, '\n')) != nullptr) {
         *cut = '\0';
         *rest = text + (cut - part) + 1;
     }
@@ -59,7 +59,7 @@ static void put_parts(const struct canvas *canvas, struct column *column, const 
                       const char *text, enum type type)
 {
     while (text) {
-        const char *rest = NULL;
+        const char *rest = nullptr;
         const char *part = paragraphs_fitting(canvas, column, heading, text, type, &rest);
         column_space(column);
         column_put(column, put_section, heading, part, type);

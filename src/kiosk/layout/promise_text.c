@@ -32,8 +32,8 @@ const char *promise_text_warning(const struct canvas *canvas)
 
 static bool has_number(const char *text, long number)
 {
-    for (const char *at = strpbrk(text, "123456789"); at != NULL;) {
-        char *end = NULL;
+    for (const char *at = strpbrk(text, "123456789"); at != nullptr;) {
+        char *end = nullptr;
         if (strtol(at, &end, 10) == number) {
             return true;
         }
@@ -49,7 +49,7 @@ static bool has_time_word(const struct canvas *canvas, const char *line)
         const char *at = text_get((enum lang)lang, MSG_FORM_TIME_WORDS);
         for (size_t len = 0; *at != '\0'; at += len + (at[len] == ',')) {
             len = strcspn(at, ",");
-            if (strstr(line, arena_strndup(canvas->arena, at, len)) != NULL) {
+            if (strstr(line, arena_strndup(canvas->arena, at, len)) != nullptr) {
                 return true;
             }
         }
@@ -77,8 +77,8 @@ static bool promises_too_much(const struct canvas *canvas, const struct request_
 const char *promise_text_line(const struct canvas *canvas, const struct request_kind *kind,
                               const char *line)
 {
-    if (kind == NULL || !promises_too_much(canvas, kind, line)) {
-        return kind != NULL ? promise_fit(canvas->app, line, canvas->arena) : line;
+    if (kind == nullptr || !promises_too_much(canvas, kind, line)) {
+        return kind != nullptr ? promise_fit(canvas->app, line, canvas->arena) : line;
     }
     struct desk_phone phone = desk_phone(canvas->app);
     return phone.is_unanswered ? T(canvas, MSG_CALL_EMPTY)
@@ -139,5 +139,5 @@ const char *promise_text_numbers_and_address(const struct canvas *canvas, bool i
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
     return arena_printf(canvas->arena, "%s\n%s", promise_text_numbers(canvas, is_spoken),
-                        station != NULL ? canvas_text(canvas, station->address) : "");
+                        station != nullptr ? canvas_text(canvas, station->address) : "");
 }

@@ -7,9 +7,9 @@
 
 struct button spoken_make_button(const struct canvas *canvas, const char *id)
 {
-    return (struct button){.tap = {.id = id, .action = {ACT_NOTE, NOTE_TAP_LISTEN, NULL}},
-                           .label =
-                               listen_is_offered(canvas->app) ? T(canvas, MSG_LISTEN_TITLE) : NULL,
+    return (struct button){.tap = {.id = id, .action = {ACT_NOTE, NOTE_TAP_LISTEN, nullptr}},
+                           .label = listen_is_offered(canvas->app) ? T(canvas, MSG_LISTEN_TITLE)
+                                                                   : nullptr,
                            .icon = "microphone"};
 }
 
@@ -24,7 +24,7 @@ bool spoken_is_in_bar(const struct app *app)
 
 const char *spoken_quote(const struct canvas *canvas, const char *words)
 {
-    enum { SHOWN_BYTES = 60 };
+    constexpr int SHOWN_BYTES = 60;
     size_t len = strlen(words), at = 0;
     for (size_t bytes = 0; at < len && at < SHOWN_BYTES; at += bytes) {
         (void)utf8_next(words + at, len - at, &bytes);

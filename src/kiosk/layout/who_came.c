@@ -5,7 +5,7 @@
 void who_came_put_answers(const struct canvas *canvas, struct column *column,
                           const struct party *party, bool may_correct, bool is_busy)
 {
-    struct party_answer *answers = NULL;
+    struct party_answer *answers = nullptr;
     bool is_staff = clerk_is_in(&canvas->app->visit.staff.clerk); /* Their names are whole. */
     size_t shown = 0, n = party_list_answers(party, canvas->lang, canvas->arena, &answers);
     struct row *rows = arena_array(canvas->arena, n + 1, sizeof *rows);
@@ -13,7 +13,7 @@ void who_came_put_answers(const struct canvas *canvas, struct column *column,
         if (may_correct || !answers[i].is_correction) {
             rows[shown] =
                 (struct row){.tap = {.id = arena_printf(canvas->arena, "came.%zu", shown + 1),
-                                     .action = {ACT_ARRIVED, answers[i].value, NULL},
+                                     .action = {ACT_ARRIVED, answers[i].value, nullptr},
                                      .state = is_busy ? TAP_BUSY : TAP_NORMAL,
                                      .secrecy = is_staff ? SECRECY_ALL : SECRECY_NONE},
                              .icon = answers[i].is_correction ? "undo" : "child",

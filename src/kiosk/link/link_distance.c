@@ -3,7 +3,6 @@
 #include <arpa/inet.h>
 #include <ifaddrs.h>
 #include <linux/if.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -19,16 +18,16 @@ static const unsigned char *find_bytes(const struct sockaddr *address)
 enum link_distance link_distance_between(const char *own, const char *hub)
 {
     unsigned char mine[sizeof(struct in6_addr)], its[sizeof mine];
-    int family = strchr(own, ':') != NULL ? AF_INET6 : AF_INET;
+    int family = strchr(own, ':') != nullptr ? AF_INET6 : AF_INET;
     size_t len = family == AF_INET ? sizeof(struct in_addr) : sizeof mine;
-    struct ifaddrs *all = NULL;
+    struct ifaddrs *all = nullptr;
     if (str_equal(own, hub) || str_starts(hub, "127.") || inet_pton(family, own, mine) != 1 ||
         inet_pton(family, hub, its) != 1 || getifaddrs(&all) != 0) {
         return DISTANCE_NONE;
     }
     bool is_local = false;
-    for (const struct ifaddrs *one = all; one != NULL && !is_local; one = one->ifa_next) {
-        is_local = one->ifa_addr != NULL && one->ifa_netmask != NULL &&
+    for (const struct ifaddrs *one = all; one != nullptr && !is_local; one = one->ifa_next) {
+        is_local = one->ifa_addr != nullptr && one->ifa_netmask != nullptr &&
                    one->ifa_addr->sa_family == family && (one->ifa_flags & IFF_BROADCAST) != 0 &&
                    memcmp(find_bytes(one->ifa_addr), mine, len) == 0;
         for (size_t i = 0; is_local && i < len; i++) {

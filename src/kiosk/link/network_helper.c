@@ -26,7 +26,7 @@
 #include "base/log.h"
 
 /* The helper answers at its end, and its unit stops it before this time is over. */
-enum { PATIENCE_S = 310, ANSWER_SIZE = 32 * 1024, REQUEST_SIZE = 256, WORDS_MAX = 5 };
+constexpr int PATIENCE_S = 310, ANSWER_SIZE = 32 * 1024, REQUEST_SIZE = 256, WORDS_MAX = 5;
 
 static const char *const commands[] = {
     [NETWORK_STATUS] = "status", [NETWORK_LIST] = "list", [NETWORK_JOIN] = "join"};
@@ -74,22 +74,22 @@ static bool format_address(const struct sockaddr *address, char out[NETWORK_ADDR
     struct sockaddr_in6 six;
     if (address->sa_family == AF_INET) {
         memcpy(&four, address, sizeof four);
-        return inet_ntop(AF_INET, &four.sin_addr, out, NETWORK_ADDRESS_SIZE) != NULL &&
+        return inet_ntop(AF_INET, &four.sin_addr, out, NETWORK_ADDRESS_SIZE) != nullptr &&
                !str_starts(out, "169.254.");
     }
     memcpy(&six, address, sizeof six);
-    return inet_ntop(AF_INET6, &six.sin6_addr, out, NETWORK_ADDRESS_SIZE) != NULL &&
+    return inet_ntop(AF_INET6, &six.sin6_addr, out, NETWORK_ADDRESS_SIZE) != nullptr &&
            !str_starts(out, "fe80:");
 }
 
 static void add_addresses(const struct ifaddrs *all, int family, struct network_news *news)
 {
-    for (const struct ifaddrs *one = all; one != NULL; one = one->ifa_next) {
+    for (const struct ifaddrs *one = all; one != nullptr; one = one->ifa_next) {
         if ((one->ifa_flags & IFF_LOOPBACK) != 0 || (one->ifa_flags & IFF_RUNNING) == 0) {
             continue;
         }
         news->has_link = true;
-        if (one->ifa_addr == NULL || one->ifa_addr->sa_family != family ||
+        if (one->ifa_addr == nullptr || one->ifa_addr->sa_family != family ||
             news->addresses_len == NETWORK_ADDRESSES_MAX) {
             continue;
         }
@@ -102,7 +102,7 @@ static void add_addresses(const struct ifaddrs *all, int family, struct network_
 
 static void read_addresses(struct network_news *news)
 {
-    struct ifaddrs *all = NULL;
+    struct ifaddrs *all = nullptr;
     if (getifaddrs(&all) != 0) {
         LOG_WARN("cannot read this machine's network addresses (error %d)", errno);
         return;
@@ -119,7 +119,7 @@ static void read_addresses(struct network_news *news)
 static int find_word(const char *const *words, size_t len, const char *word, int otherwise)
 {
     for (size_t i = 0; i < len; i++) {
-        if (words[i] != NULL && str_equal(words[i], word)) {
+        if (words[i] != nullptr && str_equal(words[i], word)) {
             return (int)i;
         }
     }
@@ -185,10 +185,10 @@ static void add_network(char *const *words, struct network_news *news)
 
 static void read_line(char *line, struct network_news *news)
 {
-    char *words[WORDS_MAX], *rest = NULL;
+    char *words[WORDS_MAX], *rest = nullptr;
     size_t len = 0;
-    for (char *word = strtok_r(line, " ", &rest); word != NULL && len < WORDS_MAX;
-         word = strtok_r(NULL, " ", &rest)) {
+    for (char *word = strtok_r(line, " ", &rest); word != nullptr && len < WORDS_MAX;
+         word = strtok_r(nullptr, " ", &rest)) {
         words[len++] = word;
     }
     if (len == 2 && str_equal(words[0], "wifi")) {
@@ -232,8 +232,8 @@ static void read_answer(int fd, struct network_news *news)
             break;
         }
     }
-    char *line = answer, *end = NULL;
-    while ((end = memchr(line, '\n', len - (size_t)(line - answer))) != NULL) {
+    char *line = answer, *end = nullptr;
+    while ((end = memchr(line, '\n', len - (size_t)(line - answer))) != nullptr) {
         *end = '\0';
         read_line(line, news);
         line = end + 1;
@@ -256,7 +256,7 @@ static void *run(void *arg)
         LOG_INFO("the attempt to join a Wi-Fi network has ended: %s", results[news.result]);
     }
     call->listener(call->ctx, &news);
-    return NULL;
+    return nullptr;
 }
 
 /* Connecting to a local socket that does not block succeeds or fails at once. */
@@ -264,7 +264,7 @@ static int connect_helper(const char *path)
 {
     struct sockaddr_un address = {.sun_family = AF_UNIX};
     const struct timeval patience = {.tv_sec = PATIENCE_S};
-    if (path == NULL || path[0] == '\0' ||
+    if (path == nullptr || path[0] == '\0' ||
         !str_copy(address.sun_path, sizeof address.sun_path, path)) {
         return -1;
     }
@@ -298,14 +298,14 @@ struct network_call *network_call_start(const char *socket_path,
 
 void network_call_end(struct network_call *call)
 {
-    if (call == NULL) {
+    if (call == nullptr) {
         return;
     }
     if (call->fd >= 0) {
         (void)shutdown(call->fd, SHUT_RDWR);
     }
     if (call->has_thread) {
-        (void)pthread_join(call->thread, NULL);
+        (void)pthread_join(call->thread, nullptr);
     }
     if (call->fd >= 0) {
         (void)close(call->fd);

@@ -39,17 +39,17 @@ static void path_of(const struct clip_folder *folder, const char *name, char out
 const int16_t *clip_read(const struct clip_folder *folder, const char *text, struct arena *arena,
                          size_t *n)
 {
-    char name[NAME_SIZE], path[PATH_MAX], *bytes = NULL;
+    char name[NAME_SIZE], path[PATH_MAX], *bytes = nullptr;
     size_t len = 0;
     struct wave wave;
     name_of(folder, text, name);
     path_of(folder, name, path);
     if (file_read(arena, path, 2 * WAVE_PACKED_MAX, &bytes, &len) != OK) {
-        return NULL;
+        return nullptr;
     }
     if (wave_read(bytes, len, &wave) != OK || wave.is_cut) {
         (void)unlink(path); /* The next plan makes it again. */
-        return NULL;
+        return nullptr;
     }
     return wave_samples(&wave, arena, n);
 }
@@ -73,13 +73,14 @@ static int64_t sweep(const char *path, struct clip *clips, size_t n)
 {
     int64_t bytes = 0;
     DIR *dir = opendir(path);
-    if (dir == NULL) {
+    if (dir == nullptr) {
         return 0;
     }
-    for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
-        struct clip *clip = n > 0 ? bsearch(entry->d_name, clips, n, sizeof *clips, by_name) : NULL;
+    for (const struct dirent *entry; (entry = readdir(dir)) != nullptr;) {
+        struct clip *clip =
+            n > 0 ? bsearch(entry->d_name, clips, n, sizeof *clips, by_name) : nullptr;
         struct stat file;
-        if (clip != NULL && fstatat(dirfd(dir), entry->d_name, &file, 0) == 0) {
+        if (clip != nullptr && fstatat(dirfd(dir), entry->d_name, &file, 0) == 0) {
             clip->bytes = file.st_size;
             bytes += file.st_size;
         } else {
@@ -92,7 +93,7 @@ static int64_t sweep(const char *path, struct clip *clips, size_t n)
 
 void clip_folder_remove(const char *path)
 {
-    (void)sweep(path, NULL, 0);
+    (void)sweep(path, nullptr, 0);
     (void)rmdir(path);
 }
 
@@ -100,12 +101,12 @@ void clip_folder_remove(const char *path)
  * messages of a similar length, because many messages are for staff. */
 static void add_clip(struct clip_plan *plan, const char *text, bool is_message)
 {
-    enum { MESSAGE_WEIGHT = 4 };
-    if (!voice_command_suits(text) || (is_message && strchr(text, '{') != NULL)) {
+    constexpr int MESSAGE_WEIGHT = 4;
+    if (!voice_command_suits(text) || (is_message && strchr(text, '{') != nullptr)) {
         return;
     }
     char *line = arena_strdup(&plan->arena, text);
-    for (char *at = line; (at = strchr(at, '\n')) != NULL;) {
+    for (char *at = line; (at = strchr(at, '\n')) != nullptr;) {
         *at = ' '; /* as in a narration */
     }
     struct clip *clip = &plan->clips[plan->n++];
@@ -157,14 +158,14 @@ const char *clip_plan_next(struct clip_plan *plan)
                  plan->folder->path);
         plan->next = plan->n;
     }
-    return plan->next < plan->n ? plan->clips[plan->next].text : NULL;
+    return plan->next < plan->n ? plan->clips[plan->next].text : nullptr;
 }
 
 void clip_plan_put(struct clip_plan *plan, const struct buf *sound)
 {
     struct clip *clip = &plan->clips[plan->next++];
     char path[PATH_MAX];
-    if (sound == NULL) {
+    if (sound == nullptr) {
         return;
     }
     path_of(plan->folder, clip->name, path);
@@ -181,5 +182,5 @@ void clip_plan_put(struct clip_plan *plan, const struct buf *sound)
 void clip_plan_fini(struct clip_plan *plan)
 {
     arena_fini(&plan->arena);
-    *plan = (struct clip_plan){0};
+    *plan = (struct clip_plan){};
 }

@@ -4,7 +4,6 @@
 #ifndef KIOSK_PRECOMPUTE_VOICE_CLIPS_H
 #define KIOSK_PRECOMPUTE_VOICE_CLIPS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -22,22 +22,22 @@ static const char *check_rows(json_t *content, struct arena *arena)
         return "\"content\" must be a list of rows";
     }
     for (size_t i = 0; i < json_array_size(content); i++) {
-        const char *kind = NULL, *id = NULL;
-        json_t *object = NULL;
+        const char *kind = nullptr, *id = nullptr;
+        json_t *object = nullptr;
         if (json_unpack(json_array_get(content, i), "[sso!]", &kind, &id, &object) != 0 ||
             !json_is_object(object)) {
             return arena_printf(arena, "row %zu of \"content\" is not [kind, id, object]", i + 1);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *scene_input_read(const json_t *json, struct arena *arena, struct scene_input *out)
 {
     json_error_t error;
-    json_t *content = NULL;
+    json_t *content = nullptr;
     json_int_t at = 0, width = 0, height = 0;
-    const char *kind = NULL;
+    const char *kind = nullptr;
     int may_wait = 0;
     if (json_unpack_ex((json_t *)json, &error, 0, "{s:s, s:s, s:s, s:I, s?b, s:I, s:I, s:o}",
                        "station", &out->station, "kind", &kind, "id", &out->id, "at", &at,

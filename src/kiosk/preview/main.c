@@ -14,7 +14,7 @@ static const struct program_option options[OPT_COUNT] = {
     [OPT_PAGE] = {"--page", "N", "write this page as a PNG, instead of the report",
                   OPTION_OPTIONAL},
     [OPT_LANG] = {"--lang", "zh|en", "the language of that page (default: zh)", OPTION_OPTIONAL},
-    [OPT_LARGE] = {"--large", NULL, "draw that page in large type", OPTION_OPTIONAL},
+    [OPT_LARGE] = {"--large", nullptr, "draw that page in large type", OPTION_OPTIONAL},
 };
 
 static const struct program program = {
@@ -40,19 +40,17 @@ static int fail(int exit_status, const char *why)
     return exit_status;
 }
 
-static bool add_report(void *ctx, int page, const struct draw_list *list)
+static bool add_report(void *ctx, [[maybe_unused]] int page, const struct draw_list *list)
 {
     struct output *output = ctx;
-    (void)page;
     json_array_append_new(output->reports,
                           report_page(list, render_measure(output->render), output->low_tiles));
     return true;
 }
 
-static bool note_low_tiles(void *ctx, int page, const struct draw_list *list)
+static bool note_low_tiles(void *ctx, [[maybe_unused]] int page, const struct draw_list *list)
 {
     struct output *output = ctx;
-    (void)page;
     report_note_low_tiles(list, output->low_tiles);
     return true;
 }
@@ -108,7 +106,7 @@ static int write_picture(struct scene *scene, struct output *output)
 static int answer(const json_t *input, struct output *output)
 {
     char faces[PATH_MAX], icons[PATH_MAX], why[512];
-    struct scene *scene = NULL;
+    struct scene *scene = nullptr;
     file_beside_program("faces", YIZHAN_FACES_DIR, faces);
     file_beside_program("icons.bin", YIZHAN_ICONS_DIR, icons);
     text_init();
@@ -133,7 +131,7 @@ static int answer(const json_t *input, struct output *output)
 int main(int argc, char **argv)
 {
     const char *values[OPT_COUNT] = {[OPT_LANG] = "zh"}, *arguments[1];
-    struct output output = {0};
+    struct output output = {};
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? 0 : EXIT_USAGE;
@@ -144,12 +142,12 @@ int main(int argc, char **argv)
     if (!str_equal(values[OPT_LANG], "zh") && !str_equal(values[OPT_LANG], "en")) {
         return options_complain(&program, "--lang %s: expected zh or en", values[OPT_LANG]);
     }
-    output.look =
-        (struct scene_look){str_equal(values[OPT_LANG], "zh") ? LANG_ZH : LANG_EN,
-                            values[OPT_LARGE] != NULL ? SCALE_LARGE : SCALE_NORMAL, false, false};
+    output.look = (struct scene_look){str_equal(values[OPT_LANG], "zh") ? LANG_ZH : LANG_EN,
+                                      values[OPT_LARGE] != nullptr ? SCALE_LARGE : SCALE_NORMAL,
+                                      false, false};
     json_error_t error;
     json_auto_t *input = json_loadf(stdin, JSON_REJECT_DUPLICATES, &error);
-    if (input == NULL) {
+    if (input == nullptr) {
         return options_complain(&program, "the input is not JSON: %s", error.text);
     }
     return answer(input, &output);

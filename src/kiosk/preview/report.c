@@ -9,7 +9,7 @@
 #define ELLIPSIS "\xe2\x80\xa6"
 
 /* A text may reach this far beyond its place. */
-enum { SLACK_PX = 2 };
+constexpr int SLACK_PX = 2;
 
 static void add_misfit(json_t *misfits, const char *problem, const char *text)
 {
@@ -25,12 +25,12 @@ static void add_misfit(json_t *misfits, const char *problem, const char *text)
 /* Returns the whole text of a node at this place that contains the words, or NULL. */
 static const char *find_whole(const struct draw_list *list, struct box at, const char *words)
 {
-    const char *whole = NULL;
-    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+    const char *whole = nullptr;
+    for (const struct draw_cmd *cmd = nullptr; (cmd = draw_next_node(list, cmd)) != nullptr;) {
         if (!box_is_empty(box_intersect(cmd->box, at))) {
-            if (strstr(cmd->node.name, words) != NULL) {
+            if (strstr(cmd->node.name, words) != nullptr) {
                 whole = cmd->node.name;
-            } else if (strstr(cmd->node.value, words) != NULL) {
+            } else if (strstr(cmd->node.value, words) != nullptr) {
                 whole = cmd->node.value;
             }
         }
@@ -51,16 +51,16 @@ static bool overflows(const struct draw_cmd *line, const struct text_measure *me
 static void check_line(const struct draw_list *list, const struct draw_cmd *line,
                        const struct text_measure *measure, json_t *misfits)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const char *text = line->text.utf8;
     size_t len = strlen(text), mark = strlen(ELLIPSIS);
     const char *whole = find_whole(list, line->box, text);
     /* An ellipsis that the editor wrote is part of the whole text. */
-    if (whole == NULL && len >= mark && str_equal(text + len - mark, ELLIPSIS)) {
+    if (whole == nullptr && len >= mark && str_equal(text + len - mark, ELLIPSIS)) {
         whole = find_whole(list, line->box, arena_strndup(&arena, text, len - mark));
-        add_misfit(misfits, "cut", whole != NULL ? whole : text);
+        add_misfit(misfits, "cut", whole != nullptr ? whole : text);
     } else if (overflows(line, measure)) {
-        add_misfit(misfits, "overflow", whole != NULL ? whole : text);
+        add_misfit(misfits, "overflow", whole != nullptr ? whole : text);
     }
 }
 
@@ -71,10 +71,10 @@ static bool lacks_line(const struct draw_list *list, const struct draw_cmd *cmd)
 
 void report_note_low_tiles(const struct draw_list *list, json_t *low_tiles)
 {
-    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+    for (const struct draw_cmd *cmd = nullptr; (cmd = draw_next_node(list, cmd)) != nullptr;) {
         if (lacks_line(list, cmd)) {
             json_object_set_new(low_tiles, cmd->node.id,
-                                json_boolean(json_object_get(low_tiles, cmd->node.id) != NULL));
+                                json_boolean(json_object_get(low_tiles, cmd->node.id) != nullptr));
         }
     }
 }
@@ -85,9 +85,9 @@ static void check_tiles(const struct draw_list *list, const struct text_measure 
                         const json_t *low_tiles, json_t *misfits)
 {
     const struct font any_font = {.px = 32};
-    const char *widest = NULL;
+    const char *widest = nullptr;
     int widest_px = 0;
-    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+    for (const struct draw_cmd *cmd = nullptr; (cmd = draw_next_node(list, cmd)) != nullptr;) {
         const struct draw_node *node = &cmd->node;
         if (node->trait == TRAIT_TILE && !trial_is_drawn_whole(list, cmd->box, node->name)) {
             add_misfit(misfits, "cut", node->name);
@@ -95,13 +95,13 @@ static void check_tiles(const struct draw_list *list, const struct text_measure 
         if (lacks_line(list, cmd) && json_is_false(json_object_get(low_tiles, node->id))) {
             add_misfit(misfits, "long_name", node->name);
         }
-        if (lacks_line(list, cmd) && json_object_get(low_tiles, node->id) == NULL) {
+        if (lacks_line(list, cmd) && json_object_get(low_tiles, node->id) == nullptr) {
             int px = measure->width_px(measure->ctx, any_font, node->value, strlen(node->value));
             widest = px > widest_px ? node->value : widest;
             widest_px = px > widest_px ? px : widest_px;
         }
     }
-    if (widest != NULL) {
+    if (widest != nullptr) {
         add_misfit(misfits, "cut", widest);
     }
 }
@@ -109,7 +109,7 @@ static void check_tiles(const struct draw_list *list, const struct text_measure 
 static void add_text(json_t *texts, const char *text)
 {
     const char *last = json_string_value(json_array_get(texts, json_array_size(texts) - 1));
-    if (text[0] != '\0' && (last == NULL || !str_equal(last, text))) {
+    if (text[0] != '\0' && (last == nullptr || !str_equal(last, text))) {
         json_array_append_new(texts, json_string(text));
     }
 }
@@ -118,7 +118,7 @@ json_t *report_page(const struct draw_list *list, const struct text_measure *mea
                     const json_t *low_tiles)
 {
     json_t *texts = json_array(), *misfits = json_array();
-    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+    for (const struct draw_cmd *cmd = nullptr; (cmd = draw_next_node(list, cmd)) != nullptr;) {
         const struct draw_node *node = &cmd->node;
         if (node->role != ROLE_KEY && node->role != ROLE_QR && node->role != ROLE_LIST &&
             !str_starts(node->id, "nav.")) {

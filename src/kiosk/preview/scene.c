@@ -19,7 +19,7 @@
 #include "lib/db/db.h"
 #include "service/registry/features.h"
 
-enum { PICTURE_BYTES_MAX = 16 << 20, SEASON_HOUR = 10 };
+constexpr int PICTURE_BYTES_MAX = 16 << 20, SEASON_HOUR = 10;
 
 struct scene {
     struct arena arena;
@@ -83,7 +83,7 @@ static const char *check_input(struct scene *scene, const json_t *json)
 {
     const struct scene_input *input = &scene->input;
     const char *wrong = scene_input_read(json, &scene->arena, &scene->input);
-    if (wrong != NULL) {
+    if (wrong != nullptr) {
         return wrong;
     }
     const char *kind = content_kind_word(input->kind);
@@ -96,7 +96,7 @@ static const char *check_input(struct scene *scene, const json_t *json)
     if (!has_row(input, input->kind, input->id)) {
         return arena_printf(&scene->arena, "the content has no %s \"%.40s\"", kind, input->id);
     }
-    return NULL;
+    return nullptr;
 }
 
 static instant read_clock(void *ctx)
@@ -144,7 +144,7 @@ static enum status fill_store(struct scene *scene)
         }
     }
     status = status == OK ? replica_stage(scene->store, rows, false) : status;
-    return status == OK ? replica_merge(scene->store, NULL, true, false, &(struct feed_cursor){0})
+    return status == OK ? replica_merge(scene->store, nullptr, true, false, &(struct feed_cursor){})
                         : status;
 }
 
@@ -164,8 +164,9 @@ static enum status open_store(struct scene *scene, char *why, size_t why_size)
         return status;
     }
     status = fill_store(scene);
-    const struct catalogue *catalogue = status == OK ? store_catalogue(scene->store) : NULL;
-    if (catalogue == NULL || catalogue_find_station(catalogue, scene->input.station) == NULL) {
+    const struct catalogue *catalogue = status == OK ? store_catalogue(scene->store) : nullptr;
+    if (catalogue == nullptr ||
+        catalogue_find_station(catalogue, scene->input.station) == nullptr) {
         (void)snprintf(why, why_size, "the content cannot be read");
         return status == OK ? ERR_PARSE : status;
     }
@@ -184,7 +185,7 @@ static const struct menu *find_menu(const struct scene *scene)
             return &menus[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Makes the previewed menu the current one, even on a day when a seasonal menu would replace it. */
@@ -201,7 +202,7 @@ static void impose_menu(struct scene *scene)
 /* Returns the activity's first session that takes place and has not begun, or NULL. */
 static const struct session_info *find_session(struct scene *scene)
 {
-    enum { LOOKED_AT = 8 };
+    constexpr int LOOKED_AT = 8;
     struct agenda_source source = {.catalogue = &scene->catalogue,
                                    .station = scene->input.station,
                                    .store = scene->store,
@@ -212,7 +213,7 @@ static const struct session_info *find_session(struct scene *scene)
             return &agenda.items[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns when the previewed object becomes available to visitors, so that the preview's clock can
@@ -223,11 +224,11 @@ static instant find_offer(struct scene *scene)
     const struct scene_input *input = &scene->input;
     if (input->kind == CONTENT_SERIES) {
         const struct session_info *session = find_session(scene);
-        return session != NULL && session->mark == SESSION_NOT_YET ? session->facts.opens_at : 0;
+        return session != nullptr && session->mark == SESSION_NOT_YET ? session->facts.opens_at : 0;
     }
     if (input->kind == CONTENT_QUEUE) {
         const struct queue *queue = catalogue_find_queue(&scene->catalogue, input->id);
-        return queue == NULL || catalogue_queue_is_open(&scene->catalogue, queue, input->at)
+        return queue == nullptr || catalogue_queue_is_open(&scene->catalogue, queue, input->at)
                    ? 0
                    : catalogue_queue_opens(&scene->catalogue, queue, input->at);
     }
@@ -236,7 +237,7 @@ static instant find_offer(struct scene *scene)
             return instant_of_day(scene->catalogue.notices[i].from, 0);
         }
     }
-    return input->kind == CONTENT_SEASON && scene->menu != NULL
+    return input->kind == CONTENT_SEASON && scene->menu != nullptr
                ? instant_of_day(scene->menu->from, SEASON_HOUR * HOUR_S)
                : 0;
 }
@@ -246,14 +247,14 @@ enum status scene_open(const json_t *input, struct render *render, struct scene 
 {
     struct scene *scene = xalloc(sizeof *scene);
     const char *wrong = check_input(scene, input);
-    (void)snprintf(why, why_size, "%s", wrong != NULL ? wrong : "");
-    enum status status = wrong != NULL ? ERR_PARSE : open_store(scene, why, why_size);
+    (void)snprintf(why, why_size, "%s", wrong != nullptr ? wrong : "");
+    enum status status = wrong != nullptr ? ERR_PARSE : open_store(scene, why, why_size);
     if (status != OK) {
         scene_close(scene);
         return status;
     }
     scene->menu = find_menu(scene);
-    if (scene->menu != NULL) {
+    if (scene->menu != nullptr) {
         impose_menu(scene);
     }
     instant offered_at = scene->input.may_wait ? find_offer(scene) : 0;
@@ -267,11 +268,11 @@ enum status scene_open(const json_t *input, struct render *render, struct scene 
 
 void scene_close(struct scene *scene)
 {
-    if (scene == NULL) {
+    if (scene == nullptr) {
         return;
     }
-    if (scene->render != NULL) {
-        render_set_pictures(scene->render, NULL);
+    if (scene->render != nullptr) {
+        render_set_pictures(scene->render, nullptr);
     }
     store_close(scene->store);
     arena_fini(&scene->arena);
@@ -285,7 +286,7 @@ instant scene_moment(const struct scene *scene)
 
 bool scene_is_menu(const struct scene *scene)
 {
-    return scene->menu != NULL;
+    return scene->menu != nullptr;
 }
 
 /* ---- showing the previewed screens ---- */
@@ -305,14 +306,14 @@ static void start_kiosk(struct scene *scene, struct scene_look look)
                                       .width_px = scene->input.width_px,
                                       .height_px = scene->input.height_px,
                                       .can_speak = !scene->input.is_mute,
-                                      .can_record = station != NULL && station->has_microphone &&
+                                      .can_record = station != nullptr && station->has_microphone &&
                                                     !scene->input.is_deaf,
                                       .can_recognise = scene->input.recognises,
                                       .now = scene->input.at});
     app->link.state = LINK_ONLINE;
     app->printer = scene->input.lacks_printer ? PRINTER_NONE : PRINTER_OK;
     app->visit.type_scale = look.type_scale;
-    app->visit.visitor = scene->menu != NULL ? scene->menu->visitor : app->visit.visitor;
+    app->visit.visitor = scene->menu != nullptr ? scene->menu->visitor : app->visit.visitor;
     app_restyle(app);
     app_load(app);
 }
@@ -320,19 +321,19 @@ static void start_kiosk(struct scene *scene, struct scene_look look)
 static const struct draw_cmd *find_button(struct scene *scene, const char *id)
 {
     const struct draw_cmd *button = draw_find_id(app_frame(&scene->app), id);
-    return button != NULL && button->node.enabled == NODE_ENABLED ? button : NULL;
+    return button != nullptr && button->node.enabled == NODE_ENABLED ? button : nullptr;
 }
 
 /* Presses the button as a visitor would. Returns false if the screen does not offer it. */
 static bool press(struct scene *scene, const char *id)
 {
     const struct draw_cmd *button = find_button(scene, id);
-    struct effects effects = {0};
-    if (button != NULL) {
+    struct effects effects = {};
+    if (button != nullptr) {
         struct action action = button->node.action;
         app_act(&scene->app, &action, &effects);
     }
-    return button != NULL;
+    return button != nullptr;
 }
 
 /* Passes each page of the current screen to the callback `scene->visit`, and presses "next" in
@@ -406,7 +407,8 @@ static void answer_turns(struct scene *scene, const struct session_info *session
     (void)str_copy(turns->session, sizeof turns->session, session->id);
     for (size_t i = 0; i < json_array_size(scene->input.feed); i++) {
         const json_t *row = json_array_get(scene->input.feed, i);
-        if (str_equal(json_word(row, "k"), session->id) && json_object_get(row, "asked") != NULL) {
+        if (str_equal(json_word(row, "k"), session->id) &&
+            json_object_get(row, "asked") != nullptr) {
             turns->is_known = taken_turns_parse(json_object_get(row, "asked"), &turns->taken);
         }
     }
@@ -415,15 +417,16 @@ static void answer_turns(struct scene *scene, const struct session_info *session
 static void show_object(struct scene *scene)
 {
     const struct scene_input *input = &scene->input;
-    const struct session_info *session = input->kind == CONTENT_SERIES ? find_session(scene) : NULL;
+    const struct session_info *session =
+        input->kind == CONTENT_SERIES ? find_session(scene) : nullptr;
     const struct request_kind *request = input->kind == CONTENT_REQUEST
                                              ? catalogue_find_request(&scene->catalogue, input->id)
-                                             : NULL;
+                                             : nullptr;
     if (input->kind == CONTENT_NOTICE) {
         /* Visitors first see a notice on the home screen, which is the current screen here. */
         show_pages(scene);
     }
-    if (session != NULL) {
+    if (session != nullptr) {
         app_go(&scene->app, SCREEN_SESSION, session->id);
         answer_turns(scene, session);
         app_load(&scene->app);
@@ -439,7 +442,7 @@ static void show_object(struct scene *scene)
         app_home(&scene->app);
         show_pages(scene);
     }
-    if (request != NULL && request->fields_len > 0) {
+    if (request != nullptr && request->fields_len > 0) {
         show_questions(scene, request);
     }
 }
@@ -470,9 +473,9 @@ bool scene_show(struct scene *scene, struct scene_look look, scene_visitor *visi
     scene->pages = 0;
     scene->is_done = scene->has_more = false;
     start_kiosk(scene, look);
-    if (scene->menu != NULL && look.has_short_lines) {
+    if (scene->menu != nullptr && look.has_short_lines) {
         show_home_with_short_lines(scene, look.has_short_names);
-    } else if (scene->menu != NULL) {
+    } else if (scene->menu != nullptr) {
         show_home(scene);
     } else {
         show_object(scene);

@@ -4,7 +4,7 @@
 
 #include "base/utf8.h"
 
-enum { HEIGHT_MIN_PX = 40, BARS_IN_SHORTER_SIDE = 22 };
+constexpr int HEIGHT_MIN_PX = 40, BARS_IN_SHORTER_SIDE = 22;
 
 static const colour dark = 0xFF233039, white = 0xFFFFFFFF, amber = 0xFFFFC800, grey = 0xFFB8C2C9;
 
@@ -46,7 +46,7 @@ static int measure_text(const struct bar *bar, enum bar_part part)
 
 int bar_place(struct bar *bar, int width_px, int height_px)
 {
-    if (bar->texts == NULL) {
+    if (bar->texts == nullptr) {
         return height_px;
     }
     int height = (width_px < height_px ? width_px : height_px) / BARS_IN_SHORTER_SIDE;
@@ -116,7 +116,7 @@ static void draw_part(struct bar *bar, enum bar_part part)
 
 const struct draw_list *bar_add_to(struct bar *bar, const struct draw_list *screen)
 {
-    if (bar->texts == NULL) {
+    if (bar->texts == nullptr) {
         return screen;
     }
     struct draw_list *list = &bar->list;

@@ -4,8 +4,6 @@
 #ifndef KIOSK_WINDOW_BAR_H
 #define KIOSK_WINDOW_BAR_H
 
-#include <stdbool.h>
-
 #include "base/arena.h"
 #include "kiosk/app/event.h"
 #include "lib/ui/draw.h"

@@ -3,7 +3,6 @@
 #ifndef KIOSK_WINDOW_POINTER_H
 #define KIOSK_WINDOW_POINTER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <SDL.h>

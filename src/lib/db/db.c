@@ -18,11 +18,11 @@ static void drop_query(struct query **link)
 
 void db_close(struct db *db)
 {
-    if (db == NULL) {
+    if (db == nullptr) {
         return;
     }
     for (int i = 0; i < DB_BUCKETS; i++) {
-        while (db->buckets[i] != NULL) {
+        while (db->buckets[i] != nullptr) {
             drop_query(&db->buckets[i]);
         }
     }
@@ -38,7 +38,7 @@ void db_fail(struct db *db, enum status status)
 
 enum status db_status(struct db *db)
 {
-    if (db->engine->await != NULL) {
+    if (db->engine->await != nullptr) {
         db->engine->await(db);
     }
     return db->status;
@@ -69,7 +69,7 @@ void db_set_batch(struct db *db, bool is_batch)
 static struct query **find_link(struct db *db, const char *sql)
 {
     struct query **link = &db->buckets[(size_t)((uintptr_t)sql >> 3) * 2654435761U % DB_BUCKETS];
-    while (*link != NULL && (*link)->sql != sql) {
+    while (*link != nullptr && (*link)->sql != sql) {
         link = &(*link)->next;
     }
     return link;
@@ -78,7 +78,7 @@ static struct query **find_link(struct db *db, const char *sql)
 void db_forget(struct db *db, const char *sql)
 {
     struct query **link = find_link(db, sql);
-    if (*link != NULL) {
+    if (*link != nullptr) {
         drop_query(link);
     }
 }
@@ -88,14 +88,14 @@ static struct query *start(struct db *db, const char *sql, const struct db_value
 {
     if (db->status != OK && db->is_batch) {
         db_fail(db, db->status);
-        return NULL;
+        return nullptr;
     }
     db->status = OK;
     struct query **link = find_link(db, sql);
-    if (*link == NULL) {
+    if (*link == nullptr) {
         void *statement = db->engine->prepare(db, sql);
-        if (statement == NULL) {
-            return NULL;
+        if (statement == nullptr) {
+            return nullptr;
         }
         *link = xalloc(sizeof **link);
         **link = (struct query){.db = db, .sql = sql, .statement = statement};
@@ -113,7 +113,7 @@ static struct query *start_listed(struct db *db, const char *sql, const char *ty
 {
     struct db_value values[DB_VALUES_MAX];
     int n = 0;
-    values[0] = (struct db_value){0}; /* gcc otherwise takes an empty list for uninitialised */
+    values[0] = (struct db_value){}; /* gcc otherwise takes an empty list for uninitialised */
     for (; types[n] != '\0'; n++) {
         assert(n < DB_VALUES_MAX);
         struct db_value *value = &values[n];
@@ -128,14 +128,14 @@ static struct query *start_listed(struct db *db, const char *sql, const char *ty
         } else {
             assert(value->type == 'n');
         }
-        value->is_null = value->type != 'i' && value->bytes == NULL;
+        value->is_null = value->type != 'i' && value->bytes == nullptr;
     }
     return start(db, sql, values, n, rows);
 }
 
 bool query_next(struct query *query)
 {
-    if (query == NULL || !query->is_active) {
+    if (query == nullptr || !query->is_active) {
         return false;
     }
     if ((query->has_given_row && arena_budget_is_spent()) || !query->db->engine->step(query)) {
@@ -148,7 +148,7 @@ bool query_next(struct query *query)
 
 void query_end(struct query *query)
 {
-    if (query != NULL && query->is_active) {
+    if (query != nullptr && query->is_active) {
         query->is_active = false;
         query->db->engine->reset(query);
     }
@@ -252,19 +252,19 @@ bool db_in_transaction(const struct db *db)
 
 void db_reuse_results(struct db *db)
 {
-    if (db->engine->reuse_results != NULL) {
+    if (db->engine->reuse_results != nullptr) {
         db->engine->reuse_results(db);
     }
 }
 
 bool db_log_is_long(struct db *db)
 {
-    return db->engine->log_is_long != NULL && db->engine->log_is_long(db);
+    return db->engine->log_is_long != nullptr && db->engine->log_is_long(db);
 }
 
 bool db_empty_log(struct db *db)
 {
-    return db->engine->empty_log == NULL || db->engine->empty_log(db);
+    return db->engine->empty_log == nullptr || db->engine->empty_log(db);
 }
 
 void db_interrupt_on(struct db *db, atomic_bool *flag)
@@ -275,7 +275,7 @@ void db_interrupt_on(struct db *db, atomic_bool *flag)
 bool db_read_ahead_begin(struct db *db)
 {
     assert(!db->is_reading_ahead);
-    db->is_reading_ahead = db->engine->await != NULL && db_in_transaction(db);
+    db->is_reading_ahead = db->engine->await != nullptr && db_in_transaction(db);
     return db->is_reading_ahead;
 }
 

@@ -9,7 +9,6 @@
 #define LIB_DB_DB_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,18 +6,18 @@
 #include "lib/db/engine.h"
 
 /* A row that needs more statements runs the rest by itself. */
-enum { ROUNDS_MAX = 16 };
+constexpr int ROUNDS_MAX = 16;
 
 struct rehearsal db_rehearse(struct db *db, size_t n)
 {
     bool is_useful =
-        n > 1 && !db->has_missed && db->engine->takes_sets != NULL && db->engine->takes_sets(db);
+        n > 1 && !db->has_missed && db->engine->takes_sets != nullptr && db->engine->takes_sets(db);
     return (struct rehearsal){.db = db, .n = is_useful ? n : 0, .is_nested = db->is_rehearsing};
 }
 
 struct rehearsal query_rehearse(struct query *query)
 {
-    if (query == NULL || query->db->engine->seek == NULL) {
+    if (query == nullptr || query->db->engine->seek == nullptr) {
         return (struct rehearsal){.n = 0};
     }
     struct rehearsal rehearsal = db_rehearse(query->db, query->db->engine->seek(query, -1));
@@ -45,7 +45,7 @@ void db_resume_rehearsal(struct db *db, struct rehearsal_pause pause)
 
 static void seek(const struct rehearsal *self, int row)
 {
-    if (self->query != NULL) {
+    if (self->query != nullptr) {
         (void)self->db->engine->seek(self->query, row);
     }
 }
@@ -76,7 +76,7 @@ bool rehearsal_next(struct rehearsal *rehearsal)
     if (rehearsal->n == 0) {
         return false;
     }
-    if (rehearsal->is_complete == NULL) {
+    if (rehearsal->is_complete == nullptr) {
         rehearsal->is_complete = xalloc(rehearsal->n * sizeof *rehearsal->is_complete);
     } else {
         rehearsal->is_complete[rehearsal->i++] = !db->has_missed;

@@ -4,7 +4,7 @@
 #include "base/wipe.h"
 #include "lib/image/internal.h"
 
-enum { BEST_QUALITY = 80, LEAST_QUALITY = 50, QUALITY_STEP = 15 };
+constexpr int BEST_QUALITY = 80, LEAST_QUALITY = 50, QUALITY_STEP = 15;
 
 static void erase(struct picture *picture)
 {
@@ -39,7 +39,7 @@ enum status photo_encode(const void *file, size_t len, struct buf *out)
 {
     struct dot_limits limits = {PHOTO_PIXELS_MAX, PHOTO_WHOLE_PIXELS_MAX, PHOTO_KEPT_PIXELS};
     struct picture picture;
-    SCOPED_SECRET_BUF jpeg = {0};
+    SCOPED_SECRET_BUF jpeg = {};
     enum status status = picture_read_within(file, len, PHOTO_SIDE_PX, limits, &picture);
     /* Gravel and leaves pack badly. Such a photo looks better smaller than coarser. */
     while (status == OK && (status = encode_small(&picture, &jpeg)) == OK && jpeg.len == 0) {

@@ -3,11 +3,11 @@
 #include "base/scope.h"
 #include "lib/image/internal.h"
 
-enum { BEST_QUALITY = 80, LEAST_QUALITY = 20, QUALITY_STEP = 20 };
+constexpr int BEST_QUALITY = 80, LEAST_QUALITY = 20, QUALITY_STEP = 20;
 
 static enum status encode_within_limit(const struct picture *picture, struct buf *out)
 {
-    SCOPED_BUF jpeg = {0};
+    SCOPED_BUF jpeg = {};
     enum status status = ERR_LIMIT;
     for (int quality = BEST_QUALITY; quality >= LEAST_QUALITY && status != OK;
          quality -= QUALITY_STEP) {

@@ -154,7 +154,7 @@ void wording_create(const char *text, size_t len, struct wording **out)
     seen.hashes = xalloc(seen.len * sizeof *seen.hashes);
     *self = (struct wording){.n = 1};
     grow(self, FIRST_SLOTS);
-    self->nodes[ROOT] = (struct node){0};
+    self->nodes[ROOT] = (struct node){};
     add_node(self, ROOT, RUN_START, ROOT);
     for (size_t at = 0; at < len; at++) {
         size_t run = run_len(text + at, len - at);
@@ -169,7 +169,7 @@ void wording_create(const char *text, size_t len, struct wording **out)
 
 void wording_destroy(struct wording *self)
 {
-    if (self != NULL) {
+    if (self != nullptr) {
         free(self->nodes);
         free(self->slots);
         free(self);

@@ -4,7 +4,6 @@
 #ifndef LIB_IME_WORDING_H
 #define LIB_IME_WORDING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

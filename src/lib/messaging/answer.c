@@ -8,7 +8,7 @@
 
 #include "base/str.h"
 
-enum { CODE_DIGITS_MAX = 6, CODE_NUMBER_MAX = 999999999 };
+constexpr int CODE_DIGITS_MAX = 6, CODE_NUMBER_MAX = 999999999;
 
 /* The first match counts. A code that is not listed may be about one message or about all, so the
  * outbox has to find that out. */
@@ -136,10 +136,10 @@ static bool read_name(enum messaging_kind kind, const json_t *value, const char 
                       struct messaging_result *out)
 {
     const char *code = json_string_value(value);
-    if (code == NULL || !is_plain_code(code)) {
+    if (code == nullptr || !is_plain_code(code)) {
         return false;
     }
-    bool is_sent = success != NULL && str_equal(code, success);
+    bool is_sent = success != nullptr && str_equal(code, success);
     *out = is_sent ? messaging_result_make(MESSAGING_SENT, "") : look_up_refusal(kind, code);
     return true;
 }
@@ -149,8 +149,8 @@ static bool read_feishu(const json_t *root, struct messaging_result *out)
 {
     const char *words = json_string_value(json_object_get(root, "msg"));
     bool is_read = read_number(MESSAGING_FEISHU, json_object_get(root, "code"), out);
-    if (is_read && str_equal(out->code, "9499") && words != NULL &&
-        strstr(words, "too many request") != NULL) {
+    if (is_read && str_equal(out->code, "9499") && words != nullptr &&
+        strstr(words, "too many request") != nullptr) {
         *out = look_up_refusal(MESSAGING_FEISHU, "9499.too_many");
     }
     return is_read;
@@ -159,7 +159,7 @@ static bool read_feishu(const json_t *root, struct messaging_result *out)
 static const char *text_of(const json_t *object, const char *key)
 {
     const char *text = json_string_value(json_object_get(object, key));
-    return text != NULL ? text : "";
+    return text != nullptr ? text : "";
 }
 
 /* The record of a call is a JSON object inside a string. It is missing until the call has ended.
@@ -177,7 +177,7 @@ static enum messaging_pickup read_aliyun_call(const json_t *root)
          MESSAGING_NOT_CONNECTED},
         {"200101 200102 200103", MESSAGING_PENDING},
     };
-    json_auto_t *record = json_loads(text_of(root, "Data"), 0, NULL);
+    json_auto_t *record = json_loads(text_of(root, "Data"), 0, nullptr);
     const char *state = text_of(record, "state");
     bool has_lasted = json_number_value(json_object_get(record, "duration")) > 0;
     enum messaging_pickup pickup =
@@ -190,7 +190,7 @@ static enum messaging_pickup read_aliyun_call(const json_t *root)
 
 static enum messaging_pickup read_aliyun_text(const json_t *root)
 {
-    enum { FAILED = 2, DELIVERED = 3 };
+    constexpr int FAILED = 2, DELIVERED = 3;
     const json_t *records =
         json_object_get(json_object_get(root, "SmsSendDetailDTOs"), "SmsSendDetailDTO");
     json_int_t status =
@@ -230,7 +230,7 @@ static void keep_id(const char *id, struct messaging_result *out)
 
 static bool is_question(const struct messaging_answer *answer)
 {
-    return answer->call_id != NULL && answer->call_id[0] != '\0';
+    return answer->call_id != nullptr && answer->call_id[0] != '\0';
 }
 
 static bool read_aliyun(enum messaging_way way, const struct messaging_answer *answer,
@@ -251,8 +251,8 @@ static bool read_tencent(enum messaging_way way, const struct messaging_answer *
                          const json_t *response, struct messaging_result *out)
 {
     const json_t *error = json_object_get(response, "Error");
-    if (error != NULL && !json_is_null(error)) {
-        return read_name(MESSAGING_TENCENT, json_object_get(error, "Code"), NULL, out);
+    if (error != nullptr && !json_is_null(error)) {
+        return read_name(MESSAGING_TENCENT, json_object_get(error, "Code"), nullptr, out);
     }
     *out = messaging_result_make(MESSAGING_SENT, "");
     if (is_question(answer)) {
@@ -280,7 +280,7 @@ static bool is_missing_right(const char *code)
 static bool read_body(enum messaging_kind kind, enum messaging_way way,
                       const struct messaging_answer *answer, struct messaging_result *out)
 {
-    json_auto_t *root = json_loadb(answer->body, answer->body_len, 0, NULL);
+    json_auto_t *root = json_loadb(answer->body, answer->body_len, 0, nullptr);
     bool is_read = false;
     if (kind == MESSAGING_WECOM || kind == MESSAGING_DINGTALK) {
         is_read = read_number(kind, json_object_get(root, "errcode"), out);
@@ -327,7 +327,7 @@ static enum messaging_outcome outcome_of_status(enum messaging_kind kind, int st
 struct messaging_result messaging_answer_read(enum messaging_kind kind, enum messaging_way way,
                                               const struct messaging_answer *answer)
 {
-    struct messaging_result told = {0};
+    struct messaging_result told = {};
     bool has_code = read_body(kind, way, answer, &told);
     if (answer->status / 100 == 2) {
         if (kind == MESSAGING_WEBHOOK) {

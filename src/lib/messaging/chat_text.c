@@ -7,7 +7,7 @@
 #include "base/utf8.h"
 
 /* One byte grows to at most three: a full-width sign, or U+FFFD for a byte that is not UTF-8. */
-enum { GROWTH_MAX = 3, FULL_WIDTH_OFFSET = 0xFEE0, CHAT_TEXT_SIZE_MIN = 16 };
+constexpr int GROWTH_MAX = 3, FULL_WIDTH_OFFSET = 0xFEE0, CHAT_TEXT_SIZE_MIN = 16;
 
 /* Copies the text as valid UTF-8, with each of the signs in its full-width form. */
 static char *rewrite(struct arena *arena, const char *text, const char *signs)
@@ -17,7 +17,7 @@ static char *rewrite(struct arena *arena, const char *text, const char *signs)
     char *end = out;
     for (size_t at = 0, bytes = 0; at < len; at += bytes) {
         uint32_t point = utf8_next(text + at, len - at, &bytes);
-        bool is_sign = point < 0x80 && strchr(signs, (int)point) != NULL;
+        bool is_sign = point < 0x80 && strchr(signs, (int)point) != nullptr;
         end += utf8_put(is_sign ? point + FULL_WIDTH_OFFSET : point, end);
     }
     utf8_strip_controls(out, true);
@@ -67,7 +67,7 @@ const char *chat_text_make(struct arena *arena, const char *text, size_t size_ma
         return safe;
     }
     const char *tail = strrchr(safe, '\n');
-    if (tail == NULL || strstr(tail, "://") == NULL || strlen(tail) > size_max / 2) {
+    if (tail == nullptr || strstr(tail, "://") == nullptr || strlen(tail) > size_max / 2) {
         tail = "";
     }
     size_t len = size_max - strlen(tail) - strlen(ellipsis);

@@ -4,7 +4,6 @@
 #ifndef LIB_MESSAGING_MESSAGING_H
 #define LIB_MESSAGING_MESSAGING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/instant.h"

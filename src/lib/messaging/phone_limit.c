@@ -51,7 +51,7 @@ static bool parse_one(const char *text, size_t len, struct phone_limits *limits)
     int64_t most = 0;
     memcpy(pair, text, len < sizeof pair ? len : 0);
     char *value = strchr(pair, '=');
-    if (value == NULL || !str_to_int(value + 1, 0, PHONE_LIMIT_MAX, &most)) {
+    if (value == nullptr || !str_to_int(value + 1, 0, PHONE_LIMIT_MAX, &most)) {
         return false;
     }
     *value = '\0';
@@ -141,7 +141,7 @@ instant phone_limit_opens(const struct phone_limits *limits, enum messaging_way 
 size_t phone_limit_play(const struct phone_limits *limits, enum messaging_way way,
                         struct phone_wish *wishes, size_t n)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     instant *times = arena_array(&arena, n + 1, sizeof *times);
     size_t sent = 0;
     for (struct phone_wish *wish = wishes; wish < wishes + n; wish++) {

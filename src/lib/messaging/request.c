@@ -13,8 +13,8 @@
 #include "lib/messaging/variable.h"
 
 /* WeCom limits the text. The others limit the body to 20,000 bytes, and JSON may double a text. */
-enum { WECOM_TEXT_MAX = 2048, TEXT_MAX = 9000, BODY_MAX = 20000, KEYWORD_MAX = 256 };
-enum { PHONE_DIGITS_MIN = 5, PHONE_DIGITS_MAX = 15, ALIYUN_CALL_ID_MAX = 15, PLAY_TIMES = 2 };
+constexpr int WECOM_TEXT_MAX = 2048, TEXT_MAX = 9000, BODY_MAX = 20000, KEYWORD_MAX = 256;
+constexpr int PHONE_DIGITS_MIN = 5, PHONE_DIGITS_MAX = 15, ALIYUN_CALL_ID_MAX = 15, PLAY_TIMES = 2;
 
 /* Examples and the demo use this number, which is a carrier's. No real provider is given it. */
 static const char example_phone[] = "13800138000";
@@ -75,7 +75,7 @@ static const char *quote_chat_text(struct builder *builder, size_t size_max)
 {
     const char *keyword = chat_text_clean(builder->arena, builder->account.keyword);
     const char *text = chat_text_make(builder->arena, builder->message.text, size_max);
-    if (strstr(text, keyword) == NULL) {
+    if (strstr(text, keyword) == nullptr) {
         text = chat_text_make(builder->arena, text, size_max - strlen(keyword) - 1);
         text = arena_printf(builder->arena, "%s %s", keyword, text);
     }
@@ -100,7 +100,7 @@ static bool build_dingtalk(struct builder *builder)
         int64_t now_ms = 1000 * builder->attempt->now;
         const char *sign = signature_dingtalk(arena, builder->account.secret, now_ms);
         out->url = arena_printf(arena, "%s%ctimestamp=%" PRId64 "&sign=%s", out->url,
-                                strchr(out->url, '?') != NULL ? '&' : '?', now_ms,
+                                strchr(out->url, '?') != nullptr ? '&' : '?', now_ms,
                                 url_encode(arena, sign, ""));
     }
     add_header(builder, json_type);
@@ -135,7 +135,7 @@ static bool build_webhook(struct builder *builder)
     struct arena *arena = builder->arena;
     const struct messaging_message *message = &builder->message;
     instant now = builder->attempt->now;
-    if (!is_token(message->id) || strchr(message->id, '.') != NULL) {
+    if (!is_token(message->id) || strchr(message->id, '.') != nullptr) {
         return refuse(builder, MESSAGING_REJECTED, "bad_id");
     }
     const char *body =
@@ -147,7 +147,7 @@ static bool build_webhook(struct builder *builder)
         return refuse(builder, MESSAGING_REJECTED, "too_long");
     }
     const char *sign = signature_webhook(arena, builder->account.secret, message->id, now, body);
-    if (sign == NULL) {
+    if (sign == nullptr) {
         return refuse(builder, MESSAGING_BROKEN, "bad_secret");
     }
     add_header(builder, "content-type:application/json");
@@ -168,11 +168,11 @@ static const char *national_digits(struct arena *arena, const char *phone)
     for (const char *c = str_starts(phone, "+86") ? phone + 3 : phone; *c != '\0'; c++) {
         if (*c >= '0' && *c <= '9') {
             digits[len++] = *c;
-        } else if (strchr(" -()", *c) == NULL) {
-            return NULL;
+        } else if (strchr(" -()", *c) == nullptr) {
+            return nullptr;
         }
     }
-    return len >= PHONE_DIGITS_MIN && len <= PHONE_DIGITS_MAX ? digits : NULL;
+    return len >= PHONE_DIGITS_MIN && len <= PHONE_DIGITS_MAX ? digits : nullptr;
 }
 
 /* The variables as a JSON object if they are named, otherwise as an array. */
@@ -273,8 +273,8 @@ static bool build_aliyun(struct builder *builder)
                                      .body = ""};
     add_header(builder, arena_printf(arena, "authorization:%s", signature_aliyun(arena, &request)));
     add_header(builder, "accept:application/json");
-    out->url =
-        arena_printf(arena, "%s%c%s", out->url, strchr(out->url, '?') != NULL ? '&' : '?', query);
+    out->url = arena_printf(arena, "%s%c%s", out->url, strchr(out->url, '?') != nullptr ? '&' : '?',
+                            query);
     out->body = "";
     return true;
 }
@@ -346,7 +346,8 @@ static bool prepare_for_provider(struct builder *builder)
         return refuse(builder, MESSAGING_BROKEN, "bad_secret");
     }
     bool is_question = builder->message.call_id[0] != '\0';
-    if (is_question && messaging_query_right(builder->account.kind, builder->message.way) == NULL) {
+    if (is_question &&
+        messaging_query_right(builder->account.kind, builder->message.way) == nullptr) {
         return refuse(builder, MESSAGING_REJECTED, "wrong_way");
     }
     if (is_question && builder->message.way == MESSAGING_CALL) {
@@ -357,7 +358,7 @@ static bool prepare_for_provider(struct builder *builder)
     }
     builder->message.phone = national_digits(builder->arena, builder->message.phone);
     bool is_live = messaging_url_is_official(builder->account.kind, builder->out->url);
-    return (builder->message.phone != NULL &&
+    return (builder->message.phone != nullptr &&
             !(is_live && str_equal(builder->message.phone, example_phone))) ||
            refuse(builder, MESSAGING_REJECTED, "bad_phone");
 }
@@ -385,7 +386,7 @@ static void replace_nulls(struct messaging_account *account, struct messaging_me
         &message->call_id,
     };
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
-        *fields[i] = *fields[i] != NULL ? *fields[i] : "";
+        *fields[i] = *fields[i] != nullptr ? *fields[i] : "";
     }
 }
 

@@ -2,7 +2,6 @@
 #ifndef LIB_MESSAGING_REQUEST_H
 #define LIB_MESSAGING_REQUEST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/arena.h"

@@ -11,7 +11,7 @@
 #include "base/wipe.h"
 #include "lib/messaging/messaging.h"
 
-enum { DIGEST_SIZE = 32, WEBHOOK_KEY_MIN = 24, WEBHOOK_KEY_MAX = 64 };
+constexpr int DIGEST_SIZE = 32, WEBHOOK_KEY_MIN = 24, WEBHOOK_KEY_MAX = 64;
 
 /* out may be the key. */
 static void hmac(const void *key, size_t key_len, const char *text, unsigned char out[DIGEST_SIZE])
@@ -50,7 +50,7 @@ const char *signature_digest(struct arena *arena, const char *text)
 const char *signature_utc(struct arena *arena, instant at)
 {
     time_t seconds = (time_t)at;
-    struct tm utc = {0};
+    struct tm utc = {};
     gmtime_r(&seconds, &utc);
     return arena_printf(arena, "%04d-%02d-%02dT%02d:%02d:%02dZ", utc.tm_year + 1900, utc.tm_mon + 1,
                         utc.tm_mday, utc.tm_hour, utc.tm_min, utc.tm_sec);
@@ -78,8 +78,8 @@ static size_t decode_webhook_key(const char *secret, unsigned char key[WEBHOOK_K
         return 0;
     }
     const char *text = secret + strlen(prefix);
-    bool is_decoded = sodium_base642bin(key, WEBHOOK_KEY_MAX, text, strlen(text), NULL, &len, NULL,
-                                        sodium_base64_VARIANT_ORIGINAL) == 0;
+    bool is_decoded = sodium_base642bin(key, WEBHOOK_KEY_MAX, text, strlen(text), nullptr, &len,
+                                        nullptr, sodium_base64_VARIANT_ORIGINAL) == 0;
     return is_decoded && len >= WEBHOOK_KEY_MIN ? len : 0;
 }
 
@@ -97,7 +97,7 @@ const char *signature_webhook(struct arena *arena, const char *secret, const cha
     unsigned char key[WEBHOOK_KEY_MAX];
     SCOPED_WIPE(key);
     size_t len = decode_webhook_key(secret, key);
-    const char *signature = NULL;
+    const char *signature = nullptr;
     if (len > 0) {
         const char *text = arena_printf(arena, "%s.%" PRId64 ".%s", id, now, body);
         signature = arena_printf(arena, "v1,%s", hmac_base64(arena, key, len, text));

@@ -2,7 +2,6 @@
 #ifndef LIB_MESSAGING_URL_H
 #define LIB_MESSAGING_URL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct url_parts {

@@ -9,7 +9,7 @@
 #include "base/hash.h"
 #include "base/later.h"
 
-enum { ENTRY_BUCKETS = 8191, CHANGE_BUCKETS = 509, EVERY_COLUMN = 0 };
+constexpr int ENTRY_BUCKETS = 8191, CHANGE_BUCKETS = 509, EVERY_COLUMN = 0;
 
 struct cache_entry {
     LIST_ENTRY(cache_entry) bucket;
@@ -59,7 +59,7 @@ static void drop(struct cache *cache, struct cache_entry *entry)
 static void drop_oldest(struct cache *cache, size_t bytes_max)
 {
     struct cache_entry *entry = TAILQ_FIRST(&cache->by_age);
-    while (entry != NULL &&
+    while (entry != nullptr &&
            (cache->bytes > bytes_max || cache->now_ms - entry->added_ms >= CACHE_AGE_MAX_MS)) {
         struct cache_entry *next = TAILQ_NEXT(entry, by_age);
         drop(cache, entry);
@@ -70,7 +70,7 @@ static void drop_oldest(struct cache *cache, size_t bytes_max)
 struct cache *cache_create(void)
 {
     struct cache *cache = xalloc(sizeof *cache);
-    pthread_mutex_init(&cache->mutex, NULL);
+    pthread_mutex_init(&cache->mutex, nullptr);
     TAILQ_INIT(&cache->by_age);
     return cache;
 }
@@ -79,7 +79,7 @@ void cache_destroy(struct cache *cache)
 {
     drop_oldest(cache, 0);
     for (size_t i = 0; i < CHANGE_BUCKETS; i++) {
-        for (struct change *change = cache->changes[i], *next; change != NULL; change = next) {
+        for (struct change *change = cache->changes[i], *next; change != nullptr; change = next) {
             next = change->next;
             free(change);
         }
@@ -120,7 +120,7 @@ static struct bucket *find_bucket(struct cache *cache, struct cache_question que
 static struct cache_entry *find_entry(struct cache *cache, struct cache_question question)
 {
     struct cache_entry *entry = LIST_FIRST(find_bucket(cache, question));
-    while (entry != NULL &&
+    while (entry != nullptr &&
            (entry->statement != question.footprint->statement ||
             entry->len != question.parameters->len ||
             memcmp(entry->parameters, bytes_of(question.parameters), entry->len) != 0)) {
@@ -142,8 +142,8 @@ static bool is_unchanged(const struct cache *cache, const struct footprint *read
     }
     for (size_t i = 0; i < read->tables.n; i++) {
         uint64_t table = read->tables.hashes[i];
-        for (const struct change *change = cache->changes[table % CHANGE_BUCKETS]; change != NULL;
-             change = change->next) {
+        for (const struct change *change = cache->changes[table % CHANGE_BUCKETS];
+             change != nullptr; change = change->next) {
             if (change->table == table && change->commit > earlier &&
                 (change->column == EVERY_COLUMN || footprint_has_column(read, change->column))) {
                 return false;
@@ -158,13 +158,13 @@ struct cache_entry *cache_find(struct cache *cache, struct cache_question questi
 {
     pthread_mutex_lock(&cache->mutex);
     struct cache_entry *entry = find_entry(cache, question);
-    if (entry != NULL &&
+    if (entry != nullptr &&
         is_unchanged(cache, question.footprint, entry->commits, question.commits)) {
         entry->commits = later_of(entry->commits, question.commits);
         entry->holders++;
         *result = entry->result;
     } else {
-        entry = NULL;
+        entry = nullptr;
     }
     pthread_mutex_unlock(&cache->mutex);
     return entry;
@@ -183,8 +183,8 @@ void cache_add(struct cache *cache, struct cache_question question, const struct
     size_t len = question.parameters->len,
            bytes = sizeof(struct cache_entry) + len + pq->resultMemorySize(result);
     PGresult *copy =
-        bytes <= CACHE_RESULT_BYTES_MAX ? pq->copyResult(result, PG_COPYRES_TUPLES) : NULL;
-    if (copy == NULL) {
+        bytes <= CACHE_RESULT_BYTES_MAX ? pq->copyResult(result, PG_COPYRES_TUPLES) : nullptr;
+    if (copy == nullptr) {
         return;
     }
     struct cache_entry *entry = xalloc(sizeof *entry + len);
@@ -204,7 +204,7 @@ void cache_add(struct cache *cache, struct cache_question question, const struct
     cache->bytes += bytes;
     LIST_INSERT_HEAD(bucket, entry, bucket);
     TAILQ_INSERT_TAIL(&cache->by_age, entry, by_age);
-    if (known != NULL) {
+    if (known != nullptr) {
         drop(cache, known->commits < entry->commits ? known : entry);
     }
     pthread_mutex_unlock(&cache->mutex);
@@ -215,10 +215,10 @@ void cache_add(struct cache *cache, struct cache_question question, const struct
 static void note_change(struct cache *cache, uint64_t table, uint64_t column, int64_t commit)
 {
     struct change **link = &cache->changes[table % CHANGE_BUCKETS];
-    while (*link != NULL && ((*link)->table != table || (*link)->column != column)) {
+    while (*link != nullptr && ((*link)->table != table || (*link)->column != column)) {
         link = &(*link)->next;
     }
-    if (*link == NULL) {
+    if (*link == nullptr) {
         *link = xalloc(sizeof **link);
         **link = (struct change){.table = table, .column = column};
     }

@@ -10,16 +10,17 @@
 #include "lib/postgres/postgres.h"
 
 /* The lease needs idle_session_timeout. */
-enum { OLDEST_VERSION = 14, VERSION_UNIT = 10000 };
-enum { LOOK_MS = 200, PROBE_MS = 1000, REASON_SIZE = 300 };
+constexpr int OLDEST_VERSION = 14, VERSION_UNIT = 10000;
+constexpr int LOOK_MS = 200, PROBE_MS = 1000, REASON_SIZE = 300;
 
 static enum status load_library(struct connection *self)
 {
 #define LIBPQ_ROW(name) LIBRARY_FUNCTION("PQ" #name, struct libpq, name),
     static const struct library_function functions[] = {LIBPQ_LIST(LIBPQ_ROW)};
     char reason[REASON_SIZE];
-    void *library = NULL; /* It stays loaded, because its TLS library cannot be unloaded safely. */
-    if (self->pq.clear == NULL &&
+    void *library =
+        nullptr; /* It stays loaded, because its TLS library cannot be unloaded safely. */
+    if (self->pq.clear == nullptr &&
         library_open("libpq.so.5", functions, sizeof functions / sizeof functions[0], &self->pq,
                      reason, sizeof reason, &library) != OK) {
         snprintf(self->problem, sizeof self->problem,
@@ -46,9 +47,9 @@ static enum status explain_refusal(struct connection *self)
         {"read-only", ERR_IO, "name the primary server in the URL, or promote this standby"},
         {"", ERR_IO, "check the URL, and that the server is running"},
     };
-    const char *message = self->pq.errorMessage(self->handle), *line = NULL;
+    const char *message = self->pq.errorMessage(self->handle), *line = nullptr;
     size_t i = 0;
-    while ((line = strstr(message, causes[i].words)) == NULL) {
+    while ((line = strstr(message, causes[i].words)) == nullptr) {
         i++;
     }
     while (line > message && line[-1] != '\n') {
@@ -70,7 +71,7 @@ static enum status check_server(struct connection *self)
                  OLDEST_VERSION);
         return ERR_VERSION;
     }
-    if (encoding == NULL || !str_equal(encoding, "UTF8")) {
+    if (encoding == nullptr || !str_equal(encoding, "UTF8")) {
         snprintf(self->problem, sizeof self->problem,
                  "the PostgreSQL database does not store UTF-8; create it with createdb "
                  "--encoding UTF8 --template template0");
@@ -82,8 +83,8 @@ static enum status check_server(struct connection *self)
 /* libpq's own complaint is left out, because it repeats the URL with any password. */
 static enum status check_url(struct connection *self, const char *url)
 {
-    PQconninfoOption *parsed = self->pq.conninfoParse(url, NULL);
-    if (parsed == NULL) {
+    PQconninfoOption *parsed = self->pq.conninfoParse(url, nullptr);
+    if (parsed == nullptr) {
         snprintf(self->problem, sizeof self->problem,
                  "the PostgreSQL URL is not valid; write it as "
                  "postgresql://USER@HOST:PORT/DATABASE, with only libpq's parameters after a ?");
@@ -93,10 +94,8 @@ static enum status check_url(struct connection *self, const char *url)
     return OK;
 }
 
-static void ignore_notice(void *ctx, const char *message)
+static void ignore_notice([[maybe_unused]] void *ctx, [[maybe_unused]] const char *message)
 {
-    (void)ctx;
-    (void)message;
 }
 
 static enum status connect_to(struct connection *self, const char *url)
@@ -112,7 +111,7 @@ static enum status connect_to(struct connection *self, const char *url)
                                        {"dbname", url},
                                        {"client_encoding", "UTF8"}};
     enum { SETTINGS = sizeof settings / sizeof settings[0] };
-    const char *keys[SETTINGS + 1] = {NULL}, *values[SETTINGS + 1] = {NULL};
+    const char *keys[SETTINGS + 1] = {nullptr}, *values[SETTINGS + 1] = {nullptr};
     for (size_t i = 0; i < SETTINGS; i++) {
         keys[i] = settings[i][0];
         values[i] = settings[i][1];
@@ -126,7 +125,7 @@ static enum status connect_to(struct connection *self, const char *url)
     status =
         self->pq.status(self->handle) == CONNECTION_OK ? check_server(self) : explain_refusal(self);
     if (status == OK) {
-        self->pq.setNoticeProcessor(self->handle, ignore_notice, NULL);
+        self->pq.setNoticeProcessor(self->handle, ignore_notice, nullptr);
     } else {
         connection_close(self);
     }
@@ -165,12 +164,12 @@ enum status connection_open(struct connection *self, const char *url)
         connection_close(self);
         return ERR_VERSION;
     }
-    return status == OK && self->handle == NULL ? ERR_IO : status;
+    return status == OK && self->handle == nullptr ? ERR_IO : status;
 }
 
 int postgres_ask_version(const char *url)
 {
-    struct connection server = {0};
+    struct connection server = {};
     int version = connect_to(&server, url) == OK ? server.pq.serverVersion(server.handle) : 0;
     connection_close(&server);
     return version / VERSION_UNIT;
@@ -178,27 +177,27 @@ int postgres_ask_version(const char *url)
 
 void connection_close(struct connection *self)
 {
-    if (self->handle != NULL) {
+    if (self->handle != nullptr) {
         self->pq.finish(self->handle);
-        self->handle = NULL;
+        self->handle = nullptr;
     }
 }
 
 PGresult *connection_next_result(struct connection *self)
 {
     int waited_ms = 0;
-    while (self->handle != NULL && self->pq.isBusy(self->handle)) {
+    while (self->handle != nullptr && self->pq.isBusy(self->handle)) {
         struct pollfd input = {.fd = self->pq.socket(self->handle), .events = POLLIN};
         waited_ms += poll(&input, 1, LOOK_MS) == 0 && self->patience_ms > 0 ? LOOK_MS : 0;
         if (!self->pq.consumeInput(self->handle) || waited_ms > self->patience_ms ||
-            (self->interrupt != NULL && atomic_load(self->interrupt))) {
+            (self->interrupt != nullptr && atomic_load(self->interrupt))) {
             connection_close(self);
         }
     }
-    if (self->handle != NULL && self->pq.status(self->handle) != CONNECTION_OK) {
+    if (self->handle != nullptr && self->pq.status(self->handle) != CONNECTION_OK) {
         connection_close(self);
     }
-    return self->handle != NULL ? self->pq.getResult(self->handle) : NULL;
+    return self->handle != nullptr ? self->pq.getResult(self->handle) : nullptr;
 }
 
 /* ERR_DB means that the statement itself is at fault, and the hub parks an op that causes it. Any
@@ -238,7 +237,7 @@ enum status connection_check(struct connection *self, const PGresult *result)
         return OK;
     }
     const char *state = self->pq.resultErrorField(result, PG_DIAG_SQLSTATE);
-    if (state == NULL) {
+    if (state == nullptr) {
         snprintf(self->problem, sizeof self->problem, "the connection to PostgreSQL was lost");
         return ERR_IO;
     }
@@ -251,15 +250,15 @@ enum status connection_check(struct connection *self, const PGresult *result)
 enum status connection_run(struct connection *self, const char *sql, int64_t *number)
 {
     enum status status = OK;
-    if (self->handle != NULL && !self->pq.sendQuery(self->handle, sql)) {
+    if (self->handle != nullptr && !self->pq.sendQuery(self->handle, sql)) {
         connection_close(self);
     }
-    for (PGresult *result = NULL; (result = connection_next_result(self)) != NULL;) {
+    for (PGresult *result = nullptr; (result = connection_next_result(self)) != nullptr;) {
         status = status == OK ? connection_check(self, result) : status;
-        if (number != NULL && self->pq.ntuples(result) > 0) {
-            *number = strtoll(self->pq.getvalue(result, 0, 0), NULL, 10);
+        if (number != nullptr && self->pq.ntuples(result) > 0) {
+            *number = strtoll(self->pq.getvalue(result, 0, 0), nullptr, 10);
         }
         self->pq.clear(result);
     }
-    return status == OK && self->handle == NULL ? connection_check(self, NULL) : status;
+    return status == OK && self->handle == nullptr ? connection_check(self, nullptr) : status;
 }

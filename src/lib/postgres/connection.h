@@ -4,7 +4,6 @@
 #define LIB_POSTGRES_CONNECTION_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <libpq-fe.h>

@@ -94,8 +94,8 @@ static const char *skip_blank(const char *at)
 {
     for (;;) {
         at += strspn(at, " \t\n");
-        const char *end = at[0] == '/' && at[1] == '*' ? strstr(at, "*/") : NULL;
-        if (end != NULL) {
+        const char *end = at[0] == '/' && at[1] == '*' ? strstr(at, "*/") : nullptr;
+        if (end != nullptr) {
             at = end + 2;
         } else if (at[0] == '-' && at[1] == '-') {
             at += strcspn(at, "\n");
@@ -113,9 +113,9 @@ static bool is_in_word(char c)
 /* A token is a word, a quoted text, or one sign. */
 static size_t token_len(const char *at)
 {
-    const char *quote = at[0] == '\'' || at[0] == '"' ? strchr(at + 1, at[0]) : NULL;
+    const char *quote = at[0] == '\'' || at[0] == '"' ? strchr(at + 1, at[0]) : nullptr;
     size_t len = 0;
-    if (quote != NULL) {
+    if (quote != nullptr) {
         return (size_t)(quote - at) + 1;
     }
     while (is_in_word(at[len])) {
@@ -136,7 +136,7 @@ static const char *match(const char *at, const char *pattern)
         at = skip_blank(at);
         size_t len = token_len(at), wanted = strcspn(pattern, " ");
         if (pattern[0] != '*' && (len != wanted || memcmp(at, pattern, len) != 0)) {
-            return NULL;
+            return nullptr;
         }
         at += len;
         pattern += wanted + strspn(pattern + wanted, " ");
@@ -147,8 +147,8 @@ static const char *match(const char *at, const char *pattern)
 static bool is_cast_to_integer(const char *at)
 {
     at = match(at, "CAST (");
-    for (int depth = 1; at != NULL && at[0] != '\0' && depth > 0; at += token_len(at)) {
-        if (depth == 1 && match(at, "AS INTEGER )") != NULL) {
+    for (int depth = 1; at != nullptr && at[0] != '\0' && depth > 0; at += token_len(at)) {
+        if (depth == 1 && match(at, "AS INTEGER )") != nullptr) {
             return true;
         }
         depth += (at[0] == '(') - (at[0] == ')');
@@ -161,26 +161,27 @@ static bool is_cast_to_integer(const char *at)
  * table against such a list, and uses an index only if it is an array. */
 static const char *find_end_of_list(const char *at)
 {
-    if (match(at, "kiosk IN ( SELECT id FROM kiosk WHERE ?") == NULL &&
-        match(at, "ticket IN ( SELECT coalesce (") == NULL) {
-        return NULL;
+    if (match(at, "kiosk IN ( SELECT id FROM kiosk WHERE ?") == nullptr &&
+        match(at, "ticket IN ( SELECT coalesce (") == nullptr) {
+        return nullptr;
     }
     at = match(at, "* IN (");
-    for (int depth = 1; at != NULL && at[0] != '\0'; at += token_len(at)) {
+    for (int depth = 1; at != nullptr && at[0] != '\0'; at += token_len(at)) {
         depth += (at[0] == '(') - (at[0] == ')');
         if (depth == 0) {
             return at;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Translates the next token or pattern, and returns the text after it. */
 static const char *put_token(const char *at, struct buf *out)
 {
     for (size_t i = 0; i < sizeof spellings / sizeof spellings[0]; i++) {
-        const char *end = at[0] == spellings[i].pattern[0] ? match(at, spellings[i].pattern) : NULL;
-        if (end != NULL) {
+        const char *end =
+            at[0] == spellings[i].pattern[0] ? match(at, spellings[i].pattern) : nullptr;
+        if (end != nullptr) {
             buf_puts(out, spellings[i].replacement);
             return end;
         }
@@ -198,28 +199,28 @@ static const char *put_token(const char *at, struct buf *out)
 static void note_table(const char *at, struct translation *out)
 {
     const char *unqualified = match(at, "temp .");
-    at = skip_blank(unqualified != NULL ? unqualified : at);
+    at = skip_blank(unqualified != nullptr ? unqualified : at);
     out->tables[hash_words(HASH_BEGIN, at, token_len(at)) % TABLE_SLOTS] = true;
 }
 
 static void classify(const char *at, const char *end, struct translation *out)
 {
-    const char *rest = NULL;
-    for (size_t i = 0; rest == NULL && i < sizeof beginnings / sizeof beginnings[0]; i++) {
+    const char *rest = nullptr;
+    for (size_t i = 0; rest == nullptr && i < sizeof beginnings / sizeof beginnings[0]; i++) {
         rest = match(at, beginnings[i].pattern);
-        out->kind = rest != NULL ? beginnings[i].kind : SQL_OTHER;
+        out->kind = rest != nullptr ? beginnings[i].kind : SQL_OTHER;
     }
-    if (rest != NULL && out->kind == SQL_WRITE) {
+    if (rest != nullptr && out->kind == SQL_WRITE) {
         note_table(rest, out);
     }
     bool is_after_from = false;
     for (; out->kind == SQL_READ && at < end; at = skip_blank(at + token_len(at))) {
-        if (match(at, "FROM") != NULL || match(at, "JOIN") != NULL ||
+        if (match(at, "FROM") != nullptr || match(at, "JOIN") != nullptr ||
             (is_after_from && at[0] == ',')) {
             is_after_from = true;
             note_table(at + token_len(at), out);
-        } else if (match(at, "INSERT") != NULL || match(at, "UPDATE") != NULL ||
-                   match(at, "DELETE") != NULL) {
+        } else if (match(at, "INSERT") != nullptr || match(at, "UPDATE") != nullptr ||
+                   match(at, "DELETE") != nullptr) {
             out->kind = SQL_OTHER; /* after a WITH */
         }
     }
@@ -227,13 +228,13 @@ static void classify(const char *at, const char *end, struct translation *out)
 
 const char *dialect_translate(const char *sql, struct translation *out)
 {
-    const char *first = skip_blank(sql), *at = first, *array_end = NULL;
+    const char *first = skip_blank(sql), *at = first, *array_end = nullptr;
     *out = (struct translation){.kind = SQL_EMPTY};
     while (at[0] != '\0' && at[0] != ';') {
         if (at == array_end) {
             buf_putc(&out->sql, ')');
-            array_end = NULL;
-        } else if (array_end == NULL && (array_end = find_end_of_list(at)) != NULL) {
+            array_end = nullptr;
+        } else if (array_end == nullptr && (array_end = find_end_of_list(at)) != nullptr) {
             buf_append(&out->sql, at, token_len(at));
             buf_puts(&out->sql, " = ANY(ARRAY");
             at = skip_blank(match(at, "* IN"));

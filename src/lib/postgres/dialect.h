@@ -3,8 +3,6 @@
 #ifndef LIB_POSTGRES_DIALECT_H
 #define LIB_POSTGRES_DIALECT_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 
 enum sql_kind {

@@ -10,9 +10,9 @@
 #include "lib/postgres/session.h"
 #include "lib/postgres/set.h"
 
-enum { PORTION_ROWS = 256 };
+constexpr int PORTION_ROWS = 256;
 /* The limits of what is remembered in case it is read again. */
-enum { KEPT_RESULTS_MAX = 64, KEPT_BYTES_MAX = 16 * 1024 };
+constexpr int KEPT_RESULTS_MAX = 64, KEPT_BYTES_MAX = 16 * 1024;
 
 struct statement {
     struct translation translation;
@@ -44,13 +44,13 @@ static const struct libpq *libpq_of(const struct db *db)
 
 static void drop_result(struct postgres *self, struct statement *statement)
 {
-    if (statement->cached != NULL) {
+    if (statement->cached != nullptr) {
         cache_release(self->options.cache, statement->cached);
-        statement->cached = NULL;
+        statement->cached = nullptr;
     } else if (!statement->is_result_memos) {
         libpq_of(&self->db)->clear(statement->result);
     }
-    statement->result = NULL;
+    statement->result = nullptr;
     statement->is_result_memos = false;
     statement->row = -1;
 }
@@ -61,14 +61,14 @@ static bool fetch_portion(struct postgres *self, struct statement *statement)
     drop_result(self, statement);
     snprintf(sql, sizeof sql, "FETCH %d FROM c%" PRId64, PORTION_ROWS, statement->cursor);
     pipeline_send(&self->pipeline, (struct command){.sql = sql, .result = &statement->result},
-                  NULL);
+                  nullptr);
     return postgres_await(self);
 }
 
 static void open_cursor(struct postgres *self, struct statement *statement,
                         const struct parameters *parameters)
 {
-    SCOPED_BUF sql = {0};
+    SCOPED_BUF sql = {};
     statement->cursor = ++self->pipeline.names;
     statement->is_cursor_held = self->transaction == TRANSACTION_NONE;
     buf_printf(&sql, "DECLARE c%" PRId64 " NO SCROLL CURSOR %s FOR %s", statement->cursor,
@@ -98,11 +98,11 @@ static void read_ahead(struct postgres *self, struct statement *statement, struc
                        const struct parameters *parameters)
 {
     assert(statement->translation.kind == SQL_READ);
-    if (recall(self, statement, &parameters->bytes) != NULL || self->db.status != OK) {
+    if (recall(self, statement, &parameters->bytes) != nullptr || self->db.status != OK) {
         return;
     }
     command.result = memo_add(&statement->memo, &self->clock, &parameters->bytes);
-    if (command.result != NULL) {
+    if (command.result != nullptr) {
         pipeline_send(&self->pipeline, command, parameters);
         statement->memo_filled_by = self->pipeline.round_trips + 1;
         self->has_unchecked = true;
@@ -114,22 +114,22 @@ static bool read_from_set(struct postgres *self, struct statement *statement,
                           const struct parameters *parameters)
 {
     statement->result = set_find(&statement->set, libpq_of(&self->db), parameters);
-    if (statement->result == NULL && self->db.is_rehearsing && !self->db.has_missed) {
+    if (statement->result == nullptr && self->db.is_rehearsing && !self->db.has_missed) {
         self->db.has_missed =
             set_add(&self->sets, &statement->set, statement->translation.sql.data, parameters);
     }
-    return statement->result != NULL || self->db.has_missed;
+    return statement->result != nullptr || self->db.has_missed;
 }
 
 static void run_read(struct postgres *self, struct statement *statement, struct command command,
                      const struct parameters *parameters)
 {
-    bool may_remember = self->transaction != TRANSACTION_NONE && command.result != NULL;
-    PGresult **known = may_remember ? recall(self, statement, &parameters->bytes) : NULL;
+    bool may_remember = self->transaction != TRANSACTION_NONE && command.result != nullptr;
+    PGresult **known = may_remember ? recall(self, statement, &parameters->bytes) : nullptr;
     if (self->db.status != OK) {
         return; /* An earlier statement has failed, and its status must stay. */
     }
-    if (known != NULL && *known != NULL) {
+    if (known != nullptr && *known != nullptr) {
         statement->result = *known;
         statement->is_result_memos = true;
         return;
@@ -168,7 +168,7 @@ static void run_write(struct postgres *self, struct statement *statement, struct
             drop_result(self, statement);
             postgres_rollback(self);
         }
-    } else if (command.result != NULL || !self->db.is_batch) {
+    } else if (command.result != nullptr || !self->db.is_batch) {
         postgres_await(self);
     }
 }
@@ -179,7 +179,7 @@ static void run(struct postgres *self, struct statement *statement, struct prepa
     enum sql_kind kind = statement->translation.kind;
     struct command command = {.sql = statement->translation.sql.data,
                               .prepared = prepared,
-                              .result = rows != DB_ROWS_NONE ? &statement->result : NULL};
+                              .result = rows != DB_ROWS_NONE ? &statement->result : nullptr};
     postgres_reconnect(self);
     if (kind != SQL_READ) {
         assert(!self->db.is_rehearsing);
@@ -211,9 +211,9 @@ static void run_cached(struct postgres *self, struct statement *statement,
 {
     struct cache_question question = {&statement->footprint, &parameters->bytes, self->commits};
     statement->cached = cache_find(self->options.cache, question, &statement->result);
-    if (statement->cached == NULL) {
+    if (statement->cached == nullptr) {
         run(self, statement, &statement->prepared, parameters, DB_ROWS_ALL);
-        if (statement->result != NULL && self->db.status == OK) {
+        if (statement->result != nullptr && self->db.status == OK) {
             cache_add(self->options.cache, question, libpq_of(&self->db), statement->result);
         }
     } else if (self->db.is_reading_ahead) {
@@ -280,7 +280,7 @@ static void reset(struct query *query)
     if (statement->cursor != 0 && statement->is_cursor_held) {
         char sql[32];
         snprintf(sql, sizeof sql, "CLOSE c%" PRId64, statement->cursor);
-        pipeline_send(&self->pipeline, (struct command){.sql = sql}, NULL);
+        pipeline_send(&self->pipeline, (struct command){.sql = sql}, nullptr);
         postgres_await(self);
     }
     statement->cursor = 0;
@@ -316,17 +316,17 @@ static const void *column_blob(struct query *query, int column, size_t *len)
 {
     struct cell cell = cell_of(query, column);
     *len = (size_t)cell.pq->getlength(cell.result, cell.row, column);
-    return *len > 0 ? cell.pq->getvalue(cell.result, cell.row, column) : NULL;
+    return *len > 0 ? cell.pq->getvalue(cell.result, cell.row, column) : nullptr;
 }
 
 static void script(struct db *db, const char *sql)
 {
     static const struct parameters none;
     while (sql[0] != '\0' && db->status == OK) {
-        struct statement statement = {0};
+        struct statement statement = {};
         sql = dialect_translate(sql, &statement.translation);
-        statement.footprint = footprint_make(&statement.translation, NULL);
-        run(postgres_of(db), &statement, NULL, &none, DB_ROWS_NONE);
+        statement.footprint = footprint_make(&statement.translation, nullptr);
+        run(postgres_of(db), &statement, nullptr, &none, DB_ROWS_NONE);
         postgres_await(postgres_of(db));
         footprint_fini(&statement.footprint);
         buf_fini(&statement.translation.sql);

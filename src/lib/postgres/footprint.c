@@ -9,10 +9,10 @@
 #include "base/hash.h"
 #include "base/str.h"
 
-enum { DEPTH_MAX = 32, NAME_SIZE = 64 };
+constexpr int DEPTH_MAX = 32, NAME_SIZE = 64;
 
 static const char *const about_server[] = {"pg_", "current_", "information_schema",
-                                           "database_state", NULL};
+                                           "database_state", nullptr};
 
 static const char *next_token(const char *at)
 {
@@ -32,7 +32,7 @@ static bool is_name(const char *at)
 
 static bool starts_with_any(const char *at, const char *const *beginnings)
 {
-    while (beginnings != NULL && *beginnings != NULL) {
+    while (beginnings != nullptr && *beginnings != nullptr) {
         if (str_starts(at + (at[0] == '"'), *beginnings++)) {
             return true;
         }
@@ -128,7 +128,7 @@ static void scan_write(const char *at, struct footprint *out)
 
 struct footprint footprint_make(const struct translation *sql, const char *const *unknown_tables)
 {
-    struct footprint footprint = {0};
+    struct footprint footprint = {};
     if (sql->kind == SQL_READ) {
         footprint.statement = hash_text(HASH_BEGIN, sql->sql.data);
         scan_read(sql->sql.data, unknown_tables, &footprint);
@@ -144,7 +144,7 @@ void footprint_fini(struct footprint *footprint)
 {
     free(footprint->tables.hashes);
     free(footprint->columns.hashes);
-    *footprint = (struct footprint){0};
+    *footprint = (struct footprint){};
 }
 
 bool footprint_has_column(const struct footprint *footprint, uint64_t column)

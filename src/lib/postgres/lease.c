@@ -11,7 +11,7 @@
 #define LOG_MODULE "lease"
 #include "base/log.h"
 
-enum { RENEW_MS = 500, PATIENCE_MS = 4000 };
+constexpr int RENEW_MS = 500, PATIENCE_MS = 4000;
 
 struct lease {
     char *url;
@@ -46,14 +46,14 @@ static void *renew(void *ctx)
         thread_unlock(&lease->thread);
         /* Closing the connection would free the lock only a moment later. */
         const char *sql = is_stopping ? "SELECT pg_advisory_unlock_all()" : "SELECT 1";
-        if (connection_run(&lease->connection, sql, NULL) != OK) {
+        if (connection_run(&lease->connection, sql, nullptr) != OK) {
             LOG_ERR("this process no longer leads: %s", lease->connection.problem);
             connection_close(&lease->connection);
             atomic_store(&lease->is_lost, true);
-            return NULL;
+            return nullptr;
         }
         if (is_stopping) {
-            return NULL;
+            return nullptr;
         }
     }
 }
@@ -71,13 +71,14 @@ struct lease *lease_create(const char *url)
 enum status lease_take(struct lease *lease, char *why, size_t why_size)
 {
     struct connection *connection = &lease->connection;
-    enum status status = connection->handle == NULL ? connection_open(connection, lease->url) : OK;
+    enum status status =
+        connection->handle == nullptr ? connection_open(connection, lease->url) : OK;
     status = status == OK ? connection_run(connection, take_sql, &lease->token) : status;
     if (status == OK && lease->token == 0) {
         snprintf(why, why_size, "another hub leads on this database");
         return ERR_BUSY;
     }
-    status = status == OK ? connection_run(connection, evict_sql, NULL) : status;
+    status = status == OK ? connection_run(connection, evict_sql, nullptr) : status;
     if (status != OK) {
         snprintf(why, why_size, "%s", connection->problem);
     } else if ((status = thread_start(&lease->thread, renew, lease)) != OK) {
@@ -107,22 +108,22 @@ struct lease_census lease_count(struct db *db)
 
 int64_t lease_token(const struct lease *lease)
 {
-    return lease != NULL ? lease->token : 0;
+    return lease != nullptr ? lease->token : 0;
 }
 
 atomic_bool *lease_lost_flag(struct lease *lease)
 {
-    return lease != NULL ? &lease->is_lost : NULL;
+    return lease != nullptr ? &lease->is_lost : nullptr;
 }
 
 struct cache *lease_cache(struct lease *lease)
 {
-    return lease != NULL ? lease->cache : NULL;
+    return lease != nullptr ? lease->cache : nullptr;
 }
 
 bool lease_destroy(struct lease *lease)
 {
-    if (lease == NULL) {
+    if (lease == nullptr) {
         return false;
     }
     thread_stop(&lease->thread);

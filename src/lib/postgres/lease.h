@@ -5,7 +5,6 @@
 #define LIB_POSTGRES_LEASE_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,7 @@
 #include "base/hash.h"
 #include "base/scope.h"
 
-enum { ENTRIES_MAX = 2304 }; /* one for each request of the largest batch */
+constexpr int ENTRIES_MAX = 2304; /* one for each request of the largest batch */
 
 struct memo_entry {
     struct memo_entry *next;
@@ -19,7 +19,7 @@ struct memo_entry {
 void memo_note_write(struct memo_clock *clock, const struct translation *sql)
 {
     clock->now++;
-    if (sql == NULL || sql->kind != SQL_WRITE) {
+    if (sql == nullptr || sql->kind != SQL_WRITE) {
         clock->all_written_at = clock->now;
         return;
     }
@@ -53,20 +53,20 @@ static struct memo_entry **bucket_of(struct memo *memo, const struct buf *parame
 
 PGresult **memo_find(struct memo *memo, const struct buf *parameters)
 {
-    for (struct memo_entry *entry = *bucket_of(memo, parameters); entry != NULL;
+    for (struct memo_entry *entry = *bucket_of(memo, parameters); entry != nullptr;
          entry = entry->next) {
         if (entry->len == parameters->len &&
             memcmp(entry->parameters, bytes_of(parameters), entry->len) == 0) {
             return &entry->result;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 PGresult **memo_add(struct memo *memo, const struct memo_clock *clock, const struct buf *parameters)
 {
     if (memo->len == ENTRIES_MAX) {
-        return NULL;
+        return nullptr;
     }
     if (memo->len++ == 0) {
         memo->begun_at = clock->now;
@@ -83,7 +83,7 @@ PGresult **memo_add(struct memo *memo, const struct memo_clock *clock, const str
 void memo_empty(struct memo *memo, const struct libpq *pq)
 {
     for (int i = 0; i < MEMO_BUCKETS; i++) {
-        while (memo->buckets[i] != NULL) {
+        while (memo->buckets[i] != nullptr) {
             SCOPED_FREE struct memo_entry *entry = memo->buckets[i];
             memo->buckets[i] = entry->next;
             pq->clear(entry->result);

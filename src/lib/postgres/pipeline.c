@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { BINARY = 1 };
+constexpr int BINARY = 1;
 
 void pipeline_begin(struct pipeline *self)
 {
@@ -27,14 +27,14 @@ static void take_result(struct pipeline *self, const struct command *command)
     }
     if (command->counts_changes) {
         self->changes =
-            self->status == OK ? strtoll(connection->pq.cmdTuples(result), NULL, 10) : 0;
+            self->status == OK ? strtoll(connection->pq.cmdTuples(result), nullptr, 10) : 0;
         self->total_changes += self->changes;
     }
-    if (self->cache != NULL && command->writes != NULL &&
+    if (self->cache != nullptr && command->writes != nullptr &&
         (!command->counts_changes || self->changes > 0)) {
         cache_note_write(self->cache, command->writes, self->next_commit);
     }
-    if (self->status == OK && command->result != NULL) {
+    if (self->status == OK && command->result != nullptr) {
         *command->result = result;
     } else {
         connection->pq.clear(result);
@@ -45,7 +45,7 @@ static void take_result(struct pipeline *self, const struct command *command)
 static void take_results(struct pipeline *self)
 {
     struct connection *connection = &self->connection;
-    if (connection->handle != NULL && !connection->pq.pipelineSync(connection->handle)) {
+    if (connection->handle != nullptr && !connection->pq.pipelineSync(connection->handle)) {
         connection_close(connection);
     }
     for (int i = 0; i < self->sent_len; i++) {
@@ -68,7 +68,7 @@ static bool transmit(struct pipeline *self, const struct command *command,
     const struct libpq *pq = &self->connection.pq;
     PGconn *handle = self->connection.handle;
     struct prepared *prepared = command->prepared;
-    if (prepared != NULL && prepared->session != self->session) {
+    if (prepared != nullptr && prepared->session != self->session) {
         snprintf(prepared->name, sizeof prepared->name, "s%" PRId64, ++self->names);
         memcpy(prepared->types, given->types, sizeof prepared->types);
         prepared->session = self->session;
@@ -78,7 +78,7 @@ static bool transmit(struct pipeline *self, const struct command *command,
             return false;
         }
     }
-    if (prepared != NULL && memcmp(prepared->types, given->types, sizeof prepared->types) == 0) {
+    if (prepared != nullptr && memcmp(prepared->types, given->types, sizeof prepared->types) == 0) {
         return pq->sendQueryPrepared(handle, prepared->name, given->n, given->values,
                                      given->lengths, given->formats, BINARY);
     }
@@ -96,8 +96,8 @@ void pipeline_send(struct pipeline *self, struct command command,
     if (self->status != OK) {
         return;
     }
-    if (self->connection.handle != NULL &&
-        !transmit(self, &command, parameters != NULL ? parameters : &none)) {
+    if (self->connection.handle != nullptr &&
+        !transmit(self, &command, parameters != nullptr ? parameters : &none)) {
         connection_close(&self->connection);
     }
     self->sent[self->sent_len++] = command;

@@ -7,7 +7,7 @@
 #include "base/log.h"
 #include "base/scope.h"
 
-enum { RETRY_PAUSE_MS = 500 };
+constexpr int RETRY_PAUSE_MS = 500;
 
 static const char settings[] =
     "SET search_path = " POSTGRES_SCHEMA "; SET standard_conforming_strings = on;"
@@ -49,7 +49,7 @@ static enum status need_schema(struct postgres *self)
     enum status status = connection_run(
         connection, "SELECT count(to_regclass('" POSTGRES_SCHEMA ".database_state'))", &is_there);
     if (status != OK || is_there) { /* The second statement tries the user's rights. */
-        return status == OK ? connection_run(connection, "TABLE database_state", NULL) : status;
+        return status == OK ? connection_run(connection, "TABLE database_state", nullptr) : status;
     }
     if (!self->options.may_create || self->pipeline.session > 0) {
         snprintf(connection->problem, sizeof connection->problem,
@@ -57,12 +57,12 @@ static enum status need_schema(struct postgres *self)
                  "it with yizhanctl setup, migrate or restore");
         return ERR_NOT_FOUND;
     }
-    SCOPED_BUF script = {0};
+    SCOPED_BUF script = {};
     buf_printf(&script,
                "SELECT pg_advisory_xact_lock(" LOCK_WRITE ");"
                "CREATE SCHEMA IF NOT EXISTS " POSTGRES_SCHEMA ";%s%s",
                dialect_functions, own_objects);
-    status = connection_run(connection, script.data, NULL);
+    status = connection_run(connection, script.data, nullptr);
     return status;
 }
 
@@ -70,20 +70,21 @@ enum status postgres_connect(struct postgres *self)
 {
     struct connection *connection = &self->pipeline.connection;
     enum status status = connection_open(connection, self->url);
-    status = status == OK ? connection_run(connection, settings, NULL) : status;
+    status = status == OK ? connection_run(connection, settings, nullptr) : status;
     status = status == OK ? need_schema(self) : status;
     if (status == OK && self->options.is_read_only) {
-        status = connection_run(connection, "SET default_transaction_read_only = on", NULL);
+        status = connection_run(connection, "SET default_transaction_read_only = on", nullptr);
     }
     if (status == OK && !self->options.is_read_only && self->options.lease_token == 0) {
         /* A suspended yizhanctl must not keep the write lock. A frozen leader is evicted instead.
          */
         status =
-            connection_run(connection, "SET idle_in_transaction_session_timeout = '1min'", NULL);
+            connection_run(connection, "SET idle_in_transaction_session_timeout = '1min'", nullptr);
     }
     if (status == OK && self->options.lease_token != 0) {
         status = connection_run(
-            connection, "SELECT pg_advisory_lock_shared(" LOCK_CLASS ", " LOCK_FENCED_ID ")", NULL);
+            connection, "SELECT pg_advisory_lock_shared(" LOCK_CLASS ", " LOCK_FENCED_ID ")",
+            nullptr);
     }
     if (status != OK) {
         connection_close(connection);
@@ -92,7 +93,7 @@ enum status postgres_connect(struct postgres *self)
     pipeline_begin(&self->pipeline);
     self->commits = -1; /* Another server may have another history. */
     self->pipeline.cache = self->options.cache;
-    if (self->options.cache != NULL && self->pipeline.session > 1) {
+    if (self->options.cache != nullptr && self->pipeline.session > 1) {
         cache_empty(self->options.cache);
     }
     self->is_outage_logged = false;
@@ -101,7 +102,7 @@ enum status postgres_connect(struct postgres *self)
 
 static bool is_interrupted(const struct connection *connection)
 {
-    return connection->interrupt != NULL && atomic_load(connection->interrupt);
+    return connection->interrupt != nullptr && atomic_load(connection->interrupt);
 }
 
 void postgres_reconnect(struct postgres *self)
@@ -111,7 +112,7 @@ void postgres_reconnect(struct postgres *self)
         return;
     }
     /* A server that has ended an idle connection has sent its reason and then closed the socket. */
-    for (int reads = 0; reads < 2 && connection->handle != NULL; reads++) {
+    for (int reads = 0; reads < 2 && connection->handle != nullptr; reads++) {
         struct pollfd input = {.fd = connection->pq.socket(connection->handle), .events = POLLIN};
         if (poll(&input, 1, 0) <= 0) {
             return;
@@ -120,8 +121,8 @@ void postgres_reconnect(struct postgres *self)
             connection_close(connection);
         }
     }
-    if (connection->handle == NULL && !is_interrupted(connection) && now_ms() >= self->retry_ms &&
-        postgres_connect(self) != OK) {
+    if (connection->handle == nullptr && !is_interrupted(connection) &&
+        now_ms() >= self->retry_ms && postgres_connect(self) != OK) {
         self->retry_ms = now_ms() + RETRY_PAUSE_MS;
         if (!self->is_outage_logged) {
             LOG_ERR("%s", connection->problem);
@@ -141,19 +142,19 @@ bool postgres_await(struct postgres *self)
     if (!self->is_outage_logged && !is_interrupted(connection)) {
         LOG_ERR("%s in: %.400s", connection->problem, self->pipeline.failed_sql);
     }
-    self->is_outage_logged = connection->handle == NULL;
-    if (connection->handle == NULL && self->options.lease_lost != NULL &&
+    self->is_outage_logged = connection->handle == nullptr;
+    if (connection->handle == nullptr && self->options.lease_lost != nullptr &&
         !self->options.is_read_only) {
         atomic_store(self->options.lease_lost, true);
     }
-    memo_note_write(&self->clock, NULL);
+    memo_note_write(&self->clock, nullptr);
     db_fail(&self->db, status);
     return false;
 }
 
 static void send_plain(struct postgres *self, const char *sql)
 {
-    pipeline_send(&self->pipeline, (struct command){.sql = sql}, NULL);
+    pipeline_send(&self->pipeline, (struct command){.sql = sql}, nullptr);
 }
 
 /* Frees the result. Returns -1 if there is none. */
@@ -167,12 +168,12 @@ static int64_t take_number(struct postgres *self, PGresult *result)
 
 static bool read_commits(struct postgres *self)
 {
-    PGresult *result = NULL;
+    PGresult *result = nullptr;
     pipeline_send(&self->pipeline,
                   (struct command){.sql = "SELECT commits FROM database_state WHERE one",
                                    .prepared = &self->read_commits,
                                    .result = &result},
-                  NULL);
+                  nullptr);
     bool is_read = postgres_await(self);
     int64_t commits = take_number(self, result);
     self->data_version += commits != self->commits;
@@ -182,7 +183,7 @@ static bool read_commits(struct postgres *self)
 
 bool postgres_uses_cache(const struct postgres *self)
 {
-    return self->options.cache != NULL && self->commits >= 0 &&
+    return self->options.cache != nullptr && self->commits >= 0 &&
            self->transaction == (self->options.is_read_only ? TRANSACTION_READ : TRANSACTION_WRITE);
 }
 
@@ -199,9 +200,9 @@ bool postgres_begin(struct postgres *self, enum transaction kind)
 {
     bool is_new = self->transaction == TRANSACTION_NONE;
     postgres_reconnect(self);
-    memo_note_write(&self->clock, NULL);
+    memo_note_write(&self->clock, nullptr);
     footprint_fini(&self->written);
-    if (self->options.cache != NULL) {
+    if (self->options.cache != nullptr) {
         cache_set_time(self->options.cache, now_ms());
     }
     if (is_new) { /* A writer must see what was committed while it waited for the lock. */
@@ -209,7 +210,7 @@ bool postgres_begin(struct postgres *self, enum transaction kind)
                                                    : "BEGIN ISOLATION LEVEL REPEATABLE READ");
     }
     self->transaction = kind;
-    if (kind == TRANSACTION_READ && self->options.cache != NULL && self->options.is_read_only) {
+    if (kind == TRANSACTION_READ && self->options.cache != nullptr && self->options.is_read_only) {
         return read_commits(self);
     }
     if (kind == TRANSACTION_READ) {
@@ -218,7 +219,7 @@ bool postgres_begin(struct postgres *self, enum transaction kind)
     pipeline_send(&self->pipeline,
                   (struct command){.sql = "SELECT pg_advisory_xact_lock(" LOCK_WRITE ")",
                                    .prepared = &self->take_lock},
-                  NULL);
+                  nullptr);
     bool has_lock = read_commits(self);
     self->pipeline.next_commit = self->commits + 1;
     if (!has_lock && is_new) {
@@ -229,9 +230,9 @@ bool postgres_begin(struct postgres *self, enum transaction kind)
 
 void postgres_commit(struct postgres *self)
 {
-    PGresult *result = NULL;
+    PGresult *result = nullptr;
     bool is_at_stake =
-        self->transaction == TRANSACTION_WRITE && self->pipeline.connection.handle != NULL;
+        self->transaction == TRANSACTION_WRITE && self->pipeline.connection.handle != nullptr;
     if (self->transaction == TRANSACTION_WRITE) {
         /* This also fails after an earlier error, where COMMIT would silently roll back. */
         struct parameters token;
@@ -247,13 +248,13 @@ void postgres_commit(struct postgres *self)
     send_plain(self, "COMMIT");
     bool is_done = postgres_await(self);
     int64_t commits = take_number(self, result);
-    if (is_done && self->transaction == TRANSACTION_WRITE && self->options.cache != NULL) {
+    if (is_done && self->transaction == TRANSACTION_WRITE && self->options.cache != nullptr) {
         cache_note_commit(self->options.cache, self->commits, commits);
     }
     if (is_done) {
         self->commits = self->transaction == TRANSACTION_WRITE ? commits : self->commits;
         self->transaction = TRANSACTION_NONE;
-    } else if (is_at_stake && self->pipeline.connection.handle == NULL) {
+    } else if (is_at_stake && self->pipeline.connection.handle == nullptr) {
         LOG_ERR("PostgreSQL did not confirm a commit, so that change may or may not be stored");
     }
 }
@@ -261,7 +262,7 @@ void postgres_commit(struct postgres *self)
 void postgres_rollback(struct postgres *self)
 {
     postgres_await(self); /* The server would skip a ROLLBACK that follows a failure. */
-    if (self->pipeline.connection.handle != NULL) {
+    if (self->pipeline.connection.handle != nullptr) {
         send_plain(self, "ROLLBACK");
         postgres_await(self);
     }
@@ -270,11 +271,11 @@ void postgres_rollback(struct postgres *self)
 
 enum status postgres_drop_schema(const char *url, char *why, size_t why_size)
 {
-    struct connection connection = {0};
+    struct connection connection = {};
     enum status status = connection_open(&connection, url);
     if (status == OK) {
-        status =
-            connection_run(&connection, "DROP SCHEMA IF EXISTS " POSTGRES_SCHEMA " CASCADE", NULL);
+        status = connection_run(&connection, "DROP SCHEMA IF EXISTS " POSTGRES_SCHEMA " CASCADE",
+                                nullptr);
     }
     snprintf(why, why_size, "%s", connection.problem);
     connection_close(&connection);

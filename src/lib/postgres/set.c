@@ -8,8 +8,8 @@
 #include "base/hash.h"
 #include "base/scope.h"
 
-enum { BUCKETS = 1024 };
-enum { TYPE_BYTEA_ARRAY = 1001, TYPE_TEXT_ARRAY = 1009, TYPE_INT8_ARRAY = 1016 };
+constexpr int BUCKETS = 1024;
+constexpr int TYPE_BYTEA_ARRAY = 1001, TYPE_TEXT_ARRAY = 1009, TYPE_INT8_ARRAY = 1016;
 
 /* One list of parameters, and its part of a result. */
 struct element {
@@ -41,7 +41,7 @@ struct set_rows {
 static struct element **find_link(struct set_rows *rows, const struct buf *key)
 {
     struct element **link = &rows->buckets[hash_words(HASH_BEGIN, key->data, key->len) % BUCKETS];
-    while (*link != NULL &&
+    while (*link != nullptr &&
            ((*link)->len != key->len || memcmp((*link)->parameters, key->data, key->len) != 0)) {
         link = &(*link)->next_in_bucket;
     }
@@ -56,11 +56,11 @@ static bool has_types(const struct set_rows *rows, const struct parameters *para
 PGresult *set_find(const struct set *set, const struct libpq *pq,
                    const struct parameters *parameters)
 {
-    const struct element *element = set->rows != NULL && has_types(set->rows, parameters)
+    const struct element *element = set->rows != nullptr && has_types(set->rows, parameters)
                                         ? *find_link(set->rows, &parameters->bytes)
-                                        : NULL;
-    if (element == NULL || element->result == NULL) {
-        return NULL;
+                                        : nullptr;
+    if (element == nullptr || element->result == nullptr) {
+        return nullptr;
     }
     const PGresult *all = element->result;
     PGresult *copy = pq->copyResult(all, element->rows > 0 ? PG_COPYRES_ATTRS : 0);
@@ -69,7 +69,7 @@ PGresult *set_find(const struct set *set, const struct libpq *pq,
             int len = pq->getisnull(all, row, column) ? -1 : pq->getlength(all, row, column);
             if (!pq->setvalue(copy, i, column, pq->getvalue(all, row, column), len)) {
                 pq->clear(copy);
-                return NULL;
+                return nullptr;
             }
         }
     }
@@ -103,7 +103,7 @@ static void write_sql(const char *sql, int n, struct buf *out)
 static struct element *add_element(struct set_rows *rows, const struct parameters *parameters)
 {
     struct run *run = rows->run;
-    if (run == NULL || run->is_over) {
+    if (run == nullptr || run->is_over) {
         run = xalloc(sizeof *run);
         run->earlier = rows->run;
         run->end = &run->first;
@@ -116,7 +116,7 @@ static struct element *add_element(struct set_rows *rows, const struct parameter
     run->end = &element->next_in_run;
     run->len++;
     for (int i = 0; i < rows->n; i++) {
-        if (parameters->values[i] == NULL) {
+        if (parameters->values[i] == nullptr) {
             buf_put_u32(&run->arrays[i], UINT32_MAX);
         } else {
             buf_put_sized(&run->arrays[i], parameters->values[i], (size_t)parameters->lengths[i]);
@@ -128,14 +128,14 @@ static struct element *add_element(struct set_rows *rows, const struct parameter
 bool set_add(struct set **list, struct set *set, const char *sql,
              const struct parameters *parameters)
 {
-    bool fits = parameters->n > 0 && (set->rows == NULL || has_types(set->rows, parameters));
+    bool fits = parameters->n > 0 && (set->rows == nullptr || has_types(set->rows, parameters));
     for (int i = 0; i < parameters->n; i++) {
         fits = fits && parameters->types[i] != InvalidOid;
     }
     if (!fits) {
         return false;
     }
-    if (set->rows == NULL) {
+    if (set->rows == nullptr) {
         buf_clear(&set->sql);
         write_sql(sql, parameters->n, &set->sql);
         set->rows = xalloc(sizeof *set->rows);
@@ -145,7 +145,7 @@ bool set_add(struct set **list, struct set *set, const char *sql,
         *list = set;
     }
     struct element **link = find_link(set->rows, &parameters->bytes);
-    if (*link == NULL) {
+    if (*link == nullptr) {
         *link = add_element(set->rows, parameters);
     }
     return true;
@@ -184,7 +184,7 @@ static void encode_arrays(const struct set_rows *rows, struct parameters *out)
 
 void sets_send(struct set *list, struct pipeline *pipeline)
 {
-    for (struct set *set = list; set != NULL; set = set->next) {
+    for (struct set *set = list; set != nullptr; set = set->next) {
         if (!set->rows->run->is_over) {
             struct parameters arrays;
             encode_arrays(set->rows, &arrays);
@@ -202,7 +202,7 @@ static void divide_result(const struct run *run, const struct libpq *pq)
 {
     struct cell cell = {pq, run->result, 0, pq->nfields(run->result) - 1};
     int64_t place = 1;
-    for (struct element *one = run->first; one != NULL; one = one->next_in_run, place++) {
+    for (struct element *one = run->first; one != nullptr; one = one->next_in_run, place++) {
         one->result = run->result;
         one->first_row = cell.row;
         for (; cell.row < pq->ntuples(run->result) && cell_int(cell) == place; cell.row++) {
@@ -214,7 +214,7 @@ static void divide_result(const struct run *run, const struct libpq *pq)
 
 void sets_receive(struct set *list, const struct libpq *pq)
 {
-    for (struct set *set = list; set != NULL; set = set->next) {
+    for (struct set *set = list; set != nullptr; set = set->next) {
         if (!set->rows->run->is_over) {
             divide_result(set->rows->run, pq);
             set->rows->run->is_over = true;
@@ -224,7 +224,7 @@ void sets_receive(struct set *list, const struct libpq *pq)
 
 static void free_run(struct run *run, const struct libpq *pq)
 {
-    while (run->first != NULL) {
+    while (run->first != nullptr) {
         SCOPED_FREE struct element *element = run->first;
         run->first = element->next_in_run;
     }
@@ -237,13 +237,13 @@ static void free_run(struct run *run, const struct libpq *pq)
 
 void sets_drop(struct set **list, const struct libpq *pq)
 {
-    for (; *list != NULL; *list = (*list)->next) {
+    for (; *list != nullptr; *list = (*list)->next) {
         SCOPED_FREE struct set_rows *rows = (*list)->rows;
-        while (rows->run != NULL) {
+        while (rows->run != nullptr) {
             struct run *run = rows->run;
             rows->run = run->earlier;
             free_run(run, pq);
         }
-        (*list)->rows = NULL;
+        (*list)->rows = nullptr;
     }
 }

@@ -40,14 +40,14 @@ enum status postgres_turn_open(const char *url, struct postgres_turn **out, bool
 enum status postgres_turn_wait(struct postgres_turn *turn, enum postgres_job job, char *why,
                                size_t why_size)
 {
-    enum status status = connection_run(&turn->connection, wait_sql[job], NULL);
+    enum status status = connection_run(&turn->connection, wait_sql[job], nullptr);
     snprintf(why, why_size, "%s", turn->connection.problem);
     return status;
 }
 
 void postgres_turn_close(struct postgres_turn *turn)
 {
-    if (turn != NULL) {
+    if (turn != nullptr) {
         connection_close(&turn->connection);
         free(turn);
     }

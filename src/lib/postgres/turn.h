@@ -2,7 +2,6 @@
 #ifndef LIB_POSTGRES_TURN_H
 #define LIB_POSTGRES_TURN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/status.h"

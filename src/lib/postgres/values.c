@@ -54,7 +54,7 @@ void parameters_encode(const struct db_value *values, int n, struct parameters *
         buf_put_u32(&out->bytes, value->is_null ? UINT32_MAX : (uint32_t)out->lengths[i]);
     }
     for (int i = 0; i < n; i++) {
-        out->values[i] = values[i].is_null ? NULL : out->bytes.data + starts[i];
+        out->values[i] = values[i].is_null ? nullptr : out->bytes.data + starts[i];
     }
 }
 
@@ -70,7 +70,7 @@ int64_t cell_int(struct cell cell)
 {
     const char *bytes = cell.pq->getvalue(cell.result, cell.row, cell.column);
     if (!is_number(cell)) {
-        return strtoll(bytes, NULL, 10);
+        return strtoll(bytes, nullptr, 10);
     }
     int len = cell.pq->getlength(cell.result, cell.row, cell.column);
     uint64_t number = (unsigned char)bytes[0] > INT8_MAX ? UINT64_MAX : 0;

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 /* A printer must have room for one portion after it has signalled "busy". */
-enum { PORTION_BYTES = 32, BUSY_NAP_US = 2000, USUAL_BAUD = 9600 };
+constexpr int PORTION_BYTES = 32, BUSY_NAP_US = 2000, USUAL_BAUD = 9600;
 
 /* Switches the handshakes that the kernel performs. */
 static void choose_handshake(struct termios *settings, enum printer_flow flow)
@@ -76,7 +76,7 @@ static bool use_handshake(int fd, enum printer_flow flow)
 
 static void nap(int64_t us)
 {
-    (void)nanosleep(&(struct timespec){.tv_nsec = (long)(us * 1000)}, NULL);
+    (void)nanosleep(&(struct timespec){.tv_nsec = (long)(us * 1000)}, nullptr);
 }
 
 /* Linux has no DSR/DTR handshake. It also does not count the bytes inside a USB adapter, so the

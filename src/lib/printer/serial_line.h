@@ -4,7 +4,6 @@
 #ifndef LIB_PRINTER_SERIAL_LINE_H
 #define LIB_PRINTER_SERIAL_LINE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

@@ -19,12 +19,12 @@ static const colour black = 0xFF000000;
 
 struct slip_symbol slip_symbol_make(struct arena *arena, const char *payload, int paper_px)
 {
-    if (payload == NULL || payload[0] == '\0') {
-        return (struct slip_symbol){0};
+    if (payload == nullptr || payload[0] == '\0') {
+        return (struct slip_symbol){};
     }
     assert(strlen(payload) <= SLIP_QR_MAX);
     QRcode *code = QRcode_encodeString(payload, 0, QR_ECLEVEL_M, QR_MODE_8, 1);
-    assert(code != NULL);
+    assert(code != nullptr);
     int n = code->width;
     unsigned char *modules = arena_array(arena, (size_t)n, (size_t)n);
     memcpy(modules, code->data, (size_t)n * (size_t)n);

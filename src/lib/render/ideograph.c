@@ -18,18 +18,18 @@ struct ideograph_font *ideograph_open(const void *bytes, size_t len, long index)
     struct ideograph_font *font = xalloc(sizeof *font);
     if (FT_Init_FreeType(&font->library) != 0) {
         free(font);
-        return NULL;
+        return nullptr;
     }
     if (FT_New_Memory_Face(font->library, bytes, (FT_Long)len, index, &font->face) != 0) {
         ideograph_close(font);
-        return NULL;
+        return nullptr;
     }
     return font;
 }
 
 void ideograph_close(struct ideograph_font *font)
 {
-    if (font != NULL) {
+    if (font != nullptr) {
         (void)FT_Done_FreeType(font->library);
         free(font);
     }
@@ -37,7 +37,7 @@ void ideograph_close(struct ideograph_font *font)
 
 bool ideograph_draw(struct ideograph_font *font, uint32_t point, int px, struct drawn_text *out)
 {
-    enum { FIRST = 0x4E00, LAST = 0x9FFF };
+    constexpr int FIRST = 0x4E00, LAST = 0x9FFF;
     FT_UInt glyph = point >= FIRST && point <= LAST ? FT_Get_Char_Index(font->face, point) : 0;
     if (glyph == 0 || (font->px != px && FT_Set_Pixel_Sizes(font->face, 0, (FT_UInt)px) != 0)) {
         return false;

@@ -4,7 +4,6 @@
 #ifndef LIB_RENDER_IDEOGRAPH_H
 #define LIB_RENDER_IDEOGRAPH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

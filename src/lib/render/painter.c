@@ -11,9 +11,9 @@
 #include "lib/render/internal.h"
 
 /* Rows painted at a time: what several commands put on one place stays in the processor's cache. */
-enum { BAND_PX = 32 };
+constexpr int BAND_PX = 32;
 /* For less than this, starting a thread costs more than it saves. */
-enum { SHARED_DRAWINGS_LEAST = 6, SHARED_PIXELS_LEAST = 400000 };
+constexpr int SHARED_DRAWINGS_LEAST = 6, SHARED_PIXELS_LEAST = 400000;
 
 struct job {
     struct painter *painter;
@@ -37,10 +37,10 @@ static void run_step(struct job *job, void *(*work)(void *worker), bool is_share
     struct worker second = {job, &job->painter->shapes[1], false};
     pthread_t thread;
     atomic_store(&job->next_task, 0);
-    bool is_started = is_shared && pthread_create(&thread, NULL, work, &second) == 0;
+    bool is_started = is_shared && pthread_create(&thread, nullptr, work, &second) == 0;
     (void)work(&caller);
     if (is_started) {
-        pthread_join(thread, NULL);
+        pthread_join(thread, nullptr);
     }
 }
 
@@ -59,7 +59,7 @@ static void *draw_missing(void *arg)
             icons_prepare(job->painter->icons, &job->list->cmds[i]);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool is_missing_text(const struct job *job, const struct draw_cmd *cmd)
@@ -230,7 +230,7 @@ static void *paint_bands(void *arg)
             paint_band(worker, band_box(job, band));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* If the cache cannot hold all lines at once, painting has to set some of them again. */

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 
-enum { FIRST_INITIAL = 0x3105, FIRST_RHYME = 0x311a, FIRST_MEDIAL = 0x3127, FINAL_SIZE = 8 };
+constexpr int FIRST_INITIAL = 0x3105, FIRST_RHYME = 0x311a, FIRST_MEDIAL = 0x3127, FINAL_SIZE = 8;
 
 /* These three lists are in the order of Unicode. E is the vowel of "ye". */
 static const char *const initials[] = {"b", "p", "m", "f",  "d",  "t",  "n", "l", "g", "k", "h",
@@ -64,8 +64,8 @@ bool bopomofo_spell(const char *pinyin, char out[BOPOMOFO_SIZE])
     char final[FINAL_SIZE];
     restore_final(pinyin[0], rest, final);
     rest = expand_final(final);
-    const char *medial = rest[0] != '\0' ? strchr(medials, rest[0]) : NULL;
-    if (medial != NULL) {
+    const char *medial = rest[0] != '\0' ? strchr(medials, rest[0]) : nullptr;
+    if (medial != nullptr) {
         len += utf8_put(FIRST_MEDIAL + (uint32_t)(medial - medials), out + len);
         rest++;
     }

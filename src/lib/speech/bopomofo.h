@@ -2,8 +2,6 @@
 #ifndef LIB_SPEECH_BOPOMOFO_H
 #define LIB_SPEECH_BOPOMOFO_H
 
-#include <stdbool.h>
-
 enum { BOPOMOFO_SIZE = 12 };
 
 /* `pinyin` is one syllable without its tone, with v for ü. Returns false for any other text. */

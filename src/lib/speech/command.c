@@ -24,7 +24,7 @@
 #include "base/str.h"
 #include "lib/speech/wave.h"
 
-enum { LOOK_EVERY_MS = 20, READ_BYTES = 64 * 1024, OUTPUT_MAX = 2 * WAVE_PACKED_MAX };
+constexpr int LOOK_EVERY_MS = 20, READ_BYTES = 64 * 1024, OUTPUT_MAX = 2 * WAVE_PACKED_MAX;
 
 struct child {
     pid_t pid;
@@ -36,20 +36,20 @@ struct child {
 static char **split(struct arena *arena, const char *command)
 {
     char **words = arena_array(arena, strlen(command) / 2 + 2, sizeof *words);
-    char *rest = NULL;
+    char *rest = nullptr;
     size_t n = 0;
     words[0] = strtok_r(arena_strdup(arena, command), " ", &rest);
-    while (words[n] != NULL) {
-        words[++n] = strtok_r(NULL, " ", &rest);
+    while (words[n] != nullptr) {
+        words[++n] = strtok_r(nullptr, " ", &rest);
     }
     return words;
 }
 
 uint64_t voice_command_stamp(const char *command)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     uint64_t stamp = HASH_BEGIN;
-    for (char **word = split(&arena, command); *word != NULL; word++) {
+    for (char **word = split(&arena, command); *word != nullptr; word++) {
         const char *equals = strchr(*word, '=');
         struct stat file;
         stamp = hash_part(stamp, *word);
@@ -76,7 +76,7 @@ bool voice_command_suits(const char *text)
 static char **environment_with(struct arena *arena, const char *folder)
 {
     size_t n = 0;
-    while (environ[n] != NULL) {
+    while (environ[n] != nullptr) {
         n++;
     }
     char **all = arena_array(arena, n + 2, sizeof *all), **next = all;
@@ -86,7 +86,7 @@ static char **environment_with(struct arena *arena, const char *folder)
         }
     }
     next[0] = arena_printf(arena, "TMPDIR=%s", folder);
-    next[1] = NULL;
+    next[1] = nullptr;
     return all;
 }
 
@@ -140,7 +140,7 @@ static int child_start(struct child *child, char **words, char **environment)
 /* The child is not reaped, so that its id still names its process group. */
 static bool child_has_ended(const struct child *child)
 {
-    siginfo_t info = {0};
+    siginfo_t info = {};
     return waitid(P_PID, (id_t)child->pid, &info, WEXITED | WNOHANG | WNOWAIT) != 0 ||
            info.si_pid != 0;
 }
@@ -155,9 +155,9 @@ static int child_end(const struct child *child)
     return status;
 }
 
-static int remove_entry(const char *path, const struct stat *info, int kind, struct FTW *place)
+static int remove_entry(const char *path, [[maybe_unused]] const struct stat *info,
+                        [[maybe_unused]] int kind, [[maybe_unused]] struct FTW *place)
 {
-    (void)info, (void)kind, (void)place;
     (void)remove(path);
     return 0;
 }
@@ -233,9 +233,9 @@ static enum voice_outcome take_sound(const struct buf *written, int status, stru
 enum voice_outcome voice_command_run(const struct voice_call *call, struct buf *out, char *why,
                                      size_t why_size)
 {
-    enum { OPEN_FOLDERS = 8 };
-    SCOPED_ARENA arena = {0};
-    SCOPED_SECRET_BUF line = {0};
+    constexpr int OPEN_FOLDERS = 8;
+    SCOPED_ARENA arena = {};
+    SCOPED_SECRET_BUF line = {};
     enum voice_outcome outcome = VOICE_FAILED;
     /* The runtime folder is in memory, so a temporary copy of the speech reaches no disk. */
     const char *runtime = getenv("XDG_RUNTIME_DIR");
@@ -245,7 +245,7 @@ enum voice_outcome voice_command_run(const struct voice_call *call, struct buf *
     buf_putc(&line, '\n');
     struct child child = {.input = -1, .output = -1, .unsent = line.data};
     buf_reserve(&child.written, WAVE_MB); /* Growing would leave copies that are not wiped. */
-    bool has_folder = mkdtemp(folder) != NULL;
+    bool has_folder = mkdtemp(folder) != nullptr;
     int error = has_folder ? child_start(&child, split(&arena, call->command),
                                          environment_with(&arena, folder))
                            : errno;

@@ -17,7 +17,7 @@
 #include "lib/speech/bopomofo.h"
 #include "lib/speech/voice.h"
 
-enum { NEUTRAL_TONE = 5, PINYIN_SIZE = 8, SAMPLES_PER_MS = VOICE_RATE_HZ / 1000 };
+constexpr int NEUTRAL_TONE = 5, PINYIN_SIZE = 8, SAMPLES_PER_MS = VOICE_RATE_HZ / 1000;
 enum {
     RECORDED_MIN = 100 * SAMPLES_PER_MS,
     RECORDED_MAX = 1000 * SAMPLES_PER_MS,
@@ -132,7 +132,7 @@ enum status syllables_open(struct syllables **out, char *why, size_t why_size)
     }
     char room[PATH_MAX];
     struct syllables *self = xalloc(sizeof *self);
-    self->decoder_library = self->tempo_library = NULL;
+    self->decoder_library = self->tempo_library = nullptr;
     enum status status = library_open(bundled_find(YIZHAN_VORBIS_LIBRARY, room), decoder_functions,
                                       sizeof decoder_functions / sizeof decoder_functions[0],
                                       &self->decoder, why, why_size, &self->decoder_library);
@@ -151,7 +151,7 @@ enum status syllables_open(struct syllables **out, char *why, size_t why_size)
 
 void syllables_close(struct syllables *self)
 {
-    if (self != NULL) {
+    if (self != nullptr) {
         library_close(self->decoder_library);
         library_close(self->tempo_library);
         free(self);
@@ -169,9 +169,9 @@ static size_t decode(struct syllables *self, const char *path)
     long got = -1;
     if (self->decoder.info(&file, -1)->rate == 2L * VOICE_RATE_HZ &&
         self->decoder.halve_rate(&file, 1) == 0) {
-        float **channels = NULL;
+        float **channels = nullptr;
         while (n < RECORDED_MAX &&
-               (got = self->decoder.read(&file, &channels, RECORDED_MAX - (int)n, NULL)) > 0) {
+               (got = self->decoder.read(&file, &channels, RECORDED_MAX - (int)n, nullptr)) > 0) {
             memcpy(self->recorded + n, channels[0], (size_t)got * sizeof(float));
             n += (size_t)got;
         }
@@ -221,7 +221,7 @@ static size_t change_length(struct syllables *self, size_t n, float wanted)
 {
     const struct tempo_calls *tempo = &self->tempo;
     sonicStream stream = tempo->create(VOICE_RATE_HZ, 1);
-    if (stream == NULL) {
+    if (stream == nullptr) {
         return n;
     }
     tempo->set_quality(stream, 1);
@@ -273,7 +273,7 @@ enum status syllables_make(struct syllables *self, const char *pinyin, size_t le
 
 void syllables_wipe(struct syllables *self)
 {
-    if (self != NULL) {
+    if (self != nullptr) {
         wipe_memory(self->recorded, sizeof self->recorded);
         wipe_memory(self->sound, sizeof self->sound);
     }

@@ -4,7 +4,6 @@
 #ifndef LIB_SPEECH_SYLLABLES_H
 #define LIB_SPEECH_SYLLABLES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,9 +8,9 @@
 #include "lib/sqlite/checksum.h"
 
 /* The index of the write lock among the locks of the shared memory (sqlite.org/walformat.html). */
-enum { WRITE_LOCK = 0 };
+constexpr int WRITE_LOCK = 0;
 /* SQLite's default for wal_autocheckpoint. */
-enum { LONG_LOG_PAGES = 1000 };
+constexpr int LONG_LOG_PAGES = 1000;
 
 /* SQLite carries on after SQLITE_BUSY from the write lock, but gives up after any other error. */
 static int lock_strictly(sqlite3_file *file, int first, int count, int flags)
@@ -22,9 +22,9 @@ static int lock_strictly(sqlite3_file *file, int first, int count, int flags)
 int checkpoint_run(sqlite3 *handle, const char *schema, int mode)
 {
     assert(mode == SQLITE_CHECKPOINT_FULL || mode == SQLITE_CHECKPOINT_TRUNCATE);
-    sqlite3_file *file = NULL;
+    sqlite3_file *file = nullptr;
     int code = sqlite3_file_control(handle, schema, SQLITE_FCNTL_FILE_POINTER, &file);
-    if (code != SQLITE_OK || file->pMethods == NULL || file->pMethods->iVersion < 2) {
+    if (code != SQLITE_OK || file->pMethods == nullptr || file->pMethods->iVersion < 2) {
         return code; /* A database in memory has no log. */
     }
     const sqlite3_io_methods *usual = file->pMethods;
@@ -33,16 +33,15 @@ int checkpoint_run(sqlite3 *handle, const char *schema, int mode)
     file->pMethods = &strict.methods;
     /* Waiting for a reader would hold up every writer. */
     sqlite3_busy_timeout(handle, 0);
-    code = sqlite3_wal_checkpoint_v2(handle, schema, mode, NULL, NULL);
+    code = sqlite3_wal_checkpoint_v2(handle, schema, mode, nullptr, nullptr);
     sqlite3_busy_timeout(handle, BUSY_TIMEOUT_MS);
     file->pMethods = usual;
     return code;
 }
 
 /* The commit has succeeded whatever happens here, and the next commit tries again. */
-static int after_commit(void *ctx, sqlite3 *handle, const char *schema, int pages)
+static int after_commit([[maybe_unused]] void *ctx, sqlite3 *handle, const char *schema, int pages)
 {
-    (void)ctx;
     if (pages >= LONG_LOG_PAGES) {
         (void)checkpoint_run(handle, schema, SQLITE_CHECKPOINT_FULL);
     }
@@ -51,5 +50,5 @@ static int after_commit(void *ctx, sqlite3 *handle, const char *schema, int page
 
 void checkpoint_run_after_commits(sqlite3 *handle)
 {
-    sqlite3_wal_hook(handle, after_commit, NULL);
+    sqlite3_wal_hook(handle, after_commit, nullptr);
 }

@@ -13,9 +13,9 @@
 #include "base/arena.h"
 #include "base/hash.h"
 
-enum { PAGE = CHECKSUM_PAGE_SIZE, PAYLOAD = PAGE - CHECKSUM_SIZE };
+constexpr int PAGE = CHECKSUM_PAGE_SIZE, PAYLOAD = PAGE - CHECKSUM_SIZE;
 /* The layout of the log is described in sqlite.org/fileformat2.html#walformat. */
-enum { LOG_HEADER = 32, FRAME_HEADER = 24, FRAME = FRAME_HEADER + PAGE, FRAME_SUMS = 8 };
+constexpr int LOG_HEADER = 32, FRAME_HEADER = 24, FRAME = FRAME_HEADER + PAGE, FRAME_SUMS = 8;
 
 struct checksum_vfs {
     sqlite3_vfs vfs; /* first, so that SQLite's pointer leads here */
@@ -187,7 +187,7 @@ struct checksum_vfs *checksum_vfs_create(const char *base_name)
 {
     struct checksum_vfs *self = xalloc(sizeof *self);
     self->base = sqlite3_vfs_find(base_name);
-    assert(self->base != NULL);
+    assert(self->base != nullptr);
     (void)snprintf(self->name, sizeof self->name, "checksum-%p", (void *)self);
     /* SQLite links its VFSes under this mutex, so the base may change while it is not held. */
     sqlite3_mutex *mutex = sqlite3_mutex_alloc(SQLITE_MUTEX_STATIC_MAIN);
@@ -208,7 +208,7 @@ const char *checksum_vfs_name(const struct checksum_vfs *vfs)
 
 void checksum_vfs_destroy(struct checksum_vfs *vfs)
 {
-    if (vfs != NULL) {
+    if (vfs != nullptr) {
         sqlite3_vfs_unregister(&vfs->vfs);
         free(vfs);
     }

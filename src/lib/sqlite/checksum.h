@@ -5,8 +5,6 @@
 #ifndef LIB_SQLITE_CHECKSUM_H
 #define LIB_SQLITE_CHECKSUM_H
 
-#include <stdbool.h>
-
 #include <sqlite3.h>
 
 #include "base/status.h"

@@ -12,7 +12,7 @@
 #define LOCK_PAGE_OFFSET (INT64_C(1) << 30)
 
 /* A text that was cut to fit a buffer may end in a partial character. */
-enum { BAD_BYTES_ALLOWED = 8 };
+constexpr int BAD_BYTES_ALLOWED = 8;
 
 /* Returns the number of the first page that cannot be read, or 0. */
 static int64_t find_bad_page(sqlite3_file *file)
@@ -34,7 +34,7 @@ static int64_t find_bad_page(sqlite3_file *file)
 enum status inspect_pages(struct db *db, char *why, size_t why_size)
 {
     sqlite3 *handle = db_handle(db);
-    sqlite3_file *file = NULL;
+    sqlite3_file *file = nullptr;
     sqlite3_file_control(handle, "main", SQLITE_FCNTL_FILE_POINTER, &file);
     if (find_bad_page(file) == 0) {
         return OK;
@@ -67,9 +67,9 @@ static bool is_plausible(const char *text, size_t len)
 
 static int inspect_table(sqlite3 *handle, const char *table)
 {
-    sqlite3_stmt *rows = NULL;
+    sqlite3_stmt *rows = nullptr;
     char *sql = sqlite3_mprintf("SELECT * FROM \"%w\"", table);
-    int code = sqlite3_prepare_v2(handle, sql, -1, &rows, NULL);
+    int code = sqlite3_prepare_v2(handle, sql, -1, &rows, nullptr);
     sqlite3_free(sql);
     while (code == SQLITE_OK && (code = sqlite3_step(rows)) == SQLITE_ROW) {
         code = SQLITE_OK;

@@ -9,7 +9,7 @@
 
 /* The limits keep one long list from using up the room. A value takes about VALUE_BYTES beside its
  * text. */
-enum { BYTES_MAX = 6 << 20, ROWS_MAX = 1024, VALUE_BYTES = 96 };
+constexpr int BYTES_MAX = 6 << 20, ROWS_MAX = 1024, VALUE_BYTES = 96;
 
 /* The first rows of one statement with one set of parameters. */
 struct result {
@@ -29,7 +29,7 @@ static sqlite3_value **get_values(const struct result *result)
 static void drop_all(struct results *results)
 {
     for (size_t i = 0; results->bytes > 0 && i < RESULTS_BUCKETS; i++) {
-        while (results->buckets[i] != NULL) {
+        while (results->buckets[i] != nullptr) {
             SCOPED_FREE struct result *result = results->buckets[i];
             for (size_t k = 0; k < result->values.len / sizeof(sqlite3_value *); k++) {
                 sqlite3_value_free(get_values(result)[k]);
@@ -80,11 +80,11 @@ struct results_cursor results_open(struct results *results, uint64_t statement,
     write_key(key, statement, values, n);
     struct result **link =
         &results->buckets[hash_words(HASH_BEGIN, key->data, key->len) % RESULTS_BUCKETS];
-    while (*link != NULL &&
+    while (*link != nullptr &&
            ((*link)->key_len != key->len || memcmp((*link)->key, key->data, key->len) != 0)) {
         link = &(*link)->next;
     }
-    if (*link == NULL && results->bytes < BYTES_MAX) {
+    if (*link == nullptr && results->bytes < BYTES_MAX) {
         *link = xalloc(sizeof **link + key->len);
         (*link)->key_len = key->len;
         memcpy((*link)->key, key->data, key->len);
@@ -101,7 +101,7 @@ static void keep_row(struct results *results, struct result *result, sqlite3_stm
     }
     for (int i = 0; i < sqlite3_column_count(stmt); i++) {
         sqlite3_value *copy = sqlite3_value_dup(sqlite3_column_value(stmt, i));
-        if (copy == NULL) {
+        if (copy == nullptr) {
             results->bytes = BYTES_MAX; /* No row may follow this partial one. */
             return;
         }
@@ -119,7 +119,7 @@ int results_step(struct results *results, struct results_cursor *cursor, sqlite3
 {
     struct result *result = cursor->result;
     size_t wanted = cursor->given++;
-    cursor->row = NULL;
+    cursor->row = nullptr;
     if (wanted < result->rows) {
         cursor->row = get_values(result) + wanted * (size_t)sqlite3_column_count(stmt);
         return SQLITE_ROW;

@@ -6,7 +6,7 @@
 
 #define EXPIRY_FIELD "Expire date:"
 
-enum { TIMEOUT_S = 15, POLL_MS = 1000, HTTP_SERVER_ERROR = 500 };
+constexpr int TIMEOUT_S = 15, POLL_MS = 1000, HTTP_SERVER_ERROR = 500;
 
 static size_t take_body(char *data, size_t size, size_t count, void *ctx)
 {
@@ -25,18 +25,19 @@ static instant read_expiry(const struct link_curl *curl, const char *text)
             date[len++] = *text;
         }
     }
-    instant ends = curl->getdate(date, NULL);
+    instant ends = curl->getdate(date, nullptr);
     return ends > 0 ? ends : 0;
 }
 
 static instant find_expiry(const struct link_curl *curl, CURL *easy)
 {
-    struct curl_certinfo *chain = NULL;
-    if (curl->easy_getinfo(easy, CURLINFO_CERTINFO, &chain) != CURLE_OK || chain == NULL ||
+    struct curl_certinfo *chain = nullptr;
+    if (curl->easy_getinfo(easy, CURLINFO_CERTINFO, &chain) != CURLE_OK || chain == nullptr ||
         chain->num_of_certs < 1) {
         return 0;
     }
-    for (const struct curl_slist *field = chain->certinfo[0]; field != NULL; field = field->next) {
+    for (const struct curl_slist *field = chain->certinfo[0]; field != nullptr;
+         field = field->next) {
         if (strncasecmp(field->data, EXPIRY_FIELD, strlen(EXPIRY_FIELD)) == 0) {
             return read_expiry(curl, field->data + strlen(EXPIRY_FIELD));
         }
@@ -48,15 +49,15 @@ static CURLcode perform(const struct link_curl *curl, CURL *easy)
 {
     int running = 0, left = 0;
     CURLM *multi = curl->multi_init();
-    if (multi == NULL) {
+    if (multi == nullptr) {
         return CURLE_FAILED_INIT;
     }
     CURLMcode state = curl->multi_add_handle(multi, easy);
     while (state == CURLM_OK && curl->multi_perform(multi, &running) == CURLM_OK && running > 0) {
-        state = curl->multi_poll(multi, NULL, 0, POLL_MS, NULL);
+        state = curl->multi_poll(multi, nullptr, 0, POLL_MS, nullptr);
     }
     const CURLMsg *message = curl->multi_info_read(multi, &left);
-    CURLcode code = message != NULL ? message->data.result : CURLE_FAILED_INIT;
+    CURLcode code = message != nullptr ? message->data.result : CURLE_FAILED_INIT;
     curl->multi_remove_handle(multi, easy);
     curl->multi_cleanup(multi);
     return code;
@@ -66,8 +67,8 @@ struct probe_result probe_run(const struct link_curl *curl, const struct probe *
 {
     struct probe_result result = {.outcome = PROBE_NO_ANSWER, .reason = "libcurl cannot be used"};
     long http_status = 0;
-    CURL *easy = curl->easy_init != NULL ? curl->easy_init() : NULL;
-    if (easy == NULL) {
+    CURL *easy = curl->easy_init != nullptr ? curl->easy_init() : nullptr;
+    if (easy == nullptr) {
         return result;
     }
     curl->easy_setopt(easy, CURLOPT_URL, probe->url);
@@ -80,9 +81,9 @@ struct probe_result probe_run(const struct link_curl *curl, const struct probe *
     curl->easy_setopt(easy, CURLOPT_CERTINFO, probe->checks_certificate ? 1L : 0L);
     curl->easy_setopt(easy, CURLOPT_SSL_VERIFYPEER, probe->checks_certificate ? 1L : 0L);
     curl->easy_setopt(easy, CURLOPT_SSL_VERIFYHOST, probe->checks_certificate ? 2L : 0L);
-    if (probe->authority != NULL || !probe->checks_certificate) {
+    if (probe->authority != nullptr || !probe->checks_certificate) {
         curl->easy_setopt(easy, CURLOPT_CAINFO, probe->authority);
-        curl->easy_setopt(easy, CURLOPT_CAPATH, (const char *)NULL);
+        curl->easy_setopt(easy, CURLOPT_CAPATH, (const char *)nullptr);
     }
     CURLcode code = perform(curl, easy);
     curl->easy_getinfo(easy, CURLINFO_RESPONSE_CODE, &http_status);

@@ -3,8 +3,6 @@
 #ifndef LIB_TRANSPORT_PROBE_H
 #define LIB_TRANSPORT_PROBE_H
 
-#include <stdbool.h>
-
 #include "base/instant.h"
 #include "lib/transport/link_curl.h"
 

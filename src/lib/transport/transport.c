@@ -14,7 +14,7 @@
 #include "lib/messaging/url.h"
 #include "lib/transport/link_curl.h"
 
-enum { ANSWER_MAX = 64 * 1024, NONCE_SIZE = 16 };
+constexpr int ANSWER_MAX = 64 * 1024, NONCE_SIZE = 16;
 
 struct transfer {
     struct transfer *next;
@@ -104,14 +104,14 @@ static void end_transfer(struct transport *transport, struct transfer *transfer,
     lib->slist_free_all(transfer->headers);
     buf_wipe(&transfer->body);
     buf_wipe(&transfer->answer);
-    transfer->easy = NULL;
+    transfer->easy = nullptr;
     transport->running--;
 }
 
 void transport_abort(struct transport *transport)
 {
     for (struct transfer *transfer = transport->transfers; transfer; transfer = transfer->next) {
-        if (transfer->easy != NULL) {
+        if (transfer->easy != nullptr) {
             end_transfer(transport, transfer, CURLE_ABORTED_BY_CALLBACK);
         }
     }
@@ -119,9 +119,9 @@ void transport_abort(struct transport *transport)
 
 bool transport_take(struct transport *transport, int64_t *tag, struct messaging_result *out)
 {
-    for (struct transfer **at = &transport->transfers; *at != NULL; at = &(*at)->next) {
+    for (struct transfer **at = &transport->transfers; *at != nullptr; at = &(*at)->next) {
         struct transfer *transfer = *at;
-        if (transfer->easy == NULL) {
+        if (transfer->easy == nullptr) {
             *tag = transfer->tag;
             *out = transfer->result;
             *at = transfer->next;
@@ -135,15 +135,15 @@ bool transport_take(struct transport *transport, int64_t *tag, struct messaging_
 
 void transport_destroy(struct transport *transport)
 {
-    if (transport == NULL) {
+    if (transport == nullptr) {
         return;
     }
     transport_abort(transport);
-    while (transport->transfers != NULL) {
+    while (transport->transfers != nullptr) {
         SCOPED_FREE struct transfer *transfer = transport->transfers;
         transport->transfers = transfer->next;
     }
-    if (transport->multi != NULL) {
+    if (transport->multi != nullptr) {
         transport->lib.multi_cleanup(transport->multi);
     }
     link_curl_close(&transport->lib);
@@ -164,9 +164,10 @@ static size_t on_answer(char *data, size_t size, size_t n, void *ctx)
 
 /* libcurl calls this after connecting and before it writes the request. */
 // NOLINTNEXTLINE(readability-non-const-parameter): libcurl fixes the types.
-static int on_connected(void *ctx, char *address, char *own_address, int port, int own_port)
+static int on_connected(void *ctx, [[maybe_unused]] char *address,
+                        [[maybe_unused]] char *own_address, [[maybe_unused]] int port,
+                        [[maybe_unused]] int own_port)
 {
-    (void)address, (void)own_address, (void)port, (void)own_port;
     struct transfer *transfer = ctx;
     transfer->is_connected = true;
     return CURL_PREREQFUNC_OK;
@@ -194,7 +195,7 @@ static void set_options(const struct transport *transport, struct transfer *tran
         lib->easy_setopt(easy, CURLOPT_NOPROXY, "*");
     }
     const char *trusted = getenv("SSL_CERT_FILE"); /* libcurl itself does not read it. */
-    if (trusted != NULL && trusted[0] != '\0') {
+    if (trusted != nullptr && trusted[0] != '\0') {
         lib->easy_setopt(easy, CURLOPT_CAINFO, trusted);
     }
     /* If a reused connection breaks, libcurl silently sends again, which could text twice. */
@@ -221,11 +222,11 @@ static struct curl_slist *list_headers(const struct link_curl *lib,
 {
     /* A header without a value removes libcurl's own. Aliyun's request has no body and no type. */
     struct curl_slist *list =
-        lib->slist_append(NULL, request->body[0] ? "Expect:" : "Content-Type:");
-    for (size_t i = 0; i < request->headers_len && list != NULL; i++) {
-        if (lib->slist_append(list, request->headers[i]) == NULL) {
+        lib->slist_append(nullptr, request->body[0] ? "Expect:" : "Content-Type:");
+    for (size_t i = 0; i < request->headers_len && list != nullptr; i++) {
+        if (lib->slist_append(list, request->headers[i]) == nullptr) {
             lib->slist_free_all(list);
-            list = NULL;
+            list = nullptr;
         }
     }
     return list;
@@ -233,20 +234,20 @@ static struct curl_slist *list_headers(const struct link_curl *lib,
 
 static bool load_library(struct transport *transport)
 {
-    if (transport->lib.library == NULL && link_curl_open(&transport->lib) != OK) {
+    if (transport->lib.library == nullptr && link_curl_open(&transport->lib) != OK) {
         return false;
     }
-    if (transport->multi == NULL) {
+    if (transport->multi == nullptr) {
         transport->multi = transport->lib.multi_init();
     }
-    return transport->multi != NULL;
+    return transport->multi != nullptr;
 }
 
 static void launch(struct transport *transport, struct transfer *transfer,
                    const struct messaging_request *request)
 {
     const struct link_curl *lib = &transport->lib;
-    if (!load_library(transport) || (transfer->easy = lib->easy_init()) == NULL) {
+    if (!load_library(transport) || (transfer->easy = lib->easy_init()) == nullptr) {
         transfer->result = messaging_result_make(MESSAGING_RETRY, "no_libcurl");
         return;
     }
@@ -254,7 +255,7 @@ static void launch(struct transport *transport, struct transfer *transfer,
     transfer->headers = list_headers(lib, request);
     buf_puts(&transfer->body, request->body);
     set_options(transport, transfer, request->url);
-    if (transfer->headers == NULL ||
+    if (transfer->headers == nullptr ||
         lib->multi_add_handle(transport->multi, transfer->easy) != CURLM_OK) {
         end_transfer(transport, transfer, CURLE_COULDNT_CONNECT);
     }
@@ -269,7 +270,7 @@ void transport_start(struct transport *transport, int64_t tag,
     *transfer = (struct transfer){
         .next = transport->transfers, .tag = tag, .kind = account->kind, .way = message->way};
     str_copy(transfer->call_id, sizeof transfer->call_id,
-             message->call_id != NULL ? message->call_id : "");
+             message->call_id != nullptr ? message->call_id : "");
     transport->transfers = transfer;
     transport->transfers_len++;
 
@@ -279,7 +280,7 @@ void transport_start(struct transport *transport, int64_t tag,
     hex_encode(random, sizeof random, nonce);
     struct messaging_attempt attempt = {.now = env->wall(env->ctx), .nonce = nonce};
     struct messaging_request request;
-    SCOPED_SECRET_ARENA arena = {0};
+    SCOPED_SECRET_ARENA arena = {};
     if (messaging_request_build(&arena, account, message, &attempt, &request, &transfer->result)) {
         launch(transport, transfer, &request);
     }
@@ -300,8 +301,8 @@ static void advance(struct transport *transport)
         transport_abort(transport);
         return;
     }
-    for (const CURLMsg *news; (news = lib->multi_info_read(transport->multi, &left)) != NULL;) {
-        char *transfer = NULL;
+    for (const CURLMsg *news; (news = lib->multi_info_read(transport->multi, &left)) != nullptr;) {
+        char *transfer = nullptr;
         if (news->msg == CURLMSG_DONE) {
             lib->easy_getinfo(news->easy_handle, CURLINFO_PRIVATE, &transfer);
             end_transfer(transport, (struct transfer *)(void *)transfer, news->data.result);
@@ -324,7 +325,7 @@ void transport_wait(struct transport *transport, const int *fds, size_t fds_len,
     }
     /* libcurl returns sooner if one of its own timers is due, as it is for a new transfer. */
     transport->lib.multi_poll(transport->multi, extra, (unsigned)fds_len,
-                              most_ms < 0 ? transport->timeout_ms : most_ms, NULL);
+                              most_ms < 0 ? transport->timeout_ms : most_ms, nullptr);
     advance(transport);
 }
 
@@ -337,7 +338,7 @@ struct messaging_result transport_send(const struct env *env,
     int64_t tag = 0;
     transport_start(transport, tag, account, message);
     while (!transport_take(transport, &tag, &result)) {
-        transport_wait(transport, NULL, 0, -1);
+        transport_wait(transport, nullptr, 0, -1);
     }
     transport_destroy(transport);
     return result;

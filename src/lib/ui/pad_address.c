@@ -37,9 +37,9 @@ static struct key make_key(const struct ui *ui, const struct pad *pad, char code
     case 'S':
         return pad_command_key(words->symbols, "pad.signs", pad, PAD_TO_SIGNS);
     case 'F':
-        control.label = words->done != NULL ? words->done : words->space;
-        control.arg = words->done != NULL ? KEY_DONE : KEY_SPACE;
-        control.kind = words->done != NULL ? KEY_FILLED : KEY_SUNK;
+        control.label = words->done != nullptr ? words->done : words->space;
+        control.arg = words->done != nullptr ? KEY_DONE : KEY_SPACE;
+        control.kind = words->done != nullptr ? KEY_FILLED : KEY_SUNK;
         return control;
     default:
         return code >= 'a' ? make_word_key(pad, code - 'a') : key_character(ui, code, 48);

@@ -43,7 +43,7 @@ static void dialog_answer(const struct ui *ui, struct box box, const struct butt
     struct group group = {
         .label = button->label, .label_px = px, .face = FACE_BOLD, .type = TYPE_DISPLAY};
     words_group(ui, box, &group, &look);
-    part_tap_node(ui, box, ROLE_BUTTON, &button->tap, button->label, NULL);
+    part_tap_node(ui, box, ROLE_BUTTON, &button->tap, button->label, nullptr);
 }
 
 /* Everything in the dialog from y down (or only its height, with ui->list NULL). */
@@ -65,7 +65,7 @@ static int dialog_content(const struct ui *ui, struct box inner, const struct pa
         dialog_text(ui, dialog->title, TYPE_DISPLAY, is_low ? 60 : 72, FACE_BOLD);
     struct text_block line = dialog_text(ui, dialog->line, TYPE_BUTTON, 40, FACE_REGULAR);
     line.about = dialog->line_spoken;
-    line.trait = dialog->line_spoken != NULL ? TRAIT_TERSE : TRAIT_NONE;
+    line.trait = dialog->line_spoken != nullptr ? TRAIT_TERSE : TRAIT_NONE;
     y += widget_text(ui, (struct box){inner.x, y, inner.w, 0}, &title) + part_px(ui, 12);
     y += widget_text(ui, (struct box){inner.x, y, inner.w, 0}, &line) + part_px(ui, 40);
     int go_on = part_px(ui, is_low ? 180 : 220);

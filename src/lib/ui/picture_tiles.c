@@ -2,7 +2,8 @@
 
 #include "lib/ui/words.h"
 
-enum { WIDTH_LEAST_PX = 290, HEIGHT_PX = 206, PICTURE_LEAST_PX = 80, PAD_PX = 10, NAME_PX = 36 };
+constexpr int WIDTH_LEAST_PX = 290, HEIGHT_PX = 206, PICTURE_LEAST_PX = 80, PAD_PX = 10,
+              NAME_PX = 36;
 
 size_t picture_tiles_count_across(const struct style *style, int width_px)
 {
@@ -54,13 +55,13 @@ int picture_tiles_put(const struct ui *ui, struct box box, const struct row *row
     int across = (int)picture_tiles_count_across(ui->style, box.w);
     int gap = ui->style->gap_px, pad = part_px(ui, PAD_PX), name_px = 0;
     for (size_t i = 0; i < n; i++) {
-        struct pair name = name_of(&rows[i], &(struct look){0});
+        struct pair name = name_of(&rows[i], &(struct look){});
         int height = words_pair_height(ui, box_column(box, (int)i, across, gap).w - 2 * pad, &name);
         name_px = height > name_px ? height : name_px;
     }
     int least = name_px + 3 * pad + part_px(ui, PICTURE_LEAST_PX), usual = part_px(ui, HEIGHT_PX);
     box.h = least > usual ? least : usual;
-    for (size_t i = 0; i < n && ui->list != NULL; i++) {
+    for (size_t i = 0; i < n && ui->list != nullptr; i++) {
         put_tile(ui, box_column(box, (int)i, across, gap), &rows[i], name_px);
     }
     return box.h;

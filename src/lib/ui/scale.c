@@ -3,7 +3,7 @@
 
 #include "lib/ui/part.h"
 
-enum { MARK_PX = 64, PAD_PX = 14 };
+constexpr int MARK_PX = 64, PAD_PX = 14;
 
 static struct text_block make_label(const struct choice *choice, const struct look *look)
 {
@@ -21,7 +21,7 @@ int input_scale(const struct ui *ui, struct box box, const struct choice *choice
     struct box first = box_column((struct box){.w = box.w}, 0, (int)n, gap);
     bool has_labels = true;
     for (size_t i = 0; i < n; i++) {
-        struct text_block label = make_label(&choices[i], &(struct look){0});
+        struct text_block label = make_label(&choices[i], &(struct look){});
         has_labels = has_labels && widget_text_width(ui, &label) + 2 * st->chosen_px < first.w;
         label_px = part_max(label_px, widget_text(&dry, first, &label));
     }

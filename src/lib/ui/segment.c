@@ -9,7 +9,7 @@
 
 /* Lengths are in characters. A character that costs no more than COST_COMMON is a word of its own,
  * such as a particle or a pronoun. */
-enum { WORD_MOST = 4, COST_UNKNOWN = 26, COST_COMMON = 9 };
+constexpr int WORD_MOST = 4, COST_UNKNOWN = 26, COST_COMMON = 9;
 
 struct character {
     size_t end;   /* the offset behind its last byte */
@@ -70,7 +70,7 @@ int segment_measure_cost(const uint32_t *points, size_t n)
 {
     char text[4 * SEGMENT_ROW_MAX] = "";
     SCOPED_WIPE(text);
-    struct character run[SEGMENT_ROW_MAX + 1] = {0};
+    struct character run[SEGMENT_ROW_MAX + 1] = {};
     assert(n <= SEGMENT_ROW_MAX);
     for (size_t i = 0; i < n; i++) {
         run[i + 1].end = run[i].end + utf8_put(points[i], text + run[i].end);

@@ -3,7 +3,6 @@
 #ifndef LIB_UI_SEGMENT_H
 #define LIB_UI_SEGMENT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

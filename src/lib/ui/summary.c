@@ -21,7 +21,7 @@ static int put_lines(const struct ui *ui, struct box box, const struct summary *
         struct box at =
             box_inset((struct box){box.x, y, box.w, ui->style->type[line->type].title_line_px},
                       part_px(ui, PAD_PX), 0);
-        if (line->icon != NULL) {
+        if (line->icon != nullptr) {
             int px = part_px(ui, ICON_PX);
             part_icon(ui, box_cut_left(&at, px), px, line->icon, ui->style->accent.deep,
                       ui->style->accent.mid);
@@ -53,12 +53,12 @@ int summary_put(const struct ui *ui, struct box box, const struct summary *summa
     int air = (part_max(box.h, style->touch_px) - bare) / gaps, most = part_px(ui, AIR_MOST_PX);
     air = part_max(air < most ? air : most, summary->is_tight ? 0 : part_px(ui, AIR_PX));
     box.h = part_max(bare + gaps * air, style->touch_px);
-    if (ui->list == NULL) {
+    if (ui->list == nullptr) {
         return box.h;
     }
-    const char *rest = NULL;
+    const char *rest = nullptr;
     for (size_t i = 1; i < summary->n; i++) {
-        rest = part_join(ui, rest, summary->lines[i].text, NULL);
+        rest = part_join(ui, rest, summary->lines[i].text, nullptr);
     }
     if (summary->tap.action.kind != 0) {
         part_surface(ui, box, style->radius_card_px, &summary->tap, &look);

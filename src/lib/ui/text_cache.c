@@ -4,7 +4,7 @@
 
 #include "base/hash.h"
 
-enum { BUCKET_COUNT = 256 };
+constexpr int BUCKET_COUNT = 256;
 
 struct entry {
     const struct entry *next;
@@ -43,12 +43,12 @@ struct text_lines text_cache_layout(struct text_cache *cache, struct arena *aren
                                     const struct text_measure *measure,
                                     const struct text_request *request)
 {
-    if (cache == NULL || cache->arena != arena || request->utf8 == NULL) {
+    if (cache == nullptr || cache->arena != arena || request->utf8 == nullptr) {
         return break_lines(arena, measure, request);
     }
     uint64_t key = hash_request(request);
     const struct entry **bucket = &cache->buckets[key % BUCKET_COUNT];
-    for (const struct entry *known = *bucket; known != NULL; known = known->next) {
+    for (const struct entry *known = *bucket; known != nullptr; known = known->next) {
         if (known->key == key) {
             return known->lines;
         }

@@ -25,11 +25,11 @@ static bool parse_path(const char *path, struct wyoming_address *out)
 
 static bool parse_loopback(const char *text, struct wyoming_address *out)
 {
-    enum { LOOPBACK_NET = 127 };
+    constexpr int LOOPBACK_NET = 127;
     char host[32];
     int64_t port = 0;
-    char *colon = str_copy(host, sizeof host, text) ? strrchr(host, ':') : NULL;
-    if (colon == NULL || !str_to_int(colon + 1, 1, UINT16_MAX, &port)) {
+    char *colon = str_copy(host, sizeof host, text) ? strrchr(host, ':') : nullptr;
+    if (colon == nullptr || !str_to_int(colon + 1, 1, UINT16_MAX, &port)) {
         return false;
     }
     *colon = '\0';

@@ -14,9 +14,9 @@
 #include "base/scope.h"
 #include "base/str.h"
 
-_Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "samples are sent as they are in memory");
+static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "samples are sent as they are in memory");
 
-enum { ANSWERS_MAX_BYTES = 256 * 1024, POLL_MS = 50, CHUNK_SAMPLES = WYOMING_RATE_HZ };
+constexpr int ANSWERS_MAX_BYTES = 256 * 1024, POLL_MS = 50, CHUNK_SAMPLES = WYOMING_RATE_HZ;
 enum {
     PIECE_MOST_SAMPLES = 30 * WYOMING_RATE_HZ,
     PIECE_LEAST_SAMPLES = 20 * WYOMING_RATE_HZ,
@@ -78,7 +78,7 @@ static bool wait_until_ready(struct wyoming_connection *self, short events)
     const struct wyoming_call *call = self->call;
     while (self->status == OK) {
         if (read_clock_ms() >= self->until_ms ||
-            (call->is_wanted != NULL && !call->is_wanted(call->ctx))) {
+            (call->is_wanted != nullptr && !call->is_wanted(call->ctx))) {
             fail(self, ERR_BUSY);
         } else if (poll(&(struct pollfd){.fd = self->fd, .events = events}, 1, POLL_MS) > 0) {
             return true;
@@ -140,7 +140,7 @@ static const char *take_bytes(struct wyoming_connection *self, size_t len)
             count_moved(self, recv(self->fd, in->data + in->len, ANSWERS_MAX_BYTES - in->len, 0));
     }
     if (self->status != OK) {
-        return NULL;
+        return nullptr;
     }
     self->taken += len;
     return in->data + self->taken - len;
@@ -149,10 +149,10 @@ static const char *take_bytes(struct wyoming_connection *self, size_t len)
 static json_t *take_header(struct wyoming_connection *self)
 {
     const char *first = take_bytes(self, 1), *last = first;
-    while (last != NULL && *last != '\n') {
+    while (last != nullptr && *last != '\n') {
         last = take_bytes(self, 1);
     }
-    return last != NULL ? json_loadb(first, (size_t)(last - first), 0, NULL) : NULL;
+    return last != nullptr ? json_loadb(first, (size_t)(last - first), 0, nullptr) : nullptr;
 }
 
 static size_t read_length(struct wyoming_connection *self, const json_t *header, const char *name)
@@ -169,7 +169,7 @@ static json_t *take_data(struct wyoming_connection *self, const json_t *header)
 {
     size_t len = read_length(self, header, "data_length");
     const char *bytes = take_bytes(self, len);
-    json_t *data = bytes != NULL && len > 0 ? json_loadb(bytes, len, 0, NULL) : json_object();
+    json_t *data = bytes != nullptr && len > 0 ? json_loadb(bytes, len, 0, nullptr) : json_object();
     if (!json_is_object(data)) {
         fail(self, ERR_PARSE);
     }
@@ -182,11 +182,11 @@ static json_t *take_data(struct wyoming_connection *self, const json_t *header)
  * such as the parts of a streamed transcript. */
 static json_t *await_event(struct wyoming_connection *self, const char *wanted)
 {
-    json_t *found = NULL;
-    while (found == NULL && self->status == OK) {
+    json_t *found = nullptr;
+    while (found == nullptr && self->status == OK) {
         json_t *header = take_header(self), *data = take_data(self, header);
         const char *type = json_string_value(json_object_get(header, "type"));
-        if (type == NULL) {
+        if (type == nullptr) {
             fail(self, ERR_PARSE);
         } else if (str_equal(type, "error")) {
             fail(self, ERR_IO);
@@ -236,7 +236,7 @@ static enum status transcribe_piece(const struct wyoming_call *call, const char 
     send_event(&self, "audio-stop", json_object(), 0);
     json_auto_t *transcript = await_event(&self, "transcript");
     const char *text = json_string_value(json_object_get(transcript, "text"));
-    if (text != NULL) {
+    if (text != nullptr) {
         join_text(out, language, text);
     } else {
         fail(&self, ERR_PARSE);
@@ -269,7 +269,7 @@ enum status wyoming_transcribe(const struct wyoming_call *call, const char *lang
 {
     int64_t until_ms = read_clock_ms() + call->limit_ms;
     struct wyoming_call rest = *call;
-    SCOPED_SECRET_BUF text = {0};
+    SCOPED_SECRET_BUF text = {};
     enum status status = OK;
     buf_reserve(&text, TRANSCRIPT_BYTES); /* Growing would leave a copy behind. */
     for (size_t at = 0, len = 0; at < n && status == OK; at += len) {

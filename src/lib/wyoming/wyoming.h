@@ -4,7 +4,6 @@
 #ifndef LIB_WYOMING_WYOMING_H
 #define LIB_WYOMING_WYOMING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/socket.h>

@@ -17,18 +17,20 @@
 #define BEARER "Bearer "
 
 const struct api_endpoint api_endpoints[] = {
-    {"GET", "/stations", -1, "", api_list_stations, NULL, NULL},
-    {"GET", "/kinds", -1, "station ", api_list_kinds, NULL, NULL},
-    {"GET", "/requests", API_RIGHT_READ, "cursor limit station ", api_list_changes, NULL, NULL},
+    {"GET", "/stations", -1, "", api_list_stations, nullptr, nullptr},
+    {"GET", "/kinds", -1, "station ", api_list_kinds, nullptr, nullptr},
+    {"GET", "/requests", API_RIGHT_READ, "cursor limit station ", api_list_changes, nullptr,
+     nullptr},
     {"POST", "/requests", API_RIGHT_FILE, "", api_prepare_filing, api_write_submit,
      api_write_answer},
-    {"GET", "/requests/" NUMBER, API_RIGHT_READ, "", api_show_request, NULL, NULL},
+    {"GET", "/requests/" NUMBER, API_RIGHT_READ, "", api_show_request, nullptr, nullptr},
     {"GET", "/requests/" NUMBER "/personal", API_RIGHT_PERSONAL, "", api_prepare_personal,
      api_record_personal, api_show_personal},
     {"POST", "/requests/" NUMBER "/moves", API_RIGHT_MOVE, "", api_prepare_move, api_submit_move,
      api_write_answer},
-    {"GET", "/sessions", API_RIGHT_SESSIONS, "station from days ", api_list_sessions, NULL, NULL},
-    {"GET", "/figures", API_RIGHT_FIGURES, "station period ", api_show_figures, NULL, NULL},
+    {"GET", "/sessions", API_RIGHT_SESSIONS, "station from days ", api_list_sessions, nullptr,
+     nullptr},
+    {"GET", "/figures", API_RIGHT_FIGURES, "station period ", api_show_figures, nullptr, nullptr},
     {0},
 };
 
@@ -38,10 +40,10 @@ static void run_step(struct api_call *call, struct store *store,
 {
     int64_t failures = store_failures(store);
     call->store = store;
-    if (store_catalogue(store) != NULL) {
+    if (store_catalogue(store) != nullptr) {
         step(call);
     }
-    if (store_catalogue(store) == NULL || store_failures(store) != failures) {
+    if (store_catalogue(store) == nullptr || store_failures(store) != failures) {
         api_fail_busy(call);
     }
 }
@@ -77,7 +79,7 @@ bool api_authenticate(struct api_call *call, struct store *reader)
 static bool match_path(struct api_call *call, const char *pattern)
 {
     const char *hole = strstr(pattern, NUMBER);
-    if (hole == NULL) {
+    if (hole == nullptr) {
         return str_equal(call->path, pattern);
     }
     size_t before = (size_t)(hole - pattern);
@@ -92,8 +94,8 @@ static bool match_path(struct api_call *call, const char *pattern)
 
 static bool find_endpoint(struct api_call *call)
 {
-    const char *allow = NULL;
-    for (const struct api_endpoint *one = api_endpoints; one->method != NULL; one++) {
+    const char *allow = nullptr;
+    for (const struct api_endpoint *one = api_endpoints; one->method != nullptr; one++) {
         if (!match_path(call, one->path)) {
             continue;
         }
@@ -101,14 +103,14 @@ static bool find_endpoint(struct api_call *call)
             call->endpoint = one;
             return true;
         }
-        if (allow != NULL) {
+        if (allow != nullptr) {
             allow = "GET, HEAD, POST";
         } else {
             allow = one->method[0] == 'G' ? "GET, HEAD" : "POST";
         }
     }
     call->allow = allow;
-    return allow != NULL
+    return allow != nullptr
                ? api_fail(call, API_BAD_METHOD, "This address takes only %s.", allow)
                : api_fail(call, API_NOT_FOUND,
                           "The API has no such address, or the request's number is mistyped. "
@@ -127,13 +129,13 @@ static bool check_right(struct api_call *call)
 static bool check_parameters(struct api_call *call)
 {
     const char *known = arena_printf(call->arena, " %s", call->endpoint->parameters);
-    for (const struct api_parameter *one = call->parameters; one != NULL; one = one->next) {
-        if (strchr(one->name, ' ') != NULL ||
-            strstr(known, arena_printf(call->arena, " %s ", one->name)) == NULL) {
+    for (const struct api_parameter *one = call->parameters; one != nullptr; one = one->next) {
+        if (strchr(one->name, ' ') != nullptr ||
+            strstr(known, arena_printf(call->arena, " %s ", one->name)) == nullptr) {
             return api_fail(call, API_BAD_PARAMETER,
                             "A parameter is unknown. This address takes [%s].", known);
         }
-        for (const struct api_parameter *other = one->next; other != NULL; other = other->next) {
+        for (const struct api_parameter *other = one->next; other != nullptr; other = other->next) {
             if (str_equal(other->name, one->name)) {
                 return api_fail(call, API_BAD_PARAMETER, "%s is given twice.", one->name);
             }
@@ -147,7 +149,7 @@ void api_read(struct api_call *call, struct store *reader)
     if (find_endpoint(call) && check_right(call) && check_parameters(call)) {
         run_step(call, reader, call->endpoint->read);
     }
-    if (call->endpoint != NULL && call->endpoint->right == API_RIGHT_PERSONAL) {
+    if (call->endpoint != nullptr && call->endpoint->right == API_RIGHT_PERSONAL) {
         run_step(call, reader, api_prepare_refusal);
     }
 }

@@ -89,8 +89,8 @@ const char *api_error_code(enum api_error error);
 /* These set the answer, in the place of any earlier one. api_answer releases `json`. The others
  * return false, so that a check can end with them. Their texts must be valid UTF-8. */
 void api_answer(struct api_call *call, int status, struct json_t *json);
-bool api_fail(struct api_call *call, enum api_error error, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
+[[gnu::format(printf, 3, 4)]] bool api_fail(struct api_call *call, enum api_error error,
+                                            const char *format, ...);
 bool api_fail_field(struct api_call *call, const char *field, const char *message);
 bool api_fail_fields(struct api_call *call, const struct api_problem *problems);
 /* The hub is overloaded or its disk fails. */

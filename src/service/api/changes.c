@@ -22,7 +22,7 @@ struct listing {
 static bool take_cursor(struct api_call *call, struct api_cursor *out)
 {
     const char *text = api_parameter(call, "cursor");
-    if (text != NULL && !api_cursor_parse(text, out)) {
+    if (text != nullptr && !api_cursor_parse(text, out)) {
         return api_fail(call, API_BAD_PARAMETER, "cursor must be a cursor from an earlier answer.");
     }
     return api_cursor_holds(call->store, call->env, out) ||
@@ -67,7 +67,7 @@ static bool is_listed(const struct api_call *call, const struct listing *page, s
 {
     const char *station = query_text(row, AT_STATION);
     return api_key_has_station(&call->key, station) &&
-           (page->station == NULL || str_equal(page->station, station)) &&
+           (page->station == nullptr || str_equal(page->station, station)) &&
            (str_equal(query_text(row, AT_OWNER), call->key.actor) ||
             !(retired_is_discreet(call->store, true, query_text(row, AT_KIND)) ||
               complaint_is_about_staff(call->store, query_text(row, AT_TICKET))));
@@ -108,7 +108,7 @@ void api_list_changes(struct api_call *call)
 {
     char cursor[API_CURSOR_TEXT_SIZE];
     struct listing page = {.station = api_parameter(call, "station"), .limit = API_PAGE_USUAL};
-    if ((page.station != NULL && api_find_station(call, page.station) == NULL) ||
+    if ((page.station != nullptr && api_find_station(call, page.station) == nullptr) ||
         !api_take_number(call, "limit", 1, API_PAGE_MAX, &page.limit) ||
         !take_cursor(call, &page.cursor)) {
         return;

@@ -33,7 +33,7 @@ static bool take_part(const char **at, char *out, size_t size)
 bool api_cursor_parse(const char *text, struct api_cursor *out)
 {
     char turn[24], ticket[TICKET_SIZE], again[API_CURSOR_TEXT_SIZE];
-    struct api_cursor cursor = {0};
+    struct api_cursor cursor = {};
     const char *at = text;
     if (!take_part(&at, turn, sizeof turn) || !take_part(&at, ticket, sizeof ticket) ||
         !take_part(&at, cursor.mark, sizeof cursor.mark) || turn[0] == '\0' ||
@@ -56,7 +56,7 @@ void api_cursor_mark(struct store *store, const struct env *env, struct api_curs
                                  cursor->turn / API_TURNS_PER_OP);
     if (query_next(row)) {
         unsigned char hash[HASH_SIZE];
-        SCOPED_BUF marked = {0};
+        SCOPED_BUF marked = {};
         size_t len = 0;
         const void *id = query_blob(row, 0, &len);
         buf_append(&marked, id, len);

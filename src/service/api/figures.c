@@ -39,10 +39,10 @@ void api_show_figures(struct api_call *call)
     struct months months = months_around(day_of_instant(call->now), A_MONTH);
     const char *period = api_parameter(call, "period");
     const struct station *found = api_find_station(call, api_parameter(call, "station"));
-    if (found == NULL) {
+    if (found == nullptr) {
         return;
     }
-    if (period != NULL && !months_parse(period, &months)) {
+    if (period != nullptr && !months_parse(period, &months)) {
         api_fail(call, API_BAD_PARAMETER, "period must be like 2027-01, 2027-q1 or 2027.");
         return;
     }

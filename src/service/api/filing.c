@@ -18,7 +18,7 @@ bool api_may_file(const struct catalogue *catalogue, const char *station,
     }
     /* A system cannot name the posting that a following needs. */
     const struct wall *wall = catalogue_wall_answered_by(catalogue, station, kind->id);
-    return wall == NULL || !str_equal(wall->follows, kind->id);
+    return wall == nullptr || !str_equal(wall->follows, kind->id);
 }
 
 /* The seed gives only the ticket's number. It is random, so that a call that has met a number in
@@ -76,11 +76,12 @@ static void prepare(struct api_call *call, const json_t *body, const char *stati
 
 void api_prepare_filing(struct api_call *call)
 {
-    static const char *const members[] = {"station", "kind", "answers", "contact", "urgency", NULL};
+    static const char *const members[] = {"station", "kind",    "answers",
+                                          "contact", "urgency", nullptr};
     json_auto_t *body = api_write_begin(call);
-    if (body != NULL && api_write_check_members(call, body, "", members)) {
+    if (body != nullptr && api_write_check_members(call, body, "", members)) {
         const char *station = row_text(body, "station");
-        if (catalogue_find_station(store_catalogue(call->store), station) != NULL &&
+        if (catalogue_find_station(store_catalogue(call->store), station) != nullptr &&
             api_key_has_station(&call->key, station)) {
             prepare(call, body, station);
         } else {

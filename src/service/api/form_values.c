@@ -12,7 +12,7 @@
 
 static void complain(struct form_values *values, const char *field, const char *message)
 {
-    for (const struct api_problem *one = values->problems; one != NULL; one = one->next) {
+    for (const struct api_problem *one = values->problems; one != nullptr; one = one->next) {
         if (str_equal(one->field, field)) {
             return;
         }
@@ -25,7 +25,7 @@ static void complain(struct form_values *values, const char *field, const char *
 static struct form_value *find_value(const struct form_values *values, const char *name)
 {
     struct form_value *value = values->values;
-    while (value != NULL && !str_equal(value->name, name)) {
+    while (value != nullptr && !str_equal(value->name, name)) {
         value = value->next;
     }
     return value;
@@ -33,7 +33,7 @@ static struct form_value *find_value(const struct form_values *values, const cha
 
 static void add(struct form_values *values, const char *field, const char *name, const char *text)
 {
-    if (find_value(values, name) != NULL) {
+    if (find_value(values, name) != nullptr) {
         complain(values, field, "A value is given twice.");
     } else if (text[0] != '\0') {
         struct form_value *value = arena_alloc(values->form.arena, sizeof *value);
@@ -45,7 +45,7 @@ static void add(struct form_values *values, const char *field, const char *name,
 static const char *get(const struct phone_in *form, const char *name)
 {
     struct form_value *value = find_value((const struct form_values *)form, name);
-    if (value == NULL) {
+    if (value == nullptr) {
         return "";
     }
     value->is_used = true;
@@ -58,7 +58,7 @@ static const char *take_string(struct form_values *values, const char *field, co
     if (json_is_string(value) && !api_text_has_controls(json_string_value(value))) {
         return arena_strdup(values->form.arena, json_string_value(value));
     }
-    if (value != NULL) {
+    if (value != nullptr) {
         complain(values, field, "Expected a string without control characters.");
     }
     return "";
@@ -69,7 +69,7 @@ static const char *take_integer(struct form_values *values, const char *field, c
     if (json_is_integer(value)) {
         return text_number(values->form.arena, json_integer_value(value));
     }
-    if (value != NULL) {
+    if (value != nullptr) {
         complain(values, field, "Expected a whole number.");
     }
     return "";
@@ -96,7 +96,7 @@ static void add_option(const struct answer *answer, const json_t *value)
     const char *text = take_string(answer->values, answer->field, value);
     const char *id = arena_strndup(arena, text, strcspn(text, ".")), *detail = text + strlen(id);
     const struct option *option = field_find_option(answer->question, id);
-    if (option == NULL || (option->details_len > 0) != (detail[0] != '\0')) {
+    if (option == nullptr || (option->details_len > 0) != (detail[0] != '\0')) {
         complain(answer->values, answer->field,
                  "Expected the id of an option, or OPTION.DETAIL if the option has details.");
         return;
@@ -151,7 +151,7 @@ static void add_building(const struct answer *part, const json_t *place, const c
     int64_t number = row_int(place, "building");
     if (str_equal(name, "building")) {
         if (take_integer(values, part->field, value)[0] != '\0') {
-            number = building_find_run(estate, number) != NULL ? number : -1;
+            number = building_find_run(estate, number) != nullptr ? number : -1;
             add_part(part, "building",
                      building_name(estate, number, BUILDING_TYPED, LANG_ZH, values->form.arena));
         }
@@ -189,7 +189,7 @@ static void add_place_part(const struct answer *answer, const json_t *place, con
         add_part(&part, "at", arena_printf(arena, "plan/%s", text));
     } else if (str_equal(name, "road")) {
         add_part(&part, "at", arena_printf(arena, "road/%s/%s", text, row_text(place, "landmark")));
-    } else if (!str_equal(name, "landmark") || json_object_get(place, "road") == NULL) {
+    } else if (!str_equal(name, "landmark") || json_object_get(place, "road") == nullptr) {
         complain(
             values, part.field,
             "Expected estate, building, building_label, unit, room, road with landmark, side, point or words.");
@@ -198,8 +198,8 @@ static void add_place_part(const struct answer *answer, const json_t *place, con
 
 static void add_place(const struct answer *answer, const json_t *place)
 {
-    const char *name = NULL;
-    const json_t *value = NULL;
+    const char *name = nullptr;
+    const json_t *value = nullptr;
     if (!json_is_object(place)) {
         complain(answer->values, answer->field, "Expected an object.");
     }
@@ -242,16 +242,16 @@ static void add_answer(const struct answer *answer, const json_t *value)
 
 static void add_answers(struct form_values *values, const json_t *answers)
 {
-    const char *id = NULL;
-    const json_t *value = NULL;
-    if (answers != NULL && !json_is_object(answers)) {
+    const char *id = nullptr;
+    const json_t *value = nullptr;
+    if (answers != nullptr && !json_is_object(answers)) {
         complain(values, "answers", "Expected an object.");
     }
     json_object_foreach((json_t *)answers, id, value)
     {
         struct answer answer = {values, request_find_field(values->form.kind, id),
                                 arena_printf(values->form.arena, "answers.%s", id)};
-        if (answer.question == NULL) {
+        if (answer.question == nullptr) {
             complain(values, answer.field, "This kind has no such question.");
         } else if (!api_is_blank(value)) {
             add_answer(&answer, value);
@@ -302,9 +302,9 @@ static void check_contact(struct form_values *values, const json_t *contact)
 
 static void add_contact(struct form_values *values, const json_t *contact)
 {
-    const char *member = NULL;
-    const json_t *value = NULL;
-    if (contact != NULL && !json_is_object(contact)) {
+    const char *member = nullptr;
+    const json_t *value = nullptr;
+    if (contact != nullptr && !json_is_object(contact)) {
         complain(values, "contact", "Expected an object.");
     }
     json_object_foreach((json_t *)contact, member, value)
@@ -330,7 +330,7 @@ static const char *find_field(const struct form_values *values, const char *name
 {
     const struct phone_in *form = &values->form;
     const struct form_value *value = find_value(values, name);
-    if (value != NULL) {
+    if (value != nullptr) {
         return value->field;
     }
     for (size_t i = 0; i < CONTACT_PARTS; i++) {
@@ -355,13 +355,13 @@ static const char *find_field(const struct form_values *values, const char *name
 static void add_form_errors(struct form_values *values, struct intent *intent)
 {
     struct phone_in *form = &values->form;
-    form->errors = NULL;
+    form->errors = nullptr;
     form->lang = LANG_EN;
     keys_wipe(intent, sizeof *intent);
     if (phone_in_compose(form, intent)) {
         complain(values, "answers", text_get(LANG_EN, MSG_INTAKE_TOO_MUCH));
     }
-    for (const struct phone_in_error *error = form->errors; error != NULL; error = error->next) {
+    for (const struct phone_in_error *error = form->errors; error != nullptr; error = error->next) {
         complain(values, find_field(values, error->name),
                  error->msg == MSG_INTAKE_GONE ? "The station does not offer this value now."
                                                : error->text);
@@ -372,7 +372,7 @@ static void add_form_errors(struct form_values *values, struct intent *intent)
 static bool is_needless(const struct form_value *value)
 {
     const char *last = strrchr(value->name, '.');
-    return last != NULL && str_equal(last, ".unit") && str_equal(value->text, "1");
+    return last != nullptr && str_equal(last, ".unit") && str_equal(value->text, "1");
 }
 
 bool form_values_compose(struct form_values *values, const json_t *body, struct intent *out)
@@ -386,12 +386,12 @@ bool form_values_compose(struct form_values *values, const json_t *body, struct 
     if (!phone_in_compose(&values->form, out)) {
         add_form_errors(values, out);
     }
-    bool is_read = values->problems == NULL;
-    for (const struct form_value *value = values->values; value != NULL; value = value->next) {
+    bool is_read = values->problems == nullptr;
+    for (const struct form_value *value = values->values; value != nullptr; value = value->next) {
         if (is_read && !value->is_used && !is_needless(value)) {
             complain(values, value->field,
                      "The form does not ask for this value, or not with the other answers.");
         }
     }
-    return values->problems == NULL;
+    return values->problems == nullptr;
 }

@@ -133,7 +133,7 @@ void api_list_kinds(struct api_call *call)
 {
     const struct catalogue *catalogue = store_catalogue(call->store);
     const struct station *station = api_find_station(call, api_parameter(call, "station"));
-    if (station == NULL) {
+    if (station == nullptr) {
         return;
     }
     json_t *kinds = json_array(), *salutations = json_array();

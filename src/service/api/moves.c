@@ -34,7 +34,7 @@ static bool take_kind(struct api_call *call, const json_t *body)
 
 static bool check_note(struct api_call *call, const json_t *note)
 {
-    return note == NULL ||
+    return note == nullptr ||
            (json_is_string(note) && json_string_length(note) <= NOTE_MAX &&
             !api_text_has_controls(json_string_value(note))) ||
            api_fail_field(call, "note",
@@ -71,12 +71,13 @@ static void make_op(struct api_call *call, const char *note, instant until)
 
 void api_prepare_move(struct api_call *call)
 {
-    static const char *const members[] = {"move", "note", "until", NULL};
+    static const char *const members[] = {"move", "note", "until", nullptr};
     struct api_request request;
     instant until = 0;
-    json_auto_t *body = api_find_request(call, &request) ? api_write_begin(call) : NULL;
-    if (body != NULL && api_write_check_members(call, body, "", members) && take_kind(call, body) &&
-        check_note(call, json_object_get(body, "note")) && take_until(call, body, &until)) {
+    json_auto_t *body = api_find_request(call, &request) ? api_write_begin(call) : nullptr;
+    if (body != nullptr && api_write_check_members(call, body, "", members) &&
+        take_kind(call, body) && check_note(call, json_object_get(body, "note")) &&
+        take_until(call, body, &until)) {
         make_op(call, row_text(body, "note"), until);
     }
 }

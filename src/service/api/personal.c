@@ -13,13 +13,13 @@
 static bool check_consent(struct api_call *call)
 {
     const char *why = api_find_withheld(call, call->ticket);
-    if (why != NULL) {
+    if (why != nullptr) {
         call->is_withheld = true;
         api_answer(call, 200,
                    json_pack("{ss s{} s[] so ss}", "state", "none", "contact", "answers", "history",
                              api_personal_history_json(call, call->ticket), "withheld", why));
     }
-    return why == NULL;
+    return why == nullptr;
 }
 
 /* False: the call is answered. The resident may withdraw between two steps, so each one asks. */
@@ -104,7 +104,7 @@ void api_show_personal(struct api_call *call)
     }
     json_auto_t *person = request_reader_open(&reader, call->ticket, query_int(row, 0));
     const char *state;
-    if (person != NULL) {
+    if (person != nullptr) {
         state = "shown";
     } else if (query_int(row, 1) == 0) {
         state = "none";

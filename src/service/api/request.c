@@ -51,7 +51,7 @@ const char *api_find_withheld(const struct api_call *call, const char *ticket)
 {
     struct agreement agreement = agreement_find(call->store, ticket, call->key.reader);
     if (agreement.answer == CONSENT_AGREED || agreement.has_no_data) {
-        return NULL;
+        return nullptr;
     }
     return agreement.answer == CONSENT_DECLINED ? "declined" : "not_asked";
 }
@@ -59,7 +59,7 @@ const char *api_find_withheld(const struct api_call *call, const char *ticket)
 json_t *api_answers_json(struct store *store, const char *ticket, const json_t *said)
 {
     /* The API promises the language of filing, which an English reader always gets. */
-    json_t *pairs = answers_read(store, ticket, said, LANG_EN), *pair = NULL;
+    json_t *pairs = answers_read(store, ticket, said, LANG_EN), *pair = nullptr;
     json_t *answers = json_array();
     size_t i = 0;
     json_array_foreach(pairs, i, pair)
@@ -94,7 +94,7 @@ static json_t *make_history(const struct api_call *call, struct request_reader r
                             const char *ticket, bool is_personal)
 {
     struct access_shown shown = {.n = 0};
-    struct request_step *steps = NULL;
+    struct request_step *steps = nullptr;
     json_t *history = json_array();
     bool is_back = false;
     reader.keys = call->keys;
@@ -161,7 +161,7 @@ static void add_filed(const struct api_call *call, const char *ticket, json_t *r
             number_show(query_text(row, FILED_COLUMN_MERGED_INTO), number);
             api_set_string(request, "merged_into", number);
         }
-        json_auto_t *body = json_loads(query_text(row, FILED_COLUMN_BODY), 0, NULL);
+        json_auto_t *body = json_loads(query_text(row, FILED_COLUMN_BODY), 0, nullptr);
         query_end(row);
         json_object_set_new(request, "answers", api_answers_json(call->store, ticket, body));
     }
@@ -196,7 +196,7 @@ json_t *api_request_json(const struct api_call *call, const char *ticket)
     bool is_found = request_summary_read(&reader, ticket, &en);
     reader.lang = LANG_ZH;
     if (!is_found || !request_summary_read(&reader, ticket, &zh)) {
-        return NULL;
+        return nullptr;
     }
     number_show(ticket, number);
     json_t *request = json_pack("{ss ss ss sb sb}", "number", number, "station", zh.station,
@@ -224,8 +224,8 @@ json_t *api_request_json(const struct api_call *call, const char *ticket)
         }
         const char *withheld = api_key_has_right(&call->key, API_RIGHT_PERSONAL)
                                    ? api_find_withheld(call, ticket)
-                                   : NULL;
-        api_set_string(request, "personal_withheld", withheld != NULL ? withheld : "");
+                                   : nullptr;
+        api_set_string(request, "personal_withheld", withheld != nullptr ? withheld : "");
         add_visit(call, &zh, request);
         add_filed(call, ticket, request);
         json_object_set_new(request, "history", make_history(call, reader, ticket, false));
@@ -240,7 +240,7 @@ void api_show_request(struct api_call *call)
         return;
     }
     json_t *json = api_request_json(call, call->ticket);
-    if (json != NULL) {
+    if (json != nullptr) {
         api_answer(call, 200, json);
     } else {
         api_fail_busy(call);

@@ -5,7 +5,7 @@
 #include "service/api/values.h"
 #include "service/staff_api/agenda.h"
 
-enum { YEAR_FIRST = 2000, YEAR_LAST = 2099 };
+constexpr int YEAR_FIRST = 2000, YEAR_LAST = 2099;
 
 static const char *const state_words[] = {
     [SESSION_FREE_ENTRY] = "free_entry",
@@ -43,7 +43,7 @@ static bool take_first_day(struct api_call *call, day_number *out)
 {
     struct date date;
     const char *text = api_parameter(call, "from");
-    if (text == NULL) {
+    if (text == nullptr) {
         return true;
     }
     if (!date_parse(text, &date) || date.year < YEAR_FIRST || date.year > YEAR_LAST) {
@@ -58,7 +58,7 @@ void api_list_sessions(struct api_call *call)
     int64_t days = API_DAYS_USUAL;
     struct agenda_range range = {.from = day_of_instant(call->now), .category = "", .series = ""};
     const struct station *station = api_find_station(call, api_parameter(call, "station"));
-    if (station == NULL || !take_first_day(call, &range.from) ||
+    if (station == nullptr || !take_first_day(call, &range.from) ||
         !api_take_number(call, "days", 1, API_DAYS_MAX, &days)) {
         return;
     }

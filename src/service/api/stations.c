@@ -66,12 +66,12 @@ static json_t *make_station(const struct catalogue *catalogue, const struct stat
         }
     }
     const struct ground_plan *plan = catalogue_find_plan(catalogue, station->id);
-    for (size_t i = 0; plan != NULL && i < plan->points_len; i++) {
+    for (size_t i = 0; plan != nullptr && i < plan->points_len; i++) {
         json_t *point = api_name(plan->points[i].id, plan->points[i].name);
         api_set_count(point, "building", plan->points[i].number);
         const char *label =
             building_find_plan_label(catalogue, station->id, &plan->points[i], LANG_ZH);
-        api_set_string(point, "building_label", label != NULL ? label : "");
+        api_set_string(point, "building_label", label != nullptr ? label : "");
         json_array_append_new(points, point);
     }
     return object;

@@ -10,7 +10,7 @@
 #include "base/utf8.h"
 #include "core/domain/calendar.h"
 
-enum { YEAR_FIRST = 2000, YEAR_LAST = 2099 };
+constexpr int YEAR_FIRST = 2000, YEAR_LAST = 2099;
 
 void api_time_write(instant at, char out[API_TIME_SIZE])
 {
@@ -25,7 +25,8 @@ void api_time_write(instant at, char out[API_TIME_SIZE])
 static bool take_pair(const char **at, const char *before, int most, int *out)
 {
     const char *text = *at;
-    if (text[0] == '\0' || strchr(before, text[0]) == NULL || ascii_count_digits(text + 1) != 2) {
+    if (text[0] == '\0' || strchr(before, text[0]) == nullptr ||
+        ascii_count_digits(text + 1) != 2) {
         return false;
     }
     *out = (text[1] - '0') * 10 + (text[2] - '0');
@@ -82,7 +83,7 @@ bool api_text_has_controls(const char *text)
 
 bool api_is_blank(const json_t *value)
 {
-    return value == NULL || (json_is_string(value) && json_string_length(value) == 0);
+    return value == nullptr || (json_is_string(value) && json_string_length(value) == 0);
 }
 
 void api_set_string(json_t *object, const char *name, const char *value)

@@ -2,8 +2,6 @@
 #ifndef SERVICE_API_VALUES_H
 #define SERVICE_API_VALUES_H
 
-#include <stdbool.h>
-
 #include "base/instant.h"
 #include "core/content/catalogue/text.h"
 

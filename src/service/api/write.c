@@ -11,7 +11,7 @@
 #include "lib/db/db.h"
 #include "service/api/request.h"
 
-_Static_assert((int)API_MAC_SIZE == (int)OP_ID_SIZE, "a keyed hash is an op's id");
+static_assert((int)API_MAC_SIZE == (int)OP_ID_SIZE, "a keyed hash is an op's id");
 
 static bool is_good_key(const char *key)
 {
@@ -26,10 +26,10 @@ static bool is_good_key(const char *key)
 static void tidy_string(json_t *string)
 {
     const char *text = json_string_value(string);
-    if (strstr(text, "\r\n") == NULL) {
+    if (strstr(text, "\r\n") == nullptr) {
         return;
     }
-    SCOPED_SECRET_BUF plain = {0};
+    SCOPED_SECRET_BUF plain = {};
     for (const char *at = text; *at != '\0'; at++) {
         if (!str_starts(at, "\r\n")) {
             buf_putc(&plain, *at);
@@ -48,9 +48,9 @@ static bool is_whole_real(const json_t *value)
 /* Libraries write a member without a value as null, and some write 3 as 3.0. */
 static void tidy(json_t *value)
 {
-    const char *name = NULL;
-    json_t *member = NULL;
-    void *next = NULL;
+    const char *name = nullptr;
+    json_t *member = nullptr;
+    void *next = nullptr;
     if (json_is_string(value)) {
         tidy_string(value);
     }
@@ -71,7 +71,7 @@ static json_t *read_body(struct api_call *call)
     json_error_t error;
     if (call->body_len > API_BODY_MAX) {
         api_fail(call, API_TOO_LARGE, "A body may have at most %d bytes.", API_BODY_MAX);
-        return NULL;
+        return nullptr;
     }
     static const char byte_order_mark[] = "\xEF\xBB\xBF";
     size_t mark = strlen(byte_order_mark);
@@ -79,14 +79,14 @@ static json_t *read_body(struct api_call *call)
     json_t *body =
         json_loadb(has_mark ? call->body + mark : call->body,
                    call->body_len - (has_mark ? mark : 0), JSON_REJECT_DUPLICATES, &error);
-    if (body == NULL) {
+    if (body == nullptr) {
         api_fail(call, API_BAD_JSON,
                  "The body is not JSON in UTF-8, or names a member twice: line %d, column %d.",
                  error.line, error.column);
     } else if (!json_is_object(body)) {
         api_fail(call, API_BAD_JSON, "The body must be a JSON object.");
         json_decref(body);
-        return NULL;
+        return nullptr;
     }
     tidy(body);
     return body;
@@ -96,11 +96,11 @@ static json_t *read_body(struct api_call *call)
 static void make_digest(struct api_call *call, const json_t *body)
 {
     unsigned char mac[API_MAC_SIZE];
-    size_t len = json_dumpb(body, NULL, 0, JSON_COMPACT | JSON_SORT_KEYS);
+    size_t len = json_dumpb(body, nullptr, 0, JSON_COMPACT | JSON_SORT_KEYS);
     char *text = arena_alloc(call->arena, len + 1);
     (void)json_dumpb(body, text, len, JSON_COMPACT | JSON_SORT_KEYS);
-    api_mac(call->keys, (const char *[]){"body", call->idempotency_key, call->ticket, text, NULL},
-            mac);
+    api_mac(call->keys,
+            (const char *[]){"body", call->idempotency_key, call->ticket, text, nullptr}, mac);
     hex_encode(mac, sizeof mac, call->digest);
 }
 
@@ -110,18 +110,18 @@ json_t *api_write_begin(struct api_call *call)
         api_fail(call, API_BAD_IDEMPOTENCY_KEY,
                  "Send the header Idempotency-Key with 1 to %d visible ASCII characters.",
                  API_IDEMPOTENCY_KEY_MAX);
-        return NULL;
+        return nullptr;
     }
     json_t *body = read_body(call);
-    if (body == NULL) {
-        return NULL;
+    if (body == nullptr) {
+        return nullptr;
     }
-    api_mac(call->keys, (const char *[]){"op", call->key.name, call->idempotency_key, NULL},
+    api_mac(call->keys, (const char *[]){"op", call->key.name, call->idempotency_key, nullptr},
             call->op_id.bytes);
     make_digest(call, body);
     if (api_write_is_repeat(call)) {
         json_decref(body);
-        return NULL;
+        return nullptr;
     }
     return body;
 }
@@ -129,15 +129,15 @@ json_t *api_write_begin(struct api_call *call)
 bool api_write_check_members(struct api_call *call, const json_t *object, const char *prefix,
                              const char *const *names)
 {
-    const char *name = NULL;
-    const json_t *value = NULL;
+    const char *name = nullptr;
+    const json_t *value = nullptr;
     json_object_foreach((json_t *)object, name, value)
     {
         size_t i = 0;
-        while (names[i] != NULL && !str_equal(names[i], name)) {
+        while (names[i] != nullptr && !str_equal(names[i], name)) {
             i++;
         }
-        if (names[i] == NULL) {
+        if (names[i] == nullptr) {
             return api_fail_field(call, arena_printf(call->arena, "%s%s", prefix, name),
                                   "The API has no such member.");
         }
@@ -201,7 +201,7 @@ static void answer_accepted(struct api_call *call, bool is_filing)
         return;
     }
     json_t *request = api_request_json(call, call->ticket);
-    if (request == NULL) {
+    if (request == nullptr) {
         api_fail_busy(call);
         return;
     }

@@ -28,7 +28,7 @@
  * only once a night. */
 #define META_NIGHT "cry_night/"
 
-enum { AT_ONCE_S = 1, ARRIVING_S = 5 };
+constexpr int AT_ONCE_S = 1, ARRIVING_S = 5;
 
 static void set_mark(struct store *store, int64_t op, instant at)
 {
@@ -50,8 +50,8 @@ static bool is_written_by_staff(const struct application *a)
     const struct request_kind *kind =
         a->kind == OP_FILE
             ? catalogue_find_request(store_catalogue_locked(a->store), a->body.request)
-            : NULL;
-    return kind != NULL && kind->visitors == 0;
+            : nullptr;
+    return kind != nullptr && kind->visitors == 0;
 }
 
 static bool may_have_text(const struct application *a)
@@ -60,7 +60,7 @@ static bool may_have_text(const struct application *a)
         char id[CONTENT_ID_SIZE];
         (void)snprintf(id, sizeof id, "%.*s", (int)strcspn(a->body.session, "."), a->body.session);
         const struct series *series = catalogue_find_series(store_catalogue_locked(a->store), id);
-        return series != NULL && !text_is_empty(series->question) &&
+        return series != nullptr && !text_is_empty(series->question) &&
                row_text(a->body.json, "lead")[0] == '\0';
     }
     bool may_have_note = a->kind == OP_ADD_WORDS || a->kind == OP_REOPEN || a->kind == OP_RATE ||
@@ -227,7 +227,7 @@ static void call_staff(struct store *store, struct alarm *cry, instant now)
 static bool tells_of_danger(struct store *store, int64_t op, const json_t *person)
 {
     struct query *row = db_query(store->db, "SELECT body FROM op WHERE n = ?1", "i", op);
-    json_auto_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    json_auto_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, nullptr) : nullptr;
     query_end(row);
     return crisis_is_danger(crisis_form_find_in_answers(person)) ||
            crisis_is_danger(crisis_form_find_in_answers(body));
@@ -256,7 +256,7 @@ static void put_deferred(struct store *store, int64_t op, instant now, struct bu
 static bool check(struct store *store, const struct hub_keys *keys, struct buf *marks, size_t at,
                   instant now)
 {
-    int64_t op = strtoll(marks->data + at, NULL, 10);
+    int64_t op = strtoll(marks->data + at, nullptr, 10);
     enum sealed_state state;
     struct alarm cry = {.raised_at = 0};
     json_auto_t *person = envelope_open(store, keys, op, &state);
@@ -289,7 +289,7 @@ bool cries_catch_up(struct store *store, const struct hub_keys *keys, instant ne
     if (next_due == 0 || next_due > now + AT_ONCE_S) {
         return false;
     }
-    SCOPED_BUF marks = {0};
+    SCOPED_BUF marks = {};
     bool has_called = false;
     struct query *row = db_query(
         store->db, "SELECT key FROM due WHERE kind = ?1 AND at <= ?2 ORDER BY length(key), key",

@@ -12,7 +12,7 @@
 #include "base/log.h"
 
 /* A large database waits until the kiosks have caught up after the start. */
-enum { LARGE_DELAY_MS = 10 * MINUTE_S * 1000, PAUSE_MS = DAY_S * 1000 };
+constexpr int LARGE_DELAY_MS = 10 * MINUTE_S * 1000, PAUSE_MS = DAY_S * 1000;
 
 struct examiner {
     struct thread thread;
@@ -23,7 +23,7 @@ struct examiner {
 static void examine_once(struct examiner *self)
 {
     char reason[DAMAGE_REASON_SIZE] = "", advice[DAMAGE_ADVICE_SIZE];
-    struct store *store = NULL;
+    struct store *store = nullptr;
     struct store_options options = {.mechanisms = mechanisms,
                                     .path = self->setup.db_path,
                                     .role = STORE_HUB,
@@ -38,7 +38,7 @@ static void examine_once(struct examiner *self)
     store_close(store);
     if (status == ERR_PARSE && fault_find(self->setup.db_path, advice) == FAULT_DAMAGED) {
         LOG_ERR("%s", advice);
-        if (self->setup.found != NULL) {
+        if (self->setup.found != nullptr) {
             self->setup.found(self->setup.ctx);
         }
     } else if (status != OK && !atomic_load(&self->is_ending)) {
@@ -64,7 +64,7 @@ static void *run(void *ctx)
     for (; sleep_for(self, pause_ms); pause_ms = PAUSE_MS) {
         examine_once(self);
     }
-    return NULL;
+    return nullptr;
 }
 
 enum status examiner_start(const struct examiner_setup *setup, struct examiner **out)
@@ -78,7 +78,7 @@ enum status examiner_start(const struct examiner_setup *setup, struct examiner *
 
 void examiner_end(struct examiner *examiner)
 {
-    if (examiner == NULL) {
+    if (examiner == nullptr) {
         return;
     }
     atomic_store(&examiner->is_ending, true);

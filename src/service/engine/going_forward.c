@@ -46,8 +46,8 @@ enum {
 /* Gives "" if the hub has not been upgraded on this machine. */
 static void read_release_file(const char *db, char out[META_VALUE_MAX])
 {
-    SCOPED_ARENA arena = {0};
-    char path[PATH_MAX], *text = NULL;
+    SCOPED_ARENA arena = {};
+    char path[PATH_MAX], *text = nullptr;
     size_t len = 0;
     location_name_file(path, db, RELEASE_ENDING);
     if (file_read(&arena, path, META_VALUE_MAX - 1, &text, &len) != OK ||
@@ -169,7 +169,7 @@ static enum status check_upgrade(struct store *store, const char *last)
 static enum status note_release(struct store *store)
 {
     char last[META_VALUE_MAX], on_file[META_VALUE_MAX] = "";
-    bool has_files = store->vfs == NULL;
+    bool has_files = store->vfs == nullptr;
     instant restored_at = notification_restored_at(store);
     feed_renewal_read_last_version(store, last);
     if (has_files) {
@@ -204,7 +204,7 @@ static void prove(struct store *store, const struct op *op, instant made_at,
     struct member signer;
     context->by_staff =
         desk_prove_op(store, op, made_at, &signer) && str_copy(member, CONTENT_ID_SIZE, signer.id);
-    context->member = context->by_staff ? member : NULL;
+    context->member = context->by_staff ? member : nullptr;
     context->proof = context->by_staff ? PROOF_GENUINE : token_check_body(store, op->body);
 }
 

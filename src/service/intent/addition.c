@@ -7,7 +7,7 @@
 
 bool intent_compose_addition(const char *text, struct intent *out)
 {
-    SCOPED_SECRET_BUF personal = {0};
+    SCOPED_SECRET_BUF personal = {};
     buf_puts(&personal, "{\"" TYPED_IN_ENVELOPE "\":{\"note\":");
     buf_put_json(&personal, text);
     buf_puts(&personal, "}}");

@@ -45,7 +45,7 @@ bool sighting_asks_of_danger(const struct request_kind *kind, size_t field)
 enum crisis draft_find_crisis(const struct draft *draft, const struct request_kind *kind)
 {
     enum crisis crisis = crisis_form_find(draft->addition.text);
-    for (size_t i = 0; kind != NULL && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+    for (size_t i = 0; kind != nullptr && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         const struct draft_answer *answer = &draft->answers[i];
         const char *text = answer->text[0] != '\0' ? answer->text : answer->place.words;
         crisis =

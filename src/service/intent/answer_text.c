@@ -28,7 +28,8 @@ static const char *tapped_words(const struct phrasing *as, const struct draft_pl
     const struct catalogue *catalogue = as->catalogue;
     if (place->way == PLACE_WAY_STREET) {
         const struct road *road = catalogue_find_road(catalogue, place->road);
-        const struct landmark *landmark = road ? road_find_landmark(road, place->landmark) : NULL;
+        const struct landmark *landmark =
+            road ? road_find_landmark(road, place->landmark) : nullptr;
         if (!landmark) {
             return road ? own(as, road->name) : "";
         }
@@ -59,7 +60,7 @@ static const char *tapped_words(const struct phrasing *as, const struct draft_pl
     if (place->room[0]) {
         parts[n++] = text_fmt(as->arena, as->lang, MSG_PLACE_ROOM_NAME, place->room);
     }
-    SCOPED_BUF words = {0};
+    SCOPED_BUF words = {};
     for (size_t i = 0; i < n; i++) {
         buf_printf(&words, "%s%s", i ? " " : "", parts[i]);
     }

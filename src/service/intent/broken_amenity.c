@@ -10,7 +10,7 @@
 
 bool intent_name_amenity(struct intent *intent, const struct amenity *amenity)
 {
-    struct buf shown = {0}, spot = {0};
+    struct buf shown = {}, spot = {};
     buf_puts(&shown, "{\"amenity\":[");
     buf_put_json(&shown, text_get(LANG_ZH, MSG_AMENITY_WHICH));
     buf_putc(&shown, ',');

@@ -13,21 +13,21 @@
 static const struct request_kind *find_kind(const struct draft *draft,
                                             const struct catalogue *catalogue)
 {
-    return draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
+    return draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : nullptr;
 }
 
 bool draft_is_discreet(const struct draft *draft, const struct catalogue *catalogue)
 {
     const struct request_kind *kind = find_kind(draft, catalogue);
     return draft_is_confidential(draft, catalogue) ||
-           (kind != NULL && request_is_discreet(catalogue, kind));
+           (kind != nullptr && request_is_discreet(catalogue, kind));
 }
 
 /* A question with the option `me` asks whom the errand is for. */
 static bool is_for_another(const struct field *field, const struct draft_answer *answer)
 {
     const struct option *me = field_find_option(field, "me");
-    return me != NULL && me - field->options < DRAFT_OPTIONS_MAX &&
+    return me != nullptr && me - field->options < DRAFT_OPTIONS_MAX &&
            (answer->chosen & ~(UINT64_C(1) << (me - field->options))) != 0;
 }
 
@@ -36,7 +36,7 @@ static bool is_for_another(const struct field *field, const struct draft_answer 
 static int find_door(const struct draft *draft, const struct request_kind *kind)
 {
     int found = -1, doors = 0;
-    for (size_t i = 0; kind != NULL && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+    for (size_t i = 0; kind != nullptr && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         const struct field *field = &kind->fields[i];
         if (is_for_another(field, &draft->answers[i])) {
             return -1;
@@ -113,15 +113,16 @@ bool intent_use_card(struct intent *intent, const struct draft *draft,
 {
     const struct request_kind *kind = find_kind(draft, catalogue);
     const struct field *door =
-        kind != NULL && draft->card.door > 0 ? &kind->fields[draft->card.door - 1] : NULL;
+        kind != nullptr && draft->card.door > 0 ? &kind->fields[draft->card.door - 1] : nullptr;
     const char *name = key_of_name(draft->contact.card_name);
-    json_t *person = json_loads(intent->person.json, 0, NULL);
+    json_t *person = json_loads(intent->person.json, 0, nullptr);
     json_object_set_new(person, "card", json_string(card));
     json_object_set_new(person, "fill",
                         json_pack("{ss sb ss ss}", "name", name, "children",
-                                  draft->card.has_children, "door", door != NULL ? door->id : "",
-                                  "question", door != NULL ? text_in(door->label, LANG_ZH) : ""));
-    intent->card_use = door != NULL ? CARD_USE_WITH_DOOR : CARD_USE_CONTACT;
+                                  draft->card.has_children, "door", door != nullptr ? door->id : "",
+                                  "question",
+                                  door != nullptr ? text_in(door->label, LANG_ZH) : ""));
+    intent->card_use = door != nullptr ? CARD_USE_WITH_DOOR : CARD_USE_CONTACT;
     (void)str_copy(intent->person.card, sizeof intent->person.card, card);
     return write_person(person, &intent->person);
 }
@@ -137,7 +138,7 @@ static bool copy_door(const json_t *person, const char *field, json_t *details)
 {
     json_t *place = json_object_get(json_object_get(person, "fields"), field);
     json_t *words = json_array_get(json_object_get(json_object_get(person, "shown"), field), 1);
-    if (place == NULL || words == NULL || row_int(place, "note_s") != 0) {
+    if (place == nullptr || words == nullptr || row_int(place, "note_s") != 0) {
         return false;
     }
     json_object_set_new(details, "fields", json_pack("{sO}", "door", place));
@@ -152,7 +153,7 @@ void card_details_take(const struct intent *intent, const struct draft *draft,
     const struct request_kind *kind = find_kind(draft, catalogue);
     bool is_full = draft_asks(draft, catalogue)->name == NAME_FULL;
     int name = wanted & (is_full ? CARD_FULL_NAME : CARD_SURNAME), door = find_door(draft, kind);
-    json_t *person = json_loads(intent->person.json, 0, NULL), *details = json_object();
+    json_t *person = json_loads(intent->person.json, 0, nullptr), *details = json_object();
     wipe_memory(out, sizeof *out);
     if ((wanted & CARD_PHONE) != 0 && copy_text(person, "phone", details, "phone")) {
         (void)copy_text(person, "notify", details, "notify");
@@ -160,10 +161,10 @@ void card_details_take(const struct intent *intent, const struct draft *draft,
         out->parts |= CARD_PHONE;
     }
     if (name != 0 && copy_text(person, "name", details, is_full ? "full_name" : "name")) {
-        (void)copy_text(is_full ? NULL : person, "address", details, "address");
+        (void)copy_text(is_full ? nullptr : person, "address", details, "address");
         out->parts |= name;
     }
-    if ((wanted & CARD_DOOR) != 0 && kind != NULL && door >= 0 &&
+    if ((wanted & CARD_DOOR) != 0 && kind != nullptr && door >= 0 &&
         copy_door(person, kind->fields[door].id, details)) {
         out->parts |= CARD_DOOR;
     }
@@ -178,7 +179,7 @@ void card_details_take(const struct intent *intent, const struct draft *draft,
 
 void card_details_drop_door(struct card_details *details)
 {
-    json_t *person = json_loads(details->person.json, 0, NULL);
+    json_t *person = json_loads(details->person.json, 0, nullptr);
     json_object_del(person, "fields");
     json_object_del(person, "shown");
     wipe_memory(details->person.json, sizeof details->person.json);
@@ -204,9 +205,9 @@ static const char *read_part(const json_t *person, int part)
 
 const char *card_details_say(const struct card_details *details, int part, struct arena *arena)
 {
-    json_auto_t *person = json_loads(details->person.json, 0, NULL);
+    json_auto_t *person = json_loads(details->person.json, 0, nullptr);
     const char *words = read_part(person, part);
-    words = arena_printf(arena, "%s%s", words != NULL ? words : "",
+    words = arena_printf(arena, "%s%s", words != nullptr ? words : "",
                          part == CARD_SURNAME ? row_text(person, "address") : "");
     return words;
 }

@@ -13,11 +13,12 @@ const struct service *by_service_find(const struct catalogue *catalogue,
                                       const char *id)
 {
     const struct service *service = catalogue_find_service(catalogue, id);
-    return service != NULL && kind != NULL && services_is_offered(catalogue, service, station) &&
+    return service != nullptr && kind != nullptr &&
+                   services_is_offered(catalogue, service, station) &&
                    services_find_form(catalogue, service, station) == kind &&
                    !request_is_discreet(catalogue, kind)
                ? service
-               : NULL;
+               : nullptr;
 }
 
 void by_service_note(struct draft *draft, const struct catalogue *catalogue, const char *station,
@@ -27,7 +28,7 @@ void by_service_note(struct draft *draft, const struct catalogue *catalogue, con
     const struct service *service = by_service_find(catalogue, kind, station, id);
     struct draft_service *noted = &draft->service;
     *noted = (struct draft_service){.id = ""};
-    if (service != NULL) {
+    if (service != nullptr) {
         (void)str_copy(noted->id, sizeof noted->id, service->id);
         (void)str_copy(noted->settles, sizeof noted->settles, service->settles);
         (void)str_copy(noted->name, sizeof noted->name, service->name.zh);
@@ -68,8 +69,9 @@ struct text by_service_name(const struct draft *draft, const struct request_kind
 {
     const struct service *service = find_bearing(draft, kind) != SERVICE_IS_OFF
                                         ? catalogue_find_service(catalogue, draft->service.id)
-                                        : NULL;
-    return service != NULL && !request_is_discreet(catalogue, kind) ? service->name : kind->shown;
+                                        : nullptr;
+    return service != nullptr && !request_is_discreet(catalogue, kind) ? service->name
+                                                                       : kind->shown;
 }
 
 static void put_pair(const char *key, enum msg label, const char *words, const char *id,

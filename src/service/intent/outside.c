@@ -34,14 +34,14 @@ static void put_form(const struct intent *intent, struct buf *text)
 void outside_make_ids(const struct outside_source *source, const struct intent *intent,
                       struct jot *out)
 {
-    SCOPED_SECRET_BUF text = {0};
+    SCOPED_SECRET_BUF text = {};
     buf_printf(&text, "yizhan outside 1 %s %s ", op_kind_word(intent->kind), source->seed);
     if (!source->is_seed_alone) {
         buf_printf(&text, "%s %s ", intent->person.json, intent_ticket(intent));
         put_form(intent, &text);
     }
     stead_make_ids(source->store, source->env, intent->kind, text.data, &out->op,
-                   op_makes_ticket(intent->kind) ? out->ticket : NULL);
+                   op_makes_ticket(intent->kind) ? out->ticket : nullptr);
 }
 
 static void add_member(struct buf *body, const char *name, const char *value)
@@ -55,7 +55,7 @@ static void add_member(struct buf *body, const char *name, const char *value)
 static enum status seal(const struct outside_source *source, const struct intent_person *person,
                         struct jot *out)
 {
-    SCOPED_SECRET_BUF personal = {0};
+    SCOPED_SECRET_BUF personal = {};
     buf_puts(&personal, person->json);
     enum status status = envelope_seal(source->store, source->env, source->cost, &personal,
                                        person->phone, &out->box, &out->envelope);
@@ -86,10 +86,10 @@ static enum status make_body(const struct outside_source *source, const struct i
         out->starts_at = intent->book.starts_at;
         out->turn_at = intent->book.extras.turn_at;
     }
-    if (intent->kind == OP_BOOK && source->via != NULL) {
+    if (intent->kind == OP_BOOK && source->via != nullptr) {
         add_member(&jot->body, "station", source->station);
     }
-    if (source->via != NULL) {
+    if (source->via != nullptr) {
         add_member(&jot->body, "via", source->via);
     }
     return OK;
@@ -156,21 +156,21 @@ enum status outside_make(const struct outside_source *source, const struct inten
 static void submit_one(struct store *store, const struct env *env, struct outside_op *op)
 {
     struct jot *jot = &op->jot;
-    op->status = jot->box != NULL ? OK
-                                  : envelope_seal_texts(store, env, op->kind, &jot->body, &jot->box,
-                                                        &jot->envelope);
+    op->status = jot->box != nullptr ? OK
+                                     : envelope_seal_texts(store, env, op->kind, &jot->body,
+                                                           &jot->box, &jot->envelope);
     if (op->status != OK) {
         return;
     }
-    const struct envelope *envelope = jot->box != NULL ? &jot->envelope : NULL;
+    const struct envelope *envelope = jot->box != nullptr ? &jot->envelope : nullptr;
     struct apply_context context = {
         .arrived_at = env->wall(env->ctx), .proof = op->proof, .by_staff = op->is_authorised};
-    SCOPED_BUF other = {0};
+    SCOPED_BUF other = {};
     bool is_final = false;
     op->is_repeat = query_op_verdict(store, &jot->op, &op->verdict, &is_final);
     if (op->is_repeat) {
         op->status = OK;
-    } else if (jot->ticket[0] != '\0' && query_ticket_json(store, jot->ticket, &other, NULL)) {
+    } else if (jot->ticket[0] != '\0' && query_ticket_json(store, jot->ticket, &other, nullptr)) {
         op->status = ERR_CONFLICT;
     } else {
         op->status = store_submit_as(store, op->kind, jot->body.data, &jot->op, envelope, &context,
@@ -226,7 +226,7 @@ void outside_fini(struct outside_op *op)
         jot_fini(&op->further[i].jot);
     }
     free(op->further);
-    op->further = NULL;
+    op->further = nullptr;
     op->further_n = 0;
     jot_fini(&op->jot);
 }

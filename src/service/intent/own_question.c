@@ -5,6 +5,6 @@ struct text own_question_find(const struct draft *draft, const struct catalogue 
     struct session_ref ref;
     const struct series *series = draft->kind == DRAFT_BOOKING && session_id_parse(draft->ref, &ref)
                                       ? catalogue_find_bookable(catalogue, ref.bookable)
-                                      : NULL;
-    return series != NULL ? series->question : (struct text){"", ""};
+                                      : nullptr;
+    return series != nullptr ? series->question : (struct text){"", ""};
 }

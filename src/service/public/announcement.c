@@ -9,7 +9,7 @@
 #include "service/public/station_pages.h"
 #include "service/public/switch.h"
 
-enum { DAYS_AHEAD = 366, DATES_LISTED = 6, DATES_BESIDE_RHYTHM = 3 };
+constexpr int DAYS_AHEAD = 366, DATES_LISTED = 6, DATES_BESIDE_RHYTHM = 3;
 
 /* It has one more than is listed, to tell whether there are further dates. */
 struct dates {
@@ -104,10 +104,10 @@ static void add_times(const struct announcer *by, const struct dates *dates,
 const char *announcement_link_events(const struct announcer *by)
 {
     const char *home = station_page_link_home(by->store, by->station->id, by->arena);
-    return home != NULL && public_switch_is_on(by->store) &&
+    return home != nullptr && public_switch_is_on(by->store) &&
                    station_page_is_offered(by->station, STATION_PAGE_ACTIVITIES)
                ? join(by, home, "/", station_page_word(STATION_PAGE_ACTIVITIES))
-               : NULL;
+               : nullptr;
 }
 
 const char *announcement_say_ways(const struct announcer *by)
@@ -149,7 +149,7 @@ bool announcement_make(const struct announcer *by, const struct series *event,
     add_times(by, &dates, &facts, out);
     /* The deadline is left out only if the times above have stated it. */
     facts.when = str_equal(out->facts[0].value, text_in(facts.when, by->lang)) ? facts.when
-                                                                               : (struct text){0};
+                                                                               : (struct text){};
     if (dates.n == 1) {
         facts.deadline = rhythm_say_deadline(by->arena, &dated->bookable,
                                              second_of_instant(dates.all[0].starts_at));
@@ -159,7 +159,7 @@ bool announcement_make(const struct announcer *by, const struct series *event,
     out->how =
         out->needs_booking ? say_booking(by, &dates) : text_get(by->lang, MSG_ANNOUNCE_JUST_COME);
     const char *events = announcement_link_events(by);
-    if (events != NULL && out->needs_booking && dated->bookable.is_by_phone) {
+    if (events != nullptr && out->needs_booking && dated->bookable.is_by_phone) {
         out->link = arena_printf(by->arena, "%s/%s%s", events, event->id,
                                  by->lang == LANG_EN ? "?lang=en" : "");
     }
@@ -177,7 +177,7 @@ const char *announcement_write_message(const struct announcer *by, const struct 
                              told->facts[i].value));
     }
     text = join(by, text, "\n", told->how);
-    return told->link != NULL
+    return told->link != nullptr
                ? join(by, text, "\n", text_fmt(by->arena, by->lang, MSG_ANNOUNCE_LINK, told->link))
                : text;
 }

@@ -6,7 +6,7 @@
 #include "core/domain/request.h"
 #include "service/public/ticket.h"
 
-enum { ATTEMPTS_MAX = 100 };
+constexpr int ATTEMPTS_MAX = 100;
 
 /* A booking may have been changed at a kiosk since. A claim whose wish was granted still holds. */
 static bool is_as_asked(const struct public_ticket *ticket, const struct intent *intent,
@@ -58,21 +58,21 @@ static bool still_holds(struct store *store, const struct jot *ids, const struct
 static bool are_taken(struct store *store, const struct jot *ids)
 {
     struct verdict verdict;
-    SCOPED_BUF other = {0};
+    SCOPED_BUF other = {};
     bool is_final = false;
     return query_op_verdict(store, &ids->op, &verdict, &is_final) ||
-           query_ticket_json(store, ids->ticket, &other, NULL);
+           query_ticket_json(store, ids->ticket, &other, nullptr);
 }
 
 enum public_attempt public_attempt_choose(struct outside_source *source,
                                           const struct intent *intent, instant now,
                                           struct arena *arena)
 {
-    const char *form_seed = source->seed, *last_seed = NULL;
-    struct jot last = {0};
+    const char *form_seed = source->seed, *last_seed = nullptr;
+    struct jot last = {};
     int made = 0;
     for (; made < ATTEMPTS_MAX; made++) {
-        struct jot ids = {0};
+        struct jot ids = {};
         outside_make_ids(source, intent, &ids);
         if (!are_taken(source->store, &ids)) {
             break;

@@ -30,7 +30,7 @@ bool calendar_file_is_offered(const struct public_ticket *ticket, instant now)
 /* A line has at most 75 bytes. It is folded between characters, which have up to four. */
 static void put_property(struct buf *out, const char *name, const char *text)
 {
-    enum { FOLD_AFTER = 71, TOP_BITS = 0xC0, FOLLOWER = 0x80 };
+    constexpr int FOLD_AFTER = 71, TOP_BITS = 0xC0, FOLLOWER = 0x80;
     size_t line = out->len;
     buf_printf(out, "%s:", name);
     for (const char *at = text; *at != '\0'; at++) {
@@ -38,7 +38,7 @@ static void put_property(struct buf *out, const char *name, const char *text)
             buf_puts(out, "\r\n ");
             line = out->len - 1;
         }
-        if (strchr("\\;,\n", *at) != NULL) {
+        if (strchr("\\;,\n", *at) != nullptr) {
             buf_printf(out, "\\%c", *at == '\n' ? 'n' : *at);
         } else if ((unsigned char)*at >= ' ') {
             buf_putc(out, *at);
@@ -52,7 +52,7 @@ static void put_time(struct buf *out, const char *name, instant at)
     char text[sizeof "20270113T130000Z"] = "";
     time_t seconds = (time_t)at;
     struct tm utc;
-    if (gmtime_r(&seconds, &utc) != NULL &&
+    if (gmtime_r(&seconds, &utc) != nullptr &&
         strftime(text, sizeof text, "%Y%m%dT%H%M%SZ", &utc) > 0) {
         put_property(out, name, text);
     }
@@ -81,7 +81,7 @@ static const char *say_fact(const struct ticket_reading *reading, enum msg label
 static const char *say_facts(const struct ticket_reading *reading, struct facts facts)
 {
     const char *all = "";
-    facts.where = (struct text){0};
+    facts.where = (struct text){};
     const struct listed_facts list = fact_table_list(&facts, FACT_ON_SLIP);
     for (const struct listed_fact *one = list.all; one < list.all + list.n; one++) {
         all = arena_printf(reading->arena, "%s%s", all,
@@ -119,7 +119,7 @@ static void put_event(struct buf *out, uint64_t id, const struct station *statio
                view->created_at, id, view->events_len + view->events_more);
     put_times(out, reading);
     put_property(out, "SUMMARY", title);
-    if (station != NULL) {
+    if (station != nullptr) {
         place = arena_printf(arena, "%s%s%s", text_in(station->name, lang),
                              place[0] != '\0' ? " · " : "", place);
     }
@@ -127,7 +127,7 @@ static void put_event(struct buf *out, uint64_t id, const struct station *statio
     put_property(out, "DESCRIPTION",
                  arena_printf(arena, "%s%s%s", say_facts(reading, facts),
                               say_fact(reading, MSG_TO_CALENDAR_PHONE,
-                                       station != NULL ? station->phone : ""),
+                                       station != nullptr ? station->phone : ""),
                               text_get(lang, MSG_TO_CALENDAR_FIXED)));
     /* A reminder appears on the locked screen, where others can see it. */
     if (ticket_shows_programme(reading)) {
@@ -141,13 +141,13 @@ static void put_event(struct buf *out, uint64_t id, const struct station *statio
 const char *calendar_file_write(struct store *store, const struct public_ticket *ticket,
                                 enum lang lang, instant now, struct arena *arena)
 {
-    SCOPED_BUF out = {0};
+    SCOPED_BUF out = {};
     buf_puts(&out, "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Yizhan//Bookings//EN\r\n");
     for (size_t i = 0; i == 0 || i < ticket->dates_n; i++) {
         const char *number = ticket->dates_n > 0 ? ticket->dates[i].ticket : ticket->view.ticket;
-        SCOPED_BUF json = {0};
+        SCOPED_BUF json = {};
         struct ticket_view view;
-        if (query_ticket_json(store, number, &json, NULL) &&
+        if (query_ticket_json(store, number, &json, nullptr) &&
             ticket_view_parse(json.data, arena, &view) == OK &&
             is_coming(view.state, view.ends_at, now)) {
             struct ticket_reading reading = public_ticket_read(store, &view, lang, now, arena);

@@ -6,14 +6,14 @@
 #include "features/requests/additions.h"
 #include "service/intent/outside.h"
 
-enum { FRESH_S = 5 * MINUTE_S };
+constexpr int FRESH_S = 5 * MINUTE_S;
 
 static enum crisis find_in_addition(struct store *store, const struct hub_keys *keys,
                                     const char *ticket, instant now)
 {
-    SCOPED_SECRET_ARENA arena = {0};
-    const struct addition *last = additions_list(store, keys, NULL, ticket, &arena);
-    bool is_fresh = last != NULL && last->at > now - FRESH_S &&
+    SCOPED_SECRET_ARENA arena = {};
+    const struct addition *last = additions_list(store, keys, nullptr, ticket, &arena);
+    bool is_fresh = last != nullptr && last->at > now - FRESH_S &&
                     db_int(store->db, 0, "SELECT 1 FROM op WHERE n = ?1 AND body ->> 'via' = ?2",
                            "is", last->op, OUTSIDE_VIA_PHONE) != 0;
     return is_fresh ? crisis_form_find(last->text) : CRISIS_NONE;
@@ -22,7 +22,7 @@ static enum crisis find_in_addition(struct store *store, const struct hub_keys *
 struct fresh_crisis fresh_crisis_find(struct store *store, const struct hub_keys *keys,
                                       const char *ticket, instant now)
 {
-    struct fresh_crisis found = {find_in_addition(store, keys, ticket, now), NULL};
+    struct fresh_crisis found = {find_in_addition(store, keys, ticket, now), nullptr};
     if (found.crisis != CRISIS_NONE) {
         return found;
     }
@@ -34,15 +34,16 @@ struct fresh_crisis fresh_crisis_find(struct store *store, const struct hub_keys
         return found;
     }
     int64_t op = query_int(query, 0);
-    json_auto_t *body = json_loads(query_text(query, 1), 0, NULL);
+    json_auto_t *body = json_loads(query_text(query, 1), 0, nullptr);
     query_end(query);
     const struct request_kind *kind =
         catalogue_find_request(store_catalogue(store), row_text(body, "request"));
-    found.urgency = kind != NULL ? request_find_urgency(kind, row_text(body, "urgency")) : NULL;
+    found.urgency =
+        kind != nullptr ? request_find_urgency(kind, row_text(body, "urgency")) : nullptr;
     /* The page of a danger has its own numbers. */
     if (str_equal(row_text(body, "via"), OUTSIDE_VIA_PHONE) &&
-        (found.urgency == NULL || !found.urgency->is_danger)) {
-        json_auto_t *person = envelope_open(store, keys, op, NULL);
+        (found.urgency == nullptr || !found.urgency->is_danger)) {
+        json_auto_t *person = envelope_open(store, keys, op, nullptr);
         found.crisis =
             crisis_pick(crisis_form_find_in_answers(person), crisis_form_find_in_answers(body));
     }

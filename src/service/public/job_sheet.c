@@ -18,7 +18,8 @@
 #include "core/store/records/retired.h"
 #include "features/requests/answers.h"
 
-enum { TAIL_LEN = 3, HALF_HOUR_S = 30 * MINUTE_S, NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S };
+constexpr int TAIL_LEN = 3, HALF_HOUR_S = 30 * MINUTE_S, NOON_S = 12 * HOUR_S,
+              EVENING_S = 18 * HOUR_S;
 
 /* ---- the filing ---- */
 
@@ -28,7 +29,7 @@ static json_t *load_filing(struct store *store, const char *ticket)
                                  "SELECT " REQUEST_BODY
                                  " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
                                  "s", ticket);
-    json_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    json_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, nullptr) : nullptr;
     query_end(row);
     return body;
 }
@@ -38,7 +39,7 @@ static json_t *open_personal(const struct job_reader *reader, const char *ticket
 {
     int64_t op =
         db_int(reader->store->db, 0, "SELECT op FROM request WHERE ticket = ?1", "s", ticket);
-    return envelope_open(reader->store, reader->keys, op, NULL);
+    return envelope_open(reader->store, reader->keys, op, nullptr);
 }
 
 static const json_t *find_value(const json_t *part, const char *id)
@@ -62,13 +63,13 @@ static void add_place(const struct job_reader *reader, const char *ticket, const
                       const struct field *field, struct job_sheet *sheet)
 {
     json_auto_t *personal =
-        find_value(filing, field->id) == NULL ? open_personal(reader, ticket) : NULL;
+        find_value(filing, field->id) == nullptr ? open_personal(reader, ticket) : nullptr;
     const json_t *typed =
-        answers_place_is_typed(field, personal) ? find_value(personal, field->id) : NULL;
-    bool is_chosen = personal == NULL ? find_value(filing, field->id) != NULL
-                                      : row_int(typed, "building") != 0 ||
-                                            row_text(typed, "landmark")[0] != '\0' ||
-                                            row_text(typed, "point")[0] != '\0';
+        answers_place_is_typed(field, personal) ? find_value(personal, field->id) : nullptr;
+    bool is_chosen = personal == nullptr ? find_value(filing, field->id) != nullptr
+                                         : row_int(typed, "building") != 0 ||
+                                               row_text(typed, "landmark")[0] != '\0' ||
+                                               row_text(typed, "point")[0] != '\0';
     bool is_exact = is_chosen && is_released(filing, field);
     sheet->place = answers_say_place(WORDS(reader), field, filing, personal,
                                      is_exact ? PLACE_SHOWS_CHOSEN : PLACE_SHOWS_AREA);
@@ -120,7 +121,7 @@ static size_t add_wish(const struct job_reader *reader, const char *value, struc
                        size_t n)
 {
     struct date date;
-    size_t len = value != NULL ? strcspn(value, ".") : 0, at = 0;
+    size_t len = value != nullptr ? strcspn(value, ".") : 0, at = 0;
     if (len == 0 || !date_parse(arena_strndup(reader->arena, value, len), &date)) {
         return n;
     }
@@ -148,13 +149,13 @@ static size_t add_wishes(const struct job_reader *reader, const char *ticket, st
     const char *form = row_text(filing, "request");
     const struct request_kind *kind =
         retired_is_discreet(reader->store, true, form)
-            ? NULL
+            ? nullptr
             : retired_find_request(reader->store, form, reader->arena);
-    for (size_t i = 0; kind != NULL && i < kind->fields_len; i++) {
+    for (size_t i = 0; kind != nullptr && i < kind->fields_len; i++) {
         const struct field *field = &kind->fields[i];
         bool is_wish = field->class == FIELD_CLASS_OPEN &&
                        (field->kind == FIELD_DATE || field->kind == FIELD_HALFDAYS);
-        const json_t *value = is_wish ? find_value(filing, field->id) : NULL;
+        const json_t *value = is_wish ? find_value(filing, field->id) : nullptr;
         n = add_wish(reader, json_string_value(value), out, n);
         for (size_t k = 0; k < json_array_size(value); k++) {
             n = add_wish(reader, json_string_value(json_array_get(value, k)), out, n);
@@ -208,7 +209,7 @@ static const char *say_typed_door(const struct job_reader *reader, const struct 
     json_auto_t *label = json_string(field->label.zh);
     bool is_door = field->kind == FIELD_TEXT && inferred_mentions(label, MSG_REQUESTS_DOOR_WORDS);
     const char *typed = json_string_value(find_value(personal, field->id));
-    return is_door && typed != NULL ? arena_strdup(reader->arena, typed) : "";
+    return is_door && typed != nullptr ? arena_strdup(reader->arena, typed) : "";
 }
 
 static void add_doors(const struct job_reader *reader, const struct request_kind *kind,
@@ -232,8 +233,8 @@ bool job_sheet_read_contact(const struct job_reader *reader, const struct job *j
 {
     struct arena *arena = reader->arena;
     json_auto_t *personal =
-        job_may_see_contact(reader->store, job) ? open_personal(reader, job->ticket) : NULL;
-    if (personal == NULL) {
+        job_may_see_contact(reader->store, job) ? open_personal(reader, job->ticket) : nullptr;
+    if (personal == nullptr) {
         return false;
     }
     json_auto_t *filing = load_filing(reader->store, job->ticket);
@@ -243,9 +244,9 @@ bool job_sheet_read_contact(const struct job_reader *reader, const struct job *j
     *out = (struct job_contact){.name = titled_name_say(arena, name, row_text(personal, "address")),
                                 .phone = arena_strdup(arena, row_text(personal, "phone")),
                                 .advice = str_equal(way, "neighbour")
-                                              ? NULL
+                                              ? nullptr
                                               : text_word(reader->lang, "notify_staff", way)};
-    if (kind != NULL) {
+    if (kind != nullptr) {
         out->doors = arena_array(arena, kind->fields_len + 1, sizeof *out->doors);
         add_doors(reader, kind, filing, personal, out);
     }

@@ -22,7 +22,7 @@ enum { COLUMNS_NUMBERED(OWN_COLUMNS) };
 struct own_booking *own_bookings_find(struct store *store, const unsigned char contact[HASH_SIZE],
                                       instant now, struct arena *arena)
 {
-    struct own_booking *first = NULL, **end = &first;
+    struct own_booking *first = nullptr, **end = &first;
     struct query *query = db_query(
         store->db,
         SELECT_OWN_COLUMNS

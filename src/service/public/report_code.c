@@ -11,7 +11,7 @@
 #include "lib/db/db.h"
 #include "service/public/station_pages.h"
 
-enum { PART_LEN = POSTER_ID_SIZE - 1 };
+constexpr int PART_LEN = POSTER_ID_SIZE - 1;
 
 static bool take_part(const char *text, char out[POSTER_ID_SIZE])
 {
@@ -26,7 +26,7 @@ static bool take_part(const char *text, char out[POSTER_ID_SIZE])
 
 bool report_code_parse(const char *text, struct report_code *out)
 {
-    *out = (struct report_code){0};
+    *out = (struct report_code){};
     if (!take_part(text, out->id)) {
         return false;
     }
@@ -47,7 +47,7 @@ void report_code_write(const struct report_code *code, char out[REPORT_CODE_SIZE
 void report_code_sign(const struct hub_keys *keys, const char *poster, struct report_code *out)
 {
     unsigned char mac[API_MAC_SIZE];
-    api_mac(keys, (const char *const[]){"poster", poster, NULL}, mac);
+    api_mac(keys, (const char *const[]){"poster", poster, nullptr}, mac);
     (void)str_copy(out->id, sizeof out->id, poster);
     hex_encode(mac, sizeof mac, out->mac);
 }
@@ -58,7 +58,7 @@ const char *report_code_make_link(struct store *store, const struct report_code 
     char url[META_VALUE_MAX], text[REPORT_CODE_SIZE];
     if (!store_setting_get(store, "public_url", url, sizeof url) || url[0] == '\0' ||
         str_equal(url, public_url_none)) {
-        return NULL;
+        return nullptr;
     }
     report_code_write(code, text);
     return arena_printf(arena, "%s" REPORT_PATH "%s", url, text);
@@ -98,8 +98,8 @@ static enum report_code_state check_station(struct store *store, const char *id,
 {
     const struct catalogue *catalogue = store_catalogue(store);
     const struct station *station =
-        catalogue != NULL ? catalogue_find_station(catalogue, id) : NULL;
-    if (station == NULL || !station_page_is_offered(station, STATION_PAGE_SERVICES)) {
+        catalogue != nullptr ? catalogue_find_station(catalogue, id) : nullptr;
+    if (station == nullptr || !station_page_is_offered(station, STATION_PAGE_SERVICES)) {
         return REPORT_CODE_UNKNOWN;
     }
     (void)str_copy(out->station, sizeof out->station, id);
@@ -112,7 +112,7 @@ enum report_code_state report_code_check(struct store *store, const struct hub_k
                                          const char *text, instant now, struct report_origin *out)
 {
     struct poster poster;
-    *out = (struct report_origin){0};
+    *out = (struct report_origin){};
     if (!report_code_parse(text, &out->code)) {
         return check_station(store, text, out);
     }

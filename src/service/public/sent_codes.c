@@ -60,7 +60,7 @@ static enum code_fate judge(const char *state, instant at, instant now)
 void sent_codes_find(struct store *store, const struct hub_keys *keys, const char *phone,
                      instant now, struct sent_codes *out)
 {
-    *out = (struct sent_codes){0};
+    *out = (struct sent_codes){};
     /* The expression keeps the search on the index of the time. */
     struct query *query = db_query(store->db,
                                    "SELECT key, happened_at, state FROM notification"

@@ -13,16 +13,16 @@
 /* The eight-digit code on a slip finds its ticket for this long after the ticket has ended. Expiry
  * keeps valid codes rare and so hard to guess: with 1,000 tickets of three codes each, one guess in
  * 33,000 succeeds, and a kiosk allows 30 guesses an hour. */
-enum { HOLDS_S = 30 * DAY_S };
+constexpr int HOLDS_S = 30 * DAY_S;
 
 static bool is_current(struct store *store, const char *number, instant now,
                        enum verdict_code *verdict)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF json = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF json = {};
     struct ticket_view view = {.is_request = false};
     struct slip_date dates[BOOKING_DATES_MAX];
-    bool is_known = query_ticket_json(store, number, &json, NULL) &&
+    bool is_known = query_ticket_json(store, number, &json, nullptr) &&
                     ticket_view_parse(json.data, &arena, &view) == OK;
     instant over_at = view.is_request ? view.closed_at : view.ends_at;
     /* One slip can book several dates. If the first date was refused, `number` has no ticket of its
@@ -78,7 +78,7 @@ bool short_code_find(struct store *store, struct slip_keys keys, const char *sta
 const char *short_code_show(struct arena *arena, const char *digits)
 {
     return strlen(digits) != NUMBER_SHORT_DIGITS
-               ? NULL
+               ? nullptr
                : arena_printf(arena, "%.2s %.2s %.2s %.2s", digits, digits + 2, digits + 4,
                               digits + 6);
 }
@@ -86,5 +86,5 @@ const char *short_code_show(struct arena *arena, const char *digits)
 const char *short_code_say(struct arena *arena, enum lang lang, const char *digits)
 {
     const char *shown = short_code_show(arena, digits);
-    return shown != NULL ? text_fmt(arena, lang, MSG_SLIP_SHORT, shown) : NULL;
+    return shown != nullptr ? text_fmt(arena, lang, MSG_SLIP_SHORT, shown) : nullptr;
 }

@@ -39,7 +39,7 @@ const char *station_page_link_home(struct store *store, const char *station, str
     char url[META_VALUE_MAX];
     if (!store_setting_get(store, "public_url", url, sizeof url) || url[0] == '\0' ||
         str_equal(url, public_url_none)) {
-        return NULL;
+        return nullptr;
     }
     int slashes = 0;
     for (char *at = url; *at != '\0' && slashes < 3; at++) {
@@ -54,7 +54,7 @@ static void add_walls(struct ledger_call *call, const char *home)
     for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_WALL); i++) {
         const struct wall *wall = &catalogue_walls(call->catalogue)[i];
         const struct page *page = catalogue_find_page(call->catalogue, wall->page);
-        if (page != NULL && catalogue_is_for(wall->station, call->station)) {
+        if (page != nullptr && catalogue_is_for(wall->station, call->station)) {
             ledger_fact(call, text_in(page->name, call->lang),
                         LP(call, "%s/walls/%s", home, wall->id));
         }
@@ -82,7 +82,7 @@ static void add_events(struct ledger_call *call, const struct station *station)
                                                .id = LP(call, "event.%s", event->id),
                                                .icon = event->icon,
                                                .label = told.name,
-                                               .line = told.link != NULL
+                                               .line = told.link != nullptr
                                                            ? LP(call, "%s · %s", when, told.link)
                                                            : when,
                                                .go = LP(call, LEDGER_WORD "/event/%s", event->id),
@@ -92,7 +92,7 @@ static void add_events(struct ledger_call *call, const struct station *station)
 
 static bool is_available(struct ledger_call *call)
 {
-    return call->keys != NULL && public_switch_is_on(call->store);
+    return call->keys != nullptr && public_switch_is_on(call->store);
 }
 
 static enum msg explain_no_codes(enum code_supply codes)
@@ -110,23 +110,23 @@ static enum msg explain_no_codes(enum code_supply codes)
 static bool show(struct ledger_call *call)
 {
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
-    if (!is_available(call) || station == NULL || call->args[0][0] != '\0') {
+    if (!is_available(call) || station == nullptr || call->args[0][0] != '\0') {
         return false;
     }
     const char *home = station_page_link_home(call->store, call->station, call->arena);
     ledger_title(call, say(call, MSG_STATION_LINKS_TITLE), say(call, MSG_STATION_LINKS_LINE));
-    if (home == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_STATION_LINKS_NO_ADDRESS), NULL);
+    if (home == nullptr) {
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_STATION_LINKS_NO_ADDRESS), nullptr);
         add_events(call, station);
         return true;
     }
     char kiosk[KIOSK_ID_SIZE];
     if (!jot_find_kiosk(call->store, call->station, kiosk)) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTER_NO_KIOSK), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTER_NO_KIOSK), nullptr);
     }
     enum code_supply codes = sent_codes_find_supply(call->store, call->station, call->now);
     if (station->confirms_phones && codes != CODES_READY) {
-        ledger_note(call, OUTLINE_CAUTION, say(call, explain_no_codes(codes)), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, explain_no_codes(codes)), nullptr);
     }
     ledger_fact(call, say(call, MSG_STATION_PAGE_HOME), home);
     for (enum station_page page = 0; page < STATION_PAGE_WALLS; page++) {

@@ -15,14 +15,14 @@ bool public_switch_is_on(struct store *store)
 bool public_switch_reaches_tickets(struct store *store)
 {
     char url[META_VALUE_MAX];
-    return store != NULL && public_switch_is_on(store) &&
+    return store != nullptr && public_switch_is_on(store) &&
            store_setting_get(store, "public_url", url, sizeof url) && ticket_qr_has_page(url);
 }
 
 bool public_switch_takes_photos(const struct catalogue *catalogue, const char *kind)
 {
     const struct request_kind *found = catalogue_find_request(catalogue, kind);
-    return found != NULL && !request_is_discreet(catalogue, found) && !found->wording.is_untimed;
+    return found != nullptr && !request_is_discreet(catalogue, found) && !found->wording.is_untimed;
 }
 
 enum status public_switch_set(struct store *store, bool is_on)

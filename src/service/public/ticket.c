@@ -19,8 +19,8 @@ struct ticket_reading public_ticket_read(struct store *store, const struct ticke
     return (struct ticket_reading){
         .view = *view,
         .catalogue = store_catalogue(store),
-        .kind = view->is_request ? retired_find_request(store, view->programme, arena) : NULL,
-        .series = view->is_request ? NULL : retired_find_bookable(store, view->programme, arena),
+        .kind = view->is_request ? retired_find_request(store, view->programme, arena) : nullptr,
+        .series = view->is_request ? nullptr : retired_find_bookable(store, view->programme, arena),
         .audience = READER_SLIP,
         .is_kept = true,
         .lang = lang,
@@ -32,7 +32,7 @@ static bool read_view(struct store *store, struct arena *arena, const char *numb
                       struct public_ticket *out)
 {
     const struct catalogue *catalogue = store_catalogue(store);
-    struct buf json = {0};
+    struct buf json = {};
     struct kiosk_row kiosk;
     char kiosk_id[KIOSK_ID_SIZE] = "";
     bool is_known = query_ticket_json(store, number, &json, kiosk_id) &&
@@ -43,12 +43,12 @@ static bool read_view(struct store *store, struct arena *arena, const char *numb
     }
     /* A booking may be for a neighbouring station's activity, or come from no kiosk. */
     const struct series *series =
-        out->view.is_request ? NULL : retired_find_bookable(store, out->view.programme, arena);
-    out->station = series != NULL ? catalogue_find_station(catalogue, series->station) : NULL;
-    if (out->station == NULL && query_kiosk(store, kiosk_id, &kiosk)) {
+        out->view.is_request ? nullptr : retired_find_bookable(store, out->view.programme, arena);
+    out->station = series != nullptr ? catalogue_find_station(catalogue, series->station) : nullptr;
+    if (out->station == nullptr && query_kiosk(store, kiosk_id, &kiosk)) {
         out->station = catalogue_find_station(catalogue, kiosk.station);
     }
-    if (out->station == NULL) {
+    if (out->station == nullptr) {
         out->station = outside_ticket_find_station(store, catalogue, number);
     }
     return true;
@@ -60,7 +60,7 @@ static enum token_proof check_token(struct store *store, const char *number, con
 {
     struct kiosk_row kiosk;
     struct ticket said;
-    if (query_ticket_key(store, number, &kiosk) != NULL && !kiosk.is_active && !is_known) {
+    if (query_ticket_key(store, number, &kiosk) != nullptr && !kiosk.is_active && !is_known) {
         return PROOF_FORGED;
     }
     enum token_proof proof = token_check(store, number, token, &said);
@@ -71,7 +71,7 @@ static const char *find_phone_to_call(struct store *store, const struct ticket_v
                                       instant now)
 {
     if (!view->is_request || view->status.state != REQUEST_FILED) {
-        return NULL;
+        return nullptr;
     }
     const struct catalogue *catalogue = store_catalogue(store);
     struct untaken_request request = {.number = view->ticket,
@@ -79,7 +79,7 @@ static const char *find_phone_to_call(struct store *store, const struct ticket_v
                                       .due_at = view->due_at,
                                       .kind = view->programme};
     const struct station *station = promise_find_unreached(store, catalogue, &request, now);
-    return station != NULL ? presence_find(catalogue, station, now).phone.number : NULL;
+    return station != nullptr ? presence_find(catalogue, station, now).phone.number : nullptr;
 }
 
 static const char *choose_date(const struct public_ticket *ticket, const char *date, instant now)
@@ -98,13 +98,13 @@ static void add_posting(struct store *store, struct arena *arena, struct public_
     struct posting posting;
     const struct wall *wall = posting_of_answer(store, out->number, arena, &posting)
                                   ? catalogue_recall_wall(catalogue, posting.wall)
-                                  : NULL;
-    if (wall == NULL) {
+                                  : nullptr;
+    if (wall == nullptr) {
         return;
     }
     out->view.status.is_claim_over = posting_is_claim_over(&posting, wall, out->number);
     const struct page *about = wall_recall_page(catalogue, wall);
-    if (about != NULL && !posting.is_removed) {
+    if (about != nullptr && !posting.is_removed) {
         out->wall_name = about->name;
         out->posting_words = posting.words;
     }
@@ -148,10 +148,10 @@ void public_ticket_find(struct store *store, struct arena *arena, const char *re
 void public_ticket_open(struct store *store, const struct hub_keys *keys, struct arena *arena,
                         struct public_ticket *ticket)
 {
-    SCOPED_SECRET_BUF json = {0};
+    SCOPED_SECRET_BUF json = {};
     struct ticket_view view;
     if (ticket->access == ACCESS_CODE &&
-        query_ticket_opened_json(store, keys, ticket->view.ticket, &json, NULL) &&
+        query_ticket_opened_json(store, keys, ticket->view.ticket, &json, nullptr) &&
         ticket_view_parse(json.data, arena, &view) == OK) {
         ticket->view = view;
     }
@@ -169,8 +169,9 @@ void public_ticket_link_language(char qr[QR_TEXT_MAX + 1], enum lang lang)
 {
     enum { MARK_LEN = sizeof PUBLIC_TICKET_ENGLISH - 1 };
     char *slash = strrchr(qr, '/');
-    if (lang == LANG_EN && slash != NULL && ticket_qr_has_page(qr) &&
-        strstr(qr, "/T/" PUBLIC_TICKET_ENGLISH) == NULL && strlen(qr) + MARK_LEN <= QR_TEXT_MAX) {
+    if (lang == LANG_EN && slash != nullptr && ticket_qr_has_page(qr) &&
+        strstr(qr, "/T/" PUBLIC_TICKET_ENGLISH) == nullptr &&
+        strlen(qr) + MARK_LEN <= QR_TEXT_MAX) {
         memmove(slash + 1 + MARK_LEN, slash + 1, strlen(slash));
         memcpy(slash + 1, PUBLIC_TICKET_ENGLISH, MARK_LEN);
     }

@@ -8,7 +8,7 @@
 #include "service/search/transcript.h"
 
 /* How many characters, syllables or English words may be between two slots that ~ joins. */
-enum { NEAR_UNITS = 6 };
+constexpr int NEAR_UNITS = 6;
 
 struct reading {
     struct crisis_spans *spans;
@@ -57,7 +57,7 @@ static bool negates(const struct crisis_span *other, const struct crisis_span *s
 static void drop_spans(struct crisis_spans *spans,
                        bool (*drops)(const struct crisis_span *, const struct crisis_span *))
 {
-    bool is_dropped[CRISIS_SPANS_MAX] = {0};
+    bool is_dropped[CRISIS_SPANS_MAX] = {};
     size_t kept = 0;
     for (size_t i = 0; i < spans->n; i++) {
         is_dropped[i] = spans->all[i].is_spelt && is_in_set(&spans->all[i], SET_WRITTEN);
@@ -180,7 +180,7 @@ static bool rule_holds(const struct reading *reading, const struct crisis_rule *
 
 static enum crisis find_crisis(const char *text, bool is_heard)
 {
-    SCOPED_SECRET_ARENA arena = {0};
+    SCOPED_SECRET_ARENA arena = {};
     struct reading reading = {crisis_words_find(&arena, text, is_heard),
                               arena_array(&arena, crisis_sets_len, sizeof(bool)), 0};
     enum crisis crisis = CRISIS_NONE;
@@ -212,9 +212,9 @@ enum crisis crisis_find(const char *typed)
  */
 enum crisis crisis_find_heard(const char *transcript)
 {
-    enum { PARTS_MAX = 33 };
+    constexpr int PARTS_MAX = 33;
     enum crisis crisis = CRISIS_NONE;
-    for (int i = 0; i < PARTS_MAX && transcript != NULL && !crisis_is_danger(crisis); i++) {
+    for (int i = 0; i < PARTS_MAX && transcript != nullptr && !crisis_is_danger(crisis); i++) {
         enum crisis part = find_crisis(transcript, false);
         crisis = crisis_pick(crisis, part != CRISIS_NONE ? part : find_crisis(transcript, true));
         transcript = typed_find_next_part(transcript);

@@ -4,7 +4,6 @@
 #ifndef SERVICE_SEARCH_CRISIS_H
 #define SERVICE_SEARCH_CRISIS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/i18n/text.h"

@@ -14,12 +14,12 @@
 #include "service/search/typed.h"
 
 /* A long text is read in parts. */
-enum { PARTS_MAX = 16 };
+constexpr int PARTS_MAX = 16;
 
 enum crisis crisis_form_find(const char *text)
 {
     enum crisis crisis = CRISIS_NONE;
-    for (int i = 0; i < PARTS_MAX && !crisis_is_danger(crisis) && text != NULL && *text != '\0';
+    for (int i = 0; i < PARTS_MAX && !crisis_is_danger(crisis) && text != nullptr && *text != '\0';
          i++) {
         crisis = crisis_pick(crisis, crisis_find(text));
         text = typed_find_next_part(text);
@@ -42,7 +42,7 @@ enum crisis crisis_form_find_in_addition(const struct addition *addition)
 enum crisis crisis_form_find_in_unread(const struct addition *list)
 {
     enum crisis crisis = CRISIS_NONE;
-    for (; list != NULL && crisis == CRISIS_NONE; list = list->next) {
+    for (; list != nullptr && crisis == CRISIS_NONE; list = list->next) {
         crisis = list->is_read ? CRISIS_NONE : crisis_form_find_in_addition(list);
     }
     return crisis;
@@ -80,7 +80,7 @@ static const char *say_usual_reading(const struct catalogue *catalogue, struct c
 const char *crisis_form_say_reading(const struct catalogue *catalogue, struct crisis_form form,
                                     instant now, enum lang lang, struct arena *arena)
 {
-    if (form.station == NULL) {
+    if (form.station == nullptr) {
         return text_get(lang, MSG_CRISIS_READ_UNKNOWN);
     }
     const struct escalation *settings = catalogue_find_escalation(catalogue, form.station->id);
@@ -93,13 +93,14 @@ const char *crisis_form_say_reading(const struct catalogue *catalogue, struct cr
         return text_get(lang, is_night ? MSG_CRY_TOLD_AT_NIGHT : MSG_CRY_TOLD);
     }
     size_t urgent = 0, n = 0;
-    if (form.urgency != NULL) {
+    if (form.urgency != nullptr) {
         n = 1;
-    } else if (form.kind != NULL) {
+    } else if (form.kind != nullptr) {
         n = form.kind->urgencies_len;
     }
     for (size_t i = 0; i < n; i++) {
-        const struct urgency *one = form.urgency != NULL ? form.urgency : &form.kind->urgencies[i];
+        const struct urgency *one =
+            form.urgency != nullptr ? form.urgency : &form.kind->urgencies[i];
         instant due_at =
             now + one->term.n * (instant)(one->term.unit == TERM_HOURS ? HOUR_S : MINUTE_S);
         urgent += escalation_is_urgent(settings, one) ||

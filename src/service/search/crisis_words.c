@@ -127,7 +127,7 @@ static uint64_t read_character(struct reader *reader, size_t start, uint32_t poi
         add_sound(reader, start,
                   (struct sound){reading.sounds[0], (uint8_t)(start + 1), SLIP_HOMOPHONE});
     }
-    for (size_t name = 0; reader->heard != NULL && name < tone_names_len; name++) {
+    for (size_t name = 0; reader->heard != nullptr && name < tone_names_len; name++) {
         for (size_t k = 0; k < reading.sounds_n; k++) {
             if (sounds_compare(reader->heard, reading.sounds[k], name) != LIKENESS_NONE) {
                 reader->sound_starts[name] |= position_bit(start);
@@ -227,13 +227,13 @@ static void follow_sounds(const struct place *place, const struct symbol *readin
 static struct reach follow_symbol(const struct reader *reader, struct reach from, size_t symbol,
                                   size_t word_len)
 {
-    struct reach to = {0};
+    struct reach to = {};
     uint32_t point = crisis_symbols[symbol].point;
     for (uint64_t left = (from.exact | from.slipped) & reader->symbol_starts[symbol]; left != 0;
          left &= left - 1) {
         size_t at = first_position(left);
         const struct place *place = &reader->places[at];
-        struct reach ends = {0};
+        struct reach ends = {};
         if (point == 0 || point == place->point) {
             ends.exact = position_bit(at + (point == 0 ? place->run_len : 1));
         } else {
@@ -291,7 +291,8 @@ static void find_word(struct reader *reader, const struct crisis_word *word, siz
 /* ---- words in a transcript ---- */
 
 /* How unlikely it is that a recogniser wrote one character for another, in bits. */
-enum { DOUBT_HOMOPHONE = 1, DOUBT_TONE = 4, DOUBT_ACCENT = 7, DOUBT_NEAR = 12, DOUBT_OTHER = 1000 };
+constexpr int DOUBT_HOMOPHONE = 1, DOUBT_TONE = 4, DOUBT_ACCENT = 7, DOUBT_NEAR = 12,
+              DOUBT_OTHER = 1000;
 
 static int doubt_character(const struct reader *reader, size_t at, size_t symbol)
 {
@@ -323,8 +324,8 @@ static int doubt_character(const struct reader *reader, size_t at, size_t symbol
  * by becoming 家暴, but 相似 loses by becoming 想死. */
 static int measure_gain(const struct reader *reader, const struct crisis_word *word, size_t start)
 {
-    enum { AROUND = 2 };
-    uint32_t heard[SEGMENT_ROW_MAX] = {0}, meant[SEGMENT_ROW_MAX] = {0};
+    constexpr int AROUND = 2;
+    uint32_t heard[SEGMENT_ROW_MAX] = {}, meant[SEGMENT_ROW_MAX] = {};
     SCOPED_WIPE(heard);
     SCOPED_WIPE(meant);
     size_t n = 0, end = start + word->symbols_len;
@@ -342,7 +343,7 @@ static int measure_gain(const struct reader *reader, const struct crisis_word *w
  * sense as they are, or if the word is long. */
 static bool find_misheard_word(struct reader *reader, const struct crisis_word *word, size_t start)
 {
-    enum { CREDIT_PER_CHARACTER = 3, CLEAR_MARGIN = 6 };
+    constexpr int CREDIT_PER_CHARACTER = 3, CLEAR_MARGIN = 6;
     struct crisis_spans *spans = reader->spans;
     int doubt = 0, len = word->symbols_len;
     int most = DOUBT_HOMOPHONE + (len > 1 ? len * DOUBT_NEAR / 2 : 0);
@@ -379,7 +380,7 @@ struct crisis_spans *crisis_words_find(struct arena *arena, const char *text, bo
     for (size_t i = 0; i < tone_names_len; i++) {
         words_spell_plainly(tone_names[i], strlen(tone_names[i]), reader->plain_names[i]);
     }
-    reader->heard = is_heard ? sounds_split_all(arena) : NULL;
+    reader->heard = is_heard ? sounds_split_all(arena) : nullptr;
     read_text(reader, text);
     find_symbols(reader);
     for (const struct crisis_word *word = crisis_words; word < crisis_words + crisis_words_len;

@@ -47,7 +47,7 @@ struct symbol index_read_character(uint32_t point)
 {
     struct symbol symbol = {.point = point};
     const struct tone_row *row = index_find_tones(point);
-    for (size_t i = 0; row != NULL && i < TONE_READINGS_MAX && row->readings[i] != 0; i++) {
+    for (size_t i = 0; row != nullptr && i < TONE_READINGS_MAX && row->readings[i] != 0; i++) {
         add_sound(&symbol, row->readings[i] / 8);
     }
     return symbol;
@@ -99,7 +99,7 @@ static uint32_t symbol_of(struct build *build, const struct token *token)
         stemmer_stem(build->stemmer, token->text, stem);
         symbol = index_find_symbol(index, stem, true);
         if (symbol == SYMBOL_NONE) {
-            symbol = add_symbol(index, (struct symbol){0});
+            symbol = add_symbol(index, (struct symbol){});
             add_spelling(index, stem, true, symbol);
         }
     }
@@ -175,7 +175,7 @@ static void add_item_texts(struct build *build, const struct search_item *item, 
     add_text(build, arena_strndup(&build->scratch, item->title, name_len), SOURCE_NAME, owner);
     add_text(build, item->title + name_len, SOURCE_FOUND_BY, owner);
     add_text(build, item->line, SOURCE_LINE, owner);
-    add_text(build, item->choices != NULL ? item->choices : "", SOURCE_CHOICE, owner);
+    add_text(build, item->choices != nullptr ? item->choices : "", SOURCE_CHOICE, owner);
     add_text(build, item->more, SOURCE_MORE, owner);
 }
 
@@ -224,7 +224,7 @@ static void add_functions(struct build *build, const struct station *station, bo
     } rows[] = {FUNCTION_LIST(FUNCTION_ROW)};
 #undef FUNCTION_ROW
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        if ((rows[i].function == FUNCTION_HOURS && station == NULL) ||
+        if ((rows[i].function == FUNCTION_HOURS && station == nullptr) ||
             (rows[i].function == FUNCTION_ERRANDS && !has_errands)) {
             continue;
         }
@@ -277,9 +277,9 @@ static void add_subjects(struct build *build, const struct catalogue *catalogue,
 struct search_index *search_index_build(const struct catalogue *catalogue, const char *station)
 {
     struct search_index *index = xalloc(sizeof *index);
-    *index = (struct search_index){0};
+    *index = (struct search_index){};
     struct build build = {.index = index, .stemmer = stemmer_open()};
-    add_spelling(index, "", false, add_symbol(index, (struct symbol){0}));
+    add_spelling(index, "", false, add_symbol(index, (struct symbol){}));
     for (size_t i = 0; i < catalogue->readings_len; i++) {
         add_reading(&build, &catalogue->readings[i]);
     }
@@ -299,7 +299,7 @@ struct search_index *search_index_build(const struct catalogue *catalogue, const
 
 void search_index_destroy(struct search_index *index)
 {
-    if (index == NULL) {
+    if (index == nullptr) {
         return;
     }
     arena_fini(&index->arena);

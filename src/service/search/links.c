@@ -72,7 +72,7 @@ static void note(struct linker *linker, size_t item, float weight)
 static void follow_word(struct linker *linker, const struct phrase *word, float weight)
 {
     const uint32_t *units = index_units(linker->index);
-    for (const struct occurrence *at = linker->of_symbol[units[word->first]]; at != NULL;
+    for (const struct occurrence *at = linker->of_symbol[units[word->first]]; at != nullptr;
          at = at->next) {
         if (at->offset + word->len <= at->phrase->len &&
             memcmp(&units[at->phrase->first + at->offset], &units[word->first],
@@ -149,7 +149,7 @@ static void keep_links(struct linker *linker, struct index_subject *subject)
 
 void links_make(struct search_index *index, const struct catalogue *catalogue)
 {
-    SCOPED_ARENA scratch = {0};
+    SCOPED_ARENA scratch = {};
     struct linker linker = {.index = index,
                             .best = arena_array(&scratch, index->items_n, sizeof(float)),
                             .sum = arena_array(&scratch, index->items_n, sizeof(float))};

@@ -29,7 +29,7 @@ static const float word_cost = 1.5F, filler_cost = 1, part_cost = 0.7F, skip_cos
 static const float english_bonus = 1, other_language_share = 0.8F;
 /* A pair says less if one half is a filler, which tells only who or where: "mum" and "alone". */
 static const float filler_half_share = 0.7F;
-enum { SKIPS_MAX = 3, BRANCHES_MAX = 128 };
+constexpr int SKIPS_MAX = 3, BRANCHES_MAX = 128;
 
 /* A match while it grows: `len` symbols of the phrase from `offset` on. */
 struct trial {
@@ -316,15 +316,15 @@ static void grow(struct matcher *matcher, const struct trial *trial)
     if (!is_bound(starts->plain | starts->initial | starts->typo, trial->end)) {
         return;
     }
-    for (const struct step *step = typed->of_symbol[next]; step != NULL; step = step->next) {
+    for (const struct step *step = typed->of_symbol[next]; step != nullptr; step = step->next) {
         if (step->start == trial->end) {
             take_step(matcher, *trial, step, step->slip, false);
             return;
         }
     }
     for (size_t i = 0; i < symbol->sounds_n; i++) {
-        for (const struct step *step = typed->of_sound[symbol->sounds[i]][trial->end]; step != NULL;
-             step = step->next) {
+        for (const struct step *step = typed->of_sound[symbol->sounds[i]][trial->end];
+             step != nullptr; step = step->next) {
             if (i == 0 || step->slip == SLIP_NONE) {
                 take_step(matcher, *trial, step, i == 0 ? step->slip : SLIP_RARE_READING, true);
             } else if (step->slip < SLIP_NEXT_KEY) {
@@ -348,7 +348,7 @@ static uint64_t find_starts(const struct matcher *matcher, const struct trial *t
     uint64_t starts =
         first->plain | (first->initial & initials & typed->piece_bounds) | (first->typo & typos);
     if (starts == 0 || phrase->len == 1 || phrase->source <= SOURCE_FILLER ||
-        typed->of_symbol[units[0]] != NULL) {
+        typed->of_symbol[units[0]] != nullptr) {
         return starts;
     }
     uint64_t ends = typed->len <= SPELT_MAX ? position_bit(typed->len) : 0, before = 0;

@@ -129,7 +129,7 @@ static void weigh_span(struct ranker *ranker, size_t start, size_t end)
     float around = ranker->before[start] + ranker->after[end] - ranker->after[0];
     memset(ranker->direct, 0, n * sizeof(float));
     memset(ranker->linked, 0, n * sizeof(float));
-    for (const struct match *match = ranker->matches->spans[start][end].matches; match != NULL;
+    for (const struct match *match = ranker->matches->spans[start][end].matches; match != nullptr;
          match = match->next) {
         spread(ranker, match, match->value * expf((around + match->fit) / doubt),
                position_bit(end) - position_bit(start));
@@ -217,7 +217,7 @@ struct ranking rank_items(struct arena *arena, const struct search_index *index,
         float *now = scores + end * n;
         memcpy(now, now - n, n * sizeof *now);
         for (size_t start = 0; start < end; start++) {
-            if (matches->spans[start][end].matches == NULL) {
+            if (matches->spans[start][end].matches == nullptr) {
                 continue;
             }
             weigh_span(&ranker, start, end);

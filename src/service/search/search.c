@@ -21,12 +21,12 @@ struct search {
 void search_create(struct search **out)
 {
     *out = xalloc(sizeof **out);
-    **out = (struct search){0};
+    **out = (struct search){};
 }
 
 void search_destroy(struct search *search)
 {
-    if (search != NULL) {
+    if (search != nullptr) {
         search_index_destroy(search->index);
     }
     free(search);
@@ -34,7 +34,7 @@ void search_destroy(struct search *search)
 
 bool search_prepare(struct search *search, const struct catalogue *catalogue, const char *station)
 {
-    if (search->index != NULL && search->catalogue == catalogue &&
+    if (search->index != nullptr && search->catalogue == catalogue &&
         search->revision == catalogue->revision && search->edition == catalogue->edition &&
         str_equal(search->station, station)) {
         return false;
@@ -54,7 +54,7 @@ static bool may_be_emergency(const struct search_question *question, const struc
     static const float score_least = 0.4F;
     const struct emergency *emergency =
         catalogue_find_emergency(question->catalogue, question->station);
-    for (size_t i = 0; emergency != NULL && i < n && hits[i].score >= score_least; i++) {
+    for (size_t i = 0; emergency != nullptr && i < n && hits[i].score >= score_least; i++) {
         if (hits[i].kind == CONTENT_PAGE && str_equal(hits[i].id, emergency->page)) {
             return true;
         }
@@ -85,7 +85,7 @@ static const float *weigh_days(const struct search_index *index,
     if (best < served_share * over) {
         weighed[index->lacking] = over;
     }
-    for (const struct match *match = whole->matches; match != NULL; match = match->next) {
+    for (const struct match *match = whole->matches; match != nullptr; match = match->next) {
         size_t item = match->phrase->owner;
         if (match->phrase->source == SOURCE_LINE && index->items[item].kind == CONTENT_NOTICE &&
             weighed[item] > 0 && match->fit >= whole->fit - 1) {
@@ -99,7 +99,7 @@ static const float *weigh_days(const struct search_index *index,
 static struct search_hit *find_hits(struct search *search, const struct search_question *question,
                                     bool is_heard, struct arena *arena, size_t *n)
 {
-    SCOPED_SECRET_ARENA scratch = {0};
+    SCOPED_SECRET_ARENA scratch = {};
     (void)search_prepare(search, question->catalogue, question->station);
     struct typed *typed =
         typed_scan(&scratch, search->index, question->lang, question->typed, is_heard);
@@ -127,12 +127,12 @@ struct search_hit *search_ask(struct search *search, const struct search_questio
 struct search_hit *search_ask_heard(struct search *search, const struct search_question *question,
                                     struct arena *arena, size_t *n)
 {
-    enum { PARTS_MAX = 4 };
+    constexpr int PARTS_MAX = 4;
     struct search_question part = *question;
-    struct search_hit *best = NULL;
-    SCOPED_SECRET_ARENA scratch = {0};
+    struct search_hit *best = nullptr;
+    SCOPED_SECRET_ARENA scratch = {};
     part.typed = transcript_drop_courtesies(&scratch, question->typed);
-    for (int i = 0; i < PARTS_MAX && part.typed != NULL; i++) {
+    for (int i = 0; i < PARTS_MAX && part.typed != nullptr; i++) {
         size_t found = 0;
         struct search_hit *hits = find_hits(search, &part, true, arena, &found);
         if (i == 0 || *n == 0 || (found > 0 && hits[0].score > best[0].score)) {

@@ -11,12 +11,12 @@
  * does, and - is no initial. */
 static const char *const initial_groups[] = {
     "b p f", "b d", "b m w", "d t", "d l",   "d g",   "d z", "p t k h", "g k h", "h f",
-    "j q x", "j z", "q c t", "x s", "z c s", "l r y", "l m", "- h w y", NULL};
+    "j q x", "j z", "q c t", "x s", "z c s", "l r y", "l m", "- h w y", nullptr};
 static const char *const final_groups[] = {
     "a ai an ao", "a e",        "a ia ua",    "ai ei",         "an en",   "an ian uan", "ao ou",
     "ao iao",     "e ei en",    "e i",        "e o ou uo",     "ei i ui", "en in",      "en on un",
     "i ie in",    "i u",        "ia ian iao", "ian ie in",     "iao iu",  "ie ue",      "in ion un",
-    "iu ou u",    "on ou u uo", "u ue ui un", "ua uai uan uo", "uai ui",  "uan un on",  NULL};
+    "iu ou u",    "on ou u uo", "u ue ui un", "ua uai uan uo", "uai ui",  "uan un on",  nullptr};
 
 struct sound_parts {
     char initial[2], final[SPELT_MAX + 1];
@@ -27,8 +27,8 @@ static uint32_t find_groups(const char *const *groups, const char *part)
 {
     uint32_t found = 0;
     size_t len = strlen(part);
-    for (size_t i = 0; groups[i] != NULL; i++) {
-        for (const char *at = strstr(groups[i], part); at != NULL; at = strstr(at + 1, part)) {
+    for (size_t i = 0; groups[i] != nullptr; i++) {
+        for (const char *at = strstr(groups[i], part); at != nullptr; at = strstr(at + 1, part)) {
             if ((at == groups[i] || at[-1] == ' ') && (at[len] == ' ' || at[len] == '\0')) {
                 found |= UINT32_C(1) << i;
             }
@@ -43,7 +43,7 @@ const struct sound_parts *sounds_split_all(struct arena *arena)
     for (size_t i = 0; i < tone_names_len; i++) {
         char plain[SPELT_MAX + 1];
         words_spell_plainly(tone_names[i], strlen(tone_names[i]), plain);
-        bool has_initial = strchr("aeiou", plain[0]) == NULL;
+        bool has_initial = strchr("aeiou", plain[0]) == nullptr;
         memcpy(parts[i].initial, has_initial ? plain : "-", 1);
         memcpy(parts[i].final, has_initial ? plain + 1 : plain, SPELT_MAX);
         parts[i].initial_groups = find_groups(initial_groups, parts[i].initial);
@@ -75,7 +75,7 @@ enum likeness sounds_compare(const struct sound_parts *parts, size_t a, size_t b
 bool sounds_share_tone(uint32_t a, uint32_t b)
 {
     const struct tone_row *left = index_find_tones(a), *right = index_find_tones(b);
-    for (size_t i = 0; left != NULL && right != NULL && i < TONE_READINGS_MAX; i++) {
+    for (size_t i = 0; left != nullptr && right != nullptr && i < TONE_READINGS_MAX; i++) {
         if (left->readings[0] == right->readings[i]) {
             return true;
         }
@@ -85,7 +85,7 @@ bool sounds_share_tone(uint32_t a, uint32_t b)
 
 bool sounds_is_in_word(const char *text, const char *at)
 {
-    enum { CHARACTER_BYTES = 3, WORD_BYTES = 2 * CHARACTER_BYTES };
+    constexpr int CHARACTER_BYTES = 3, WORD_BYTES = 2 * CHARACTER_BYTES;
     return (at - text >= CHARACTER_BYTES && segment_has_word(at - CHARACTER_BYTES, WORD_BYTES)) ||
            (strnlen(at, WORD_BYTES) == WORD_BYTES && segment_has_word(at, WORD_BYTES));
 }

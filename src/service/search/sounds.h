@@ -3,7 +3,6 @@
 #ifndef SERVICE_SEARCH_SOUNDS_H
 #define SERVICE_SEARCH_SOUNDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

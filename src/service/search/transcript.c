@@ -10,10 +10,10 @@
 #include "service/search/transcript_table.h"
 #include "service/search/words.h"
 
-enum { INVALID_POINT = 0xFFFD, WIDE_FULL_STOP = 0x3002 };
+constexpr int INVALID_POINT = 0xFFFD, WIDE_FULL_STOP = 0x3002;
 
 /* A loop has at least three copies of a phrase, and is longer than a phone number in characters. */
-enum { COPIES_LEAST = 3, LOOP_BYTES_LEAST = 36, PHRASE_BYTES_MAX = 180 };
+constexpr int COPIES_LEAST = 3, LOOP_BYTES_LEAST = 36, PHRASE_BYTES_MAX = 180;
 
 /* SenseVoice adds emoji for moods and noises. Staff would take them for the visitor's own. */
 static bool is_emoji(uint32_t point)
@@ -48,7 +48,7 @@ static void simplify(char *text)
         uint32_t point = utf8_next(text + at, len - at, &bytes);
         const struct transcript_variant *variant = bsearch(
             &point, transcript_variants, transcript_variants_len, sizeof *variant, compare_variant);
-        if (variant != NULL && !sounds_is_in_word(text, text + at)) {
+        if (variant != nullptr && !sounds_is_in_word(text, text + at)) {
             (void)utf8_put(variant->simplified, text + at);
         }
     }
@@ -70,9 +70,9 @@ static size_t measure_sentence(const char *text)
 
 static void cut_inventions(char *text)
 {
-    for (size_t i = 0; transcript_inventions[i] != NULL; i++) {
+    for (size_t i = 0; transcript_inventions[i] != nullptr; i++) {
         const char *invention = transcript_inventions[i];
-        for (char *at = strstr(text, invention); at != NULL; at = strstr(at, invention)) {
+        for (char *at = strstr(text, invention); at != nullptr; at = strstr(at, invention)) {
             cut_bytes(at, measure_sentence(at));
         }
     }
@@ -119,9 +119,9 @@ const char *transcript_clean(struct arena *arena, const char *raw)
 const char *transcript_drop_courtesies(struct arena *arena, const char *transcript)
 {
     char *text = arena_strdup(arena, transcript);
-    for (const char *const *phrase = transcript_courtesies; *phrase != NULL; phrase++) {
+    for (const char *const *phrase = transcript_courtesies; *phrase != nullptr; phrase++) {
         size_t len = strlen(*phrase), bytes = 0;
-        for (char *at = strstr(text, *phrase); at != NULL; at = strstr(at + len, *phrase)) {
+        for (char *at = strstr(text, *phrase); at != nullptr; at = strstr(at + len, *phrase)) {
             if (at[len] == '\0' ||
                 !utf8_is_chinese(utf8_next(at + len, strlen(at + len), &bytes))) {
                 memset(at, ' ', len);

@@ -48,7 +48,7 @@ static void add_symbol_step(struct lattice *lattice, uint32_t symbol, size_t sta
 {
     if (symbol != SYMBOL_NONE) {
         add_step(lattice, &lattice->typed->of_symbol[symbol], &lattice->typed->starts[symbol],
-                 (struct step){(uint8_t)start, (uint8_t)end, slip, NULL});
+                 (struct step){(uint8_t)start, (uint8_t)end, slip, nullptr});
     }
 }
 
@@ -56,14 +56,14 @@ static void add_sound_step(struct lattice *lattice, size_t sound, size_t start, 
                            enum slip slip)
 {
     add_step(lattice, &lattice->typed->of_sound[sound][start], &lattice->sound_starts[sound],
-             (struct step){(uint8_t)start, (uint8_t)end, slip, NULL});
+             (struct step){(uint8_t)start, (uint8_t)end, slip, nullptr});
 }
 
 /* ---- pinyin ---- */
 
 static bool are_neighbours(char a, char b)
 {
-    enum { ROW = 11 };
+    constexpr int ROW = 11;
     static const char keys[] = "qwertyuiop asdfghjkl  zxcvbnm";
     long apart = labs(strchr(keys, a) - strchr(keys, b));
     return apart == 1 || apart == ROW || apart == ROW - 1;
@@ -124,7 +124,7 @@ static void add_similar_sounds(struct lattice *lattice, size_t heard, size_t sta
 {
     for (size_t sound = 0; sound < tone_names_len; sound++) {
         enum likeness likeness = sounds_compare(lattice->heard, heard, sound);
-        if (likeness != LIKENESS_NONE && lattice->typed->of_sound[sound][start] == NULL) {
+        if (likeness != LIKENESS_NONE && lattice->typed->of_sound[sound][start] == nullptr) {
             add_sound_step(lattice, sound, start, start + 1,
                            likeness == LIKENESS_NEAR ? SLIP_HEARD_NEAR : SLIP_HEARD_ACCENT);
         }
@@ -138,9 +138,9 @@ static void read_character(struct lattice *lattice, const struct token *token, s
                     start + 1, SLIP_NONE);
     for (size_t i = 0; i < symbol.sounds_n; i++) {
         add_sound_step(lattice, symbol.sounds[i], start, start + 1,
-                       lattice->heard != NULL ? SLIP_HEARD_SAME : SLIP_HOMOPHONE);
+                       lattice->heard != nullptr ? SLIP_HEARD_SAME : SLIP_HOMOPHONE);
     }
-    if (lattice->heard != NULL && symbol.sounds_n > 0) {
+    if (lattice->heard != nullptr && symbol.sounds_n > 0) {
         add_similar_sounds(lattice, symbol.sounds[0], start);
     }
     lattice->typed->syllable_ends[start] |= position_bit(start + 1);
@@ -229,12 +229,12 @@ static void read_tokens(struct lattice *lattice, const char *text)
         end = start + fit_token(&token, start);
         if (token.point != 0) {
             read_character(lattice, &token, start);
-            if (lattice->heard != NULL && sounds_is_in_word(whole, text - token.len)) {
+            if (lattice->heard != nullptr && sounds_is_in_word(whole, text - token.len)) {
                 lattice->typed->in_words |= position_bit(start);
             }
             continue;
         }
-        if (lattice->heard != NULL && token.len == 1 && token.text[0] <= '9') {
+        if (lattice->heard != nullptr && token.len == 1 && token.text[0] <= '9') {
             read_digit(lattice, token.text[0], start);
         }
         read_word(lattice, &token, start);
@@ -260,7 +260,7 @@ struct typed *typed_scan(struct arena *arena, const struct search_index *index, 
                               stemmer_open(),
                               arena_array(arena, tone_names_len, sizeof *lattice.sound_starts),
                               arena_array(arena, tone_names_len, sizeof *lattice.plain_sounds),
-                              is_heard ? sounds_split_all(arena) : NULL};
+                              is_heard ? sounds_split_all(arena) : nullptr};
     for (size_t i = 0; i < tone_names_len; i++) {
         words_spell_plainly(tone_names[i], strlen(tone_names[i]), lattice.plain_sounds[i]);
     }
@@ -282,13 +282,13 @@ struct typed *typed_scan(struct arena *arena, const struct search_index *index, 
 
 const char *typed_find_next_part(const char *at)
 {
-    const char *end = at + strlen(at), *next = NULL;
+    const char *end = at + strlen(at), *next = nullptr;
     struct token token;
     SCOPED_WIPE(token);
     size_t len = 0;
     while (len <= SEARCH_TYPED_MAX && token_next(&at, end, &token)) {
         len += token.point != 0 ? 1 : token.len;
-        next = next == NULL || len <= SEARCH_TYPED_MAX / 2 ? at : next;
+        next = next == nullptr || len <= SEARCH_TYPED_MAX / 2 ? at : next;
     }
-    return len > SEARCH_TYPED_MAX ? next : NULL;
+    return len > SEARCH_TYPED_MAX ? next : nullptr;
 }

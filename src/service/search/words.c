@@ -13,7 +13,7 @@
 /* Returns the ASCII letter or digit that a code point counts as, or 0. */
 static char plain_letter(uint32_t point)
 {
-    enum { WIDE_FIRST = 0xFF01, WIDE_LAST = 0xFF5E, WIDE_SHIFT = 0xFEE0, ACCENTED = 0xC0 };
+    constexpr int WIDE_FIRST = 0xFF01, WIDE_LAST = 0xFF5E, WIDE_SHIFT = 0xFEE0, ACCENTED = 0xC0;
     static const char accented[] =
         "aaaaaaaceeeeiiiidnooooo ouuuvy saaaaaaaceeeeiiiidnooooo ouuuvy y";
     point -= point >= WIDE_FIRST && point <= WIDE_LAST ? WIDE_SHIFT : 0;
@@ -26,7 +26,7 @@ static char plain_letter(uint32_t point)
 
 static void read_run(const char **at, const char *end, struct token *out)
 {
-    enum { WIDE_APOSTROPHE = 0x2019 };
+    constexpr int WIDE_APOSTROPHE = 0x2019;
     for (size_t bytes = 0; *at < end; *at += bytes) {
         uint32_t point = utf8_next(*at, (size_t)(end - *at), &bytes);
         char letter = plain_letter(point);
@@ -44,7 +44,7 @@ static void read_run(const char **at, const char *end, struct token *out)
 
 static enum token_gap gap_of(uint32_t point)
 {
-    enum { WIDE_SPACE = 0x3000 };
+    constexpr int WIDE_SPACE = 0x3000;
     switch (point) {
     case '-':
         return GAP_HYPHEN;
@@ -93,7 +93,7 @@ static void fill_buffer(struct sb_stemmer *stemmer)
 struct sb_stemmer *stemmer_open(void)
 {
     struct sb_stemmer *stemmer = sb_stemmer_new("english", "UTF_8");
-    assert(stemmer != NULL);
+    assert(stemmer != nullptr);
     fill_buffer(stemmer);
     return stemmer;
 }
@@ -108,7 +108,7 @@ void stemmer_stem(struct sb_stemmer *stemmer, const char *word, char out[TOKEN_S
 {
     const sb_symbol *stem = sb_stemmer_stem(stemmer, (const sb_symbol *)word, (int)strlen(word));
     size_t len = (size_t)sb_stemmer_length(stemmer);
-    assert(stem != NULL && len < TOKEN_SIZE);
+    assert(stem != nullptr && len < TOKEN_SIZE);
     memcpy(out, stem, len);
     out[len] = '\0';
 }
@@ -134,7 +134,7 @@ void words_spell_plainly(const char *letters, size_t len, char out[SPELT_MAX + 1
     size_t n = 0;
     memset(out, 0, SPELT_MAX + 1);
     for (size_t i = 0; i < len; i++) {
-        bool is_retroflex = i == 1 && letters[i] == 'h' && strchr("zcs", letters[0]) != NULL;
+        bool is_retroflex = i == 1 && letters[i] == 'h' && strchr("zcs", letters[0]) != nullptr;
         bool is_nasal = i > 1 && i + 1 == len && letters[i] == 'g' && letters[i - 1] == 'n';
         if (i == 0 && letters[i] == 'n') {
             out[n++] = 'l';
@@ -159,5 +159,5 @@ bool words_is_syllable(const char *letters, size_t len)
         return false;
     }
     memcpy(name, letters, len);
-    return bsearch(name, tone_names, tone_names_len, sizeof name, compare_names) != NULL;
+    return bsearch(name, tone_names, tone_names_len, sizeof name, compare_names) != nullptr;
 }

@@ -2,7 +2,6 @@
 #ifndef SERVICE_SEARCH_WORDS_H
 #define SERVICE_SEARCH_WORDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -26,8 +26,8 @@ struct making {
 static const char *reword(const struct examples *examples, const char *text)
 {
     const struct node *words = yaml_get(examples->plan, "reword");
-    for (const struct node *one = words != NULL ? words->first : NULL; one; one = one->next) {
-        for (const char *at = strstr(text, one->key); at != NULL; at = strstr(at, one->key)) {
+    for (const struct node *one = words != nullptr ? words->first : nullptr; one; one = one->next) {
+        for (const char *at = strstr(text, one->key); at != nullptr; at = strstr(at, one->key)) {
             int before = (int)(at - text);
             text = arena_printf(examples->arena, "%.*s%s%s", before, text, one->text,
                                 at + strlen(one->key));
@@ -44,14 +44,14 @@ static const char *make_text(const struct making *making, const struct node *nod
 {
     const struct examples *examples = making->installer->examples;
     const struct reference *reference = installer_find_reference(examples, making->example, node);
-    if (reference == NULL) {
+    if (reference == nullptr) {
         return reword(examples, node->text);
     }
     const struct example *target = installer_resolve(examples, reference);
-    if (target == NULL || target->own == NULL || (target->is_new && !making->with_new)) {
-        return NULL;
+    if (target == nullptr || target->own == nullptr || (target->is_new && !making->with_new)) {
+        return nullptr;
     }
-    if (making->reused != NULL && !target->is_new) {
+    if (making->reused != nullptr && !target->is_new) {
         const char *name = arena_printf(examples->arena, "%s/%s",
                                         content_kind_word(target->section->kind), target->own);
         if (json_place(making->reused, name) < 0) {
@@ -73,32 +73,32 @@ static struct node *make_node(const struct making *making, const struct node *no
     made->is_quoted = node->is_quoted;
     if (node->kind == NODE_SCALAR) {
         made->text = make_text(making, node);
-        return made->text != NULL ? made : NULL;
+        return made->text != nullptr ? made : nullptr;
     }
     if (!is_root && !installer_holds(making->installer, yaml_get(node, "with"), making->with_new)) {
-        return NULL;
+        return nullptr;
     }
-    for (const struct node *child = node->first; child != NULL; child = child->next) {
+    for (const struct node *child = node->first; child != nullptr; child = child->next) {
         if (node->kind == NODE_MAP && str_equal(child->key, "with")) {
             continue;
         }
         *tail = make_node(making, child);
-        if (*tail != NULL) {
+        if (*tail != nullptr) {
             tail = &(*tail)->next;
         } else if (!is_root && node->kind == NODE_MAP && child->kind == NODE_SCALAR) {
-            return NULL;
+            return nullptr;
         }
     }
-    return made->first != NULL ? made : NULL;
+    return made->first != nullptr ? made : nullptr;
 }
 
 /* Returns whether the copy `made` still has every node and text of the original `node`. */
 static bool is_unchanged(const struct node *node, const struct node *made)
 {
-    if (made == NULL || node->kind == NODE_SCALAR) {
-        return made != NULL && made->kind == NODE_SCALAR && str_equal(node->text, made->text);
+    if (made == nullptr || node->kind == NODE_SCALAR) {
+        return made != nullptr && made->kind == NODE_SCALAR && str_equal(node->text, made->text);
     }
-    for (node = node->first, made = made->first; node != NULL;
+    for (node = node->first, made = made->first; node != nullptr;
          node = node->next, made = made->next) {
         if (!is_unchanged(node, made)) {
             return false;
@@ -114,9 +114,9 @@ static json_t *make_object(struct making making)
 {
     const struct examples *examples = making.installer->examples;
     struct example *example = making.example;
-    json_t *object = example->has_references ? NULL : installer_read_example(examples, example);
+    json_t *object = example->has_references ? nullptr : installer_read_example(examples, example);
     const struct node *made = make_node(&making, example->node);
-    if (object == NULL || !is_unchanged(example->node, made)) {
+    if (object == nullptr || !is_unchanged(example->node, made)) {
         struct checker checker = examples_make_checker(examples);
         json_decref(object);
         object = check_object(&checker, made, example->section->shape);
@@ -127,7 +127,7 @@ static json_t *make_object(struct making making)
 
 json_t *installer_make_object(const struct installer *installer, struct example *example)
 {
-    return make_object((struct making){installer, example, true, NULL});
+    return make_object((struct making){installer, example, true, nullptr});
 }
 
 /* ---- adding links to new objects to an object that the station already has ---- */
@@ -151,7 +151,7 @@ static json_t *find_entry(const json_t *list, const json_t *entry)
             return json_array_get(list, i);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Adds to the station's value `own` the entries and keys that the shipped example has with the new
@@ -161,22 +161,22 @@ static void grow(json_t *own, const json_t *was, const json_t *now)
 {
     const char *key;
     json_t *value;
-    if (json_equal(was, now) || json_object_get(now, "zh") != NULL) {
+    if (json_equal(was, now) || json_object_get(now, "zh") != nullptr) {
         return;
     }
     for (size_t i = 0; json_is_array(own) && i < json_array_size(now); i++) {
         value = json_array_get(now, i);
-        if (find_entry(own, value) != NULL) {
+        if (find_entry(own, value) != nullptr) {
             grow(find_entry(own, value), find_entry(was, value), value);
-        } else if (find_entry(was, value) == NULL) {
+        } else if (find_entry(was, value) == nullptr) {
             json_array_append(own, value);
         }
     }
     json_object_foreach((json_t *)now, key, value)
     {
-        if (json_object_get(own, key) != NULL) {
+        if (json_object_get(own, key) != nullptr) {
             grow(json_object_get(own, key), json_object_get(was, key), value);
-        } else if (json_object_get(was, key) == NULL) {
+        } else if (json_object_get(was, key) == nullptr) {
             json_object_set(own, key, value);
         }
     }
@@ -200,7 +200,7 @@ static bool has_way(const json_t *tiles, const json_t *tile)
 {
     for (size_t i = 0; i < json_array_size(tiles); i++) {
         const json_t *other = json_array_get(tiles, i);
-        if (json_object_get(other, KEY_HOLDS) == NULL &&
+        if (json_object_get(other, KEY_HOLDS) == nullptr &&
             str_equal(json_word(other, "target"), json_word(tile, "target")) &&
             str_equal(json_word(other, "ref"), json_word(tile, "ref"))) {
             return true;
@@ -216,7 +216,7 @@ static void add_tiles(json_t *tiles, const json_t *was, const json_t *now, json_
         if (has_way(was, tile) || has_way(tiles, tile)) {
             continue;
         }
-        while (find_entry(tiles, tile) != NULL) {
+        while (find_entry(tiles, tile) != nullptr) {
             json_object_set_new(tile, "id", json_sprintf("%s-2", json_word(tile, "id")));
         }
         if (str_equal(json_word(tile, "size"), "large") && !installer_has_room(tiles, tile)) {
@@ -239,14 +239,15 @@ static bool leads_to_new(const struct installer *installer, struct example *exam
                          const struct node *parent)
 {
     const struct node *with = yaml_get(parent, "with");
-    bool does = with != NULL && parent != example->node && !installer_holds(installer, with, false);
-    for (const struct node *node = parent->first; !does && node != NULL; node = node->next) {
+    bool does =
+        with != nullptr && parent != example->node && !installer_holds(installer, with, false);
+    for (const struct node *node = parent->first; !does && node != nullptr; node = node->next) {
         const struct reference *reference =
             node->kind == NODE_SCALAR ? installer_find_reference(installer->examples, example, node)
-                                      : NULL;
+                                      : nullptr;
         const struct example *target =
-            reference != NULL ? installer_resolve(installer->examples, reference) : NULL;
-        does = target != NULL ? target->is_new : leads_to_new(installer, example, node);
+            reference != nullptr ? installer_resolve(installer->examples, reference) : nullptr;
+        does = target != nullptr ? target->is_new : leads_to_new(installer, example, node);
     }
     return does;
 }
@@ -260,8 +261,8 @@ static void grow_object(const struct installer *installer, struct example *examp
         return;
     }
     json_t *own = json_deep_copy(old);
-    json_auto_t *was = make_object((struct making){installer, example, false, NULL});
-    json_auto_t *now = make_object((struct making){installer, example, true, NULL});
+    json_auto_t *was = make_object((struct making){installer, example, false, nullptr});
+    json_auto_t *now = make_object((struct making){installer, example, true, nullptr});
     if (example->section->kind == CONTENT_MENU) {
         add_tiles(json_object_get(own, KEY_ORDER), json_object_get(was, KEY_ORDER),
                   json_object_get(now, KEY_ORDER), addition->left_out);
@@ -325,7 +326,7 @@ static void add_object(const struct installer *installer, struct example *exampl
     json_t *object = make_object((struct making){installer, example, true, addition->reused});
     if (section->kind == CONTENT_MENU) {
         json_t *tiles = json_array();
-        add_tiles(tiles, NULL, json_object_get(object, KEY_ORDER), addition->left_out);
+        add_tiles(tiles, nullptr, json_object_get(object, KEY_ORDER), addition->left_out);
         json_object_set_new(object, KEY_ORDER, tiles);
     }
     make_distinct(addition->content, object, "group", "abcdefghjkmnpqrstuvwxyz", arena);
@@ -341,10 +342,10 @@ static void add_station_keys(const struct installer *installer, json_t *content)
 {
     struct checker checker = examples_make_checker(installer->examples);
     const struct shape *shape = section_of_kind(&checker.sections, CONTENT_STATION)->shape;
-    for (const struct node *key = installer->station_keys->first; key != NULL; key = key->next) {
+    for (const struct node *key = installer->station_keys->first; key != nullptr; key = key->next) {
         const struct thing thing = {"station", installer->station, "", key->key};
         const struct rule *rule = rule_find(shape, key->key);
-        if (rule != NULL && json_object_get(copy_holder(content, &thing), key->key) == NULL) {
+        if (rule != nullptr && json_object_get(copy_holder(content, &thing), key->key) == nullptr) {
             json_auto_t *value = check_value(&checker, key, rule);
             (void)copy_set(content, &thing, value);
         }
@@ -356,13 +357,14 @@ static void add_records(const struct installer *installer, json_t *content)
     struct installer done = *installer;
     int32_t edition = 0;
     done.content = content;
-    for (const struct node *takes = installer->taken->first; takes != NULL; takes = takes->next) {
+    for (const struct node *takes = installer->taken->first; takes != nullptr;
+         takes = takes->next) {
         const struct installed installed =
             installed_describe(&done, &(struct programme){.key = takes->key, .takes = takes});
         installed_record(&installed, installer->station, content);
         /* The current edition (version of the shipped examples) is recorded only if the programme's
          * main object is new. An object that the station already had may be older. */
-        if (installed.objects_len > 0 && installed.objects[0].example != NULL &&
+        if (installed.objects_len > 0 && installed.objects[0].example != nullptr &&
             installed.objects[0].example->is_new &&
             node_int(installer->examples->plan, "edition", &edition)) {
             origin_set(content, installer->station, installed.key, "edition",
@@ -375,12 +377,12 @@ struct addition installer_finish(const struct installer *installer)
 {
     struct addition addition = {json_copy((json_t *)installer->content), json_array(),
                                 json_array()};
-    for (struct example *one = installer->examples->all; one != NULL; one = one->next) {
+    for (struct example *one = installer->examples->all; one != nullptr; one = one->next) {
         if (one->is_new && installer_is_declined(installer, one)) {
             shared_set_declined(addition.content, installer->station, one->id, false);
         } else if (one->is_new) {
             add_object(installer, one, &addition);
-        } else if (one->own != NULL && !one->is_shared) {
+        } else if (one->own != nullptr && !one->is_shared) {
             grow_object(installer, one, &addition);
         }
     }
@@ -394,5 +396,5 @@ void addition_fini(struct addition *addition)
     json_decref(addition->content);
     json_decref(addition->reused);
     json_decref(addition->left_out);
-    *addition = (struct addition){0};
+    *addition = (struct addition){};
 }

@@ -13,12 +13,12 @@ const char *const setup_keys[SETUP_FIELDS] = {"name", "area", "address", "phone"
 const char *setup_find_station(struct store *store, const char *name)
 {
     const struct catalogue *catalogue = store_catalogue(store);
-    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->stations_len; i++) {
         if (str_equal(text_in(catalogue->stations[i].name, LANG_ZH), name)) {
             return catalogue->stations[i].id;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 struct node *setup_make_keys(const struct setup_answers *answers, struct arena *arena)
@@ -58,19 +58,19 @@ bool setup_check(struct store *store, struct setup_answers *answers, enum lang l
     const struct section *section = section_of_kind(&checker.sections, CONTENT_STATION);
     struct node *keys = setup_make_keys(answers, arena);
     meant_section(&checker, keys, section);
-    for (const struct node *key = keys->first; key != NULL; key = key->next) {
+    for (const struct node *key = keys->first; key != nullptr; key = key->next) {
         const struct rule *rule = rule_find(section->shape, key->key);
         json_decref(check_value(&checker, key, rule));
         if (rule->type == VALUE_PHONE && phone_is_valid(key->text)) {
             check_phone(&checker, key);
         }
     }
-    if (setup_find_station(store, answers->texts[SETUP_NAME]) != NULL) {
+    if (setup_find_station(store, answers->texts[SETUP_NAME]) != nullptr) {
         check_say(&checker, (struct place){SETUP_NAME + 1, 1}, MSG_SETUP_NAME_TAKEN);
     }
     /* The list has the latest note first, so the earliest note of a field is the one that stays. */
-    for (const struct note *one = checker.notes; one != NULL; one = one->next) {
+    for (const struct note *one = checker.notes; one != nullptr; one = one->next) {
         answers->problems[one->note.line > 0 ? one->note.line - 1 : 0] = one->note.text;
     }
-    return checker.notes == NULL;
+    return checker.notes == nullptr;
 }

@@ -29,10 +29,10 @@ static struct example *find_or_add(struct examples *examples, const struct secti
                                    const char *id)
 {
     struct example **at = &examples->all;
-    while (*at != NULL && ((*at)->section != section || !str_equal((*at)->id, id))) {
+    while (*at != nullptr && ((*at)->section != section || !str_equal((*at)->id, id))) {
         at = &(*at)->next;
     }
-    if (*at == NULL) {
+    if (*at == nullptr) {
         *at = arena_alloc(examples->arena, sizeof **at);
         **at = (struct example){.section = section, .id = id};
     }
@@ -48,9 +48,10 @@ static void log_mistake(void *ctx, struct place at, const char *text)
 
 static struct node *read_tree(struct arena *arena, const struct content_file *file)
 {
-    const struct yaml_reader reader = {arena_strdup(arena, file->path), log_mistake, LANG_EN, NULL};
-    struct node *root = yaml_read(arena, file->text, file->len, &reader, NULL);
-    return root != NULL && root->kind == NODE_MAP ? root : NULL;
+    const struct yaml_reader reader = {arena_strdup(arena, file->path), log_mistake, LANG_EN,
+                                       nullptr};
+    struct node *root = yaml_read(arena, file->text, file->len, &reader, nullptr);
+    return root != nullptr && root->kind == NODE_MAP ? root : nullptr;
 }
 
 enum origin { FROM_SHARED, FROM_SOURCE, FROM_PLAN };
@@ -73,14 +74,15 @@ static void change_example(struct examples *examples, const struct section *sect
 {
     struct arena *arena = examples->arena;
     struct example *example = find_or_add(examples, section, id->text);
-    if (example->node == NULL) {
+    if (example->node == nullptr) {
         const struct example *model = examples_find(
-            examples, arena_printf(arena, "%s/%s", section->key, node_word(entry, "like")), NULL);
+            examples, arena_printf(arena, "%s/%s", section->key, node_word(entry, "like")),
+            nullptr);
         example->node = tree_make(arena, NODE_MAP);
-        tree_merge(arena, example->node, model != NULL ? model->node : NULL);
+        tree_merge(arena, example->node, model != nullptr ? model->node : nullptr);
         (void)tree_set(arena, example->node, "id", id);
     }
-    for (const struct node *key = entry->first; key != NULL; key = key->next) {
+    for (const struct node *key = entry->first; key != nullptr; key = key->next) {
         if (!str_equal(key->key, "id") && !str_equal(key->key, "like") &&
             !tree_change(arena, example->node, key->key, key)) {
             LOG_WARN("programmes.yaml:%d: %s has no %s", key->at.line, id->text, key->key);
@@ -96,7 +98,7 @@ static void take_entry(struct examples *examples, const struct section *section,
     if (origin != FROM_PLAN) {
         add_entry(examples, section, entry, origin);
     }
-    for (const struct node *id = origin == FROM_PLAN ? examples_first(ids) : NULL; id != NULL;
+    for (const struct node *id = origin == FROM_PLAN ? examples_first(ids) : nullptr; id != nullptr;
          id = examples_next(ids, id)) {
         change_example(examples, section, id, entry);
     }
@@ -104,12 +106,13 @@ static void take_entry(struct examples *examples, const struct section *section,
 
 static void add_sections(struct examples *examples, const struct node *root, enum origin origin)
 {
-    for (const struct node *one = root != NULL ? root->first : NULL; one != NULL; one = one->next) {
+    for (const struct node *one = root != nullptr ? root->first : nullptr; one != nullptr;
+         one = one->next) {
         const struct section *section = section_of_key(&examples->sections, one->key);
-        if (section != NULL && section->form == SECTION_ONE) {
+        if (section != nullptr && section->form == SECTION_ONE) {
             take_entry(examples, section, one, origin);
-        } else if (section != NULL) {
-            for (const struct node *entry = one->first; entry != NULL; entry = entry->next) {
+        } else if (section != nullptr) {
+            for (const struct node *entry = one->first; entry != nullptr; entry = entry->next) {
                 take_entry(examples, section, entry, origin);
             }
         }
@@ -121,11 +124,11 @@ static struct example **keep_file(struct examples *examples, const struct node *
                                   bool is_shared, struct example **tail)
 {
     struct arena *arena = examples->arena;
-    root = tree_append(arena, tree_make(arena, NODE_LIST), NULL, root);
-    for (const struct node *one = root->first; one != NULL; one = one->next) {
+    root = tree_append(arena, tree_make(arena, NODE_LIST), nullptr, root);
+    for (const struct node *one = root->first; one != nullptr; one = one->next) {
         const struct section *section = section_of_key(&examples->sections, one->key);
-        for (const struct node *entry = section != NULL ? examples_first(one) : NULL; entry != NULL;
-             entry = examples_next(one, entry)) {
+        for (const struct node *entry = section != nullptr ? examples_first(one) : nullptr;
+             entry != nullptr; entry = examples_next(one, entry)) {
             *tail = arena_alloc(arena, sizeof **tail);
             **tail = (struct example){.section = section,
                                       .id = node_word(entry, "id"),
@@ -146,7 +149,7 @@ static enum status add_files(struct examples *examples, const char *dir)
         const struct content_file *file = &folder.files[i];
         bool is_shared = file->station[0] == '\0';
         const struct node *root = read_tree(examples->arena, file);
-        if (root == NULL) {
+        if (root == nullptr) {
             return ERR_PARSE;
         }
         tail = keep_file(examples, root, is_shared, tail);
@@ -161,20 +164,20 @@ static enum status add_files(struct examples *examples, const char *dir)
 
 const struct node *examples_first(const struct node *names)
 {
-    return names != NULL && names->kind == NODE_LIST ? names->first : names;
+    return names != nullptr && names->kind == NODE_LIST ? names->first : names;
 }
 
 const struct node *examples_next(const struct node *names, const struct node *name)
 {
-    return name != names ? name->next : NULL;
+    return name != names ? name->next : nullptr;
 }
 
 struct example *examples_find(const struct examples *examples, const char *name,
                               const struct example *after)
 {
     size_t len = strcspn(name, "/");
-    struct example *one = after != NULL ? after->next : examples->all;
-    while (one != NULL &&
+    struct example *one = after != nullptr ? after->next : examples->all;
+    while (one != nullptr &&
            !(one->section->key[0] == name[0] && strncmp(one->section->key, name, len) == 0 &&
              one->section->key[len] == '\0' &&
              (name[len] == '\0' || str_equal(name + len + 1, one->id)))) {
@@ -190,7 +193,7 @@ const struct programme *examples_find_programme(const struct examples *examples,
             return &examples->programmes[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *examples_text(const struct node *text, enum lang lang)
@@ -204,7 +207,7 @@ const char *examples_text(const struct node *text, enum lang lang)
 static const char *read_text(const struct node *own, const struct node *example, const char *key,
                              enum lang lang)
 {
-    return examples_text(yaml_get(yaml_get(own, key) != NULL ? own : example, key), lang);
+    return examples_text(yaml_get(yaml_get(own, key) != nullptr ? own : example, key), lang);
 }
 
 /* `name`, unless it is NULL, comes before the names that the entry takes. */
@@ -214,25 +217,25 @@ static void add_programme(struct examples *examples, const struct node *group,
 {
     struct arena *arena = examples->arena;
     struct node *takes = tree_make(arena, NODE_LIST);
-    if (name != NULL) {
-        (void)tree_append(arena, takes, NULL, tree_text(arena, name));
+    if (name != nullptr) {
+        (void)tree_append(arena, takes, nullptr, tree_text(arena, name));
     }
-    for (const struct node *one = yaml_first(entry, "takes"); one != NULL; one = one->next) {
-        (void)tree_append(arena, takes, NULL, one);
+    for (const struct node *one = yaml_first(entry, "takes"); one != nullptr; one = one->next) {
+        (void)tree_append(arena, takes, nullptr, one);
     }
-    for (const struct node *one = takes->first; one != NULL; one = one->next) {
-        if (examples_find(examples, one->text, NULL) == NULL) {
+    for (const struct node *one = takes->first; one != nullptr; one = one->next) {
+        if (examples_find(examples, one->text, nullptr) == nullptr) {
             LOG_WARN("programmes.yaml:%d: there is no %s", entry->at.line, one->text);
             examples->mistakes++;
             return;
         }
     }
     const struct example *first =
-        takes->first != NULL ? examples_find(examples, takes->first->text, NULL) : NULL;
-    if (first != NULL) {
+        takes->first != nullptr ? examples_find(examples, takes->first->text, nullptr) : nullptr;
+    if (first != nullptr) {
         const struct programme programme = {
             .key = arena_printf(arena, "%s.%s", first->section->key, first->id),
-            .group = read_text(group, NULL, "name", lang),
+            .group = read_text(group, nullptr, "name", lang),
             .name = read_text(entry, first->node, "name", lang),
             .line = read_text(entry, first->node, "line", lang),
             .is_dropped = node_flag(entry, "dropped"),
@@ -248,11 +251,12 @@ static void add_group(struct examples *examples, const struct node *group, enum 
 {
     for (const struct node *entry = yaml_first(group, "programmes"); entry; entry = entry->next) {
         const struct node *each = yaml_get(entry, "each");
-        if (each == NULL) {
-            add_programme(examples, group, entry, NULL, lang, all);
+        if (each == nullptr) {
+            add_programme(examples, group, entry, nullptr, lang, all);
         }
-        for (const struct node *ids = each != NULL ? each->first : NULL; ids; ids = ids->next) {
-            for (const struct node *id = ids->first; id != NULL; id = id->next) {
+        for (const struct node *ids = each != nullptr ? each->first : nullptr; ids;
+             ids = ids->next) {
+            for (const struct node *id = ids->first; id != nullptr; id = id->next) {
                 add_programme(examples, group, entry,
                               arena_printf(examples->arena, "%s/%s", ids->key, id->text), lang,
                               all);
@@ -263,7 +267,7 @@ static void add_group(struct examples *examples, const struct node *group, enum 
 
 static void add_programmes(struct examples *examples, enum lang lang)
 {
-    SCOPED_BUF all = {0};
+    SCOPED_BUF all = {};
     for (const struct node *one = yaml_first(examples->plan, "groups"); one; one = one->next) {
         add_group(examples, one, lang, &all);
     }
@@ -277,13 +281,13 @@ static void add_programmes(struct examples *examples, enum lang lang)
 
 struct node *examples_read_tree(const struct examples *examples, const char *name)
 {
-    char *text = NULL;
+    char *text = nullptr;
     struct content_file file = {.path =
                                     arena_printf(examples->arena, "%s/%s", examples->folder, name)};
     enum status status = file_read(examples->arena, file.path, YAML_BYTES_MAX, &text, &file.len);
     if (status != OK) {
         LOG_WARN("%s: %s", file.path, status_text(status));
-        return NULL;
+        return nullptr;
     }
     file.text = text;
     return read_tree(examples->arena, &file);
@@ -304,7 +308,7 @@ enum status examples_read(struct store *store, day_number today, enum lang lang,
 
 static void copy_examples(struct arena *arena, struct example **list)
 {
-    for (; *list != NULL; list = &(*list)->next) {
+    for (; *list != nullptr; list = &(*list)->next) {
         *list = memcpy(arena_alloc(arena, sizeof **list), *list, sizeof **list);
     }
 }
@@ -331,7 +335,7 @@ enum status examples_read_shipped(const struct mechanism *const *features, day_n
     out->folder = arena_strdup(arena, folder);
     out->plan = examples_read_tree(out, "programmes.yaml");
     const struct node *errands = examples_read_tree(out, "errands.yaml");
-    enum status status = out->plan != NULL && errands != NULL
+    enum status status = out->plan != nullptr && errands != nullptr
                              ? add_files(out, arena_printf(arena, "%s/kiosk-config", folder))
                              : ERR_PARSE;
     if (status != OK) {

@@ -8,7 +8,7 @@
 #include "core/i18n/phrase.h"
 
 /* Even a station that is staffed once a week can keep a promise of a week. */
-enum { DAY_HOURS = 24, WEEK_HOURS = 7 * DAY_HOURS, HOUR_MINUTES = 60 };
+constexpr int DAY_HOURS = 24, WEEK_HOURS = 7 * DAY_HOURS, HOUR_MINUTES = 60;
 
 bool handling_is_reachable(const struct opening_week *week, const char *night_phone)
 {
@@ -34,7 +34,7 @@ static int64_t count_plain_hours(const json_t *urgency)
 static bool runs_at_night(const json_t *form)
 {
     const json_t *urgencies = json_object_get(form, "urgencies");
-    bool does = json_object_get(form, "in_public") != NULL;
+    bool does = json_object_get(form, "in_public") != nullptr;
     for (size_t i = 0; i < json_array_size(urgencies); i++) {
         does = does || count_plain_hours(json_array_get(urgencies, i)) > 0;
     }
@@ -45,7 +45,7 @@ bool handling_is_asked(const struct station_kinds *kinds, const struct example *
                        struct arena *arena)
 {
     const char *key = arena_printf(arena, "%s.%s", form->section->key, form->id);
-    for (const struct node *one = yaml_first(kinds->root, "bundles"); one != NULL;
+    for (const struct node *one = yaml_first(kinds->root, "bundles"); one != nullptr;
          one = one->next) {
         if (node_flag(one, "asks_handling") && kinds_list_has(yaml_get(one, "of"), key)) {
             return true;
@@ -57,9 +57,9 @@ bool handling_is_asked(const struct station_kinds *kinds, const struct example *
 enum handling handling_read(const struct installer *installer, const struct station_kinds *kinds,
                             enum handling usual)
 {
-    const struct example *one = NULL;
-    while ((one = examples_find(installer->examples, "requests", one)) != NULL) {
-        if (one->own == NULL || one->is_new ||
+    const struct example *one = nullptr;
+    while ((one = examples_find(installer->examples, "requests", one)) != nullptr) {
+        if (one->own == nullptr || one->is_new ||
             !handling_is_asked(kinds, one, installer->examples->arena)) {
             continue;
         }
@@ -69,7 +69,7 @@ enum handling handling_read(const struct installer *installer, const struct stat
             return HANDLING_RELAY;
         }
         /* A form without a fitted line never ran at night, so it shows no choice. */
-        bool tells = yaml_get(yaml_get(kinds->root, "lines"), one->id) != NULL;
+        bool tells = yaml_get(yaml_get(kinds->root, "lines"), one->id) != nullptr;
         usual = !tells || runs_at_night(form) ? usual : HANDLING_BY_DAY;
     }
     return usual;
@@ -83,13 +83,13 @@ struct fitting {
 /* Returns the message setup_promise.WORD in both languages. */
 static json_t *make_text(const struct fitting *fitting, const char *word, int64_t n)
 {
-    enum { HOLES_MAX = 9 };
+    constexpr int HOLES_MAX = 9;
     const char *args[HOLES_MAX] = {text_number(fitting->arena, n)}, *texts[LANG_COUNT];
     const json_t *earlier = json_object_get(json_object_get(fitting->words, "promises"), word);
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
         texts[lang] = pattern_fill(fitting->arena, lang,
-                                   earlier != NULL ? json_text(earlier, lang)
-                                                   : text_word(lang, "setup_promise", word),
+                                   earlier != nullptr ? json_text(earlier, lang)
+                                                      : text_word(lang, "setup_promise", word),
                                    args);
     }
     return json_make_text(texts[LANG_ZH], texts[LANG_EN]);
@@ -111,7 +111,7 @@ static void set_limit(const struct fitting *fitting, json_t *urgency, const char
 /* A reply keeps this limit, however long the work takes. Earlier wizards did not record that. */
 static void mark_reply(const struct fitting *fitting, json_t *urgency)
 {
-    if (fitting->words == NULL) {
+    if (fitting->words == nullptr) {
         json_object_set_new(urgency, "reply", json_true());
     }
 }
@@ -144,9 +144,9 @@ static void fit_line(const struct station_kinds *kinds, const struct example *ex
 {
     const struct node *line = yaml_get(yaml_get(kinds->root, "lines"), example->id);
     const json_t *earlier = json_object_get(json_object_get(words, "lines"), example->id);
-    if (earlier != NULL) {
+    if (earlier != nullptr) {
         json_object_set_new(form, "line", json_deep_copy(earlier));
-    } else if (words == NULL && line != NULL) {
+    } else if (words == nullptr && line != nullptr) {
         json_object_set_new(form, "line",
                             json_make_text(node_word(line, "zh"), node_word(line, "en")));
     }
@@ -195,6 +195,6 @@ void handling_apply(const struct installer *installer, const struct station_kind
             : form->own;
     const struct thing thing = {"request", arena_strdup(examples->arena, id), "", ""};
     json_auto_t *own = json_deep_copy(copy_holder(content, &thing));
-    handling_fit_form(kinds, form, handling, NULL, own, examples->arena);
+    handling_fit_form(kinds, form, handling, nullptr, own, examples->arena);
     (void)copy_set(content, &thing, own);
 }

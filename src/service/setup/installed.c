@@ -33,16 +33,16 @@ struct listing {
 static const char *name_example(const struct installer *installer, const struct example *example)
 {
     bool is_for_staff =
-        example->section->kind == CONTENT_REQUEST && example->own != NULL &&
-        copy_object(installer->content, content_kind_word(CONTENT_JOT), example->own) != NULL;
+        example->section->kind == CONTENT_REQUEST && example->own != nullptr &&
+        copy_object(installer->content, content_kind_word(CONTENT_JOT), example->own) != nullptr;
     return arena_printf(installer->examples->arena, "%s/%s",
                         content_kind_word(is_for_staff ? CONTENT_JOT : example->section->kind),
-                        example->own != NULL ? example->own : "");
+                        example->own != nullptr ? example->own : "");
 }
 
 static void add_name(json_t *names, const char *name)
 {
-    if (name != NULL && json_place(names, name) < 0) {
+    if (name != nullptr && json_place(names, name) < 0) {
         json_array_append_new(names, json_string(name));
     }
 }
@@ -52,8 +52,8 @@ static void add_name(json_t *names, const char *name)
 static json_t *name_objects(const struct installer *installer, const struct node *takes)
 {
     json_t *names = json_array();
-    for (const struct need *need = installer_list_needs(installer->examples, takes); need != NULL;
-         need = need->next) {
+    for (const struct need *need = installer_list_needs(installer->examples, takes);
+         need != nullptr; need = need->next) {
         add_name(names, name_example(installer, need->example));
     }
     return names;
@@ -67,12 +67,12 @@ static struct listing begin_listing(const struct installer *installer)
     json_t *object;
     json_object_foreach((json_t *)installer->content, name, object)
     {
-        if (json_object_get(object, "replaces") != NULL) {
+        if (json_object_get(object, "replaces") != nullptr) {
             json_object_set(listing.few, name, object);
         }
     }
-    for (const struct example *one = installer->examples->all; one != NULL; one = one->next) {
-        if (one->own != NULL) {
+    for (const struct example *one = installer->examples->all; one != nullptr; one = one->next) {
+        if (one->own != nullptr) {
             json_object_set_new(listing.examples, one->own, json_true());
         }
     }
@@ -93,9 +93,10 @@ static struct installed_object describe_object(const struct listing *listing, co
     const struct section *section = section_of_name(&examples->sections, name);
     const json_t *json = json_object_get(installer->content, name);
     const char *id = json_word(json, "id");
-    struct example *example = json_object_get(listing->examples, id) != NULL ? examples->all : NULL;
-    while (example != NULL &&
-           !(example->section == section && example->own != NULL && str_equal(example->own, id))) {
+    struct example *example =
+        json_object_get(listing->examples, id) != nullptr ? examples->all : nullptr;
+    while (example != nullptr && !(example->section == section && example->own != nullptr &&
+                                   str_equal(example->own, id))) {
         example = example->next;
     }
     const struct thing thing = {.kind = arena_strndup(examples->arena, name, strcspn(name, "/"))};
@@ -110,7 +111,7 @@ static bool is_replaced(const struct listing *listing, const char *name)
     const struct installer *installer = listing->installer;
     const json_t *form = json_object_get(installer->content, name);
     return copy_is_of_kind(name, "request") && json_word(form, "station")[0] == '\0' &&
-           shared_find_own(listing->few, installer->station, json_word(form, "id")) != NULL;
+           shared_find_own(listing->few, installer->station, json_word(form, "id")) != nullptr;
 }
 
 /* Describes the installed programme `key`. Its objects are those in `names` (as KIND/ID) and those
@@ -129,7 +130,7 @@ static struct installed describe(const struct listing *listing, const char *key,
         arena_array(installer->examples->arena, json_array_size(names), sizeof *row.objects);
     for (size_t i = 0; i < json_array_size(names); i++) {
         const char *name = json_string_value(json_array_get(names, i));
-        if (json_object_get(installer->content, name) != NULL && !is_replaced(listing, name)) {
+        if (json_object_get(installer->content, name) != nullptr && !is_replaced(listing, name)) {
             row.objects[row.objects_len++] = describe_object(listing, name);
         }
     }
@@ -143,7 +144,7 @@ struct installed installed_describe(const struct installer *installer,
 {
     struct listing listing = begin_listing(installer);
     struct installed row =
-        describe(&listing, programme->key != NULL ? programme->key : ORIGIN_ALWAYS,
+        describe(&listing, programme->key != nullptr ? programme->key : ORIGIN_ALWAYS,
                  name_objects(installer, programme->takes));
     end_listing(&listing);
     return row;
@@ -155,8 +156,8 @@ struct installed installed_describe(const struct installer *installer,
 static bool is_offered(const struct listing *listing, const char *name)
 {
     const struct installer *installer = listing->installer;
-    const json_t *object = name != NULL ? json_object_get(installer->content, name) : NULL;
-    return object != NULL && !is_replaced(listing, name) &&
+    const json_t *object = name != nullptr ? json_object_get(installer->content, name) : nullptr;
+    return object != nullptr && !is_replaced(listing, name) &&
            !(copy_is_of_kind(name, "request") &&
              shared_is_declined(installer->content, installer->station, json_word(object, "id")));
 }
@@ -181,8 +182,8 @@ static void add_always(struct listing *listing)
 {
     const struct installer *installer = listing->installer;
     json_t *names = name_objects(installer, yaml_get(installer->examples->plan, ORIGIN_ALWAYS));
-    for (const struct example *one = installer->examples->all; one != NULL; one = one->next) {
-        if (yaml_get(one->node, "with") != NULL) {
+    for (const struct example *one = installer->examples->all; one != nullptr; one = one->next) {
+        if (yaml_get(one->node, "with") != nullptr) {
             add_name(names, name_example(installer, one));
         }
     }
@@ -193,7 +194,7 @@ static void add_programme(struct listing *listing, const struct programme *progr
 {
     const struct installer *installer = listing->installer;
     const struct example *first =
-        examples_find(installer->examples, examples_first(programme->takes)->text, NULL);
+        examples_find(installer->examples, examples_first(programme->takes)->text, nullptr);
     if (is_offered(listing, name_example(installer, first))) {
         add_row(listing,
                 describe(listing, programme->key, name_objects(installer, programme->takes)),
@@ -213,8 +214,8 @@ static void add_recorded(struct listing *listing)
         bool runs = is_offered(listing, origin_find_first(record));
         if (!str_starts(key, "update.") &&
             str_equal(json_word(record, "station"), installer->station) &&
-            installed_find(listing->list, key) == NULL &&
-            (runs || json_object_get(record, "stopped") != NULL)) {
+            installed_find(listing->list, key) == nullptr &&
+            (runs || json_object_get(record, "stopped") != nullptr)) {
             add_row(listing, describe(listing, key, json_array()), !runs);
         }
     }
@@ -229,11 +230,11 @@ static void add_unlisted(struct listing *listing, const char *kind)
         const char *id = json_word(object, "id"), *name = arena_printf(arena, "%s/%s", kind, id);
         /* A form that the station has declined is listed as stopped, unless the product ships that
          * form: staff get a shipped form back by installing its programme. */
-        if (json_object_get(listing->listed, name) == NULL &&
+        if (json_object_get(listing->listed, name) == nullptr &&
             (is_offered(listing, name) ||
              (!is_replaced(listing, name) &&
               !examples_find(listing->installer->examples, arena_printf(arena, "requests/%s", id),
-                             NULL)))) {
+                             nullptr)))) {
             const char *action =
                 arena_printf(arena, "%s/%s", json_word(object, "target"), json_word(object, "ref"));
             add_row(listing,
@@ -269,7 +270,7 @@ const struct installed *installed_find(struct installed_list list, const char *k
             return &list.all[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool installed_has_object(const struct installed *installed, const char *name)
@@ -284,10 +285,10 @@ bool installed_has_object(const struct installed *installed, const char *name)
 
 static json_t *make_name(const struct installed_object *first, const json_t *content)
 {
-    if (json_object_get(first->json, "name") != NULL) {
+    if (json_object_get(first->json, "name") != nullptr) {
         return json_deep_copy(json_object_get(first->json, "name"));
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct wording zh = {.copy = content, .lang = LANG_ZH, .arena = &arena};
     const struct wording en = {.copy = content, .lang = LANG_EN, .arena = &arena};
     const char *kind = content_kind_word(first->kind);

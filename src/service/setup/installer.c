@@ -32,7 +32,7 @@ static bool is_used(const struct installer *installer, enum content_kind kind, c
     const char *words[] = {content_kind_word(kind), editable_rival(kind)};
     for (size_t k = 0; k < sizeof words / sizeof words[0]; k++) {
         enum content_kind each = thing_kind(&(struct thing){.kind = words[k]});
-        if (copy_object(installer->content, words[k], id) != NULL ||
+        if (copy_object(installer->content, words[k], id) != nullptr ||
             (retired_is_kept(words[k]) &&
              retired_find_name(examples->store, each, id, "", examples->arena).zh[0] != '\0')) {
             return true;
@@ -89,11 +89,11 @@ static const char *strip_id(const struct installer *installer, const char *id)
 {
     size_t len = strlen(installer->station);
     if (!str_starts(id, installer->station) || id[len] != '-') {
-        return NULL;
+        return nullptr;
     }
     char *stem = arena_strdup(installer->examples->arena, id + len + 1), *last = strrchr(stem, '-');
     int64_t number = 0;
-    if (last != NULL && str_starts(last, AGAIN) &&
+    if (last != nullptr && str_starts(last, AGAIN) &&
         str_to_int(last + strlen(AGAIN), 2, INT32_MAX, &number)) {
         *last = '\0';
     }
@@ -112,12 +112,12 @@ static json_t *list_roles(const struct installer *installer)
     {
         const struct section *section = section_of_name(&examples->sections, name);
         const char *id = json_word(object, "id"), *stem = strip_id(installer, id);
-        const char *role = NULL;
-        if (section != NULL) {
+        const char *role = nullptr;
+        if (section != nullptr) {
             role = name_role(examples->arena, section, json_word(object, "audience"),
-                             stem != NULL ? stem : id);
+                             stem != nullptr ? stem : id);
         }
-        if (role != NULL && (stem != NULL || json_object_get(roles, role) == NULL)) {
+        if (role != nullptr && (stem != nullptr || json_object_get(roles, role) == nullptr)) {
             json_object_set_new(roles, role, json_string(id));
         }
     }
@@ -131,19 +131,19 @@ void installer_begin(struct installer *installer, struct examples *examples, con
         (struct installer){examples, station, content, tree_make(examples->arena, NODE_MAP),
                            tree_make(examples->arena, NODE_MAP)};
     json_auto_t *roles = list_roles(installer);
-    for (struct example *one = examples->all; one != NULL; one = one->next) {
+    for (struct example *one = examples->all; one != nullptr; one = one->next) {
         const char *id =
             json_word(roles, name_role(examples->arena, one->section,
                                        node_word(one->node, "audience"), find_stem(examples, one)));
         if (one->is_shared && one->section->kind == CONTENT_REQUEST && str_equal(id, one->id)) {
             const char *copy = shared_find_own(content, station, id);
-            if (copy != NULL) {
+            if (copy != nullptr) {
                 id = copy;
             } else if (installer_is_declined(installer, one)) {
                 id = "";
             }
         }
-        one->own = id[0] != '\0' ? arena_strdup(examples->arena, id) : NULL;
+        one->own = id[0] != '\0' ? arena_strdup(examples->arena, id) : nullptr;
         one->is_new = false;
     }
 }
@@ -151,20 +151,21 @@ void installer_begin(struct installer *installer, struct examples *examples, con
 static bool has_any(const struct installer *installer, const char *key)
 {
     const struct section *section = section_of_key(&installer->examples->sections, key);
-    json_auto_t *all =
-        section != NULL ? copy_list(installer->content, content_kind_word(section->kind)) : NULL;
+    json_auto_t *all = section != nullptr
+                           ? copy_list(installer->content, content_kind_word(section->kind))
+                           : nullptr;
     return json_array_size(all) > 0;
 }
 
 bool installer_holds(const struct installer *installer, const struct node *names, bool with_new)
 {
     bool holds = true;
-    for (const struct node *name = examples_first(names); holds && name != NULL;
+    for (const struct node *name = examples_first(names); holds && name != nullptr;
          name = examples_next(names, name)) {
-        const struct example *one = NULL;
+        const struct example *one = nullptr;
         holds = has_any(installer, name->text);
-        while (!holds && (one = examples_find(installer->examples, name->text, one)) != NULL) {
-            holds = one->own != NULL && (with_new || !one->is_new);
+        while (!holds && (one = examples_find(installer->examples, name->text, one)) != nullptr) {
+            holds = one->own != nullptr && (with_new || !one->is_new);
         }
     }
     return holds;
@@ -181,8 +182,8 @@ struct example *installer_resolve(const struct examples *examples,
                                   const struct reference *reference)
 {
     struct example *example = examples->all;
-    while (example != NULL && !((reference->kinds >> example->section->kind & 1U) != 0 &&
-                                str_equal(example->id, reference->id))) {
+    while (example != nullptr && !((reference->kinds >> example->section->kind & 1U) != 0 &&
+                                   str_equal(example->id, reference->id))) {
         example = example->next;
     }
     return example;
@@ -207,7 +208,7 @@ const struct reference *installer_find_reference(const struct examples *examples
         json_decref(installer_read_example(examples, example));
     }
     const struct reference *one = example->references;
-    while (one != NULL && one->id != node->text) {
+    while (one != nullptr && one->id != node->text) {
         one = one->next;
     }
     return one;
@@ -227,17 +228,17 @@ static void gather(struct gathering *gathering, struct example *example);
 static void gather_targets(struct gathering *gathering, struct example *example,
                            const struct node *parent)
 {
-    if (example->has_references && example->references == NULL) {
+    if (example->has_references && example->references == nullptr) {
         return;
     }
-    for (const struct node *node = parent->first; node != NULL; node = node->next) {
+    for (const struct node *node = parent->first; node != nullptr; node = node->next) {
         const struct reference *reference =
             node->kind == NODE_SCALAR ? installer_find_reference(gathering->examples, example, node)
-                                      : NULL;
+                                      : nullptr;
         struct example *target =
-            reference != NULL ? installer_resolve(gathering->examples, reference) : NULL;
+            reference != nullptr ? installer_resolve(gathering->examples, reference) : nullptr;
         bool is_outermost = parent == example->node && !str_equal(node->key, "series");
-        if (target != NULL && yaml_get(target->node, "with") == NULL &&
+        if (target != nullptr && yaml_get(target->node, "with") == nullptr &&
             (is_outermost || target->section->kind == CONTENT_FIGURE ||
              example->section->kind == CONTENT_FIGURE)) {
             gather(gathering, target);
@@ -249,10 +250,10 @@ static void gather_targets(struct gathering *gathering, struct example *example,
 static void gather(struct gathering *gathering, struct example *example)
 {
     struct need **at = &gathering->needs;
-    while (*at != NULL && (*at)->example != example) {
+    while (*at != nullptr && (*at)->example != example) {
         at = &(*at)->next;
     }
-    if (*at == NULL && !(gathering->is_for_missing && example->own != NULL)) {
+    if (*at == nullptr && !(gathering->is_for_missing && example->own != nullptr)) {
         *at = arena_alloc(gathering->examples->arena, sizeof **at);
         **at = (struct need){.example = example};
         gather_targets(gathering, example, example->node);
@@ -262,10 +263,10 @@ static void gather(struct gathering *gathering, struct example *example)
 struct need *installer_list_needs(const struct examples *examples, const struct node *names)
 {
     struct gathering gathering = {.examples = examples};
-    for (const struct node *name = examples_first(names); name != NULL;
+    for (const struct node *name = examples_first(names); name != nullptr;
          name = examples_next(names, name)) {
-        struct example *one = NULL;
-        while ((one = examples_find(examples, name->text, one)) != NULL) {
+        struct example *one = nullptr;
+        while ((one = examples_find(examples, name->text, one)) != nullptr) {
             gather(&gathering, one);
         }
     }
@@ -276,7 +277,7 @@ static void take(struct installer *installer, struct example *example)
 {
     struct gathering gathering = {installer->examples, .is_for_missing = true};
     gather(&gathering, example);
-    for (const struct need *need = gathering.needs; need != NULL; need = need->next) {
+    for (const struct need *need = gathering.needs; need != nullptr; need = need->next) {
         need->example->own = make_id(installer, need->example);
         need->example->is_new = true;
     }
@@ -286,21 +287,22 @@ void installer_take(struct installer *installer, const struct programme *program
 {
     struct examples *examples = installer->examples;
     for (const struct node *name = examples_first(programme->takes); name; name = name->next) {
-        struct example *one = NULL;
-        while ((one = examples_find(examples, name->text, one)) != NULL) {
+        struct example *one = nullptr;
+        while ((one = examples_find(examples, name->text, one)) != nullptr) {
             take(installer, one);
         }
     }
-    for (struct example *one = examples->all; one != NULL; one = one->next) {
+    for (struct example *one = examples->all; one != nullptr; one = one->next) {
         const struct node *with = yaml_get(one->node, "with");
-        if (with != NULL && installer_holds(installer, with, true) &&
+        if (with != nullptr && installer_holds(installer, with, true) &&
             !installer_holds(installer, with, false)) {
             take(installer, one);
         }
     }
     tree_merge(examples->arena, installer->station_keys, programme->station);
-    if (programme->takes != NULL) {
+    if (programme->takes != nullptr) {
         (void)tree_set(examples->arena, installer->taken,
-                       programme->key != NULL ? programme->key : ORIGIN_ALWAYS, programme->takes);
+                       programme->key != nullptr ? programme->key : ORIGIN_ALWAYS,
+                       programme->takes);
     }
 }

@@ -19,14 +19,14 @@ static enum status read_entries(struct arena *arena, struct station_kinds *kinds
 {
     const struct node *first = yaml_first(kinds->root, "kinds");
     size_t n = 0;
-    for (const struct node *entry = first; entry != NULL; entry = entry->next) {
+    for (const struct node *entry = first; entry != nullptr; entry = entry->next) {
         n++;
     }
     kinds->all = arena_array(arena, n, sizeof *kinds->all);
-    for (const struct node *entry = first; entry != NULL; entry = entry->next) {
+    for (const struct node *entry = first; entry != nullptr; entry = entry->next) {
         struct station_kind *kind = &kinds->all[kinds->n++];
         *kind = (struct station_kind){.id = node_word(entry, "id"), .entry = entry};
-        if (yaml_first(entry, "always") == NULL ||
+        if (yaml_first(entry, "always") == nullptr ||
             !week_read_node(yaml_get(entry, "week"), &kind->week)) {
             return ERR_PARSE;
         }
@@ -36,14 +36,14 @@ static enum status read_entries(struct arena *arena, struct station_kinds *kinds
 
 enum status kinds_read(struct arena *arena, struct station_kinds *out)
 {
-    char path[PATH_MAX], *text = NULL;
+    char path[PATH_MAX], *text = nullptr;
     size_t len = 0;
-    *out = (struct station_kinds){0};
+    *out = (struct station_kinds){};
     file_beside_program("examples/kinds.yaml", YIZHAN_BUILT_DIR, path);
     enum status status = file_read(arena, path, YAML_BYTES_MAX, &text, &len);
     if (status == OK) {
-        const struct yaml_reader reader = {path, log_mistake, LANG_EN, NULL};
-        out->root = yaml_read(arena, text, len, &reader, NULL);
+        const struct yaml_reader reader = {path, log_mistake, LANG_EN, nullptr};
+        out->root = yaml_read(arena, text, len, &reader, nullptr);
         status = read_entries(arena, out);
     }
     if (status != OK) {
@@ -59,13 +59,13 @@ const struct station_kind *kinds_find(const struct station_kinds *kinds, const c
             return &kinds->all[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct node *kinds_find_bundle(const struct station_kinds *kinds, const char *id)
 {
     const struct node *bundle = yaml_first(kinds->root, "bundles");
-    while (bundle != NULL && !str_equal(node_word(bundle, "id"), id)) {
+    while (bundle != nullptr && !str_equal(node_word(bundle, "id"), id)) {
         bundle = bundle->next;
     }
     return bundle;
@@ -73,9 +73,9 @@ const struct node *kinds_find_bundle(const struct station_kinds *kinds, const ch
 
 bool kinds_list_has(const struct node *list, const char *word)
 {
-    const struct node *one = list != NULL ? list->first : NULL;
-    while (one != NULL && !str_equal(one->text, word)) {
+    const struct node *one = list != nullptr ? list->first : nullptr;
+    while (one != nullptr && !str_equal(one->text, word)) {
         one = one->next;
     }
-    return one != NULL;
+    return one != nullptr;
 }

@@ -6,7 +6,7 @@
 const char *lacking_find_programme(const struct node *kind, enum essential essential)
 {
     const struct node *all = yaml_get(kind, "essentials");
-    return all != NULL ? node_word(all, essentials_get_word(essential)) : "";
+    return all != nullptr ? node_word(all, essentials_get_word(essential)) : "";
 }
 
 const char *lacking_check(const struct examples *examples, const char *nearest, enum lang lang)
@@ -28,7 +28,7 @@ const char *lacking_check(const struct examples *examples, const char *nearest, 
             &checker, tree_set(examples->arena, map, word, tree_text(examples->arena, nearest)),
             rule_find(rule->shape, word)));
     }
-    return checker.notes != NULL ? checker.notes->note.text : NULL;
+    return checker.notes != nullptr ? checker.notes->note.text : nullptr;
 }
 
 void lacking_add_keys(const struct setup_lacking *lacking, struct node *keys, struct arena *arena)
@@ -36,17 +36,17 @@ void lacking_add_keys(const struct setup_lacking *lacking, struct node *keys, st
     struct node *lacks = tree_make(arena, NODE_LIST), *nearest = tree_make(arena, NODE_MAP);
     for (enum essential one = 0; one < ESSENTIAL_COUNT; one++) {
         const char *word = essentials_get_word(one), *place = lacking->nearest[one];
-        if (place != NULL) {
-            (void)tree_append(arena, lacks, NULL, tree_text(arena, word));
+        if (place != nullptr) {
+            (void)tree_append(arena, lacks, nullptr, tree_text(arena, word));
         }
-        if (place != NULL && place[0] != '\0') {
+        if (place != nullptr && place[0] != '\0') {
             (void)tree_set(arena, nearest, word, tree_text(arena, place));
         }
     }
-    if (lacks->first != NULL) {
+    if (lacks->first != nullptr) {
         (void)tree_set(arena, keys, "lacks", lacks);
     }
-    if (nearest->first != NULL) {
+    if (nearest->first != nullptr) {
         (void)tree_set(arena, keys, "nearest", nearest);
     }
 }

@@ -11,7 +11,7 @@
 #include "core/i18n/text.h"
 #include "core/parse/address_token.h"
 
-enum { LINES_MAX = 40, LINE_BYTES_MAX = 900, LANDMARKS_MAX = 60, LAST_BUILDING = 999 };
+constexpr int LINES_MAX = 40, LINE_BYTES_MAX = 900, LANDMARKS_MAX = 60, LAST_BUILDING = 999;
 
 struct nearby_reader {
     struct nearby_target target;
@@ -72,7 +72,7 @@ static const char *get_name(const json_t *object)
 static const char *judge_name(const struct nearby_reader *reader, const char *name,
                               const json_t *others)
 {
-    const char *problem = NULL;
+    const char *problem = nullptr;
     for (size_t i = 0; i < json_array_size(others); i++) {
         if (str_equal(get_name(json_array_get(others, i)), name)) {
             return text_fmt(reader->arena, reader->lang, MSG_NEARBY_TWICE, name);
@@ -94,8 +94,8 @@ static const char *judge_object_name(const struct nearby_reader *reader, const c
 static const char *add_object(const struct nearby_reader *reader, const char *kind, json_t *object)
 {
     const struct nearby_target *to = &reader->target;
-    const char *id = NULL;
-    for (int n = 1; id == NULL || copy_object(to->content, kind, id) != NULL; n++) {
+    const char *id = nullptr;
+    for (int n = 1; id == nullptr || copy_object(to->content, kind, id) != nullptr; n++) {
         id = arena_printf(reader->arena, "%s-%s%s-%d", to->station, kind, to->salt, n);
     }
     json_object_update_new(object, json_pack("{ss ss}", "id", id, "station", to->station));
@@ -108,7 +108,7 @@ static const char *add_object(const struct nearby_reader *reader, const char *ki
  */
 static const char *need_grid(struct nearby_reader *reader)
 {
-    if (reader->target.grid == NULL) {
+    if (reader->target.grid == nullptr) {
         json_t *name =
             json_make_text(text_get(LANG_ZH, MSG_NEARBY_GRID), text_get(LANG_EN, MSG_NEARBY_GRID));
         reader->target.grid = add_object(reader, "grid", json_pack("{so}", "name", name));
@@ -140,25 +140,25 @@ static const char *take_buildings(const char *text, int32_t *first, int32_t *las
     size_t bytes = 0;
     uint32_t next = address_peek(address_skip_spaces(at), &bytes);
     bool is_count = has_word || is_mark(next) || (is_apart && (next == 0 || next == '.'));
-    return *last >= 0 && is_count ? skip_marks(at) : NULL;
+    return *last >= 0 && is_count ? skip_marks(at) : nullptr;
 }
 
 static const char *add_estate(struct nearby_reader *reader, const char *line)
 {
     int32_t first = 0, last = 0;
-    const char *end = line, *rest = NULL;
-    while (*end != '\0' && (rest = take_buildings(end, &first, &last)) == NULL) {
+    const char *end = line, *rest = nullptr;
+    while (*end != '\0' && (rest = take_buildings(end, &first, &last)) == nullptr) {
         end = skip_sign(end);
     }
-    if (end == line || rest == NULL || *rest != '\0' || first < 1 || last < first ||
+    if (end == line || rest == nullptr || *rest != '\0' || first < 1 || last < first ||
         last > LAST_BUILDING) {
         return text_get(reader->lang, MSG_NEARBY_NO_BUILDINGS);
     }
     const char *name = arena_strndup(reader->arena, line, (size_t)(end - line));
     const char *problem = judge_object_name(reader, "estate", name);
-    if (problem == NULL) {
+    if (problem == nullptr) {
         const char *grid =
-            reader->target.grid != NULL
+            reader->target.grid != nullptr
                 ? reader->target.grid
                 : add_object(reader, "grid", json_pack("{so}", "name", json_make_text(name, "")));
         (void)add_object(reader, "estate",
@@ -196,7 +196,7 @@ static const char *add_street(struct nearby_reader *reader, const char *line)
     const char *problem = *line == '\0' ? text_get(reader->lang, MSG_NEARBY_NO_LANDMARKS)
                                         : judge_object_name(reader, "road", name);
     json_t *landmarks = json_array();
-    for (int n = 1; problem == NULL && *line != '\0'; n++) {
+    for (int n = 1; problem == nullptr && *line != '\0'; n++) {
         const char *landmark = take_name(&line, reader->arena);
         problem = n > LANDMARKS_MAX ? text_get(reader->lang, MSG_NEARBY_TOO_LONG)
                                     : judge_name(reader, landmark, landmarks);
@@ -238,7 +238,8 @@ static void link_crossing(json_t *street, const json_t *other)
     if (here < 0) {
         return;
     }
-    if (there < 0 || json_object_get(json_array_get(others, (size_t)there), "crossing") == NULL) {
+    if (there < 0 ||
+        json_object_get(json_array_get(others, (size_t)there), "crossing") == nullptr) {
         json_object_set(json_array_get(own, (size_t)here), "crossing",
                         json_object_get(other, "id"));
     } else if (json_array_size(own) > 1) {
@@ -250,7 +251,7 @@ static void link_crossing(json_t *street, const json_t *other)
 
 static const char *add_lines(struct nearby_reader *reader, enum nearby_list list, const char *text)
 {
-    for (int n = 0; text != NULL && *text != '\0'; text += *text == '\n') {
+    for (int n = 0; text != nullptr && *text != '\0'; text += *text == '\n') {
         size_t len = strcspn(text, "\n");
         const char *line = skip_marks(arena_strndup(reader->arena, text, len));
         text += len;
@@ -262,11 +263,11 @@ static const char *add_lines(struct nearby_reader *reader, enum nearby_list list
         }
         const char *problem =
             list == NEARBY_ESTATES ? add_estate(reader, line) : add_street(reader, line);
-        if (problem != NULL) {
+        if (problem != nullptr) {
             return text_fmt(reader->arena, reader->lang, MSG_NEARBY_IN_LINE, line, problem);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool nearby_add(struct nearby *nearby, struct nearby_target target, enum lang lang,
@@ -276,7 +277,7 @@ bool nearby_add(struct nearby *nearby, struct nearby_target target, enum lang la
     bool is_sound = true;
     for (enum nearby_list list = 0; list < NEARBY_LISTS; list++) {
         nearby->problems[list] = add_lines(&reader, list, nearby->lines[list]);
-        is_sound = is_sound && nearby->problems[list] == NULL;
+        is_sound = is_sound && nearby->problems[list] == nullptr;
     }
     json_auto_t *all = copy_list(target.content, "road");
     for (size_t i = 0; i < json_array_size(reader.streets); i++) {
@@ -291,5 +292,5 @@ bool nearby_add(struct nearby *nearby, struct nearby_target target, enum lang la
 bool nearby_check(struct nearby *nearby, enum lang lang, struct arena *arena)
 {
     json_auto_t *content = json_object();
-    return nearby_add(nearby, (struct nearby_target){content, "", NULL, ""}, lang, arena);
+    return nearby_add(nearby, (struct nearby_target){content, "", nullptr, ""}, lang, arena);
 }

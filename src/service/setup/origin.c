@@ -15,7 +15,7 @@ const json_t *origin_find(const json_t *content, const char *station, const char
             return object;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 json_t *origin_gather(const json_t *content)
@@ -44,10 +44,10 @@ void origin_set(json_t *content, const char *station, const char *programme, con
     const char *kind = content_kind_word(CONTENT_ORIGIN);
     edit_make_id(kind, station, programme, id);
     const json_t *old = copy_object(content, kind, id);
-    old = old != NULL ? old : origin_find(content, station, programme);
-    json_auto_t *record = old != NULL ? json_copy((json_t *)old)
-                                      : json_pack("{s:s, s:s, s:s}", "id", id, "station", station,
-                                                  "programme", programme);
+    old = old != nullptr ? old : origin_find(content, station, programme);
+    json_auto_t *record = old != nullptr ? json_copy((json_t *)old)
+                                         : json_pack("{s:s, s:s, s:s}", "id", id, "station",
+                                                     station, "programme", programme);
     if (is_empty(value)) {
         json_object_del(record, key);
     } else {

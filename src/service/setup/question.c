@@ -10,7 +10,7 @@
 #include "core/parse/spans.h"
 #include "service/setup/rhythm_codes.h"
 
-enum { CHOICES_MAX = 96, FIFTH_WEEK = 5 };
+constexpr int CHOICES_MAX = 96, FIFTH_WEEK = 5;
 
 /* A setup question and the place where its answer is stored: the member `key` of the JSON value
  * `holder`. */
@@ -42,13 +42,13 @@ json_t *question_find_value(const json_t *object, const char *path, struct arena
 
 void question_set_value(json_t *object, const char *path, json_t *value, struct arena *arena)
 {
-    const char *dot = strrchr(path, '.'), *key = dot != NULL ? dot + 1 : path;
+    const char *dot = strrchr(path, '.'), *key = dot != nullptr ? dot + 1 : path;
     json_t *holder =
         question_find_value(object, arena_strndup(arena, path, (size_t)(key - path)), arena);
     int64_t place = 0;
     if (json_is_array(holder) && str_to_int(key, 0, INT32_MAX, &place)) {
         json_array_set_new(holder, (size_t)place, value);
-    } else if (value != NULL) {
+    } else if (value != nullptr) {
         json_object_set_new(holder, key, value);
     } else {
         json_object_del(holder, key);
@@ -59,9 +59,9 @@ static struct slot find_slot(const struct question *question, const json_t *obje
 {
     struct arena *arena = question->examples->arena;
     const char *path = node_word(question->entry, "key"), *dot = strrchr(path, '.');
-    const char *outer = dot != NULL ? arena_strndup(arena, path, (size_t)(dot - path)) : "";
+    const char *outer = dot != nullptr ? arena_strndup(arena, path, (size_t)(dot - path)) : "";
     return (struct slot){question, question_find_value(object, outer, arena),
-                         dot != NULL ? dot + 1 : path, arena, question->lang};
+                         dot != nullptr ? dot + 1 : path, arena, question->lang};
 }
 
 static json_int_t get_number(const json_t *object, const char *key)
@@ -92,7 +92,7 @@ static const char *read_value(struct slot slot)
 {
     const json_t *value = json_object_get(slot.holder, slot.key);
     bool is_drop_in = str_equal(slot.key, "capacity") && json_integer_value(value) == 0;
-    return value != NULL && !is_drop_in ? spell_value(slot, value, false) : NULL;
+    return value != nullptr && !is_drop_in ? spell_value(slot, value, false) : nullptr;
 }
 
 static const char *read_words(struct slot slot)
@@ -103,10 +103,10 @@ static const char *read_words(struct slot slot)
 static const struct rule *find_rule(const struct question *question)
 {
     const struct shape *shape = question->example->section->shape;
-    const struct rule *rule = NULL;
+    const struct rule *rule = nullptr;
     for (const char *path = node_word(question->entry, "key"); path[0] != '\0';) {
         size_t len = strcspn(path, ".");
-        rule = rule != NULL && rule->item != NULL
+        rule = rule != nullptr && rule->item != nullptr
                    ? rule->item
                    : rule_find(shape, arena_strndup(question->examples->arena, path, len));
         shape = rule->shape;
@@ -150,13 +150,13 @@ static bool adds_past_day(const json_t *was, const json_t *value, day_number tod
 
 static const char *write_value(struct slot slot, const char *typed)
 {
-    const char *problem = NULL;
+    const char *problem = nullptr;
     json_t *value = parse_value(slot, typed, &problem);
     if (adds_past_day(json_object_get(slot.holder, slot.key), value,
                       slot.question->examples->today)) {
         problem = text_get(slot.lang, MSG_QUESTIONS_PAST);
     }
-    if (value != NULL) {
+    if (value != nullptr) {
         question_set_value(slot.holder, slot.key, value, slot.arena);
     }
     return problem;
@@ -176,21 +176,21 @@ static const char *write_own(struct slot slot, const char *typed)
     const char *const *general = slot.question->general;
     json_object_set_new(slot.holder, slot.key,
                         json_pack("{s:s, s:s}", "zh", general[LANG_ZH], "en", general[LANG_EN]));
-    return NULL;
+    return nullptr;
 }
 
 static const char *write_price(struct slot slot, const char *typed)
 {
     if (typed[0] == '\0') {
         json_object_del(slot.holder, slot.key);
-        return NULL;
+        return nullptr;
     }
     json_t *price = stated_make_price(typed, slot.arena);
-    if (price == NULL) {
+    if (price == nullptr) {
         return write_value(slot, typed);
     }
     json_object_set_new(slot.holder, slot.key, price);
-    return NULL;
+    return nullptr;
 }
 
 /* ---- days and hours ---- */
@@ -210,7 +210,7 @@ static const char *read_rhythm(struct slot slot)
     const struct recurrence days = find_days(slot);
     bool has_days = slot.question->type == QUESTION_RHYTHM ||
                     key_list_has("date halfdays", json_word(slot.holder, "kind"));
-    return has_days ? rhythm_encode(&days, slot.arena) : NULL;
+    return has_days ? rhythm_encode(&days, slot.arena) : nullptr;
 }
 
 static const char *write_rhythm(struct slot slot, const char *typed)
@@ -220,7 +220,7 @@ static const char *write_rhythm(struct slot slot, const char *typed)
         return text_get(slot.lang, MSG_QUESTIONS_UNCHOSEN);
     }
     rhythm_store(slot.holder, &days);
-    return NULL;
+    return nullptr;
 }
 
 static const char *write_weekdays(struct slot slot, const char *typed)
@@ -231,14 +231,14 @@ static const char *write_weekdays(struct slot slot, const char *typed)
     }
     json_object_del(slot.holder, "working");
     json_object_set_new(slot.holder, slot.key, rhythm_list_weekdays(days.weekday_mask));
-    return NULL;
+    return nullptr;
 }
 
 static const char *read_hours(struct slot slot)
 {
     const struct bookable times = stated_read_times(slot.holder, slot.arena);
-    return json_object_get(slot.holder, slot.key) == NULL
-               ? NULL
+    return json_object_get(slot.holder, slot.key) == nullptr
+               ? nullptr
                : arena_printf(slot.arena, "%s\u2013%s",
                               rhythm_say_clock(slot.arena, times.starts_s),
                               rhythm_say_clock(slot.arena, times.ends_s));
@@ -255,11 +255,11 @@ static const char *read_span(struct slot slot, const char *typed, struct opening
         end += *typed != ' ';
     }
     *end = '\0';
-    struct opening_day day = {0};
+    struct opening_day day = {};
     enum msg problem = spans_find_problem(joined, &day);
     *out = day.spans[0];
     if (day.n == 1) {
-        return NULL;
+        return nullptr;
     }
     if (problem == MSG_HOURS_BACKWARDS) {
         return text_get(slot.lang, MSG_QUESTIONS_BACKWARDS);
@@ -274,9 +274,9 @@ static json_t *make_clock(int32_t second)
 
 static const char *write_hours(struct slot slot, const char *typed)
 {
-    struct opening_span span = {0};
+    struct opening_span span = {};
     const char *problem = read_span(slot, typed, &span);
-    if (problem != NULL) {
+    if (problem != nullptr) {
         return problem;
     }
     json_object_set_new(slot.holder, "starts", make_clock(span.from_s));
@@ -285,7 +285,7 @@ static const char *write_hours(struct slot slot, const char *typed)
     json_int_t part = get_number(slot.holder, "slot_minutes");
     return part > 0 && (span.until_s - span.from_s) / MINUTE_S % part != 0
                ? text_fmt(slot.arena, slot.lang, MSG_QUESTIONS_SLOTS, text_number(slot.arena, part))
-               : NULL;
+               : nullptr;
 }
 
 /* ---- answers that are computed from an event's start and end times ---- */
@@ -311,7 +311,7 @@ static const char *write_turns(struct slot slot, const char *typed)
         return write_value(slot, typed);
     }
     json_object_set_new(slot.holder, slot.key, json_integer(turns));
-    return NULL;
+    return nullptr;
 }
 
 static const char *read_people(struct slot slot)
@@ -319,7 +319,7 @@ static const char *read_people(struct slot slot)
     json_int_t turns = question_count_turns(slot.holder, slot.arena),
                places = get_number(slot.holder, slot.key);
     if (turns < 0) {
-        return NULL;
+        return nullptr;
     }
     return turns > 0 && places % turns == 0 ? text_number(slot.arena, places / turns) : "";
 }
@@ -328,7 +328,7 @@ static const char *write_people(struct slot slot, const char *typed)
 {
     json_int_t turns = question_count_turns(slot.holder, slot.arena);
     const char *problem = write_value(slot, typed);
-    if (problem == NULL && turns > 0) {
+    if (problem == nullptr && turns > 0) {
         json_object_set_new(slot.holder, slot.key,
                             json_integer(turns * get_number(slot.holder, slot.key)));
     }
@@ -342,16 +342,16 @@ static const char *read_eve(struct slot slot)
 
 static const char *write_eve(struct slot slot, const char *typed)
 {
-    enum { DAWN_S = 7 * HOUR_S };
+    constexpr int DAWN_S = 7 * HOUR_S;
     int32_t second = 0;
     const char *problem = moment_read_time(typed, slot.lang, slot.arena, &second);
-    if (problem != NULL || second < DAWN_S || second >= DAY_S) {
-        return problem != NULL ? problem : text_get(slot.lang, MSG_QUESTIONS_EVE);
+    if (problem != nullptr || second < DAWN_S || second >= DAY_S) {
+        return problem != nullptr ? problem : text_get(slot.lang, MSG_QUESTIONS_EVE);
     }
     int32_t starts_s = stated_read_times(slot.holder, slot.arena).starts_s;
     json_object_set_new(slot.holder, slot.key,
                         json_integer((DAY_S - second + starts_s) / MINUTE_S));
-    return NULL;
+    return nullptr;
 }
 
 /* ---- time limits and loan periods ---- */
@@ -360,7 +360,7 @@ static const char *read_limit(struct slot slot)
 {
     const json_t *within = json_object_get(slot.holder, slot.key);
     return get_number(within, "n") == 0
-               ? NULL
+               ? nullptr
                : arena_printf(slot.arena, "%s:%d", json_word(within, "unit"),
                               (int)get_number(within, "n"));
 }
@@ -389,7 +389,7 @@ static const char *say_length(const char *code, enum lang lang, struct arena *ar
 
 static const char *write_length(struct slot slot, const char *typed)
 {
-    if (strchr(typed, ' ') != NULL ||
+    if (strchr(typed, ' ') != nullptr ||
         !key_list_has(node_word(slot.question->entry, "choices"), typed)) {
         return text_get(slot.lang, MSG_QUESTIONS_UNCHOSEN);
     }
@@ -401,7 +401,7 @@ static const char *write_length(struct slot slot, const char *typed)
         json_object_del(slot.holder, "hours");
         json_object_set(slot.holder, json_word(length, "unit"), json_object_get(length, "n"));
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- reading and writing the answer to a question of any type ---- */
@@ -442,12 +442,12 @@ const char *question_read(const struct question *question, const json_t *object,
 {
     struct slot slot = find_slot(question, object);
     slot.lang = lang;
-    return slot.holder != NULL ? types[question->type].read(slot) : NULL;
+    return slot.holder != nullptr ? types[question->type].read(slot) : nullptr;
 }
 
 const char *question_write(const struct question *question, json_t *object)
 {
-    const char *typed = question->typed != NULL ? question->typed : "";
+    const char *typed = question->typed != nullptr ? question->typed : "";
     /* The number of time slots and a deadline on the evening before are computed from the event's
      * hours. They are written even if the answer is unchanged, because the hours may have
      * changed. */
@@ -455,14 +455,14 @@ const char *question_write(const struct question *question, json_t *object)
         return types[question->type].write(find_slot(question, object), typed);
     }
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
-        if (question->present[lang] != NULL && str_equal(question->present[lang], typed)) {
-            return NULL;
+        if (question->present[lang] != nullptr && str_equal(question->present[lang], typed)) {
+            return nullptr;
         }
     }
     if (typed[0] == '\0' && question->is_optional) {
-        question_set_value(object, node_word(question->entry, "key"), NULL,
+        question_set_value(object, node_word(question->entry, "key"), nullptr,
                            question->examples->arena);
-        return NULL;
+        return nullptr;
     }
     bool may_be_empty = question->type == QUESTION_OWN ||
                         (question->type == QUESTION_PRICE && !question->is_required);
@@ -478,7 +478,7 @@ const char *question_say(const struct question *question, const json_t *object)
 {
     const struct slot slot = find_slot(question, object);
     const char *answer = question_read(question, object, slot.lang);
-    if (answer == NULL) {
+    if (answer == nullptr) {
         return "";
     }
     const struct recurrence days = find_days(slot);
@@ -520,7 +520,7 @@ static size_t list_rhythms(const struct question *question, struct question_choi
         const char *code = rhythm_encode(&days, arena);
         enum msg group = choose_rhythm_group(&days);
         if ((days.kind != RECUR_QUARTER_END_DAY && days.nth != FIFTH_WEEK) ||
-            (question->typed != NULL && str_equal(question->typed, code))) {
+            (question->typed != nullptr && str_equal(question->typed, code))) {
             all[n++] = (struct question_choice){text_get(question->lang, group), code,
                                                 rhythm_say_days(arena, question->lang, &days)};
         }
@@ -538,10 +538,10 @@ size_t question_list_choices(const struct question *question, const struct quest
     if (question->type == QUESTION_RHYTHM) {
         return list_rhythms(question, all);
     }
-    if (code != NULL && !key_list_has(codes, code)) {
+    if (code != nullptr && !key_list_has(codes, code)) {
         codes = arena_printf(arena, "%s %s", code, codes);
     }
-    while (n < CHOICES_MAX && (code = key_list_next(&codes, arena)) != NULL) {
+    while (n < CHOICES_MAX && (code = key_list_next(&codes, arena)) != nullptr) {
         all[n++] = (struct question_choice){"", code, say_length(code, question->lang, arena)};
     }
     return n;

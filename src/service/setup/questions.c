@@ -13,12 +13,12 @@
 #include "service/setup/origin.h"
 #include "service/setup/rhythm_codes.h"
 
-enum { QUESTIONS_MOST = 16 };
+constexpr int QUESTIONS_MOST = 16;
 
 static struct thing name_object(const struct example *example)
 {
     return (struct thing){content_kind_word(example->section->kind),
-                          example->own != NULL ? example->own : "", "", ""};
+                          example->own != nullptr ? example->own : "", "", ""};
 }
 
 static const json_t *find_object(const json_t *content, const struct example *example)
@@ -32,7 +32,7 @@ static json_t *open_object(const struct examples *examples, const struct example
                            const json_t *content)
 {
     struct checker checker = examples_make_checker(examples);
-    json_t *object = content != NULL
+    json_t *object = content != nullptr
                          ? json_deep_copy(find_object(content, example))
                          : check_object(&checker, example->node, example->section->shape);
     if (example->section->kind == CONTENT_SERVICE) {
@@ -45,7 +45,7 @@ static json_t *open_object(const struct examples *examples, const struct example
 static json_t *view_object(const struct examples *examples, const struct example *example,
                            const json_t *content)
 {
-    return content != NULL && example->section->kind != CONTENT_SERVICE
+    return content != nullptr && example->section->kind != CONTENT_SERVICE
                ? json_incref((json_t *)find_object(content, example))
                : open_object(examples, example, content);
 }
@@ -54,7 +54,8 @@ static json_t *view_object(const struct examples *examples, const struct example
 static void store_object(json_t *content, const struct example *example, json_t *object)
 {
     const struct thing thing = name_object(example);
-    if (content != NULL && object != NULL && !json_equal(object, copy_holder(content, &thing))) {
+    if (content != nullptr && object != nullptr &&
+        !json_equal(object, copy_holder(content, &thing))) {
         (void)copy_set(content, &thing, object);
     }
     json_decref(object);
@@ -74,23 +75,23 @@ static void take_answer(struct question *question, const json_t *object)
 static bool applies(const struct question *question, const json_t *object)
 {
     struct arena *arena = question->examples->arena;
-    const char *unless = node_word(question->entry, "unless"), *path = NULL;
-    bool does = question_find_value(object, node_word(question->entry, "if"), arena) != NULL;
-    while (does && (path = key_list_next(&unless, arena)) != NULL) {
-        does = question_find_value(object, path, arena) == NULL;
+    const char *unless = node_word(question->entry, "unless"), *path = nullptr;
+    bool does = question_find_value(object, node_word(question->entry, "if"), arena) != nullptr;
+    while (does && (path = key_list_next(&unless, arena)) != nullptr) {
+        does = question_find_value(object, path, arena) == nullptr;
     }
-    const char *answer = does ? question_read(question, object, LANG_ZH) : NULL;
-    return answer != NULL && (question->is_required || question->type == QUESTION_TURNS ||
-                              question->type == QUESTION_OWN || question->type == QUESTION_PRICE ||
-                              answer[0] != '\0');
+    const char *answer = does ? question_read(question, object, LANG_ZH) : nullptr;
+    return answer != nullptr && (question->is_required || question->type == QUESTION_TURNS ||
+                                 question->type == QUESTION_OWN ||
+                                 question->type == QUESTION_PRICE || answer[0] != '\0');
 }
 
 /* It adds either the question about the name or all others, as they may concern two objects. */
 static void ask_about(struct questions *questions, const struct example *example, bool is_name)
 {
     const struct examples *examples = questions->examples;
-    json_auto_t *object = NULL;
-    for (const struct node *entry = yaml_first(examples->plan, "questions"); entry != NULL;
+    json_auto_t *object = nullptr;
+    for (const struct node *entry = yaml_first(examples->plan, "questions"); entry != nullptr;
          entry = entry->next) {
         const char *only = node_word(entry, "for");
         if (!key_list_has(node_word(entry, "of"), example->section->key) ||
@@ -110,7 +111,7 @@ static void ask_about(struct questions *questions, const struct example *example
             .example = example,
             .entry = entry,
             .lang = questions->lang};
-        object = object != NULL ? object : open_object(examples, example, NULL);
+        object = object != nullptr ? object : open_object(examples, example, nullptr);
         const json_t *value = question_find_value(object, node_word(entry, "key"), examples->arena);
         for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
             question.general[lang] = arena_strdup(examples->arena, json_text(value, lang));
@@ -131,36 +132,37 @@ static void ask_about(struct questions *questions, const struct example *example
 /* A service's facts are those of the event or form that it opens. */
 static const struct example *find_home(const struct examples *examples, const char *name)
 {
-    const struct example *example = examples_find(examples, name, NULL);
-    const char *target = example != NULL ? node_word(example->node, "target") : "";
-    const char *section = NULL;
+    const struct example *example = examples_find(examples, name, nullptr);
+    const char *target = example != nullptr ? node_word(example->node, "target") : "";
+    const char *section = nullptr;
     if (str_equal(target, "request")) {
         section = "requests";
     } else if (str_equal(target, "series")) {
         section = target;
     }
-    return example == NULL || section == NULL
+    return example == nullptr || section == nullptr
                ? example
                : examples_find(examples,
                                arena_printf(examples->arena, "%s/%s", section,
                                             node_word(example->node, "ref")),
-                               NULL);
+                               nullptr);
 }
 
 static bool is_installed(const struct example *example)
 {
-    return example != NULL && example->own != NULL && !example->is_new;
+    return example != nullptr && example->own != nullptr && !example->is_new;
 }
 
 /* Confidential programmes hide behind the name of an ordinary form, so that name stays. */
 static bool can_rename(const struct examples *examples, const struct example *example)
 {
     const char *name = examples_text(yaml_get(example->node, "name"), LANG_ZH);
-    const struct example *one = example->section->kind == CONTENT_REQUEST ? examples->all : NULL;
-    while (one != NULL && !str_equal(examples_text(yaml_get(one->node, "shown"), LANG_ZH), name)) {
+    const struct example *one = example->section->kind == CONTENT_REQUEST ? examples->all : nullptr;
+    while (one != nullptr &&
+           !str_equal(examples_text(yaml_get(one->node, "shown"), LANG_ZH), name)) {
         one = one->next;
     }
-    return one == NULL && !example->is_shared;
+    return one == nullptr && !example->is_shared;
 }
 
 struct questions questions_list(const struct examples *examples, const struct programme *programme,
@@ -172,22 +174,22 @@ struct questions questions_list(const struct examples *examples, const struct pr
         examples,
         programme,
         lang,
-        NULL};
+        nullptr};
     const struct node *first = examples_first(programme->takes),
                       *about = yaml_get(programme->entry, "about");
-    about = about != NULL ? about : first;
-    for (const struct node *name = examples_first(about); name != NULL;
+    about = about != nullptr ? about : first;
+    for (const struct node *name = examples_first(about); name != nullptr;
          name = examples_next(about, name)) {
         const struct example *home = find_home(examples, name->text);
         /* Adding a programme leaves alone what another one has brought. */
         bool is_reused = name != examples_first(about) && is_installed(home) &&
                          !is_installed(find_home(examples, examples_first(about)->text));
-        if (home != NULL && !home->is_shared && !is_reused) {
+        if (home != nullptr && !home->is_shared && !is_reused) {
             ask_about(&questions, home, false);
         }
     }
-    const struct example *named = examples_find(examples, first->text, NULL);
-    if (named != NULL && yaml_get(programme->entry, "name") == NULL &&
+    const struct example *named = examples_find(examples, first->text, nullptr);
+    if (named != nullptr && yaml_get(programme->entry, "name") == nullptr &&
         can_rename(examples, named)) {
         ask_about(&questions, named, true);
     }
@@ -197,8 +199,8 @@ struct questions questions_list(const struct examples *examples, const struct pr
 void questions_read(struct questions *questions, const json_t *content)
 {
     size_t kept = 0;
-    const struct example *opened = NULL;
-    json_t *object = NULL;
+    const struct example *opened = nullptr;
+    json_t *object = nullptr;
     for (size_t i = 0; i < questions->n; i++) {
         struct question question = questions->all[i];
         if (question.example != opened) {
@@ -206,7 +208,7 @@ void questions_read(struct questions *questions, const json_t *content)
             opened = question.example;
             object = view_object(questions->examples, opened, content);
         }
-        if (question_read(&question, object, LANG_ZH) != NULL) {
+        if (question_read(&question, object, LANG_ZH) != nullptr) {
             take_answer(&question, object);
             questions->all[kept++] = question;
         }
@@ -248,7 +250,7 @@ static void fit_holidays(const struct example *example, json_t *object, const js
                          struct arena *arena)
 {
     json_t *repeat = json_object_get(object, "repeat");
-    if (content == NULL || !example->is_new || repeat == NULL) {
+    if (content == nullptr || !example->is_new || repeat == nullptr) {
         return;
     }
     const json_t *station = copy_object(content, "station", json_word(object, "station"));
@@ -272,12 +274,12 @@ static const char *find_error(const struct question *question, const json_t *obj
     checker.lang = question->lang;
     json_decref(check_object(&checker, json_tree_make(&spots, spot, object, &rule, 0), rule.shape));
     free(spots.all);
-    for (const struct note *one = checker.notes; one != NULL; one = one->next) {
+    for (const struct note *one = checker.notes; one != nullptr; one = one->next) {
         if (one->note.severity == CONTENT_ERROR) {
             return one->note.text;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Whether she has typed a new number of places, which her people at a time have then replaced. */
@@ -285,8 +287,8 @@ static bool is_overruled(const struct question *question, const json_t *object)
 {
     int64_t typed = 0;
     const char *present = question->present[question->lang];
-    return question->type == QUESTION_TURNS && question->typed != NULL &&
-           (present == NULL || !str_equal(present, question->typed)) &&
+    return question->type == QUESTION_TURNS && question->typed != nullptr &&
+           (present == nullptr || !str_equal(present, question->typed)) &&
            str_to_int(question->typed, 1, INT32_MAX, &typed) &&
            typed != get_number(object, "capacity");
 }
@@ -301,7 +303,7 @@ static bool fill_object(struct question *first, size_t n, json_t *content)
     bool is_sound = true;
     for (struct question *one = first; one < first + n; one++) {
         one->problem = question_write(one, now);
-        is_sound = is_sound && one->problem == NULL;
+        is_sound = is_sound && one->problem == nullptr;
         last = one->is_folded || one->type == QUESTION_PRICE ? last : one;
         hours = one->type == QUESTION_HOURS ? one : hours;
     }
@@ -319,10 +321,10 @@ static bool fill_object(struct question *first, size_t n, json_t *content)
     if (first->example->section->kind == CONTENT_SERVICE) {
         rhythm_pack(now, arena);
     }
-    if (is_sound && now != NULL) {
+    if (is_sound && now != nullptr) {
         fit_holidays(first->example, now, content, arena);
         last->problem = find_error(first, now);
-        is_sound = last->problem == NULL;
+        is_sound = last->problem == nullptr;
     }
     store_object(content, first->example, now);
     json_decref(was);
@@ -346,7 +348,7 @@ static bool fill_objects(struct questions *questions, json_t *content)
 static void match_twins(const json_t *ordinary, json_t *content, struct arena *arena)
 {
     json_t *within = question_find_value(ordinary, "urgencies.usual.within", arena);
-    json_auto_t *forms = within != NULL ? copy_list(content, "request") : NULL;
+    json_auto_t *forms = within != nullptr ? copy_list(content, "request") : nullptr;
     for (size_t i = 0; i < json_array_size(forms); i++) {
         const json_t *form = json_array_get(forms, i);
         if (stated_is_same(form, ordinary, "station") &&
@@ -367,17 +369,17 @@ static void spread_name(const struct questions *questions, const json_t *before,
     const struct examples *examples = questions->examples;
     const char *key = questions->programme->key,
                *first = examples_first(questions->programme->takes)->text;
-    const struct example *named = examples_find(examples, first, NULL),
+    const struct example *named = examples_find(examples, first, nullptr),
                          *home = find_home(examples, first);
-    const json_t *now = named != NULL ? find_object(content, named) : NULL;
-    if (now == NULL || stated_is_same(find_object(before, named), now, "name")) {
+    const json_t *now = named != nullptr ? find_object(content, named) : nullptr;
+    if (now == nullptr || stated_is_same(find_object(before, named), now, "name")) {
         return;
     }
     json_t *name = json_object_get(now, "name");
-    if (origin_find(content, json_word(now, "station"), key) != NULL) {
+    if (origin_find(content, json_word(now, "station"), key) != nullptr) {
         origin_set(content, json_word(now, "station"), key, "name", json_incref(name));
     }
-    if (home != NULL && home != named && can_rename(examples, home)) {
+    if (home != nullptr && home != named && can_rename(examples, home)) {
         struct thing thing = name_object(home);
         const char *target = arena_printf(examples->arena, "%s/%s", thing.kind, thing.id);
         thing.key = "name";
@@ -391,14 +393,15 @@ static void spread_name(const struct questions *questions, const json_t *before,
 static void spread_answers(const struct questions *questions, json_t *before, json_t *content)
 {
     const struct examples *examples = questions->examples;
-    const struct node *takes = questions->programme != NULL ? questions->programme->takes : NULL;
-    for (const struct node *name = examples_first(takes); name != NULL; name = name->next) {
-        const struct example *example = examples_find(examples, name->text, NULL);
-        if (example != NULL) {
+    const struct node *takes =
+        questions->programme != nullptr ? questions->programme->takes : nullptr;
+    for (const struct node *name = examples_first(takes); name != nullptr; name = name->next) {
+        const struct example *example = examples_find(examples, name->text, nullptr);
+        if (example != nullptr) {
             match_twins(find_object(content, example), content, examples->arena);
         }
     }
-    if (takes != NULL) {
+    if (takes != nullptr) {
         spread_name(questions, before, content);
     }
     follow_changes(before, content, FOLLOW_EVERYWHERE, examples->arena);
@@ -407,7 +410,7 @@ static void spread_answers(const struct questions *questions, json_t *before, js
 
 bool questions_check(struct questions *questions)
 {
-    return fill_objects(questions, NULL);
+    return fill_objects(questions, nullptr);
 }
 
 bool questions_fill(struct questions *questions, json_t *content)
@@ -438,16 +441,16 @@ static const char *say_answer(const struct question *question, const json_t *con
     }
     json_auto_t *before =
         json_pack("{s:o*}", "any/", view_object(question->examples, question->example, content));
-    json_auto_t *after = content != NULL ? json_incref(before) : json_deep_copy(before);
+    json_auto_t *after = content != nullptr ? json_incref(before) : json_deep_copy(before);
     bool is_answered = true;
-    if (content == NULL) {
-        is_answered = question_write(question, json_object_get(after, "any/")) == NULL;
+    if (content == nullptr) {
+        is_answered = question_write(question, json_object_get(after, "any/")) == nullptr;
         follow_changes(before, after, FOLLOW_EVERYWHERE, arena);
     }
     const char *words =
         is_answered ? arena_strdup(arena, question_say(question, json_object_get(after, "any/")))
                     : "";
-    return hole == NULL || words[0] == '\0'
+    return hole == nullptr || words[0] == '\0'
                ? words
                : arena_printf(arena, "%.*s%s%s", (int)(hole - pattern), pattern, words, hole + 1);
 }
@@ -486,7 +489,7 @@ void questions_load(struct questions *questions, const json_t *answers)
 {
     for (size_t i = 0; i < questions->n; i++) {
         const char *typed = json_string_value(json_object_get(answers, questions->all[i].name));
-        if (typed != NULL) {
+        if (typed != nullptr) {
             questions->all[i].typed = arena_strdup(questions->examples->arena, typed);
         }
     }

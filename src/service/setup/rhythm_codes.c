@@ -11,7 +11,8 @@ static const char *const weekday_words[] = {WEEKDAY_LIST(WORD)};
 static const char *const every_words[] = {EVERY_LIST(WORD)};
 #undef WORD
 
-enum { WEEK_DAYS = 7, MASKS = 127, PLAIN = 3, MONTH_DAYS = 31, SHORTEST_MONTH = 28, WEEKS = 6 };
+constexpr int WEEK_DAYS = 7, MASKS = 127, PLAIN = 3, MONTH_DAYS = 31, SHORTEST_MONTH = 28,
+              WEEKS = 6;
 
 bool rhythm_get(int n, struct recurrence *out)
 {
@@ -54,7 +55,7 @@ const char *rhythm_encode(const struct recurrence *days, struct arena *arena)
     case RECUR_MONTHLY_NTH:
         return arena_printf(arena, "%s:%d:%s", every, days->nth, weekday_words[days->weekday]);
     case RECUR_DATES:
-        return NULL;
+        return nullptr;
     default:
         return every;
     }
@@ -62,7 +63,7 @@ const char *rhythm_encode(const struct recurrence *days, struct arena *arena)
 
 bool rhythm_decode(const char *code, struct recurrence *out)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     bool is_found = false;
     for (int n = 0; !is_found && code[0] != '\0' && rhythm_get(n, out); n++) {
         is_found = str_equal(rhythm_encode(out, &arena), code);
@@ -96,7 +97,7 @@ void rhythm_store(json_t *object, const struct recurrence *days)
         json_object_set_new(repeat, "weekday", json_string(weekday_words[days->weekday]));
     } else if (days->month_day != 0) {
         json_object_set_new(repeat, "day", json_integer(days->month_day));
-        json_object_set_new(repeat, "or_last", days->or_last ? json_true() : NULL);
+        json_object_set_new(repeat, "or_last", days->or_last ? json_true() : nullptr);
     }
     json_object_set_new(object, "repeat", repeat);
 }
@@ -104,10 +105,10 @@ void rhythm_store(json_t *object, const struct recurrence *days)
 /* Reads "9:00" or "14:00" around this colon of the text. */
 static const char *find_clock(const char *text, const char *colon, struct arena *arena)
 {
-    if (colon == NULL || colon - text < 2) {
+    if (colon == nullptr || colon - text < 2) {
         return "";
     }
-    return arena_printf(arena, "%c%.4s", strchr("12", colon[-2]) != NULL ? colon[-2] : '0',
+    return arena_printf(arena, "%c%.4s", strchr("12", colon[-2]) != nullptr ? colon[-2] : '0',
                         colon - 1);
 }
 
@@ -116,8 +117,8 @@ void rhythm_unpack(json_t *service, struct arena *arena)
     const char *when = json_text(json_object_get(service, "when"), LANG_ZH);
     const char *starts = find_clock(when, strchr(when, ':'), arena),
                *ends = find_clock(when, strrchr(when, ':'), arena);
-    struct bookable times = {0};
-    SCOPED_ARENA scratch = {0};
+    struct bookable times = {};
+    SCOPED_ARENA scratch = {};
     bool has_hours = clock_parse(starts, &times.starts_s) && clock_parse(ends, &times.ends_s);
     for (int n = 0; has_hours && rhythm_get(n, &times.recurrence); n++) {
         if (str_equal(rhythm_say(&scratch, &times).zh, when)) {

@@ -42,10 +42,10 @@ static const char *name_target(const struct second_station *second, const char *
  * none. */
 static json_t *find_fate(const json_t *fates, uint64_t kinds, const char *id)
 {
-    json_t *fate = NULL;
-    for (enum content_kind kind = 0; fate == NULL && kind < CONTENT_KIND_COUNT; kind++) {
+    json_t *fate = nullptr;
+    for (enum content_kind kind = 0; fate == nullptr && kind < CONTENT_KIND_COUNT; kind++) {
         fate = (kinds >> kind & 1U) != 0 ? (json_t *)copy_object(fates, content_kind_word(kind), id)
-                                         : NULL;
+                                         : nullptr;
     }
     return fate;
 }
@@ -56,7 +56,7 @@ static json_t *find_fate(const json_t *fates, uint64_t kinds, const char *id)
 static void redirect_references(const struct second_station *second, json_t *object,
                                 const struct rule *rule, const json_t *fates)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct checker checker = examples_make_checker(second->examples);
     struct spots spots = {.arena = &arena};
     const struct content_problem root = {.kind = "", .id = "", .item = "", .key = "", .path = ""};
@@ -64,9 +64,9 @@ static void redirect_references(const struct second_station *second, json_t *obj
     json_auto_t *old = json_deep_copy(object);
     checker.arena = &arena;
     json_decref(check_object(&checker, json_tree_make(&spots, root, old, rule, 0), rule->shape));
-    for (const struct reference *one = checker.references; one != NULL; one = one->next) {
+    for (const struct reference *one = checker.references; one != nullptr; one = one->next) {
         json_t *fate = find_fate(fates, one->kinds, one->id);
-        if (fate != NULL) {
+        if (fate != nullptr) {
             question_set_value(object, spots.all[one->at.line - 1].path, json_incref(fate), &arena);
         }
     }
@@ -83,10 +83,10 @@ static bool prune(json_t *value, const struct rule *rule, bool is_root)
             json_array_remove(value, i);
         }
     }
-    for (size_t i = 0; rule->shape != NULL && i < rule->shape->len; i++) {
+    for (size_t i = 0; rule->shape != nullptr && i < rule->shape->len; i++) {
         const struct rule *inner = &rule->shape->rules[i];
         json_t *member = json_object_get(value, inner->key);
-        if (member == NULL || prune(member, inner, false)) {
+        if (member == nullptr || prune(member, inner, false)) {
             continue;
         }
         if (inner->presence == REQUIRED || key_list_has(essential_keys, inner->key) ||
@@ -168,8 +168,8 @@ static json_t *copy_one(const struct second_station *second, const struct sectio
     json_object_set_new(object, "id", json_string(id));
     json_object_set_new(object, "station", json_string(second->id));
     for (const struct node *path = yaml_first(yaml_get(second->rules, "uncopied"), section->key);
-         path != NULL; path = path->next) {
-        question_set_value(object, path->text, NULL, second->examples->arena);
+         path != nullptr; path = path->next) {
+        question_set_value(object, path->text, nullptr, second->examples->arena);
     }
     return object;
 }
@@ -185,7 +185,7 @@ static void redirect_replaced(json_t *objects, const json_t *fates)
         json_t *ids = json_object_get(json_object_get(object, "card"), "replaces");
         for (size_t i = 0; i < json_array_size(ids); i++) {
             json_t *fate = find_fate(fates, KIND(PAGE), json_string_value(json_array_get(ids, i)));
-            if (fate != NULL) {
+            if (fate != nullptr) {
                 json_array_set(ids, i, fate);
             }
         }
@@ -195,12 +195,12 @@ static void redirect_replaced(json_t *objects, const json_t *fates)
 bool second_begin(struct second_station *second, const struct examples *examples, const char *model,
                   const char *id)
 {
-    struct content_row *rows = NULL;
+    struct content_row *rows = nullptr;
     size_t n = store_content(examples->store, model, examples->arena, &rows);
     *second = (struct second_station){examples, id, examples_read_tree(examples, "updates.yaml"),
                                       copy_of_rows(rows, n), .objects = json_object()};
     second->model_keys = copy_object(second->model, "station", model);
-    if (second->rules == NULL || second->model_keys == NULL) {
+    if (second->rules == nullptr || second->model_keys == nullptr) {
         return false;
     }
     json_t *fates = json_object(), *used = json_object(), *old;
@@ -208,7 +208,7 @@ bool second_begin(struct second_station *second, const struct examples *examples
     json_object_foreach(second->model, name, old)
     {
         const struct section *section = section_of_name(&examples->sections, name);
-        if (section == NULL || !str_equal(json_word(old, "station"), model)) {
+        if (section == nullptr || !str_equal(json_word(old, "station"), model)) {
             continue;
         }
         /* An object is not copied if updates.yaml lists its section as specific to one station, or
@@ -216,7 +216,7 @@ bool second_begin(struct second_station *second, const struct examples *examples
          * id. */
         bool stays = kinds_list_has(yaml_get(second->rules, "own"), section->key) ||
                      editable_has_chosen_id(section->kind);
-        const char *own = stays ? NULL : make_id(second, json_word(old, "id"), used);
+        const char *own = stays ? nullptr : make_id(second, json_word(old, "id"), used);
         json_object_set_new(fates, name_target(second, name),
                             stays ? json_null() : json_string(own));
         if (!stays) {
@@ -236,5 +236,5 @@ void second_fini(struct second_station *second)
 {
     json_decref(second->model);
     json_decref(second->objects);
-    *second = (struct second_station){0};
+    *second = (struct second_station){};
 }

@@ -18,7 +18,7 @@
 #include "service/setup/second.h"
 #include "service/setup/tree.h"
 
-enum { NAME_LEAST_BYTES = 6, PHONE_LEAST_DIGITS = 7, SHORT_ANSWER_MOST = 6 };
+constexpr int NAME_LEAST_BYTES = 6, PHONE_LEAST_DIGITS = 7, SHORT_ANSWER_MOST = 6;
 
 #define ERRANDS_KEY "errands"
 /* The kinds of object that the manager may leave out of the new station. */
@@ -63,7 +63,7 @@ static void gather_shipped(json_t *texts, const struct node *node)
     if (node->kind == NODE_SCALAR) {
         json_object_set_new_nocheck(texts, node->text, json_true());
     }
-    for (const struct node *child = node->first; child != NULL; child = child->next) {
+    for (const struct node *child = node->first; child != nullptr; child = child->next) {
         gather_shipped(texts, child);
     }
 }
@@ -89,13 +89,13 @@ static void prepare_search(struct fact_search *search)
     const struct second_station *second = search->second;
     const char *name;
     json_t *object;
-    for (const struct example *one = second->examples->all; one != NULL; one = one->next) {
+    for (const struct example *one = second->examples->all; one != nullptr; one = one->next) {
         gather_shipped(search->shipped, one->node);
     }
     json_object_foreach(second->model, name, object)
     {
         const struct section *section = section_of_name(&second->examples->sections, name);
-        if (section != NULL && kinds_list_has(yaml_get(second->rules, "own"), section->key) &&
+        if (section != nullptr && kinds_list_has(yaml_get(second->rules, "own"), section->key) &&
             section->kind != CONTENT_ORIGIN && section->kind != CONTENT_SEASON) {
             gather_names(search->names, object, false);
         }
@@ -114,7 +114,7 @@ static const char *find_words(const char *text, const char *at, const char *word
     while (*at != '\0' && (*len = mention_read_words(text, at, words)) == 0) {
         at++;
     }
-    return *at != '\0' ? at : NULL;
+    return *at != '\0' ? at : nullptr;
 }
 
 static bool has_phone(const char *text)
@@ -148,11 +148,11 @@ static bool names_model(const struct fact_search *search, const char *text)
     const char *name;
     json_t *unused;
     size_t len = 0;
-    bool is_shipped = json_object_get(search->shipped, text) != NULL;
+    bool is_shipped = json_object_get(search->shipped, text) != nullptr;
     json_object_foreach(search->names, name, unused)
     {
-        if (strstr(text, name) != NULL ||
-            (!is_shipped && find_words(text, text, name, &len) != NULL)) {
+        if (strstr(text, name) != nullptr ||
+            (!is_shipped && find_words(text, text, name, &len) != nullptr)) {
             return true;
         }
     }
@@ -166,8 +166,8 @@ static const char *suggest_text(const struct fact_search *search, const char *te
                                     LANG_ZH),
                    *now = search->answers->texts[field];
         size_t len = 0;
-        for (const char *at = text;
-             was[0] != '\0' && now[0] != '\0' && (at = find_words(text, at, was, &len)) != NULL;) {
+        for (const char *at = text; was[0] != '\0' && now[0] != '\0' &&
+                                    (at = find_words(text, at, was, &len)) != nullptr;) {
             int before = (int)(at - text);
             text = arena_printf(search->arena, "%.*s%s%s", before, text, now, at + len);
             at = text + before + strlen(now);
@@ -186,24 +186,25 @@ static void ask(struct fact_search *search, struct fact_place place, enum questi
 {
     const struct rule *rule = rule_find(place.shape, place.key);
     const char *label = key_words(search->lang, "key", place.shape->word, place.key);
-    label = label != NULL ? label : key_words(search->lang, "key", "any", place.key);
+    label = label != nullptr ? label : key_words(search->lang, "key", "any", place.key);
     if (type == QUESTION_HOURS) {
         label = text_get(search->lang, MSG_SETUP_COPY_HOURS);
-    } else if (label == NULL) {
+    } else if (label == nullptr) {
         label = text_get(search->lang, MSG_PROGRAMMES_OTHER_KEY);
     }
     struct node *entry = tree_make(search->arena, NODE_MAP);
     (void)tree_set(search->arena, entry, "key", tree_text(search->arena, place.path));
     struct question question = {.label = label,
                                 .type = type,
-                                .is_optional = rule->presence == OPTIONAL && rule->item == NULL &&
-                                               type != QUESTION_HOURS && type != QUESTION_RHYTHM,
+                                .is_optional = rule->presence == OPTIONAL &&
+                                               rule->item == nullptr && type != QUESTION_HOURS &&
+                                               type != QUESTION_RHYTHM,
                                 .examples = search->second->examples,
                                 .example = search->example,
                                 .entry = entry,
                                 .lang = search->lang};
     const char *answer = question_read(&question, object, LANG_ZH);
-    if (answer == NULL) {
+    if (answer == nullptr) {
         return;
     }
     question.present[LANG_ZH] = arena_strdup(search->arena, answer);
@@ -213,7 +214,7 @@ static void ask(struct fact_search *search, struct fact_place place, enum questi
     question.name =
         arena_printf(search->arena, "f.%s.%llx", search->key,
                      (unsigned long long)hash_text(hash_text(HASH_BEGIN, place.path), answer));
-    if (json_object_get(search->asked, question.name) == NULL) {
+    if (json_object_get(search->asked, question.name) == nullptr) {
         json_object_set_new(search->asked, question.name, json_true());
         buf_append(search->questions, &question, sizeof question);
     }
@@ -227,12 +228,12 @@ static void search_text(struct fact_search *search, struct fact_place place, jso
 {
     const char *text = json_text(value, LANG_ZH);
     bool is_named = names_model(search, text),
-         is_shipped = json_object_get(search->shipped, text) != NULL;
+         is_shipped = json_object_get(search->shipped, text) != nullptr;
     if ((is_named || !is_shipped) && names_model(search, json_word(value, "en"))) {
         json_object_del(value, "en");
     }
     if (place.is_fact || is_named || (!is_shipped && (place.is_local || has_time(text)))) {
-        ask(search, place, strchr(text, '\n') != NULL ? QUESTION_LINES : QUESTION_TEXT, object);
+        ask(search, place, strchr(text, '\n') != nullptr ? QUESTION_LINES : QUESTION_TEXT, object);
     }
 }
 
@@ -252,7 +253,7 @@ static void search_members(struct fact_search *search, struct fact_place outer,
         /* The question about `starts` asks for the whole range of hours. So `ends` needs no
          * question of its own, and neither does a service's `when` text. */
         bool is_covered = is_root && key_list_has("ends when", rule->key) &&
-                          json_object_get(object, "starts") != NULL &&
+                          json_object_get(object, "starts") != nullptr &&
                           (rule->type == VALUE_CLOCK || section->kind == CONTENT_SERVICE);
         if (!is_covered && !str_equal(rule->key, "loaded")) {
             search_value(search, place, rule, object);
@@ -264,7 +265,7 @@ static void search_value(struct fact_search *search, struct fact_place place,
                          const struct rule *rule, json_t *object)
 {
     json_t *value = question_find_value(object, place.path, search->arena);
-    if (value == NULL) {
+    if (value == nullptr) {
         return;
     }
     if (str_equal(place.path, "repeat")) {
@@ -282,9 +283,9 @@ static void search_value(struct fact_search *search, struct fact_place place,
                rule->type == VALUE_PHONE) {
         search_text(search, place, object, value);
     } else if (place.is_fact) {
-        enum value_type type = rule->item != NULL ? rule->item->type : rule->type;
+        enum value_type type = rule->item != nullptr ? rule->item->type : rule->type;
         bool has_turns =
-            str_equal(place.path, "capacity") && json_object_get(object, "turn_minutes") != NULL;
+            str_equal(place.path, "capacity") && json_object_get(object, "turn_minutes") != nullptr;
         if (type == VALUE_INT || type == VALUE_DATE || type == VALUE_CLOCK) {
             ask(search, place, has_turns ? QUESTION_TURNS : QUESTION_VALUE, object);
         }
@@ -316,7 +317,7 @@ static void search_object(struct fact_search *search, const char *name, json_t *
     if (section->kind == CONTENT_SERVICE) {
         rhythm_unpack(object, search->arena);
     }
-    if (section->kind == CONTENT_SERVICE && json_object_get(object, "starts") != NULL) {
+    if (section->kind == CONTENT_SERVICE && json_object_get(object, "starts") != nullptr) {
         ask(search, (struct fact_place){"repeat", event, .key = "repeat"}, QUESTION_RHYTHM, object);
         ask(search, (struct fact_place){"starts", event, .key = "starts"}, QUESTION_HOURS, object);
     }
@@ -341,7 +342,7 @@ static struct second_part *make_part(const struct fact_search *search, struct se
         memcpy(part.questions.all, found->data, found->len);
     }
     buf_fini(found);
-    *found = (struct buf){0};
+    *found = (struct buf){};
     *made = part;
     return made;
 }
@@ -355,8 +356,8 @@ static struct second_part describe_part(const struct fact_search *search, const 
     enum content_kind kind = search->example->section->kind;
     const char *word = content_kind_word(kind);
     const json_t *repeat = json_object_get(object, "repeat");
-    day_number last = json_day(json_object_get(repeat != NULL ? repeat : object, "until"));
-    bool has_name = json_object_get(object, "name") != NULL || kind == CONTENT_MENU;
+    day_number last = json_day(json_object_get(repeat != nullptr ? repeat : object, "until"));
+    bool has_name = json_object_get(object, "name") != nullptr || kind == CONTENT_MENU;
     return (struct second_part){
         .key = search->key,
         .object = arena_strdup(search->arena, name),
@@ -365,7 +366,7 @@ static struct second_part describe_part(const struct fact_search *search, const 
         .line = "",
         .is_optional = (optional_kinds >> kind & 1U) != 0,
         .is_suggested =
-            json_object_get(repeat, "dates") == NULL && (last == 0 || last >= examples->today)};
+            json_object_get(repeat, "dates") == nullptr && (last == 0 || last >= examples->today)};
 }
 
 struct second_part *second_list_parts(const struct second_station *second,
@@ -373,14 +374,14 @@ struct second_part *second_list_parts(const struct second_station *second,
 {
     struct fact_search search = {second,        answers,       second->examples->arena, lang,
                                  json_object(), json_object(), .asked = json_object()};
-    struct second_part *offers = NULL, *others = NULL, **tails[] = {&others, &offers};
-    struct buf found = {0}, of_errands = {0};
+    struct second_part *offers = nullptr, *others = nullptr, **tails[] = {&others, &offers};
+    struct buf found = {}, of_errands = {};
     const char *name;
     json_t *object;
     prepare_search(&search);
     json_object_foreach(second->objects, name, object)
     {
-        bool is_errand = json_object_get(object, "card") != NULL;
+        bool is_errand = json_object_get(object, "card") != nullptr;
         search.questions = is_errand ? &of_errands : &found;
         search.key = is_errand
                          ? ERRANDS_KEY
@@ -396,7 +397,7 @@ struct second_part *second_list_parts(const struct second_station *second,
     }
     const struct second_part errands = {ERRANDS_KEY, .name = text_get(lang, MSG_ERRANDS_TITLE),
                                         .line = text_get(lang, MSG_SETUP_COPY_ERRANDS)};
-    *tails[false] = of_errands.len > 0 ? make_part(&search, errands, &of_errands) : NULL;
+    *tails[false] = of_errands.len > 0 ? make_part(&search, errands, &of_errands) : nullptr;
     *tails[true] = others;
     json_decref(search.shipped);
     json_decref(search.names);
@@ -415,7 +416,7 @@ static void spread_answer(const struct second_station *second, const struct ques
     json_t *answer = question_find_value(answered, path, arena), *old;
     json_object_foreach(second->objects, name, old)
     {
-        if (json_object_get(old, "card") != NULL && json_object_get(content, name) != NULL &&
+        if (json_object_get(old, "card") != nullptr && json_object_get(content, name) != nullptr &&
             str_equal(json_text(question_find_value(old, path, arena), LANG_ZH),
                       question->present[LANG_ZH])) {
             json_t *errand = json_deep_copy(json_object_get(content, name));
@@ -431,7 +432,7 @@ bool second_fill_part(const struct second_station *second, struct second_part *p
     if (!questions_fill(&part->questions, content)) {
         return false;
     }
-    for (size_t i = 0; part->object == NULL && i < part->questions.n; i++) {
+    for (size_t i = 0; part->object == nullptr && i < part->questions.n; i++) {
         const struct question *question = &part->questions.all[i];
         if (!str_equal(question->typed, question->present[LANG_ZH])) {
             spread_answer(second, question, questions_find_object(question, content), content);

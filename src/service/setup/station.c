@@ -34,7 +34,7 @@ const char *setup_find_started(struct store *store, const char *name, bool is_fi
 {
     const struct catalogue *catalogue = store_catalogue(store);
     const char *id = setup_find_station(store, name);
-    return id == NULL && is_first && catalogue != NULL && catalogue->stations_len > 0
+    return id == nullptr && is_first && catalogue != nullptr && catalogue->stations_len > 0
                ? catalogue->stations[0].id
                : id;
 }
@@ -46,7 +46,7 @@ const char *setup_find_started(struct store *store, const char *name, bool is_fi
  * still have staff and kiosks. */
 static bool is_id_used(struct store *store, const struct examples *examples, const char *id)
 {
-    const char **stations = NULL;
+    const char **stations = nullptr;
     size_t n = admin_list_stations(store, examples->arena, &stations);
     bool is_used = false;
     for (size_t i = 0; i < n; i++) {
@@ -97,7 +97,7 @@ static void add_trees(const struct examples *examples, const struct setup_order 
     lacking_add_keys(&order->lacking, keys, arena);
     add_tree(arena, trees, station, "station", keys);
     add_tree(arena, trees, station, "menus", yaml_get(examples->plan, "first_menu"));
-    for (const struct example *one = examples->all; one != NULL; one = one->next) {
+    for (const struct example *one = examples->all; one != nullptr; one = one->next) {
         if (one->is_shared && examples->in_force_len == 0) {
             add_tree(arena, trees, "", one->section->key, one->node);
         }
@@ -110,9 +110,9 @@ static json_t *make_bare(const struct examples *examples, const struct setup_ord
                          const char *station)
 {
     struct arena *arena = examples->arena;
-    struct buf trees = {0};
+    struct buf trees = {};
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     const struct content_source source = {.features = examples->features,
                                           .today = examples->today,
@@ -129,7 +129,7 @@ static json_t *make_bare(const struct examples *examples, const struct setup_ord
             LOG_WARN("a new station is refused: %s", content_note_line(arena, &report.notes[i]));
         }
     }
-    json_t *copy = status == OK ? copy_of_rows(rows, n) : NULL;
+    json_t *copy = status == OK ? copy_of_rows(rows, n) : nullptr;
     json_object_del(copy, arena_printf(arena, "menu/%s",
                                        node_word(yaml_get(examples->plan, "first_menu"), "id")));
     return copy;
@@ -165,8 +165,8 @@ struct builder {
 static void take(struct builder *builder, const struct programme *programme)
 {
     installer_take(&builder->installer, programme);
-    for (const struct node *name = programme->takes->first; name != NULL; name = name->next) {
-        (void)tree_append(builder->installer.examples->arena, builder->taken, NULL, name);
+    for (const struct node *name = programme->takes->first; name != nullptr; name = name->next) {
+        (void)tree_append(builder->installer.examples->arena, builder->taken, nullptr, name);
     }
 }
 
@@ -175,18 +175,18 @@ static bool take_kind(struct builder *builder)
     struct examples *examples = builder->installer.examples;
     const struct node *home = yaml_first(builder->kind->entry, "always");
     take(builder, &(struct programme){.takes = yaml_get(examples->plan, "always")});
-    for (const struct node *key = home; key != NULL; key = key->next) {
+    for (const struct node *key = home; key != nullptr; key = key->next) {
         const struct programme *one = examples_find_programme(examples, key->text);
-        if (one == NULL) {
+        if (one == nullptr) {
             LOG_WARN("kinds.yaml:%d: there is no programme %s", key->at.line, key->text);
             return false;
         }
         if (key == home) {
-            struct example *menu = examples_find(examples, one->takes->first->text, NULL);
+            struct example *menu = examples_find(examples, one->takes->first->text, nullptr);
             /* The menu's tree is copied before it is changed, because other HTTP requests may be
              * using the same parsed example. */
-            menu->node = tree_append(examples->arena, tree_make(examples->arena, NODE_LIST), NULL,
-                                     menu->node);
+            menu->node = tree_append(examples->arena, tree_make(examples->arena, NODE_LIST),
+                                     nullptr, menu->node);
             menu->has_references = false;
             tree_merge(examples->arena, menu->node, yaml_get(builder->kind->entry, "home"));
             menu->has_references = false;
@@ -204,7 +204,7 @@ static void take_chosen(struct builder *builder)
         arena_array(examples->arena, order->programmes_len, sizeof *builder->questions);
     for (size_t i = 0; i < order->programmes_len; i++) {
         const struct programme *one = examples_find_programme(examples, order->programmes[i]);
-        if (one == NULL) {
+        if (one == nullptr) {
             continue;
         }
         struct questions *questions = &builder->questions[builder->questions_len];
@@ -223,14 +223,14 @@ static void take_chosen(struct builder *builder)
 static void decline_other_forms(const struct builder *builder, json_t *content)
 {
     const struct examples *examples = builder->installer.examples;
-    struct example *form = NULL;
-    while ((form = examples_find(examples, "requests", form)) != NULL) {
+    struct example *form = nullptr;
+    while ((form = examples_find(examples, "requests", form)) != nullptr) {
         const char *name = arena_printf(examples->arena, "requests/%s", form->id);
-        if (form->is_shared && form->own != NULL && !form->is_new &&
+        if (form->is_shared && form->own != nullptr && !form->is_new &&
             !node_flag(form->node, "for_staff") && !node_flag(form->node, "for_messages") &&
             !kinds_list_has(builder->taken, name)) {
             shared_set_declined(content, builder->installer.station, form->own, true);
-            form->own = NULL;
+            form->own = nullptr;
         }
     }
 }
@@ -252,7 +252,7 @@ static bool is_declined_away(const json_t *content, const char *station, const j
 {
     const char *category = json_word(tile, "ref");
     bool is_empty = str_equal(json_word(tile, "target"), "requests") && category[0] != '\0';
-    json_auto_t *forms = is_empty ? copy_list(content, "request") : NULL;
+    json_auto_t *forms = is_empty ? copy_list(content, "request") : nullptr;
     for (size_t i = 0; is_empty && i < json_array_size(forms); i++) {
         const json_t *form = json_array_get(forms, i);
         is_empty = !str_equal(json_word(form, "category"), category) ||
@@ -272,7 +272,7 @@ void setup_remove_empty_tiles(json_t *content, const char *station)
                 (void)copy_set(
                     content,
                     &(struct thing){"menu", json_word(menu, "id"), json_word(tile, "id"), ""},
-                    NULL);
+                    nullptr);
             }
         }
     }
@@ -280,9 +280,9 @@ void setup_remove_empty_tiles(json_t *content, const char *station)
 
 static void fit_to_station(const struct builder *builder, json_t *content)
 {
-    const struct example *form = NULL;
-    while ((form = examples_find(builder->installer.examples, "requests", form)) != NULL) {
-        if (form->own != NULL) {
+    const struct example *form = nullptr;
+    while ((form = examples_find(builder->installer.examples, "requests", form)) != nullptr) {
+        if (form->own != nullptr) {
             handling_apply(&builder->installer, &builder->kinds, form,
                            choose_handling(builder, form), content);
         }
@@ -330,7 +330,7 @@ static bool answer_parts(const struct second_station *second, const struct setup
 {
     json_auto_t *left_out = json_array();
     bool is_answered = true;
-    for (; is_answered && part != NULL; part = part->next) {
+    for (; is_answered && part != nullptr; part = part->next) {
         bool is_taken = !part->is_optional;
         for (size_t i = 0; i < order->programmes_len; i++) {
             is_taken = is_taken || str_equal(order->programmes[i], part->key);
@@ -340,7 +340,7 @@ static bool answer_parts(const struct second_station *second, const struct setup
             continue;
         }
         for (size_t i = 0; i < part->questions.n; i++) {
-            is_answered &= json_object_get(order->facts, part->questions.all[i].name) != NULL;
+            is_answered &= json_object_get(order->facts, part->questions.all[i].name) != nullptr;
         }
         questions_load(&part->questions, order->facts);
         is_answered = is_answered && second_fill_part(second, part, content);
@@ -374,23 +374,24 @@ enum status setup_make_station(struct examples *examples, const struct setup_ord
                                const char **station, struct addition *out)
 {
     struct builder builder = {.order = order, .taken = tree_make(examples->arena, NODE_LIST)};
-    *out = (struct addition){0};
+    *out = (struct addition){};
     enum status status = kinds_read(examples->arena, &builder.kinds);
     if (status != OK) {
         return status;
     }
     builder.kind = kinds_find(&builder.kinds, order->kind);
     *station = setup_make_id(examples, order->answers.texts[SETUP_NAME]);
-    json_auto_t *bare =
-        builder.kind != NULL || order->model != NULL ? make_bare(examples, order, *station) : NULL;
-    if (bare == NULL) {
+    json_auto_t *bare = builder.kind != nullptr || order->model != nullptr
+                            ? make_bare(examples, order, *station)
+                            : nullptr;
+    if (bare == nullptr) {
         return ERR_PARSE;
     }
     installer_begin(&builder.installer, examples, *station, bare);
     struct nearby nearby = order->nearby;
-    if (!(order->model != NULL ? add_copies(&builder, bare, out)
-                               : add_programmes(&builder, bare, out)) ||
-        !nearby_add(&nearby, (struct nearby_target){out->content, *station, NULL, ""}, LANG_EN,
+    if (!(order->model != nullptr ? add_copies(&builder, bare, out)
+                                  : add_programmes(&builder, bare, out)) ||
+        !nearby_add(&nearby, (struct nearby_target){out->content, *station, nullptr, ""}, LANG_EN,
                     examples->arena) ||
         !is_sound(examples, bare, out->content)) {
         addition_fini(out);
@@ -408,7 +409,7 @@ static enum status add_poster(struct store *store, const struct member *by, cons
     SCOPED_FREE char *body = json_dumps(fields, JSON_COMPACT);
     const struct apply_context context = {
         .arrived_at = store->env->wall(store->env->ctx), .by_staff = true, .member = by->id};
-    return store_submit(store, OP_POSTER_ADD, body, NULL, &context, NULL, &verdict);
+    return store_submit(store, OP_POSTER_ADD, body, nullptr, &context, nullptr, &verdict);
 }
 
 enum status setup_start_station(struct store *store, const struct setup_order *order,
@@ -423,7 +424,7 @@ enum status setup_start_station(struct store *store, const struct setup_order *o
         return ERR_AUTH;
     }
     *station = setup_find_started(store, name, order->is_first);
-    if (*station != NULL) {
+    if (*station != nullptr) {
         return OK;
     }
     enum status status = examples_read(store, order->today, LANG_EN, arena, &examples);

@@ -21,8 +21,8 @@ struct node *tree_text(struct arena *arena, const char *text)
 
 struct node *tree_find(struct node *map, const char *key)
 {
-    struct node *child = map != NULL && map->kind == NODE_MAP ? map->first : NULL;
-    while (child != NULL && !str_equal(child->key, key)) {
+    struct node *child = map != nullptr && map->kind == NODE_MAP ? map->first : nullptr;
+    while (child != nullptr && !str_equal(child->key, key)) {
         child = child->next;
     }
     return child;
@@ -32,9 +32,9 @@ static struct node *copy_node(struct arena *arena, const struct node *node)
 {
     struct node *copy = arena_alloc(arena, sizeof *copy), **tail = &copy->first;
     *copy = *node;
-    copy->next = NULL;
-    copy->text = node->text != NULL ? arena_strdup(arena, node->text) : NULL;
-    for (const struct node *child = node->first; child != NULL; child = child->next) {
+    copy->next = nullptr;
+    copy->text = node->text != nullptr ? arena_strdup(arena, node->text) : nullptr;
+    for (const struct node *child = node->first; child != nullptr; child = child->next) {
         *tail = copy_node(arena, child);
         tail = &(*tail)->next;
     }
@@ -45,7 +45,7 @@ struct node *tree_append(struct arena *arena, struct node *parent, const char *k
                          const struct node *value)
 {
     struct node *copy = copy_node(arena, value), **tail = &parent->first;
-    while (*tail != NULL) {
+    while (*tail != nullptr) {
         tail = &(*tail)->next;
     }
     copy->key = key;
@@ -55,7 +55,7 @@ struct node *tree_append(struct arena *arena, struct node *parent, const char *k
 
 void tree_remove(struct node *parent, const struct node *child)
 {
-    for (struct node **at = &parent->first; *at != NULL; at = &(*at)->next) {
+    for (struct node **at = &parent->first; *at != nullptr; at = &(*at)->next) {
         if (*at == child) {
             *at = child->next;
             return;
@@ -74,11 +74,11 @@ struct node *tree_set(struct arena *arena, struct node *map, const char *key,
 static struct node *find_step(struct node *parent, const char *step)
 {
     int64_t place = -1;
-    struct node *child = parent != NULL && parent->kind == NODE_LIST ? parent->first : NULL;
+    struct node *child = parent != nullptr && parent->kind == NODE_LIST ? parent->first : nullptr;
     (void)str_to_int(step, 0, INT32_MAX, &place);
-    for (int64_t i = 0; child != NULL; child = child->next, i++) {
+    for (int64_t i = 0; child != nullptr; child = child->next, i++) {
         const struct node *id = tree_find(child, "id");
-        if (i == place || (id != NULL && str_equal(id->text, step))) {
+        if (i == place || (id != nullptr && str_equal(id->text, step))) {
             return child;
         }
     }
@@ -93,26 +93,26 @@ bool tree_change(struct arena *arena, struct node *root, const char *path, const
     bool removes = value->kind == NODE_SCALAR && value->text[0] == '\0';
     bool can_add = root->kind == NODE_MAP || (root->kind == NODE_LIST && str_equal(step, "+"));
     if (path[len] == '.') {
-        return child != NULL && tree_change(arena, child, path + len + 1, value);
+        return child != nullptr && tree_change(arena, child, path + len + 1, value);
     }
-    if (child != NULL && removes) {
+    if (child != nullptr && removes) {
         tree_remove(root, child);
-    } else if (child != NULL) {
+    } else if (child != nullptr) {
         const struct node old = *child;
         *child = *copy_node(arena, value);
         child->key = old.key;
         child->next = old.next;
     } else if (can_add && !removes) {
-        (void)tree_append(arena, root, root->kind == NODE_MAP ? step : NULL, value);
+        (void)tree_append(arena, root, root->kind == NODE_MAP ? step : nullptr, value);
     }
-    return child != NULL || can_add;
+    return child != nullptr || can_add;
 }
 
 void tree_merge(struct arena *arena, struct node *map, const struct node *changes)
 {
     const struct node *change =
-        changes != NULL && changes->kind == NODE_MAP ? changes->first : NULL;
-    for (; change != NULL; change = change->next) {
+        changes != nullptr && changes->kind == NODE_MAP ? changes->first : nullptr;
+    for (; change != nullptr; change = change->next) {
         (void)tree_change(arena, map, change->key, change);
     }
 }

@@ -24,24 +24,24 @@ static const struct ticket_line *find_line(const struct ticket_description *told
             return &told->lines[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *say_time(const struct ticket_reading *reading,
                             const struct ticket_description *told)
 {
     const struct ticket_line *line = find_line(told, LINE_TIME);
-    if (line == NULL && reading->view.closed_at != 0) {
+    if (line == nullptr && reading->view.closed_at != 0) {
         line = find_line(told, LINE_SUMMARY);
     }
-    if (line == NULL) {
+    if (line == nullptr) {
         return "";
     }
     if (!reading->view.is_request) {
         return line->value;
     }
     return text_fmt(reading->arena, reading->lang, MSG_PRESENT_SLIP_LINE,
-                    line->promise != NULL ? line->promise : line->label, line->value);
+                    line->promise != nullptr ? line->promise : line->label, line->value);
 }
 
 /* Whether the holder is expected to check in later today. */
@@ -50,7 +50,7 @@ static bool is_early(const struct ticket_reading *reading)
     const struct ticket_view *view = &reading->view;
     const struct series *series =
         timetable_series_of(reading->catalogue, reading->series, view->session);
-    return series != NULL && series->bookable.has_check_in && !view->is_request &&
+    return series != nullptr && series->bookable.has_check_in && !view->is_request &&
            booking_status_of(view->state) == BOOKING_STATUS_BOOKED &&
            reading->now < booking_check_in_opens(view->starts_at) &&
            day_of_instant(booking_check_in_opens(view->starts_at)) == day_of_instant(reading->now);
@@ -61,7 +61,7 @@ static bool may_arrive(struct ticket_reading reading)
 {
     reading.may_move = true;
     reading.has_room = booking_status_of(reading.view.state) == BOOKING_STATUS_MISSED;
-    return reading.series != NULL && ticket_offers(&reading, HOLDER_ARRIVE);
+    return reading.series != nullptr && ticket_offers(&reading, HOLDER_ARRIVE);
 }
 
 /* The mark follows the buttons that the slip would lead to. */
@@ -88,7 +88,7 @@ static const char *say_note(const struct ticket_reading *reading,
         return text_get(reading->lang,
                         need == CARD_NEEDS_READING ? MSG_CARD_REPLY_HOW : MSG_CARD_CONFIRM_HOW);
     }
-    if (notice != NULL && notice->tone == TICKET_WARNING) {
+    if (notice != nullptr && notice->tone == TICKET_WARNING) {
         return notice->label;
     }
     if (is_early(reading)) {
@@ -96,7 +96,7 @@ static const char *say_note(const struct ticket_reading *reading,
             reading->arena, reading->lang, MSG_ARRIVE_EARLY,
             text_clock(reading->arena, booking_check_in_opens(reading->view.starts_at)));
     }
-    return told->remark != NULL ? told->remark : "";
+    return told->remark != nullptr ? told->remark : "";
 }
 
 static json_t *describe(const struct ticket_reading *zh, enum card_need need)
@@ -108,7 +108,7 @@ static json_t *describe(const struct ticket_reading *zh, enum card_need need)
                      in_zh->state, "en", in_en->state, "time", "zh", say_time(zh, in_zh), "en",
                      say_time(&en, in_en), "note", "zh", say_note(zh, in_zh, need), "en",
                      say_note(&en, in_en, need), "check_in",
-                     may_arrive(*zh) ? zh->view.ticket : NULL);
+                     may_arrive(*zh) ? zh->view.ticket : nullptr);
 }
 
 static void read_programme(struct store *store, struct ticket_reading *reading)
@@ -132,19 +132,19 @@ static void read_programme(struct store *store, struct ticket_reading *reading)
     }
     reading->is_unheard =
         view->status.state == REQUEST_FILED &&
-        promise_find_unreached(store, reading->catalogue, &request, reading->now) != NULL;
+        promise_find_unreached(store, reading->catalogue, &request, reading->now) != nullptr;
 }
 
 enum card_need card_row_find_need(struct store *store, const char *ticket, instant now)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_SECRET_BUF json = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_SECRET_BUF json = {};
     struct ticket_reading reading = {.catalogue = store_catalogue(store),
                                      .audience = READER_CARD,
                                      .may_move = true,
                                      .now = now,
                                      .arena = &arena};
-    bool is_read = query_ticket_json(store, ticket, &json, NULL) &&
+    bool is_read = query_ticket_json(store, ticket, &json, nullptr) &&
                    ticket_view_parse(json.data, &arena, &reading.view) == OK;
     return is_read ? find_need(store, &reading) : CARD_NEEDS_NOTHING;
 }
@@ -152,21 +152,21 @@ enum card_need card_row_find_need(struct store *store, const char *ticket, insta
 void card_row_put(struct store *store, const char *ticket, bool lacks_slip, instant now,
                   struct buf *out)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_SECRET_BUF json = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_SECRET_BUF json = {};
     struct ticket_reading reading = {.catalogue = store_catalogue(store),
                                      .audience = READER_CARD,
                                      .may_move = !lacks_slip,
                                      .lang = LANG_ZH,
                                      .now = now,
                                      .arena = &arena};
-    json_auto_t *told = NULL;
-    if (query_ticket_json(store, ticket, &json, NULL) &&
+    json_auto_t *told = nullptr;
+    if (query_ticket_json(store, ticket, &json, nullptr) &&
         ticket_view_parse(json.data, &arena, &reading.view) == OK) {
         reading.view.status.is_unrated |= lacks_slip; /* Confirming needs the slip. */
         read_programme(store, &reading);
         told = describe(&reading, find_need(store, &reading));
     }
     SCOPED_FREE char *text = json_dumps(told, JSON_COMPACT);
-    buf_printf(out, "\"told\":%s", text != NULL ? text : "{}");
+    buf_printf(out, "\"told\":%s", text != nullptr ? text : "{}");
 }

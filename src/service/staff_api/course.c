@@ -1,13 +1,13 @@
 #include "service/staff_api/course.h"
 
-enum { WEEK = 7 };
+constexpr int WEEK = 7;
 
 static bool is_among(const struct session_info *info, const struct session_info *first)
 {
     bool is_ahead =
         session_is_bookable(info) || info->mark == SESSION_FULL || info->mark == SESSION_WITHDRAWN;
-    return is_ahead && (first == NULL || (info->starts_at >= first->starts_at &&
-                                          (info->day - first->day) % WEEK == 0));
+    return is_ahead && (first == nullptr || (info->starts_at >= first->starts_at &&
+                                             (info->day - first->day) % WEEK == 0));
 }
 
 size_t course_list_dates(const struct agenda *agenda, const struct session_info *first, instant now,

@@ -10,13 +10,13 @@
 #include "features/emergency/alarm.h"
 
 /* After more ops than this, it is cheaper to make the page anew than to look through them. */
-enum { NEWS_LOOKED_AT_MAX = 1000 };
+constexpr int NEWS_LOOKED_AT_MAX = 1000;
 
 enum reach { REACH_NOBODY, REACH_ITS_STATIONS, REACH_EVERYBODY };
 
 static bool has_shared_queue(const struct catalogue *catalogue)
 {
-    for (size_t i = 0; catalogue != NULL && i < catalogue->queues_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->queues_len; i++) {
         if (catalogue->queues[i].station[0] == '\0') {
             return true;
         }
@@ -67,7 +67,7 @@ static bool is_about(struct store *store, struct query *op, const json_t *body, 
     struct session_plan plan;
     const struct catalogue *catalogue = store_catalogue(store);
     bool has_session =
-        catalogue != NULL && catalogue_find_session(catalogue, row_text(body, "session"), &plan);
+        catalogue != nullptr && catalogue_find_session(catalogue, row_text(body, "session"), &plan);
     if (has_session && catalogue_is_for(plan.series->station, station)) {
         return true;
     }
@@ -127,7 +127,7 @@ bool news_since(struct store *store, const char *station, int64_t after)
         enum reach reach =
             query_is_null(op, 4) ? reach_of(store, query_text(op, 0)) : REACH_EVERYBODY;
         if (reach != REACH_NOBODY && station[0] != '\0') {
-            json_auto_t *body = json_loads(query_text(op, 1), 0, NULL);
+            json_auto_t *body = json_loads(query_text(op, 1), 0, nullptr);
             is_news = reach == REACH_ITS_STATIONS ? is_about(store, op, body, station)
                                                   : !is_distant_alarm(store, op, body, station);
         } else {
@@ -142,7 +142,7 @@ bool news_may_change_tickets(struct store *store, int64_t after)
 {
     bool may = news_last(store) - after > NEWS_LOOKED_AT_MAX;
     (void)store_catalogue(store); /* Loading it must not interrupt the query. */
-    struct query *op = may ? NULL
+    struct query *op = may ? nullptr
                            : db_query(store->db,
                                       "SELECT o.kind FROM op o WHERE o.n > ?1 AND NOT EXISTS"
                                       " (SELECT 1 FROM ticket t WHERE t.op = o.n)",

@@ -3,7 +3,6 @@
 #ifndef SERVICE_STAFF_API_NEWS_H
 #define SERVICE_STAFF_API_NEWS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/store/store.h"

@@ -137,7 +137,7 @@ static void find_withdrawn(const struct request_reader *reader, struct found *fo
 static void add_visits(struct request_reader reader, const struct visit_tickets *visits,
                        struct officer_requests *out)
 {
-    reader.keys = NULL;
+    reader.keys = nullptr;
     for (size_t i = 0; i < visits->n; i++) {
         bool is_shown = false;
         for (size_t k = 0; k < out->n; k++) {
@@ -149,8 +149,8 @@ static void add_visits(struct request_reader reader, const struct visit_tickets 
 
 struct officer_day officer_day_read(const struct request_reader *reader)
 {
-    struct officer_day day = {0};
-    struct found found[OFFICER_LISTS] = {0};
+    struct officer_day day = {};
+    struct found found[OFFICER_LISTS] = {};
     find_tickets(reader, found, &day);
     find_calls(reader, &found[OFFICER_TO_RING], &day);
     find_withdrawn(reader, &found[OFFICER_WITHDRAWN], &day);

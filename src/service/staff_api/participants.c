@@ -36,7 +36,7 @@ static bool read_session(struct store *store, const char *id, struct arena *aren
 {
     const struct catalogue *catalogue = store_catalogue(store);
     *out = (struct listed_session){.id = arena_strdup(arena, id)};
-    if (catalogue == NULL || !catalogue_find_session(catalogue, id, &out->plan)) {
+    if (catalogue == nullptr || !catalogue_find_session(catalogue, id, &out->plan)) {
         return false;
     }
     struct query *query =
@@ -64,14 +64,14 @@ bool participants_find_session(const struct desk *desk, const char *id, struct a
            participants_may_read(&desk->member, out->plan.series);
 }
 
-enum { ENOUGH_SESSIONS = 100 };
+constexpr int ENOUGH_SESSIONS = 100;
 
 /* Appends whole days until there are enough sessions, and returns the day after the last one. */
 static day_number add_days(const struct desk *desk, const char *station, struct session_range range,
                            bool takes_begun, struct arena *arena, struct buf *found)
 {
-    SCOPED_ARENA scratch = {0};
-    struct coming_session *all = NULL;
+    SCOPED_ARENA scratch = {};
+    struct coming_session *all = nullptr;
     struct listed_session one;
     size_t n = session_off_between(desk->store, station, range, &scratch, &all);
     for (struct rehearsal r = db_rehearse(store_db(desk->store), n); rehearsal_next(&r);) {
@@ -94,10 +94,10 @@ struct session_list participants_list_sessions(const struct desk *desk, const ch
                                                instant from, const char *programme,
                                                struct arena *arena)
 {
-    enum { DAYS = 14, DAYS_OF_ONE = 366 };
-    SCOPED_BUF found = {0};
+    constexpr int DAYS = 14, DAYS_OF_ONE = 366;
+    SCOPED_BUF found = {};
     day_number first = day_of_instant(from), day = first;
-    day_number end = first + (programme != NULL ? DAYS_OF_ONE : DAYS);
+    day_number end = first + (programme != nullptr ? DAYS_OF_ONE : DAYS);
     /* The days so far tell how many more are needed. */
     for (size_t n = 0; day < end && n < ENOUGH_SESSIONS;
          n = found.len / sizeof(struct listed_session)) {
@@ -139,7 +139,7 @@ static void add_named(const struct desk *desk, struct arena *arena, struct parti
     for (size_t i = 0; i < n; i++) {
         json_t *person = envelope_open_box(desk->keys, named[i].box, named[i].box_len);
         const char **names = named[i].is_child ? &one->children : &one->collectors;
-        if (person != NULL) {
+        if (person != nullptr) {
             *names = arena_printf(arena, "%s%s%s", *names, (*names)[0] != '\0' ? " \xc2\xb7 " : "",
                                   row_text(person, "name"));
             json_decref(person);
@@ -154,7 +154,7 @@ static bool read_participant(const struct desk *desk, const struct series *serie
     size_t box_len = 0;
     const unsigned char *box = query_blob(query, AT_BOX, &box_len);
     json_auto_t *person = envelope_open_box(desk->keys, box, box_len);
-    bool is_open = person != NULL;
+    bool is_open = person != nullptr;
     *out = (struct participant){
         .ticket = arena_strdup(arena, query_text(query, AT_TICKET)),
         .slip = arena_strdup(arena, query_text(query, AT_SLIP)),
@@ -180,17 +180,17 @@ static bool read_participant(const struct desk *desk, const struct series *serie
         add_named(desk, arena, out);
     }
     if (series->is_collected && out->status == BOOKING_STATUS_CHECKED_IN) {
-        party_read(desk->store, is_open ? desk->keys : NULL, out->ticket, &out->party);
+        party_read(desk->store, is_open ? desk->keys : nullptr, out->ticket, &out->party);
     }
     return is_open;
 }
 
 static bool is_among(const char *ticket, const char *const *tickets)
 {
-    while (*tickets != NULL && !str_equal(*tickets, ticket)) {
+    while (*tickets != nullptr && !str_equal(*tickets, ticket)) {
         tickets++;
     }
-    return *tickets != NULL;
+    return *tickets != nullptr;
 }
 
 const char *participants_say_answer(const struct series *series, const struct participant *one,
@@ -202,7 +202,7 @@ const char *participants_say_answer(const struct series *series, const struct pa
                        : text_fmt(arena, lang, MSG_OWN_QUESTION_EARLIER, one->answer, one->asked);
     }
     if (text_is_empty(series->question)) {
-        return NULL;
+        return nullptr;
     }
     if (one->is_erased) {
         return text_get(lang, MSG_OWN_QUESTION_UNREADABLE);
@@ -247,7 +247,7 @@ enum status participants_read(const struct desk *desk, const char *session, cons
         ") ORDER BY CASE WHEN b.state = 'waiting' THEN 1 ELSE 0 END, 4, b.op",
         "si", session, (int64_t)series->is_confidential);
     while (out->n < most && query_next(query)) {
-        if (only != NULL && !is_among(query_text(query, AT_TICKET), only)) {
+        if (only != nullptr && !is_among(query_text(query, AT_TICKET), only)) {
             continue;
         }
         struct participant *one = &out->all[out->n++];

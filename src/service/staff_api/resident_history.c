@@ -38,7 +38,7 @@ static void add_housemate(void *ctx, const struct person *person,
                           const struct person_details *details)
 {
     struct gathering *gathering = ctx;
-    if (details != NULL && !str_equal(person->id, gathering->person)) {
+    if (details != nullptr && !str_equal(person->id, gathering->person)) {
         const char *name = arena_strdup(gathering->call->arena, details->name);
         buf_append(&gathering->housemates, &name, sizeof name);
     }
@@ -46,7 +46,7 @@ static void add_housemate(void *ctx, const struct person *person,
 
 static bool is_housemate(const struct gathering *gathering, const char *name)
 {
-    const char *housemate = NULL;
+    const char *housemate = nullptr;
     for (size_t at = 0; at < gathering->housemates.len; at += sizeof housemate) {
         memcpy(&housemate, gathering->housemates.data + at, sizeof housemate);
         if (person_name_equal(name, housemate)) {
@@ -94,9 +94,9 @@ static void add_by_phone(struct gathering *gathering, struct history_entry entry
     const struct person_details *details = gathering->details;
     json_auto_t *sealed = ledger_open(gathering->call, entry.op);
     const char *name = row_text(sealed, "name");
-    entry.is_uncertain = details == NULL || !(person_name_equal(name, details->name) ||
-                                              merged_has_name(gathering->former, name));
-    if (entry.is_uncertain && details != NULL &&
+    entry.is_uncertain = details == nullptr || !(person_name_equal(name, details->name) ||
+                                                 merged_has_name(gathering->former, name));
+    if (entry.is_uncertain && details != nullptr &&
         (lacks_surname(name, details->name) || is_housemate(gathering, name) ||
          is_other_sex(row_text(sealed, "address"), details->sex))) {
         gathering->of_others++;
@@ -116,7 +116,7 @@ enum {
     ENTRY_COLUMN_STATE,
     ENTRY_COLUMN_COUNT
 };
-enum { REQUEST_COLUMN_IS_WISH = ENTRY_COLUMN_COUNT };
+constexpr int REQUEST_COLUMN_IS_WISH = ENTRY_COLUMN_COUNT;
 enum { BOOKING_COLUMN_SEATS = ENTRY_COLUMN_COUNT, BOOKING_COLUMN_ENDS_AT };
 enum { LOAN_COLUMN_DUE_AT = ENTRY_COLUMN_COUNT, LOAN_COLUMN_STATION };
 enum { VISIT_COLUMN_MEMBER = ENTRY_COLUMN_COUNT, VISIT_COLUMN_DAY };
@@ -269,11 +269,11 @@ enum status resident_history_read(struct resident *resident, const struct contac
     struct gathering gathering = {
         .call = &resident->call, .person = person->id, .details = details};
     enum status status = OK;
-    if (details != NULL) {
+    if (details != nullptr) {
         gathering.former = merged_list(resident->call.store, resident->call.keys, person->id,
                                        resident->call.arena);
     }
-    if (details != NULL && phone_is_whole(details->phone)) {
+    if (details != nullptr && phone_is_whole(details->phone)) {
         status = envelope_contact(resident->call.store, cost, details->phone, gathering.contact);
         struct people_filter home = {
             .station = person->station, .household = person->household, .has_ended = true};

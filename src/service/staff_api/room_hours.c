@@ -27,7 +27,7 @@ static const struct room_booking *read_bookings(struct store *store, const char 
                                                 struct day_span days, struct arena *arena)
 {
     char first[CONTENT_ID_SIZE], end[CONTENT_ID_SIZE];
-    const struct room_booking *list = NULL;
+    const struct room_booking *list = nullptr;
     session_id_make(room, days.first, -1, first);
     session_id_make(room, days.last + 1, -1, end);
     struct query *query =
@@ -53,7 +53,7 @@ static enum room_use find_use(const struct room_stretch *slot, const struct book
                               instant now)
 {
     if (facts->is_withdrawn) {
-        return slot->event != NULL ? ROOM_EVENT : ROOM_CLOSED;
+        return slot->event != nullptr ? ROOM_EVENT : ROOM_CLOSED;
     }
     if (slot->capacity == 0) {
         return ROOM_OPEN_TO_ALL;
@@ -91,7 +91,7 @@ static struct room_stretch describe_slot(const struct session_walk *walk,
                                   .is_withdrawn = plan->is_withdrawn};
     const char *booked_from = "";
     session_id_make(rules->id, walk->ref.day, walk->ref.start_s, slot.session);
-    for (const struct room_booking *one = bookings; one != NULL; one = one->next) {
+    for (const struct room_booking *one = bookings; one != nullptr; one = one->next) {
         if (one->has_place && one->starts_at < slot.ends_at && one->ends_at > slot.starts_at) {
             slot.booked += one->seats;
             booked_from = one->session;

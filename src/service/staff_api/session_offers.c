@@ -53,7 +53,7 @@ size_t session_offers_list(struct store *store, const struct series *series, ins
     day_number today = day_of_instant(now);
     struct session_walk walk = timetable_walk(store_catalogue(store), series, today - 1,
                                               today + series->bookable.opens_days);
-    SCOPED_BUF offers = {0};
+    SCOPED_BUF offers = {};
     while (timetable_next(&walk)) {
         if (walk.plan.series->bookable.capacity > 0) {
             add_offer(store, &walk.ref, walk.plan, now, &offers);

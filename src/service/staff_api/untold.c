@@ -25,7 +25,7 @@
 #include "lib/db/rehearsal.h"
 #include "service/staff_api/guests.h"
 
-enum { SHOWN_MAX = 200, PARTS_MAX = 8 };
+constexpr int SHOWN_MAX = 200, PARTS_MAX = 8;
 
 /* ---- sentences that tell a resident what has changed on a ticket ---- */
 
@@ -216,7 +216,7 @@ static size_t list_untold(const struct desk *desk, struct concerned_row **out)
 
 static void put_row(const struct desk *desk, const struct concerned_row *row, struct buf *out)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct text name = retired_find_title(desk->store, row->is_request, row->programme, &arena);
     struct sentence zh = {desk, LANG_ZH, &arena, .n = 0}, en = {desk, LANG_EN, &arena, .n = 0};
     if (!row->is_request) {
@@ -251,10 +251,10 @@ static void put_row(const struct desk *desk, const struct concerned_row *row, st
 
 static void rehearse_holders(const struct desk *desk, const struct concerned_row *rows, size_t n)
 {
-    SCOPED_BUF scratch = {0};
+    SCOPED_BUF scratch = {};
     struct desk keyless = *desk;
     struct access_shown none = {.n = 0};
-    keyless.keys = NULL;
+    keyless.keys = nullptr;
     for (struct rehearsal r = db_rehearse(store_db(desk->store), n); rehearsal_next(&r);) {
         guests_put_holder(&keyless, rows[r.i].ticket, &none, &scratch);
         (void)guests_may(desk, RIGHT_OPEN_BOOKING, rows[r.i].ticket);
@@ -263,13 +263,13 @@ static void rehearse_holders(const struct desk *desk, const struct concerned_row
 
 void untold_put(const struct desk *desk, struct access_shown *named, struct buf *out)
 {
-    SCOPED_FREE struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = nullptr;
     size_t n = list_untold(desk, &rows), shown = n < SHOWN_MAX ? n : SHOWN_MAX;
     while (shown < n && rows[shown].person == rows[shown - 1].person &&
            rows[shown].person != rows[0].person) {
         shown--;
     }
-    rehearse_holders(desk, rows, named != NULL ? shown : 0);
+    rehearse_holders(desk, rows, named != nullptr ? shown : 0);
     buf_puts(out, "{\"concerned\":[");
     for (size_t i = 0; i < shown; i++) {
         bool is_same_call = i > 0 && guest_is_same_call(&rows[i - 1], &rows[i]);
@@ -277,7 +277,7 @@ void untold_put(const struct desk *desk, struct access_shown *named, struct buf 
         put_row(desk, &rows[i], out);
         /* The resident of a confidential booking is not named in this list; staff see the name only
          * when they open the booking. */
-        if (named != NULL && !is_same_call && !rows[i].is_private) {
+        if (named != nullptr && !is_same_call && !rows[i].is_private) {
             guests_put_holder(desk, rows[i].ticket, named, out);
         }
         buf_putc(out, '}');
@@ -292,7 +292,7 @@ void untold_put(const struct desk *desk, struct access_shown *named, struct buf 
 
 void untold_put_for_hand_over(const struct desk *desk, struct buf *out)
 {
-    SCOPED_FREE struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = nullptr;
     struct untold_count count = untold_count_people(desk);
     put_int(out, "untold", (int64_t)(count.to_ring + count.folded));
     put_int(out, "own_calls",
@@ -332,11 +332,11 @@ static bool is_untold(const struct concerned_row *row, const struct ticket_view 
 static void add_words(const struct desk *desk, const struct concerned_row *row, enum lang lang,
                       json_t *pairs)
 {
-    SCOPED_SECRET_ARENA arena = {0};
-    SCOPED_SECRET_BUF json = {0};
+    SCOPED_SECRET_ARENA arena = {};
+    SCOPED_SECRET_BUF json = {};
     struct ticket_view view = {.events_len = 0};
     SCOPED_WIPE(view);
-    if (query_ticket_opened_json(desk->store, desk->keys, row->ticket, &json, NULL) &&
+    if (query_ticket_opened_json(desk->store, desk->keys, row->ticket, &json, nullptr) &&
         ticket_view_parse(json.data, &arena, &view) == OK) {
         const char *title =
             text_in(retired_find_title(desk->store, true, row->programme, &arena), lang);
@@ -360,7 +360,7 @@ static void add_words(const struct desk *desk, const struct concerned_row *row, 
 void untold_put_words(const struct desk *desk, const char *ticket, enum lang lang,
                       struct access_shown *shown, struct buf *out)
 {
-    SCOPED_FREE struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = nullptr;
     json_t *pairs = json_array();
     size_t own = 0, n = list_untold(desk, &rows);
     while (own < n && !str_equal(rows[own].ticket, ticket)) {

@@ -13,7 +13,7 @@
 #include "service/staff_api/untold.h"
 
 /* A shorter list is read anew after each commit, which costs less than checking it. */
-enum { LONG_LIST = 40 };
+constexpr int LONG_LIST = 40;
 
 struct untold_memo {
     uint64_t key;    /* a hash of the station and the minute; 0: the rows must not be used again */
@@ -45,7 +45,7 @@ static bool is_current(const struct desk *desk, struct untold_memo *memo, int64_
 static struct untold_memo *read_memo(const struct desk *desk, uint64_t key, int64_t version)
 {
     struct store *store = desk->store;
-    struct concerned_row *rows = NULL;
+    struct concerned_row *rows = nullptr;
     int64_t errors = db_errors(store->db);
     size_t n = guest_changed(store, desk->member.station, desk->now, &rows);
     guest_prepare_rights(store, rows, n);
@@ -71,7 +71,7 @@ static const struct untold_memo *recall_rows(const struct desk *desk)
      * without changing the data's version, so the stale rows would still look valid. */
     uint64_t key = store->is_in_batch ? 0 : hash_word(station, (uint64_t)(desk->now / MINUTE_S));
     int64_t version = key != 0 ? store_data_version(store) : 0;
-    if (key == 0 || *slot == NULL || (*slot)->key != key || !is_current(desk, *slot, version)) {
+    if (key == 0 || *slot == nullptr || (*slot)->key != key || !is_current(desk, *slot, version)) {
         free(*slot);
         *slot = read_memo(desk, key, version);
     }

@@ -9,13 +9,13 @@
 #include "service/sync/server_private.h"
 
 /* A kiosk that is further behind may get a large page, and many of those would fill the memory. */
-enum { BEHIND_MAX = 256 };
+constexpr int BEHIND_MAX = 256;
 
 void sync_server_read_ahead(struct sync_server *server, const struct sync_call *call, int64_t head)
 {
     struct store *store = server->store;
     const struct sync_proof *proof = call->proof;
-    if (proof == NULL || !proof->is_authentic || !str_equal(call->path, "/v1/sync") ||
+    if (proof == nullptr || !proof->is_authentic || !str_equal(call->path, "/v1/sync") ||
         !db_read_ahead_begin(store_db(store))) {
         return;
     }
@@ -23,12 +23,12 @@ void sync_server_read_ahead(struct sync_server *server, const struct sync_call *
     int64_t seq = wire_int(json_object_get(proof->body, "cursor"), "seq", 0);
     bool may_wait =
         proof->ops_len == 0 && wire_int(proof->body, "wait_ms", 0) > 0 && !call->is_last_chance;
-    (void)fleet_chain_get(store, proof->kiosk, &(struct fleet_chain){0});
-    if (session != NULL && (may_wait || seq >= head - BEHIND_MAX)) {
+    (void)fleet_chain_get(store, proof->kiosk, &(struct fleet_chain){});
+    if (session != nullptr && (may_wait || seq >= head - BEHIND_MAX)) {
         feed_read_ahead(store, session->kiosk, session->station, seq, !may_wait);
     }
     if (!may_wait) {
-        SCOPED_BUF nothing = {0};
+        SCOPED_BUF nothing = {};
         struct parts_place place;
         remote_put_open(store, proof->kiosk, &nothing);
         (void)parts_wanted(store, proof->kiosk, &place);

@@ -7,11 +7,11 @@
 static bool is_urgent_request(struct handling *h, const struct op *op)
 {
     const struct catalogue *catalogue = store_catalogue_locked(h->server->store);
-    json_auto_t *body = json_loads(op->body, 0, NULL);
+    json_auto_t *body = json_loads(op->body, 0, nullptr);
     const struct request_kind *kind = catalogue_find_request(catalogue, wire_text(body, "request"));
     const struct urgency *urgency =
-        kind != NULL ? request_find_urgency(kind, wire_text(body, "urgency")) : NULL;
-    return urgency != NULL &&
+        kind != nullptr ? request_find_urgency(kind, wire_text(body, "urgency")) : nullptr;
+    return urgency != nullptr &&
            escalation_is_urgent(catalogue_find_escalation(catalogue, h->session->station), urgency);
 }
 
@@ -27,7 +27,7 @@ bool server_must_defer_ops(struct handling *h)
         const struct op *op = &proof->ops[i].op.op;
         int kind = proof->ops[i].form != WIRE_OP_NONE ? op_kind_parse(op->kind) : -1;
         if (kind >= 0 && (reserve_covers((enum op_kind)kind) ||
-                          (kind == OP_FILE && op->body != NULL && is_urgent_request(h, op)))) {
+                          (kind == OP_FILE && op->body != nullptr && is_urgent_request(h, op)))) {
             return false;
         }
     }

@@ -33,10 +33,10 @@ void server_outdated_reduce(struct arena *arena, struct buf *rows, struct feed_p
     page->is_snapshot = false;
     server_outdated_mirror_run(page->cursor.run);
     json_auto_t *list =
-        json_loads(arena_printf(arena, "[%s]", rows->len > 0 ? rows->data : ""), 0, NULL);
+        json_loads(arena_printf(arena, "[%s]", rows->len > 0 ? rows->data : ""), 0, nullptr);
     level_reduce_rows(list);
     recall_pools(list);
     SCOPED_FREE char *text = json_dumps(list, JSON_COMPACT | JSON_EMBED);
     buf_clear(rows);
-    buf_puts(rows, text != NULL ? text : "");
+    buf_puts(rows, text != nullptr ? text : "");
 }

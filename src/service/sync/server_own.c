@@ -12,7 +12,7 @@
 #include "service/public/sent_codes.h"
 #include "service/sync/server_private.h"
 
-enum { AGAIN_AFTER_S = MINUTE_S };
+constexpr int AGAIN_AFTER_S = MINUTE_S;
 
 void sync_server_set_own(struct sync_server *server, const struct own_setup *setup)
 {
@@ -27,7 +27,7 @@ static instant now_of(const struct handling *h)
 static bool open_secret(const struct handling *h, struct own_secret *out)
 {
     unsigned char box[sizeof *out + SEAL_OVERHEAD];
-    char *plain = NULL;
+    char *plain = nullptr;
     size_t len = 0;
     if (!wire_hex(h->body, "sealed", box, sizeof box) ||
         personal_open(h->server->keys, h->arena, box, sizeof box, &plain, &len) != OK) {
@@ -78,7 +78,7 @@ static void put_bookings(const struct own_booking *one, struct buf *out)
 {
     int n = 0;
     buf_puts(out, "{\"bookings\":[");
-    for (; one != NULL; one = one->next) {
+    for (; one != nullptr; one = one->next) {
         if (n++ >= OWN_BOOKINGS_MAX) {
             continue;
         }
@@ -101,7 +101,7 @@ static void put_requests(const struct handling *h, const unsigned char contact[H
 {
     const struct station *station =
         catalogue_find_station(store_catalogue(h->server->store), h->session->station);
-    if (station != NULL && !station->has_no_phone_lookup) {
+    if (station != nullptr && !station->has_no_phone_lookup) {
         buf_puts(out, ",\"requests\":");
         own_requests_put(h->server->store, contact, out);
     }
@@ -153,14 +153,14 @@ static void answer_with_code(struct handling *h, enum own_ask ask, const struct 
 
 bool server_ask_own(struct handling *h, struct buf *out)
 {
-    struct own_secret secret = {0};
+    struct own_secret secret = {};
     SCOPED_WIPE(secret);
     struct sent_codes codes;
     enum own_ask ask = OWN_ASK_CODE;
     while (ask < OWN_ASK_COUNT && !str_equal(wire_text(h->body, "ask"), own_ask_word(ask))) {
         ask++;
     }
-    if (ask == OWN_ASK_COUNT || h->server->own.weigh == NULL || !open_secret(h, &secret)) {
+    if (ask == OWN_ASK_COUNT || h->server->own.weigh == nullptr || !open_secret(h, &secret)) {
         return false;
     }
     sent_codes_find(h->server->store, h->server->keys, secret.phone, now_of(h), &codes);

@@ -20,7 +20,7 @@
 #include "service/staff_api/token.h"
 #include "service/sync/server_private.h"
 
-enum { SCAN_HOLDS_S = 15 * MINUTE_S };
+constexpr int SCAN_HOLDS_S = 15 * MINUTE_S;
 
 static instant now_of(const struct handling *h)
 {
@@ -68,11 +68,11 @@ static void put_state(struct handling *h, const struct ticket_view *view, struct
 
 static void put_without_password(const char *ticket, struct buf *out)
 {
-    json_auto_t *object = json_loads(ticket, 0, NULL);
+    json_auto_t *object = json_loads(ticket, 0, nullptr);
     json_object_del(object, "door_word");
     json_object_del(object, "is_word_sealed");
     SCOPED_FREE char *text = json_dumps(object, JSON_COMPACT);
-    buf_puts(out, text != NULL ? text : "null");
+    buf_puts(out, text != nullptr ? text : "null");
 }
 
 static void put_words(struct buf *out, const char *name, struct text words)
@@ -106,10 +106,10 @@ static void put_station(struct handling *h, const char *number, bool shows_detai
     public_ticket_find(h->server->store, h->arena, number, "", now_of(h), &ticket);
     const struct catalogue *catalogue = store_catalogue(h->server->store);
     const struct station *station = ticket.station;
-    if (ticket.view.is_request && ticket.phone_to_call != NULL) {
+    if (ticket.view.is_request && ticket.phone_to_call != nullptr) {
         buf_puts(out, ",\"unreached\":true");
     }
-    if (station == NULL) {
+    if (station == nullptr) {
         return;
     }
     buf_printf(out, ",\"station\":{\"id\":\"%s\"", station->id);
@@ -136,10 +136,11 @@ static void put_ticket(struct handling *h, const char *number, bool has_code,
                        struct number_rights rights, struct buf *out)
 {
     struct store *store = h->server->store;
-    struct arena arena = {0};
-    struct buf json = {0};
+    struct arena arena = {};
+    struct buf json = {};
     struct ticket_view view;
-    if (!query_ticket_opened_json(store, has_code ? h->server->keys : NULL, number, &json, NULL) ||
+    if (!query_ticket_opened_json(store, has_code ? h->server->keys : nullptr, number, &json,
+                                  nullptr) ||
         ticket_view_parse(json.data, &arena, &view) != OK) {
         enum reason refusal = has_code ? ticket_find_refusal(store, number) : REASON_NONE;
         buf_puts(out, "null");
@@ -179,7 +180,7 @@ static void put_party(struct handling *h, const char *number, bool has_code, str
     struct party party;
     SCOPED_WIPE(party);
     bool has_slip = has_code || is_date_of_scanned_slip(h, number);
-    party_read_for_holder(h->server->store, has_slip ? h->server->keys : NULL, number, now_of(h),
+    party_read_for_holder(h->server->store, has_slip ? h->server->keys : nullptr, number, now_of(h),
                           &party);
     party_put(&party, out);
 }
@@ -187,7 +188,7 @@ static void put_party(struct handling *h, const char *number, bool has_code, str
 static void put_number(struct handling *h, uint32_t code, struct buf *out)
 {
     struct short_code_hit hit;
-    struct public_ticket ticket = {.station = NULL};
+    struct public_ticket ticket = {.station = nullptr};
     struct slip_date dates[BOOKING_DATES_MAX];
     struct store *store = h->server->store;
     if (short_code_find(store, (struct slip_keys){.hub = h->server->keys}, h->session->station,
@@ -195,7 +196,7 @@ static void put_number(struct handling *h, uint32_t code, struct buf *out)
         const char *date = query_dates(store, hit.number, dates) > 0 ? dates[0].ticket : hit.number;
         public_ticket_find(store, h->arena, date, "", now_of(h), &ticket);
     }
-    if (ticket.station == NULL || !str_equal(ticket.station->id, h->session->station)) {
+    if (ticket.station == nullptr || !str_equal(ticket.station->id, h->session->station)) {
         buf_puts(out, "{\"number\":\"\"}");
         return;
     }

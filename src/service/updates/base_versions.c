@@ -13,12 +13,12 @@
 
 /* Staff may by chance edit an object so that it matches another edition (release) of the shipped
  * content. If this many objects match, the station's content is taken to be of that edition. */
-enum { BEYOND_CHANCE = 3 };
+constexpr int BEYOND_CHANCE = 3;
 /* A station's object counts as made from the shipped example with its id only if it matches at
  * least 1/RELATED_PART of some version of that example. Otherwise the equal id is a coincidence. */
-enum { RELATED_PART = 5 };
+constexpr int RELATED_PART = 5;
 /* The first edition (release) of the shipped content that had the guide to official errands. */
-enum { FIRST_WITH_ERRANDS = 9 };
+constexpr int FIRST_WITH_ERRANDS = 9;
 
 json_t *base_versions_hold(const struct base_versions *bases, json_t *value)
 {
@@ -62,7 +62,7 @@ static bool is_home_of_a_kind(const struct base_versions *bases, const struct in
     for (size_t i = 0; !is && i < kinds->n; i++) {
         if (str_equal(yaml_first(kinds->all[i].entry, "always")->text, key)) {
             struct node *tree =
-                tree_append(arena, tree_make(arena, NODE_LIST), NULL, trees[one->edition]);
+                tree_append(arena, tree_make(arena, NODE_LIST), nullptr, trees[one->edition]);
             tree_merge(arena, tree, yaml_get(kinds->all[i].entry, "home"));
             is = versions_have_same_entries(
                 own, strip_home(bases, one, versions_make(bases, one, one->edition, tree)));
@@ -73,7 +73,7 @@ static bool is_home_of_a_kind(const struct base_versions *bases, const struct in
 
 bool base_versions_is_changed(const struct base_versions *bases, const struct installed_copy *one)
 {
-    return one->own != NULL && !versions_equal(bases, one, one->versions[one->edition]) &&
+    return one->own != nullptr && !versions_equal(bases, one, one->versions[one->edition]) &&
            !versions_have_same_entries(one->compared,
                                        versions_strip(bases, one, one->versions[one->edition])) &&
            !is_home_of_a_kind(bases, one);
@@ -91,7 +91,8 @@ static struct example *find_twin(const struct base_versions *bases, enum edition
                                  const struct example *example)
 {
     struct example *one = bases->editions->ways[way].all;
-    while (one != NULL && (one->section != example->section || !str_equal(one->id, example->id))) {
+    while (one != nullptr &&
+           (one->section != example->section || !str_equal(one->id, example->id))) {
         one = one->next;
     }
     return one;
@@ -110,7 +111,7 @@ static const char *name_update(const struct base_versions *bases, const struct i
     const char *target = node_word(example->node, "target"), *ref = node_word(example->node, "ref");
     const char *scope = one->is_shared ? "shared." : "";
     struct arena *arena = bases->editions->arena;
-    if (yaml_get(example->node, "card") != NULL || is_superseded(bases, example)) {
+    if (yaml_get(example->node, "card") != nullptr || is_superseded(bases, example)) {
         return UPDATE_OF_ERRANDS;
     }
     if (editions_lists(bases->editions, "together", example->section->key)) {
@@ -131,7 +132,8 @@ static struct installed_copy describe(const struct base_versions *bases, enum ed
                                  .handling = HANDLING_ANY_HOUR};
     one.own = copy_object(bases->content, one.kind, id);
     one.is_copy = str_equal(json_word(one.own, "replaces"), example->id);
-    one.is_shared = one.own != NULL ? json_word(one.own, "station")[0] == '\0' : example->is_shared;
+    one.is_shared =
+        one.own != nullptr ? json_word(one.own, "station")[0] == '\0' : example->is_shared;
     one.update = name_update(bases, &one);
     return one;
 }
@@ -155,8 +157,8 @@ static enum edition_way find_shared_way(const struct base_versions *bases)
     for (struct example *one = bases->editions->ways[EDITION_FILES].all; one; one = one->next) {
         struct example *twin = one->is_shared && one->section->kind != CONTENT_SUBJECT
                                    ? find_twin(bases, EDITION_WIZARD, one)
-                                   : NULL;
-        if (twin == NULL || copy_object(bases->content, find_kind(one), one->id) == NULL) {
+                                   : nullptr;
+        if (twin == nullptr || copy_object(bases->content, find_kind(one), one->id) == nullptr) {
             continue;
         }
         struct installed_copy files = describe(bases, EDITION_FILES, one, one->id);
@@ -188,7 +190,7 @@ static bool may_be_fitted(const struct base_versions *bases, const struct instal
 {
     bool may = false;
     if (unfitted->is_shared || unfitted->example->section->kind != CONTENT_REQUEST ||
-        bases->kinds.root == NULL) {
+        bases->kinds.root == nullptr) {
         return false;
     }
     for (int n = 1; !may && n <= bases->editions->current; n++) {
@@ -220,10 +222,10 @@ static int score_best_handling(const struct base_versions *bases, struct install
 
 static void recognise(struct base_versions *bases, struct installed_copy one)
 {
-    if (one.own == NULL || editions_lists(bases->editions, "own", one.example->section->key)) {
+    if (one.own == nullptr || editions_lists(bases->editions, "own", one.example->section->key)) {
         return;
     }
-    if (copy_object(bases->recognised, one.kind, one.id) != NULL) {
+    if (copy_object(bases->recognised, one.kind, one.id) != nullptr) {
         return;
     }
     if (score_best_handling(bases, &one) == INT_MAX) {
@@ -241,24 +243,24 @@ static void recognise(struct base_versions *bases, struct installed_copy one)
 static void recognise_all(struct base_versions *bases, enum edition_way shared_way)
 {
     struct examples *ways = bases->editions->ways;
-    for (struct example *one = ways[shared_way].all; one != NULL; one = one->next) {
+    for (struct example *one = ways[shared_way].all; one != nullptr; one = one->next) {
         const char *copy = one->is_shared && one->section->kind == CONTENT_REQUEST
                                ? shared_find_own(bases->content, bases->station, one->id)
-                               : NULL;
-        if (copy != NULL) {
+                               : nullptr;
+        if (copy != nullptr) {
             recognise(bases, describe(bases, shared_way, one, copy));
         }
         if (one->is_shared) {
             recognise(bases, describe(bases, shared_way, one, one->id));
         }
     }
-    for (struct example *one = ways[EDITION_FILES].all; one != NULL; one = one->next) {
-        if (!one->is_shared && one->own != NULL) {
+    for (struct example *one = ways[EDITION_FILES].all; one != nullptr; one = one->next) {
+        if (!one->is_shared && one->own != nullptr) {
             recognise(bases, describe(bases, EDITION_FILES, one, one->id));
         }
     }
-    for (struct example *one = ways[EDITION_WIZARD].all; one != NULL; one = one->next) {
-        if (one->own != NULL && str_starts(one->own, bases->station)) {
+    for (struct example *one = ways[EDITION_WIZARD].all; one != nullptr; one = one->next) {
+        if (one->own != nullptr && str_starts(one->own, bases->station)) {
             recognise(bases, describe(bases, EDITION_WIZARD, one, one->own));
         }
     }
@@ -271,12 +273,12 @@ static void begin_installers(struct base_versions *bases)
                     bases->content);
     bases->installers[EDITION_FILES] = bases->installers[EDITION_WIZARD];
     bases->installers[EDITION_FILES].examples = &ways[EDITION_FILES];
-    for (struct example *one = ways[EDITION_FILES].all; one != NULL; one = one->next) {
-        if (copy_object(bases->content, find_kind(one), one->id) != NULL) {
+    for (struct example *one = ways[EDITION_FILES].all; one != nullptr; one = one->next) {
+        if (copy_object(bases->content, find_kind(one), one->id) != nullptr) {
             one->own = one->id;
         } else {
             const struct example *twin = find_twin(bases, EDITION_WIZARD, one);
-            one->own = twin != NULL ? twin->own : NULL;
+            one->own = twin != nullptr ? twin->own : nullptr;
         }
     }
 }
@@ -307,7 +309,7 @@ static void lower(int *since, int edition)
 static void date_programme(struct base_versions *bases, const json_t *record)
 {
     const json_t *first = json_object_get(bases->content, origin_find_first(record));
-    for (struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+    for (struct installed_copy *one = bases->all; one != nullptr; one = one->next) {
         if (one->own == first && !one->is_copy) {
             one->edition = read_edition(record, "edition");
         }
@@ -337,13 +339,13 @@ static void date_by_wording(struct base_versions *bases)
 {
     bool is_own_dated =
         read_edition(origin_find(bases->content, bases->station, ORIGIN_ALWAYS), "edition") > 0;
-    for (const struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+    for (const struct installed_copy *one = bases->all; one != nullptr; one = one->next) {
         if (is_own_dated && !one->is_shared) {
             continue;
         }
         int best = one->scores[versions_find_closest(bases, one, 1)],
             newest = bases->editions->current;
-        while (one->versions[newest] == NULL || one->scores[newest] <= best - TEXT_SCORE) {
+        while (one->versions[newest] == nullptr || one->scores[newest] <= best - TEXT_SCORE) {
             newest--;
         }
         lower(&bases->since[one->is_shared || one->is_copy], newest);
@@ -356,7 +358,7 @@ static void date_by_wording(struct base_versions *bases)
 static int count_later(const struct base_versions *bases, int edition, bool is_only_shared)
 {
     int count = 0;
-    for (const struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+    for (const struct installed_copy *one = bases->all; one != nullptr; one = one->next) {
         count += (one->is_shared || !is_only_shared) &&
                  read_edition(base_versions_find_record(bases, one), "edition") == 0 &&
                  versions_is_later(bases, one, edition);
@@ -370,9 +372,9 @@ static int count_later(const struct base_versions *bases, int edition, bool is_o
 static void date_by_values(struct base_versions *bases)
 {
     int current = bases->editions->current, edition = current, outdated = 0;
-    for (const struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+    for (const struct installed_copy *one = bases->all; one != nullptr; one = one->next) {
         int newest = current;
-        while (newest > 0 && (one->versions[newest] == NULL ||
+        while (newest > 0 && (one->versions[newest] == nullptr ||
                               !versions_equal(bases, one, one->versions[newest]))) {
             newest--;
         }
@@ -430,7 +432,7 @@ static void add_new(struct base_versions *bases, struct installed_copy one)
 {
     for (int way = 0; way < EDITION_WAYS; way++) {
         struct example *twin = find_twin(bases, (enum edition_way)way, one.example);
-        if (twin != NULL) {
+        if (twin != nullptr) {
             twin->own = one.id;
         }
     }
@@ -460,18 +462,20 @@ static bool is_news(struct base_versions *bases, const struct installed_copy *on
 static void add_targets(struct base_versions *bases, const struct installed_copy *one)
 {
     struct examples *examples = &bases->editions->ways[one->way];
-    for (const struct node *key = one->example->node->first; key != NULL; key = key->next) {
+    for (const struct node *key = one->example->node->first; key != nullptr; key = key->next) {
         const struct reference *reference =
-            key->kind == NODE_SCALAR ? installer_find_reference(examples, one->example, key) : NULL;
-        struct example *target = reference != NULL ? installer_resolve(examples, reference) : NULL;
-        if (target == NULL || target->own != NULL || target->is_shared) {
+            key->kind == NODE_SCALAR ? installer_find_reference(examples, one->example, key)
+                                     : nullptr;
+        struct example *target =
+            reference != nullptr ? installer_resolve(examples, reference) : nullptr;
+        if (target == nullptr || target->own != nullptr || target->is_shared) {
             continue;
         }
         const char *id = one->way == EDITION_FILES
                              ? target->id
                              : arena_printf(examples->arena, "%s-%s", bases->station, target->id);
         struct installed_copy added = describe(bases, one->way, target, id);
-        if (added.own == NULL && is_news(bases, &added)) {
+        if (added.own == nullptr && is_news(bases, &added)) {
             add_new(bases, added);
         }
     }
@@ -485,7 +489,7 @@ static bool is_new_errand(const struct base_versions *bases, const struct instal
     const char *key = arena_printf(bases->editions->arena, "pages.%s", one->example->id);
     return str_equal(one->update, UPDATE_OF_ERRANDS) && yaml_get(one->example->node, "with") &&
            find_least(bases, one) < FIRST_WITH_ERRANDS &&
-           origin_find(bases->content, bases->station, key) == NULL;
+           origin_find(bases->content, bases->station, key) == nullptr;
 }
 
 /* Offers as updates the newly shipped objects that the station's programmes would include if they
@@ -494,13 +498,13 @@ static bool is_new_errand(const struct base_versions *bases, const struct instal
 static void add_brought(struct base_versions *bases, enum edition_way shared_way)
 {
     const struct need *need = brought_list_missing(&bases->installers[EDITION_WIZARD]);
-    for (; need != NULL; need = need->next) {
+    for (; need != nullptr; need = need->next) {
         struct installed_copy added = describe(
             bases, EDITION_WIZARD, need->example,
             arena_printf(bases->editions->arena, "%s-%s", bases->station, need->example->id));
         added.is_offered = true;
-        if (added.own == NULL && (is_new_errand(bases, &added) ||
-                                  (shared_way == EDITION_WIZARD && is_news(bases, &added)))) {
+        if (added.own == nullptr && (is_new_errand(bases, &added) ||
+                                     (shared_way == EDITION_WIZARD && is_news(bases, &added)))) {
             add_new(bases, added);
         }
     }
@@ -513,10 +517,11 @@ static bool links_to_new(const struct base_versions *bases, const struct install
 {
     (void)installer_find_reference(&bases->editions->ways[one->way], one->example,
                                    one->example->node);
-    for (const struct reference *link = one->example->references; link != NULL; link = link->next) {
+    for (const struct reference *link = one->example->references; link != nullptr;
+         link = link->next) {
         const struct example *target = installer_resolve(&bases->editions->ways[one->way], link);
-        if (target != NULL && target->own != NULL &&
-            copy_object(bases->content, find_kind(target), target->own) == NULL) {
+        if (target != nullptr && target->own != nullptr &&
+            copy_object(bases->content, find_kind(target), target->own) == nullptr) {
             return true;
         }
     }
@@ -526,10 +531,10 @@ static bool links_to_new(const struct base_versions *bases, const struct install
 static bool has_condition(const struct node *parent)
 {
     const struct node *node = parent->first;
-    while (node != NULL && yaml_get(node, "with") == NULL && !has_condition(node)) {
+    while (node != nullptr && yaml_get(node, "with") == nullptr && !has_condition(node)) {
         node = node->next;
     }
-    return node != NULL;
+    return node != nullptr;
 }
 
 /* Returns the object as the current release ships it for this station. The version that was built
@@ -539,9 +544,9 @@ static const json_t *find_shipped(const struct base_versions *bases,
                                   const struct installed_copy *one)
 {
     int current = bases->editions->current;
-    bool is_made = one->own != NULL && !links_to_new(bases, one) &&
+    bool is_made = one->own != nullptr && !links_to_new(bases, one) &&
                    (one->edition == current || !has_condition(one->example->node));
-    return is_made ? one->versions[current] : versions_make(bases, one, current, NULL);
+    return is_made ? one->versions[current] : versions_make(bases, one, current, nullptr);
 }
 
 void base_versions_find(struct editions *editions, const char *station, const json_t *content,
@@ -552,14 +557,14 @@ void base_versions_find(struct editions *editions, const char *station, const js
     out->tail = &out->all;
     out->recognised = base_versions_hold(out, json_object());
     if (kinds_read(editions->arena, &out->kinds) != OK) {
-        out->kinds = (struct station_kinds){0};
+        out->kinds = (struct station_kinds){};
         editions->status = ERR_PARSE;
     }
     begin_installers(out);
     enum edition_way shared_way = find_shared_way(out);
     recognise_all(out, shared_way);
     find_ages(out);
-    for (struct installed_copy *one = out->all; one != NULL; one = one->next) {
+    for (struct installed_copy *one = out->all; one != nullptr; one = one->next) {
         bool is_current = versions_find_closest(out, one, 1) == editions->current;
         int least = is_current ? editions->current : find_least(out, one);
         one->edition = versions_find_closest(out, one, least > one->edition ? least : one->edition);
@@ -569,10 +574,10 @@ void base_versions_find(struct editions *editions, const char *station, const js
         }
         one->base = one->versions[one->edition];
     }
-    for (struct example *one = editions->ways[shared_way].all; one != NULL; one = one->next) {
-        if (one->is_shared && one->own == NULL) {
+    for (struct example *one = editions->ways[shared_way].all; one != nullptr; one = one->next) {
+        if (one->is_shared && one->own == nullptr) {
             struct installed_copy added = describe(out, shared_way, one, one->id);
-            if (added.own == NULL && is_news(out, &added)) {
+            if (added.own == nullptr && is_news(out, &added)) {
                 add_new(out, added);
             }
         }
@@ -580,16 +585,16 @@ void base_versions_find(struct editions *editions, const char *station, const js
     if (out->since[0] < editions->current) {
         add_brought(out, shared_way);
     }
-    for (const struct installed_copy *one = out->all; one != NULL; one = one->next) {
+    for (const struct installed_copy *one = out->all; one != nullptr; one = one->next) {
         if (one->edition < editions->current && !one->is_shared) {
             add_targets(out, one);
         }
     }
-    for (struct installed_copy *one = out->all; one != NULL; one = one->next) {
+    for (struct installed_copy *one = out->all; one != nullptr; one = one->next) {
         one->shipped = find_shipped(out, one);
         if (one->edition < editions->current && is_superseded(out, one->example)) {
             one->base = base_versions_is_changed(out, one) ? one->base : one->own;
-            one->shipped = NULL;
+            one->shipped = nullptr;
         }
     }
 }
@@ -597,5 +602,5 @@ void base_versions_find(struct editions *editions, const char *station, const js
 void base_versions_fini(struct base_versions *bases)
 {
     json_decref(bases->held);
-    bases->held = NULL;
+    bases->held = nullptr;
 }

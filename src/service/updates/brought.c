@@ -4,10 +4,10 @@
 
 static void add(const struct examples *examples, struct example *example, struct need **list)
 {
-    while (*list != NULL && (*list)->example != example) {
+    while (*list != nullptr && (*list)->example != example) {
         list = &(*list)->next;
     }
-    if (*list == NULL && example->own == NULL && !example->is_shared) {
+    if (*list == nullptr && example->own == nullptr && !example->is_shared) {
         *list = arena_alloc(examples->arena, sizeof **list);
         **list = (struct need){.example = example};
     }
@@ -16,12 +16,12 @@ static void add(const struct examples *examples, struct example *example, struct
 static void add_taken(const struct examples *examples, const json_t *record,
                       const struct node *names, struct need **list)
 {
-    if (record == NULL || json_object_get(record, "stopped") != NULL) {
+    if (record == nullptr || json_object_get(record, "stopped") != nullptr) {
         return;
     }
     for (const struct node *name = examples_first(names); name; name = examples_next(names, name)) {
-        struct example *one = NULL;
-        while ((one = examples_find(examples, name->text, one)) != NULL) {
+        struct example *one = nullptr;
+        while ((one = examples_find(examples, name->text, one)) != nullptr) {
             add(examples, one, list);
         }
     }
@@ -30,7 +30,7 @@ static void add_taken(const struct examples *examples, const json_t *record,
 struct need *brought_list_missing(const struct installer *installer)
 {
     const struct examples *examples = installer->examples;
-    struct need *list = NULL;
+    struct need *list = nullptr;
     json_t *records = origin_gather(installer->content);
     add_taken(examples, origin_find(records, installer->station, ORIGIN_ALWAYS),
               yaml_get(examples->plan, "always"), &list);
@@ -39,9 +39,9 @@ struct need *brought_list_missing(const struct installer *installer)
         add_taken(examples, origin_find(records, installer->station, one->key), one->takes, &list);
     }
     json_decref(records);
-    for (struct example *one = examples->all; one != NULL; one = one->next) {
-        const struct node *with = one->own == NULL ? yaml_get(one->node, "with") : NULL;
-        if (with != NULL && installer_holds(installer, with, true)) {
+    for (struct example *one = examples->all; one != nullptr; one = one->next) {
+        const struct node *with = one->own == nullptr ? yaml_get(one->node, "with") : nullptr;
+        if (with != nullptr && installer_holds(installer, with, true)) {
             add(examples, one, &list);
         }
     }

@@ -40,7 +40,7 @@ enum status editions_begin(const struct examples *examples, struct editions *out
     files->all = wizard->in_files;
     files->plan = tree_make(arena, NODE_MAP);
     out->rules = examples_read_tree(wizard, "updates.yaml");
-    if (out->rules == NULL) {
+    if (out->rules == nullptr) {
         fail(out, "updates.yaml");
     }
     if (!node_int(wizard->plan, "edition", &out->current) || out->current < 1 ||
@@ -53,7 +53,7 @@ enum status editions_begin(const struct examples *examples, struct editions *out
 void editions_fini(struct editions *editions)
 {
     json_decref(editions->earlier);
-    editions->earlier = NULL;
+    editions->earlier = nullptr;
 }
 
 /* ---- earlier editions ---- */
@@ -66,8 +66,8 @@ static size_t read_packed(void *buffer, size_t size, void *file)
 static void read_earlier(struct editions *editions)
 {
     gzFile file = gzopen(make_path(editions, "editions.json.gz"), "rbe");
-    if (file != NULL) {
-        editions->earlier = json_load_callback(read_packed, file, 0, NULL);
+    if (file != nullptr) {
+        editions->earlier = json_load_callback(read_packed, file, 0, nullptr);
         (void)gzclose(file);
     }
     if ((int)json_array_size(json_object_get(editions->earlier, "releases")) + 1 !=
@@ -78,7 +78,7 @@ static void read_earlier(struct editions *editions)
 
 static const json_t *find_versions(struct editions *editions, const struct example *example)
 {
-    if (editions->earlier == NULL && editions->status == OK) {
+    if (editions->earlier == nullptr && editions->status == OK) {
         read_earlier(editions);
     }
     return json_object_get(
@@ -121,13 +121,13 @@ void editions_find_earlier(struct editions *editions, enum edition_way way,
     const json_t *versions = find_versions(editions, example);
     json_auto_t *keys = json_object();
     for (int edition = 0; edition < EDITIONS_MAX; edition++) {
-        out[edition] = NULL;
+        out[edition] = nullptr;
     }
     for (size_t i = 0; i < json_array_size(versions); i++) {
         const json_t *version = json_array_get(versions, i);
         const json_t *numbers = json_object_get(version, way_words[way]);
         json_object_update(keys, json_object_get(version, "keys"));
-        struct node *tree = numbers != NULL ? make_tree(editions->arena, keys) : NULL;
+        struct node *tree = numbers != nullptr ? make_tree(editions->arena, keys) : nullptr;
         for (size_t k = 0; k < json_array_size(numbers); k++) {
             json_int_t edition = json_integer_value(json_array_get(numbers, k));
             if (edition > 0 && edition < editions->current) {
@@ -141,7 +141,7 @@ const json_t *editions_find_fitting(const struct editions *editions, int edition
 {
     const json_t *words =
         json_array_get(json_object_get(editions->earlier, "fittings"), (size_t)edition - 1);
-    return json_is_object(words) ? words : NULL;
+    return json_is_object(words) ? words : nullptr;
 }
 
 int editions_find_first(struct editions *editions, const struct example *example)
@@ -149,7 +149,7 @@ int editions_find_first(struct editions *editions, const struct example *example
     const json_t *version = json_array_get(find_versions(editions, example), 0);
     for (int way = 0; way < EDITION_WAYS; way++) {
         const json_t *first = json_array_get(json_object_get(version, way_words[way]), 0);
-        if (first != NULL) {
+        if (first != nullptr) {
             return (int)json_integer_value(first);
         }
     }
@@ -162,10 +162,10 @@ static bool has_word(const struct node *map, const char *list, const char *path)
 {
     size_t len = strcspn(path, ".");
     const struct node *one = yaml_first(map, list);
-    while (one != NULL && !(strncmp(one->text, path, len) == 0 && one->text[len] == '\0')) {
+    while (one != nullptr && !(strncmp(one->text, path, len) == 0 && one->text[len] == '\0')) {
         one = one->next;
     }
-    return one != NULL;
+    return one != nullptr;
 }
 
 bool editions_lists(const struct editions *editions, const char *list, const char *word)

@@ -14,7 +14,7 @@ static json_t *find_value(const json_t *object, const char *list, const json_t *
             return json_object_get(json_array_get(all, i), key);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Gives the object its own copy of the list's entry, which other versions may share. */
@@ -34,7 +34,7 @@ static json_t *fill(const struct installed_copy *of, const json_t *version)
     const json_t *urgencies = json_object_get(version, "urgencies");
     for (size_t i = 0; i < json_array_size(fields); i++) {
         json_t *days = find_value(of->own, "fields", json_array_get(fields, i), "weekdays");
-        if (days != NULL || json_object_get(json_array_get(fields, i), "weekdays") != NULL) {
+        if (days != nullptr || json_object_get(json_array_get(fields, i), "weekdays") != nullptr) {
             json_t *field = detach(filled, "fields", i);
             json_object_del(field, "weekdays");
             json_object_set(field, "weekdays", days);
@@ -55,7 +55,7 @@ static void carry(struct base_versions *bases, bool is_base)
 {
     struct arena *arena = bases->editions->arena;
     json_t *before = json_object(), *after = base_versions_hold(bases, json_object());
-    for (const struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+    for (const struct installed_copy *one = bases->all; one != nullptr; one = one->next) {
         json_t *version = (json_t *)(is_base ? one->base : one->shipped);
         const char *name = arena_printf(arena, "%s/%s", one->kind, one->id);
         json_object_set(before, name, version);
@@ -64,7 +64,7 @@ static void carry(struct base_versions *bases, bool is_base)
                                                                            : json_incref(version));
     }
     follow_changes(before, after, FOLLOW_EVERYWHERE, arena);
-    for (struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+    for (struct installed_copy *one = bases->all; one != nullptr; one = one->next) {
         if (one->base != one->shipped) {
             *(is_base ? &one->base : &one->shipped) = copy_object(after, one->kind, one->id);
         }
@@ -75,13 +75,13 @@ static void carry(struct base_versions *bases, bool is_base)
 /* Whether a form of the same update has days in the example that it has not at the station. */
 static bool has_other_days(const struct base_versions *bases, const struct installed_copy *of)
 {
-    for (const struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+    for (const struct installed_copy *one = bases->all; one != nullptr; one = one->next) {
         const json_t *fields =
-            str_equal(one->update, of->update) ? json_object_get(one->shipped, "fields") : NULL;
+            str_equal(one->update, of->update) ? json_object_get(one->shipped, "fields") : nullptr;
         for (size_t i = 0; i < json_array_size(fields); i++) {
             const json_t *field = json_array_get(fields, i);
             const json_t *days = json_object_get(field, "weekdays");
-            if (days != NULL &&
+            if (days != nullptr &&
                 !json_equal(days, find_value(one->own, "fields", field, "weekdays"))) {
                 return true;
             }
@@ -97,12 +97,12 @@ static void drop_days(struct base_versions *bases, struct installed_copy *one)
     const struct examples *wizard = &bases->editions->ways[EDITION_WIZARD];
     const struct example *twin = examples_find(
         wizard, arena_printf(wizard->arena, "%s/%s", one->example->section->key, one->example->id),
-        NULL);
+        nullptr);
     json_t *shipped = base_versions_hold(bases, json_copy((json_t *)one->shipped));
-    for (size_t i = 0; twin != NULL && i < sizeof keys / sizeof keys[0]; i++) {
+    for (size_t i = 0; twin != nullptr && i < sizeof keys / sizeof keys[0]; i++) {
         const struct node *text = yaml_get(twin->node, keys[i]);
         json_object_del(shipped, keys[i]);
-        if (text != NULL) {
+        if (text != nullptr) {
             json_object_set_new(shipped, keys[i],
                                 json_make_text(node_word(text, "zh"), node_word(text, "en")));
         }
@@ -112,7 +112,7 @@ static void drop_days(struct base_versions *bases, struct installed_copy *one)
 
 void facts_carry(struct base_versions *bases)
 {
-    for (struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+    for (struct installed_copy *one = bases->all; one != nullptr; one = one->next) {
         if (one->way == EDITION_FILES && one->base != one->shipped && has_other_days(bases, one)) {
             drop_days(bases, one);
         }
@@ -126,10 +126,11 @@ bool facts_contradict(const struct base_versions *bases, const struct installed_
 {
     const struct node *facts = yaml_first(yaml_get(bases->editions->rules, "states"), key);
     /* A service states the facts of its event, which belongs to the same update. */
-    for (const struct installed_copy *one = bases->all; facts != NULL && one != NULL;
+    for (const struct installed_copy *one = bases->all; facts != nullptr && one != nullptr;
          one = one->next) {
-        bool is_related = one->own != NULL && str_equal(one->update, of->update);
-        for (const struct node *fact = is_related ? facts : NULL; fact != NULL; fact = fact->next) {
+        bool is_related = one->own != nullptr && str_equal(one->update, of->update);
+        for (const struct node *fact = is_related ? facts : nullptr; fact != nullptr;
+             fact = fact->next) {
             if (!merge_is_same(json_object_get(one->own, fact->text),
                                json_object_get(one->shipped, fact->text))) {
                 return true;

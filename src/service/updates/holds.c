@@ -9,12 +9,12 @@
 
 static void hold(const struct updates *updates, struct update_object *object, const char *why)
 {
-    if (object->hold == NULL) {
+    if (object->hold == nullptr) {
         object->hold = why;
-    } else if (strstr(object->hold, why) == NULL) {
+    } else if (strstr(object->hold, why) == nullptr) {
         object->hold = arena_printf(updates->wording.arena, "%s %s", object->hold, why);
     }
-    if (object->update != NULL) {
+    if (object->update != nullptr) {
         object->update->is_held = true;
     }
 }
@@ -29,7 +29,7 @@ static bool meets_plan(const struct updates *updates, const struct update_object
     bool is_of_object =
         str_equal(planned->kind, of->kind) && str_equal(planned->id, of->id) &&
         !editions_is_fact(updates->bases.editions, of->example->section, planned->key);
-    for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
+    for (const struct update_change *one = object->changes; one != nullptr; one = one->next) {
         if ((is_of_object && str_equal(one->thing.item, planned->item)) ||
             (str_equal(one->thing.key, "ref") &&
              str_equal(json_word(of->own, "ref"), planned->id))) {
@@ -45,7 +45,7 @@ static void hold_for_plan(struct updates *updates, const struct publication_row 
     bool begins = plan->state == PUBLICATION_PLANNED;
     for (size_t i = 0; (begins || plan->ends_at != 0) && i < json_array_size(plan->edits); i++) {
         struct edit edit = edit_at(plan->edits, i);
-        for (struct update_object *one = updates->objects; one != NULL; one = one->next) {
+        for (struct update_object *one = updates->objects; one != nullptr; one = one->next) {
             if (meets_plan(updates, one, &edit.thing)) {
                 day_number day = day_of_instant(begins ? plan->starts_at : plan->ends_at - 1);
                 hold(updates, one,
@@ -64,13 +64,14 @@ static void hold_for_plan(struct updates *updates, const struct publication_row 
 static bool follows_new_option(const json_t *old, const json_t *question)
 {
     char id[CONTENT_ID_SIZE];
-    char *dot = str_copy(id, sizeof id, json_word(question, "asked_if")) ? strchr(id, '.') : NULL;
-    if (dot == NULL) {
+    char *dot =
+        str_copy(id, sizeof id, json_word(question, "asked_if")) ? strchr(id, '.') : nullptr;
+    if (dot == nullptr) {
         return false;
     }
     *dot = '\0';
     return stated_find_entry(json_object_get(stated_find_entry(old, id), "options"), dot + 1) ==
-           NULL;
+           nullptr;
 }
 
 /* Every old entry must stay, and no new one may be required. */
@@ -80,7 +81,7 @@ static bool keeps_entries(const json_t *was, const json_t *now)
     for (size_t i = 0; keeps && i < json_array_size(was); i++) {
         const json_t *old = json_array_get(was, i),
                      *same = stated_find_entry(now, json_word(old, "id"));
-        keeps = same != NULL && holds_keeps_answers(old, same);
+        keeps = same != nullptr && holds_keeps_answers(old, same);
     }
     for (size_t i = 0; keeps && i < json_array_size(now); i++) {
         const json_t *entry = json_array_get(now, i);
@@ -104,7 +105,7 @@ bool holds_keeps_answers(const json_t *was, const json_t *now)
     bool keeps =
         !str_equal(json_word(was, "kind"), "date") &&
         !str_equal(json_word(was, "kind"), "halfdays") &&
-        (json_object_get(was, "details") != NULL || json_object_get(now, "details") == NULL);
+        (json_object_get(was, "details") != nullptr || json_object_get(now, "details") == nullptr);
     for (size_t i = 0; keeps && i < sizeof limits / sizeof limits[0]; i++) {
         keeps = merge_is_same(json_object_get(was, limits[i]), json_object_get(now, limits[i]));
     }
@@ -133,7 +134,7 @@ static bool may_refuse(const struct updates *updates, const struct update_object
     }
     json_t *after =
         base_versions_hold(&updates->bases, json_copy((json_t *)updates->bases.content));
-    for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
+    for (const struct update_change *one = object->changes; one != nullptr; one = one->next) {
         (void)copy_set(after, &one->thing, updates_merge(updates, one, true));
     }
     return json_is_true(json_object_get(form, "for_staff")) ||
@@ -152,10 +153,11 @@ static void hold_for_system(struct updates *updates, struct store *store, const 
                  "s", key->actor);
     while (query_next(row)) {
         const json_t *form = copy_object(content, "request", query_text(row, 0));
-        form = form != NULL
+        form = form != nullptr
                    ? form
                    : copy_object(content, content_kind_word(CONTENT_JOT), query_text(row, 0));
-        for (struct update_object *one = updates->objects; form != NULL && one; one = one->next) {
+        for (struct update_object *one = updates->objects; form != nullptr && one;
+             one = one->next) {
             if (may_refuse(updates, one, form)) {
                 hold(updates, one, why);
             }
@@ -165,7 +167,7 @@ static void hold_for_system(struct updates *updates, struct store *store, const 
 
 void holds_find(struct updates *updates, struct store *store)
 {
-    if (updates->all == NULL) {
+    if (updates->all == nullptr) {
         return;
     }
     struct publication_rows plans = publication_rows_pending(store);
@@ -173,7 +175,7 @@ void holds_find(struct updates *updates, struct store *store)
         hold_for_plan(updates, &plans.all[i]);
     }
     publication_rows_fini(&plans);
-    struct api_key *keys = NULL;
+    struct api_key *keys = nullptr;
     for (size_t i = 0, n = api_key_list(store, updates->wording.arena, &keys); i < n; i++) {
         if (keys[i].revoked_at == 0 && api_key_has_right(&keys[i], API_RIGHT_FILE)) {
             hold_for_system(updates, store, &keys[i]);

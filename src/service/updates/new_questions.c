@@ -7,26 +7,26 @@ static bool is_new(const struct question *question, const struct installed_copy 
 {
     const struct example *example = question->example;
     if (!question->is_required || example->section != of->example->section ||
-        example->own == NULL || !str_equal(example->own, of->id)) {
+        example->own == nullptr || !str_equal(example->own, of->id)) {
         return false;
     }
     struct arena *arena = question->examples->arena;
     const char *cause = node_word(question->entry, yaml_get(question->entry, "if") ? "if" : "key");
     const char *answer = question_read(question, copy_object(after, of->kind, of->id), LANG_ZH);
-    return answer != NULL && answer[0] == '\0' && example->section->kind == CONTENT_REQUEST &&
-           question_find_value(of->versions[of->edition], cause, arena) == NULL;
+    return answer != nullptr && answer[0] == '\0' && example->section->kind == CONTENT_REQUEST &&
+           question_find_value(of->versions[of->edition], cause, arena) == nullptr;
 }
 
 static struct questions *select_new(const struct questions *all, const struct installed_copy *of,
                                     const json_t *after)
 {
     struct arena *arena = all->examples->arena;
-    struct questions *some = NULL;
+    struct questions *some = nullptr;
     for (size_t i = 0; i < all->n; i++) {
         if (!is_new(&all->all[i], of, after)) {
             continue;
         }
-        if (some == NULL) {
+        if (some == nullptr) {
             some = arena_alloc(arena, sizeof *some);
             *some = *all;
             some->all = arena_array(arena, all->n, sizeof *some->all);
@@ -43,8 +43,8 @@ void new_questions_find(struct updates *updates, const json_t *after)
     for (size_t i = 0; i < examples->programmes_len; i++) {
         const struct questions all =
             questions_list(examples, &examples->programmes[i], updates->wording.lang);
-        for (struct update_object *one = updates->objects; one != NULL; one = one->next) {
-            if (one->step != 0 && one->questions == NULL) {
+        for (struct update_object *one = updates->objects; one != nullptr; one = one->next) {
+            if (one->step != 0 && one->questions == nullptr) {
                 one->questions = select_new(&all, one->of, after);
             }
         }
@@ -54,8 +54,8 @@ void new_questions_find(struct updates *updates, const json_t *after)
 bool new_questions_fill(struct updates *updates, json_t *after)
 {
     bool are_answered = true;
-    for (struct update_object *one = updates->objects; one != NULL; one = one->next) {
-        if (one->questions != NULL && !questions_fill(one->questions, after)) {
+    for (struct update_object *one = updates->objects; one != nullptr; one = one->next) {
+        if (one->questions != nullptr && !questions_fill(one->questions, after)) {
             are_answered = false;
         }
     }

@@ -9,15 +9,15 @@
 static bool is_chosen(const struct updates *updates, const struct update *update)
 {
     const struct update_object *one = updates->objects;
-    while (one != NULL && (one->update != update || one->step != 0)) {
+    while (one != nullptr && (one->update != update || one->step != 0)) {
         one = one->next;
     }
-    return one == NULL;
+    return one == nullptr;
 }
 
 static const json_t *find_chosen(const struct updates *updates, const struct update_change *change)
 {
-    return change->is_kept || change->obstacle != NULL
+    return change->is_kept || change->obstacle != nullptr
                ? change->own
                : updates_merge(updates, change, change->prevails);
 }
@@ -28,7 +28,7 @@ static bool keeps_estimate(const struct updates *updates, const struct thing *th
     if (!str_equal(thing->key, "announced") && !str_equal(thing->key, "workdays")) {
         return false;
     }
-    for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
+    for (const struct update_object *one = updates->objects; one != nullptr; one = one->next) {
         for (const struct update_change *change = one->changes; change; change = change->next) {
             if (str_equal(change->thing.key, "holidays") &&
                 str_equal(change->thing.id, thing->id)) {
@@ -46,9 +46,9 @@ const json_t *proposal_find_value(const struct updates *updates, const struct up
 
 bool proposal_changes_promise(const struct updates *updates)
 {
-    for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
-        const struct update_change *change = one->step != 0 ? one->changes : NULL;
-        for (; change != NULL; change = change->next) {
+    for (const struct update_object *one = updates->objects; one != nullptr; one = one->next) {
+        const struct update_change *change = one->step != 0 ? one->changes : nullptr;
+        for (; change != nullptr; change = change->next) {
             const json_t *value = proposal_find_value(updates, change);
             if (change->is_promise && value != change->own && !json_equal(value, change->own)) {
                 return true;
@@ -63,7 +63,7 @@ bool proposal_changes_promise(const struct updates *updates)
 static void record(const struct updates *updates, const struct update *update, bool is_declined,
                    json_t *content)
 {
-    enum { NAME_MOST = 20 };
+    constexpr int NAME_MOST = 20;
     const struct base_versions *bases = &updates->bases;
     const struct wording *wording = &updates->wording;
     const char *station = update->is_shared ? "" : bases->station;
@@ -72,7 +72,8 @@ static void record(const struct updates *updates, const struct update *update, b
                json_make_text(words_brief(wording, update->name[LANG_ZH], NAME_MOST),
                               words_brief(wording, update->name[LANG_EN], (size_t)2 * NAME_MOST)));
     origin_set(content, station, key, "since", json_integer(bases->since[update->is_shared]));
-    origin_set(content, station, key, "declined", is_declined ? json_string(update->stamp) : NULL);
+    origin_set(content, station, key, "declined",
+               is_declined ? json_string(update->stamp) : nullptr);
     if (!is_declined) {
         origin_set(content, station, key, "edition", json_integer(bases->editions->current));
     }
@@ -82,9 +83,9 @@ static void record(const struct updates *updates, const struct update *update, b
 static json_t *apply(const struct updates *updates, const json_t *before, size_t first)
 {
     json_t *content = json_copy((json_t *)before);
-    for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
-        const struct update_change *change = one->step >= first ? one->changes : NULL;
-        for (; change != NULL; change = change->next) {
+    for (const struct update_object *one = updates->objects; one != nullptr; one = one->next) {
+        const struct update_change *change = one->step >= first ? one->changes : nullptr;
+        for (; change != nullptr; change = change->next) {
             (void)copy_set(content, &change->thing, proposal_find_value(updates, change));
         }
     }
@@ -94,13 +95,13 @@ static json_t *apply(const struct updates *updates, const json_t *before, size_t
 json_t *proposal_make(const struct updates *updates)
 {
     json_t *content = apply(updates, updates->bases.content, 1);
-    for (const struct update *one = updates->all; one != NULL; one = one->next) {
+    for (const struct update *one = updates->all; one != nullptr; one = one->next) {
         if (is_chosen(updates, one)) {
             record(updates, one, false, content);
         }
     }
-    for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
-        if (one->step != 0 && one->own_key != NULL && one->update != NULL) {
+    for (const struct update_object *one = updates->objects; one != nullptr; one = one->next) {
+        if (one->step != 0 && one->own_key != nullptr && one->update != nullptr) {
             struct update own = *one->update;
             own.key = one->own_key;
             record(updates, &own, false, content);
@@ -153,13 +154,13 @@ static struct update_object *find_remedy(const struct updates *updates, const js
                                          const struct content_problem *error)
 {
     const json_t *faulty = copy_object(after, error->kind, error->id);
-    struct update_object *found = NULL;
-    for (struct update_object *one = updates->objects; one != NULL; one = one->next) {
-        if (one->step != 0 || (one->update != NULL && one->update->is_declined)) {
+    struct update_object *found = nullptr;
+    for (struct update_object *one = updates->objects; one != nullptr; one = one->next) {
+        if (one->step != 0 || (one->update != nullptr && one->update->is_declined)) {
             continue;
         }
         if (is_about(error, one) ||
-            (one->of->own == NULL && str_equal(error->target, one->of->id))) {
+            (one->of->own == nullptr && str_equal(error->target, one->of->id))) {
             return one;
         }
         if (error->target[0] == '\0' && one->of->example->section->kind == CONTENT_REQUEST &&
@@ -183,9 +184,9 @@ static bool is_at(const struct content_problem *error, const struct thing *thing
 /* A superseded object stays while the station's content refers to it. */
 static bool spare_target(const struct choosing *choosing, const struct content_problem *error)
 {
-    for (struct update_object *one = choosing->updates->objects; one != NULL; one = one->next) {
-        if (one->step == choosing->step && one->of->shipped == NULL &&
-            one->changes->obstacle == NULL && str_equal(error->target, one->of->id)) {
+    for (struct update_object *one = choosing->updates->objects; one != nullptr; one = one->next) {
+        if (one->step == choosing->step && one->of->shipped == nullptr &&
+            one->changes->obstacle == nullptr && str_equal(error->target, one->of->id)) {
             one->changes->obstacle = arena_strdup(choosing->updates->wording.arena, error->text);
             return true;
         }
@@ -202,9 +203,9 @@ static bool leave_out(const struct choosing *choosing, const struct content_prob
         for (struct update_object *one = choosing->updates->objects; one; one = one->next) {
             bool is_near =
                 one->step == choosing->step && (blame == BLAME_STEP || is_about(error, one));
-            for (struct update_change *change = is_near ? one->changes : NULL; change != NULL;
+            for (struct update_change *change = is_near ? one->changes : nullptr; change != nullptr;
                  change = change->next) {
-                if (change->obstacle == NULL &&
+                if (change->obstacle == nullptr &&
                     (blame != BLAME_KEY || is_at(error, &change->thing))) {
                     change->obstacle = arena_strdup(choosing->updates->wording.arena, error->text);
                     is_found = true;
@@ -221,7 +222,7 @@ static bool guard_privacy(const struct choosing *choosing, const json_t *after)
         const struct installed_copy *of = one->of;
         enum privacy_loss_kind loss =
             one->step == choosing->step
-                ? privacy_find_loss(NULL, of->own, copy_object(after, of->kind, of->id)).kind
+                ? privacy_find_loss(nullptr, of->own, copy_object(after, of->kind, of->id)).kind
                 : PRIVACY_KEPT;
         if (loss != PRIVACY_KEPT) {
             const struct content_problem error = {
@@ -240,7 +241,7 @@ static bool guard_privacy(const struct choosing *choosing, const json_t *after)
 static bool repair(struct choosing *choosing, const json_t *after)
 {
     const struct wording *wording = &choosing->updates->wording;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     json_auto_t *edits = edits_between(wording->features, choosing->content, after);
     struct content_problems problems =
         edits_check(wording->features, after, edits, wording->today, wording->lang, &arena);
@@ -251,7 +252,7 @@ static bool repair(struct choosing *choosing, const json_t *after)
     }
     bool is_changed = false;
     for (size_t i = 0; i < problems.errors; i++) {
-        if (remedies[i] != NULL) {
+        if (remedies[i] != nullptr) {
             remedies[i]->step = choosing->step;
             is_changed = true;
         }
@@ -265,11 +266,11 @@ static bool repair(struct choosing *choosing, const json_t *after)
 
 static void undo_step(const struct choosing *choosing)
 {
-    for (struct update_object *one = choosing->updates->objects; one != NULL; one = one->next) {
+    for (struct update_object *one = choosing->updates->objects; one != nullptr; one = one->next) {
         if (one->step == choosing->step) {
             one->step = 0;
             for (struct update_change *change = one->changes; change; change = change->next) {
-                change->obstacle = NULL;
+                change->obstacle = nullptr;
             }
         }
     }
@@ -285,8 +286,8 @@ static bool finish_step(struct choosing *choosing)
         after = apply(updates, choosing->content, choosing->step);
     }
     bool is_allowed = choosing->is_single || !choosing->has_error;
-    for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
-        bool is_held = one->hold != NULL || (one->update != NULL && one->update->is_held);
+    for (const struct update_object *one = updates->objects; one != nullptr; one = one->next) {
+        bool is_held = one->hold != nullptr || (one->update != nullptr && one->update->is_held);
         if (one->step == choosing->step) {
             is_allowed = is_allowed && (choosing->may_edit_shared || !one->of->is_shared) &&
                          (choosing->may_take_held || !is_held);
@@ -306,7 +307,7 @@ static bool finish_step(struct choosing *choosing)
 /* Checking is slow, so the updates are one step. If that fails, each half of them is tried. */
 static void choose_updates(struct choosing *choosing, const struct update *const *wanted, size_t n)
 {
-    for (struct update_object *one = choosing->updates->objects; one != NULL; one = one->next) {
+    for (struct update_object *one = choosing->updates->objects; one != nullptr; one = one->next) {
         for (size_t i = 0; one->step == 0 && i < n; i++) {
             one->step = one->update == wanted[i] ? choosing->step : 0;
         }
@@ -320,24 +321,24 @@ static void choose_updates(struct choosing *choosing, const struct update *const
 
 static bool is_wanted(const struct update *one, const struct update *only)
 {
-    if (only == NULL) {
+    if (only == nullptr) {
         return !one->is_declined && !one->is_held &&
-               (one->behind == NULL || !one->behind->is_declined);
+               (one->behind == nullptr || !one->behind->is_declined);
     }
     return one == only || (!one->is_declined && (one->behind == only || only->behind == one));
 }
 
 void proposal_choose(struct updates *updates, const struct update *only, bool may_edit_shared)
 {
-    struct choosing choosing = {updates, may_edit_shared, only != NULL, .step = 1,
+    struct choosing choosing = {updates, may_edit_shared, only != nullptr, .step = 1,
                                 .content = json_incref((json_t *)updates->bases.content)};
     size_t n = 0, most = 0;
-    for (const struct update *one = updates->all; one != NULL; one = one->next) {
+    for (const struct update *one = updates->all; one != nullptr; one = one->next) {
         most++;
     }
     const struct update **wanted =
         (const struct update **)arena_array(updates->wording.arena, most, sizeof(void *));
-    for (const struct update *one = updates->all; one != NULL; one = one->next) {
+    for (const struct update *one = updates->all; one != nullptr; one = one->next) {
         if (is_wanted(one, only) && (may_edit_shared || !one->is_shared) &&
             (n == 0 || one->is_urgent == wanted[0]->is_urgent)) {
             wanted[n++] = one;

@@ -18,7 +18,7 @@ struct shipped *shipped_create(const struct env *env)
 {
     struct shipped *shipped = xalloc(sizeof *shipped);
     *shipped = (struct shipped){.env = env, .status = ERR_PARSE};
-    pthread_mutex_init(&shipped->mutex, NULL);
+    pthread_mutex_init(&shipped->mutex, nullptr);
     return shipped;
 }
 
@@ -32,7 +32,7 @@ void shipped_destroy(struct shipped *shipped)
 
 static void find_references(const struct examples *examples, struct example *list)
 {
-    for (; list != NULL; list = list->next) {
+    for (; list != nullptr; list = list->next) {
         (void)installer_find_reference(examples, list, list->node);
     }
 }
@@ -52,7 +52,7 @@ static enum status borrow(struct shipped *shipped, struct store *store, enum lan
     }
     enum status status = shipped->status;
     pthread_mutex_unlock(&shipped->mutex);
-    *out = status == OK ? examples_borrow(examples, today, lang, arena) : (struct examples){0};
+    *out = status == OK ? examples_borrow(examples, today, lang, arena) : (struct examples){};
     return status;
 }
 
@@ -79,7 +79,7 @@ enum status shipped_begin_editions(struct shipped *shipped, struct store *store,
 void shipped_end_editions(struct shipped *shipped, struct editions *editions)
 {
     pthread_mutex_lock(&shipped->mutex);
-    if (shipped->earlier == NULL && editions->status == OK) {
+    if (shipped->earlier == nullptr && editions->status == OK) {
         shipped->earlier = json_incref(editions->earlier);
     }
     pthread_mutex_unlock(&shipped->mutex);

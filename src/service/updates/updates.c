@@ -78,7 +78,7 @@ static bool gives_way(const struct installed_copy *of, const char *id)
     const json_t *before = json_object_get(of->base, KEY_ORDER);
     for (size_t i = 0; i < json_array_size(before); i++) {
         const json_t *next = json_array_get(json_object_get(of->shipped, KEY_ORDER), i);
-        if (next != NULL && str_equal(json_word(json_array_get(before, i), "id"), id)) {
+        if (next != nullptr && str_equal(json_word(json_array_get(before, i), "id"), id)) {
             return !has_tile(of->base, json_word(next, "id"), next) &&
                    !has_tile(of->own, json_word(next, "id"), next) &&
                    !installer_has_room(json_object_get(of->own, KEY_ORDER), next);
@@ -95,8 +95,8 @@ static bool is_layout(const struct installed_copy *of, const struct edit *edit)
     if (edit->thing.key[0] != '\0') {
         return str_equal(edit->thing.key, "size");
     }
-    return edit->now == NULL ? !gives_way(of, edit->thing.item)
-                             : has_tile(of->own, edit->thing.item, edit->now);
+    return edit->now == nullptr ? !gives_way(of, edit->thing.item)
+                                : has_tile(of->own, edit->thing.item, edit->now);
 }
 
 static bool applies(const struct updates *updates, const struct installed_copy *of,
@@ -111,7 +111,7 @@ static bool applies(const struct updates *updates, const struct installed_copy *
     return edit_is_daily(updates->wording.features, edit) &&
            edit_fit(updates->bases.content, edit) != EDIT_IS_GONE &&
            !(edit->thing.item[0] != '\0' && is_layout(of, edit)) &&
-           !(edit->now != NULL && facts_contradict(&updates->bases, of, edit->thing.key));
+           !(edit->now != nullptr && facts_contradict(&updates->bases, of, edit->thing.key));
 }
 
 /* Returns whether the edit changes a promise to residents, such as a fee or time limit, which the
@@ -125,7 +125,7 @@ static bool is_promise(const struct updates *updates, const struct edit *edit)
               (words[0] != '\0' ? !str_equal(words, json_text(edit->was, LANG_ZH))
                                 : !str_equal(edit->thing.key, "when"));
     for (const struct node *key = yaml_first(editions->rules, "promises"); key; key = key->next) {
-        is = is || (edit_is_whole(edit) && json_object_get(edit->now, key->text) != NULL);
+        is = is || (edit_is_whole(edit) && json_object_get(edit->now, key->text) != nullptr);
     }
     return is;
 }
@@ -134,8 +134,8 @@ static struct update_change *list_changes(const struct updates *updates,
                                           const struct installed_copy *of)
 {
     const json_t *edits =
-        list_edits(updates, of, of->own != NULL ? of->shipped : make_new(updates, of));
-    struct update_change *changes = NULL, **tail = &changes;
+        list_edits(updates, of, of->own != nullptr ? of->shipped : make_new(updates, of));
+    struct update_change *changes = nullptr, **tail = &changes;
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         struct update_change change = {
@@ -161,7 +161,7 @@ static struct update_change *list_changes(const struct updates *updates,
 struct update *updates_find(const struct updates *updates, const char *key)
 {
     struct update *one = updates->all;
-    while (one != NULL && !str_equal(one->key, key)) {
+    while (one != nullptr && !str_equal(one->key, key)) {
         one = one->next;
     }
     return one;
@@ -169,9 +169,9 @@ struct update *updates_find(const struct updates *updates, const char *key)
 
 static uint64_t hash_tree(uint64_t hash, const struct node *node)
 {
-    hash = hash_part(hash_part(hash, node->key != NULL ? node->key : ""),
+    hash = hash_part(hash_part(hash, node->key != nullptr ? node->key : ""),
                      node->kind == NODE_SCALAR ? node->text : "");
-    for (const struct node *child = node->first; child != NULL; child = child->next) {
+    for (const struct node *child = node->first; child != nullptr; child = child->next) {
         hash = hash_tree(hash, child);
     }
     return hash;
@@ -184,10 +184,10 @@ static void describe(const struct updates *updates, const struct installed_copy 
                      struct update *update)
 {
     const struct editions *editions = updates->bases.editions;
-    const struct installed_copy *named = first, *service = NULL;
+    const struct installed_copy *named = first, *service = nullptr;
     size_t services = 0;
     uint64_t stamp = 0;
-    for (const struct installed_copy *one = updates->bases.all; one != NULL; one = one->next) {
+    for (const struct installed_copy *one = updates->bases.all; one != nullptr; one = one->next) {
         if (!str_equal(one->update, update->key)) {
             continue;
         }
@@ -197,14 +197,14 @@ static void describe(const struct updates *updates, const struct installed_copy 
         named = is_service ? named : one;
         stamp += hash_tree(HASH_BEGIN, one->example->node);
         for (int lang = 0; lang < LANG_COUNT; lang++) {
-            if (update->reason[lang] == NULL || update->reason[lang][0] == '\0') {
+            if (update->reason[lang] == nullptr || update->reason[lang][0] == '\0') {
                 update->reason[lang] =
                     editions_find_reason(editions, one->example, one->edition, (enum lang)lang);
             }
         }
     }
     named = services == 1 ? service : named;
-    const json_t *object = named->own != NULL ? named->own : named->shipped;
+    const json_t *object = named->own != nullptr ? named->own : named->shipped;
     bool is_guide = str_equal(update->key, UPDATE_OF_ERRANDS);
     bool is_of_kind = editions_lists(editions, "together", named->example->section->key);
     for (int lang = 0; lang < LANG_COUNT; lang++) {
@@ -231,11 +231,11 @@ static void describe(const struct updates *updates, const struct installed_copy 
 static struct update *find_or_add(struct updates *updates, const struct installed_copy *of)
 {
     struct update *update = updates_find(updates, of->update), **at = &updates->all;
-    if (update != NULL) {
+    if (update != nullptr) {
         return update;
     }
     bool is_urgent = json_is_true(json_object_get(of->shipped, "announced"));
-    while (*at != NULL &&
+    while (*at != nullptr &&
            ((*at)->is_urgent || (!is_urgent && ((*at)->is_shared || !of->is_shared)))) {
         at = &(*at)->next;
     }
@@ -251,7 +251,7 @@ static void join_update(struct updates *updates, struct update_object *object)
 {
     struct update *update = find_or_add(updates, object->of);
     object->update = update;
-    for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
+    for (const struct update_change *one = object->changes; one != nullptr; one = one->next) {
         update->changes++;
         update->has_promise = update->has_promise || one->is_promise;
         update->has_clash = update->has_clash || one->has_clash;
@@ -260,9 +260,9 @@ static void join_update(struct updates *updates, struct update_object *object)
 
 static void link_copies(const struct updates *updates)
 {
-    for (const struct update_object *copy = updates->objects; copy != NULL; copy = copy->next) {
-        const struct update_object *one = copy->of->is_copy ? updates->objects : NULL;
-        for (; one != NULL; one = one->next) {
+    for (const struct update_object *copy = updates->objects; copy != nullptr; copy = copy->next) {
+        const struct update_object *one = copy->of->is_copy ? updates->objects : nullptr;
+        for (; one != nullptr; one = one->next) {
             if (one->of->is_shared && one->of->example == copy->of->example) {
                 one->update->behind = copy->update;
             }
@@ -275,11 +275,11 @@ static void link_copies(const struct updates *updates)
  * pages. */
 static bool brings_guide(const struct update_change *change)
 {
-    for (; change != NULL; change = change->next) {
+    for (; change != nullptr; change = change->next) {
         const char *target = str_equal(change->thing.key, "target")
                                  ? json_string_value(change->shipped)
                                  : json_word(change->shipped, "target");
-        if (target != NULL && str_equal(target, UPDATE_OF_ERRANDS)) {
+        if (target != nullptr && str_equal(target, UPDATE_OF_ERRANDS)) {
             return true;
         }
     }
@@ -291,20 +291,21 @@ enum status updates_list(struct editions *editions, const char *station, const j
 {
     const struct examples *examples = &editions->ways[EDITION_WIZARD];
     struct update_object **tail = &out->objects;
-    *out = (struct updates){0};
+    *out = (struct updates){};
     base_versions_find(editions, station, content, &out->bases);
     facts_carry(&out->bases);
     json_t *named = base_versions_hold(&out->bases, json_copy((json_t *)content));
     out->wording =
         (struct wording){examples->features, named, lang, examples->today, editions->arena};
-    for (struct installed_copy *one = out->bases.all; one != NULL; one = one->next) {
-        struct update_change *changes = one->base != one->shipped ? list_changes(out, one) : NULL;
-        if (changes == NULL) {
+    for (struct installed_copy *one = out->bases.all; one != nullptr; one = one->next) {
+        struct update_change *changes =
+            one->base != one->shipped ? list_changes(out, one) : nullptr;
+        if (changes == nullptr) {
             continue;
         }
         *tail = arena_alloc(editions->arena, sizeof **tail);
         **tail = (struct update_object){.of = one, .changes = changes};
-        if (one->own == NULL) {
+        if (one->own == nullptr) {
             json_object_set(named, arena_printf(editions->arena, "%s/%s", one->kind, one->id),
                             (json_t *)one->shipped);
         }
@@ -314,8 +315,8 @@ enum status updates_list(struct editions *editions, const char *station, const j
         }
         tail = &(*tail)->next;
     }
-    for (struct update_object *one = out->objects; one != NULL; one = one->next) {
-        if (one->of->own != NULL || one->of->is_shared || one->of->is_offered) {
+    for (struct update_object *one = out->objects; one != nullptr; one = one->next) {
+        if (one->of->own != nullptr || one->of->is_shared || one->of->is_offered) {
             join_update(out, one);
         }
     }

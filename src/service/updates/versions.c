@@ -11,7 +11,7 @@ int versions_score_value(const json_t *own, const json_t *shipped, bool is_text)
     const char *key;
     json_t *member;
     int score = 0;
-    if (own == NULL || (!json_is_object(shipped) && !json_is_array(shipped))) {
+    if (own == nullptr || (!json_is_object(shipped) && !json_is_array(shipped))) {
         if (!json_equal(own, shipped)) {
             return 0;
         }
@@ -42,7 +42,7 @@ static bool is_compared(const struct base_versions *bases, const struct installe
                         const char *key)
 {
     const struct section *section = one->example->section;
-    return !str_equal(key, "id") && rule_find(section->shape, key) != NULL &&
+    return !str_equal(key, "id") && rule_find(section->shape, key) != nullptr &&
            !editions_is_fact(bases->editions, section, key);
 }
 
@@ -69,10 +69,10 @@ bool versions_equal(const struct base_versions *bases, const struct installed_co
     json_object_foreach((json_t *)version, key, value)
     {
         const json_t *own = json_object_get(one->compared, key);
-        if (own != NULL ? !json_equal(own, value) : is_compared(bases, one, key)) {
+        if (own != nullptr ? !json_equal(own, value) : is_compared(bases, one, key)) {
             return false;
         }
-        same += own != NULL;
+        same += own != nullptr;
     }
     return same == json_object_size(one->compared);
 }
@@ -108,12 +108,12 @@ json_t *versions_make(const struct base_versions *bases, const struct installed_
     struct examples examples = *installer.examples;
     struct example example = *one->example;
     example.own = one->id;
-    if (earlier != NULL) {
+    if (earlier != nullptr) {
         example.node = earlier;
         example.has_references = false;
     }
     /* An earlier edition has been reworded already, and the wizard rewords no shared object. */
-    if (earlier != NULL || one->is_shared || one->is_copy) {
+    if (earlier != nullptr || one->is_shared || one->is_copy) {
         examples.plan = bases->editions->ways[EDITION_FILES].plan;
         installer.examples = &examples;
     }
@@ -142,7 +142,7 @@ static bool score_version(const struct base_versions *bases, struct installed_co
 bool versions_score_current(const struct base_versions *bases, struct installed_copy *one)
 {
     one->compared = versions_strip(bases, one, one->own);
-    return score_version(bases, one, bases->editions->current, NULL);
+    return score_version(bases, one, bases->editions->current, nullptr);
 }
 
 void versions_score_earlier(const struct base_versions *bases, struct installed_copy *one)
@@ -152,11 +152,11 @@ void versions_score_earlier(const struct base_versions *bases, struct installed_
     editions_find_earlier(bases->editions, one->way, one->example, trees);
     for (int n = bases->editions->current - 1; n > 0; n--) {
         /* The words of a fitted form may have changed although its example has not. */
-        if (trees[n] != NULL && trees[n] == trees[n + 1] &&
+        if (trees[n] != nullptr && trees[n] == trees[n + 1] &&
             (one->handling == HANDLING_ANY_HOUR || is_found)) {
             one->versions[n] = one->versions[n + 1];
             one->scores[n] = one->scores[n + 1];
-        } else if (trees[n] != NULL && !is_found) {
+        } else if (trees[n] != nullptr && !is_found) {
             is_found = score_version(bases, one, n, trees[n]);
         }
     }
@@ -167,7 +167,7 @@ int versions_find_closest(const struct base_versions *bases, const struct instal
 {
     int best = bases->editions->current;
     for (int n = best - 1; n >= least; n--) {
-        best = one->versions[n] != NULL && one->scores[n] >= one->scores[best] ? n : best;
+        best = one->versions[n] != nullptr && one->scores[n] >= one->scores[best] ? n : best;
     }
     return best;
 }
@@ -176,10 +176,10 @@ bool versions_is_later(const struct base_versions *bases, const struct installed
                        int edition)
 {
     struct installed_copy scored = *one;
-    if (one->versions[edition] == NULL) {
+    if (one->versions[edition] == nullptr) {
         struct node *trees[EDITIONS_MAX];
         editions_find_earlier(bases->editions, one->way, one->example, trees);
-        if (trees[edition] == NULL) {
+        if (trees[edition] == nullptr) {
             return false;
         }
         (void)score_version(bases, &scored, edition, trees[edition]);

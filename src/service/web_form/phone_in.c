@@ -19,7 +19,7 @@ static void raise_urgency(struct phone_in *call, const struct draft *draft, stru
     if (chosen[0] == '\0') {
         return;
     }
-    if (urgency == NULL ||
+    if (urgency == nullptr ||
         !phone_in_offers_urgency(call, (size_t)(urgency - call->kind->urgencies))) {
         phone_in_refuse(call, PHONE_IN_URGENCY, MSG_INTAKE_GONE);
     } else if (urgency < draft_urgency(draft, call->kind)) {
@@ -45,9 +45,9 @@ static const struct amenity *read_amenity(struct phone_in *call)
 {
     const char *id = call->get(call, PHONE_IN_AMENITY);
     const struct amenity *amenity = catalogue_find_amenity(store_catalogue(call->store), id);
-    if (id[0] != '\0' && (amenity == NULL || !phone_in_offers_amenity(call, amenity))) {
+    if (id[0] != '\0' && (amenity == nullptr || !phone_in_offers_amenity(call, amenity))) {
         phone_in_refuse(call, PHONE_IN_AMENITY, MSG_INTAKE_GONE);
-        return NULL;
+        return nullptr;
     }
     return amenity;
 }
@@ -55,29 +55,29 @@ static const struct amenity *read_amenity(struct phone_in *call)
 static void compose(struct phone_in *call, struct draft *draft, struct intent *intent)
 {
     struct phrasing as = {store_catalogue(call->store), call->arena, call->lang, call->now};
-    (call->kind != NULL ? phone_in_read_request : phone_in_read_booking)(call, draft);
+    (call->kind != nullptr ? phone_in_read_request : phone_in_read_booking)(call, draft);
     phone_in_read_contact(call, draft);
     read_readers(call, draft);
     const struct amenity *broken =
-        call->kind != NULL && call->kind->is_for_amenities ? read_amenity(call) : NULL;
-    if (call->errors != NULL) {
+        call->kind != nullptr && call->kind->is_for_amenities ? read_amenity(call) : nullptr;
+    if (call->errors != nullptr) {
         return;
     }
-    if (!intent_compose(draft, as.catalogue, day_of_instant(call->now), NULL, intent) ||
-        (call->kind != NULL && !answer_text_attach(&as, draft, call->kind, intent)) ||
-        (broken != NULL && !intent_name_amenity(intent, broken))) {
+    if (!intent_compose(draft, as.catalogue, day_of_instant(call->now), nullptr, intent) ||
+        (call->kind != nullptr && !answer_text_attach(&as, draft, call->kind, intent)) ||
+        (broken != nullptr && !intent_name_amenity(intent, broken))) {
         phone_in_refuse(call, PHONE_IN_WHOLE, MSG_INTAKE_TOO_MUCH);
-    } else if (call->kind != NULL && call->member != NULL) {
+    } else if (call->kind != nullptr && call->member != nullptr) {
         raise_urgency(call, draft, intent);
-    } else if (call->kind == NULL && call->series->is_collected) {
+    } else if (call->kind == nullptr && call->series->is_collected) {
         phone_in_read_collector(call, &intent->person);
     }
-    if (call->via != NULL && str_equal(call->via, OUTSIDE_VIA_PHONE)) {
+    if (call->via != nullptr && str_equal(call->via, OUTSIDE_VIA_PHONE)) {
         intent_note_language(intent, call->lang);
     }
-    call->cannot_join = call->kind != NULL && (sighting_tells_of_danger(draft, call->kind) ||
-                                               sighting_has_own_words(draft, call->kind));
-    if (call->member != NULL) {
+    call->cannot_join = call->kind != nullptr && (sighting_tells_of_danger(draft, call->kind) ||
+                                                  sighting_has_own_words(draft, call->kind));
+    if (call->member != nullptr) {
         (void)str_copy(intent->helper, sizeof intent->helper, call->member->id);
     }
 }
@@ -87,7 +87,7 @@ bool phone_in_compose(struct phone_in *call, struct intent *out)
     struct draft *draft = arena_alloc(call->arena, sizeof *draft);
     compose(call, draft, out);
     draft_wipe(draft);
-    return call->errors == NULL;
+    return call->errors == nullptr;
 }
 
 static enum status make_op(struct phone_in *call, const struct outside_source *source,
@@ -95,13 +95,13 @@ static enum status make_op(struct phone_in *call, const struct outside_source *s
 {
     struct outside_op op = {.jot = *out};
     char kiosk[KIOSK_ID_SIZE];
-    if (call->kind != NULL && !jot_find_kiosk(call->store, call->station, kiosk)) {
+    if (call->kind != nullptr && !jot_find_kiosk(call->store, call->station, kiosk)) {
         phone_in_refuse(call, PHONE_IN_WHOLE, MSG_INTAKE_NO_KIOSK);
         return ERR_PARSE;
     }
     enum status status = outside_make(source, intent, &op);
     *out = op.jot;
-    op.jot = (struct jot){.box = NULL};
+    op.jot = (struct jot){.box = nullptr};
     outside_fini(&op);
     return status;
 }
@@ -119,8 +119,8 @@ enum status phone_in_make(struct phone_in *call, const struct env *env,
     const char *day = call->is_finding ? call->get(call, PHONE_IN_UNTIL) : "";
     instant until = 0;
     const char *problem =
-        day[0] != '\0' ? times_read_due(day, call->now, call->lang, call->arena, &until) : NULL;
-    if (problem != NULL) {
+        day[0] != '\0' ? times_read_due(day, call->now, call->lang, call->arena, &until) : nullptr;
+    if (problem != nullptr) {
         phone_in_complain(call, PHONE_IN_UNTIL, problem);
     }
     enum status status =

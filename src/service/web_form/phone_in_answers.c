@@ -110,7 +110,7 @@ static bool read_number(struct phone_in *call, const char *name, int32_t least, 
 {
     int64_t number = 0;
     const char *part = strrchr(name, '.');
-    const char *text = part != NULL && str_equal(part, ".unit")
+    const char *text = part != nullptr && str_equal(part, ".unit")
                            ? get_bare(call, name, MSG_ADDRESS_UNIT)
                            : get_tidy(call, name);
     if (!str_to_int(text, least, most, &number)) {
@@ -135,7 +135,7 @@ static bool is_given(const struct phone_in *call, const char *name)
 static void read_typed_door(struct phone_in *call, const char *unit, const char *room,
                             struct draft_place *place)
 {
-    enum { DOOR_MAX = 99999 };
+    constexpr int DOOR_MAX = 99999;
     int64_t number = 0;
     if (is_given(call, unit)) {
         (void)read_number(call, unit, 1, BUILDING_UNITS_MAX, &place->unit);
@@ -204,13 +204,13 @@ static void read_home(struct phone_in *call, const struct field *field, const st
     }
     int32_t building = building_read(estate, get_tidy(call, name));
     const struct building_run *run = building_find_run(estate, building);
-    if (run == NULL && estate->labels_len > 0) {
+    if (run == nullptr && estate->labels_len > 0) {
         phone_in_complain(call, name,
                           text_fmt(call->arena, call->lang, MSG_BUILDING_CHOOSE,
                                    building_list_names(estate, call->lang, call->arena)));
         return;
     }
-    if (run == NULL) {
+    if (run == nullptr) {
         phone_in_refuse(call, name,
                         is_given(call, name) ? MSG_INTAKE_NO_BUILDING : MSG_INTAKE_MISSING);
         return;
@@ -218,7 +218,7 @@ static void read_home(struct phone_in *call, const struct field *field, const st
     place->building = building;
     if (field->place == PLACE_DOOR) {
         read_door(call, field, run, place);
-        if (place->is_house && building_find_label(estate, building, LANG_ZH) != NULL) {
+        if (place->is_house && building_find_label(estate, building, LANG_ZH) != nullptr) {
             read_house(call, field, place);
         }
     } else if (field->place == PLACE_BUILDING && call->kind->is_joinable &&
@@ -237,17 +237,17 @@ static bool read_spot(struct phone_in *call, const struct field *field, const ch
         place->way = PLACE_WAY_PLAN;
         return str_copy(place->station, sizeof place->station, call->station) &&
                str_copy(place->point, sizeof place->point, at + strlen("plan/")) &&
-               place_point(place, catalogue) != NULL;
+               place_point(place, catalogue) != nullptr;
     }
     struct draft_place spot;
     const struct road *road = place_from_spot(at, &spot) && spot.way == PLACE_WAY_STREET
                                   ? catalogue_find_road(catalogue, spot.road)
-                                  : NULL;
+                                  : nullptr;
     const char *side = call->get(call, phone_in_name(call, field, "side"));
     place->way = PLACE_WAY_STREET;
-    return road != NULL && catalogue_is_for(road->station, call->station) &&
-           road_find_landmark(road, spot.landmark) != NULL &&
-           (side[0] == '\0' || text_word(call->lang, "side", side) != NULL) &&
+    return road != nullptr && catalogue_is_for(road->station, call->station) &&
+           road_find_landmark(road, spot.landmark) != nullptr &&
+           (side[0] == '\0' || text_word(call->lang, "side", side) != nullptr) &&
            str_copy(place->road, sizeof place->road, spot.road) &&
            str_copy(place->landmark, sizeof place->landmark, spot.landmark) &&
            str_copy(place->side, sizeof place->side, side);
@@ -260,10 +260,10 @@ static void read_place(struct phone_in *call, const struct field *field, struct 
     const struct estate *estate =
         str_starts(at, "estate/")
             ? catalogue_find_estate(store_catalogue(call->store), at + strlen("estate/"))
-            : NULL;
+            : nullptr;
     read_text(call, words, PHONE_IN_PLACE_MOST, place->words, sizeof place->words);
     place->is_in_words = is_given(call, words);
-    if (estate != NULL && catalogue_is_for(estate->station, call->station)) {
+    if (estate != nullptr && catalogue_is_for(estate->station, call->station)) {
         read_home(call, field, estate, place);
     } else if (at[0] != '\0') {
         if (field->place != PLACE_SPOT || !read_spot(call, field, at, place)) {
@@ -407,7 +407,7 @@ void phone_in_read_request(struct phone_in *call, struct draft *draft)
     draft_begin_request(draft, kind);
     by_service_note(draft, store_catalogue(call->store), call->station,
                     call->get(call, BY_SERVICE_FIELD));
-    if (call->posting != NULL) {
+    if (call->posting != nullptr) {
         draft->posting = *call->posting;
     }
     read_text(call, PHONE_IN_ADDITION, ADDITION_POINTS_MAX, draft->addition.text,
@@ -515,7 +515,7 @@ static void read_children(struct phone_in *call, struct draft *draft)
 static const char *read_dates(struct phone_in *call, const char *first,
                               struct booking_extras *extras)
 {
-    enum { MOVED_DAYS_MAX = 60 };
+    constexpr int MOVED_DAYS_MAX = 60;
     day_number today = day_of_instant(call->now);
     day_number last = today + call->series->bookable.opens_days + MOVED_DAYS_MAX;
     for (day_number day = today - MOVED_DAYS_MAX; day <= last; day++) {
@@ -570,7 +570,7 @@ static void read_own_answer(struct phone_in *call, struct draft *draft)
 void phone_in_read_booking(struct phone_in *call, struct draft *draft)
 {
     const struct series *series = call->series;
-    struct booking_extras dates = {0};
+    struct booking_extras dates = {};
     const char *session = read_dates(call, call->get(call, PHONE_IN_SESSION), &dates);
     struct session_plan plan;
     bool is_known = catalogue_find_session(store_catalogue(call->store), session, &plan) &&
@@ -632,7 +632,7 @@ void phone_in_read_contact(struct phone_in *call, struct draft *draft)
 {
     const struct catalogue *catalogue = store_catalogue(call->store);
     const struct contact_policy *policy =
-        call->kind != NULL ? &call->kind->contact : &call->series->contact;
+        call->kind != nullptr ? &call->kind->contact : &call->series->contact;
     struct draft_contact *contact = &draft->contact;
     if (call->is_finding) {
         contact->choice = PHONE_CHOICE_NONE;

@@ -21,7 +21,7 @@ bool phone_in_may_file(const struct member *member, const char *station,
 /* An event that needs no booking today may need one under a planned timetable. */
 bool phone_in_may_book(const struct phone_in *call, const struct series *series)
 {
-    struct session_offer *offers = NULL;
+    struct session_offer *offers = nullptr;
     return catalogue_is_for(series->station, call->station) &&
            may(call->member, call->station, series->is_confidential) &&
            (series->bookable.capacity > 0 ||
@@ -77,14 +77,15 @@ bool phone_in_requires(const struct phone_in *call, const struct field *field)
 
 bool phone_in_offers_amenity(const struct phone_in *call, const struct amenity *amenity)
 {
-    return call->kind != NULL && call->kind->is_for_amenities &&
+    return call->kind != nullptr && call->kind->is_for_amenities &&
            catalogue_is_for(amenity->station, call->station);
 }
 
 bool phone_in_takes_name(const struct phone_in *call)
 {
-    return call->kind == NULL ? call->series->contact.name != NAME_NONE
-                              : call->kind->contact.name != NAME_NONE || call->kind->visitors == 0;
+    return call->kind == nullptr
+               ? call->series->contact.name != NAME_NONE
+               : call->kind->contact.name != NAME_NONE || call->kind->visitors == 0;
 }
 
 /* A same-day term is a time that the caller chose, not a degree of urgency. */
@@ -101,17 +102,17 @@ bool phone_in_offers_urgency(const struct phone_in *call, size_t index)
 
 const char *phone_in_find_error(const struct phone_in *call, const char *name)
 {
-    for (const struct phone_in_error *error = call->errors; error != NULL; error = error->next) {
+    for (const struct phone_in_error *error = call->errors; error != nullptr; error = error->next) {
         if (str_equal(error->name, name)) {
             return error->text;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void add_error(struct phone_in *call, const char *name, const char *text, enum msg msg)
 {
-    if (phone_in_find_error(call, name) == NULL) {
+    if (phone_in_find_error(call, name) == nullptr) {
         struct phone_in_error *error = arena_alloc(call->arena, sizeof *error);
         *error = (struct phone_in_error){name, text, msg, call->errors};
         call->errors = error;

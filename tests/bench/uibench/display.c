@@ -10,8 +10,8 @@
 #include <X11/extensions/XShm.h>
 #include <X11/extensions/XTest.h>
 
-enum { COLUMNS = 8, COLOURS_LEAST = 6, DEPTH = 24, RGB = 0xffffff };
-enum { ROOT_COLOUR = 0xff00ff }; /* which no measured program shows */
+constexpr int COLUMNS = 8, COLOURS_LEAST = 6, DEPTH = 24, RGB = 0xffffff;
+constexpr int ROOT_COLOUR = 0xff00ff; /* which no measured program shows */
 
 struct display {
     Display *x;
@@ -27,10 +27,10 @@ static bool share_memory(struct display *display)
     XShmSegmentInfo *segment = &display->segment;
     size_t size = (size_t)display->width * (size_t)display->height * sizeof(uint32_t);
     segment->shmid = shmget(IPC_PRIVATE, size, IPC_CREAT | 0600);
-    segment->shmaddr = shmat(segment->shmid, NULL, 0);
+    segment->shmaddr = shmat(segment->shmid, nullptr, 0);
     bool is_shared = (intptr_t)segment->shmaddr != -1 && XShmAttach(display->x, segment);
     XSync(display->x, False);
-    shmctl(segment->shmid, IPC_RMID, NULL);
+    shmctl(segment->shmid, IPC_RMID, nullptr);
     return is_shared;
 }
 
@@ -47,21 +47,21 @@ struct display *display_open(int number, int width, int height, struct area regi
     int unused;
     struct display *display =
         calloc(1, sizeof *display + COLUMNS * (size_t)height * sizeof display->columns[0]);
-    if (display == NULL) {
-        return NULL;
+    if (display == nullptr) {
+        return nullptr;
     }
     snprintf(name, sizeof name, ":%d", number);
     display->x = XOpenDisplay(name);
     display->width = width;
     display->height = height;
     display->region = region;
-    if (display->x == NULL ||
+    if (display->x == nullptr ||
         !XTestQueryExtension(display->x, &unused, &unused, &unused, &unused) ||
         !XShmQueryExtension(display->x) || !share_memory(display) ||
-        (display->column_image = make_image(display, 1, height)) == NULL ||
-        (display->region_image = make_image(display, region.width, region.height)) == NULL) {
+        (display->column_image = make_image(display, 1, height)) == nullptr ||
+        (display->region_image = make_image(display, region.width, region.height)) == nullptr) {
         display_close(display);
-        return NULL;
+        return nullptr;
     }
     XSetWindowBackground(display->x, DefaultRootWindow(display->x), ROOT_COLOUR);
     XClearWindow(display->x, DefaultRootWindow(display->x));
@@ -73,7 +73,7 @@ void display_close(struct display *display)
 {
     XFree(display->column_image);
     XFree(display->region_image);
-    if (display->x != NULL) {
+    if (display->x != nullptr) {
         XCloseDisplay(display->x);
     }
     (void)shmdt(display->segment.shmaddr);

@@ -2,7 +2,6 @@
 #ifndef BENCH_UIBENCH_DISPLAY_H
 #define BENCH_UIBENCH_DISPLAY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct area {

@@ -3,7 +3,6 @@
  *   rect   fills one small rectangle: the floor of the measuring path itself
  *   shm    puts one of two frames that were drawn beforehand, through shared memory: the floor of
  *          any program that changes the whole screen */
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,7 +13,7 @@
 #include <X11/Xutil.h>
 #include <X11/extensions/XShm.h>
 
-enum { DEPTH = 24, STRIPE = 120, BACKGROUND = 0xf4f6f8, BLUE = 0x0b5cad };
+constexpr int DEPTH = 24, STRIPE = 120, BACKGROUND = 0xf4f6f8, BLUE = 0x0b5cad;
 
 struct window {
     Display *x;
@@ -33,13 +32,13 @@ static XImage *draw_frame(const struct window *window, XShmSegmentInfo *segment,
 {
     size_t size = (size_t)window->width * window->height * sizeof(uint32_t);
     segment->shmid = shmget(IPC_PRIVATE, size, IPC_CREAT | 0600);
-    segment->shmaddr = shmat(segment->shmid, NULL, 0);
+    segment->shmaddr = shmat(segment->shmid, nullptr, 0);
     if ((intptr_t)segment->shmaddr == -1 || !XShmAttach(window->x, segment)) {
         fputs("uibench-floor: no memory can be shared with the X server\n", stderr);
         exit(EXIT_FAILURE);
     }
     XSync(window->x, False);
-    shmctl(segment->shmid, IPC_RMID, NULL);
+    shmctl(segment->shmid, IPC_RMID, nullptr);
     uint32_t *pixel = (void *)segment->shmaddr;
     for (unsigned y = 0; y < window->height; y++) {
         uint32_t colour = colour_at(y, is_second);
@@ -58,10 +57,10 @@ static void fill(const struct window *window, uint32_t colour, int x, int y, uns
     XFillRectangle(window->x, window->id, window->pen, x, y, width, height);
 }
 
-static _Noreturn void answer_events(const struct window *window, bool is_whole)
+[[noreturn]] static void answer_events(const struct window *window, bool is_whole)
 {
     XShmSegmentInfo segments[2] = {{0}};
-    XImage *frames[2] = {NULL, NULL};
+    XImage *frames[2] = {nullptr, nullptr};
     bool is_second = false;
     for (int i = 0; is_whole && i < 2; i++) {
         frames[i] = draw_frame(window, &segments[i], i == 1);
@@ -94,8 +93,8 @@ int main(int argc, char **argv)
         fputs("Usage: uibench-floor rect|shm\n", stderr);
         return 2;
     }
-    struct window window = {.x = XOpenDisplay(NULL)};
-    if (window.x == NULL) {
+    struct window window = {.x = XOpenDisplay(nullptr)};
+    if (window.x == nullptr) {
         fputs("uibench-floor: the display cannot be opened\n", stderr);
         return EXIT_FAILURE;
     }
@@ -103,7 +102,7 @@ int main(int argc, char **argv)
     window.height = (unsigned)DisplayHeight(window.x, 0);
     window.id = XCreateSimpleWindow(window.x, DefaultRootWindow(window.x), 0, 0, window.width,
                                     window.height, 0, 0, BACKGROUND);
-    window.pen = XCreateGC(window.x, window.id, 0, NULL);
+    window.pen = XCreateGC(window.x, window.id, 0, nullptr);
     XSelectInput(window.x, window.id, ButtonPressMask | ButtonReleaseMask | ExposureMask);
     XMapWindow(window.x, window.id);
     answer_events(&window, strcmp(argv[1], "shm") == 0);

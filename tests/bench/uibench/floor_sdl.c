@@ -1,27 +1,26 @@
 /* uibench-sdl: the floor of any SDL2 program's start. It opens a window over the whole display and
  * shows one frame of stripes, and another one whenever a button is released. */
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #include <SDL2/SDL.h>
 
-enum { STRIPE = 120 };
+constexpr int STRIPE = 120;
 
 static bool show(SDL_Window *window, bool is_second)
 {
     SDL_Surface *surface = SDL_GetWindowSurface(window);
-    for (int y = 0; surface != NULL && y < surface->h; y += STRIPE) {
+    for (int y = 0; surface != nullptr && y < surface->h; y += STRIPE) {
         SDL_FillRect(surface, &(SDL_Rect){0, y, surface->w, STRIPE},
                      (Uint32)(y / STRIPE * 0x0f0b07 + (is_second ? 0x400000 : 0x20)));
     }
-    return surface != NULL && SDL_UpdateWindowSurface(window) == 0;
+    return surface != nullptr && SDL_UpdateWindowSurface(window) == 0;
 }
 
 /* With the kiosk's shortcuts (src/kiosk/window/window.c), or this would be no floor. */
 static SDL_Window *open_window(void)
 {
-    SDL_Rect all = {0};
+    SDL_Rect all = {};
     setenv("DBUS_SESSION_BUS_ADDRESS", "disabled:", 0);
     setenv("XCOMPOSEFILE", "/dev/null", 0);
     setenv("XMODIFIERS", "@im=none", 0);
@@ -29,7 +28,7 @@ static SDL_Window *open_window(void)
     SDL_SetHint(SDL_HINT_MOUSE_FOCUS_CLICKTHROUGH, "1");
     SDL_SetHint(SDL_HINT_MOUSE_AUTO_CAPTURE, "0");
     if (SDL_Init(SDL_INIT_VIDEO) != 0 || SDL_GetDisplayBounds(0, &all) != 0) {
-        return NULL;
+        return nullptr;
     }
     return SDL_CreateWindow("floor", all.x, all.y, all.w, all.h, SDL_WINDOW_BORDERLESS);
 }
@@ -37,8 +36,8 @@ static SDL_Window *open_window(void)
 int main(void)
 {
     SDL_Window *window = open_window();
-    bool is_second = false, is_shown = window != NULL && show(window, is_second);
-    for (SDL_Event event = {0}; is_shown && SDL_WaitEvent(&event) && event.type != SDL_QUIT;) {
+    bool is_second = false, is_shown = window != nullptr && show(window, is_second);
+    for (SDL_Event event = {}; is_shown && SDL_WaitEvent(&event) && event.type != SDL_QUIT;) {
         if (event.type == SDL_MOUSEBUTTONUP) {
             is_second = !is_second;
             is_shown = show(window, is_second);

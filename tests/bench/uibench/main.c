@@ -10,7 +10,7 @@
 #include "measure.h"
 
 enum { SIZE, REGION, PLACES, TAPS, CPU_TAPS, IDLE, SETTLE, NICE, OPTIONS };
-enum { PIXELS_MAX = 16384 };
+constexpr int PIXELS_MAX = 16384;
 
 static const struct program_option options[OPTIONS] = {
     [SIZE] = {"--size", "W,H", "the size of the screen", OPTION_REQUIRED},
@@ -88,7 +88,7 @@ static void measure(struct run *run, const struct plan *plan, const char *comman
     }
     int number = processes_start_server(all, plan->size[0], plan->size[1]);
     run->display = display_open(number, plan->size[0], plan->size[1], region);
-    if (run->display == NULL) {
+    if (run->display == nullptr) {
         processes_fail(all, "the display cannot be opened with XTest and shared memory");
     }
     measure_start(run, command, number);
@@ -112,8 +112,8 @@ static void measure(struct run *run, const struct plan *plan, const char *comman
 
 int main(int argc, char **argv)
 {
-    const char *values[OPTIONS] = {0}, *arguments[2];
-    struct plan plan = {0};
+    const char *values[OPTIONS] = {}, *arguments[2];
+    struct plan plan = {};
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK || !read_plan(values, &plan)) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;

@@ -14,9 +14,9 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { PROCESSES_MAX = 8192, PATH_SIZE = 320, SERVER_START_MS = 60000 };
+constexpr int PROCESSES_MAX = 8192, PATH_SIZE = 320, SERVER_START_MS = 60000;
 /* Fields of /proc/PID/stat, numbered as in proc(5). */
-enum { STAT_PARENT = 4, STAT_CHILDREN_USER = 16, STAT_CHILDREN_SYSTEM = 17 };
+constexpr int STAT_PARENT = 4, STAT_CHILDREN_USER = 16, STAT_CHILDREN_SYSTEM = 17;
 
 /* ---- reading /proc ---- */
 
@@ -26,16 +26,16 @@ static int64_t stat_field(pid_t pid, int field)
     char path[PATH_SIZE], line[1024] = "";
     snprintf(path, sizeof path, "/proc/%d/stat", pid);
     FILE *file = fopen(path, "r");
-    if (file == NULL) {
+    if (file == nullptr) {
         return 0;
     }
     /* The second field is the name in brackets, which may hold spaces. */
-    const char *at = fgets(line, sizeof line, file) != NULL ? strrchr(line, ')') : NULL;
+    const char *at = fgets(line, sizeof line, file) != nullptr ? strrchr(line, ')') : nullptr;
     fclose(file);
-    for (int i = 2; at != NULL && i < field; i++) {
+    for (int i = 2; at != nullptr && i < field; i++) {
         at = strchr(at + 1, ' ');
     }
-    return at != NULL ? strtoll(at, NULL, 10) : 0;
+    return at != nullptr ? strtoll(at, nullptr, 10) : 0;
 }
 
 /* The number after the label that begins a line of the file; 0 if the file is gone. */
@@ -44,12 +44,12 @@ static int64_t labelled_number(const char *path, const char *label)
     char line[256];
     int64_t number = 0;
     FILE *file = fopen(path, "r");
-    if (file == NULL) {
+    if (file == nullptr) {
         return 0;
     }
-    while (fgets(line, sizeof line, file) != NULL) {
+    while (fgets(line, sizeof line, file) != nullptr) {
         if (strncmp(line, label, strlen(label)) == 0) {
-            number = strtoll(line + strlen(label), NULL, 10);
+            number = strtoll(line + strlen(label), nullptr, 10);
         }
     }
     fclose(file);
@@ -66,11 +66,11 @@ static void list_ids(const char *path, struct pids *out)
 {
     DIR *folder = opendir(path);
     out->n = 0;
-    if (folder == NULL) {
+    if (folder == nullptr) {
         return;
     }
-    for (struct dirent *entry; out->n < PROCESSES_MAX && (entry = readdir(folder)) != NULL;) {
-        out->at[out->n] = (pid_t)strtol(entry->d_name, NULL, 10);
+    for (struct dirent *entry; out->n < PROCESSES_MAX && (entry = readdir(folder)) != nullptr;) {
+        out->at[out->n] = (pid_t)strtol(entry->d_name, nullptr, 10);
         out->n += out->at[out->n] > 0;
     }
     closedir(folder);
@@ -119,7 +119,7 @@ void processes_sleep(struct processes *all, double ms)
     sigset_t set = interruptions();
     int64_t ns = ms > 0 ? (int64_t)(ms * 1e6) : 0;
     struct timespec span = {.tv_sec = ns / 1000000000, .tv_nsec = ns % 1000000000};
-    if (sigtimedwait(&set, NULL, &span) > 0) {
+    if (sigtimedwait(&set, nullptr, &span) > 0) {
         processes_fail(all, "the run was interrupted");
     }
 }
@@ -129,8 +129,8 @@ void processes_sleep(struct processes *all, double ms)
 void processes_init(struct processes *all)
 {
     sigset_t set = interruptions();
-    *all = (struct processes){0};
-    sigprocmask(SIG_BLOCK, &set, NULL);
+    *all = (struct processes){};
+    sigprocmask(SIG_BLOCK, &set, nullptr);
     prctl(PR_SET_CHILD_SUBREAPER, 1UL);
     prctl(PR_SET_TIMERSLACK, 1000UL); /* nanoseconds: the screen is read every 150 microseconds */
 }
@@ -144,7 +144,7 @@ static pid_t spawn(struct processes *all, char *const argv[])
     if (pid == 0) {
         sigset_t set = interruptions();
         int nothing = open("/dev/null", O_RDWR);
-        sigprocmask(SIG_UNBLOCK, &set, NULL);
+        sigprocmask(SIG_UNBLOCK, &set, nullptr);
         prctl(PR_SET_PDEATHSIG, (unsigned long)SIGTERM);
         setpgid(0, 0); /* A new session would be scheduled apart, whatever --nice says. */
         for (int fd = STDIN_FILENO; nothing >= 0 && fd <= STDERR_FILENO; fd++) {
@@ -167,28 +167,28 @@ int processes_start_server(struct processes *all, int width, int height)
     snprintf(fd, sizeof fd, "%d", ends[1]);
     all->server =
         spawn(all, (char *[]){"Xvfb", "-displayfd", fd, "-screen", "0", screen, "-nolisten", "tcp",
-                              "-noreset", "-nocursor", "-s", "0", "-dpi", "96", NULL});
+                              "-noreset", "-nocursor", "-s", "0", "-dpi", "96", nullptr});
     close(ends[1]);
     struct pollfd ready = {.fd = ends[0], .events = POLLIN};
-    for (size_t len = 0; strchr(answer, '\n') == NULL; len++) {
+    for (size_t len = 0; strchr(answer, '\n') == nullptr; len++) {
         if (len == sizeof answer - 1 || poll(&ready, 1, SERVER_START_MS) != 1 ||
             read(ends[0], answer + len, 1) != 1) {
             processes_fail(all, "Xvfb did not start");
         }
     }
     close(ends[0]);
-    return (int)strtol(answer, NULL, 10);
+    return (int)strtol(answer, nullptr, 10);
 }
 
 void processes_start_program(struct processes *all, const char *command, int display)
 {
     char name[16];
-    SCOPED_FREE char *line = NULL;
+    SCOPED_FREE char *line = nullptr;
     snprintf(name, sizeof name, ":%d", display);
     if (setenv("DISPLAY", name, 1) != 0 || asprintf(&line, "exec %s", command) < 0) {
         processes_fail(all, "there is no memory");
     }
-    all->program = spawn(all, (char *[]){"/bin/sh", "-c", line, NULL});
+    all->program = spawn(all, (char *[]){"/bin/sh", "-c", line, nullptr});
 }
 
 static double seconds_of(struct timeval time)
@@ -199,7 +199,7 @@ static double seconds_of(struct timeval time)
 static void reap(struct processes *all)
 {
     struct rusage usage;
-    for (pid_t pid; (pid = wait4(-1, NULL, WNOHANG, &usage)) > 0;) {
+    for (pid_t pid; (pid = wait4(-1, nullptr, WNOHANG, &usage)) > 0;) {
         if (pid == all->server) {
             all->server = 0;
             continue;
@@ -218,7 +218,7 @@ bool processes_is_running(struct processes *all)
 /* Asks the program's processes to end, and kills those that are left after three seconds. */
 static void end_program(struct processes *all)
 {
-    enum { TURN_US = 50000, KILL_TURN = 60, TURNS = 100 };
+    constexpr int TURN_US = 50000, KILL_TURN = 60, TURNS = 100;
     struct pids left;
     for (int turn = 0; turn < TURNS; turn++) {
         reap(all);
@@ -240,7 +240,7 @@ void processes_end(struct processes *all)
     end_program(all);
 }
 
-_Noreturn void processes_fail(struct processes *all, const char *sentence)
+[[noreturn]] void processes_fail(struct processes *all, const char *sentence)
 {
     fprintf(stderr, "uibench: %s\n", sentence);
     processes_end(all);

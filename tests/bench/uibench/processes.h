@@ -3,7 +3,6 @@
 #ifndef BENCH_UIBENCH_PROCESSES_H
 #define BENCH_UIBENCH_PROCESSES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 
@@ -22,7 +21,7 @@ bool processes_is_running(struct processes *all);
 /* Ends the program and the server, each process by its id. */
 void processes_end(struct processes *all);
 /* Prints the sentence, ends the processes and exits. */
-_Noreturn void processes_fail(struct processes *all, const char *sentence);
+[[noreturn]] void processes_fail(struct processes *all, const char *sentence);
 
 double processes_now_ms(void);
 /* Fails if the run is interrupted meanwhile. */

@@ -13,7 +13,7 @@
 #include "core/content/diff/copy_catalogue.h"
 #include "service/registry/features.h"
 
-enum { PAGES = 40, EDITS = 150, THREADS = 3 };
+constexpr int PAGES = 40, EDITS = 150, THREADS = 3;
 
 /* The texts of the rows by the number in their ids; NULL where a page is removed. */
 struct edited {
@@ -68,11 +68,11 @@ static size_t make_rows(struct edited *edited, int step, struct content_row rows
     rows[n++] = (struct content_row){"photo", "door", "{\"id\":\"door\"}"};
     for (uint32_t i = 0; i < PAGES; i++) {
         if ((step == EDITS / 2 && i % 2 == 0) || (i == chosen && step % 5 == 4)) {
-            edited->texts[i] = NULL;
+            edited->texts[i] = nullptr;
         } else if (step == 0 || i == chosen) {
             write_page(edited, i);
         }
-        if (edited->texts[i] != NULL) {
+        if (edited->texts[i] != nullptr) {
             rows[n++] = (struct content_row){"page", arena_printf(&edited->arena, "p%u", i),
                                              edited->texts[i]};
         }
@@ -125,16 +125,16 @@ static void *compare_edits(void *argument)
 {
     struct run *run = argument;
     struct edited edited = {.seed = run->seed};
-    struct catalogue first = {0};
-    const char *first_text = NULL;
+    struct catalogue first = {};
+    const char *first_text = nullptr;
     for (int step = 0; step < EDITS && run->differences == 0; step++) {
         struct content_row rows[PAGES + 1];
         struct catalogue quick, plain;
-        SCOPED_ARENA scratch = {0};
+        SCOPED_ARENA scratch = {};
         char why[200];
         size_t n = make_rows(&edited, step, rows);
         parsed_rows_trim(run->shared, n);
-        if (catalogue_load_known(mechanisms, rows, n, NULL, run->shared, 1, &edited.arena,
+        if (catalogue_load_known(mechanisms, rows, n, nullptr, run->shared, 1, &edited.arena,
                                  &quick) != OK ||
             catalogue_load(mechanisms, rows, n, 1, &scratch, &plain, why, sizeof why) != OK) {
             run->differences++;
@@ -150,7 +150,7 @@ static void *compare_edits(void *argument)
         }
     }
     arena_fini(&edited.arena);
-    return NULL;
+    return nullptr;
 }
 
 static void test_one_thread(void)
@@ -170,10 +170,10 @@ static void test_threads(void)
     pthread_t threads[THREADS];
     for (uint32_t i = 0; i < THREADS; i++) {
         runs[i] = (struct run){.shared = shared, .seed = 2 + i / 2};
-        CHECK_INT(pthread_create(&threads[i], NULL, compare_edits, &runs[i]), 0);
+        CHECK_INT(pthread_create(&threads[i], nullptr, compare_edits, &runs[i]), 0);
     }
     for (size_t i = 0; i < THREADS; i++) {
-        pthread_join(threads[i], NULL);
+        pthread_join(threads[i], nullptr);
         CHECK_INT(runs[i].differences, 0);
     }
     parsed_rows_destroy(shared);
@@ -185,12 +185,12 @@ static void test_a_faulty_page_fails_every_time(void)
                                        {"page", "b", "{\"id\":\"b\",\"also_in\":1}"},
                                        {"page", "c", "{\"id\":\"d\"}"}};
     struct parsed_rows *shared = parsed_rows_create_lasting();
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct catalogue catalogue;
     for (size_t i = 0; i < 6; i++) {
-        CHECK_INT(
-            catalogue_load_known(mechanisms, &rows[i % 3], 1, NULL, shared, 1, &arena, &catalogue),
-            ERR_PARSE);
+        CHECK_INT(catalogue_load_known(mechanisms, &rows[i % 3], 1, nullptr, shared, 1, &arena,
+                                       &catalogue),
+                  ERR_PARSE);
     }
     parsed_rows_destroy(shared);
 }
@@ -222,7 +222,7 @@ static const char *find_other_topic(const struct catalogue *catalogue, const str
             return page->card.topic.zh;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void check_topic(const struct catalogue *catalogue, const struct errand_topic *topic,
@@ -233,7 +233,7 @@ static void check_topic(const struct catalogue *catalogue, const struct errand_t
     for (size_t i = 0; i < n; i++) {
         const char *other = find_other_topic(catalogue, errands[i], arena);
         if (str_equal(errands[i]->card.topic.zh, topic->name.zh) ||
-            (other != NULL && str_equal(other, topic->name.zh))) {
+            (other != nullptr && str_equal(other, topic->name.zh))) {
             CHECK(listed < topic->n && topic->errands[listed] == errands[i]);
             listed++;
         }
@@ -248,8 +248,8 @@ static void test_topics_hold_what_a_walk_finds(void)
         struct content_row rows[PAGES + 1];
         struct catalogue catalogue;
         size_t n = make_rows(&edited, 0, rows), topics_len = 0;
-        if (catalogue_load_known(mechanisms, rows, n, NULL, NULL, 1, &edited.arena, &catalogue) ==
-            OK) {
+        if (catalogue_load_known(mechanisms, rows, n, nullptr, nullptr, 1, &edited.arena,
+                                 &catalogue) == OK) {
             const struct errand_topic *topics =
                 errands_group(&catalogue, "s1", &edited.arena, &topics_len);
             for (size_t i = 0; i < topics_len; i++) {

@@ -68,12 +68,12 @@ static const struct example examples[] = {
 static json_t *parse(const char *text)
 {
     SCOPED_FREE char *copy = xstrdup(text);
-    for (char *at = strchr(copy, '\''); at != NULL; at = strchr(at, '\'')) {
+    for (char *at = strchr(copy, '\''); at != nullptr; at = strchr(at, '\'')) {
         *at = '"';
     }
-    json_t *json = json_loads(copy, JSON_DECODE_ANY, NULL);
-    CHECK(json != NULL);
-    return json_is_null(json) ? NULL : json;
+    json_t *json = json_loads(copy, JSON_DECODE_ANY, nullptr);
+    CHECK(json != nullptr);
+    return json_is_null(json) ? nullptr : json;
 }
 
 int main(void)
@@ -82,7 +82,7 @@ int main(void)
         const struct example *one = &examples[i];
         struct merge merge = {.rule = one->rule, .is_for_editor = one->rule == MERGE_PREVAIL};
         json_t *all[] = {parse(one->base), parse(one->mine), parse(one->current),
-                         parse(one->result), NULL};
+                         parse(one->result), nullptr};
         all[4] = merge_values(&merge, (struct merge_versions){all[0], all[1], all[2]});
         if (!merge_is_same(all[3], all[4]) || merge.has_clash != (one->flags[0] == 'c') ||
             merge.has_stale_english != (one->flags[0] == 'e')) {

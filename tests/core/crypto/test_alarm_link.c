@@ -13,7 +13,7 @@ static void test_a_link_opens_its_alarm_and_no_altered_one_does(void)
 {
     static const char address[] = "https://hub.example:8443/YZ/A/";
     const struct hub_keys keys = {.sign_secret = {1}}, other = {.sign_secret = {2}};
-    SCOPED_BUF link = {0};
+    SCOPED_BUF link = {};
     char found[ALARM_LINK_ID_SIZE] = "";
     CHECK(alarm_link_put(&keys, "HTTPS://HUB.EXAMPLE:8443/YZ", alarm_id, &link));
     CHECK(str_starts(link.data, address));
@@ -36,7 +36,7 @@ static void test_a_link_opens_its_alarm_and_no_altered_one_does(void)
 static void test_no_link_without_an_address_or_an_alarm(void)
 {
     const struct hub_keys keys = {.sign_secret = {1}};
-    struct buf link = {0};
+    struct buf link = {};
     CHECK(!alarm_link_put(&keys, public_url_none, alarm_id, &link));
     CHECK(!alarm_link_put(&keys, "", alarm_id, &link));
     CHECK(!alarm_link_put(&keys, "HTTPS://HUB.EXAMPLE", "0011", &link));

@@ -19,7 +19,7 @@ int main(void)
 {
     CHECK(sodium_init() >= 0);
     const struct kiosk_keys hub = make_keys(1), kiosk = make_keys(2), other = make_keys(3);
-    const unsigned char unusable[KEY_SIZE] = {0};
+    const unsigned char unusable[KEY_SIZE] = {};
     struct code_cipher at_hub, at_kiosk, at_other;
     CHECK(!code_cipher_make(hub.sign_secret, unusable, &at_hub));
     CHECK(code_cipher_make(hub.sign_secret, kiosk.sign_public, &at_hub));

@@ -27,8 +27,8 @@ int main(void)
 {
     json_wipe_install();
     json_auto_t *person =
-        json_loads("{\"note\":\"please call 13800005678 in the morning\"}", 0, NULL);
-    CHECK(strstr(json_string_value(json_object_get(person, "note")), phone) != NULL);
+        json_loads("{\"note\":\"please call 13800005678 in the morning\"}", 0, nullptr);
+    CHECK(strstr(json_string_value(json_object_get(person, "note")), phone) != nullptr);
     CHECK(freed > 0);
     CHECK_INT(leaked, 0);
     return check_done();

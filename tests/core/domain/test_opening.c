@@ -13,13 +13,13 @@ static void set(struct opening_week *week, enum opening_kind kind, const char *d
                 const char *spans)
 {
     for (; *days != '\0'; days++) {
-        CHECK(spans_read(spans, LANG_EN, &week->days[*days - '1'][kind]) == NULL);
+        CHECK(spans_read(spans, LANG_EN, &week->days[*days - '1'][kind]) == nullptr);
     }
 }
 
 static struct opening_week make_week(const char *staffed_days, const char *staffed)
 {
-    struct opening_week week = {0};
+    struct opening_week week = {};
     set(&week, OPENING_OPEN, "12345678", "6:00-22:00");
     set(&week, OPENING_STAFFED, staffed_days, staffed);
     return week;
@@ -51,9 +51,10 @@ static void test_typing(struct arena *arena)
                {"8-12 11-14", MSG_HOURS_OVERLAP},   {"6-7 8-9 10-11 12-13", MSG_HOURS_TOO_MANY}};
     struct opening_day day, again;
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
-        CHECK(spans_read(good[i][0], LANG_EN, &day) == NULL);
+        CHECK(spans_read(good[i][0], LANG_EN, &day) == nullptr);
         CHECK_STR(spans_write(arena, &day, "-"), good[i][1]);
-        CHECK(spans_read(good[i][1], LANG_EN, &again) == NULL && opening_day_equal(&day, &again));
+        CHECK(spans_read(good[i][1], LANG_EN, &again) == nullptr &&
+              opening_day_equal(&day, &again));
     }
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         CHECK_STR(spans_read(bad[i].typed, LANG_EN, &day), text_get(LANG_EN, bad[i].problem));
@@ -115,7 +116,7 @@ static void test_time_limits(struct arena *arena)
 
 int main(void)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     test_typing(&arena);
     test_words(&arena);
     test_time_limits(&arena);

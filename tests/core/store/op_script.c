@@ -75,7 +75,7 @@ void script_start(struct script *script)
 
 void script_start_with(struct script *script, int kiosks)
 {
-    SCOPED_BUF objects = {0};
+    SCOPED_BUF objects = {};
     memset(script, 0, sizeof *script);
     log_set_level(LOG_LEVEL_ERROR);
     for (size_t i = 0; i < sizeof content / sizeof content[0]; i++) {
@@ -113,13 +113,13 @@ static const unsigned char *choose_contact(struct script *script, size_t i, enum
 
 bool step_is_imported(const struct step *step)
 {
-    return strstr(step->members, "'import':") != NULL;
+    return strstr(step->members, "'import':") != nullptr;
 }
 
 struct verdict script_play(struct script *script, size_t i, const struct step *step)
 {
     struct test_kiosk *kiosk = &script->world.kiosks[0];
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     struct verdict verdict;
     char kiosk_id[META_VALUE_MAX];
     bool is_staff = !op_is_of_kiosks(kiosk->store, step->kind);
@@ -128,7 +128,7 @@ struct verdict script_play(struct script *script, size_t i, const struct step *s
     struct store *store = is_staff && !is_signed ? script->world.hub.store : kiosk->store;
     struct apply_context context = {.arrived_at = script->world.clock.wall,
                                     .by_staff = is_staff,
-                                    .member = is_signed ? "head" : NULL};
+                                    .member = is_signed ? "head" : nullptr};
     struct envelope envelope = {.key_id = "0123456789abcdef",
                                 .box = script->boxes[i],
                                 .box_len = SCRIPT_BOX_SIZE,
@@ -154,7 +154,7 @@ struct verdict script_play(struct script *script, size_t i, const struct step *s
                     &body);
     }
     CHECK_INT(store_submit_as(store, step->kind, body.data, &script->ids[i],
-                              step->erase_days > 0 ? &envelope : NULL, &context, &verdict),
+                              step->erase_days > 0 ? &envelope : nullptr, &context, &verdict),
               OK);
     world_settle(&script->world);
     if (step->kind == OP_CARE_WISH) {
@@ -175,7 +175,7 @@ void script_expect(struct script *script, size_t i, const struct step *step)
 
 void script_wait_until(struct script *script, instant at)
 {
-    enum { STRIDE_S = 25 * DAY_S };
+    constexpr int STRIDE_S = 25 * DAY_S;
     struct test_clock *clock = &script->world.clock;
     while (clock->wall < at) {
         int64_t stride = at - clock->wall < STRIDE_S ? at - clock->wall : STRIDE_S;

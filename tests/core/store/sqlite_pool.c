@@ -6,7 +6,7 @@
 
 #include "support/check.h"
 
-enum { GRAIN = 16, POOLED_MAX = 8192 };
+constexpr int GRAIN = 16, POOLED_MAX = 8192;
 
 struct block {
     struct block *next;
@@ -24,14 +24,14 @@ static int round_up(int size)
 static void *take(int wanted)
 {
     size_t size = (size_t)round_up(wanted);
-    struct block *block = size <= POOLED_MAX ? unused[size / GRAIN] : NULL;
-    if (block != NULL) {
+    struct block *block = size <= POOLED_MAX ? unused[size / GRAIN] : nullptr;
+    if (block != nullptr) {
         unused[size / GRAIN] = block->next;
         return block + 1;
     }
     block = malloc(sizeof *block + size);
-    if (block == NULL) {
-        return NULL;
+    if (block == nullptr) {
+        return nullptr;
     }
     block->size = size;
     return block + 1;
@@ -56,22 +56,22 @@ static int size_of(void *bytes)
 static void *resize(void *bytes, int size)
 {
     void *moved = take(size);
-    if (moved != NULL) {
+    if (moved != nullptr) {
         memcpy(moved, bytes, (size_t)(size < size_of(bytes) ? size : size_of(bytes)));
         give_back(bytes);
     }
     return moved;
 }
 
-static int begin(void *context)
+static int begin([[maybe_unused]] void *context)
 {
-    (void)context;
     return SQLITE_OK;
 }
 
 void sqlite_pool_install(void)
 {
-    sqlite3_mem_methods methods = {take, give_back, resize, size_of, round_up, begin, NULL, NULL};
+    sqlite3_mem_methods methods = {take,     give_back, resize,  size_of,
+                                   round_up, begin,     nullptr, nullptr};
     CHECK_INT(sqlite3_config(SQLITE_CONFIG_MALLOC, &methods), SQLITE_OK);
     CHECK_INT(sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 1), SQLITE_OK); /* This brings the mutex. */
 }

@@ -10,7 +10,7 @@
 #include "support/check.h"
 #include "support/world.h"
 
-enum { PATH_SIZE = FOLDER_SIZE + 32 };
+constexpr int PATH_SIZE = FOLDER_SIZE + 32;
 
 static struct {
     sqlite3_vfs vfs, *system;
@@ -25,7 +25,7 @@ static int watch_lock(sqlite3_file *file, int first, int count, int flags)
 {
     int code = watch.system_methods->xShmLock(file, first, count, flags);
     if (code == SQLITE_OK && first == 0) {
-        watch.lock_holder = (flags & SQLITE_SHM_LOCK) != 0 ? file : NULL;
+        watch.lock_holder = (flags & SQLITE_SHM_LOCK) != 0 ? file : nullptr;
     }
     return code;
 }
@@ -40,8 +40,8 @@ static int watch_write(sqlite3_file *file, const void *data, int len, sqlite3_in
 static void let_writer_commit(void)
 {
     struct db *writer = watch.waiting_writer;
-    watch.waiting_writer = NULL;
-    if (writer != NULL) {
+    watch.waiting_writer = nullptr;
+    if (writer != nullptr) {
         db_script(writer, "INSERT INTO promise VALUES(1); COMMIT");
     }
 }
@@ -53,16 +53,15 @@ static int watch_unfetch(sqlite3_file *file, sqlite3_int64 offset, void *page)
     return watch.system_methods->xUnfetch(file, offset, page);
 }
 
-static int watch_sleep(sqlite3_vfs *vfs, int microseconds)
+static int watch_sleep([[maybe_unused]] sqlite3_vfs *vfs, int microseconds)
 {
-    (void)vfs;
     watch.sleeps++;
     return microseconds;
 }
 
-static int watch_open(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, int flags, int *out)
+static int watch_open([[maybe_unused]] sqlite3_vfs *vfs, const char *name, sqlite3_file *file,
+                      int flags, int *out)
 {
-    (void)vfs;
     int code = watch.system->xOpen(watch.system, name, file, flags, out);
     if (code == SQLITE_OK && (flags & SQLITE_OPEN_MAIN_DB) != 0) {
         watch.system_methods = file->pMethods;
@@ -77,7 +76,7 @@ static int watch_open(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, in
 
 static void watch_start(void)
 {
-    watch.system = sqlite3_vfs_find(NULL);
+    watch.system = sqlite3_vfs_find(nullptr);
     watch.vfs = *watch.system;
     watch.vfs.zName = "watch";
     watch.vfs.xOpen = watch_open;
@@ -93,7 +92,7 @@ static void watch_reset(void)
 static struct db *open_database(const char *path, bool has_checksums)
 {
     char why[256] = "";
-    struct db *db = NULL;
+    struct db *db = nullptr;
     struct db_options options = {.path = path, .synchronous = 2, .has_checksums = has_checksums};
     CHECK_INT(db_open(&options, &db, why, sizeof why), OK);
     return db;
@@ -112,7 +111,7 @@ static void begin_reading(struct db *db)
 static int64_t log_size(const char *path)
 {
     char name[PATH_SIZE + 8];
-    struct stat log = {0};
+    struct stat log = {};
     (void)snprintf(name, sizeof name, "%s-wal", path);
     CHECK_INT(stat(name, &log), 0);
     return log.st_size;
@@ -185,8 +184,9 @@ static void test_sos_beside_a_long_reader_and_an_erasure(void)
     world_hub_time(&world);
 
     struct apply_context context = {.arrived_at = world.clock.wall};
-    CHECK_INT(store_submit(world.kiosks[0].store, OP_SOS, "{}", NULL, &context, NULL, &verdict),
-              OK);
+    CHECK_INT(
+        store_submit(world.kiosks[0].store, OP_SOS, "{}", nullptr, &context, nullptr, &verdict),
+        OK);
     world_settle(&world);
     CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM alarm"), 1);
     CHECK_INT(watch.sleeps, 0);

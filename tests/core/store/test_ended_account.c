@@ -12,7 +12,7 @@
 #include "sqlite_pool.h"
 #include "twins.h"
 
-enum { SEED_OF_WU = 77 };
+constexpr int SEED_OF_WU = 77;
 enum slot { TAKEN = 4, WORKED, WAITING, OF_WU };
 
 #define A_CHANNEL                                                                                  \
@@ -48,7 +48,7 @@ static const struct step scene[] = {
     [OF_WU] = {OP_FILE, A_REQUEST, 3},
 };
 enum { SPARE = sizeof scene / sizeof scene[0] };
-_Static_assert(SPARE + 4 <= STEPS_MAX, "the steps after the scene have slots too");
+static_assert(SPARE + 4 <= STEPS_MAX, "the steps after the scene have slots too");
 
 /* She has a phone number and a linked phone, and takes the request. */
 static void equip(struct script *script, const char *id, enum slot request, struct clerk *clerk)
@@ -92,8 +92,8 @@ static void begin(struct twins *twins, struct clerk *li)
 
 static bool can_sign_in(struct world *world, const struct clerk *clerk)
 {
-    struct sign_in_unwritten unwritten = {0};
-    struct sign_in try = {0};
+    struct sign_in_unwritten unwritten = {};
+    struct sign_in try = {};
     struct member member;
     struct member_keys keys;
     struct store *kiosk = world->kiosks[0].store;
@@ -108,7 +108,7 @@ static bool can_read(struct world *world, const struct clerk *clerk, const char 
 {
     json_auto_t *answer = ask(world, clerk, "list", "", "");
     SCOPED_FREE char *text = json_dumps(answer, 0);
-    return text != NULL && strstr(text, ticket) != NULL;
+    return text != nullptr && strstr(text, ticket) != nullptr;
 }
 
 /* The comparison that follows shows that none of these has changed anything. */

@@ -15,8 +15,8 @@
 
 #include "op_script.h"
 
-enum { MARK = 16 };
-enum { MIDNIGHT = TEST_NOW - 9 * HOUR_S, SESSION_END = MIDNIGHT + DAY_S + 11 * HOUR_S };
+constexpr int MARK = 16;
+constexpr int MIDNIGHT = TEST_NOW - 9 * HOUR_S, SESSION_END = MIDNIGHT + DAY_S + 11 * HOUR_S;
 #define AT_STEP(i) (TEST_NOW + (i) * MINUTE_S)
 #define DAYS(n) ((n) * (instant)DAY_S)
 
@@ -142,7 +142,7 @@ static const struct erasure {
 
 /* These end long after they began, when a kiosk has deleted other ops of that age. It keeps those
  * of open tickets, so the hub must still tell it to erase them. */
-enum { LONG_DAYS = 70 };
+constexpr int LONG_DAYS = 70;
 static const struct erasure late_erasures[] = {
     {"request that was open for long",
      0,
@@ -157,7 +157,7 @@ static const struct erasure late_erasures[] = {
 static bool contains(const char *data, size_t len, const void *mark, size_t mark_len)
 {
     for (const char *at = data;
-         (at = memchr(at, *(const char *)mark, len - (size_t)(at - data))) != NULL; at++) {
+         (at = memchr(at, *(const char *)mark, len - (size_t)(at - data))) != nullptr; at++) {
         if (len - (size_t)(at - data) >= mark_len && memcmp(at, mark, mark_len) == 0) {
             return true;
         }
@@ -168,13 +168,13 @@ static bool contains(const char *data, size_t len, const void *mark, size_t mark
 /* Lists the files that hold these 16 bytes, as they are or in hexadecimal. */
 static void find_copies(const char *folder, const unsigned char *mark, struct buf *found)
 {
-    enum { FILE_MAX = 64 << 20 };
+    constexpr int FILE_MAX = 64 << 20;
     char hex[2 * MARK + 1], path[PATH_MAX];
     hex_encode(mark, MARK, hex);
     DIR *dir = opendir(folder);
-    for (struct dirent *entry; dir != NULL && (entry = readdir(dir)) != NULL;) {
-        SCOPED_ARENA arena = {0};
-        char *data = NULL;
+    for (struct dirent *entry; dir != nullptr && (entry = readdir(dir)) != nullptr;) {
+        SCOPED_ARENA arena = {};
+        char *data = nullptr;
         size_t len = 0;
         if (entry->d_name[0] == '.') {
             continue;
@@ -185,7 +185,7 @@ static void find_copies(const char *folder, const unsigned char *mark, struct bu
             buf_printf(found, " %s", entry->d_name);
         }
     }
-    CHECK(dir != NULL && closedir(dir) == 0);
+    CHECK(dir != nullptr && closedir(dir) == 0);
 }
 
 static void write_journal(struct world *world)
@@ -211,12 +211,12 @@ static void keep_desk_copy(struct script *script, size_t i, unsigned char mark[M
 {
     static const char personal[] = "{\"name\":\"Wang\"}";
     struct test_kiosk *kiosk = &script->world.kiosks[0];
-    SCOPED_BUF found = {0};
+    SCOPED_BUF found = {};
     size_t len = 0;
     copy_keep(kiosk->store, &kiosk->env, &script->ids[i], personal, strlen(personal));
     struct query *query = db_query(store_db(kiosk->store), "SELECT box FROM desk_copy", "");
-    const unsigned char *box = query_next(query) ? query_blob(query, 0, &len) : NULL;
-    if (box != NULL && len >= MARK) {
+    const unsigned char *box = query_next(query) ? query_blob(query, 0, &len) : nullptr;
+    if (box != nullptr && len >= MARK) {
         memcpy(mark, box + len - MARK, MARK);
     }
     query_end(query);
@@ -229,14 +229,14 @@ static void test_erasure(const struct erasure *erasure, int pause_days)
 {
     struct script script;
     struct world *world = &script.world;
-    SCOPED_BUF found = {0};
+    SCOPED_BUF found = {};
     instant next_at = 0;
-    unsigned char desk_copy[MARK] = {0};
+    unsigned char desk_copy[MARK] = {};
     bool has_desk_copy = erasure->steps[erasure->watched].kind == OP_FILE;
     size_t contact = erasure->steps[erasure->watched].kind == OP_ENTRUST ? 0 : erasure->watched;
     script_start(&script);
-    for (size_t i = 0; erasure->steps[i].members != NULL; i++) {
-        if (pause_days > 0 && erasure->steps[i + 1].members == NULL) {
+    for (size_t i = 0; erasure->steps[i].members != nullptr; i++) {
+        if (pause_days > 0 && erasure->steps[i + 1].members == nullptr) {
             script_wait_until(&script, world->clock.wall + DAYS(pause_days));
         }
         script_expect(&script, i, &erasure->steps[i]);

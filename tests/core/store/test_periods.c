@@ -54,7 +54,7 @@ static void check_second(instant at)
     day_number day = day_of_instant(at);
     CHECK_INT(date_of_day(day).day, now.tm_mday);
     CHECK_INT(instant_of_day(day, second_of_instant(at)), at);
-    struct supply_days week = supply_period(&(struct supply_terms){0}, PERIOD_WEEK, day);
+    struct supply_days week = supply_period(&(struct supply_terms){}, PERIOD_WEEK, day);
     CHECK_INT(day - week.first, (now.tm_wday + 6) % 7);
     CHECK_INT(week.last - week.first, 6);
     for (size_t i = 0; i < sizeof lengths / sizeof lengths[0]; i++) {
@@ -71,7 +71,7 @@ static void check_second(instant at)
 
 int main(void)
 {
-    _Static_assert(PERIOD_COUNT == 3, "each period of a quota needs a line here");
+    static_assert(PERIOD_COUNT == 3, "each period of a quota needs a line here");
     test_quota("daily", midnight(2026, 11, 26), midnight(2026, 11, 27), REASON_NONE);
     test_quota("weekly", midnight(2026, 12, 28), midnight(2027, 1, 4), REASON_NONE);
     test_quota("winter", midnight(2026, 12, 1), midnight(2027, 3, 1), REASON_CLOSED);

@@ -22,7 +22,8 @@
 #include "support/check.h"
 #include "support/world.h"
 
-enum { PAGE = 4096, SECTOR = 512, SENT = 200, UNSENT = 55, FILE_MAX = 1 << 26, SAMPLE_STEP = 53 };
+constexpr int PAGE = 4096, SECTOR = 512, SENT = 200, UNSENT = 55, FILE_MAX = 1 << 26,
+              SAMPLE_STEP = 53;
 
 struct scene {
     struct world world;
@@ -51,8 +52,8 @@ static off_t size_of(const struct scene *scene, const char *name)
 
 static void copy_file(const char *from, const char *to)
 {
-    SCOPED_ARENA arena = {0};
-    char *bytes = NULL;
+    SCOPED_ARENA arena = {};
+    char *bytes = nullptr;
     size_t len = 0;
     CHECK_INT(file_read(&arena, from, FILE_MAX, &bytes, &len), OK);
     CHECK_INT(file_replace(to, bytes, len, 0600), OK);
@@ -64,12 +65,12 @@ static void copy_folder(const char *from, const char *to)
     fixture_remove(to);
     CHECK_INT(mkdir(to, 0700), 0);
     DIR *dir = opendir(from);
-    for (struct dirent *file = NULL; dir != NULL && (file = readdir(dir)) != NULL;) {
-        if (file->d_name[0] != '.' && strstr(file->d_name, "-shm") == NULL) {
+    for (struct dirent *file = nullptr; dir != nullptr && (file = readdir(dir)) != nullptr;) {
+        if (file->d_name[0] != '.' && strstr(file->d_name, "-shm") == nullptr) {
             copy_file(path_in(from, file->d_name).text, path_in(to, file->d_name).text);
         }
     }
-    if (dir != NULL) {
+    if (dir != nullptr) {
         closedir(dir);
     }
 }
@@ -77,8 +78,8 @@ static void copy_folder(const char *from, const char *to)
 /* Returns the offset of the bytes in the file, or -1. */
 static off_t find_bytes(const struct scene *scene, const char *name, const void *wanted, size_t n)
 {
-    SCOPED_ARENA arena = {0};
-    char *bytes = NULL;
+    SCOPED_ARENA arena = {};
+    char *bytes = nullptr;
     size_t len = 0;
     off_t found = -1;
     CHECK_INT(file_read(&arena, path_in(scene->world.folder, name).text, FILE_MAX, &bytes, &len),
@@ -118,14 +119,15 @@ static void start_kiosk(struct scene *scene)
         (void)fprintf(stderr, "the kiosk does not start: %s\n", why);
         abort();
     }
-    CHECK_INT(sync_client_open(kiosk->store, &kiosk->keys, &kiosk->env, NULL, &kiosk->client), OK);
+    CHECK_INT(sync_client_open(kiosk->store, &kiosk->keys, &kiosk->env, nullptr, &kiosk->client),
+              OK);
 }
 
 static void stop_kiosk(struct scene *scene)
 {
     link_kiosk_stop(&scene->world.kiosks[0]);
     spare_close(scene->spare);
-    scene->spare = NULL;
+    scene->spare = nullptr;
 }
 
 static enum verdict_code book(struct scene *scene, int phone, char *ticket)
@@ -179,17 +181,17 @@ static void reset_to_earlier_release(struct scene *scene)
 static int sync_and_check(struct scene *scene, bool was_repaired)
 {
     struct world *world = &scene->world;
-    SCOPED_BUF troubles = {0};
+    SCOPED_BUF troubles = {};
     char ticket[TICKET_SIZE], shown[NUMBER_SHOWN_SIZE];
     int reported = 0;
     link_hub_start(&world->hub, world->folder, &world->clock);
     world_settle(world);
-    troubles_put(world->hub.store, "demo", world->clock.wall, NULL, &troubles);
-    CHECK_INT(strstr(troubles.data, "\"repaired\"") != NULL, was_repaired);
+    troubles_put(world->hub.store, "demo", world->clock.wall, nullptr, &troubles);
+    CHECK_INT(strstr(troubles.data, "\"repaired\"") != nullptr, was_repaired);
     for (int i = 0; i < SENT + UNSENT; i++) {
         number_show(scene->tickets[i], shown);
         bool has_arrived = str_equal(world_state(world->hub.store, scene->tickets[i]), "booked");
-        CHECK(has_arrived != (strstr(troubles.data, shown) != NULL));
+        CHECK(has_arrived != (strstr(troubles.data, shown) != nullptr));
         reported += !has_arrived;
     }
     CHECK_INT(world_int(world->hub.store, "SELECT count(*) FROM op WHERE code = 'parked'"), 0);
@@ -405,7 +407,7 @@ static void test_hub_rows(struct scene *scene)
                   cases[i].byte);
         struct store *store = fixture_open(world->folder, "hub.db", STORE_HUB, &world->hub.env);
         CHECK_INT(examine_and_note(store, reason), cases[i].status);
-        CHECK_INT(fault_find(store_path(store), NULL) == FAULT_DAMAGED, cases[i].status != OK);
+        CHECK_INT(fault_find(store_path(store), nullptr) == FAULT_DAMAGED, cases[i].status != OK);
         store_close(store);
     }
 }

@@ -5,7 +5,7 @@
 #include "support/check.h"
 #include "support/world.h"
 
-enum { PATH_SIZE = FOLDER_SIZE + 32, ROWS = 1500, STEPS = 600 };
+constexpr int PATH_SIZE = FOLDER_SIZE + 32, ROWS = 1500, STEPS = 600;
 
 static const char *const queries[] = {
     "SELECT id, word, bytes, NULL, 2.5 FROM item WHERE id >= ?1 AND word <> ?2 ORDER BY id",
@@ -16,7 +16,7 @@ static const char *const queries[] = {
 static struct db *open_file(const char *path, bool is_read_only)
 {
     char why[256];
-    struct db *db = NULL;
+    struct db *db = nullptr;
     const struct db_options options = {.path = path, .is_read_only = is_read_only};
     CHECK_INT(db_open(&options, &db, why, sizeof why), OK);
     return db;
@@ -49,7 +49,7 @@ static uint64_t draw(uint64_t *state, uint64_t n)
 
 static void compare_query(struct db *reusing, struct db *plain, uint64_t *state)
 {
-    static const char *const words[] = {"w7", "", NULL};
+    static const char *const words[] = {"w7", "", nullptr};
     static const int lengths[] = {0, 1, 2, 30, 1100, ROWS + 1};
     const char *sql = queries[draw(state, 3)], *word = words[draw(state, 3)];
     int64_t from = draw(state, 2) == 0 ? 0 : ROWS - 5;

@@ -5,7 +5,7 @@
 #include "support/check.h"
 #include "support/world.h"
 
-enum { WRONG_NOW = TEST_NOW + 3650 * DAY_S };
+constexpr int WRONG_NOW = TEST_NOW + 3650 * DAY_S;
 
 static void set_clock(struct world *world, instant now)
 {
@@ -57,9 +57,9 @@ int main(void)
     world_start(&world, 1);
     struct store *hub = world.hub.store;
     instant miss_at = find_timer(hub, "miss", large);
-    for (size_t m = 0; hub->mechanisms[m] != NULL; m++) {
+    for (size_t m = 0; hub->mechanisms[m] != nullptr; m++) {
         const struct due_kind *kind = hub->mechanisms[m]->due;
-        for (; kind != NULL && kind->kind != NULL; kind++, kinds++) {
+        for (; kind != nullptr && kind->kind != nullptr; kind++, kinds++) {
             test_kind(&world, kind);
         }
     }

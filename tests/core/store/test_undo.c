@@ -320,15 +320,15 @@ static const char undo_nothing[] =
 /* The hub accepts an edit only of content that passes the checks of `yizhanctl load`. */
 static void load_complete_content(struct world *world)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     int64_t revision = 0;
     CHECK_INT(content_read(mechanisms, "tests/support/station", day_of_instant(world->clock.wall),
                            &arena, &report, &rows, &n),
               OK);
-    CHECK_INT(revision_publish(world->hub.store, rows, n, NULL, &revision), OK);
+    CHECK_INT(revision_publish(world->hub.store, rows, n, nullptr, &revision), OK);
     world_settle(world);
 }
 

@@ -11,7 +11,7 @@
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
-enum { STRIDE_HOURS = 2, SEED_STEP = 1000003, LINES_MAX = 2000 };
+constexpr int STRIDE_HOURS = 2, SEED_STEP = 1000003, LINES_MAX = 2000;
 
 static const char always_allowed[] =
     /* The log, its places, and the records of who has made how many ops. */
@@ -40,7 +40,7 @@ static const char op_columns[] = "op own_op sealed counted_op envelope_op lead";
 bool twins_has_word(const char *words, const char *word)
 {
     size_t len = strlen(word);
-    for (const char *at = words; (at = strstr(at, word)) != NULL; at++) {
+    for (const char *at = words; (at = strstr(at, word)) != nullptr; at++) {
         if ((at == words || at[-1] == ' ') && (at[len] == ' ' || at[len] == '\0')) {
             return true;
         }
@@ -51,7 +51,7 @@ bool twins_has_word(const char *words, const char *word)
 static const char *get_text(sqlite3_stmt *row, int column)
 {
     const char *text = (const char *)sqlite3_column_text(row, column);
-    return text != NULL ? text : "NULL";
+    return text != nullptr ? text : "NULL";
 }
 
 /* ---- playing ---- */
@@ -61,19 +61,20 @@ static struct twins_node open_node(const struct script *script, struct store *st
 {
     char path[PATH_MAX];
     struct twins_node node = {.store = store};
-    sqlite3_stmt *sql = NULL;
+    sqlite3_stmt *sql = nullptr;
     (void)snprintf(path, sizeof path, "%s/%s.db", script->world.folder, name);
     if (str_equal(name, "hub")) {
-        CHECK_INT(sqlite3_open_v2(path, &node.reader, SQLITE_OPEN_READONLY, NULL), SQLITE_OK);
+        CHECK_INT(sqlite3_open_v2(path, &node.reader, SQLITE_OPEN_READONLY, nullptr), SQLITE_OK);
     } else {
         node.reader = db_handle(store_db(store)); /* Only this one has opened the sealed rows. */
     }
     sqlite3_prepare_v2(node.reader,
                        "SELECT group_concat(format('SELECT %Q WHERE EXISTS (SELECT 1 FROM %s)',"
                        " name, name), ' UNION ALL ') FROM sqlite_master WHERE type = 'table'",
-                       -1, &sql, NULL);
+                       -1, &sql, nullptr);
     CHECK_INT(sqlite3_step(sql), SQLITE_ROW);
-    CHECK_INT(sqlite3_prepare_v2(node.reader, get_text(sql, 0), -1, &node.tables, NULL), SQLITE_OK);
+    CHECK_INT(sqlite3_prepare_v2(node.reader, get_text(sql, 0), -1, &node.tables, nullptr),
+              SQLITE_OK);
     sqlite3_finalize(sql);
     return node;
 }
@@ -167,7 +168,7 @@ static void add_line(struct state *state, const char *line)
 
 static sqlite3_stmt *prepare(const struct state *state, const char *sql, const char **rest)
 {
-    sqlite3_stmt *statement = NULL;
+    sqlite3_stmt *statement = nullptr;
     if (sqlite3_prepare_v2(state->node.reader, sql, -1, &statement, rest) != SQLITE_OK) {
         check_fail("%s: %s", sql, sqlite3_errmsg(state->node.reader));
         exit(check_done());
@@ -185,7 +186,7 @@ static void put_value(const struct state *state, sqlite3_stmt *row, int column, 
         buf_puts(out, hex);
     } else if (type == SQLITE_INTEGER &&
                twins_has_word(op_columns, sqlite3_column_name(row, column))) {
-        sqlite3_stmt *op = prepare(state, "SELECT hex(id) FROM op WHERE n = ?1", NULL);
+        sqlite3_stmt *op = prepare(state, "SELECT hex(id) FROM op WHERE n = ?1", nullptr);
         sqlite3_bind_int64(op, 1, sqlite3_column_int64(row, column));
         buf_puts(out, sqlite3_step(op) == SQLITE_ROW ? get_text(op, 0) : "none");
         sqlite3_finalize(op);
@@ -196,15 +197,15 @@ static void put_value(const struct state *state, sqlite3_stmt *row, int column, 
 
 static bool is_allowed(const struct state *state, const char *table, char sign, const char *part)
 {
-    return strstr(state->allowed, table) != NULL &&
+    return strstr(state->allowed, table) != nullptr &&
            twins_has_word(state->allowed, arena_printf(state->arena, "%s%c%s", table, sign, part));
 }
 
 static void add_rows(struct state *state, const char *table, const char *sql)
 {
-    SCOPED_BUF line = {0};
-    sqlite3_stmt *row = NULL;
-    while ((row = prepare(state, sql, &sql)) != NULL) {
+    SCOPED_BUF line = {};
+    sqlite3_stmt *row = nullptr;
+    while ((row = prepare(state, sql, &sql)) != nullptr) {
         while (sqlite3_step(row) == SQLITE_ROW) {
             if (is_allowed(state, table, ':',
                            sqlite3_column_type(row, 0) == SQLITE_TEXT ? get_text(row, 0) : "")) {
@@ -230,8 +231,8 @@ static void add_care_standings(struct state *state, instant now)
 {
     struct care_file file;
     struct care_standing standing;
-    sqlite3_stmt *row = prepare(state, "SELECT person FROM care_file", NULL);
-    CHECK(store_catalogue(state->node.store) != NULL);
+    sqlite3_stmt *row = prepare(state, "SELECT person FROM care_file", nullptr);
+    CHECK(store_catalogue(state->node.store) != nullptr);
     while (sqlite3_step(row) == SQLITE_ROW) {
         if (!care_file_find(state->node.store, get_text(row, 0), &file) || file.is_over) {
             continue;
@@ -274,7 +275,7 @@ static void read_state(struct state *state, const char *sql, instant now)
 static void put_differences(const struct twins_node nodes[2], const char *name,
                             struct likeness likeness, instant now, struct buf *out)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const char *allowed = arena_printf(&arena, "%s %s", always_allowed, likeness.allowed);
     struct state *states = arena_array(&arena, 2, sizeof *states);
     for (size_t i = 0; i < 2; i++) {
@@ -303,14 +304,14 @@ static void put_differences(const struct twins_node nodes[2], const char *name,
 
 static bool differ(const struct twins *twins, struct likeness likeness, FILE *report)
 {
-    SCOPED_BUF lines = {0};
+    SCOPED_BUF lines = {};
     instant now = twins->real.world.clock.wall;
     CHECK_INT(twins->twin.world.clock.wall, now);
-    for (size_t n = 0; n < twins->nodes_len && (report != NULL || lines.len == 0); n++) {
+    for (size_t n = 0; n < twins->nodes_len && (report != nullptr || lines.len == 0); n++) {
         put_differences(twins->nodes[n], node_names[n], likeness, now, &lines);
     }
     bool is_different = lines.len > 0;
-    if (is_different && report != NULL) {
+    if (is_different && report != nullptr) {
         (void)fputs(lines.data, report);
     }
     return is_different;
@@ -318,7 +319,7 @@ static bool differ(const struct twins *twins, struct likeness likeness, FILE *re
 
 void twins_expect_different(const struct twins *twins, struct likeness likeness, const char *name)
 {
-    if (!differ(twins, likeness, NULL)) {
+    if (!differ(twins, likeness, nullptr)) {
         check_fail("%s: nothing that is compared had changed", name);
     }
 }

@@ -38,10 +38,10 @@ static const char *list_steps(struct test *test)
 
 static void start(struct test *test, const char *settings, enum messaging_kind provider)
 {
-    test->arena = (struct arena){0};
+    test->arena = (struct arena){};
     stage_start(&test->stage, settings);
     test->stage.hears_chain = true;
-    test->stage.asleep = provider == MESSAGING_ALIYUN ? "" : NULL;
+    test->stage.asleep = provider == MESSAGING_ALIYUN ? "" : nullptr;
     stage_add_channel(&test->stage, "chat", MESSAGING_WECOM, "demo");
     stage_add_channel(&test->stage, "phones", provider, "demo");
     stage_set_phone(&test->stage, "head", HEAD_MOBILE);
@@ -100,7 +100,7 @@ static enum health_level judge_as_health(struct test *test)
                             .arena = &test->arena,
                             .now = test->stage.world.clock.wall};
     health_judge(&health, HEALTH_OF_ALL);
-    CHECK(health_find(&health, HEALTH_DATABASE, NULL) == NULL);
+    CHECK(health_find(&health, HEALTH_DATABASE, nullptr) == nullptr);
     for (size_t i = 0; i < health.n; i++) {
         if (str_equal(health.findings[i].subject, "demo/phones")) {
             return health.findings[i].level;
@@ -117,25 +117,25 @@ static void test_a_call_counts_only_if_it_was_heard(void)
         const char *refusal;
         enum chain_state state;
         enum health_level level;
-    } cases[] = {{MESSAGING_UNANSWERED, NULL, CHAIN_UNTRIED, HEALTH_WARNING},
-                 {MESSAGING_PENDING, NULL, CHAIN_UNCONFIRMED, HEALTH_WARNING},
-                 {MESSAGING_FORBIDDEN, NULL, CHAIN_UNCONFIRMED, HEALTH_WARNING},
-                 {MESSAGING_ANSWERED, NULL, CHAIN_GOOD, HEALTH_GOOD},
-                 {MESSAGING_DEAD_NUMBER, NULL, CHAIN_BROKEN, HEALTH_PROBLEM},
-                 {MESSAGING_PENDING, NULL, CHAIN_BROKEN, HEALTH_PROBLEM},
-                 {MESSAGING_ANSWERED, NULL, CHAIN_GOOD, HEALTH_GOOD},
-                 {MESSAGING_NOT_CONNECTED, NULL, CHAIN_BROKEN, HEALTH_PROBLEM},
-                 {MESSAGING_ANSWERED, NULL, CHAIN_GOOD, HEALTH_GOOD},
+    } cases[] = {{MESSAGING_UNANSWERED, nullptr, CHAIN_UNTRIED, HEALTH_WARNING},
+                 {MESSAGING_PENDING, nullptr, CHAIN_UNCONFIRMED, HEALTH_WARNING},
+                 {MESSAGING_FORBIDDEN, nullptr, CHAIN_UNCONFIRMED, HEALTH_WARNING},
+                 {MESSAGING_ANSWERED, nullptr, CHAIN_GOOD, HEALTH_GOOD},
+                 {MESSAGING_DEAD_NUMBER, nullptr, CHAIN_BROKEN, HEALTH_PROBLEM},
+                 {MESSAGING_PENDING, nullptr, CHAIN_BROKEN, HEALTH_PROBLEM},
+                 {MESSAGING_ANSWERED, nullptr, CHAIN_GOOD, HEALTH_GOOD},
+                 {MESSAGING_NOT_CONNECTED, nullptr, CHAIN_BROKEN, HEALTH_PROBLEM},
+                 {MESSAGING_ANSWERED, nullptr, CHAIN_GOOD, HEALTH_GOOD},
                  {MESSAGING_ANSWERED, "isv.BLACK_KEY_CONTROL_LIMIT", CHAIN_BROKEN, HEALTH_PROBLEM}};
     struct test test;
-    start(&test, NULL, MESSAGING_ALIYUN);
+    start(&test, nullptr, MESSAGING_ALIYUN);
     test.stage.asleep = HEAD_MOBILE;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct messaging_result refusal = {.outcome = MESSAGING_REJECTED};
         str_copy(refusal.code, sizeof refusal.code,
-                 cases[i].refusal != NULL ? cases[i].refusal : "");
+                 cases[i].refusal != nullptr ? cases[i].refusal : "");
         test.stage.reply = cases[i].reply;
-        test.stage.failing = cases[i].refusal != NULL ? "call" : NULL;
+        test.stage.failing = cases[i].refusal != nullptr ? "call" : nullptr;
         test.stage.refusal = &refusal;
         stage_leap(&test.stage, (int)i, 23);
         hold_drill(&test.stage, text_number(&test.arena, (int64_t)i));
@@ -161,16 +161,16 @@ static void test_a_taking_confirms_the_takers_number(void)
     char id[ALARM_ID_SIZE];
     struct channel_setup raised = {.id = "phones",
                                    .limits = "calls_night=0,calls_10_minutes=0,calls_day=0"};
-    start(&test, NULL, MESSAGING_TENCENT);
+    start(&test, nullptr, MESSAGING_TENCENT);
     CHECK_INT(channel_set_templates(test.stage.world.hub.store, &raised, &verdict), OK);
     stage_leap(&test.stage, 0, 23);
     hold_drill_for(&test.stage, "a", "head");
     CHECK_INT(judge(&test, CHAIN_PHONES), CHAIN_UNCONFIRMED);
     CHECK_INT(test.chain.broken, 0);
-    CHECK(strstr(test.chain.links[CHAIN_PHONES].finding, "Liu") != NULL);
-    CHECK(strstr(test.chain.links[CHAIN_PHONES].finding, "Boss") == NULL);
+    CHECK(strstr(test.chain.links[CHAIN_PHONES].finding, "Liu") != nullptr);
+    CHECK(strstr(test.chain.links[CHAIN_PHONES].finding, "Boss") == nullptr);
     stage_pass(&test.stage, 2 * MINUTE_S);
-    stage_make(&test.stage, NULL, OP_SOS, "{}", id);
+    stage_make(&test.stage, nullptr, OP_SOS, "{}", id);
     stage_sync(&test.stage);
     stage_pass(&test.stage, 4 * MINUTE_S);
     stage_move(&test.stage, &test.stage.liu, OP_ALARM_TAKE, id);
@@ -184,14 +184,14 @@ static void test_an_early_failure_is_checked_again(void)
 {
     struct test test;
     char id[ALARM_ID_SIZE];
-    start(&test, NULL, MESSAGING_ALIYUN);
+    start(&test, nullptr, MESSAGING_ALIYUN);
     stage_leap(&test.stage, 0, 23);
     test.stage.asleep = LIU_MOBILE;
     test.stage.reply = MESSAGING_NOT_CONNECTED;
-    stage_make(&test.stage, NULL, OP_SOS, "{}", id);
+    stage_make(&test.stage, nullptr, OP_SOS, "{}", id);
     stage_sync(&test.stage);
     stage_pass(&test.stage, MINUTE_S);
-    CHECK(strstr(stage_take_routes(&test.stage), "call " HEAD_MOBILE) != NULL);
+    CHECK(strstr(stage_take_routes(&test.stage), "call " HEAD_MOBILE) != nullptr);
     CHECK_INT(judge(&test, CHAIN_PHONES), CHAIN_BROKEN);
     stage_move(&test.stage, &test.stage.head, OP_ALARM_TAKE, id);
     stage_sync(&test.stage);
@@ -204,7 +204,7 @@ static void test_an_early_failure_is_checked_again(void)
 static void test_only_a_tried_link_is_green(void)
 {
     struct test test;
-    start(&test, NULL, MESSAGING_ALIYUN);
+    start(&test, nullptr, MESSAGING_ALIYUN);
     stage_leap(&test.stage, 0, 23);
     CHECK_INT(judge(&test, CHAIN_PHONES), CHAIN_UNTRIED);
     CHECK_INT(test.chain.links[CHAIN_CHANNELS].state, CHAIN_UNTRIED);
@@ -244,14 +244,14 @@ static void test_the_played_ladder_is_the_real_one(void)
     (void)judge(&test, CHAIN_ROTA);
     CHECK_STR(list_steps(&test), "0 Group chat, 0 Boss, 7 Next door");
     stage_clear(&test.stage);
-    stage_make(&test.stage, NULL, OP_SOS, "{}", id);
+    stage_make(&test.stage, nullptr, OP_SOS, "{}", id);
     stage_sync(&test.stage);
     CHECK_STR(stage_take_routes(&test.stage),
               "call " HEAD_MOBILE ", chat alarm.raised, text " HEAD_MOBILE);
     stage_pass(&test.stage, 7 * MINUTE_S - 30);
-    CHECK(strstr(stage_take_routes(&test.stage), NEXT_MOBILE) == NULL);
+    CHECK(strstr(stage_take_routes(&test.stage), NEXT_MOBILE) == nullptr);
     stage_pass(&test.stage, 30);
-    CHECK(strstr(stage_take_routes(&test.stage), "call " NEXT_MOBILE) != NULL);
+    CHECK(strstr(stage_take_routes(&test.stage), "call " NEXT_MOBILE) != nullptr);
     stop(&test);
 }
 
@@ -259,17 +259,17 @@ static void test_a_duty_of_somebody_who_has_left(void)
 {
     struct test test;
     struct verdict verdict;
-    start(&test, NULL, MESSAGING_ALIYUN);
+    start(&test, nullptr, MESSAGING_ALIYUN);
     struct apply_context context = {.arrived_at = test.stage.world.clock.wall, .by_staff = true};
     CHECK_INT(judge(&test, CHAIN_ROTA), CHAIN_WEAK);
-    CHECK_INT(store_submit(test.stage.world.hub.store, OP_MEMBER_END, "{\"member\":\"liu\"}", NULL,
-                           &context, NULL, &verdict),
+    CHECK_INT(store_submit(test.stage.world.hub.store, OP_MEMBER_END, "{\"member\":\"liu\"}",
+                           nullptr, &context, nullptr, &verdict),
               OK);
     CHECK_INT(judge(&test, CHAIN_ROTA), CHAIN_BROKEN);
     CHECK_STR(test.chain.links[CHAIN_ROTA].ref, "night");
     CHECK_INT(test.chain.state, CHAIN_BROKEN);
     CHECK_STR(test.chain.answer, "After today 22:00, an alarm would reach nobody on duty");
-    CHECK(strstr(list_steps(&test), "0 Night!") != NULL);
+    CHECK(strstr(list_steps(&test), "0 Night!") != nullptr);
     /* No drill would ever call her, so her number is not among the untried ones. */
     CHECK_STR(test.chain.links[CHAIN_PHONES].finding,
               "No call has got through yet to Evening 010-65529988, Boss");
@@ -279,13 +279,13 @@ static void test_a_duty_of_somebody_who_has_left(void)
 static void test_a_weekly_duty_on_a_holiday(void)
 {
     struct test test;
-    start(&test, NULL, MESSAGING_ALIYUN);
+    start(&test, nullptr, MESSAGING_ALIYUN);
     CHECK_INT(judge(&test, CHAIN_ROTA), CHAIN_WEAK);
     CHECK_STR(test.chain.links[CHAIN_ROTA].detail, "An alarm would call Boss");
     stage_leap(&test.stage, 2, 15);
     CHECK_INT(judge(&test, CHAIN_ROTA), CHAIN_WEAK);
     CHECK_STR(test.chain.links[CHAIN_ROTA].finding, "Nobody is on duty after today 18:00");
-    CHECK(strstr(test.chain.links[CHAIN_ROTA].detail, "do not count on a holiday") != NULL);
+    CHECK(strstr(test.chain.links[CHAIN_ROTA].detail, "do not count on a holiday") != nullptr);
     stop(&test);
 }
 
@@ -293,11 +293,11 @@ static void test_a_weekly_duty_on_a_holiday(void)
 static void test_the_remedy_for_an_untried_number(void)
 {
     struct test test;
-    start(&test, NULL, MESSAGING_ALIYUN);
+    start(&test, nullptr, MESSAGING_ALIYUN);
     stage_leap(&test.stage, 0, 19);
     hold_drill(&test.stage, "a");
     CHECK_INT(judge(&test, CHAIN_PHONES), CHAIN_UNTRIED);
-    CHECK(strstr(test.chain.links[CHAIN_PHONES].detail, "after today 22:00") != NULL);
+    CHECK(strstr(test.chain.links[CHAIN_PHONES].detail, "after today 22:00") != nullptr);
     stage_leap(&test.stage, 0, 22);
     hold_drill(&test.stage, "b");
     CHECK_INT(judge(&test, CHAIN_PHONES), CHAIN_GOOD);
@@ -307,13 +307,13 @@ static void test_the_remedy_for_an_untried_number(void)
 static void test_a_drill_without_a_call_is_not_green(void)
 {
     struct test test;
-    start(&test, NULL, MESSAGING_ALIYUN);
+    start(&test, nullptr, MESSAGING_ALIYUN);
     stage_leap(&test.stage, 0, 23);
     test.stage.failing = "call";
     hold_drill(&test.stage, "a");
     CHECK_INT(judge(&test, CHAIN_DRILL), CHAIN_WEAK);
     CHECK(stage_has_said(&test.stage, "Liu接了，用了 7 分钟，电话一通也没打出去"));
-    test.stage.failing = NULL;
+    test.stage.failing = nullptr;
     stage_leap(&test.stage, 1, 1);
     hold_drill(&test.stage, "b");
     CHECK_INT(judge(&test, CHAIN_DRILL), CHAIN_GOOD);
@@ -323,7 +323,7 @@ static void test_a_drill_without_a_call_is_not_green(void)
 static void test_channels(void)
 {
     struct test test;
-    start(&test, NULL, MESSAGING_ALIYUN);
+    start(&test, nullptr, MESSAGING_ALIYUN);
     struct messaging_result denied = {.outcome = MESSAGING_BROKEN,
                                       .code = "isp.RAM_PERMISSION_DENY"};
     channel_note_result(test.stage.world.hub.store, "phones", MESSAGING_CALL, &denied,
@@ -345,7 +345,7 @@ static void test_channels(void)
 static void test_texts_that_all_fail_are_not_green(void)
 {
     struct test test;
-    start(&test, NULL, MESSAGING_ALIYUN);
+    start(&test, nullptr, MESSAGING_ALIYUN);
     for (int day = 0; day < 3; day++) {
         test.stage.receipt = day == 1 ? MESSAGING_UNDELIVERED : MESSAGING_DELIVERED;
         stage_leap(&test.stage, day, 23);
@@ -361,15 +361,15 @@ static void test_limits(void)
     struct test test;
     struct verdict verdict;
     char id[ALARM_ID_SIZE];
-    start(&test, NULL, MESSAGING_TENCENT);
+    start(&test, nullptr, MESSAGING_TENCENT);
     CHECK_INT(judge(&test, CHAIN_LIMITS), CHAIN_BROKEN);
     CHECK_STR(test.chain.links[CHAIN_LIMITS].finding,
               "At night an alarm can call one phone only 1 time");
     const char *remedy = test.chain.links[CHAIN_LIMITS].detail;
-    CHECK(strstr(remedy, "10 minutes ≥ 5") != NULL && strstr(remedy, "8:00 ≥ 5") != NULL);
-    CHECK(strstr(remedy, "24 hours") == NULL);
+    CHECK(strstr(remedy, "10 minutes ≥ 5") != nullptr && strstr(remedy, "8:00 ≥ 5") != nullptr);
+    CHECK(strstr(remedy, "24 hours") == nullptr);
     stage_leap(&test.stage, 0, 23);
-    stage_make(&test.stage, NULL, OP_SOS, "{}", id);
+    stage_make(&test.stage, nullptr, OP_SOS, "{}", id);
     stage_sync(&test.stage);
     CHECK_INT(judge(&test, CHAIN_LIMITS), CHAIN_BROKEN);
     CHECK_STR(test.chain.links[CHAIN_LIMITS].finding, "Tonight's calls to Liu are used up");
@@ -384,7 +384,7 @@ static void test_the_manager_is_told_once_in_the_afternoon(void)
 {
     struct test test;
     struct stage *stage = &test.stage;
-    start(&test, NULL, MESSAGING_ALIYUN);
+    start(&test, nullptr, MESSAGING_ALIYUN);
     stage_add_channel(stage, "hook", MESSAGING_WEBHOOK, "demo");
     stage_leap(stage, 0, 15);
     pass_online(stage, 90);

@@ -9,7 +9,7 @@
 
 static void start(struct stage *stage, enum messaging_kind provider)
 {
-    stage_start(stage, NULL);
+    stage_start(stage, nullptr);
     stage_leap(stage, 0, 23);
     stage_add_channel(stage, "chat", MESSAGING_WECOM, "demo");
     stage_add_channel(stage, "hook", MESSAGING_WEBHOOK, "demo");
@@ -33,7 +33,7 @@ static enum drill_refusal plan(struct stage *stage, const char *by, const char *
 
 static struct drill find_last(struct stage *stage)
 {
-    struct drill drill = {0};
+    struct drill drill = {};
     CHECK_INT(drill_list(stage->world.hub.store, "demo", &drill, 1), 1);
     return drill;
 }
@@ -94,16 +94,16 @@ static void test_a_planned_one_fails_by_itself(void)
     CHECK_STR(stage_take_routes(&stage), "");
     stage_pass(&stage, 30);
     CHECK_STR(stage_take_routes(&stage), FIRST_ROUND);
-    struct drill drill = {0};
+    struct drill drill = {};
     CHECK(drill_find_calling(stage.world.hub.store, "demo", &drill));
     CHECK(!drill_find_calling(stage.world.hub.store, "next", &drill));
     stage_pass(&stage, 16 * MINUTE_S - 30);
     CHECK(drill_find_calling(stage.world.hub.store, "next", &drill));
     CHECK(!drill_find_calling(stage.world.hub.store, "far", &drill));
     const char *routes = stage_take_routes(&stage);
-    CHECK(strstr(routes, "call " HEAD_MOBILE) != NULL &&
-          strstr(routes, "call " NEXT_MOBILE) != NULL);
-    CHECK(strstr(routes, "hook") == NULL);
+    CHECK(strstr(routes, "call " HEAD_MOBILE) != nullptr &&
+          strstr(routes, "call " NEXT_MOBILE) != nullptr);
+    CHECK(strstr(routes, "hook") == nullptr);
     stage_pass(&stage, 5 * MINUTE_S);
     CHECK_STR(stage_take_routes(&stage), "chat drill.end");
     CHECK(stage_has_said(&stage, "【演练没通过】") && stage_has_said(&stage, "叫了 16 分钟"));
@@ -119,7 +119,7 @@ static void test_it_gives_way(void)
     CHECK_INT(plan(&stage, "head", "a", 0), DRILL_ALLOWED);
     stage_pass(&stage, 2 * MINUTE_S);
     stage_clear(&stage);
-    stage_make(&stage, NULL, OP_SOS, "{}", id);
+    stage_make(&stage, nullptr, OP_SOS, "{}", id);
     stage_sync(&stage);
     CHECK_INT(find_last(&stage).state, DRILL_GAVE_WAY);
     CHECK_STR(stage_take_routes(&stage), "call " LIU_MOBILE ", chat alarm.raised, chat drill.end, "
@@ -154,10 +154,10 @@ static void test_it_leaves_the_reserve(void)
     stage_pass(&stage, 18 * MINUTE_S);
     CHECK(stage_has_said(&stage, "没有人接，电话一通也没打出去"));
     const char *routes = stage_take_routes(&stage);
-    CHECK(strstr(routes, "chat drill") != NULL && strstr(routes, "call") == NULL);
-    stage_make(&stage, NULL, OP_SOS, "{}", id);
+    CHECK(strstr(routes, "chat drill") != nullptr && strstr(routes, "call") == nullptr);
+    stage_make(&stage, nullptr, OP_SOS, "{}", id);
     stage_sync(&stage);
-    CHECK(strstr(stage_take_routes(&stage), "call " LIU_MOBILE) != NULL);
+    CHECK(strstr(stage_take_routes(&stage), "call " LIU_MOBILE) != nullptr);
     stage_stop(&stage);
 }
 

@@ -27,7 +27,7 @@ int main(void)
     struct chain_link link = judge(&stage);
     CHECK_INT(link.state, CHAIN_BROKEN);
     CHECK_STR(link.ref, select_text(&stage, "SELECT id FROM sensor_device"));
-    CHECK(strstr(link.finding, "Secret") == NULL && strstr(link.finding, "9Z9") == NULL);
+    CHECK(strstr(link.finding, "Secret") == nullptr && strstr(link.finding, "9Z9") == nullptr);
     CHECK(push(&stage, "\"other\":2", 0));
     CHECK_INT(judge(&stage).state, CHAIN_GOOD);
 
@@ -43,7 +43,7 @@ int main(void)
     CHECK_INT(judge(&stage).state, CHAIN_UNUSED);
     CHECK(!push(&stage, "\"smoke\":1", 0));
     CHECK_INT(judge(&stage).state, CHAIN_WEAK);
-    struct alarm alarm = {0};
+    struct alarm alarm = {};
     CHECK_INT(open_alarms_copy(stage.hub, "demo", &alarm, 1), 1);
     CHECK(!alarm_has_place(&alarm, store_catalogue(stage.hub)));
     const char *page = select_text(&stage, "SELECT 'alarm/one/' || id FROM alarm");

@@ -11,9 +11,9 @@
 static inline size_t concerned_list(struct store *store, const char *station, instant now,
                                     struct concerned_row *out, size_t max)
 {
-    SCOPED_FREE struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = nullptr;
     size_t n = guest_changed(store, station, now, &rows);
-    n = guest_keep_untold(store, NULL, rows, n);
+    n = guest_keep_untold(store, nullptr, rows, n);
     n = n < max ? n : max;
     memcpy(out, rows, n * sizeof *rows);
     return n;

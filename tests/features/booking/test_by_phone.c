@@ -21,7 +21,7 @@ static const char hair[] = "hair.2026-11-25", talk[] = "talk.2026-11-25";
 
 static struct verdict by_phone(struct world *world, const char *session, int seats, char *ticket)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct intent *intent = arena_alloc(&arena, sizeof *intent);
     int64_t ops = world_int(world->hub.store, "SELECT count(*) FROM op");
     struct outside_source source = {.store = world->hub.store,
@@ -29,7 +29,7 @@ static struct verdict by_phone(struct world *world, const char *session, int sea
                                     .via = OUTSIDE_VIA_PHONE,
                                     .station = "demo",
                                     .seed = arena_printf(&arena, "%lld", (long long)ops)};
-    struct outside_op op = {0};
+    struct outside_op op = {};
     intent->kind = OP_BOOK;
     intent->book.seats = seats;
     str_copy(intent->book.session, sizeof intent->book.session, session);
@@ -64,7 +64,7 @@ static int32_t shown_left(struct world *world, const char *session, bool is_by_p
                                    .store = world->hub.store,
                                    .now = world->clock.wall,
                                    .is_by_phone = is_by_phone};
-    struct session_info info = {0};
+    struct session_info info = {};
     CHECK(agenda_find(&source, session, &info));
     return info.left;
 }
@@ -95,7 +95,7 @@ static void test_phones_leave_the_reserved_places(void)
 static void test_fewer_reserved_places_let_a_phone_move_up(void)
 {
     struct world world;
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     struct verdict verdict;
     struct apply_context context = {.arrived_at = TEST_NOW, .by_staff = true};
     char first[TICKET_SIZE], waits[TICKET_SIZE];
@@ -112,8 +112,9 @@ static void test_fewer_reserved_places_let_a_phone_move_up(void)
         buf_puts(&body, query_text(query, 0));
     }
     buf_puts(&body, "]}");
-    CHECK_INT(store_submit(world.hub.store, OP_PUBLISH, body.data, NULL, &context, NULL, &verdict),
-              OK);
+    CHECK_INT(
+        store_submit(world.hub.store, OP_PUBLISH, body.data, nullptr, &context, nullptr, &verdict),
+        OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     world_settle(&world);
     CHECK_STR(world_state(world.hub.store, waits), "booked");

@@ -12,7 +12,7 @@
 #include "support/world.h"
 
 /* "small" has two places from 10:00 to 11:00, and its absentees are marked at 10:15. */
-enum { START = TEST_NOW + DAY_S + HOUR_S, ABSENT_AT = START + 15 * MINUTE_S };
+constexpr int START = TEST_NOW + DAY_S + HOUR_S, ABSENT_AT = START + 15 * MINUTE_S;
 #define SCAN ",\"slip\":1"
 #define BY_STAFF ",\"by\":\"wang\""
 #define CHECK_STATE(scene, ticket, state)                                                          \
@@ -54,7 +54,7 @@ static void begin(struct scene *scene, const char *small_keys)
 {
     struct world *world = &scene->world;
     world_start(world, 2);
-    fixture_publish_changed(world->hub.store, 2, NULL, small_keys, "");
+    fixture_publish_changed(world->hub.store, 2, nullptr, small_keys, "");
     world_settle(world);
     link_book(&world->kiosks[0], small, 1, "hub", 1, scene->comes);
     link_book(&world->kiosks[0], small, 1, "hub", 2, scene->scans);
@@ -65,7 +65,7 @@ static void begin(struct scene *scene, const char *small_keys)
 /* Kiosk 1 goes offline after check-in has opened. */
 static void begin_session(struct scene *scene)
 {
-    begin(scene, NULL);
+    begin(scene, nullptr);
     wait_until(scene, START - 5 * MINUTE_S);
     do_at(scene, 0, OP_CHECK_IN, scene->comes, "");
     world_settle(&scene->world);
@@ -101,7 +101,7 @@ static void test_late_scan_removes_absence(void)
     CHECK_INT(world_int(scene.world.hub.store,
                         "SELECT count(*) FROM ticket_event WHERE kind = 'check_in'"),
               2);
-    CHECK_INT(world_staff(&scene.world, "excess", NULL), 0);
+    CHECK_INT(world_staff(&scene.world, "excess", nullptr), 0);
     world_stop(&scene.world);
 }
 
@@ -124,7 +124,7 @@ static void test_only_free_places_are_given(void)
 {
     struct scene scene;
     char pair[TICKET_SIZE];
-    begin(&scene, NULL);
+    begin(&scene, nullptr);
     do_at(&scene, 0, OP_CANCEL, scene.waits, "");
     link_book(&scene.world.kiosks[0], small, 2, "hub", 4, pair);
     wait_until(&scene, START);
@@ -167,8 +167,8 @@ static void test_kiosks_that_are_not_in_use(void)
     instant now = scene.world.clock.wall, last = START - 5 * MINUTE_S;
     CHECK_INT(absence_count_held(hub, small, last + KIOSK_IN_USE_S - 1), 1);
     CHECK_INT(absence_count_held(hub, small, last + KIOSK_IN_USE_S), 0);
-    CHECK_INT(store_submit(hub, OP_RETIRE, "{\"kiosk\":\"demo-2\"}", NULL,
-                           &(struct apply_context){.arrived_at = now, .by_staff = true}, NULL,
+    CHECK_INT(store_submit(hub, OP_RETIRE, "{\"kiosk\":\"demo-2\"}", nullptr,
+                           &(struct apply_context){.arrived_at = now, .by_staff = true}, nullptr,
                            &verdict),
               OK);
     wait_until(&scene, now + MINUTE_S);
@@ -197,8 +197,8 @@ static void test_scans_that_do_not_count(void)
     const char *const sessions[] = {"far.2026-11-25", "plain.2026-11-25", "large.2026-11-26",
                                     large};
     char tickets[4][TICKET_SIZE];
-    begin(&scene, NULL);
-    fixture_publish_changed(scene.world.hub.store, 3, NULL, NULL,
+    begin(&scene, nullptr);
+    fixture_publish_changed(scene.world.hub.store, 3, nullptr, nullptr,
                             OTHER("far", "\"station\":\"west\",\"check_in\":true")
                                 OTHER("plain", "\"station\":\"demo\""));
     for (int i = 0; i < 4; i++) {
@@ -246,7 +246,7 @@ static void test_scan_before_an_offer_lapses(void)
 static void check_party(struct store *store, const char *ticket, int32_t came, int64_t which)
 {
     struct party party;
-    party_read(store, NULL, ticket, &party);
+    party_read(store, nullptr, ticket, &party);
     CHECK_INT(party.seats, 3);
     CHECK_INT(party.came, came);
     CHECK_INT(party.which, which);
@@ -254,8 +254,8 @@ static void check_party(struct store *store, const char *ticket, int32_t came, i
 
 static int64_t count_unrecorded(struct scene *scene)
 {
-    SCOPED_ARENA arena = {0};
-    struct unrecorded found = {0};
+    SCOPED_ARENA arena = {};
+    struct unrecorded found = {};
     (void)unrecorded_find(scene->world.hub.store, "demo", large, &arena, &found);
     return found.came;
 }
@@ -264,12 +264,12 @@ static void test_which_children_came(void)
 {
     struct scene scene;
     char ticket[TICKET_SIZE];
-    begin(&scene, NULL);
+    begin(&scene, nullptr);
     struct store *hub = scene.world.hub.store;
     fixture_publish_changed(hub, 3,
                             "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\","
                             "\"ends\":\"11:00\",\"collected\":true",
-                            NULL, "");
+                            nullptr, "");
     link_book(&scene.world.kiosks[0], large, 3, "hub", 5, ticket);
     world_settle(&scene.world);
     wait_until(&scene, START);
@@ -305,7 +305,7 @@ static void test_which_children_came(void)
 
 static const char *list_labels(const struct party *party, struct arena *arena)
 {
-    struct party_answer *answers = NULL;
+    struct party_answer *answers = nullptr;
     const char *all = "";
     size_t n = party_list_answers(party, LANG_EN, arena, &answers);
     for (size_t i = 0; i < n; i++) {
@@ -317,7 +317,7 @@ static const char *list_labels(const struct party *party, struct arena *arena)
 
 static void test_answers(void)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct party party = {.seats = 2, .named = 3, .names = "Al\nBo\n"};
     CHECK_STR(list_labels(&party, &arena),
               "All are here 3; Only Al is here 1; Only Bo is here 2; ");
@@ -338,7 +338,7 @@ static void test_answers(void)
 static void test_staff_admit_a_waiting_party_from_the_start(void)
 {
     struct scene scene;
-    begin(&scene, NULL);
+    begin(&scene, nullptr);
     wait_until(&scene, START - 1);
     world_settle(&scene.world);
     CHECK_INT(do_at(&scene, 0, OP_CHECK_IN, scene.waits, BY_STAFF).code, VERDICT_REFUSED);

@@ -8,7 +8,7 @@
     CHECK_STR(world_state((scene)->world.hub.store, (scene)->ticket), state)
 
 /* "small" begins tomorrow at 10:00, and lasts an hour. */
-enum { START = TEST_NOW + DAY_S + HOUR_S, SCANNED_AT = START - 10 * MINUTE_S };
+constexpr int START = TEST_NOW + DAY_S + HOUR_S, SCANNED_AT = START - 10 * MINUTE_S;
 
 struct scene {
     struct world world;
@@ -35,7 +35,7 @@ static void switch_session(struct world *world, enum op_kind kind)
     struct verdict verdict;
     CHECK_INT(store_submit(world->hub.store, kind,
                            "{\"session\":\"small.2026-11-25\",\"by\":\"li\",\"note\":\"Rain\"}",
-                           NULL, &context, NULL, &verdict),
+                           nullptr, &context, nullptr, &verdict),
               OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     world_hub_time(world);

@@ -15,7 +15,7 @@
 #define STAFF ",\"by\":\"wang\",\"note\":\"n\""
 #define EXTRA(day, seats) ",\"session\":\"extra.2026-11-" #day "\",\"seats\":" #seats
 
-enum { STEPS_MAX = 6, KIOSKS = 3, NO_KIOSK = -1, START = TEST_NOW + DAY_S + HOUR_S };
+constexpr int STEPS_MAX = 6, KIOSKS = 3, NO_KIOSK = -1, START = TEST_NOW + DAY_S + HOUR_S;
 
 static const char extra[] =
     ",[\"series\",\"extra\",{\"id\":\"extra\",\"station\":\"demo\",\"name\":\"E\",\"capacity\":4,"
@@ -51,7 +51,7 @@ static const struct story stories[] = {
      {{.kiosk = 1, .kind = OP_REBOOK, .more = TO(26, 1)},
       {.kiosk = 2, .kind = OP_REBOOK, .more = TO(25, 2)},
       {.kiosk = 1, .kind = OP_CHECK_IN, .more = "", .at = START - 5 * MINUTE_S}},
-     NULL,
+     nullptr,
      "checked_in small.2026-11-25 2"},
     {"changed and cancelled",
      BOOKED,
@@ -75,21 +75,21 @@ static const struct story stories[] = {
      NEW_SERIES,
      {{.kiosk = 1, .kind = OP_REBOOK, .more = EXTRA(26, 2)},
       {.kiosk = 2, .kind = OP_REBOOK, .more = EXTRA(26, 3)}},
-     NULL,
+     nullptr,
      "called_off extra.2026-11-26 3"},
     {"off the waiting list and back to the first date",
      WAITING,
      {{.kiosk = 1, .kind = OP_REBOOK, .more = TO(26, 1)},
       {.kiosk = 0, .kind = OP_CANCEL, .more = "", .is_of_other = true},
       {.kiosk = 2, .kind = OP_REBOOK, .more = TO(25, 1)}},
-     NULL,
+     nullptr,
      "booked small.2026-11-25 1"},
     {"not solved",
      FILED,
      {{.kiosk = 0, .kind = OP_TAKE, .more = STAFF},
       {.kiosk = 1, .kind = OP_DONE, .more = STAFF},
       {.kiosk = 2, .kind = OP_REOPEN, .more = ""}},
-     NULL,
+     nullptr,
      "filed 0 3"},
     {"confirmed and rated",
      FILED,
@@ -97,7 +97,7 @@ static const struct story stories[] = {
       {.kiosk = 0, .kind = OP_DONE, .more = STAFF},
       {.kiosk = 2, .kind = OP_CONFIRM, .more = ""},
       {.kiosk = 1, .kind = OP_RATE, .more = ",\"rating\":4"}},
-     NULL,
+     nullptr,
      "confirmed 4 4"},
 };
 
@@ -127,7 +127,7 @@ static void open_story(struct world *world, enum opening opening, char *ticket, 
 {
     struct test_kiosk *first = &world->kiosks[0];
     if (opening == NEW_SERIES) {
-        fixture_publish_changed(world->hub.store, 2, NULL, NULL, extra);
+        fixture_publish_changed(world->hub.store, 2, nullptr, nullptr, extra);
         world_settle(world);
     }
     if (opening == WAITING) {
@@ -163,7 +163,7 @@ static void take_step(struct world *world, const struct step *step, const char *
                                .body = kept->body};
         world->hub.env.random(world->hub.env.ctx, kept->op.id.bytes, sizeof kept->op.id.bytes);
         str_copy(kept->op.kind, sizeof kept->op.kind, op_kind_word(step->kind));
-        CHECK_INT(store_apply(world->hub.store, &kept->op, NULL, &context, &kept->verdict), OK);
+        CHECK_INT(store_apply(world->hub.store, &kept->op, nullptr, &context, &kept->verdict), OK);
     } else {
         struct test_kiosk *kiosk = &world->kiosks[step->kiosk];
         world_do(kiosk->store, &kiosk->env, step->kind, ticket, step->more, PROOF_GENUINE);
@@ -176,12 +176,12 @@ static void resend(struct world *world, const struct story *story, struct staff_
                    int kiosk)
 {
     CHECK(link_settle(&world->kiosks[kiosk], &world->hub));
-    for (int i = 0; story->steps[i].more != NULL; i++) {
+    for (int i = 0; story->steps[i].more != nullptr; i++) {
         struct verdict verdict;
         struct apply_context context = {
             .arrived_at = world->clock.wall, .by_staff = true, .recorded = &kept[i].verdict};
         if (is_of_staff(&story->steps[i]) && story->steps[i].kiosk == kiosk) {
-            CHECK_INT(store_apply(world->hub.store, &kept[i].op, NULL, &context, &verdict), OK);
+            CHECK_INT(store_apply(world->hub.store, &kept[i].op, nullptr, &context, &verdict), OK);
         }
     }
     world_hub_time(world);
@@ -196,7 +196,7 @@ static void play(struct world *world, const struct story *story, const int order
     world_start(world, KIOSKS);
     world_copy(world, "hub");
     open_story(world, story->opening, ticket, other);
-    for (int i = 0; story->steps[i].more != NULL; i++) {
+    for (int i = 0; story->steps[i].more != nullptr; i++) {
         take_step(world, &story->steps[i], story->steps[i].is_of_other ? other : ticket, &kept[i]);
     }
     link_hub_stop(&world->hub);
@@ -204,8 +204,8 @@ static void play(struct world *world, const struct story *story, const int order
     world->clock.mono_ms += 2 * MINUTE_S * 1000;
     world_put_back(world, "hub");
     link_hub_start(&world->hub, world->folder, &world->clock);
-    if (story->rhythm != NULL) {
-        fixture_publish_changed(world->hub.store, 3, NULL, story->rhythm, "");
+    if (story->rhythm != nullptr) {
+        fixture_publish_changed(world->hub.store, 3, nullptr, story->rhythm, "");
     }
     for (int i = 0; i < KIOSKS; i++) {
         resend(world, story, kept, order[i]);
@@ -262,7 +262,7 @@ static void test_worked_on_twice(bool is_done_again)
                   {.kiosk = 0, .kind = OP_DONE, .more = STAFF},
                   {.kiosk = 1, .kind = OP_REOPEN, .more = ""},
                   {.kiosk = 2, .kind = OP_TAKE, .more = STAFF},
-                  {.kiosk = 1, .kind = OP_DONE, .more = is_done_again ? STAFF : NULL}}};
+                  {.kiosk = 1, .kind = OP_DONE, .more = is_done_again ? STAFF : nullptr}}};
     for (size_t i = 0; i < sizeof orders / sizeof orders[0]; i++) {
         struct world world;
         char ticket[TICKET_SIZE];
@@ -273,7 +273,7 @@ static void test_worked_on_twice(bool is_done_again)
     }
 }
 
-enum { NEW_DATE_IS_GONE = 2 };
+constexpr int NEW_DATE_IS_GONE = 2;
 
 /* When staff enter the lost date again, the visitor has the places that were promised. */
 static void test_date_comes_back(void)
@@ -282,7 +282,7 @@ static void test_date_comes_back(void)
     char ticket[TICKET_SIZE], found[160];
     play(&world, &stories[NEW_DATE_IS_GONE], orders[0], ticket);
     CHECK_INT(heard_find_news(world.hub.store, ticket) != 0, 1);
-    fixture_publish_changed(world.hub.store, 4, NULL, NULL, "");
+    fixture_publish_changed(world.hub.store, 4, nullptr, nullptr, "");
     world_hub_time(&world);
     describe(&world, ticket, "back", found);
     CHECK_STR(found, "back: booked small.2026-11-26 2");

@@ -104,10 +104,10 @@ static void expect_event(struct play *play, int minutes, const char *event)
 {
     stage_pass(&play->scene.stage, minutes * MINUTE_S + 1);
     const char *routes = stage_take_routes(&play->scene.stage);
-    bool has_rung = strstr(routes, "care.raised") != NULL ||
-                    strstr(routes, "care.escalated") != NULL ||
-                    (!has_whistle(play) && strstr(routes, "call ") != NULL);
-    if (event[0] == '\0' ? has_rung : strstr(routes, event) == NULL) {
+    bool has_rung = strstr(routes, "care.raised") != nullptr ||
+                    strstr(routes, "care.escalated") != nullptr ||
+                    (!has_whistle(play) && strstr(routes, "call ") != nullptr);
+    if (event[0] == '\0' ? has_rung : strstr(routes, event) == nullptr) {
         check_fail("opening %d, taker %d: expected \"%s\", got %s", play->opening, play->taker,
                    event, routes);
     }
@@ -158,11 +158,12 @@ static void knock_as_warden(struct play *play)
     submit(scene, OP_WARDEN_ASSIGN,
            json_pack("{ss ss si s[s]}", "member", "warden", "estate", "e", "building", 77, "people",
                      scene->person),
-           NULL);
+           nullptr);
     const char *body = TEXT("{\"by\":\"warden\",\"person\":\"%s\",\"way\":\"visit\","
                             "\"result\":\"no_answer\",\"day\":%d}",
                             scene->person, (int)day_of_instant(now(scene)));
-    CHECK_INT(store_submit(scene->hub, OP_CARE_ENTER, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(scene->hub, OP_CARE_ENTER, body, nullptr, &context, nullptr, &verdict),
+              OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 
@@ -185,7 +186,7 @@ static void open_case(struct play *play, enum opening opening)
         submit(scene, OP_SENSOR_ATTACH,
                json_pack("{ss ss ss ss ss}", "person", scene->person, "station", "demo", "source",
                          "aep", "code", TEXT("d%d", play->day), "type", "s"),
-               NULL);
+               nullptr);
         for (int hours = 0; hours < 48; hours += 12) {
             stage_leap(&scene->stage, play->day, 21 + hours);
         }
@@ -194,7 +195,7 @@ static void open_case(struct play *play, enum opening opening)
         knock_as_warden(play);
     } else if (opening == RESPONSE) {
         press_as(play, STEWARD, "ward.unreached");
-        CHECK(strstr(leap(scene, play->day, 11), "care.") == NULL);
+        CHECK(strstr(leap(scene, play->day, 11), "care.") == nullptr);
         compare(play, FOLLOWED);
     } else {
         press_as(play, STEWARD, "result.no_answer");
@@ -241,7 +242,7 @@ static void expect_taker(struct play *play, enum role taker)
     CHECK_STR(find_whistle_taker(play), taker == ROLES ? "" : play->staff[taker].member.id);
     CHECK_INT(stand(&play->scene).taken_until != 0, taker != ROLES);
     if (taker == ROLES &&
-        (strstr(routes, "care.raised") == NULL || strstr(routes, "alarm.") == NULL)) {
+        (strstr(routes, "care.raised") == nullptr || strstr(routes, "alarm.") == nullptr)) {
         check_fail("the calls did not resume for both the case and the whistle: %s", routes);
     }
 }
@@ -279,7 +280,7 @@ static void play_case(struct play *play, enum opening opening, enum role role, c
     expect_event(play, 0, rings ? "care.closed" : "");
     compare(play, ENDED);
     CHECK_INT(world_int(scene->hub, "SELECT count(*) FROM alarm WHERE closed_at <> 0"), 0);
-    submit(scene, OP_CARE_CLOSE, json_pack("{ss}", "person", scene->person), NULL);
+    submit(scene, OP_CARE_CLOSE, json_pack("{ss}", "person", scene->person), nullptr);
     arena_reset(&scene->arena);
 }
 
@@ -340,19 +341,19 @@ static void test_a_check_counts_offline_and_when_it_arrives_late(struct play *pl
 static bool does_report_ring(struct play *play, int minutes)
 {
     stage_pass(&play->scene.stage, minutes * MINUTE_S + 1);
-    return strstr(stage_take_routes(&play->scene.stage), "request.escalated") != NULL;
+    return strstr(stage_take_routes(&play->scene.stage), "request.escalated") != nullptr;
 }
 
 static void report_door(struct play *play)
 {
     struct scene *scene = &play->scene;
-    SCOPED_BUF personal = {0};
+    SCOPED_BUF personal = {};
     struct envelope envelope;
     struct verdict verdict;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     knock_as_warden(play);
     buf_puts(&personal, "{}");
-    CHECK_INT(envelope_seal(scene->hub, &scene->stage.world.hub.env, NULL, &personal, "", &box,
+    CHECK_INT(envelope_seal(scene->hub, &scene->stage.world.hub.env, nullptr, &personal, "", &box,
                             &envelope),
               OK);
     envelope.erase_days = 30;
@@ -360,8 +361,9 @@ static void report_door(struct play *play)
     const char *body = TEXT("{\"by\":\"warden\",\"request\":\"jot\",\"urgency\":\"now\","
                             "\"kiosk\":\"demo-1\",\"person\":\"%s\",\"door\":1}",
                             scene->person);
-    CHECK_INT(store_submit(scene->hub, OP_WARDEN_REPORT, body, &envelope, &context, NULL, &verdict),
-              OK);
+    CHECK_INT(
+        store_submit(scene->hub, OP_WARDEN_REPORT, body, &envelope, &context, nullptr, &verdict),
+        OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 
@@ -445,8 +447,9 @@ static void test_a_withdrawn_mistake_is_no_news(struct play *play)
         press_as(play, STEWARD, "result.seen");
         expect_event(play, 0, "care.closed");
         CHECK(stage_has_said(stage, "都有消息了") && !stage_has_said(stage, "记错了"));
-        submit(&play->scene, OP_CARE_CLOSE, json_pack("{ss}", "person", reached), NULL);
-        submit(&play->scene, OP_CARE_CLOSE, json_pack("{ss}", "person", play->scene.person), NULL);
+        submit(&play->scene, OP_CARE_CLOSE, json_pack("{ss}", "person", reached), nullptr);
+        submit(&play->scene, OP_CARE_CLOSE, json_pack("{ss}", "person", play->scene.person),
+               nullptr);
     }
 }
 
@@ -464,7 +467,7 @@ static void test_a_taker_is_rung_when_his_time_runs_out(struct play *play)
     take(play, GREETER);
     press_as(play, GREETER, "result.no_answer");
     stage_pass(&play->scene.stage, (CARE_DOOR_MINUTES - 1) * MINUTE_S);
-    CHECK(strstr(stage_take_routes(&play->scene.stage), "call " GREETER_MOBILE) == NULL);
+    CHECK(strstr(stage_take_routes(&play->scene.stage), "call " GREETER_MOBILE) == nullptr);
     expect_event(play, 1, "call " GREETER_MOBILE);
 }
 
@@ -515,7 +518,7 @@ static void test_a_whistle_follows_undone_and_restored_takings(struct play *play
     expect_taker(play, ROLES);
     stage_pass(&scene->stage, 3 * MINUTE_S);
     submit(scene, OP_CARE_RESTORE, json_pack("{ss ss}", "person", scene->person, "op", entry),
-           NULL);
+           nullptr);
     expect_taker(play, STEWARD);
 
     /* The undo was made at a kiosk without a network. */
@@ -556,7 +559,7 @@ static enum reason accept_transfer(struct play *play)
                   json_pack("{ss ss si ss ss s{}}", "station", "next", "estate", "far", "building",
                             1, "arrives", play->scene.person, "steward", "far", "cares"),
                   json_pack("{ss ss ss}", "name", MARKER, "room", "9Z9", "phone", "13900001111"),
-                  NULL, &verdict),
+                  nullptr, &verdict),
               OK);
     return verdict.reason;
 }
@@ -566,7 +569,7 @@ static void ask_for_transfer(struct scene *scene)
     submit(scene, OP_CARE_MOVE,
            json_pack("{ss ss ss ss}", "person", scene->person, "to", "next", "estate", "far",
                      "consent", "self"),
-           NULL);
+           nullptr);
 }
 
 static void test_a_file_stays_until_she_is_reached(struct play *play)
@@ -577,10 +580,10 @@ static void test_a_file_stays_until_she_is_reached(struct play *play)
     press_as(play, STEWARD, "ward.unreached");
     CHECK(says(open_as(play, STEWARD, "care/close"), "care.alert_first"));
     CHECK_INT(people_enter(scene->hub, "liu", OP_CARE_CLOSE,
-                           json_pack("{ss}", "person", scene->person), NULL, NULL, &verdict),
+                           json_pack("{ss}", "person", scene->person), nullptr, nullptr, &verdict),
               OK);
     CHECK_INT(verdict.reason, REASON_CARE_ALERT_OPEN);
-    CHECK_INT(rights_fate_find(scene->hub, 0, scene->person, now(scene), NULL), FATE_ALERT);
+    CHECK_INT(rights_fate_find(scene->hub, 0, scene->person, now(scene), nullptr), FATE_ALERT);
     ask_for_transfer(scene);
     CHECK_INT(accept_transfer(play), REASON_CARE_ALERT_OPEN);
     press_as(play, STEWARD, "ward.reached");
@@ -596,15 +599,15 @@ static void test_a_check_without_an_entry_opens_the_case(struct play *play)
         const char *person = add_elder(scene, "week");
         instant rings_at = now(scene) + CARE_UNREACHED_MINUTES * (instant)MINUTE_S;
         if (way == BEFORE_FILE) {
-            submit(scene, OP_CARE_CLOSE, json_pack("{ss}", "person", person), NULL);
+            submit(scene, OP_CARE_CLOSE, json_pack("{ss}", "person", person), nullptr);
         }
         submit(scene, OP_REACH,
                json_pack("{ss ss ss si}", "station", "demo", "ref", person, "word", "unreached",
                          "case", way == BEFORE_FILE),
-               NULL);
+               nullptr);
         scene->stage.world.clock.wall++;
         if (way == BEFORE_FILE) {
-            submit(scene, OP_CARE_OPEN, json_pack("{ss}", "person", person), NULL);
+            submit(scene, OP_CARE_OPEN, json_pack("{ss}", "person", person), nullptr);
         } else if (way == SEEN_SINCE) {
             enter(scene, "visit", "seen");
         }
@@ -623,7 +626,7 @@ static void test_a_sensor_rings_at_both_stations_after_a_transfer(struct play *p
     submit(scene, OP_SENSOR_ATTACH,
            json_pack("{ss ss ss ss ss}", "person", scene->person, "station", "demo", "source",
                      "aep", "code", "d", "type", "s"),
-           NULL);
+           nullptr);
     ask_for_transfer(scene);
     CHECK_INT(accept_transfer(play), REASON_NONE);
     stage_add_channel(&scene->stage, "there", MESSAGING_WEBHOOK, "next");
@@ -632,7 +635,7 @@ static void test_a_sensor_rings_at_both_stations_after_a_transfer(struct play *p
         const char *body =
             TEXT("{\"deviceId\":\"d\",\"timestamp\":%lld000,\"payload\":{\"smoke\":1}}",
                  (long long)now(scene));
-        CHECK(sensor_push_parse(SENSOR_AEP, body, strlen(body), &scene->arena, &push) == NULL);
+        CHECK(sensor_push_parse(SENSOR_AEP, body, strlen(body), &scene->arena, &push) == nullptr);
         CHECK_INT(store_begin(scene->hub), OK);
         CHECK(sensor_receive(scene->hub, "aep", &push, now(scene)));
         CHECK_INT(store_commit(scene->hub), OK);

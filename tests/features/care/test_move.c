@@ -40,7 +40,7 @@ struct stage {
 /* The fields are JSON with ' for ", and $ stands for the elder. */
 static json_t *parse(struct stage *s, const char *fields)
 {
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     buf_putc(&text, '{');
     for (const char *at = fields; *at != '\0'; at++) {
         if (*at == '$') {
@@ -50,8 +50,8 @@ static json_t *parse(struct stage *s, const char *fields)
         }
     }
     buf_putc(&text, '}');
-    json_t *body = json_loads(text.data, 0, NULL);
-    CHECK(body != NULL);
+    json_t *body = json_loads(text.data, 0, nullptr);
+    CHECK(body != nullptr);
     return body;
 }
 
@@ -61,10 +61,10 @@ static enum reason act(struct stage *s, const char *by, enum op_kind kind, const
     struct op_id id;
     bool is_sealed = kind == OP_RESIDENT || kind == OP_CARE_ASSESS || kind == OP_CARE_MOVE;
     json_t *body = parse(s, fields);
-    if (by == NULL) {
+    if (by == nullptr) {
         json_object_set_new(body, "by", json_string("head"));
     }
-    CHECK_INT(people_enter(s->hub, by, kind, body, is_sealed ? parse(s, "'name':'Wang'") : NULL,
+    CHECK_INT(people_enter(s->hub, by, kind, body, is_sealed ? parse(s, "'name':'Wang'") : nullptr,
                            &id, &verdict),
               OK);
     char *hex = arena_alloc(&s->arena, PERSON_ID_SIZE);
@@ -100,7 +100,7 @@ static void start(struct stage *s)
 {
     world_start(&s->world, 1);
     s->hub = s->world.hub.store;
-    fixture_publish_changed(s->hub, 2, NULL, NULL, content);
+    fixture_publish_changed(s->hub, 2, nullptr, nullptr, content);
     hire_alone(&s->world, "other", MEMBER_HEAD, "river", &s->other);
     hire(&s->world, "head", MEMBER_HEAD, "demo", &s->head);
     MUST(s, "head", OP_RESIDENT, "'station':'demo','estate':'near','building':1");
@@ -170,7 +170,7 @@ static void test_at_kiosk(void)
 static void test_care_goes_on(void)
 {
     static struct stage s;
-    struct care_file old = {0}, file;
+    struct care_file old = {}, file;
     struct care_standing standing;
     struct care_move move;
     start(&s);
@@ -320,7 +320,7 @@ static void test_transfer_ends_with_file(void)
     MUST(&s, "head", OP_RESIDENT_STATE, HER ",'state':'here'");
     MUST(&s, "head", OP_CARE_MOVE, ASK);
     CHECK_INT(find_state(&s), MOVE_WAITING);
-    MUST(&s, NULL, OP_CARE_CLOSE, HER);
+    MUST(&s, nullptr, OP_CARE_CLOSE, HER);
     CHECK_INT(act(&s, "other", OP_RESIDENT, ACCEPT), REASON_MOVE_SETTLED);
     pass_days(&s, CARE_MOVE_LATE_DAYS + 1);
     CHECK_INT(world_int(s.hub, "SELECT count(*) FROM due WHERE kind = 'care_move'"), 0);

@@ -1,6 +1,6 @@
 #include "features/closures/model.h"
 
-enum { SATURDAY_ROW = 5 };
+constexpr int SATURDAY_ROW = 5;
 
 static int find_weekday(int day)
 {

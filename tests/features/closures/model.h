@@ -3,7 +3,6 @@
 #ifndef FEATURES_CLOSURES_MODEL_H
 #define FEATURES_CLOSURES_MODEL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { DAY = 48, DAYS = 120, SLOTS = DAY * DAYS, DUTIES = 8, HOLIDAY_ROW = 7 };

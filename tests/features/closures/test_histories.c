@@ -26,9 +26,9 @@
 #define NIGHT_PHONE "13900001111"
 #define FORMAT(h, ...) arena_printf(&(h)->arena, __VA_ARGS__)
 
-enum { SLOT_S = 30 * MINUTE_S, START = 18, LIVED_DAYS = 16, CLASS = 20 };
+constexpr int SLOT_S = 30 * MINUTE_S, START = 18, LIVED_DAYS = 16, CLASS = 20;
 /* The model's duties are the stored ones, one that is planned, and those from the form. */
-enum { STORED_DUTIES = 3, FIRST_OF_FORM = 4 };
+constexpr int STORED_DUTIES = 3, FIRST_OF_FORM = 4;
 
 static const char *const rows[] = {"mon", "tue", "wed", "thu", "fri", "sat", "sun", "holidays"};
 
@@ -64,7 +64,7 @@ static const char *say_clock(struct history *h, int slot)
 
 static const char *draw_spans(struct history *h, int n, uint64_t *out)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
     for (int from = pick(h, 12, 24); n-- > 0;) {
         int until = from + pick(h, 1, n > 0 ? 10 : DAY - from);
         *out |= (UINT64_C(1) << until) - (UINT64_C(1) << from);
@@ -80,12 +80,12 @@ static json_t *draw_week(struct history *h, bool has_staff, struct model_week *w
 {
     *week = (struct model_week){.exists = true, .shifts_as_monday = pick(h, 0, 1) == 1};
     json_t *json =
-        json_pack("{so*}", "shifted_as_monday", week->shifts_as_monday ? json_true() : NULL);
+        json_pack("{so*}", "shifted_as_monday", week->shifts_as_monday ? json_true() : nullptr);
     for (int row = 0, sure = pick(h, 0, 4); row <= HOLIDAY_ROW; row++) {
         const char *open = draw_spans(h, pick(h, row == sure, 2), &week->open[row]);
         const char *staffed =
             draw_spans(h, has_staff ? pick(h, row == sure, 2) : 0, &week->staffed[row]);
-        if (open != NULL || staffed != NULL) {
+        if (open != nullptr || staffed != nullptr) {
             json_object_set_new(json, rows[row],
                                 json_pack("{ss* ss*}", "open", open, "staffed", staffed));
         }
@@ -95,7 +95,7 @@ static json_t *draw_week(struct history *h, bool has_staff, struct model_week *w
 
 static json_t *draw_duty(struct history *h, int i, int from, int until)
 {
-    static const char *const places[] = {NULL, "at_station", "by_phone"};
+    static const char *const places[] = {nullptr, "at_station", "by_phone"};
     struct model_duty *duty = &h->model.duties[i];
     *duty = (struct model_duty){.from = from, .until = until, .day = pick(h, 1, LIVED_DAYS)};
     duty->weekdays = pick(h, 0, 2) == 0 ? 0 : (unsigned)pick(h, 1, 127);
@@ -112,7 +112,7 @@ static json_t *draw_duty(struct history *h, int i, int from, int until)
         "{ss ss ss ss so ss ss so* ss*}", "id", FORMAT(h, "d%d", i), "station", "demo", "name",
         "Li", "phone", FORMAT(h, "1380000000%d", i), duty->weekdays == 0 ? "dates" : "weekdays",
         days, "starts", say_clock(h, duty->starts), "ends", say_clock(h, duty->ends % DAY),
-        "overnight", duty->ends >= DAY ? json_true() : NULL, "attends", places[duty->place]);
+        "overnight", duty->ends >= DAY ? json_true() : nullptr, "attends", places[duty->place]);
 }
 
 static json_t *draw_calendar(struct history *h)
@@ -135,7 +135,8 @@ static void submit(struct history *h, enum op_kind kind, json_t *body)
     struct apply_context context = {.arrived_at = h->world.clock.wall, .by_staff = true};
     struct verdict verdict;
     SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
-    CHECK_INT(store_submit(h->world.hub.store, kind, text, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(h->world.hub.store, kind, text, nullptr, &context, nullptr, &verdict),
+              OK);
     if (verdict.code != VERDICT_ACCEPTED) {
         check_fail("%s: %s", reason_word(verdict.reason), text);
     }
@@ -148,10 +149,10 @@ static void load(struct history *h, json_t *week, int duties)
     json_t *objects = json_pack(
         "[[ss{ss ss ss ss ss ss ss* s{ss ss} sO*}] [sso] [ss{ss ss ss si s{ss} ss ss}]]", "station",
         "demo", "id", "demo", "name", "S", "area", "A", "address", "A", "hours", "H", "phone",
-        DESK_PHONE, "night_phone", h->model.has_night_phone ? NIGHT_PHONE : NULL, "desk", "opens",
-        "08:30", "closes", "17:30", "week", week, "calendar", "2026", draw_calendar(h), "series",
-        "class", "id", "class", "station", "demo", "name", "C", "capacity", 2, "repeat", "every",
-        "day", "starts", "10:00", "ends", "11:00");
+        DESK_PHONE, "night_phone", h->model.has_night_phone ? NIGHT_PHONE : nullptr, "desk",
+        "opens", "08:30", "closes", "17:30", "week", week, "calendar", "2026", draw_calendar(h),
+        "series", "class", "id", "class", "station", "demo", "name", "C", "capacity", 2, "repeat",
+        "every", "day", "starts", "10:00", "ends", "11:00");
     for (int i = 0; i < duties; i++) {
         json_array_append_new(
             objects, json_pack("[sso]", "duty", FORMAT(h, "d%d", i), draw_duty(h, i, 0, SLOTS)));
@@ -178,22 +179,22 @@ static void plan_week(struct history *h, int n, json_t *was, int first, int end)
     }
 }
 
-static const char *recall_nothing(void *ctx, const char *subject, const char *name)
+static const char *recall_nothing([[maybe_unused]] void *ctx, [[maybe_unused]] const char *subject,
+                                  [[maybe_unused]] const char *name)
 {
-    (void)ctx, (void)subject, (void)name;
     return "";
 }
 
-static const char *answer(void *ctx, const char *subject, const struct ledger_field *field)
+static const char *answer(void *ctx, [[maybe_unused]] const char *subject,
+                          const struct ledger_field *field)
 {
-    (void)subject;
-    for (const char *const *pair = (const char *const *)ctx; pair != NULL && *pair != NULL;
+    for (const char *const *pair = (const char *const *)ctx; pair != nullptr && *pair != nullptr;
          pair += 2) {
         if (str_equal(pair[0], field->name)) {
             return pair[1];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Makes the page as for a browser. `fields` has names and answers in turn. */
@@ -214,8 +215,8 @@ static const char *follow(struct history *h, const char *path, const char *const
 {
     struct ledger_page page = open_page(h, path, fields);
     const struct outline_part *part = ledger_page_part(&page, link);
-    CHECK(part != NULL);
-    return part != NULL ? part->go : "";
+    CHECK(part != nullptr);
+    return part != nullptr ? part->go : "";
 }
 
 static void press(struct history *h, const char *path, const char *const *fields,
@@ -223,9 +224,9 @@ static void press(struct history *h, const char *path, const char *const *fields
 {
     struct ledger_page page = open_page(h, path, fields);
     const struct outline_part *part = ledger_page_part(&page, button);
-    const struct ledger_deed *deed = part != NULL ? part->deed : NULL;
-    if (deed != NULL) {
-        submit(h, deed->kind, json_loads(deed->body, 0, NULL));
+    const struct ledger_deed *deed = part != nullptr ? part->deed : nullptr;
+    if (deed != nullptr) {
+        submit(h, deed->kind, json_loads(deed->body, 0, nullptr));
     } else {
         check_fail("%s refuses %s", path, button);
     }
@@ -251,7 +252,8 @@ static void close_station(struct history *h, int from, int until, int ended)
 {
     bool is_shut = pick(h, 0, 1) == 1;
     const char *review = enter_closure(h, "closures/other", from, until);
-    press(h, is_shut ? follow(h, review, NULL, "closure.shut") : review, NULL, "closure.publish");
+    press(h, is_shut ? follow(h, review, nullptr, "closure.shut") : review, nullptr,
+          "closure.publish");
     for (int slot = from; slot < ended; slot++) {
         h->model.is_away[slot] = true;
         h->model.is_shut[slot] |= is_shut;
@@ -262,14 +264,14 @@ static void close_station(struct history *h, int from, int until, int ended)
 static const char *find_empty_cell(struct history *h, int day)
 {
     const char *path = FORMAT(h, "rota/%s", say_day(h, day));
-    struct ledger_page page = open_page(h, path, NULL);
+    struct ledger_page page = open_page(h, path, nullptr);
     for (size_t i = 0; i < page.outline.n; i++) {
         const char *go = page.outline.parts[i].go;
-        if (go != NULL && str_starts(go, path) && go[strlen(go) - 1] == '-') {
+        if (go != nullptr && str_starts(go, path) && go[strlen(go) - 1] == '-') {
             return go;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* The form gives the day's weekly duties a date too, which the model does not know of. */
@@ -286,7 +288,7 @@ static void enter_duty(struct history *h, int i, int day)
 {
     const char *form = find_empty_cell(h, day);
     struct model_duty *duty = &h->model.duties[i];
-    if (form == NULL) {
+    if (form == nullptr) {
         return;
     }
     *duty = (struct model_duty){.day = day, .until = SLOTS, .overrules = true};
@@ -304,12 +306,12 @@ static void enter_duty(struct history *h, int i, int day)
 /* Returns the slot from which the model holds. */
 static int publish_all(struct history *h)
 {
-    json_auto_t *week = pick(h, 0, 2) > 0 ? draw_week(h, true, &h->model.weeks[0]) : NULL;
+    json_auto_t *week = pick(h, 0, 2) > 0 ? draw_week(h, true, &h->model.weeks[0]) : nullptr;
     int now = START + pick(h, 1, 8), first = pick(h, 1, 6), end = first + pick(h, 1, 4);
     load(h, week, STORED_DUTIES);
     close_station(h, START, 3 * DAY, now);
     h->world.clock.wall = at_slot(now);
-    press(h, follow(h, "closures", NULL, "end.1"), NULL, "closure.end");
+    press(h, follow(h, "closures", nullptr, "end.1"), nullptr, "closure.end");
     plan_week(h, 1, week, first, end);
     int compared_from = now;
     if (pick(h, 0, 1) == 1) {
@@ -449,7 +451,7 @@ static void check_offers(struct history *h, int slot)
     CHECK_INT(catalogue_queue_is_open(catalogue, &queue, at_slot(slot)), !h->model.is_away[slot]);
     CHECK(opens >= slot && model_is_open(&h->model, opens) && !h->model.is_away[opens]);
     char id[CONTENT_ID_SIZE];
-    struct session_plan session = {0};
+    struct session_plan session = {};
     session_id_make("class", day_of_instant(TEST_NOW) + day, -1, id);
     CHECK(catalogue_find_session(catalogue, id, &session));
     CHECK_INT(session.is_withdrawn,
@@ -473,7 +475,7 @@ static void check_store(struct history *h, struct store *store, int slot)
 /* The model learns of none of these duties, because they change nothing but the name. */
 static int name_everybody(struct history *h)
 {
-    json_auto_t *week = pick(h, 0, 3) > 0 ? draw_week(h, true, &h->model.weeks[0]) : NULL;
+    json_auto_t *week = pick(h, 0, 3) > 0 ? draw_week(h, true, &h->model.weeks[0]) : nullptr;
     load(h, week, 0);
     for (int i = 0; i < 2 * LIVED_DAYS; i++) {
         int day = 1 + i / 2, staffed = day * DAY;
@@ -489,7 +491,7 @@ static int name_everybody(struct history *h)
         int32_t starts_s = is_night ? desk.closes_s : desk.opens_s;
         const char *cell = FORMAT(h, "shift.%d.%02d%02d", (day + 1) % 7 + 1, starts_s / HOUR_S,
                                   starts_s % HOUR_S / MINUTE_S);
-        press(h, follow(h, FORMAT(h, "rota/%s", say_day(h, day)), NULL, cell),
+        press(h, follow(h, FORMAT(h, "rota/%s", say_day(h, day)), nullptr, cell),
               STEPS("who", day <= 7 ? "li" : "wu", "scope",
                     day <= 7 && !is_night ? "weekly" : "once"),
               "rota.save");
@@ -504,14 +506,14 @@ static int name_everybody(struct history *h)
         }
         /* On a holiday, the desk may still be staffed when the night begins. */
         if (!is_night || !model_is_working(&h->model, day * DAY + starts_s / SLOT_S)) {
-            CHECK_STR(named != NULL ? named->member : "", expected);
+            CHECK_STR(named != nullptr ? named->member : "", expected);
         }
     }
     plan_week(h, 1, week, pick(h, 8, 12), DAYS);
     /* The closure is made longer or shorter afterwards. */
     int from = pick(h, DAY, 6 * DAY), until = from + pick(h, 1, 3 * DAY);
-    press(h, enter_closure(h, "closures/other", from, from + DAY), NULL, "closure.publish");
-    press(h, enter_closure(h, follow(h, "closures", NULL, "change.1"), from, until), NULL,
+    press(h, enter_closure(h, "closures/other", from, from + DAY), nullptr, "closure.publish");
+    press(h, enter_closure(h, follow(h, "closures", nullptr, "change.1"), from, until), nullptr,
           "closure.publish");
     while (from < until) {
         h->model.is_away[from++] = true;
@@ -548,9 +550,9 @@ static void run_history(uint64_t seed, int (*publish)(struct history *h))
 
 int main(int argc, char **argv)
 {
-    uint64_t first = argc > 1 ? strtoull(argv[1], NULL, 10) : 1;
+    uint64_t first = argc > 1 ? strtoull(argv[1], nullptr, 10) : 1;
     uint64_t usual = (uint64_t)(argc > 1 ? 1 : sampling_choose(8, 60));
-    uint64_t count = argc > 2 ? strtoull(argv[2], NULL, 10) : usual;
+    uint64_t count = argc > 2 ? strtoull(argv[2], nullptr, 10) : usual;
     for (uint64_t i = 0; i < count && check_failures == 0; i++) {
         run_history(first + i, publish_all);
         run_history(first + i, name_everybody);

@@ -67,7 +67,7 @@ static struct intent_answer correct(int kiosk, const char *ticket, const char *p
 
 static size_t count_found(const char *words)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct record_search search = {world.hub.store, &world.hub.keys,
                                    &head.member,    world.clock.wall,
                                    &arena,          {[RECORD_BOOKING] = 9, [RECORD_REQUEST] = 9}};
@@ -140,11 +140,11 @@ static bool is_marked_offline(const char *ticket)
 {
     struct desk desk = {
         .store = world.kiosks[0].store, .now = world.clock.wall, .member = head.member};
-    struct access_shown shown = {0};
-    SCOPED_BUF list = {0};
+    struct access_shown shown = {};
+    SCOPED_BUF list = {};
     guests_put_today(&desk, "", &shown, &list);
-    CHECK(strstr(list.data, ticket) != NULL);
-    return strstr(list.data, "lacks_contact") != NULL;
+    CHECK(strstr(list.data, ticket) != nullptr);
+    return strstr(list.data, "lacks_contact") != nullptr;
 }
 
 static void test_an_offline_walk_in(void)

@@ -35,7 +35,7 @@ struct scene {
 
 static void begin(struct scene *scene)
 {
-    scene->arena = (struct arena){0};
+    scene->arena = (struct arena){};
     world_start_with(&scene->world, 2, content);
     hire(&scene->world, "li", MEMBER_GREETER, "demo", &scene->li);
     hire(&scene->world, "zhao", MEMBER_HEAD, "far", &scene->far);
@@ -55,7 +55,7 @@ static struct ledger_page page_at(struct scene *scene, const struct clerk *clerk
     struct world *world = &scene->world;
     struct ledger_place *place = arena_alloc(&scene->arena, sizeof *place);
     struct ledger_asker asker = {is_online ? world->hub.store : world->kiosks[0].store,
-                                 is_online ? &world->hub.keys : NULL, &clerk->member,
+                                 is_online ? &world->hub.keys : nullptr, &clerk->member,
                                  world->clock.wall, LANG_EN};
     str_copy(place->path, sizeof place->path, path);
     return ledger_make(&asker, place, &scene->arena);
@@ -63,9 +63,9 @@ static struct ledger_page page_at(struct scene *scene, const struct clerk *clerk
 
 static bool shows(struct ledger_page page, const char *text)
 {
-    SCOPED_BUF json = {0};
+    SCOPED_BUF json = {};
     CHECK(ledger_page_put(&page, &json));
-    return strstr(json.data, text) != NULL;
+    return strstr(json.data, text) != nullptr;
 }
 
 /* At the first kiosk; it is not sent yet. */
@@ -75,7 +75,7 @@ static struct op_id press(struct scene *scene, const struct clerk *clerk,
     struct op_maker maker = maker_of(&scene->world.kiosks[0]);
     struct intent *intent = arena_alloc(&scene->arena, sizeof *intent);
     struct intent_answer answer;
-    json_auto_t *body = json_loads(deed->body, 0, NULL);
+    json_auto_t *body = json_loads(deed->body, 0, nullptr);
     json_object_set_new(body, "by", json_string(clerk->member.id));
     (void)json_dumpb(body, intent->whole.body, sizeof intent->whole.body - 1, JSON_COMPACT);
     intent->kind = deed->kind;
@@ -89,7 +89,7 @@ static struct op_id press(struct scene *scene, const struct clerk *clerk,
 
 static const char *outcome(struct scene *scene, struct op_id op)
 {
-    struct verdict verdict = {0};
+    struct verdict verdict = {};
     bool is_final = false;
     world_settle(&scene->world);
     CHECK(query_op_verdict(scene->world.hub.store, &op, &verdict, &is_final));
@@ -131,7 +131,7 @@ static void test_hand_out(void)
 {
     struct scene scene;
     struct receipts receipts;
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     begin(&scene);
     struct store *hub = scene.world.hub.store;
     CHECK_STR(outcome(&scene, visit(&scene, 1, OP_HAND_OUT, ASKED)), "none");
@@ -148,7 +148,7 @@ static void test_hand_out(void)
     /* The signature sheet keeps the line. */
     receipts_put(&(struct ledger_asker){.store = hub, .member = &scene.li.member, .now = TEST_NOW},
                  "gloves", &text);
-    json_auto_t *answer = json_loads(text.data, 0, NULL);
+    json_auto_t *answer = json_loads(text.data, 0, nullptr);
     receipts_take(answer, &receipts);
     CHECK(receipts.lines_n == 2 && receipts.lines[0].n == 0 && receipts.lines[1].n == 1);
     undo = undo_first(&scene, "corrections/hand_out", true);
@@ -281,7 +281,7 @@ static void test_phone_of_a_late_borrower(void)
 /* Following "next" reaches every entry exactly once, and each page says how many follow. */
 static void test_long_lists_are_paged(void)
 {
-    enum { ENTRIES = 500 };
+    constexpr int ENTRIES = 500;
     struct scene scene;
     int seen = 0, pages = 0;
     begin(&scene);
@@ -293,20 +293,20 @@ static void test_long_lists_are_paged(void)
                " VALUES(?1, 'present', '', ?2, 'li', ?1, ?2, 'demo')",
                "ii", (int64_t)1000 + i, (int64_t)TEST_NOW);
     }
-    for (const char *path = "corrections/present"; path != NULL && pages < 10; pages++) {
+    for (const char *path = "corrections/present"; path != nullptr && pages < 10; pages++) {
         struct ledger_page page = page_at(&scene, &scene.li, path, true);
         const struct outline_part *next = ledger_page_part(&page, "page.next");
         for (size_t i = 0; i < page.outline.n; i++) {
             const char *id = page.outline.parts[i].id;
-            if (id != NULL && str_starts(id, "entry.")) {
+            if (id != nullptr && str_starts(id, "entry.")) {
                 CHECK_STR(id, arena_printf(&scene.arena, "entry.%d", ++seen));
             }
         }
         CHECK(page.outline.n <= LEDGER_PARTS_MAX && shows(page, "kind.hand_out"));
-        CHECK_INT(ledger_page_part(&page, "page.previous") != NULL, pages > 0);
-        CHECK(next == NULL ||
+        CHECK_INT(ledger_page_part(&page, "page.previous") != nullptr, pages > 0);
+        CHECK(next == nullptr ||
               shows(page, arena_printf(&scene.arena, "Show %d more", ENTRIES - seen)));
-        path = next != NULL ? next->go : NULL;
+        path = next != nullptr ? next->go : nullptr;
     }
     CHECK_INT(seen, ENTRIES);
     CHECK(pages > 2);

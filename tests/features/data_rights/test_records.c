@@ -49,17 +49,17 @@ static int64_t count(struct story *story, const char *sql)
 
 static void check_copy(struct ledger_call *call, const struct rights_record *record)
 {
-    struct rights_line *lines = NULL;
-    SCOPED_BUF copy = {0};
+    struct rights_line *lines = nullptr;
+    SCOPED_BUF copy = {};
     for (size_t i = 0, n = rights_copy_record(call, record, &lines); i < n; i++) {
         buf_printf(&copy, "%s: %s\n", lines[i].label, lines[i].text);
     }
     for (size_t i = 0; i < record->envelopes_len; i++) {
         json_auto_t *opened = ledger_open(call, record->envelopes[i]);
         SCOPED_FREE char *text = json_dumps(opened, JSON_COMPACT);
-        for (const char *at = text; (at = strstr(at, "<z:")) != NULL; at++) {
-            if (copy.data == NULL ||
-                strstr(copy.data, arena_strndup(call->arena, at, strlen("<z:N>"))) == NULL) {
+        for (const char *at = text; (at = strstr(at, "<z:")) != nullptr; at++) {
+            if (copy.data == nullptr ||
+                strstr(copy.data, arena_strndup(call->arena, at, strlen("<z:N>"))) == nullptr) {
                 check_fail("the copy of a %s lacks a part of %s", record->kind, text);
             }
         }
@@ -92,7 +92,7 @@ static void test_a_name_lists_its_residents(struct story *story)
     const char *const names[] = {"Nobody", find(story, 'a', true).name};
     for (size_t i = 0; i < 2; i++) {
         struct rights_subject subject = {"", "", "", names[i]};
-        struct rights_found found = {0};
+        struct rights_found found = {};
         CHECK_INT(rights_find(&call, &contact_cost_least, &subject, &found), OK);
         CHECK_INT(found.residents_len > 0, i > 0);
     }
@@ -111,7 +111,7 @@ static void test_other_stations(struct story *story)
 /* Chooses all records, or only those that can be erased. */
 static enum status erase(struct story *story, struct rights_found found, bool is_all)
 {
-    SCOPED_BUF plan = {0};
+    SCOPED_BUF plan = {};
     struct rights_erased erased;
     for (size_t i = 0; i < found.n; i++) {
         found.records[i].is_chosen = is_all || !rights_fate_holds(found.records[i].fate);
@@ -134,12 +134,12 @@ static void test_an_alert_holds(struct story *story)
     struct rights_found before = find(story, 'h', true);
     CHECK_INT(before.records[0].fate, FATE_UNWATCHED);
     story_mark(story);
-    CHECK_INT(
-        submit(story, OP_CARE_BEGIN, "'person':'$her','care':'daily-call','consent':'self'", NULL),
-        REASON_NONE);
+    CHECK_INT(submit(story, OP_CARE_BEGIN, "'person':'$her','care':'daily-call','consent':'self'",
+                     nullptr),
+              REASON_NONE);
     story->clock.wall++;
     CHECK_INT(submit(story, OP_CARE_ENTER,
-                     "'person':'$her','way':'call','result':'unanswered','day':20830", NULL),
+                     "'person':'$her','way':'call','result':'unanswered','day':20830", nullptr),
               REASON_NONE);
     CHECK_INT(find(story, 'h', true).records[0].fate, FATE_ALERT);
     CHECK_INT(erase(story, before, true), ERR_CONFLICT);
@@ -155,7 +155,7 @@ static void test_the_resident_stays_erased(struct story *story)
                      "'station':'demo','estate':'fangji','building':3,'person':'$her','version':1",
                      "'name':'~N'"),
               REASON_UNKNOWN_RESIDENT);
-    CHECK_INT(submit(story, OP_RESIDENT_STATE, "'person':'$her','state':'here'", NULL),
+    CHECK_INT(submit(story, OP_RESIDENT_STATE, "'person':'$her','state':'here'", nullptr),
               REASON_UNKNOWN_RESIDENT);
     (void)submit(story, OP_CARE_ENTER, "'person':'$her','way':'visit','result':'seen','day':20830",
                  "'words':'~W'");
@@ -181,7 +181,7 @@ static void test_a_text_is_in_the_copy(struct story *story)
                                 .way = MESSAGING_TEXT,
                                 .envelope_op = request->op,
                                 .template_name = "request_done"};
-    struct rights_line *lines = NULL;
+    struct rights_line *lines = nullptr;
     size_t before = rights_copy_record(&call, request, &lines);
     CHECK_INT(notification_add(story->data.store, &text, story->clock.wall), 1);
     CHECK_INT((int64_t)rights_copy_record(&call, request, &lines), (int64_t)before + 1);
@@ -196,9 +196,9 @@ static int64_t count_copied(struct story *story, enum msg answer)
     const char *words = text_fmt(call.arena, LANG_ZH, answer, key.name);
     int64_t copied = 0;
     for (const struct rights_record *one = found.records; one < found.records + found.n; one++) {
-        struct rights_line *lines = NULL;
+        struct rights_line *lines = nullptr;
         for (size_t i = 0, n = rights_copy_record(&call, one, &lines); i < n; i++) {
-            copied += strstr(lines[i].text, words) != NULL;
+            copied += strstr(lines[i].text, words) != nullptr;
         }
     }
     return copied;
@@ -251,10 +251,10 @@ static struct rights_record find_record(struct story *story, int64_t op)
 static bool is_copied(struct story *story, struct rights_record record, const char *words)
 {
     struct ledger_call call = begin_call(story, 'h');
-    struct rights_line *lines = NULL;
+    struct rights_line *lines = nullptr;
     bool is_there = false;
     for (size_t i = 0, n = rights_copy_record(&call, &record, &lines); i < n; i++) {
-        is_there = is_there || strstr(lines[i].text, words) != NULL;
+        is_there = is_there || strstr(lines[i].text, words) != nullptr;
     }
     return is_there;
 }
@@ -294,7 +294,7 @@ static void test_the_copy_names_partners_and_referrals(struct story *story)
 static void test_the_copy_names_her_warden(struct story *story)
 {
     struct ledger_call call = begin_call(story, 'h');
-    struct rights_line *lines = NULL;
+    struct rights_line *lines = nullptr;
     struct rights_found found = find(story, 'h', true);
     int64_t named = 0;
     for (size_t i = 0, n = rights_copy_record(&call, found.records, &lines); i < n; i++) {
@@ -338,7 +338,7 @@ int main(void)
     folder_make(folder);
     (void)snprintf(path, sizeof path, "%s/hub.db", folder);
     story_begin(&story, path, &contact_cost_least);
-    story_play(&story, NULL);
+    story_play(&story, nullptr);
     test_all_is_found_and_copied(&story);
     test_a_name_lists_its_residents(&story);
     test_other_stations(&story);

@@ -37,8 +37,8 @@ static void write_journal(const struct scene *scene)
 static void erase(struct scene *scene)
 {
     struct store *store = scene->world.hub.store;
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF plan = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF plan = {};
     struct rights_found found;
     struct rights_erased erased;
     struct ledger_call call = {.store = store,
@@ -62,7 +62,7 @@ static void erase(struct scene *scene)
 static void restore(struct scene *scene, bool has_gap)
 {
     struct world *world = &scene->world;
-    struct journal_replayed replayed = {0};
+    struct journal_replayed replayed = {};
     char why[400] = "";
     link_hub_stop(&world->hub);
     world_put_back(world, "hub");

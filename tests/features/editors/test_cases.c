@@ -28,7 +28,7 @@ static const char *remind(struct office *office, const struct editor *editor)
 {
     const char *said = studio_reminder(office->world.hub.store, &editor->clerk->member, "demo",
                                        LANG_ZH, &office->arena);
-    return said != NULL ? said : "";
+    return said != nullptr ? said : "";
 }
 
 static void pass_days(struct office *office, int days)
@@ -73,7 +73,7 @@ static void test_paragraphs(struct office *office)
     (void)office_publish(office, wang);
     pass_days(office, 7);
     CHECK(editor_reads(li, "已到期，但没有全部改回去"));
-    CHECK(strstr(remind(office, li), "暂停开放") != NULL);
+    CHECK(strstr(remind(office, li), "暂停开放") != nullptr);
     editor_do(li, "@review leftover.* leftover-take publish");
     CHECK_STR(read_page(office, page), "王的凉亭|每天开放");
     CHECK_STR(remind(office, li), "");
@@ -146,9 +146,9 @@ static void test_page_stays_with_its_tile(struct office *office, struct editor *
                                         "{'kind':'menu','id':'resident','key':'greeting','now':'明天停水'}";
     CHECK_INT(office_send(office, li, edits), REASON_NONE);
     CHECK_STR(json_word(office_find(office, "menu", "resident"), "greeting"), "明天停水");
-    CHECK(office_find(office, "page", "shed") == NULL);
-    CHECK(strstr(remind(office, li), "新shed") != NULL);
-    CHECK(strstr(remind(office, &office->head), "新shed") != NULL);
+    CHECK(office_find(office, "page", "shed") == nullptr);
+    CHECK(strstr(remind(office, li), "新shed") != nullptr);
+    CHECK(strstr(remind(office, &office->head), "新shed") != nullptr);
     editor_do(li, "@review leftover.*");
     CHECK(editor_reads(li, "只发布了一部分") && editor_reads(li, "车棚"));
     editor_do(li, "leftover-dismiss");
@@ -165,11 +165,11 @@ static void test_review_knows_plans(struct office *office)
     studio_take(office_studio(wang),
                 "[{\"kind\":\"menu\",\"id\":\"resident\",\"item\":\"x\",\"now\":"
                 "{\"id\":\"x\",\"icon\":\"doc\",\"name\":\"占位\",\"target\":\"rooms\"}}]",
-                NULL);
+                nullptr);
     CHECK(editor_reads(wang, "改不回去") && editor_reads(wang, "共享空间"));
     editor_do(wang, "publish");
     pass_days(office, 7);
-    CHECK(strstr(remind(office, li), "共享空间") != NULL);
+    CHECK(strstr(remind(office, li), "共享空间") != nullptr);
     editor_do(li, "leftover-dismiss");
 }
 
@@ -191,8 +191,8 @@ static void test_seasons(struct office *office)
     editor_do(li, "@tiles/menu/resident/report rename =写错了");
     const char *mistake = office_publish(office, li);
     editor_do(wang, "@seasons ready.3 @review publish");
-    CHECK(strstr(dump_season(office), "看政策") != NULL &&
-          strstr(dump_season(office), "写错了") != NULL);
+    CHECK(strstr(dump_season(office), "看政策") != nullptr &&
+          strstr(dump_season(office), "写错了") != nullptr);
     editor_do(li, "@tiles/menu/resident/about hide tomorrow review");
     CHECK(!editor_reads(li, "菜单里还是老样子"));
     editor_do(li, "drop-all @tiles/menu/resident/about more delete review");
@@ -200,10 +200,10 @@ static void test_seasons(struct office *office)
     editor_do(li, "also-season.*");
     CHECK(!editor_reads(li, "菜单里还是老样子"));
     editor_do(li, "publish");
-    CHECK(strstr(dump_season(office), "about") == NULL);
+    CHECK(strstr(dump_season(office), "about") == nullptr);
     CHECK_INT(office_take_back(office, li, mistake), REASON_NONE);
     editor_do(li, "@review leftover.* leftover-take publish");
-    CHECK(strstr(dump_season(office), "反映问题") != NULL);
+    CHECK(strstr(dump_season(office), "反映问题") != nullptr);
 
     /* A season that has missed one change is still offered the next. */
     editor_do(li, "@tiles/menu/resident/report rename =报修 review publish");
@@ -217,7 +217,7 @@ static void test_seasons(struct office *office)
     editor_do(li, "also-season.*");
     CHECK(!editor_reads(li, "菜单里还是老样子"));
     editor_do(li, "publish");
-    CHECK(strstr(dump_season(office), "报问题") != NULL);
+    CHECK(strstr(dump_season(office), "报问题") != nullptr);
 }
 
 static void test_correction_follows_a_notice(struct office *office)
@@ -378,7 +378,7 @@ static void test_no_reminder_hides_a_refusal(struct office *office, struct edito
     pass_days(office, 0);
     for (size_t i = 0; i < 2; i++) {
         editor_do(both[i], "@tiles/menu/resident greeting =欢迎");
-        CHECK(strstr(remind(office, both[i]), "1 号机") != NULL);
+        CHECK(strstr(remind(office, both[i]), "1 号机") != nullptr);
         editor_do(both[i], "@review drop-all");
     }
 }

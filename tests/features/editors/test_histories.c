@@ -13,7 +13,7 @@
 #include "support/check.h"
 #include "system/sim/rng.h"
 
-enum { STEPS = 50, SLOTS = 11, FACE_SLOTS = 5 };
+constexpr int STEPS = 50, SLOTS = 11, FACE_SLOTS = 5;
 
 /* A text that the editors change. A kiosk shows its own edits of the first FACE_SLOTS at once. */
 static const struct slot {
@@ -123,14 +123,14 @@ static json_t *find_holder(const json_t *copy, struct slot slot)
             return json_array_get(list, i);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static int read_word(const json_t *copy, int slot, const char *lang)
 {
     const char *word =
         json_word(json_object_get(find_holder(copy, slots[slot]), slots[slot].key), lang);
-    return word[0] != '\0' ? (int)strtol(word + 1, NULL, 10) : -1;
+    return word[0] != '\0' ? (int)strtol(word + 1, nullptr, 10) : -1;
 }
 
 static void write_word(json_t *copy, int slot, int number, char english)
@@ -233,7 +233,7 @@ static void translate(struct history *h)
 
 static struct publication find_record(struct history *h, const struct entry *one)
 {
-    const struct publication *list = NULL;
+    const struct publication *list = nullptr;
     for (size_t i =
              publication_list(h->office.world.hub.store, "demo", STEPS, &h->office.arena, &list);
          i-- > 0;) {
@@ -284,8 +284,9 @@ static void compare(struct history *h, const enum stage *earlier)
     for (int i = 1; i < h->n; i++) {
         const struct entry *one = &h->all[i];
         struct slot added = {"page/yard", "sections", "heading", name_of(h, "p", i), ""};
-        CHECK_INT(find_holder(copy, added) != NULL, one->stage == IN_FORCE && one->adds_paragraph);
-        CHECK_INT(copy_object(copy, "notice", name_of(h, "n", i)) != NULL,
+        CHECK_INT(find_holder(copy, added) != nullptr,
+                  one->stage == IN_FORCE && one->adds_paragraph);
+        CHECK_INT(copy_object(copy, "notice", name_of(h, "n", i)) != nullptr,
                   one->stage == IN_FORCE && !one->is_from_home);
         if (one->stage != earlier[i]) {
             struct publication record = find_record(h, one);
@@ -297,7 +298,7 @@ static void compare(struct history *h, const enum stage *earlier)
             CHECK(record.needs_attention || !one->is_reported || one->stage == ENDED);
             CHECK(!record.needs_attention ||
                   studio_reminder(hub, &one->author->clerk->member, "demo", LANG_ZH,
-                                  &h->office.arena) != NULL);
+                                  &h->office.arena) != nullptr);
             h->reports += one->is_reported;
         }
     }

@@ -71,7 +71,7 @@ static void test_a_warning_comes_first(struct office *office)
     editor_do(officer, "release");
     CHECK_STR(station_name(&office->world, AT_HUB, "demo", "rooms"), "借房间");
     editor_do(officer, "back hide.report release");
-    CHECK(strstr(list_tiles(office), "services request") != NULL);
+    CHECK(strstr(list_tiles(office), "services request") != nullptr);
 }
 
 static void test_a_take_back_keeps_a_colleagues_name(struct office *office)
@@ -96,18 +96,18 @@ static struct object_result add_event(struct office *office, const char *name, c
 
 static bool shows_poster(struct office *office)
 {
-    const struct notice *notice = NULL;
+    const struct notice *notice = nullptr;
     size_t i = 0;
     do {
         notice = notices_find_shown(store_catalogue(office->world.hub.store), "demo",
                                     day_of_instant(office->world.clock.wall), i++);
-    } while (notice != NULL && !str_equal(notice->title.zh, "欢迎报名"));
-    return notice != NULL;
+    } while (notice != nullptr && !str_equal(notice->title.zh, "欢迎报名"));
+    return notice != nullptr;
 }
 
 static void test_a_later_closure_hides_no_earlier_notice(void)
 {
-    enum { DAY = 20000 };
+    constexpr int DAY = 20000;
     struct closure closure = {.from = instant_of_day(DAY + 7, 0)};
     struct notice notices[] = {
         {.id = "closed", .station = "", .from = DAY, .until = DAY + 8, .closure = &closure},
@@ -123,7 +123,7 @@ static void test_a_later_closure_hides_no_earlier_notice(void)
 
 static void test_the_important_notice_that_ends_first_leads(void)
 {
-    enum { DAY = 20000 };
+    constexpr int DAY = 20000;
     struct notice notices[] = {
         {.id = "water", .station = "", .from = DAY, .until = DAY + 3, .kind = NOTICE_CHANGE},
         {.id = "power", .station = "", .from = DAY, .until = DAY + 1, .kind = NOTICE_CHANGE}};
@@ -183,7 +183,7 @@ static void test_seasons_are_offered_the_change(struct office *office)
         officer,
         "@new/season =冬至 day.2026-12-21 day.2026-12-22 @new/season =圣诞 day.2026-12-24 day.2026-12-25 @review publish");
     editor_do(officer, "@home hide.policy release");
-    CHECK(strstr(list_tiles(office), "policy") == NULL && !editor_can(officer, "hide.policy"));
+    CHECK(strstr(list_tiles(office), "policy") == nullptr && !editor_can(officer, "hide.policy"));
     CHECK(editor_reads(officer, "“冬至”菜单里还是老样子"));
     editor_do(officer, "also-season.* also-season.*");
     CHECK(editor_reads(officer, "已发布") && !editor_can(officer, "also-season.*"));
@@ -207,7 +207,7 @@ static void test_dates_replace_words_for_days(struct office *office)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const char *dated = notices_write_dates(
             cases[i][0], day_of_date((struct date){2026, 12, 30}), LANG_ZH, &office->arena);
-        CHECK_STR(dated != NULL ? dated : "", cases[i][1]);
+        CHECK_STR(dated != nullptr ? dated : "", cases[i][1]);
     }
 }
 
@@ -221,10 +221,10 @@ static void test_a_notice_stays_true(struct office *office)
     day_number today = day_of_instant(office->world.clock.wall);
     const struct notice *notice =
         notices_find_shown(store_catalogue(office->world.hub.store), "demo", today, 0);
-    CHECK_STR(notices_say_title(NULL, notice, instant_of_day(today, 0), LANG_ZH, &office->arena),
+    CHECK_STR(notices_say_title(nullptr, notice, instant_of_day(today, 0), LANG_ZH, &office->arena),
               "后天上午停水");
     CHECK_STR(
-        notices_say_title(NULL, notice, instant_of_day(today + 2, 0), LANG_ZH, &office->arena),
+        notices_say_title(nullptr, notice, instant_of_day(today + 2, 0), LANG_ZH, &office->arena),
         "后天上午停水（12月21日发布）");
     const char *id = arena_strdup(&office->arena, notice->id);
     station_wait(&office->world, 1);
@@ -280,7 +280,7 @@ static void test_days_that_a_text_names(struct office *office)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const char *warning =
             notices_warn_of_later_day(cases[i].text, "", today, today + 2, LANG_ZH, &office->arena);
-        CHECK_STR(warning != NULL ? cases[i].text : "", cases[i].is_later ? cases[i].text : "");
+        CHECK_STR(warning != nullptr ? cases[i].text : "", cases[i].is_later ? cases[i].text : "");
     }
 }
 

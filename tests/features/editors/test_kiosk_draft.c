@@ -8,14 +8,14 @@
 #include "features/studio/object_batch.h"
 #include "support/check.h"
 
-enum { KIOSK = 0, TOUCHES_MOST = 2000 };
+constexpr int KIOSK = 0, TOUCHES_MOST = 2000;
 
 /* Returns whether a touch of this sort is new. Parts whose ids differ after a dot are alike. */
 static bool is_new_sort(json_t *tried, const char *path, const char *id, struct arena *arena)
 {
     const char *sort =
         arena_printf(arena, "%.*s %.*s", (int)strcspn(path, "/"), path, (int)strcspn(id, "."), id);
-    bool is_new = json_object_get(tried, sort) == NULL;
+    bool is_new = json_object_get(tried, sort) == nullptr;
     json_object_set_new(tried, sort, json_true());
     return is_new;
 }
@@ -26,7 +26,7 @@ static void touch(const struct editor *at, const char *path, const char *id, jso
     struct editor trial;
     editor_open(&trial, at->world, at->clerk, KIOSK);
     struct studio_next next = studio_touch(trial.studio, path, id, LANG_ZH);
-    if (next.body != NULL && next.kind == OP_EDIT) {
+    if (next.body != nullptr && next.kind == OP_EDIT) {
         CHECK_STR(path, STUDIO_REVIEW);
         CHECK_STR(id, "publish");
     } else if (json_place(paths, next.path) < 0) {
@@ -43,12 +43,12 @@ static void test_only_the_review_publishes(struct editor *kiosk, struct arena *a
         struct studio_page page =
             studio_page(kiosk->studio, json_string_value(json_array_get(paths, p)), LANG_ZH, arena);
         for (const struct outline_part *part = page.parts; part < page.parts + page.n; part++) {
-            if (part->id != NULL && is_new_sort(tried, page.path, part->id, arena)) {
+            if (part->id != nullptr && is_new_sort(tried, page.path, part->id, arena)) {
                 touch(kiosk, page.path, part->id, paths);
             }
         }
     }
-    CHECK(json_object_get(tried, "review publish") != NULL && json_object_size(tried) > 50);
+    CHECK(json_object_get(tried, "review publish") != nullptr && json_object_size(tried) > 50);
 }
 
 static void test_the_review_lists_what_goes_out(struct office *office, struct editor *kiosk)

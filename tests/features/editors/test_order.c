@@ -9,7 +9,7 @@
 #include "support/check.h"
 #include "system/sim/rng.h"
 
-enum { ENTRIES = 8 };
+constexpr int ENTRIES = 8;
 enum action { REWORD, ADD, REMOVE, MOVE };
 
 struct list {
@@ -24,7 +24,7 @@ static json_t *make_entry(const struct list *list, size_t i)
 {
     bool is_large = str_equal(list->key, "items") && i < 2;
     return json_pack("{s:o, s:o, s:s*}", list->id_key, json_sprintf("e%zu", i), list->text_key,
-                     json_sprintf("words %zu", i), "size", is_large ? "large" : NULL);
+                     json_sprintf("words %zu", i), "size", is_large ? "large" : nullptr);
 }
 
 static json_t *entries_of(const struct list *list, const json_t *copy)
@@ -56,7 +56,7 @@ static json_t *change(const struct list *list, const json_t *base, enum action a
                           json_word(json_array_get(entries_of(list, base), to), "id")));
     } else {
         json_array_remove(entries, at);
-        json_array_insert(entries, to, action == MOVE ? entry : NULL);
+        json_array_insert(entries, to, action == MOVE ? entry : nullptr);
     }
     return copy;
 }
@@ -83,7 +83,7 @@ static bool try_pair(struct rng *rng)
     json_t *alone[2], *edits[2], *both[2];
     enum action actions[2];
     size_t at[2] = {(size_t)rng_range(rng, 0, ENTRIES - 1)};
-    unsigned moved[2] = {0};
+    unsigned moved[2] = {};
     bool fits = true;
     at[1] = (at[0] + (size_t)rng_range(rng, 1, ENTRIES - 1)) % ENTRIES;
     for (int i = 0; i < 2; i++) {

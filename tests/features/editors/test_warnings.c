@@ -169,7 +169,7 @@ struct scene {
 static struct studio *follow(struct scene *scene)
 {
     const struct studio_world around = {scene->world.store, .now = scene->world.now};
-    if (scene->studio == NULL) {
+    if (scene->studio == nullptr) {
         studio_open(&around, &scene->head, "demo", &scene->studio);
     }
     studio_follow(scene->studio, &around);
@@ -189,11 +189,11 @@ static void set_members(struct scene *scene, json_t *object, const char *members
 {
     char *text = arena_printf(&scene->arena, "{%s}", members);
     const char *key;
-    for (char *at = text; (at = strchr(at, '\'')) != NULL;) {
+    for (char *at = text; (at = strchr(at, '\'')) != nullptr;) {
         *at = '"';
     }
-    json_t *changes = json_loads(text, 0, NULL), *value;
-    CHECK(changes != NULL);
+    json_t *changes = json_loads(text, 0, nullptr), *value;
+    CHECK(changes != nullptr);
     json_object_foreach(changes, key, value)
     {
         (void)(json_is_null(value) ? json_object_del(object, key)
@@ -211,15 +211,17 @@ static bool set_object(struct scene *scene, const char *text)
     const json_t *was = copy_holder(studio->copy, &thing);
     if (!objects_may_edit(studio, change.kind)) {
         json_t *after = json_copy(studio->copy);
-        json_auto_t *object = was != NULL ? json_deep_copy(was)
-                                          : json_pack("{ss ss}", "id", thing.id, "station", "demo");
+        json_auto_t *object = was != nullptr
+                                  ? json_deep_copy(was)
+                                  : json_pack("{ss ss}", "id", thing.id, "station", "demo");
         set_members(scene, object, text);
         (void)copy_set(after, &thing, object);
         return studio_step(studio, after, STEP_STRICT, LANG_ZH);
     }
-    json_auto_t *object = was != NULL ? objects_get(studio, change.kind, thing.id) : json_object();
+    json_auto_t *object =
+        was != nullptr ? objects_get(studio, change.kind, thing.id) : json_object();
     set_members(scene, object, text);
-    change.id = was != NULL ? thing.id : NULL;
+    change.id = was != nullptr ? thing.id : nullptr;
     change.object = object;
     struct object_result result = objects_put(studio, &change, LANG_ZH, &scene->arena);
     for (size_t i = 0; i < result.n; i++) {
@@ -231,23 +233,22 @@ static bool set_object(struct scene *scene, const char *text)
 /* Whether the text has the message, with anything in place of its arguments. */
 static bool has_message(struct scene *scene, const char *text, const char *message)
 {
-    while (text != NULL && *message != '\0') {
+    while (text != nullptr && *message != '\0') {
         size_t len = strcspn(message, "{");
         text = strstr(text, arena_strndup(&scene->arena, message, len));
         message += len + (message[len] == '{' ? strlen("{1}") : 0);
     }
-    return text != NULL;
+    return text != nullptr;
 }
 
-static bool is_warned(struct scene *scene, const char *text)
+static bool is_warned(struct scene *scene, [[maybe_unused]] const char *text)
 {
     struct studio_page page = studio_page(follow(scene), STUDIO_REVIEW, LANG_ZH, &scene->arena);
-    (void)text;
     buf_printf(&scene->warnings, "%s\n", page.line);
     for (const struct outline_part *part = page.parts; part < page.parts + page.n; part++) {
         if (part->kind == OUTLINE_NOTE) {
             buf_printf(&scene->warnings, "%s %s\n", part->label,
-                       part->line != NULL ? part->line : "");
+                       part->line != nullptr ? part->line : "");
         }
     }
     return has_message(scene, scene->warnings.data, text_get(LANG_ZH, scene->row->warning));
@@ -264,7 +265,7 @@ static bool go_on(struct scene *scene)
     (void)world_end(world);
     bool changed;
     instant due;
-    hub_step(world->hub, &scene->arena, NULL, 0, NULL, &changed, &due);
+    hub_step(world->hub, &scene->arena, nullptr, 0, nullptr, &changed, &due);
     world_event(world, (struct event){.kind = EVENT_TIME});
     world_event(world,
                 (struct event){.kind = EVENT_CONTENT, .catalogue = store_catalogue(world->reader)});
@@ -276,7 +277,8 @@ static bool submit(struct scene *scene, enum op_kind kind, const char *body)
 {
     const struct apply_context context = {.arrived_at = scene->world.now, .by_staff = true};
     struct verdict verdict;
-    return store_submit(scene->world.store, kind, body, NULL, &context, NULL, &verdict) == OK &&
+    return store_submit(scene->world.store, kind, body, nullptr, &context, nullptr, &verdict) ==
+               OK &&
            verdict.code == VERDICT_ACCEPTED;
 }
 
@@ -293,13 +295,12 @@ static bool retire(struct scene *scene, const char *text)
     return objects_retire(follow(scene), kind, text, LANG_ZH, &scene->arena).obstacles.n == 0;
 }
 
-static bool publish(struct scene *scene, const char *text)
+static bool publish(struct scene *scene, [[maybe_unused]] const char *text)
 {
     struct studio_next next = objects_publish(follow(scene), LANG_ZH);
-    (void)text;
-    bool is_taken = next.body != NULL && submit(scene, next.kind, next.body);
+    bool is_taken = next.body != nullptr && submit(scene, next.kind, next.body);
     studio_close(scene->studio);
-    scene->studio = NULL;
+    scene->studio = nullptr;
     buf_fini(&scene->warnings);
     return is_taken && go_on(scene);
 }
@@ -311,39 +312,39 @@ static bool is_refused(struct scene *scene, const char *text)
 
 static bool set_days(struct scene *scene, const char *text)
 {
-    char *rest = NULL;
+    char *rest = nullptr;
     day_number today = day_of_instant(scene->world.now);
     day_number first = (day_number)strtol(text, &rest, 10),
-               last = (day_number)strtol(rest, NULL, 10);
+               last = (day_number)strtol(rest, nullptr, 10);
     studio_set_days(follow(scene), first != 0 ? today + first : 0, last != 0 ? today + last : 0);
     return true;
 }
 
 static bool wait_days(struct scene *scene, const char *text)
 {
-    scene->world.now += strtol(text, NULL, 10) * DAY_S;
+    scene->world.now += strtol(text, nullptr, 10) * DAY_S;
     return go_on(scene);
 }
 
 static bool turn(struct world *world, const char *button)
 {
     const struct draw_cmd *cmd = draw_find_id(app_frame(&world->app), button + 1);
-    return cmd != NULL && cmd->node.enabled != NODE_DISABLED && world_tap(world, button);
+    return cmd != nullptr && cmd->node.enabled != NODE_DISABLED && world_tap(world, button);
 }
 
-enum { PAGES_MAX = 10 };
+constexpr int PAGES_MAX = 10;
 
 static bool sees(struct scene *scene, const char *text)
 {
-    SCOPED_BUF shown = {0};
+    SCOPED_BUF shown = {};
     int page = 0;
     do {
-        dump_page(NULL, app_frame(&scene->world.app), &shown);
+        dump_page(nullptr, app_frame(&scene->world.app), &shown);
     } while (++page < PAGES_MAX && turn(&scene->world, "#nav.next"));
     while (--page > 0) {
         CHECK(turn(&scene->world, "#nav.previous"));
     }
-    return strstr(shown.data, text) != NULL;
+    return strstr(shown.data, text) != nullptr;
 }
 
 static bool lacks(struct scene *scene, const char *text)
@@ -368,9 +369,8 @@ static bool type(struct scene *scene, const char *text)
     return true;
 }
 
-static bool scan_slip(struct scene *scene, const char *text)
+static bool scan_slip(struct scene *scene, [[maybe_unused]] const char *text)
 {
-    (void)text;
     world_type(&scene->world, scene->qr, 3);
     world_event(&scene->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
     return scene->qr[0] != '\0';
@@ -406,7 +406,7 @@ static void check_row(const struct claim *row)
         const char *step = arena_strndup(&scene->arena, at, strcspn(at, ";"));
         holds = take_step(scene, step);
         if (!holds) {
-            dump_page(NULL, app_frame(&scene->world.app), &scene->warnings);
+            dump_page(nullptr, app_frame(&scene->world.app), &scene->warnings);
             (void)fprintf(stderr, "%s“%s” fails at: %s\n\n", scene->warnings.data,
                           text_get(LANG_ZH, row->warning), step);
         }

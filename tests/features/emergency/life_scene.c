@@ -43,14 +43,14 @@ static json_t *find_request(const json_t *objects, const char *id)
             return json_array_get(row, 2);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct verdict submit(struct store *store, instant now, enum op_kind kind, const char *body)
 {
     struct verdict verdict = {.code = VERDICT_REFUSED};
     struct apply_context context = {.arrived_at = now, .proof = PROOF_GENUINE, .by_staff = true};
-    CHECK_INT(store_submit(store, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(store, kind, body, nullptr, &context, nullptr, &verdict), OK);
     return verdict;
 }
 
@@ -65,9 +65,9 @@ static bool publish(struct scene *scene, json_t *objects)
 /* The forms that the cases use, as that release has them. */
 static void add_release(struct scene *scene, const char *dir)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     CHECK_INT(content_read(mechanisms, dir, day_of_instant(TEST_NOW), &arena, &report, &rows, &n),
               OK);
@@ -76,7 +76,7 @@ static void add_release(struct scene *scene, const char *dir)
             (str_equal(row->id, "flood") || str_equal(row->id, "jot") ||
              str_equal(row->id, "fire-risk"))) {
             json_array_append_new(scene->objects, json_pack("[sso]", row->kind, row->id,
-                                                            json_loads(row->json, 0, NULL)));
+                                                            json_loads(row->json, 0, nullptr)));
         }
     }
 }
@@ -101,7 +101,7 @@ void scene_start(struct scene *scene, const char *content_dir)
     while (query_next(row)) {
         json_array_append_new(scene->objects,
                               json_pack("[sso]", query_text(row, 0), query_text(row, 1),
-                                        json_loads(query_text(row, 2), 0, NULL)));
+                                        json_loads(query_text(row, 2), 0, nullptr)));
     }
     add_release(scene, content_dir);
     shorten_promise(scene);
@@ -192,7 +192,7 @@ void scene_file(struct scene *scene, const char *kind, const char *urgency,
 
 static bool press_sos(struct scene *scene)
 {
-    stage_make(&scene->stage, NULL, OP_SOS, "{}", scene->alarm);
+    stage_make(&scene->stage, nullptr, OP_SOS, "{}", scene->alarm);
     return true;
 }
 
@@ -276,12 +276,12 @@ static bool by_building_head(struct scene *scene)
 {
     const json_t *urgencies = json_object_get(find_request(scene->objects, "jot"), "urgencies");
     char body[300];
-    SCOPED_BUF personal = {0};
+    SCOPED_BUF personal = {};
     struct envelope envelope;
     struct verdict verdict;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     struct apply_context context = {.arrived_at = NOW(scene), .by_staff = true, .member = "warden"};
-    if (urgencies == NULL) {
+    if (urgencies == nullptr) {
         return false;
     }
     snprintf(body, sizeof body,
@@ -289,12 +289,13 @@ static bool by_building_head(struct scene *scene)
              "\"soon\":1,\"danger\":1}",
              row_text(json_array_get(urgencies, 0), "id"));
     buf_puts(&personal, "{\"name\":\"" MARKER "\"}");
-    CHECK_INT(envelope_seal(HUB(scene), &scene->stage.world.hub.env, NULL, &personal, "", &box,
+    CHECK_INT(envelope_seal(HUB(scene), &scene->stage.world.hub.env, nullptr, &personal, "", &box,
                             &envelope),
               OK);
     envelope.erase_days = 30;
-    CHECK_INT(store_submit(HUB(scene), OP_WARDEN_REPORT, body, &envelope, &context, NULL, &verdict),
-              OK);
+    CHECK_INT(
+        store_submit(HUB(scene), OP_WARDEN_REPORT, body, &envelope, &context, nullptr, &verdict),
+        OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     scene->kind = "jot";
     return read_first(HUB(scene), "SELECT ticket FROM request ORDER BY op DESC", scene->ticket,
@@ -426,7 +427,7 @@ static bool make_confidential(struct scene *scene)
 static bool pass_to_partner(struct scene *scene)
 {
     char members[100];
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct job job = {.id = ""};
     bool is_passed = say(scene, OP_JOB_PASS, scene->lead,
                          ",\"by\":\"head\",\"party\":\"pumps\",\"name\":\"Pumps\"") &&
@@ -493,14 +494,14 @@ static bool try_to_erase(struct scene *scene)
 {
     int64_t op = db_int(store_db(HUB(scene)), 0, "SELECT op FROM request WHERE ticket = ?1", "s",
                         scene->ticket);
-    return rights_fate_find(HUB(scene), op, "", NOW(scene), NULL) == FATE_ALERT;
+    return rights_fate_find(HUB(scene), op, "", NOW(scene), nullptr) == FATE_ALERT;
 }
 
 /* `changes` is JSON whose members replace those of the request's kind. */
 static bool change_kind(struct scene *scene, const char *changes)
 {
     json_auto_t *objects = json_deep_copy(scene->objects);
-    json_object_update_new(find_request(objects, scene->kind), json_loads(changes, 0, NULL));
+    json_object_update_new(find_request(objects, scene->kind), json_loads(changes, 0, nullptr));
     bool is_published = publish(scene, objects);
     scene->is_content_changed = true;
     return is_published;

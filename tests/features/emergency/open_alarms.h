@@ -9,8 +9,8 @@
 static inline size_t open_alarms_copy(struct store *store, const char *station, struct alarm *out,
                                       size_t max)
 {
-    SCOPED_ARENA arena = {0};
-    struct alarm *all = NULL;
+    SCOPED_ARENA arena = {};
+    struct alarm *all = nullptr;
     size_t n = alarm_list_all(store, station, 0, &arena, &all), copied = 0;
     for (; copied < n && copied < max; copied++) {
         out[copied] = all[copied];

@@ -39,7 +39,7 @@ static void hold(const struct play *play, bool is_so, const char *rule, int line
 static int count(const struct scene *scene, const char *route)
 {
     int n = 0;
-    for (const char *at = scene->stage.routes.data; (at = strstr(at, route)) != NULL; at++) {
+    for (const char *at = scene->stage.routes.data; (at = strstr(at, route)) != nullptr; at++) {
         n++;
     }
     return n;
@@ -71,9 +71,9 @@ static bool is_in_state(const struct scene *scene, const char *state)
 
 static bool does_request_tell(struct scene *scene)
 {
-    SCOPED_BUF json = {0};
+    SCOPED_BUF json = {};
     return matter_put(HUB(scene), &scene->stage.head.member, scene->lead, &json) &&
-           strstr(json.data, "\"danger\":") != NULL;
+           strstr(json.data, "\"danger\":") != nullptr;
 }
 
 static void hold_report(struct play *play)
@@ -98,9 +98,9 @@ static void hold_report(struct play *play)
         char name[MEMBER_NAME_SIZE];
         HOLD(play, !is_of_warden || (alarm_names_find(HUB(scene), "warden", name) &&
                                      alarm_names_find(KIOSK(scene), "warden", name)));
-        SCOPED_BUF sent = {0};
+        SCOPED_BUF sent = {};
         alarm_names_put(HUB(scene), &alarm, "neighbour", &sent);
-        HOLD(play, !is_of_warden || strstr(sent.data, "\"warden\":\"楼栋长或志愿者\"") != NULL);
+        HOLD(play, !is_of_warden || strstr(sent.data, "\"warden\":\"楼栋长或志愿者\"") != nullptr);
     }
     HOLD(play, count(scene, "call ") > 0);
     HOLD(play, count(scene, "robot ") == 1);
@@ -191,8 +191,8 @@ static void test_table(const char *content, size_t stride)
     static struct scene scene;
     int played = 0;
     scene_start(&scene, content);
-    for (size_t w = 0; ways[w].name != NULL; w++) {
-        for (size_t m = 0; moves[m].name != NULL; m++) {
+    for (size_t w = 0; ways[w].name != nullptr; w++) {
+        for (size_t m = 0; moves[m].name != nullptr; m++) {
             struct play play = {&scene, content, &ways[w], &moves[m], ways[w].is_discreet};
             if ((w + m) % stride == 0 && (ways[w].is_request || !moves[m].needs_request)) {
                 played += play_case(&play);
@@ -278,14 +278,14 @@ static void merge(struct scene *scene, const char *ticket, const char *lead)
 static void answer(struct scene *scene, enum op_kind kind, const char *ticket, const char *by)
 {
     char body[200];
-    SCOPED_ARENA arena = {0};
-    struct alarm *alarms = NULL;
+    SCOPED_ARENA arena = {};
+    struct alarm *alarms = nullptr;
     struct verdict verdict;
     struct apply_context context = {.arrived_at = scene->stage.world.clock.wall, .by_staff = true};
     for (size_t i = life_list(HUB(scene), ticket, &arena, &alarms); i-- > 0;) {
         snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"%s\",\"result\":\"false\"}",
                  alarms[i].id, by);
-        CHECK_INT(store_submit(HUB(scene), kind, body, NULL, &context, NULL, &verdict), OK);
+        CHECK_INT(store_submit(HUB(scene), kind, body, nullptr, &context, nullptr, &verdict), OK);
         CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     }
     stage_sync(&scene->stage);
@@ -405,18 +405,18 @@ static void test_a_promise_at_night_calls_staff(const char *content)
     stage_sync(&scene.stage);
     CHECK(count(&scene, "call ") > 0);
     CHECK_INT(world_int(HUB(&scene), "SELECT count(*) FROM alarm"), 0);
-    const struct assumption *one = NULL;
-    SCOPED_ARENA arena = {0};
+    const struct assumption *one = nullptr;
+    SCOPED_ARENA arena = {};
     bool has_flood = false;
-    for (one = assumed_list(store_catalogue(HUB(&scene)), "demo", LANG_EN, &arena); one != NULL;
+    for (one = assumed_list(store_catalogue(HUB(&scene)), "demo", LANG_EN, &arena); one != nullptr;
          one = one->next) {
         has_flood =
-            has_flood || (str_starts(one->key, "flood.") && strstr(one->key, "true") != NULL);
+            has_flood || (str_starts(one->key, "flood.") && strstr(one->key, "true") != nullptr);
     }
-    bool has_keys = str_equal(content, "kiosk-config") || strstr(content, "/8f451ba1/") != NULL ||
-                    strstr(content, "/980583e1/") != NULL ||
-                    strstr(content, "/bcb53ca8/") != NULL ||
-                    strstr(content, "/e2723c1e/") != NULL || strstr(content, "/eb97a5e2/") != NULL;
+    bool has_keys =
+        str_equal(content, "kiosk-config") || strstr(content, "/8f451ba1/") != nullptr ||
+        strstr(content, "/980583e1/") != nullptr || strstr(content, "/bcb53ca8/") != nullptr ||
+        strstr(content, "/e2723c1e/") != nullptr || strstr(content, "/eb97a5e2/") != nullptr;
     CHECK(has_flood == !has_keys);
     scene_stop(&scene);
 }
@@ -472,7 +472,7 @@ static void test_fire_is_inferred(void)
         json_auto_t *type = json_pack("{ss s{ss}}", "id", "t1", "name", "zh", rows[i].type);
         json_auto_t *event =
             json_pack("{ss s{ss} so*}", "id", rows[i].id, "name", "zh", rows[i].name, "fire",
-                      rows[i].key >= 0 ? json_boolean(rows[i].key) : NULL);
+                      rows[i].key >= 0 ? json_boolean(rows[i].key) : nullptr);
         if (sensor_event_is_fire(type, event) != rows[i].is_fire) {
             check_fail("row %zu of the fires is wrong", i);
         }
@@ -485,9 +485,9 @@ static void test_a_message_names_a_public_building(struct scene *scene)
     scene_file(scene, "flood", scene->rescue,
                ",\"fields\":{\"place\":{\"estate\":\"e\",\"building\":77}}", scene->ticket);
     stage_sync(&scene->stage);
-    struct alarm alarm = {0};
+    struct alarm alarm = {};
     CHECK_INT(open_alarms_copy(KIOSK(scene), "demo", &alarm, 1), 1);
-    CHECK(strstr(alarm.where[LANG_ZH], "77") != NULL);
+    CHECK(strstr(alarm.where[LANG_ZH], "77") != nullptr);
     CHECK(stage_has_said(&scene->stage, alarm.where[LANG_ZH]));
 }
 

@@ -47,9 +47,9 @@ static struct id make(struct scene *s, struct test_kiosk *kiosk, const struct cl
     s->world.clock.wall++;
     intent->kind = kind;
     intent->is_whole = true;
-    intent->is_signed = clerk != NULL;
+    intent->is_signed = clerk != nullptr;
     str_copy(intent->whole.body, sizeof intent->whole.body, body);
-    if (clerk != NULL) {
+    if (clerk != nullptr) {
         intent->signer = clerk->keys;
         str_copy(intent->whole.by, sizeof intent->whole.by, clerk->member.id);
     }
@@ -62,14 +62,14 @@ static struct id make(struct scene *s, struct test_kiosk *kiosk, const struct cl
 
 static struct id press(struct scene *s)
 {
-    return make(s, s->own, NULL, OP_SOS, press_make_body(s->own->store));
+    return make(s, s->own, nullptr, OP_SOS, press_make_body(s->own->store));
 }
 
 static void call_off(struct scene *s, struct id id)
 {
     char body[100];
     snprintf(body, sizeof body, "{\"op\":\"%s\"}", id.text);
-    (void)make(s, s->own, NULL, OP_SOS_OFF, body);
+    (void)make(s, s->own, nullptr, OP_SOS_OFF, body);
 }
 
 static void answer_at(struct scene *s, struct test_kiosk *kiosk, enum op_kind kind, struct id id)
@@ -85,8 +85,8 @@ static void take_by_link(struct scene *s, struct id id)
     struct verdict verdict;
     struct apply_context context = {.arrived_at = ++s->world.clock.wall, .by_staff = true};
     snprintf(body, sizeof body, "{\"op\":\"%s\",\"member\":\"wang\"}", id.text);
-    CHECK_INT(store_submit(s->world.hub.store, OP_ALARM_TAKE_BY_LINK, body, NULL, &context, NULL,
-                           &verdict),
+    CHECK_INT(store_submit(s->world.hub.store, OP_ALARM_TAKE_BY_LINK, body, nullptr, &context,
+                           nullptr, &verdict),
               OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
@@ -202,7 +202,7 @@ static void test_an_old_press_is_an_alarm(void)
     struct scene s;
     begin(&s);
     (void)press(&s);
-    struct id second = make(&s, s.own, NULL, OP_SOS, "{}");
+    struct id second = make(&s, s.own, nullptr, OP_SOS, "{}");
     check_everywhere(&s, second, second, 2);
     end(&s);
 }
@@ -248,7 +248,7 @@ static void test_a_restored_hub_places_it_again(void)
 
 /* ---- generated histories ---- */
 
-enum { STEPS = 40 };
+constexpr int STEPS = 40;
 
 struct history {
     struct scene scene;
@@ -274,11 +274,11 @@ static void note_answer(struct history *h, struct id alarm)
 /* Picks an open alarm that this node knows. */
 static bool pick_open(struct history *h, struct store *store, bool must_ring, struct id *out)
 {
-    SCOPED_ARENA arena = {0};
-    struct alarm *open = NULL;
+    SCOPED_ARENA arena = {};
+    struct alarm *open = nullptr;
     size_t n = alarm_list_all(store, "demo", 0, &arena, &open);
-    const struct alarm *one = n > 0 ? &open[rng_range(&h->rng, 0, (int64_t)n - 1)] : NULL;
-    return one != NULL && (!must_ring || one->taken_at == 0) &&
+    const struct alarm *one = n > 0 ? &open[rng_range(&h->rng, 0, (int64_t)n - 1)] : nullptr;
+    return one != nullptr && (!must_ring || one->taken_at == 0) &&
            str_copy(out->text, sizeof out->text, one->id);
 }
 

@@ -26,7 +26,7 @@ struct scene {
 
 static inline void start_with(struct scene *scene, const char *more)
 {
-    *scene = (struct scene){.hub = NULL};
+    *scene = (struct scene){.hub = nullptr};
     stage_start_with(
         &scene->stage, ",'mute':['kiosk']",
         arena_printf(&scene->arena,
@@ -61,7 +61,7 @@ static inline instant now(const struct scene *scene)
 static inline void submit(struct scene *scene, enum op_kind kind, json_t *body, json_t *personal)
 {
     struct verdict verdict;
-    CHECK_INT(people_enter(scene->hub, "liu", kind, body, personal, NULL, &verdict), OK);
+    CHECK_INT(people_enter(scene->hub, "liu", kind, body, personal, nullptr, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 
@@ -77,9 +77,10 @@ static inline const char *add_elder(struct scene *scene, const char *care)
     while (query_next(query)) {
         scene->person = arena_strdup(&scene->arena, query_text(query, 0));
     }
-    submit(scene, OP_CARE_OPEN, json_pack("{ss}", "person", scene->person), NULL);
+    submit(scene, OP_CARE_OPEN, json_pack("{ss}", "person", scene->person), nullptr);
     submit(scene, OP_CARE_BEGIN,
-           json_pack("{ss ss ss}", "person", scene->person, "care", care, "consent", "self"), NULL);
+           json_pack("{ss ss ss}", "person", scene->person, "care", care, "consent", "self"),
+           nullptr);
     return scene->person;
 }
 
@@ -144,24 +145,24 @@ static inline struct ledger_page open_page(struct scene *scene, const struct cle
 static inline struct ledger_page read_reminders(struct scene *scene, const struct member *member)
 {
     struct ledger_asker asker = ask_as(scene, member);
-    SCOPED_BUF out = {0};
+    SCOPED_BUF out = {};
     buf_puts(&out, "{\"matters\":null");
     ledger_put_reminders(&asker, "next", &out);
     buf_putc(&out, '}');
-    json_auto_t *answer = json_loads(out.data, 0, NULL);
+    json_auto_t *answer = json_loads(out.data, 0, nullptr);
     return ledger_page_take(json_object_get(answer, "reminders"), &scene->arena);
 }
 
 static inline bool is_reminded(struct scene *scene, const struct clerk *clerk, const char *id)
 {
     struct ledger_page page = read_reminders(scene, &clerk->member);
-    return ledger_page_part(&page, id) != NULL;
+    return ledger_page_part(&page, id) != nullptr;
 }
 
 static inline bool says(struct ledger_page page, const char *text)
 {
-    SCOPED_BUF out = {0};
-    return ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
+    SCOPED_BUF out = {};
+    return ledger_page_put(&page, &out) && strstr(out.data, text) != nullptr;
 }
 
 /* The kiosk signs and sends what the hub's page offers. */
@@ -170,7 +171,7 @@ static inline void press(struct scene *scene, const struct clerk *by, struct led
 {
     char op[ALARM_ID_SIZE];
     const struct outline_part *part = ledger_page_part(&page, id);
-    if (part == NULL || part->deed == NULL) {
+    if (part == nullptr || part->deed == nullptr) {
         check_fail("%s has no button %s that does something", page.path, id);
         return;
     }
@@ -184,15 +185,14 @@ static inline struct ledger_page follow(struct scene *scene, const struct member
                                         struct ledger_page page, const char *id)
 {
     const struct outline_part *part = ledger_page_part(&page, id);
-    CHECK(part != NULL && part->go != NULL && part->deed == NULL);
-    return open_path(scene, member, part != NULL && part->go != NULL ? part->go : "");
+    CHECK(part != nullptr && part->go != nullptr && part->deed == nullptr);
+    return open_path(scene, member, part != nullptr && part->go != nullptr ? part->go : "");
 }
 
-static inline const char *recall_nothing(void *ctx, const char *subject, const char *name)
+static inline const char *recall_nothing([[maybe_unused]] void *ctx,
+                                         [[maybe_unused]] const char *subject,
+                                         [[maybe_unused]] const char *name)
 {
-    (void)ctx;
-    (void)subject;
-    (void)name;
     return "";
 }
 
@@ -214,7 +214,7 @@ static inline enum reason submit_as(struct scene *scene, const struct clerk *by,
     struct verdict verdict;
     struct apply_context context = {
         .arrived_at = ++scene->stage.world.clock.wall, .by_staff = true, .member = by->member.id};
-    CHECK_INT(store_submit(scene->hub, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(scene->hub, kind, body, nullptr, &context, nullptr, &verdict), OK);
     return verdict.reason;
 }
 
@@ -225,7 +225,7 @@ static inline const char *click(struct scene *scene, const struct clerk *by, con
     struct ledger_page page =
         browse(scene, by, arena_printf(&scene->arena, "%s/%s", path, scene->person));
     const struct outline_part *part = ledger_page_part(&page, id);
-    if (part == NULL || part->deed == NULL) {
+    if (part == nullptr || part->deed == nullptr) {
         check_fail("%s has no button %s for %s", page.path, id, by->member.id);
         return "";
     }
@@ -239,7 +239,7 @@ static inline void respond(struct scene *scene, const char *id)
 {
     scene->stage.world.clock.wall++;
     submit(scene, OP_RESPOND, json_pack("{ss ss ss}", "station", "demo", "ref", "", "word", id),
-           NULL);
+           nullptr);
 }
 
 static inline void go_away(struct scene *scene, int days)
@@ -248,7 +248,7 @@ static inline void go_away(struct scene *scene, int days)
     submit(scene, OP_CARE_ENTER,
            json_pack("{ss ss ss si si}", "person", scene->person, "way", "visit", "result", "away",
                      "day", today, "back", today + days),
-           NULL);
+           nullptr);
 }
 
 #endif

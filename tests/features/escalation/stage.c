@@ -12,7 +12,7 @@
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
-enum { DELIVERIES_MAX = 16, CLAIMS_MAX = 100, TICK_S = 30, ROUTES_MAX = 2000 };
+constexpr int DELIVERIES_MAX = 16, CLAIMS_MAX = 100, TICK_S = 30, ROUTES_MAX = 2000;
 
 /* Single quotes stand for double ones. */
 #define URGENCIES                                                                                  \
@@ -59,7 +59,7 @@ static const char care[] =
 
 static void use_double_quotes(char *text)
 {
-    for (char *at = strchr(text, '\''); at != NULL; at = strchr(at, '\'')) {
+    for (char *at = strchr(text, '\''); at != nullptr; at = strchr(at, '\'')) {
         *at = '"';
     }
 }
@@ -67,16 +67,16 @@ static void use_double_quotes(char *text)
 static void hire_named(struct stage *stage, const char *id, const char *name, enum member_role role,
                        struct clerk *out)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     struct verdict verdict;
     struct apply_context context = {.arrived_at = stage->world.clock.wall, .by_staff = true};
     hire_alone(&stage->world, id, role, "demo", out);
     str_copy(out->member.name, sizeof out->member.name, name);
     str_copy(out->member.grids, sizeof out->member.grids, role == MEMBER_OFFICER ? "g1" : "");
     member_put_body(&out->member, &body);
-    CHECK_INT(
-        store_submit(stage->world.hub.store, OP_MEMBER, body.data, NULL, &context, NULL, &verdict),
-        OK);
+    CHECK_INT(store_submit(stage->world.hub.store, OP_MEMBER, body.data, nullptr, &context, nullptr,
+                           &verdict),
+              OK);
 }
 
 void stage_start(struct stage *stage, const char *settings)
@@ -86,12 +86,12 @@ void stage_start(struct stage *stage, const char *settings)
 
 void stage_start_with(struct stage *stage, const char *settings, const char *more)
 {
-    SCOPED_BUF objects = {0};
-    *stage = (struct stage){.failing = NULL};
+    SCOPED_BUF objects = {};
+    *stage = (struct stage){.failing = nullptr};
     buf_puts(&objects, content);
-    buf_puts(&objects, strstr(more, "['care','c',") == NULL ? care : "");
+    buf_puts(&objects, strstr(more, "['care','c',") == nullptr ? care : "");
     buf_puts(&objects, more);
-    if (settings != NULL) {
+    if (settings != nullptr) {
         buf_printf(&objects, ",['escalation','x',{'id':'x','station':'demo'%s}]", settings);
     }
     use_double_quotes(objects.data);
@@ -140,7 +140,7 @@ static void deliver(struct stage *stage, const struct delivery *delivery)
 {
     const struct messaging_message *message = &delivery->message;
     size_t start = stage->routes.len;
-    if (message->call_id != NULL) {
+    if (message->call_id != nullptr) {
         bool is_asleep = str_equal(message->call_id, stage->asleep);
         enum messaging_pickup missed =
             stage->reply != MESSAGING_PICKUP_UNKNOWN ? stage->reply : MESSAGING_UNANSWERED;
@@ -172,19 +172,20 @@ static void deliver(struct stage *stage, const struct delivery *delivery)
         buf_printf(&stage->words, "%s=%s\n", message->variables[i].name,
                    message->variables[i].value);
     }
-    if (getenv("SHOW_MESSAGES") != NULL && message->way == MESSAGING_POST) {
+    if (getenv("SHOW_MESSAGES") != nullptr && message->way == MESSAGING_POST) {
         printf("%s\n\n", is_webhook ? message->data_json : message->text);
     }
-    bool fails = stage->failing != NULL && str_starts(stage->routes.data + start, stage->failing);
+    bool fails =
+        stage->failing != nullptr && str_starts(stage->routes.data + start, stage->failing);
     struct messaging_result result = {.outcome = MESSAGING_SENT};
     if (fails) {
         result = (struct messaging_result){
             .outcome = stage->is_unreachable ? MESSAGING_RETRY : MESSAGING_REJECTED, .code = "no"};
     }
-    if (fails && stage->refusal != NULL) {
+    if (fails && stage->refusal != nullptr) {
         result = *stage->refusal;
     } else if (!fails &&
-               ((stage->asleep != NULL && message->way == MESSAGING_CALL) ||
+               ((stage->asleep != nullptr && message->way == MESSAGING_CALL) ||
                 (stage->receipt != MESSAGING_PICKUP_UNKNOWN && message->way == MESSAGING_TEXT))) {
         str_copy(result.call_id, sizeof result.call_id, message->phone);
     }
@@ -196,7 +197,7 @@ static void send_due(struct stage *stage)
     struct world *world = &stage->world;
     size_t n = 1;
     for (int i = 0; i < CLAIMS_MAX && n > 0; i++) {
-        SCOPED_ARENA arena = {0};
+        SCOPED_ARENA arena = {};
         struct delivery out[DELIVERIES_MAX];
         world_hub_time(world);
         n = notification_claim(world->hub.store, &world->hub.keys, &arena, world->clock.wall, out,
@@ -236,7 +237,7 @@ void stage_sync(struct stage *stage)
 
 void stage_clear(struct stage *stage)
 {
-    CHECK(stage->words.data == NULL || !stage_has_said(stage, MARKER));
+    CHECK(stage->words.data == nullptr || !stage_has_said(stage, MARKER));
     buf_clear(&stage->routes);
     buf_clear(&stage->words);
     buf_reserve(&stage->routes, 1);
@@ -271,7 +272,7 @@ const char *stage_take_routes(struct stage *stage)
 
 bool stage_has_said(const struct stage *stage, const char *text)
 {
-    return strstr(stage->words.data, text) != NULL;
+    return strstr(stage->words.data, text) != nullptr;
 }
 
 void stage_restore(struct stage *stage)
@@ -303,10 +304,10 @@ void stage_make(struct stage *stage, const struct clerk *by, enum op_kind kind, 
     struct intent *intent = xalloc(sizeof *intent);
     intent->kind = kind;
     intent->is_whole = true;
-    intent->is_signed = by != NULL;
+    intent->is_signed = by != nullptr;
     str_copy(intent->whole.body, sizeof intent->whole.body, body);
     use_double_quotes(intent->whole.body);
-    if (by != NULL) {
+    if (by != nullptr) {
         intent->signer = by->keys;
         str_copy(intent->whole.by, sizeof intent->whole.by, by->member.id);
     }
@@ -318,7 +319,7 @@ void stage_move(struct stage *stage, const struct clerk *by, enum op_kind kind, 
 {
     char body[200], id[ALARM_ID_SIZE];
     snprintf(body, sizeof body, "{'op':'%s','by':'%s','result':'settled'}", alarm,
-             by != NULL ? by->member.id : "nobody");
+             by != nullptr ? by->member.id : "nobody");
     stage_make(stage, by, kind, body, id);
 }
 
@@ -370,10 +371,10 @@ void stage_add_resident(struct stage *stage, char person[PERSON_ID_SIZE])
     struct verdict verdict;
     struct store *hub = stage->world.hub.store;
     CHECK_INT(
-        people_enter(hub, NULL, OP_RESIDENT,
+        people_enter(hub, nullptr, OP_RESIDENT,
                      json_pack("{sssssi}", "station", "demo", "estate", "e", "building", 77),
                      json_pack("{ssssss}", "name", MARKER, "phone", "13900005678", "room", MARKER),
-                     NULL, &verdict),
+                     nullptr, &verdict),
         OK);
     struct query *query =
         db_query(store_db(hub), "SELECT id FROM resident ORDER BY number DESC", "");

@@ -15,7 +15,7 @@
 
 static void raise_sos(struct stage *stage, char id[ALARM_ID_SIZE])
 {
-    stage_make(stage, NULL, OP_SOS, "{}", id);
+    stage_make(stage, nullptr, OP_SOS, "{}", id);
     stage_sync(stage);
 }
 
@@ -31,7 +31,7 @@ static void test_only_a_person_counts_as_told(void)
 {
     struct stage stage;
     char id[ALARM_ID_SIZE];
-    stage_start(&stage, NULL);
+    stage_start(&stage, nullptr);
     stage_leap(&stage, 0, 23);
     stage_add_channel(&stage, "hook", MESSAGING_WEBHOOK, "demo");
     raise_sos(&stage, id);
@@ -52,7 +52,7 @@ static void test_only_a_person_counts_as_told(void)
     CHECK_STR(reach_at_kiosk(&stage, id).names[LANG_EN], "Boss");
     stage_pass(&stage, 7 * MINUTE_S);
     const char *routes = stage_take_routes(&stage);
-    CHECK(strstr(routes, HEAD_MOBILE) != NULL && strstr(routes, DUTY_MOBILE) == NULL);
+    CHECK(strstr(routes, HEAD_MOBILE) != nullptr && strstr(routes, DUTY_MOBILE) == nullptr);
     CHECK(!stage_has_said(&stage, DUTY_MOBILE));
     stage_stop(&stage);
 }
@@ -66,15 +66,15 @@ static void test_a_closure_calls_the_manager_first(void)
     for (int is_away = 0; is_away < 2; is_away++) {
         struct stage stage;
         char id[ALARM_ID_SIZE];
-        stage_start_with(&stage, NULL, is_away ? away : "");
+        stage_start_with(&stage, nullptr, is_away ? away : "");
         stage_leap(&stage, 0, 19);
         stage_add_channel(&stage, "phones", MESSAGING_ALIYUN, "demo");
         stage_set_phone(&stage, "head", HEAD_MOBILE);
         stage_clear(&stage);
         raise_sos(&stage, id);
         const char *routes = stage_take_routes(&stage);
-        CHECK(strstr(routes, "call " DUTY_LANDLINE) != NULL);
-        CHECK_INT(strstr(routes, "call " HEAD_MOBILE) != NULL, is_away);
+        CHECK(strstr(routes, "call " DUTY_LANDLINE) != nullptr);
+        CHECK_INT(strstr(routes, "call " HEAD_MOBILE) != nullptr, is_away);
         stage_stop(&stage);
     }
 }
@@ -99,14 +99,15 @@ static const char named[] =
 
 static void write_account(struct world *world, struct clerk *clerk, const char *grids)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     struct verdict verdict;
     struct apply_context context = {.arrived_at = world->clock.wall, .by_staff = true};
     str_copy(clerk->member.name, sizeof clerk->member.name, "刘桂芳");
     str_copy(clerk->member.grids, sizeof clerk->member.grids, grids);
     member_put_body(&clerk->member, &body);
-    CHECK_INT(store_submit(world->hub.store, OP_MEMBER, body.data, NULL, &context, NULL, &verdict),
-              OK);
+    CHECK_INT(
+        store_submit(world->hub.store, OP_MEMBER, body.data, nullptr, &context, nullptr, &verdict),
+        OK);
     world_settle(world);
 }
 
@@ -133,8 +134,8 @@ static void expect_content(struct world *world, bool has_her)
 static const char *join_paths(struct arena *arena, const struct mention *first)
 {
     const char *all = "";
-    for (const struct mention *one = first; one != NULL; one = one->next) {
-        CHECK(one->label[0] != '\0' && one->line != NULL);
+    for (const struct mention *one = first; one != nullptr; one = one->next) {
+        CHECK(one->label[0] != '\0' && one->line != nullptr);
         all = arena_printf(arena, "%s%s ", all, one->path);
     }
     return all;
@@ -148,9 +149,9 @@ static void test_the_station_takes_her_place(void)
         "/content/page/edit/p?station=demo ";
     struct world world;
     struct clerk liu, successor;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     char *content = arena_strdup(&arena, named);
-    for (char *at = strchr(content, '\''); at != NULL; at = strchr(at, '\'')) {
+    for (char *at = strchr(content, '\''); at != nullptr; at = strchr(at, '\'')) {
         *at = '"';
     }
     world_start_with(&world, 1, content);
@@ -159,7 +160,7 @@ static void test_the_station_takes_her_place(void)
     expect_content(&world, true);
     struct mention_search search = {world.hub.store, &arena, LANG_ZH, TEST_NOW, "demo"};
     CHECK_STR(join_paths(&arena, mentions_list(&search, "liu")), paths);
-    CHECK(mentions_list_departed(&search) == NULL);
+    CHECK(mentions_list_departed(&search) == nullptr);
 
     hire_end(&world, "liu");
     expect_content(&world, false);
@@ -174,7 +175,7 @@ static void test_the_station_takes_her_place(void)
     hire_alone(&world, "liu2", MEMBER_OFFICER, "demo", &successor);
     write_account(&world, &successor, "g1"); /* A namesake has her work. */
     expect_content(&world, true);
-    CHECK(mentions_list_departed(&search) == NULL);
+    CHECK(mentions_list_departed(&search) == nullptr);
     world_stop(&world);
 }
 
@@ -191,7 +192,7 @@ static void test_a_taking_is_dropped_without_a_channel(void)
 {
     struct stage stage;
     char id[ALARM_ID_SIZE], attended[ALARM_ID_SIZE], made[ALARM_ID_SIZE], body[200];
-    stage_start(&stage, NULL);
+    stage_start(&stage, nullptr);
     raise_sos(&stage, attended);
     stage_move(&stage, &stage.head, OP_ALARM_TAKE, attended);
     stage_move(&stage, &stage.head, OP_ALARM_ARRIVE, attended);
@@ -223,7 +224,8 @@ static enum reason try_care(struct stage *stage, enum op_kind kind, const char *
     struct verdict verdict;
     struct apply_context context = {.arrived_at = stage->world.clock.wall, .by_staff = true};
     snprintf(body, sizeof body, "{\"by\":\"liu\",\"person\":\"%s\",\"care\":\"%s\"}", person, care);
-    CHECK_INT(store_submit(stage->world.hub.store, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(
+        store_submit(stage->world.hub.store, kind, body, nullptr, &context, nullptr, &verdict), OK);
     stage_sync(stage);
     return verdict.reason;
 }
@@ -232,7 +234,7 @@ static void test_closing_a_file_ends_no_alert(void)
 {
     struct stage stage;
     char person[PERSON_ID_SIZE];
-    stage_start(&stage, NULL);
+    stage_start(&stage, nullptr);
     stage_add_resident(&stage, person);
     stage_add_channel(&stage, "hook", MESSAGING_WEBHOOK, "demo");
     stage_enter_care(&stage, person, "call", "unanswered");

@@ -6,7 +6,7 @@
 static void tell_register(struct scene *scene, const char *state)
 {
     submit(scene, OP_RESIDENT_STATE, json_pack("{ss ss}", "person", scene->person, "state", state),
-           NULL);
+           nullptr);
 }
 
 static void test_nothing_is_missed_in_hospital(const char *care, bool by_register)
@@ -82,8 +82,8 @@ static void test_a_late_return_makes_todays_call_due(const char *left, const cha
     CHECK(standing.dues[0].day <= day_of_instant(now(&scene)));
     CHECK(says(browse(&scene, &scene.stage.liu, "care/day/mine"), "call.1.phoned"));
     int rings_on = hour < 10 ? 3 : 4;
-    CHECK(strstr(leap(&scene, rings_on, 9), "care.raised") == NULL);
-    CHECK(strstr(leap(&scene, rings_on, 11), "care.raised") != NULL);
+    CHECK(strstr(leap(&scene, rings_on, 9), "care.raised") == nullptr);
+    CHECK(strstr(leap(&scene, rings_on, 11), "care.raised") != nullptr);
     stop(&scene);
 }
 
@@ -125,7 +125,7 @@ static void test_the_lists_say_once_where_she_is(enum word word, bool has_knocke
     start(&scene);
     add_elder(&scene, "ring");
     submit(&scene, OP_CARE_BEGIN, json_pack("{ss ss}", "person", scene.person, "care", "week"),
-           NULL);
+           nullptr);
     (void)leap(&scene, 1, 9);
     enter(&scene, "call", "unanswered");
     if (has_knocked) {
@@ -167,24 +167,24 @@ static void test_pages_say_what_an_entry_would_end(void)
     enter(&scene, "visit", "away");
     CHECK(says(open_page(&scene, liu, "enter"), "Phoned, back home"));
     submit(&scene, OP_CARE_STOP, json_pack("{ss ss}", "person", scene.person, "care", "week"),
-           NULL);
+           nullptr);
     CHECK(says(open_page(&scene, liu, "file"), "nobody is reminded"));
     stop(&scene);
 }
 
 static void test_every_steward_with_an_alert_is_called(void)
 {
-    enum { STEWARDS = 10 };
+    constexpr int STEWARDS = 10;
     struct scene scene;
     struct clerk officer;
-    const char **called = NULL;
+    const char **called = nullptr;
     start(&scene);
     for (int i = 0; i < STEWARDS; i++) {
         const char *id = arena_printf(&scene.arena, "officer%d", i);
         hire(&scene.stage.world, id, scene.stage.liu.member.role, "demo", &officer);
         add_elder(&scene, "ring");
         submit(&scene, OP_CARE_STEWARD, json_pack("{ss ss}", "person", scene.person, "to", id),
-               NULL);
+               nullptr);
     }
     (void)leap(&scene, 1, 17);
     CHECK_INT((int)care_alert_list_stewards(scene.hub, "demo", &scene.arena, &called), STEWARDS);

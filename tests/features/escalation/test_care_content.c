@@ -31,24 +31,24 @@ static void start(struct scene *scene)
 static enum status load(struct scene *scene, const char *from, const char *to)
 {
     struct store *hub = scene->stage.world.hub.store;
-    SCOPED_ARENA arena = {0};
-    struct content_row *rows = NULL;
+    SCOPED_ARENA arena = {};
+    struct content_row *rows = nullptr;
     size_t n = store_content(hub, "", &arena, &rows), kept = 0;
     for (size_t i = 0; i < n; i++) {
         struct content_row row = rows[i];
         bool is_care = str_equal(row.kind, "care");
-        const char *at = is_care && from != NULL ? strstr(row.json, from) : NULL;
-        if (at != NULL) {
+        const char *at = is_care && from != nullptr ? strstr(row.json, from) : nullptr;
+        if (at != nullptr) {
             row.json = arena_printf(&arena, "%.*s%s%s", (int)(at - row.json), row.json, to,
                                     at + strlen(from));
         }
-        CHECK(!is_care || from == NULL || at != NULL);
-        if (!is_care || from != NULL) {
+        CHECK(!is_care || from == nullptr || at != nullptr);
+        if (!is_care || from != nullptr) {
             rows[kept++] = row;
         }
     }
     int64_t revision = 0;
-    enum status status = revision_publish(hub, rows, kept, NULL, &revision);
+    enum status status = revision_publish(hub, rows, kept, nullptr, &revision);
     stage_sync(&scene->stage);
     return status;
 }
@@ -67,35 +67,35 @@ static void expect_open(struct scene *scene, enum care_alert alert)
     }
     stage_pass(&scene->stage, 4 * MINUTE_S);
     const char *routes = stage_take_routes(&scene->stage);
-    CHECK(strstr(routes, "care.escalated") != NULL && strstr(routes, "care.closed") == NULL);
+    CHECK(strstr(routes, "care.escalated") != nullptr && strstr(routes, "care.closed") == nullptr);
 }
 
 static void see_her(struct scene *scene)
 {
     stage_enter_care(&scene->stage, scene->person, "visit", "seen");
-    CHECK(strstr(stage_take_routes(&scene->stage), "care.closed") != NULL);
+    CHECK(strstr(stage_take_routes(&scene->stage), "care.closed") != nullptr);
 }
 
 static void test_an_unanswered_call_outlasts_its_kind(void)
 {
     struct scene scene;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct verdict verdict;
     start(&scene);
     stage_enter_care(&scene.stage, scene.person, "call", "unanswered");
     CHECK_INT(load(&scene, "\"way\":\"call\"", "\"way\":\"visit\""), ERR_CONFLICT);
-    CHECK_INT(load(&scene, NULL, NULL), ERR_CONFLICT);
+    CHECK_INT(load(&scene, nullptr, nullptr), ERR_CONFLICT);
     CHECK_INT(load(&scene, "\"ring\"", "\"rung\""), OK);
     const char *body =
         arena_printf(&arena, "{\"by\":\"head\",\"person\":\"%s\",\"care\":\"ring\"}", scene.person);
     struct apply_context context = {.arrived_at = scene.stage.world.clock.wall, .by_staff = true};
-    CHECK_INT(store_submit(scene.stage.world.hub.store, OP_CARE_STOP, body, NULL, &context, NULL,
-                           &verdict),
+    CHECK_INT(store_submit(scene.stage.world.hub.store, OP_CARE_STOP, body, nullptr, &context,
+                           nullptr, &verdict),
               OK);
     CHECK_INT(verdict.reason, REASON_CARE_ALERT_OPEN);
     expect_open(&scene, CARE_NO_REPLY);
     see_her(&scene);
-    CHECK_INT(load(&scene, NULL, NULL), OK);
+    CHECK_INT(load(&scene, nullptr, nullptr), OK);
     stage_stop(&scene.stage);
 }
 
@@ -133,8 +133,9 @@ static struct verdict submit(struct scene *scene, enum op_kind kind, const char 
 {
     struct verdict verdict;
     struct apply_context context = {.arrived_at = scene->stage.world.clock.wall, .by_staff = true};
-    CHECK_INT(store_submit(scene->stage.world.hub.store, kind, body, NULL, &context, op, &verdict),
-              OK);
+    CHECK_INT(
+        store_submit(scene->stage.world.hub.store, kind, body, nullptr, &context, op, &verdict),
+        OK);
     return verdict;
 }
 
@@ -142,11 +143,11 @@ static struct verdict submit(struct scene *scene, enum op_kind kind, const char 
 static enum reason publish(struct scene *scene, const char *from, const char *to, instant starts_at,
                            struct op_id *op)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct query *query = db_query(store_db(scene->stage.world.hub.store),
                                    "SELECT id, body FROM content WHERE kind = 'care'", "");
     CHECK(query_next(query));
-    json_auto_t *care = json_loads(query_text(query, 1), 0, NULL);
+    json_auto_t *care = json_loads(query_text(query, 1), 0, nullptr);
     SCOPED_FREE char *was = json_dumps(json_object_get(care, "kinds"), JSON_COMPACT);
     const char *at = strstr(was, from);
     const char *body = arena_printf(
@@ -181,14 +182,14 @@ static void test_publications_are_guarded_like_loads(void)
               REASON_NONE);
     CHECK_INT(publish(&scene, "20:00", "10:00", 0, &op), REASON_NONE);
     stage_leap(&scene.stage, 1, 10);
-    CHECK_INT(publish(&scene, "\"ring\"", "\"rung\"", 0, NULL), REASON_CARE_ALERT_OPEN);
+    CHECK_INT(publish(&scene, "\"ring\"", "\"rung\"", 0, nullptr), REASON_CARE_ALERT_OPEN);
     hex_encode(op.bytes, OP_ID_SIZE, id);
     (void)snprintf(back, sizeof back, "{\"op\":\"%s\",\"station\":\"demo\",\"by\":\"head\"}", id);
-    CHECK_INT(submit(&scene, OP_EDIT_BACK, back, NULL).reason, REASON_CARE_ALERT_OPEN);
+    CHECK_INT(submit(&scene, OP_EDIT_BACK, back, nullptr).reason, REASON_CARE_ALERT_OPEN);
 
     /* One that was planned waits until she has been seen. */
     CHECK_INT(
-        publish(&scene, "\"ring\"", "\"rung\"", scene.stage.world.clock.wall + MINUTE_S, NULL),
+        publish(&scene, "\"ring\"", "\"rung\"", scene.stage.world.clock.wall + MINUTE_S, nullptr),
         REASON_NONE);
     expect_open(&scene, CARE_NOT_CALLED);
     CHECK(!has_kind(&scene, "rung"));

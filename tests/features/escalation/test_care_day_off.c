@@ -23,7 +23,7 @@ static void test_the_caller_is_reminded(bool is_chosen)
               is_chosen ? "robot bundle, text " HEAD_MOBILE : "robot bundle, text " LIU_MOBILE);
     CHECK_STR(leap(&scene, 2, 9), "");
     CHECK(!stage_has_said(&scene.stage, MARKER));
-    CHECK(strstr(leap(&scene, 2, 10), "call ") != NULL);
+    CHECK(strstr(leap(&scene, 2, 10), "call ") != nullptr);
     stop(&scene);
 }
 
@@ -70,9 +70,9 @@ static void test_many_calls_come_in_pages(void)
     }
     struct ledger_page first = browse(&scene, &scene.stage.liu, "care/off");
     struct ledger_page last = browse(&scene, &scene.stage.liu, "care/off/65");
-    CHECK(ledger_page_part(&first, "call.1") != NULL &&
-          ledger_page_part(&first, "call.65") == NULL);
-    CHECK(ledger_page_part(&last, "call.65") != NULL);
+    CHECK(ledger_page_part(&first, "call.1") != nullptr &&
+          ledger_page_part(&first, "call.65") == nullptr);
+    CHECK(ledger_page_part(&last, "call.65") != nullptr);
     stop(&scene);
 }
 

@@ -14,7 +14,7 @@
 
 #define TEXT(...) arena_printf(&scene->arena, __VA_ARGS__)
 
-enum { PLACES = 4, DAYS = 22, FIRST_BACK = 5, NEW_BACK = 11 };
+constexpr int PLACES = 4, DAYS = 22, FIRST_BACK = 5, NEW_BACK = 11;
 
 /* `after` has a letter for each place before: at home, away, in hospital and evacuated.
  *   H A P E   she is now at home, away, in hospital or evacuated, as the button says
@@ -92,12 +92,12 @@ static void add_subject(struct trial *trial, const struct row *row, enum care_pl
     struct subject *one = &trial->all[trial->n++];
     *one = (struct subject){.id = add_elder(scene, "ring"), .row = row, .before = before};
     submit(scene, OP_CARE_BEGIN,
-           json_pack("{ss ss ss}", "person", one->id, "care", "blue", "consent", "self"), NULL);
+           json_pack("{ss ss ss}", "person", one->id, "care", "blue", "consent", "self"), nullptr);
     if (trial->has_sensors) {
         submit(scene, OP_SENSOR_ATTACH,
                json_pack("{ss ss ss ss ss}", "person", one->id, "station", "demo", "source", "aep",
                          "code", one->id, "type", "s"),
-               NULL);
+               nullptr);
     }
     if (before == CARE_IS_AWAY) {
         go_away(scene, FIRST_BACK);
@@ -119,7 +119,7 @@ static void give_task(struct trial *trial)
     CHECK_INT(people_enter(scene->hub, "liu", OP_WHISTLE,
                            json_pack("{ss ss ss si}", "station", "demo", "resident", scene->person,
                                      "kind", "care", "minutes", 30),
-                           NULL, &id, &verdict),
+                           nullptr, &id, &verdict),
               OK);
     hex_encode(id.bytes, sizeof id.bytes, alarm);
     CHECK_INT(
@@ -129,10 +129,10 @@ static void give_task(struct trial *trial)
 
 /* ---- the entry ---- */
 
-static const char *answer(void *ctx, const char *subject, const struct ledger_field *field)
+static const char *answer(void *ctx, [[maybe_unused]] const char *subject,
+                          const struct ledger_field *field)
 {
     const char *name = field->name;
-    (void)subject;
     const struct row *row = ctx;
     if (str_equal(name, "back")) {
         return "2026-12-05";
@@ -140,7 +140,7 @@ static const char *answer(void *ctx, const char *subject, const struct ledger_fi
     if (str_equal(name, "leaves") && str_equal(row->result, "planned")) {
         return "2026-12-04";
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct ledger_page read_page(struct trial *trial, const struct row *row, const char *path,
@@ -150,7 +150,7 @@ static struct ledger_page read_page(struct trial *trial, const struct row *row, 
     struct ledger_asker asker = ask_as(scene, &trial->by.member);
     if (trial->way_in == OFFLINE_KIOSK) {
         asker.store = scene->stage.world.kiosks[0].store;
-        asker.keys = NULL;
+        asker.keys = nullptr;
     }
     if (trial->way_in == KIOSK || trial->way_in == OFFLINE_KIOSK) {
         return steps_walk(&asker, path, steps, &scene->arena);
@@ -173,7 +173,7 @@ static const char *find_place_word(const char *label, char after)
     case 'P':
         return "hospital";
     case 'E':
-        return strstr(label, "Discharged") != NULL ? "evacuated" : "Moved";
+        return strstr(label, "Discharged") != nullptr ? "evacuated" : "Moved";
     default:
         return "";
     }
@@ -181,7 +181,7 @@ static const char *find_place_word(const char *label, char after)
 
 static bool names_place(const char *label, char after)
 {
-    return strstr(label, find_place_word(label, after)) != NULL;
+    return strstr(label, find_place_word(label, after)) != nullptr;
 }
 
 /* Returns the op of the row's button, or NULL if there is none. */
@@ -193,25 +193,25 @@ static const struct ledger_deed *find_deed(struct trial *trial, const struct sub
     struct ledger_page page = read_page(trial, row,
                                         is_check ? TEXT("response/one/%s", one->id)
                                                  : TEXT("care/enter/%s/%s", one->id, row->way),
-                                        NULL);
+                                        nullptr);
     const struct outline_part *part =
         ledger_page_part(&page, TEXT("%s.%s", is_check ? "ward" : "result", row->result));
-    if (part == NULL) {
+    if (part == nullptr) {
         expect(trial, one,
-               ledger_page_part(&page, is_check ? "ward.moved" : "result.hospital") != NULL,
+               ledger_page_part(&page, is_check ? "ward.moved" : "result.hospital") != nullptr,
                "the page does not work");
-        return NULL;
+        return nullptr;
     }
     expect(trial, one, names_place(part->label, row->after[one->before]),
            "the button does not say where she is");
-    if (part->deed == NULL) {
+    if (part->deed == nullptr) {
         bool is_move = str_equal(row->result, "moved");
         const char *const *dates =
             str_equal(row->result, "away") ? STEPS("back.10") : STEPS("1204", "1205");
-        page = read_page(trial, row, part->go, is_move ? NULL : dates);
+        page = read_page(trial, row, part->go, is_move ? nullptr : dates);
         part = ledger_page_part(&page, is_move ? "move.end" : "care.save");
     }
-    return part != NULL ? part->deed : NULL;
+    return part != nullptr ? part->deed : nullptr;
 }
 
 /* The round and the building rep's page send the result with the place that they showed. */
@@ -231,10 +231,10 @@ static void send_form(struct trial *trial, const struct subject *one)
         submit(scene, OP_WARDEN_ASSIGN,
                json_pack("{ss ss si s[s]}", "member", "zhou", "estate", "e", "building", 77,
                          "people", one->id),
-               NULL);
+               nullptr);
     }
     expect(trial, one,
-           deed != NULL && submit_as(scene, &trial->by, deed->kind, deed->body) == REASON_NONE,
+           deed != nullptr && submit_as(scene, &trial->by, deed->kind, deed->body) == REASON_NONE,
            "the entry is refused");
 }
 
@@ -254,11 +254,11 @@ static void make_entry(struct trial *trial, const struct subject *one)
         return;
     }
     const struct ledger_deed *deed = find_deed(trial, one);
-    expect(trial, one, (deed != NULL) == is_offered, "the wrong buttons are offered");
-    if (deed != NULL && trial->way_in == BROWSER) {
+    expect(trial, one, (deed != nullptr) == is_offered, "the wrong buttons are offered");
+    if (deed != nullptr && trial->way_in == BROWSER) {
         expect(trial, one, submit_as(scene, &trial->by, deed->kind, deed->body) == REASON_NONE,
                "the entry is refused");
-    } else if (deed != NULL) {
+    } else if (deed != nullptr) {
         stage_make(&scene->stage, &trial->by, deed->kind, deed->body, op);
     }
 }
@@ -268,8 +268,8 @@ static void foresee(struct subject *one)
     static const char letters[] = "HAPE";
     char after = one->row->after[one->before];
     const char *letter = strchr(letters, after);
-    int said_on = letter != NULL;
-    one->place = letter != NULL ? (enum care_place)(letter - letters) : one->before;
+    int said_on = letter != nullptr;
+    one->place = letter != nullptr ? (enum care_place)(letter - letters) : one->before;
     one->is_sought = after == '!';
     if (one->place == CARE_AT_HOME) {
         one->asked_on = 0;
@@ -372,7 +372,7 @@ static void begin(struct trial *trial)
 {
     struct scene *scene = &trial->scene;
     char secret[SENSOR_SECRET_SIZE];
-    stage_start_with(&scene->stage, NULL,
+    stage_start_with(&scene->stage, nullptr,
                      ",['sensor','s',{'id':'s','station':'','name':'S','life_hours':36,"
                      "'events':[{'id':'d','name':'Door','field':'door','means':'life'}]}]");
     scene->hub = scene->stage.world.hub.store;

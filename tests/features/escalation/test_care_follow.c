@@ -43,7 +43,7 @@ static void test_one_press_raises_an_alarm(void)
     enter(&scene, "visit", "no_answer");
     press(&scene, liu, open_page(&scene, liu, "enter"), "care.raise");
     const char *routes = stage_take_routes(&scene.stage);
-    CHECK(strstr(routes, "call ") != NULL && strstr(routes, "alarm.raised") != NULL);
+    CHECK(strstr(routes, "call ") != nullptr && strstr(routes, "alarm.raised") != nullptr);
     struct ledger_page alarm =
         follow(&scene, &liu->member, open_page(&scene, liu, "enter"), "care.raise");
     CHECK(says(alarm, "Resident cannot be reached") && says(alarm, MARKER));
@@ -136,7 +136,7 @@ static void test_a_return_in_the_register_ends_an_absence(void)
         submit(&scene, OP_RESIDENT_STATE,
                json_pack("{ss ss}", "person", scene.person, "state",
                          hour == 15 ? "in_hospital" : "here"),
-               NULL);
+               nullptr);
     }
     enter(&scene, "visit", "no_answer");
     CHECK_STR(leap(&scene, 2, 9), TOLD);
@@ -151,7 +151,7 @@ static void test_the_steward_is_asked_about_a_hospital(bool by_register)
     add_elder(&scene, "week");
     if (by_register) {
         submit(&scene, OP_RESIDENT_STATE,
-               json_pack("{ss ss}", "person", scene.person, "state", "in_hospital"), NULL);
+               json_pack("{ss ss}", "person", scene.person, "state", "in_hospital"), nullptr);
     } else {
         enter(&scene, "visit", "hospital");
     }
@@ -236,7 +236,7 @@ static void test_new_terms_are_not_shown_as_signed(void)
     press(&scene, head, open_page(&scene, head, "agreement"), "care.sign");
     CHECK(!says(open_page(&scene, head, "agreement"), "has changed"));
     submit(&scene, OP_CARE_STEWARD, json_pack("{ss ss}", "person", scene.person, "to", "head"),
-           NULL);
+           nullptr);
     CHECK(says(open_page(&scene, head, "agreement"), "the key worker was: Liu"));
     press(&scene, head, open_page(&scene, head, "agreement"), "care.sign");
     CHECK(!says(open_page(&scene, head, "agreement"), "has changed"));
@@ -248,7 +248,7 @@ static void ask_for_transfer(struct scene *scene)
     submit(scene, OP_CARE_MOVE,
            json_pack("{ss ss ss ss}", "person", scene->person, "to", "next", "estate", "far",
                      "consent", "self"),
-           NULL);
+           nullptr);
 }
 
 /* Returns the routes of the messages at that time. The monotonic clock does not follow. */
@@ -341,7 +341,7 @@ static void test_a_merge_brings_back_no_stay(void)
     enter(&scene, "visit", "hospital");
     (void)leap(&scene, 2, 10);
     submit(&scene, OP_RESIDENT_STATE, json_pack("{ss ss}", "person", duplicate, "state", "here"),
-           NULL);
+           nullptr);
     merge(&scene, duplicate, kept);
     enter(&scene, "visit", "no_answer");
     CHECK_STR(leap(&scene, 4, 9), TOLD);
@@ -367,7 +367,7 @@ static void test_a_steward_out_of_post_counts_as_none(void)
 /* One knock in ten is unanswered. Those elders are rung or seen late on the next day. */
 static void test_an_ordinary_month_disturbs_nobody(void)
 {
-    enum { ELDERS = 200, DAYS = 31 };
+    constexpr int ELDERS = 200, DAYS = 31;
     struct scene scene;
     const char *elders[ELDERS];
     int missed_on[ELDERS], knocks = 0, failures = 0;

@@ -12,8 +12,8 @@
 
 static struct ledger_asker ask_offline(struct scene *scene, const struct clerk *by)
 {
-    return (struct ledger_asker){scene->stage.world.kiosks[0].store, NULL, &by->member, now(scene),
-                                 LANG_EN};
+    return (struct ledger_asker){scene->stage.world.kiosks[0].store, nullptr, &by->member,
+                                 now(scene), LANG_EN};
 }
 
 /* The kiosk makes the page and the op, and tells the hub nothing yet. */
@@ -26,9 +26,9 @@ static void press_offline(struct scene *scene, const char *rest, const char *con
     struct ledger_page page =
         steps_walk(&asker, TEXT("care/enter/%s%s", scene->person, rest), steps, &scene->arena);
     const struct outline_part *part = ledger_page_part(&page, id);
-    const struct ledger_deed *deed = part != NULL ? part->deed : NULL;
-    CHECK(deed != NULL);
-    if (deed != NULL) {
+    const struct ledger_deed *deed = part != nullptr ? part->deed : nullptr;
+    CHECK(deed != nullptr);
+    if (deed != nullptr) {
         stage_make(&scene->stage, LIU, deed->kind, deed->body, op);
     }
 }
@@ -60,11 +60,12 @@ static void test_an_unconfirmed_stay_rings_on_its_eighth_day(struct scene *scene
     CHECK_STR(leap(scene, 7, 8), "");
     CHECK_STR(leap(scene, 7, 9), ASKED);
     struct ledger_page day = browse(scene, LIU, "care/week");
-    CHECK(ledger_page_part(&day, "care.week") != NULL && ledger_page_part(&day, "call.1") == NULL);
+    CHECK(ledger_page_part(&day, "care.week") != nullptr &&
+          ledger_page_part(&day, "call.1") == nullptr);
     press(scene, LIU, open_path(scene, &LIU->member, TEXT("care/enter/%s/call", scene->person)),
           "result.unanswered");
     CHECK_STR(leap(scene, 7, 15), "");
-    CHECK(strstr(leap(scene, 7, 16), "call " LIU_MOBILE) != NULL);
+    CHECK(strstr(leap(scene, 7, 16), "call " LIU_MOBILE) != nullptr);
     struct ledger_page page = open_page(scene, LIU, "enter");
     CHECK(says(page, "Whereabouts not confirmed") && says(page, "In hospital since"));
     click(scene, LIU, "care/enter", "result.hospital");
@@ -91,14 +92,14 @@ static void test_a_kiosk_that_has_not_heard_ends_no_absence(struct scene *scene,
     stage_sync(&scene->stage);
     click(scene, LIU, place == CARE_IS_EVACUATED ? "response/one" : "care/enter", button);
     skip_to(scene, 1, 9);
-    press_offline(scene, "", NULL, "result.seen");
+    press_offline(scene, "", nullptr, "result.seen");
     expect_place(scene, place);
     CHECK(is_reminded(scene, LIU, place == CARE_IS_EVACUATED ? "care.returns" : "care.hospital"));
-    CHECK(strstr(leap(scene, 1, 11), "text " LIU_MOBILE) != NULL &&
+    CHECK(strstr(leap(scene, 1, 11), "text " LIU_MOBILE) != nullptr &&
           stage_has_said(&scene->stage, "有了消息"));
     /* If she is at home after all, she is missed no later than she would be otherwise. */
-    CHECK(strstr(leap(scene, 2, 9), "call ") == NULL);
-    CHECK(strstr(leap(scene, 2, 10), "call ") != NULL);
+    CHECK(strstr(leap(scene, 2, 9), "call ") == nullptr);
+    CHECK(strstr(leap(scene, 2, 10), "call ") != nullptr);
     click(scene, LIU, "care/enter", "result.met");
     CHECK(stand(scene).alert == CARE_CALM && stand(scene).doubt_on == 0);
     expect_place(scene, place);
@@ -122,8 +123,8 @@ static void test_the_latest_moment_counts(struct scene *scene)
     skip_to(scene, 3, 9);
     struct ledger_page page = browse(scene, LIU, TEXT("care/enter/%s/visit/2", scene->person));
     const struct outline_part *late = ledger_page_part(&page, "result.hospital");
-    const struct ledger_deed *deed = late != NULL ? late->deed : NULL;
-    CHECK(deed != NULL && submit_as(scene, LIU, OP_CARE_ENTER, deed->body) == REASON_NONE);
+    const struct ledger_deed *deed = late != nullptr ? late->deed : nullptr;
+    CHECK(deed != nullptr && submit_as(scene, LIU, OP_CARE_ENTER, deed->body) == REASON_NONE);
     CHECK_INT(stand(scene).place, CARE_IN_HOSPITAL);
     expect_place(scene, CARE_IS_AWAY);
 }
@@ -155,11 +156,11 @@ static void test_a_late_word_of_the_register_does_not_count(struct scene *scene)
 static void test_a_late_move_ends_no_care(struct scene *scene)
 {
     stage_sync(&scene->stage);
-    press_offline(scene, "/visit/0/0/moved", NULL, "move.end");
+    press_offline(scene, "/visit/0/0/moved", nullptr, "move.end");
     skip_to(scene, 1, 9);
     click(scene, LIU, "care/enter", "result.seen");
     expect_place(scene, CARE_AT_HOME);
-    CHECK(strstr(leap(scene, 2, 10), "call ") != NULL);
+    CHECK(strstr(leap(scene, 2, 10), "call ") != nullptr);
 }
 
 static void test_an_entry_that_waited_on_a_phone_counts_from_then(struct scene *scene)
@@ -173,7 +174,7 @@ static void test_an_entry_that_waited_on_a_phone_counts_from_then(struct scene *
     skip_to(scene, 1, 12);
     struct ledger_asker asker = ask_as(scene, &LIU->member);
     const struct ledger_deed *deed = care_round_enter(&asker, &entry, &scene->arena);
-    CHECK(deed != NULL && submit_as(scene, LIU, deed->kind, deed->body) == REASON_NONE);
+    CHECK(deed != nullptr && submit_as(scene, LIU, deed->kind, deed->body) == REASON_NONE);
     expect_place(scene, CARE_IN_HOSPITAL);
 }
 
@@ -211,16 +212,16 @@ static void announce(struct scene *scene)
 static void test_an_announced_absence_begins_when_it_is_confirmed(struct scene *scene)
 {
     announce(scene);
-    press_offline(scene, "", NULL, "trip.left");
+    press_offline(scene, "", nullptr, "trip.left");
     expect_place(scene, CARE_IS_AWAY);
-    CHECK(strstr(leap(scene, 3, 17), "call ") == NULL && !is_reminded(scene, LIU, "care.trips"));
+    CHECK(strstr(leap(scene, 3, 17), "call ") == nullptr && !is_reminded(scene, LIU, "care.trips"));
     CHECK_INT(stand(scene).back_on, day_of_instant(TEST_NOW) + 9);
 }
 
 static void test_an_unconfirmed_absence_pauses_nothing(struct scene *scene)
 {
     announce(scene);
-    CHECK(strstr(leap(scene, 3, 10), "call ") != NULL);
+    CHECK(strstr(leap(scene, 3, 10), "call ") != nullptr);
     CHECK(says(open_page(scene, LIU, "enter"), "which nobody has confirmed"));
     click(scene, LIU, "care/enter", "trip.stays");
     CHECK(stand(scene).alert == CARE_NOT_CALLED && stand(scene).trip.leaves_on == 0);
@@ -234,10 +235,10 @@ static void test_an_early_return_does_not_announce_the_absence_again(struct scen
     click(scene, LIU, "care/enter", "result.seen");
     expect_place(scene, CARE_AT_HOME);
     CHECK_INT(stand(scene).trip.leaves_on, 0);
-    CHECK(strstr(leap(scene, 6, 10), "call ") != NULL);
+    CHECK(strstr(leap(scene, 6, 10), "call ") != nullptr);
     struct ledger_page page = open_page(scene, LIU, "enter");
-    CHECK(ledger_page_part(&page, "case.take") != NULL);
-    CHECK(ledger_page_part(&page, "trip.left") == NULL && !says(page, "nobody has confirmed"));
+    CHECK(ledger_page_part(&page, "case.take") != nullptr);
+    CHECK(ledger_page_part(&page, "trip.left") == nullptr && !says(page, "nobody has confirmed"));
 }
 
 static void test_an_earlier_departure_settles_the_announcement(struct scene *scene)
@@ -284,17 +285,17 @@ static void test_an_alarm_says_where_she_is(struct scene *scene)
     submit(scene, OP_SENSOR_ATTACH,
            json_pack("{ss ss ss ss ss}", "person", scene->person, "station", "demo", "source",
                      "aep", "code", "d", "type", "s"),
-           NULL);
+           nullptr);
     respond(scene, "cold");
     click(scene, LIU, "response/one", "ward.moved");
     const char *body = TEXT("{\"deviceId\":\"d\",\"timestamp\":%lld000,\"payload\":{\"sos\":1}}",
                             (long long)now(scene));
-    CHECK(sensor_push_parse(SENSOR_AEP, body, strlen(body), &scene->arena, &push) == NULL);
+    CHECK(sensor_push_parse(SENSOR_AEP, body, strlen(body), &scene->arena, &push) == nullptr);
     CHECK_INT(store_begin(scene->hub), OK);
     CHECK(sensor_receive(scene->hub, "aep", &push, now(scene)));
     CHECK_INT(store_commit(scene->hub), OK);
     stage_pass(&scene->stage, 1);
-    CHECK(strstr(stage_take_routes(&scene->stage), "alarm.raised") != NULL);
+    CHECK(strstr(stage_take_routes(&scene->stage), "alarm.raised") != nullptr);
     const char *alarm = "";
     struct query *query = db_query(store_db(scene->hub), "SELECT id FROM alarm", "");
     while (query_next(query)) {
@@ -326,10 +327,10 @@ static void test_the_greeter_on_duty_gets_the_curtains_door(struct scene *scene)
     (void)leap(scene, 1, 11);
     CHECK(says(read_reminders(scene, &other.member), "For Morning, who is on duty"));
     struct ledger_page page = browse(scene, &on_duty, path);
-    CHECK(strstr(page.outline.title, MARKER) != NULL && !says(page, "139 0000"));
+    CHECK(strstr(page.outline.title, MARKER) != nullptr && !says(page, "139 0000"));
     CHECK(open_path(scene, &on_duty.member, path).has_opened);
     page = browse(scene, &other, path);
-    CHECK(ledger_page_part(&page, "result.open") != NULL && !page.has_opened);
+    CHECK(ledger_page_part(&page, "result.open") != nullptr && !page.has_opened);
     (void)leap(scene, 1, 13);
     CHECK(says(read_reminders(scene, &other.member), "For the key worker"));
     CHECK(!browse(scene, &on_duty, path).has_opened);

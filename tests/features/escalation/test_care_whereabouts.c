@@ -12,7 +12,7 @@
 static bool sends(struct scene *scene, int minutes, const char *route)
 {
     stage_pass(&scene->stage, minutes * MINUTE_S + 1);
-    return strstr(stage_take_routes(&scene->stage), route) != NULL;
+    return strstr(stage_take_routes(&scene->stage), route) != nullptr;
 }
 
 /* Lets the hours before this one pass, in none of which a page or a phone may raise an alert. */
@@ -20,7 +20,7 @@ static void stay_calm_until(struct scene *scene, int day, int hour)
 {
     int next = (int)((now(scene) - instant_of_day(day_of_instant(TEST_NOW), 0)) / HOUR_S) + 1;
     for (; next < day * 24 + hour; next++) {
-        CHECK(strstr(leap(scene, next / 24, next % 24), "call ") == NULL);
+        CHECK(strstr(leap(scene, next / 24, next % 24), "call ") == nullptr);
         CHECK_INT(stand(scene).alert, CARE_CALM);
     }
 }
@@ -34,17 +34,17 @@ static void add_sensor(struct scene *scene)
     submit(scene, OP_SENSOR_ATTACH,
            json_pack("{ss ss ss ss ss}", "person", scene->person, "station", "demo", "source",
                      "aep", "code", "d", "type", "s"),
-           NULL);
+           nullptr);
 }
 
 static const char *read_tag(struct scene *scene)
 {
     struct ledger_page page = open_path(scene, &LIU->member, "response/who");
     const struct outline_part *row = ledger_page_part(&page, "ward.1");
-    if (row == NULL) {
+    if (row == nullptr) {
         return "no row";
     }
-    return row->tag != NULL ? row->tag : "";
+    return row->tag != nullptr ? row->tag : "";
 }
 
 static void test_a_response_tells_the_staff_even_at_night(struct scene *scene)
@@ -82,7 +82,7 @@ static void test_an_earlier_releases_move_stays_until_it_is_undone(struct scene 
     submit(scene, OP_REACH,
            json_pack("{ss ss ss si}", "station", "demo", "ref", scene->person, "word", "moved",
                      "case", 1),
-           NULL);
+           nullptr);
     CHECK_STR(read_tag(scene), text_get(LANG_EN, MSG_RESPONSE_WORD_MOVED));
     CHECK_INT(stand(scene).away_on, 0);
     click(scene, LIU, "response/one", "undo.1");
@@ -107,7 +107,7 @@ static void test_an_absence_ends_with_a_question_and_then_an_alert(struct scene 
     CHECK_STR(leap(scene, 2, 9), "robot bundle, text " LIU_MOBILE);
     CHECK(is_reminded(scene, LIU, "care.returns"));
     stay_calm_until(scene, 3, 8);
-    CHECK(strstr(leap(scene, 3, 8), "care.raised") != NULL);
+    CHECK(strstr(leap(scene, 3, 8), "care.raised") != nullptr);
     CHECK_INT(stand(scene).alert, CARE_NO_SIGN);
 }
 
@@ -128,7 +128,7 @@ static void test_care_resumes_after_an_evacuation(struct scene *scene)
     respond(scene, "");
     CHECK(sends(scene, 0, "text " LIU_MOBILE) && is_reminded(scene, LIU, "care.returns"));
     stay_calm_until(scene, 3, 8);
-    CHECK(strstr(leap(scene, 3, 8), "care.raised") != NULL);
+    CHECK(strstr(leap(scene, 3, 8), "care.raised") != nullptr);
     respond(scene, "cold");
     CHECK_INT(stand(scene).alert, CARE_NO_SIGN);
     CHECK(says(browse(scene, LIU, "response/who"), text_get(LANG_EN, MSG_CARE_WAS_EVACUATED)));
@@ -152,7 +152,7 @@ static void test_dangers_still_ring_during_an_evacuation(struct scene *scene)
     CHECK(sends(scene, CARE_UNREACHED_MINUTES, "care.raised"));
     const char *body = TEXT("{\"deviceId\":\"d\",\"timestamp\":%lld000,\"payload\":{\"smoke\":1}}",
                             (long long)now(scene));
-    CHECK(sensor_push_parse(SENSOR_AEP, body, strlen(body), &scene->arena, &push) == NULL);
+    CHECK(sensor_push_parse(SENSOR_AEP, body, strlen(body), &scene->arena, &push) == nullptr);
     CHECK_INT(store_begin(scene->hub), OK);
     CHECK(sensor_receive(scene->hub, "aep", &push, now(scene)));
     CHECK_INT(store_commit(scene->hub), OK);
@@ -228,7 +228,7 @@ static void test_later_knocks_do_not_prolong_a_greeters_task(struct scene *scene
     CHECK(says(browse(scene, &taker, path), "139 0000 4321"));
     (void)leap(scene, 2, 12);
     struct ledger_page page = browse(scene, &taker, path);
-    CHECK(ledger_page_part(&page, "case.take") != NULL && !says(page, "139 0000 4321"));
+    CHECK(ledger_page_part(&page, "case.take") != nullptr && !says(page, "139 0000 4321"));
 }
 
 /* Her sensor rings at 08:00, which is before the morning's questions. */
@@ -260,18 +260,18 @@ static void test_a_knock_is_not_shown_as_the_evacuation(struct scene *scene)
     click(scene, &scene->stage.head, "care/enter", "result.no_answer");
     struct ledger_page page = browse(scene, LIU, path);
     const struct outline_part *moved = ledger_page_part(&page, "ward.moved");
-    CHECK(moved != NULL && moved->state == OUTLINE_CHOSEN && moved->line == NULL);
+    CHECK(moved != nullptr && moved->state == OUTLINE_CHOSEN && moved->line == nullptr);
 }
 
 static void test_an_offline_kiosk_takes_any_day_of_return(struct scene *scene)
 {
     stage_sync(&scene->stage);
-    struct ledger_asker asker = {scene->stage.world.kiosks[0].store, NULL, &LIU->member, now(scene),
-                                 LANG_EN};
+    struct ledger_asker asker = {scene->stage.world.kiosks[0].store, nullptr, &LIU->member,
+                                 now(scene), LANG_EN};
     const char *path = TEXT("care/enter/%s/visit/0/0/away", scene->person);
     struct ledger_page page =
         steps_walk(&asker, path, STEPS("back.other", "20270820"), &scene->arena);
-    CHECK(says(page, "Feb") && ledger_page_part(&page, "care.save") == NULL);
+    CHECK(says(page, "Feb") && ledger_page_part(&page, "care.save") == nullptr);
     press(scene, LIU, steps_walk(&asker, path, STEPS("back.other", "1203"), &scene->arena),
           "care.save");
     CHECK_INT(stand(scene).back_on, day_of_instant(now(scene)) + 9);

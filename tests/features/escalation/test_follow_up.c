@@ -40,7 +40,7 @@ static void start(struct stage *stage)
 
 static void raise_sos(struct stage *stage, char id[ALARM_ID_SIZE])
 {
-    stage_make(stage, NULL, OP_SOS, "{}", id);
+    stage_make(stage, nullptr, OP_SOS, "{}", id);
     stage_sync(stage);
 }
 
@@ -76,8 +76,8 @@ static void press_on(struct stage *stage, const struct clerk *by, const char *pa
                      const char *label)
 {
     static struct ledger_place place;
-    SCOPED_ARENA arena = {0};
-    struct ledger_asker asker = {stage->world.kiosks[0].store, NULL, &by->member,
+    SCOPED_ARENA arena = {};
+    struct ledger_asker asker = {stage->world.kiosks[0].store, nullptr, &by->member,
                                  stage->world.clock.wall, LANG_EN};
     char made[ALARM_ID_SIZE] = "";
     str_copy(place.path, sizeof place.path, path);
@@ -85,7 +85,7 @@ static void press_on(struct stage *stage, const struct clerk *by, const char *pa
     for (size_t i = 0; i < page.outline.n; i++) {
         const struct outline_part *part = &page.outline.parts[i];
         const struct ledger_deed *deed = part->deed;
-        if (deed != NULL && str_equal(part->label, label)) {
+        if (deed != nullptr && str_equal(part->label, label)) {
             stage_make(stage, by, deed->kind, deed->body, made);
         }
     }
@@ -102,13 +102,13 @@ static void press(struct stage *stage, const struct clerk *by, const char *id, c
 
 static bool page_says(struct stage *stage, const char *id, enum msg note)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF json = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF json = {};
     struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys, &stage->liu.member,
                                  stage->world.clock.wall, LANG_EN};
     struct ledger_page page =
-        steps_walk(&asker, arena_printf(&arena, "alarm/one/%s", id), NULL, &arena);
-    return ledger_page_put(&page, &json) && strstr(json.data, text_get(LANG_EN, note)) != NULL;
+        steps_walk(&asker, arena_printf(&arena, "alarm/one/%s", id), nullptr, &arena);
+    return ledger_page_put(&page, &json) && strstr(json.data, text_get(LANG_EN, note)) != nullptr;
 }
 
 static void expect_question(struct stage *stage)
@@ -120,8 +120,8 @@ static void expect_question(struct stage *stage)
 static void expect_new_ladder(struct stage *stage)
 {
     const char *routes = stage_take_routes(stage);
-    CHECK(strstr(routes, CALL(HEAD_MOBILE)) != NULL);
-    CHECK(strstr(routes, "robot alarm.escalated") != NULL);
+    CHECK(strstr(routes, CALL(HEAD_MOBILE)) != nullptr);
+    CHECK(strstr(routes, "robot alarm.escalated") != nullptr);
     CHECK(stage_has_said(stage, "没有报到场"));
 }
 
@@ -265,7 +265,7 @@ static void test_everybody_who_was_woken_gets_one_text(void)
     CHECK(stage_has_said(&stage, "state=Liu接了"));
 
     /* The visitor cancels it while she is on her way. */
-    move(&stage, NULL, OP_SOS_OFF, id);
+    move(&stage, nullptr, OP_SOS_OFF, id);
     CHECK_SENT(&stage, "robot alarm.closed, " TEXT(DUTY_MOBILE) ", " TEXT(LIU_MOBILE));
     CHECK(stage_has_said(&stage, "state=已经结束了"));
     stage_stop(&stage);
@@ -284,11 +284,11 @@ static void test_a_delayed_taking_does_not_follow_the_new_round(void)
     hire_end(&stage.world, "liu");
     stage_sync(&stage);
     stage_clear(&stage);
-    stage.failing = NULL;
+    stage.failing = nullptr;
     stage_pass(&stage, 2 * MINUTE_S);
     const char *routes = stage_take_routes(&stage);
-    CHECK(strstr(routes, "robot alarm.escalated") != NULL);
-    CHECK(strstr(routes, "alarm.taken") == NULL);
+    CHECK(strstr(routes, "robot alarm.escalated") != nullptr);
+    CHECK(strstr(routes, "alarm.taken") == nullptr);
     stage_stop(&stage);
 }
 
@@ -303,11 +303,11 @@ static void test_the_end_of_one_of_two_alarms_is_no_all_clear(void)
         stage_pass(&stage, 2 * MINUTE_S);
     }
     stage_clear(&stage);
-    move(&stage, NULL, OP_SOS_OFF, ids[0]);
+    move(&stage, nullptr, OP_SOS_OFF, ids[0]);
     CHECK(stage_has_said(&stage, "23:00 发出的那一起。同样的警报还有 1 起"));
     CHECK(stage_has_said(&stage, "state=只结束了一起"));
     stage_clear(&stage);
-    move(&stage, NULL, OP_SOS_OFF, ids[1]);
+    move(&stage, nullptr, OP_SOS_OFF, ids[1]);
     CHECK(stage_has_said(&stage, "state=已经结束了") && !stage_has_said(&stage, "那一起"));
     stage_stop(&stage);
 }
@@ -363,7 +363,7 @@ static void start_at_door(struct stage *stage, char person[PERSON_ID_SIZE])
     stage_enter_care(stage, person, "visit", "no_answer"); /* There is no alert yet. */
     CHECK_SENT(stage, "");
     stage_enter_care(stage, person, "call", "unanswered");
-    CHECK(strstr(stage_take_routes(stage), "robot care.raised") != NULL);
+    CHECK(strstr(stage_take_routes(stage), "robot care.raised") != nullptr);
     CHECK(!stage_has_said(stage, "110"));
     stage_pass(stage, 5 * MINUTE_S);
     stage_clear(stage);
@@ -386,7 +386,7 @@ static void test_a_door_is_not_answered(void)
     CHECK_SENT(&stage, "");
     world_restart_hub(&stage.world);
     stage_pass(&stage, 1);
-    CHECK(strstr(stage_take_routes(&stage), CALL(NEXT_MOBILE)) != NULL);
+    CHECK(strstr(stage_take_routes(&stage), CALL(NEXT_MOBILE)) != nullptr);
     CHECK(stage_has_said(&stage, "请马上打 110"));
     stage_enter_care(&stage, person, "visit", "seen");
     CHECK_SENT(&stage, "robot care.closed, " TEXT(NEXT_MOBILE) ", " TEXT(HEAD_MOBILE) ", " TEXT(
@@ -428,9 +428,9 @@ static void test_another_alert_does_not_wait_for_that_door(void)
     stage_add_resident(&stage, second);
     stage_pass(&stage, 2 * MINUTE_S);
     stage_enter_care(&stage, second, "call", "unanswered");
-    CHECK(strstr(stage_take_routes(&stage), "robot care.escalated") != NULL);
+    CHECK(strstr(stage_take_routes(&stage), "robot care.escalated") != nullptr);
     stage_pass(&stage, 3 * MINUTE_S);
-    CHECK(strstr(stage_take_routes(&stage), "robot care.escalated") != NULL);
+    CHECK(strstr(stage_take_routes(&stage), "robot care.escalated") != nullptr);
     stage_stop(&stage);
 }
 
@@ -440,8 +440,8 @@ static void test_she_is_away_until_tomorrow(void)
     char person[PERSON_ID_SIZE], path[3 * PERSON_ID_SIZE];
     start_at_door(&stage, person);
     snprintf(path, sizeof path, "care/enter/%s/visit/0/0/away", person);
-    SCOPED_ARENA arena = {0};
-    struct ledger_asker asker = {stage.world.kiosks[0].store, NULL, &stage.liu.member,
+    SCOPED_ARENA arena = {};
+    struct ledger_asker asker = {stage.world.kiosks[0].store, nullptr, &stage.liu.member,
                                  stage.world.clock.wall, LANG_EN};
     struct ledger_page form = steps_walk(&asker, path, STEPS("back.1"), &arena);
     press_on(&stage, &stage.liu, form.path, ledger_page_part(&form, "care.save")->label);
@@ -449,7 +449,7 @@ static void test_she_is_away_until_tomorrow(void)
     stage_leap(&stage, 2, 11);
     CHECK_SENT(&stage, "robot bundle, " TEXT(LIU_MOBILE));
     stage_leap(&stage, 3, 11);
-    CHECK(strstr(stage_take_routes(&stage), "robot care.raised") != NULL);
+    CHECK(strstr(stage_take_routes(&stage), "robot care.raised") != nullptr);
     stage_stop(&stage);
 }
 
@@ -481,14 +481,14 @@ static void test_only_a_phone_that_rang_gets_the_all_clear(void)
         struct stage stage;
         char id[ALARM_ID_SIZE];
         start(&stage);
-        stage.asleep = has_rung ? LIU_MOBILE : NULL;
+        stage.asleep = has_rung ? LIU_MOBILE : nullptr;
         stage.failing = has_rung ? "text" : "";
         raise_sos(&stage, id);
         stage_pass(&stage, 100);
-        CHECK(strstr(stage_take_routes(&stage), CALL(LIU_MOBILE)) != NULL);
-        stage.failing = NULL;
+        CHECK(strstr(stage_take_routes(&stage), CALL(LIU_MOBILE)) != nullptr);
+        stage.failing = nullptr;
         move(&stage, &stage.head, OP_ALARM_CLOSE, id);
-        CHECK_INT(strstr(stage_take_routes(&stage), TEXT(LIU_MOBILE)) != NULL, has_rung);
+        CHECK_INT(strstr(stage_take_routes(&stage), TEXT(LIU_MOBILE)) != nullptr, has_rung);
         stage_stop(&stage);
     }
 }

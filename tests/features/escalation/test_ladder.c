@@ -30,7 +30,7 @@ static void start_equipped(struct stage *stage, const char *settings, int day, i
 
 static void raise_sos(struct stage *stage, char id[ALARM_ID_SIZE])
 {
-    stage_make(stage, NULL, OP_SOS, "{}", id);
+    stage_make(stage, nullptr, OP_SOS, "{}", id);
     stage_sync(stage);
 }
 
@@ -57,7 +57,7 @@ static void test_it_climbs_until_it_is_taken(void)
 {
     struct stage stage;
     char id[ALARM_ID_SIZE];
-    start_equipped(&stage, NULL, 0, 23);
+    start_equipped(&stage, nullptr, 0, 23);
     raise_sos(&stage, id);
     CHECK_SENT(&stage, CALL(DUTY_MOBILE) ", robot alarm.raised, " TEXT(DUTY_MOBILE));
     CHECK(stage_has_said(&stage, "time=23:00") && stage_has_said(&stage, "23:10"));
@@ -104,7 +104,7 @@ static void press_again(struct stage *stage)
 {
     char id[ALARM_ID_SIZE];
     stage_clear(stage);
-    stage_make(stage, NULL, OP_SOS, press_make_body(stage->world.kiosks[0].store), id);
+    stage_make(stage, nullptr, OP_SOS, press_make_body(stage->world.kiosks[0].store), id);
     stage_sync(stage);
 }
 
@@ -115,7 +115,7 @@ static void test_a_second_press_restarts_the_calls(void)
             DUTY_MOBILE) ", " TEXT(NEXT_MOBILE) ", " TEXT(HEAD_MOBILE);
     struct stage stage;
     char id[ALARM_ID_SIZE];
-    start_equipped(&stage, NULL, 0, 23);
+    start_equipped(&stage, nullptr, 0, 23);
     raise_sos(&stage, id);
     stage_pass(&stage, 2 * MINUTE_S);
     press_again(&stage);
@@ -123,7 +123,7 @@ static void test_a_second_press_restarts_the_calls(void)
     CHECK(stage_has_said(&stage, "23:02 又有人求助"));
     /* The press has not put off the call to the manager. */
     stage_pass(&stage, MINUTE_S);
-    CHECK(strstr(stage_take_routes(&stage), CALL(HEAD_MOBILE)) != NULL);
+    CHECK(strstr(stage_take_routes(&stage), CALL(HEAD_MOBILE)) != nullptr);
 
     /* By now the rest of each phone's limit is kept for new alarms. */
     stage_pass(&stage, 16 * MINUTE_S);
@@ -133,7 +133,7 @@ static void test_a_second_press_restarts_the_calls(void)
     /* The rounds have given way to the daily reminder. */
     stage_pass(&stage, 7 * DAY_S - 19 * MINUTE_S);
     press_again(&stage);
-    CHECK(strstr(stage_take_routes(&stage), CALL(HEAD_MOBILE)) != NULL);
+    CHECK(strstr(stage_take_routes(&stage), CALL(HEAD_MOBILE)) != nullptr);
     CHECK(stage_has_said(&stage, "time=23:00"));
 
     stage_move(&stage, &stage.liu, OP_ALARM_CLOSE, id);
@@ -160,13 +160,13 @@ static void test_who_is_called_first(void)
     };
     struct stage stage;
     char id[ALARM_ID_SIZE];
-    start_equipped(&stage, NULL, 0, 9);
+    start_equipped(&stage, nullptr, 0, 9);
     stage_set_phone(&stage, "liu", LIU_MOBILE);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         stage_leap(&stage, cases[i].day, cases[i].hour);
         raise_sos(&stage, id);
         CHECK_SENT(&stage, cases[i].routes);
-        stage_move(&stage, NULL, OP_SOS_OFF, id);
+        stage_move(&stage, nullptr, OP_SOS_OFF, id);
         stage_sync(&stage);
         CHECK_SENT(&stage, "robot alarm.closed");
     }
@@ -198,7 +198,7 @@ static void test_a_failed_call_brings_the_next_people_forward(void)
 {
     struct stage stage;
     char id[ALARM_ID_SIZE];
-    start_equipped(&stage, NULL, 0, 19);
+    start_equipped(&stage, nullptr, 0, 19);
     stage.failing = CALL(DUTY_LANDLINE);
     raise_sos(&stage, id);
     CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", " CALL(HEAD_MOBILE) ", robot alarm.raised, " TEXT(
@@ -206,7 +206,7 @@ static void test_a_failed_call_brings_the_next_people_forward(void)
     CHECK_STR(reach_at_kiosk(&stage, REACH_ALARM, id).names[LANG_EN], "Boss");
     stage_stop(&stage);
 
-    stage_start(&stage, NULL);
+    stage_start(&stage, nullptr);
     stage_add_channel(&stage, "neighbour", MESSAGING_WECOM, "next");
     stage.failing = "neighbour";
     raise_sos(&stage, id);
@@ -220,7 +220,8 @@ static void submit_at_hub(struct stage *stage, enum op_kind kind, const char *bo
 {
     struct verdict verdict;
     struct apply_context context = {.arrived_at = stage->world.clock.wall, .by_staff = true};
-    CHECK_INT(store_submit(stage->world.hub.store, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(
+        store_submit(stage->world.hub.store, kind, body, nullptr, &context, nullptr, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     stage_sync(stage);
 }
@@ -247,7 +248,7 @@ static void test_a_lapsed_link_resumes_it(void)
     CHECK_SENT(&stage, "robot alarm.taken");
     stage_clear(&stage);
     stage_pass(&stage, 3 * MINUTE_S);
-    CHECK(strstr(stage_take_routes(&stage), CALL(NEXT_MOBILE)) != NULL);
+    CHECK(strstr(stage_take_routes(&stage), CALL(NEXT_MOBILE)) != nullptr);
     CHECK(stage_has_said(&stage, "Liu took it by its link. The calls go on"));
     stage_move(&stage, &stage.liu, OP_ALARM_TAKE, id);
     stage_sync(&stage);
@@ -260,7 +261,7 @@ static void test_urgent_requests_do_not_keep_the_duty_phone_busy(void)
 {
     struct stage stage;
     char id[ALARM_ID_SIZE], ticket[TICKET_SIZE];
-    start_equipped(&stage, NULL, 0, 19);
+    start_equipped(&stage, nullptr, 0, 19);
     for (int i = 0; i < 5; i++) {
         stage_file(&stage, "flood", "now", "", ticket);
     }
@@ -281,13 +282,13 @@ static void test_services_that_cannot_be_reached(void)
     raise_sos(&stage, id);
     CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, id).state, REACH_TRYING);
     stage_pass(&stage, 2 * MINUTE_S);
-    CHECK(strstr(stage_take_routes(&stage), "neighbour alarm.raised") != NULL);
+    CHECK(strstr(stage_take_routes(&stage), "neighbour alarm.raised") != nullptr);
     CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, id).state, REACH_FAILED);
 
     /* When they come back, only the latest round is sent. */
     stage_pass(&stage, 6 * MINUTE_S);
     stage_clear(&stage);
-    stage.failing = NULL;
+    stage.failing = nullptr;
     stage_pass(&stage, 2 * MINUTE_S);
     CHECK_SENT(
         &stage,
@@ -305,11 +306,11 @@ static void test_a_withdrawn_alarm_is_not_sent_when_they_come_back(void)
     stage.failing = "";
     stage.is_unreachable = true;
     raise_sos(&stage, id);
-    CHECK(strstr(stage_take_routes(&stage), "robot alarm.raised") != NULL);
-    stage_move(&stage, NULL, OP_SOS_OFF, id);
+    CHECK(strstr(stage_take_routes(&stage), "robot alarm.raised") != nullptr);
+    stage_move(&stage, nullptr, OP_SOS_OFF, id);
     stage_sync(&stage);
     stage_clear(&stage);
-    stage.failing = NULL;
+    stage.failing = nullptr;
     stage_pass(&stage, 2 * MINUTE_S);
     CHECK_SENT(&stage, "robot alarm.closed");
     stage_stop(&stage);
@@ -319,7 +320,7 @@ static void test_a_neighbours_failing_provider_is_still_tried(void)
 {
     struct stage stage;
     char id[ALARM_ID_SIZE];
-    stage_start(&stage, NULL);
+    stage_start(&stage, nullptr);
     stage_add_channel(&stage, "theirs", MESSAGING_ALIYUN, "next");
     channel_note_result(stage.world.hub.store, "theirs", MESSAGING_TEXT,
                         &(struct messaging_result){.outcome = MESSAGING_BROKEN}, TEST_NOW);
@@ -332,7 +333,7 @@ static void test_a_request_that_waits_again_has_not_been_sent_yet(void)
 {
     struct stage stage;
     char ticket[TICKET_SIZE];
-    start_equipped(&stage, NULL, 0, 19);
+    start_equipped(&stage, nullptr, 0, 19);
     stage_file(&stage, "flood", "now", "", ticket);
     stage_sync(&stage);
     work(&stage.world, &stage.head, OP_TAKE, ticket, "");
@@ -349,12 +350,12 @@ static void test_an_alarm_that_is_heard_late(void)
     struct stage stage;
     char id[ALARM_ID_SIZE], ended[ALARM_ID_SIZE], ticket[TICKET_SIZE];
     start_equipped(&stage, ",'lang':'en','mute':['filed','kiosk']", 0, 19);
-    stage_make(&stage, NULL, OP_SOS, "{}", ended);
-    stage_move(&stage, NULL, OP_SOS_OFF, ended);
+    stage_make(&stage, nullptr, OP_SOS, "{}", ended);
+    stage_move(&stage, nullptr, OP_SOS_OFF, ended);
     for (int i = 0; i < 120; i++) { /* more than one request carries */
         stage_file(&stage, "flood", "usual", "", ticket);
     }
-    stage_make(&stage, NULL, OP_SOS, "{}", id);
+    stage_make(&stage, nullptr, OP_SOS, "{}", id);
     stage_pass(&stage, 20 * MINUTE_S);
     stage_sync(&stage);
     CHECK_INT(
@@ -388,12 +389,12 @@ static void test_an_offline_kiosk_with_an_alarm_tries_often(void)
     struct sync_request request;
     char id[ALARM_ID_SIZE];
     int64_t until = 0;
-    stage_start(&stage, NULL);
+    stage_start(&stage, nullptr);
     struct sync_client *client = stage.world.kiosks[0].client;
     CHECK(fail_tries(&stage) > 2000);
     sync_client_kick(client);
     CHECK(!sync_client_next(client, &request, &until) && until > stage.world.clock.mono_ms + 2000);
-    stage_make(&stage, NULL, OP_SOS, "{}", id);
+    stage_make(&stage, nullptr, OP_SOS, "{}", id);
     sync_client_kick(client);
     CHECK(fail_tries(&stage) <= 2000);
     stage_stop(&stage);
@@ -403,7 +404,7 @@ static void test_a_new_channel_gets_what_is_open(void)
 {
     struct stage stage;
     char old[ALARM_ID_SIZE], id[ALARM_ID_SIZE], ticket[TICKET_SIZE];
-    stage_start(&stage, NULL);
+    stage_start(&stage, nullptr);
     stage_file(&stage, "flood", "now", "", ticket);
     raise_sos(&stage, old);
     stage_leap(&stage, 1, 19);
@@ -437,7 +438,7 @@ static void test_a_new_channel_gets_what_is_open(void)
 static void test_a_provider_reaches_only_people_with_numbers(void)
 {
     struct stage stage;
-    stage_start(&stage, NULL);
+    stage_start(&stage, nullptr);
     stage_add_channel(&stage, "phones", MESSAGING_ALIYUN, "demo");
     CHECK(!is_possible(&stage)); /* The desk's number cannot be dialled. */
     stage_set_phone(&stage, "head", HEAD_MOBILE);
@@ -470,20 +471,20 @@ static void test_the_rounds_end_after_a_day(void)
 static bool page_shows(struct stage *stage, struct store *store, const char *id, const char *text)
 {
     static struct ledger_place place;
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF out = {0};
-    struct ledger_asker asker = {store, is_hub(store) ? &stage->world.hub.keys : NULL,
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF out = {};
+    struct ledger_asker asker = {store, is_hub(store) ? &stage->world.hub.keys : nullptr,
                                  &stage->liu.member, stage->world.clock.wall, LANG_EN};
     snprintf(place.path, sizeof place.path, "alarm/one/%s", id);
     struct ledger_page page = ledger_make(&asker, &place, &arena);
-    return ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
+    return ledger_page_put(&page, &out) && strstr(out.data, text) != nullptr;
 }
 
 static void test_the_page_says_who_was_told(void)
 {
     struct stage stage;
     char id[ALARM_ID_SIZE];
-    start_equipped(&stage, NULL, 0, 19);
+    start_equipped(&stage, nullptr, 0, 19);
     struct store *hub = stage.world.hub.store;
     stage.failing = TEXT(HEAD_MOBILE);
     raise_sos(&stage, id);
@@ -502,7 +503,7 @@ static void test_a_restore_repeats_only_what_still_waits(void)
 {
     struct stage stage;
     char before[ALARM_ID_SIZE], after[ALARM_ID_SIZE], open[ALARM_ID_SIZE], ticket[TICKET_SIZE];
-    stage_start(&stage, NULL);
+    stage_start(&stage, nullptr);
     stage_add_channel(&stage, "robot", MESSAGING_WECOM, "demo");
     stage_add_channel(&stage, "hook", MESSAGING_WEBHOOK, "demo");
     raise_sos(&stage, before);
@@ -595,7 +596,7 @@ static void test_a_curtain_that_stays_shut(void)
 {
     struct stage stage;
     char person[PERSON_ID_SIZE], body[200], id[ALARM_ID_SIZE];
-    stage_start(&stage, NULL);
+    stage_start(&stage, nullptr);
     stage_add_resident(&stage, person);
     snprintf(body, sizeof body, "{'by':'liu','person':'%s','care':'ring'}", person);
     stage_make(&stage, &stage.liu, OP_CARE_STOP, body, id);

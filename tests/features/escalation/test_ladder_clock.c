@@ -9,11 +9,11 @@ static void start_with_sos(struct stage *stage, bool is_unreachable)
     stage_leap(stage, 0, 21);
     stage_add_channel(stage, "robot", MESSAGING_WECOM, "demo");
     stage_pass(stage, 40 * MINUTE_S);
-    stage->failing = is_unreachable ? "" : NULL;
+    stage->failing = is_unreachable ? "" : nullptr;
     stage->is_unreachable = is_unreachable;
-    stage_make(stage, NULL, OP_SOS, "{}", id);
+    stage_make(stage, nullptr, OP_SOS, "{}", id);
     stage_sync(stage);
-    stage->failing = NULL;
+    stage->failing = nullptr;
     stage_clear(stage);
 }
 

@@ -17,9 +17,9 @@ static const struct staffing {
     const char *first, *second; /* who is called in the first two rounds */
 } staffings[] = {
     {HEAD_MOBILE, DEPUTY_MOBILE, HEAD_MOBILE, DEPUTY_MOBILE},
-    {HEAD_MOBILE, NULL, HEAD_MOBILE, NULL},
-    {NULL, DEPUTY_MOBILE, DEPUTY_MOBILE, NULL},
-    {NULL, NULL, CITY_MOBILE, NULL},
+    {HEAD_MOBILE, nullptr, HEAD_MOBILE, nullptr},
+    {nullptr, DEPUTY_MOBILE, DEPUTY_MOBILE, nullptr},
+    {nullptr, nullptr, CITY_MOBILE, nullptr},
 };
 
 static void hire_manager(struct stage *stage, const char *id, const char *station,
@@ -27,7 +27,7 @@ static void hire_manager(struct stage *stage, const char *id, const char *statio
 {
     struct clerk clerk;
     hire(&stage->world, id, MEMBER_HEAD, station, &clerk);
-    if (phone != NULL) {
+    if (phone != nullptr) {
         stage_set_phone(stage, id, phone);
     }
 }
@@ -35,8 +35,8 @@ static void hire_manager(struct stage *stage, const char *id, const char *statio
 /* Each of these numbers got a call and a text, and nobody else got anything. */
 static void expect_called(struct stage *stage, const char *first, const char *second)
 {
-    SCOPED_BUF routes = {0};
-    if (second != NULL) {
+    SCOPED_BUF routes = {};
+    if (second != nullptr) {
         buf_printf(&routes, "call %s, call %s, text %s, text %s", first, second, first, second);
     } else {
         buf_printf(&routes, "call %s, text %s", first, first);
@@ -48,10 +48,10 @@ static void test_staffing(const struct staffing *staffing)
 {
     struct stage stage;
     char id[ALARM_ID_SIZE];
-    stage_start(&stage, NULL);
+    stage_start(&stage, nullptr);
     stage_leap(&stage, 1, 7);
     stage_add_channel(&stage, "phones", MESSAGING_ALIYUN, "demo");
-    if (staffing->head != NULL) {
+    if (staffing->head != nullptr) {
         stage_set_phone(&stage, "head", staffing->head);
     }
     stage_set_phone(&stage, "liu", LIU_MOBILE); /* She is no manager, and her duty is over. */
@@ -59,27 +59,27 @@ static void test_staffing(const struct staffing *staffing)
     hire_manager(&stage, "city", "", CITY_MOBILE);
     hire_manager(&stage, "other", "next", OTHER_MOBILE);
 
-    stage_make(&stage, NULL, OP_SOS, "{}", id);
+    stage_make(&stage, nullptr, OP_SOS, "{}", id);
     stage_sync(&stage);
     expect_called(&stage, staffing->first, staffing->second);
     stage_pass(&stage, 3 * MINUTE_S);
     expect_called(&stage, staffing->first, staffing->second);
     stage_pass(&stage, 3 * MINUTE_S);
-    CHECK(strstr(stage_take_routes(&stage), "call " CITY_MOBILE) != NULL);
+    CHECK(strstr(stage_take_routes(&stage), "call " CITY_MOBILE) != nullptr);
     stage_stop(&stage);
 }
 
 static void take_step(struct stage *stage, enum op_kind kind, struct job_body body)
 {
     struct store *hub = stage->world.hub.store;
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF text = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF text = {};
     struct job job;
     struct verdict verdict;
     struct apply_context context = {.arrived_at = ++stage->world.clock.wall, .by_staff = true};
-    body.job = job_find_current(hub, body.ticket, &arena, &job) ? job.id : NULL;
+    body.job = job_find_current(hub, body.ticket, &arena, &job) ? job.id : nullptr;
     job_put_body(hub, &body, &text);
-    CHECK_INT(store_submit(hub, kind, text.data, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(hub, kind, text.data, nullptr, &context, nullptr, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 

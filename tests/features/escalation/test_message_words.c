@@ -40,7 +40,7 @@ static const char content[] =
 static void copy_json(char *to, size_t size, const char *from)
 {
     CHECK(str_copy(to, size, from));
-    for (char *at = strchr(to, '\''); at != NULL; at = strchr(at, '\'')) {
+    for (char *at = strchr(to, '\''); at != nullptr; at = strchr(at, '\'')) {
         *at = '"';
     }
 }
@@ -50,7 +50,7 @@ static void start_and_file(struct stage *stage, const char *kind, const char *op
 {
     char objects[sizeof content];
     copy_json(objects, sizeof objects, content);
-    *stage = (struct stage){.failing = NULL};
+    *stage = (struct stage){.failing = nullptr};
     world_start_with(&stage->world, 1, objects);
     stage_clear(stage);
     stage_add_channel(stage, "group", MESSAGING_WECOM, "demo");
@@ -119,7 +119,7 @@ static void test_a_long_place_is_never_left_out(void)
         {"纺机新村 13栋或临河大院 16栋", "烟雾报警 纺机新村13栋等两处"},
         {"第二纺织机械厂职工家属院东区 13栋", "烟雾报警 第二纺织机械厂职工家属院13栋"},
     };
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct messaging_message message = {.way = MESSAGING_TEXT};
         const char *json = arena_printf(

@@ -100,14 +100,14 @@ static void file_leak(struct stage *stage, const char *estate, const char *urgen
 /* A step without `by` is the party's. */
 static void step(struct stage *stage, enum op_kind kind, struct job_body body)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF text = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF text = {};
     struct job job;
     struct verdict verdict;
     struct apply_context context = {.arrived_at = ++stage->world.clock.wall, .by_staff = true};
-    body.job = job_find_current(hub(stage), body.ticket, &arena, &job) ? job.id : NULL;
+    body.job = job_find_current(hub(stage), body.ticket, &arena, &job) ? job.id : nullptr;
     job_put_body(hub(stage), &body, &text);
-    CHECK_INT(store_submit(hub(stage), kind, text.data, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(hub(stage), kind, text.data, nullptr, &context, nullptr, &verdict), OK);
     CHECK_STR(reason_word(verdict.reason), reason_word(REASON_NONE));
 }
 
@@ -146,9 +146,9 @@ static void pass_leak(struct stage *stage, const char *party, const char *urgenc
 static const char *suggest(struct stage *stage, const char *ticket, bool has_keys,
                            struct arena *arena)
 {
-    struct route_match *matches = NULL;
+    struct route_match *matches = nullptr;
     const char *names = "";
-    size_t n = route_suggest(hub(stage), has_keys ? &stage->world.hub.keys : NULL, ticket, arena,
+    size_t n = route_suggest(hub(stage), has_keys ? &stage->world.hub.keys : nullptr, ticket, arena,
                              &matches);
     for (size_t i = 0; i < n; i++) {
         names = arena_printf(arena, "%s%s ", names, matches[i].partner->id);
@@ -158,7 +158,7 @@ static const char *suggest(struct stage *stage, const char *ticket, bool has_key
 
 static void test_routes_suggest_and_are_asked_about(struct stage *stage)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     char elms[TICKET_SIZE], firs[TICKET_SIZE], talk[TICKET_SIZE];
     file_leak(stage, "e", "usual", elms);
     file_leak(stage, "f", "usual", firs);
@@ -178,7 +178,7 @@ static void test_routes_suggest_and_are_asked_about(struct stage *stage)
     const struct request_kind *leak = catalogue_find_request(catalogue, "leak");
     struct outside_readers readers = consent_list_readers(catalogue, &here, leak);
     CHECK_INT(readers.n, 2);
-    CHECK(outside_readers_find(&readers, JOB_READER "firm") != NULL);
+    CHECK(outside_readers_find(&readers, JOB_READER "firm") != nullptr);
     CHECK_INT(consent_list_readers(catalogue, &next, leak).n, 0);
     CHECK_INT(consent_list_readers(catalogue, &here, catalogue_find_request(catalogue, "talk")).n,
               0);
@@ -232,7 +232,8 @@ static void test_an_emergency_reaches_both(struct stage *stage)
     step(stage, OP_JOB_ACCEPT, (struct job_body){.ticket = ticket});
     stage_pass(stage, 10 * MINUTE_S);
     const char *routes = stage_take_routes(stage);
-    CHECK(strstr(routes, "staff request.escalated") != NULL && strstr(routes, "firm") == NULL);
+    CHECK(strstr(routes, "staff request.escalated") != nullptr &&
+          strstr(routes, "firm") == nullptr);
     work(&stage->world, &stage->liu, OP_TAKE, ticket, "");
     CHECK_STR(describe(stage, ticket), "taken,liu,Firm");
 }
@@ -243,9 +244,9 @@ static void test_a_robot_gets_only_its_own_jobs(struct stage *stage)
 {
     char ticket[TICKET_SIZE], alarm[ALARM_ID_SIZE];
     CHECK_INT(add_robot(stage, "lifts", "lifts", MESSAGING_WECOM), VERDICT_ACCEPTED);
-    CHECK_INT(add_robot(stage, "firm", NULL, MESSAGING_FEISHU), VERDICT_ACCEPTED);
+    CHECK_INT(add_robot(stage, "firm", nullptr, MESSAGING_FEISHU), VERDICT_ACCEPTED);
     CHECK_INT(add_robot(stage, "firm", "lifts", MESSAGING_FEISHU), VERDICT_REFUSED);
-    CHECK_INT(add_robot(stage, "firm", NULL, MESSAGING_WEBHOOK), VERDICT_REFUSED);
+    CHECK_INT(add_robot(stage, "firm", nullptr, MESSAGING_WEBHOOK), VERDICT_REFUSED);
     CHECK_INT(add_robot(stage, "staff", "firm", MESSAGING_FEISHU), VERDICT_REFUSED);
     CHECK_INT(add_robot(stage, "other", "nobody", MESSAGING_FEISHU), VERDICT_REFUSED);
     pass_leak(stage, "firm", "usual", ticket);
@@ -265,7 +266,7 @@ static void test_a_robot_gets_only_its_own_jobs(struct stage *stage)
     stage_sync(stage);
     CHECK_SENT(stage, "lifts job.ended");
     CHECK(!stage_has_said(stage, "/J/"));
-    stage_make(stage, NULL, OP_SOS, "{}", alarm);
+    stage_make(stage, nullptr, OP_SOS, "{}", alarm);
     stage_sync(stage);
     CHECK_SENT(stage, "staff alarm.raised");
     CHECK(world_holds(&stage->world));
@@ -281,11 +282,12 @@ static void test_a_post_names_the_estate_after_a_change_of_kind(struct stage *st
     (void)snprintf(body, sizeof body,
                    "{\"ticket\":\"%s\",\"by\":\"head\",\"request\":\"damp\",\"urgency\":\"usual\"}",
                    ticket);
-    CHECK_INT(store_submit(hub(stage), OP_RECLASSIFY, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(hub(stage), OP_RECLASSIFY, body, nullptr, &context, nullptr, &verdict),
+              OK);
     CHECK_STR(reason_word(verdict.reason), reason_word(REASON_NONE));
     step(stage, OP_JOB_PASS, (struct job_body){ticket, .by = "liu", .party = "firm"});
     stage_pass(stage, MINUTE_S);
-    CHECK(strstr(stage_take_routes(stage), "firm job.new") != NULL);
+    CHECK(strstr(stage_take_routes(stage), "firm job.new") != nullptr);
     CHECK(stage_has_said(stage, "Damp · Firs"));
 }
 
@@ -296,7 +298,7 @@ static void test_a_job_that_was_never_sent_is_not_called_off(struct stage *stage
     stage->is_unreachable = true;
     pass_leak(stage, "firm", "usual", ticket);
     CHECK(str_starts(stage_take_routes(stage), "firm job.new"));
-    stage->failing = NULL;
+    stage->failing = nullptr;
     step(stage, OP_JOB_RECALL, (struct job_body){ticket, .by = "liu"});
     leap(stage, HOUR_S);
     CHECK_SENT(stage, "");
@@ -319,7 +321,7 @@ static void test_phones_are_used_by_day_and_without_a_robot(struct stage *stage)
     pass_leak(stage, "plumber", "usual", ticket);
     CHECK_SENT(stage, "");
     stage_leap(stage, 1, 8);
-    CHECK(strstr(stage_take_routes(stage), "text " PLUMBER_MOBILE) != NULL);
+    CHECK(strstr(stage_take_routes(stage), "text " PLUMBER_MOBILE) != nullptr);
     CHECK(stage_has_said(stage, "what=Leak Firs") && !stage_has_said(stage, "/J/"));
     stage_pass(stage, 3 * MINUTE_S);
     stage_clear(stage);
@@ -333,7 +335,7 @@ static void test_phones_are_used_by_day_and_without_a_robot(struct stage *stage)
     CHECK_SENT(stage, "plumber job.new");
     stage->failing = "plumber";
     pass_leak(stage, "plumber", "usual", ticket);
-    CHECK(strstr(stage_take_routes(stage), "text " PLUMBER_MOBILE) != NULL);
+    CHECK(strstr(stage_take_routes(stage), "text " PLUMBER_MOBILE) != nullptr);
 }
 
 /* ---- coming back ---- */
@@ -427,8 +429,8 @@ static void test_an_urgent_job_climbs_the_ladder_again(struct stage *stage)
     stage_clear(stage);
     stage_pass(stage, 13 * MINUTE_S);
     const char *routes = stage_take_routes(stage);
-    CHECK(strstr(routes, "call " LIU_MOBILE) != NULL &&
-          strstr(routes, "staff request.raised") != NULL);
+    CHECK(strstr(routes, "call " LIU_MOBILE) != nullptr &&
+          strstr(routes, "staff request.raised") != nullptr);
     CHECK(stage_has_said(stage, "Firm has not accepted\n") &&
           stage_has_said(stage, "take it back"));
     step(stage, OP_JOB_REMIND, (struct job_body){ticket, .by = "liu"});
@@ -437,7 +439,7 @@ static void test_an_urgent_job_climbs_the_ladder_again(struct stage *stage)
     stage_pass(stage, 10 * MINUTE_S);
     CHECK_SENT(stage, "");
     stage_pass(stage, 6 * MINUTE_S);
-    CHECK(strstr(stage_take_routes(stage), "staff request.raised") != NULL);
+    CHECK(strstr(stage_take_routes(stage), "staff request.raised") != nullptr);
 }
 
 static void test_the_group_hears_who_has_an_urgent_job(struct stage *stage)
@@ -449,7 +451,7 @@ static void test_the_group_hears_who_has_an_urgent_job(struct stage *stage)
     expect_news(stage, HOUR_S, "To follow up");
     CHECK(!stage_has_said(stage, "not taken"));
     expect_news(stage, 2 * DAY_S, "Firm has not reported it finished in time\n");
-    CHECK(strstr(stage_take_routes(stage), "staff request.reminder") != NULL);
+    CHECK(strstr(stage_take_routes(stage), "staff request.reminder") != nullptr);
     step(stage, OP_JOB_FINISH, (struct job_body){ticket, .note = MARKER});
     expect_news(stage, 0, "\nFirm says it is finished");
 }
@@ -478,14 +480,14 @@ static void test_confirmed_work_is_reported_as_done_once(struct stage *stage)
          (struct job_body){ticket, .until = stage->world.clock.wall + HOUR_S});
     step(stage, OP_JOB_FINISH, (struct job_body){ticket, .note = MARKER});
     leap(stage, 10 * MINUTE_S);
-    CHECK(strstr(stage_take_routes(stage), "request.done") == NULL);
+    CHECK(strstr(stage_take_routes(stage), "request.done") == nullptr);
     for (int i = 0; i < 2; i++) {
         struct verdict verdict =
             world_do(hub(stage), &stage->world.hub.env, i == 0 ? OP_CONFIRM : OP_RATE, ticket,
                      i == 0 ? "" : ",\"rating\":5", PROOF_GENUINE);
         CHECK_INT(verdict.code, VERDICT_ACCEPTED);
         leap(stage, 10 * MINUTE_S);
-        CHECK_INT(strstr(stage_take_routes(stage), "hook request.done") != NULL, i == 0);
+        CHECK_INT(strstr(stage_take_routes(stage), "hook request.done") != nullptr, i == 0);
     }
 }
 
@@ -494,7 +496,7 @@ static void test_confirmed_work_is_reported_as_done_once(struct stage *stage)
 /* Returns whether staff must still tell the party. */
 static bool change(struct stage *stage, enum op_kind kind, const char *ticket, const char *more)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct job job;
     stage_clear(stage);
     CHECK_INT(world_do(hub(stage), &stage->world.hub.env, kind, ticket,
@@ -553,10 +555,10 @@ static void test_a_party_hears_that_its_work_was_reopened(struct stage *stage)
     step(stage, OP_JOB_ACCEPT, (struct job_body){.ticket = ticket});
     step(stage, OP_JOB_FINISH, (struct job_body){.ticket = ticket});
     (void)change(stage, OP_DONE, ticket, "\"note\":\"N\"");
-    CHECK(strstr(stage_take_routes(stage), "firm job.confirmed") != NULL);
+    CHECK(strstr(stage_take_routes(stage), "firm job.confirmed") != nullptr);
     leap(stage, 5 * DAY_S);
     (void)change(stage, OP_REDO, ticket, "\"note\":\"N\"");
-    CHECK(strstr(stage_take_routes(stage), "firm job.reopened") != NULL);
+    CHECK(strstr(stage_take_routes(stage), "firm job.reopened") != nullptr);
     CHECK(stage_has_said(stage, "the station has reopened it"));
 }
 

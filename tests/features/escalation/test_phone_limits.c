@@ -28,7 +28,7 @@ static void start(struct stage *stage, enum messaging_kind provider)
 
 static void raise_sos(struct stage *stage, char id[ALARM_ID_SIZE])
 {
-    stage_make(stage, NULL, OP_SOS, "{}", id);
+    stage_make(stage, nullptr, OP_SOS, "{}", id);
     stage_sync(stage);
 }
 
@@ -42,7 +42,7 @@ static void file_flood(struct stage *stage)
 static int count(const struct stage *stage, const char *route)
 {
     int n = 0;
-    for (const char *at = stage->routes.data; (at = strstr(at, route)) != NULL; at++) {
+    for (const char *at = stage->routes.data; (at = strstr(at, route)) != nullptr; at++) {
         n++;
     }
     return n;
@@ -59,13 +59,13 @@ static void set_limits(struct stage *stage, const char *limits, enum verdict_cod
 static bool page_shows(struct stage *stage, const char *id, const char *text)
 {
     static struct ledger_place place;
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF out = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF out = {};
     struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys, &stage->liu.member,
                                  stage->world.clock.wall, LANG_EN};
     snprintf(place.path, sizeof place.path, "alarm/one/%s", id);
     struct ledger_page page = ledger_make(&asker, &place, &arena);
-    return ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
+    return ledger_page_put(&page, &out) && strstr(out.data, text) != nullptr;
 }
 
 static void test_a_request_leaves_calls_for_the_fire(void)
@@ -296,7 +296,7 @@ static void test_a_drill_leaves_the_reserve(void)
 /* Calls are wanted every three minutes from 23:00, and the last three are new alarms. */
 static void test_playing_a_night(void)
 {
-    enum { WISHES = 8 };
+    constexpr int WISHES = 8;
     static const struct {
         enum messaging_kind kind;
         const char *sent;
@@ -321,17 +321,17 @@ static void test_playing_a_night(void)
 static void test_a_limit_is_typed(void)
 {
     struct stage stage;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     start(&stage, MESSAGING_ALIYUN);
     struct ledger_asker asker = {stage.world.hub.store, &stage.world.hub.keys, &stage.head.member,
                                  stage.world.clock.wall, LANG_EN};
     const char *path = "messages/channels/phones";
     struct ledger_page page = steps_walk(&asker, path, STEPS("limit.calls_hour", "1001"), &arena);
-    CHECK(ledger_page_part(&page, "channel.confirm") == NULL);
+    CHECK(ledger_page_part(&page, "channel.confirm") == nullptr);
     page = steps_walk(&asker, path, STEPS("limit.calls_hour", "10"), &arena);
     const struct outline_part *confirm = ledger_page_part(&page, "channel.confirm");
-    const struct ledger_deed *deed = confirm != NULL ? confirm->deed : NULL;
-    CHECK(deed != NULL && strstr(deed->body, "calls_hour=10") != NULL);
+    const struct ledger_deed *deed = confirm != nullptr ? confirm->deed : nullptr;
+    CHECK(deed != nullptr && strstr(deed->body, "calls_hour=10") != nullptr);
     stage_stop(&stage);
 }
 

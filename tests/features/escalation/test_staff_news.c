@@ -89,7 +89,7 @@ static void test_added_words_are_told_once(void)
     struct test_hub *hub = &stage.world.hub;
     struct outside_source source = {.store = hub->store, .env = &hub->env, .seed = "1"};
     struct outside_op op = {.proof = PROOF_GENUINE};
-    struct intent intent = {0};
+    struct intent intent = {};
     str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket);
     CHECK(intent_compose_addition(MARKER, &intent));
     CHECK_INT(outside_make(&source, &intent, &op), OK);
@@ -126,7 +126,7 @@ static void test_a_promise_that_ends_at_night(void)
     stage_leap(&stage, 0, 22);
     stage_file(&stage, "flood", "usual", "", ticket);
     stage_sync(&stage);
-    CHECK(strstr(stage_take_routes(&stage), "call " LIU_MOBILE) != NULL);
+    CHECK(strstr(stage_take_routes(&stage), "call " LIU_MOBILE) != nullptr);
     stage_stop(&stage);
 }
 
@@ -147,7 +147,7 @@ static void test_quiet_hours(void)
     CHECK_SENT(&stage, "robot bundle, text " HEAD_MOBILE ", text " LIU_MOBILE);
     CHECK(stage_has_said(&stage, "count=1"));
     const char *item = strstr(stage.words.data, "•");
-    CHECK(item != NULL && strstr(item + 1, "•") == NULL); /* It is not also listed as new. */
+    CHECK(item != nullptr && strstr(item + 1, "•") == nullptr); /* It is not also listed as new. */
     stage_stop(&stage);
 
     instant noon = instant_of_day(day_of_instant(TEST_NOW), 12 * HOUR_S);
@@ -207,7 +207,7 @@ static void test_a_concern_that_nobody_answers(void)
     stage_clear(&stage);
     stage_leap(&stage, 0, 11);
     stage_pass(&stage, 20 * MINUTE_S);
-    CHECK(strstr(stage_take_routes(&stage), "hook request.overdue") != NULL);
+    CHECK(strstr(stage_take_routes(&stage), "hook request.overdue") != nullptr);
     CHECK(stage_has_said(&stage, "Overdue") && stage_has_said(&stage, "11:00"));
 
     /* After the answer, the time to settle it counts. */
@@ -305,9 +305,9 @@ static void test_nothing_personal_leaves(void)
     const char *routes = stage_take_routes(&stage);
     for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
         snprintf(route, sizeof route, "hook request.%s", types[i]);
-        CHECK_STR(strstr(routes, route) != NULL ? route : "", route);
+        CHECK_STR(strstr(routes, route) != nullptr ? route : "", route);
     }
-    CHECK(strstr(routes, "robot bundle") != NULL && strstr(routes, "call ") != NULL);
+    CHECK(strstr(routes, "robot bundle") != nullptr && strstr(routes, "call ") != nullptr);
     CHECK(has_said_number(&stage, ticket) && !stage_has_said(&stage, "<@"));
     stage_stop(&stage);
 }
@@ -341,8 +341,9 @@ static void test_a_confidential_request_shows_only_its_neutral_title(void)
     stage_pass(&stage, 10);
     play_everything(&stage, "talk", "estate/e/77", ticket);
     const char *routes = stage_take_routes(&stage);
-    CHECK(strstr(routes, "hook request.changed") != NULL && strstr(routes, "robot bundle") != NULL);
-    CHECK(strstr(routes, "bad_rating") == NULL && strstr(routes, "overdue") == NULL);
+    CHECK(strstr(routes, "hook request.changed") != nullptr &&
+          strstr(routes, "robot bundle") != nullptr);
+    CHECK(strstr(routes, "bad_rating") == nullptr && strstr(routes, "overdue") == nullptr);
     CHECK(stage_has_said(&stage, "Please look · Appointment\n"));
     CHECK(stage_has_said(&stage, "{\"station\":\"demo\",\"confidential\":true,"
                                  "\"title\":{\"zh\":\"Appointment\",\"en\":\"Appointment\"}}\n"));
@@ -355,17 +356,17 @@ static void test_a_confidential_request_shows_only_its_neutral_title(void)
 
 static bool start_page_warns(struct stage *stage)
 {
-    SCOPED_BUF out = {0};
+    SCOPED_BUF out = {};
     struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys,
                                  &stage->head.member, stage->world.clock.wall, LANG_EN};
     ledger_put_reminders(&asker, "demo", &out);
-    return strstr(out.data, "names the account liu") != NULL;
+    return strstr(out.data, "names the account liu") != nullptr;
 }
 
 static void test_the_manager_learns_of_a_duty_whose_member_has_left(void)
 {
     struct stage stage;
-    stage_start(&stage, NULL);
+    stage_start(&stage, nullptr);
     stage_add_channel(&stage, "phones", MESSAGING_ALIYUN, "demo");
     CHECK(!start_page_warns(&stage));
     hire_end(&stage.world, "liu");

@@ -48,13 +48,13 @@ static void read_job(struct stage *s)
 
 static enum reason step(struct stage *s, enum op_kind kind, struct job_body body)
 {
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     struct verdict verdict;
     struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
     body.ticket = s->ticket;
-    body.job = body.job != NULL || kind == OP_JOB_PASS ? body.job : s->job.id;
+    body.job = body.job != nullptr || kind == OP_JOB_PASS ? body.job : s->job.id;
     job_put_body(hub_of(s), &body, &text);
-    CHECK_INT(store_submit(hub_of(s), kind, text.data, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(hub_of(s), kind, text.data, nullptr, &context, nullptr, &verdict), OK);
     world_settle(&s->world);
     read_job(s);
     return verdict.reason;
@@ -62,7 +62,7 @@ static enum reason step(struct stage *s, enum op_kind kind, struct job_body body
 
 #define STEP(s, kind, ...) CHECK_INT(step(s, kind, (struct job_body){__VA_ARGS__}), REASON_NONE)
 #define REFUSED(s, kind, why, ...) CHECK_INT(step(s, kind, (struct job_body){__VA_ARGS__}), why)
-#define BY_LINK .by = NULL
+#define BY_LINK .by = nullptr
 
 static void pass_and_finish(struct stage *s)
 {
@@ -74,9 +74,9 @@ static void pass_and_finish(struct stage *s)
 
 static struct ticket_view view_at(struct stage *s, struct store *store)
 {
-    SCOPED_BUF json = {0};
-    struct ticket_view view = {0};
-    CHECK(query_ticket_json(store, s->ticket, &json, NULL));
+    SCOPED_BUF json = {};
+    struct ticket_view view = {};
+    CHECK(query_ticket_json(store, s->ticket, &json, nullptr));
     CHECK_INT(ticket_view_parse(json.data, &s->arena, &view), OK);
     return view;
 }
@@ -233,7 +233,7 @@ static void test_a_removed_partner_loses_the_job(struct stage *s)
 static void test_a_kind_that_becomes_confidential_loses_the_job(struct stage *s)
 {
     struct verdict verdict;
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
     STEP(s, OP_JOB_PASS, .by = "li", .party = "estate");
     buf_puts(&body, "{\"revision\":3,\"objects\":[");
@@ -244,7 +244,8 @@ static void test_a_kind_that_becomes_confidential_loses_the_job(struct stage *s)
                    query_text(row, 2) + 1);
     }
     buf_puts(&body, "]}");
-    CHECK_INT(store_submit(hub_of(s), OP_PUBLISH, body.data, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(hub_of(s), OP_PUBLISH, body.data, nullptr, &context, nullptr, &verdict),
+              OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     CHECK(!job_is_live(hub_of(s), &s->job));
     let_pass(s, 1);

@@ -20,7 +20,7 @@ struct scene {
 
 static void begin(struct scene *scene)
 {
-    scene->arena = (struct arena){0};
+    scene->arena = (struct arena){};
     station_start(&scene->world);
     hire(&scene->world, "li", MEMBER_OFFICER, "demo", &scene->officer);
 }
@@ -77,9 +77,9 @@ static struct ledger_page page_for(struct scene *scene, const struct clerk *cler
 
 static bool shows(struct ledger_page page, const char *text)
 {
-    SCOPED_BUF json = {0};
+    SCOPED_BUF json = {};
     CHECK(ledger_page_put(&page, &json));
-    return strstr(json.data, text) != NULL;
+    return strstr(json.data, text) != nullptr;
 }
 
 static struct ledger_page list(struct scene *scene)
@@ -115,7 +115,7 @@ static enum verdict_code press(struct scene *scene, const struct ledger_deed *de
                               .person.erase_days = deed->erase_days};
     (void)str_copy(intent->whole.body, sizeof intent->whole.body, deed->body);
     (void)str_copy(intent->person.json, sizeof intent->person.json,
-                   deed->personal != NULL ? deed->personal : "");
+                   deed->personal != nullptr ? deed->personal : "");
     intent_submit(&maker, intent, &answer);
     CHECK_INT(answer.status, OK);
     station_settle(&scene->world);

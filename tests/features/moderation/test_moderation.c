@@ -48,7 +48,7 @@ struct stage {
 
 static const char *with_quotes(char *text)
 {
-    for (char *at = text; (at = strchr(at, '\'')) != NULL;) {
+    for (char *at = text; (at = strchr(at, '\'')) != nullptr;) {
         *at = '"';
     }
     return text;
@@ -91,7 +91,7 @@ static struct ledger_page look(struct stage *stage, const struct clerk *clerk, c
                                  stage->world.clock.wall, LANG_ZH};
     struct ledger_place *place = arena_alloc(&stage->arena, sizeof *place);
     str_copy(place->path, sizeof place->path, path);
-    for (size_t i = 0; typed != NULL && typed[2 * i] != NULL; i++) {
+    for (size_t i = 0; typed != nullptr && typed[2 * i] != nullptr; i++) {
         str_copy(place->typed[i].name, sizeof place->typed[i].name, typed[2 * i]);
         str_copy(place->typed[i].text, sizeof place->typed[i].text, typed[2 * i + 1]);
     }
@@ -105,31 +105,31 @@ static struct ledger_page walk(struct stage *stage, const char *path, const char
     return steps_walk(&asker, path, steps, &stage->arena);
 }
 
-#define TYPED(...) ((const char *const[]){__VA_ARGS__, NULL})
+#define TYPED(...) ((const char *const[]){__VA_ARGS__, nullptr})
 
 static const struct outline_part *find_part(struct ledger_page page, const char *words)
 {
     for (size_t i = 0; i < page.outline.n; i++) {
         const struct outline_part *part = &page.outline.parts[i];
-        if ((part->label != NULL && strstr(part->label, words) != NULL) ||
-            (part->line != NULL && strstr(part->line, words) != NULL)) {
+        if ((part->label != nullptr && strstr(part->label, words) != nullptr) ||
+            (part->line != nullptr && strstr(part->line, words) != nullptr)) {
             return part;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool offers(struct ledger_page page, const char *id)
 {
-    return ledger_page_part(&page, id) != NULL;
+    return ledger_page_part(&page, id) != nullptr;
 }
 
 static void press(struct stage *stage, const struct clerk *clerk, struct ledger_page page,
                   const char *id)
 {
     const struct outline_part *part = ledger_page_part(&page, id);
-    CHECK(part != NULL);
-    if (part != NULL) {
+    CHECK(part != nullptr);
+    if (part != nullptr) {
         const struct ledger_deed *deed = part->deed;
         CHECK_INT(submit(stage, clerk, deed->kind, deed->body, ""), REASON_NONE);
     }
@@ -140,14 +140,15 @@ static void check_found_later(struct stage *stage, const char *list, const char 
 {
     instant now = stage->world.clock.wall;
     stage->world.clock.wall += (instant)DAY_S * 4 * 365;
-    struct ledger_page page = look(stage, &stage->head, list, NULL);
+    struct ledger_page page = look(stage, &stage->head, list, nullptr);
     const struct outline_part *earlier = ledger_page_part(&page, "texts.earlier");
-    CHECK(earlier != NULL && find_part(page, words) == NULL);
-    if (earlier != NULL) {
-        page = look(stage, &stage->head, earlier->go, NULL);
+    CHECK(earlier != nullptr && find_part(page, words) == nullptr);
+    if (earlier != nullptr) {
+        page = look(stage, &stage->head, earlier->go, nullptr);
         const struct outline_part *row = find_part(page, words);
         CHECK(!offers(page, "texts.earlier"));
-        CHECK(row != NULL && str_equal(look(stage, &stage->head, row->go, NULL).up, earlier->go));
+        CHECK(row != nullptr &&
+              str_equal(look(stage, &stage->head, row->go, nullptr).up, earlier->go));
     }
     stage->world.clock.wall = now;
 }
@@ -155,14 +156,14 @@ static void check_found_later(struct stage *stage, const char *list, const char 
 /* Finds these words in the list, and strikes them. */
 static void strike_now(struct stage *stage, const char *list, const char *words)
 {
-    CHECK(find_part(look(stage, &stage->officer, list, NULL), words) == NULL);
-    const struct outline_part *row = find_part(look(stage, &stage->head, list, NULL), words);
-    CHECK(row != NULL);
-    if (row != NULL) {
-        struct ledger_page page = look(stage, &stage->head, row->go, NULL);
-        CHECK(find_part(page, words) != NULL);
+    CHECK(find_part(look(stage, &stage->officer, list, nullptr), words) == nullptr);
+    const struct outline_part *row = find_part(look(stage, &stage->head, list, nullptr), words);
+    CHECK(row != nullptr);
+    if (row != nullptr) {
+        struct ledger_page page = look(stage, &stage->head, row->go, nullptr);
+        CHECK(find_part(page, words) != nullptr);
         press(stage, &stage->head, page, "text.strike");
-        CHECK(find_part(look(stage, &stage->head, list, NULL), words) == NULL);
+        CHECK(find_part(look(stage, &stage->head, list, nullptr), words) == nullptr);
     }
 }
 
@@ -249,10 +250,11 @@ static void test_only_public_words_reach_the_board(struct stage *stage)
     close_concern(stage);
     CHECK_STR(on_board(stage), "");
     CHECK(!is_shown(stage));
-    CHECK(offers(look(stage, &stage->officer, "concerns", NULL), P("concern.%s", stage->ticket)));
+    CHECK(
+        offers(look(stage, &stage->officer, "concerns", nullptr), P("concern.%s", stage->ticket)));
     const char *number = P("%.3s-%.4s-%s", stage->ticket, stage->ticket + 3, stage->ticket + 7);
-    CHECK(find_part(look(stage, &stage->officer, "concerns", NULL), number) != NULL);
-    CHECK_STR(look(stage, &stage->greeter, "concerns", NULL).path, "");
+    CHECK(find_part(look(stage, &stage->officer, "concerns", nullptr), number) != nullptr);
+    CHECK_STR(look(stage, &stage->greeter, "concerns", nullptr).path, "");
     CHECK(offers(write_for_board(stage, "请打１３８－００００－１１１１"), "concern.rewrite"));
     CHECK(offers(write_for_board(stage, "3号楼的骑手"), "concern.rewrite"));
     CHECK(offers(write_for_board(stage, "已帮刘大勇问到"), "concern.rewrite"));
@@ -310,7 +312,7 @@ static void test_a_recap(struct stage *stage)
     static const char form[] = "events/note/" EVENT;
     struct ledger_page page =
         walk(stage, form, STEPS("5", "field.saying", "saying.own", "问6552-9988"));
-    CHECK(find_part(page, text_get(LANG_ZH, MSG_PUBLIC_WORDS_HAS_PHONE)) != NULL &&
+    CHECK(find_part(page, text_get(LANG_ZH, MSG_PUBLIC_WORDS_HAS_PHONE)) != nullptr &&
           !offers(page, "event.save"));
     CHECK_INT(send(stage, &stage->officer, OP_RECAP,
                    "'event':'" EVENT "','station':'demo','date':'2026-11-23','version':1,"
@@ -334,10 +336,10 @@ static void test_an_offer(struct stage *stage)
 {
     const char *refusal = text_get(LANG_ZH, MSG_REASON_OFFER_PHONE);
     CHECK(find_part(walk(stage, "matching/enter/job/-/-/-/-/-", STEPS("保洁", "找138-0000-1111")),
-                    refusal) != NULL);
+                    refusal) != nullptr);
     CHECK(find_part(walk(stage, "matching/enter/job/-/-/-/-/-",
                          STEPS("保洁", "物业", "东门", "138-0000-1111")),
-                    refusal) != NULL);
+                    refusal) != nullptr);
     press(stage, &stage->officer, enter_job(stage, SECRET, "10000-15000"), "entry.save");
     CHECK(is_shown(stage));
     strike(stage, "strike/offer", SECRET);
@@ -359,7 +361,7 @@ static void test_a_reason_for_calling_off(struct stage *stage)
     strike(stage, "strike/session", SECRET);
     CHECK(!is_anywhere(stage));
     CHECK(catalogue_find_session_notice(store_catalogue(stage->world.kiosks[1].store), large) !=
-          NULL);
+          nullptr);
 }
 
 /* Returns the members that name the posting. */
@@ -406,7 +408,7 @@ static bool is_in_log(struct stage *stage)
     for (size_t i = 0; i < sizeof stores / sizeof stores[0]; i++) {
         is_there = is_there || has_plain(stores[i], true);
         for (int64_t op = world_int(stores[i], "SELECT max(n) FROM op"); op > 0; op--) {
-            json_auto_t *opened = envelope_open(stores[i], &common, op, NULL);
+            json_auto_t *opened = envelope_open(stores[i], &common, op, nullptr);
             const json_t *texts = json_object_get(opened, "texts");
             is_there = is_there || strstr(row_text(texts, "zh"), SECRET) ||
                        strstr(row_text(texts, "note"), SECRET);
@@ -425,7 +427,7 @@ static void test_removed_words_leave_the_log(struct stage *stage)
                 {OP_POSTING_CHANGE, "'what':'words'"},
                 {OP_POSTING_CHANGE, "'what':'fund'"},
                 {OP_POSTING_STEP, "'step':'b'"},
-                {OP_CONCERN_WORDS, NULL}};
+                {OP_CONCERN_WORDS, nullptr}};
     for (size_t i = 0; i < 2 * sizeof ways / sizeof ways[0]; i++) {
         enum op_kind kind = ways[i / 2].kind;
         const char *about;
@@ -487,7 +489,7 @@ static void test_a_removed_wish_goes_with_its_resident(struct stage *stage)
     struct store *hub = stage->world.hub.store;
     struct rights_found found;
     struct rights_erased erased;
-    SCOPED_BUF plan = {0};
+    SCOPED_BUF plan = {};
     const char *posting = post(stage, SECRET);
     CHECK_INT(send(stage, &stage->officer, OP_POSTING_REMOVE, P("%s,'zh':'写了名字'", posting)),
               REASON_NONE);
@@ -512,10 +514,10 @@ static void test_a_removed_wish_goes_with_its_resident(struct stage *stage)
 
 static bool resident_reads(struct stage *stage, const char *words)
 {
-    SCOPED_BUF json = {0};
+    SCOPED_BUF json = {};
     CHECK(query_ticket_opened_json(stage->world.hub.store, &stage->world.hub.keys, stage->ticket,
-                                   &json, NULL));
-    return strstr(json.data, words) != NULL;
+                                   &json, nullptr));
+    return strstr(json.data, words) != nullptr;
 }
 
 static int64_t count_envelopes(struct store *store)
@@ -579,10 +581,10 @@ static void test_the_reason_for_a_removal_is_private(struct stage *stage)
 static const char *enter_amount(struct stage *stage, const char *was)
 {
     struct ledger_page form =
-        look(stage, &stage->head, P("supplement/new/leaflets/_/2026-11-23/_/0/%s", was), NULL);
+        look(stage, &stage->head, P("supplement/new/leaflets/_/2026-11-23/_/0/%s", was), nullptr);
     const struct outline_part *other_event = ledger_page_part(&form, "session.2026-11-23");
-    if (other_event != NULL) {
-        form = look(stage, &stage->head, other_event->go, NULL);
+    if (other_event != nullptr) {
+        form = look(stage, &stage->head, other_event->go, nullptr);
         const char *amount = form.input.name;
         form = look(stage, &stage->head, form.input.then, TYPED(amount, "5"));
         form = look(stage, &stage->head, ledger_page_part(&form, "source.own")->go,
@@ -592,7 +594,7 @@ static const char *enter_amount(struct stage *stage, const char *was)
     }
     press(stage, &stage->head, form, "supplement.save");
     const char *page = P("supplement/one/%s", stage->last);
-    CHECK(find_part(look(stage, &stage->head, page, NULL), SECRET) != NULL);
+    CHECK(find_part(look(stage, &stage->head, page, nullptr), SECRET) != nullptr);
     return page;
 }
 
@@ -602,17 +604,17 @@ static void test_the_source_of_a_manual_entry(struct stage *stage)
     const char *page = enter_amount(stage, "_");
     CHECK(!is_anywhere(stage) && !has_plain(hub, true) &&
           !has_plain(stage->world.kiosks[0].store, true));
-    struct ledger_page of_other_grid = look(stage, &stage->officer, page, NULL);
-    CHECK(str_equal(of_other_grid.path, page) && find_part(of_other_grid, SECRET) == NULL);
+    struct ledger_page of_other_grid = look(stage, &stage->officer, page, nullptr);
+    CHECK(str_equal(of_other_grid.path, page) && find_part(of_other_grid, SECRET) == nullptr);
 
     /* A correction keeps the source in an envelope of its own. */
     page = enter_amount(stage, P("%s", stage->last));
     CHECK_INT(count_envelopes(hub), 1);
     pass_days(stage, SUPPLEMENT_SOURCE_DAYS - 40);
-    CHECK(find_part(look(stage, &stage->head, page, NULL), SECRET) != NULL);
+    CHECK(find_part(look(stage, &stage->head, page, nullptr), SECRET) != nullptr);
     pass_days(stage, 60);
-    CHECK(find_part(look(stage, &stage->head, page, NULL), text_get(LANG_ZH, MSG_TYPED_ERASED)) !=
-          NULL);
+    CHECK(find_part(look(stage, &stage->head, page, nullptr),
+                    text_get(LANG_ZH, MSG_TYPED_ERASED)) != nullptr);
     CHECK_INT(count_envelopes(hub), 0);
     CHECK_INT(world_int(hub, "SELECT n FROM supplement"), 5);
 }

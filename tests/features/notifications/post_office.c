@@ -7,7 +7,7 @@ void office_open(struct office *office)
 {
     struct clerk clerk;
     struct verdict verdict;
-    *office = (struct office){0};
+    *office = (struct office){};
     world_start(&office->world, 1);
     office->store = office->world.hub.store;
     hire(&office->world, "li", MEMBER_OFFICER, "demo", &clerk);
@@ -49,8 +49,8 @@ int64_t office_file(struct office *office)
 
 int office_add(struct office *office, struct notification notification)
 {
-    notification.station = notification.station != NULL ? notification.station : "demo";
-    notification.topic = notification.topic != NULL ? notification.topic : "test";
+    notification.station = notification.station != nullptr ? notification.station : "demo";
+    notification.topic = notification.topic != nullptr ? notification.topic : "test";
     notification.ref = notification.key;
     notification.text = notification.key;
     notification.template_name = notification.way == MESSAGING_CALL ? "c" : "t";
@@ -84,7 +84,7 @@ instant office_wait(struct office *office)
 
 const char *office_states(struct office *office, const char *key)
 {
-    struct notification_entry *entries = NULL;
+    struct notification_entry *entries = nullptr;
     const char *states = "";
     size_t n = notification_list(office->store, "test", key, &office->arena, &entries);
     for (size_t i = 0; i < n; i++) {

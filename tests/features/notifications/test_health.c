@@ -170,7 +170,7 @@ static void test_one_refused_text_leaves_the_channel_working(struct office *offi
           "FailedOperation.MarketingSendTimeConstraint"}},
     };
     for (size_t i = 0; i < sizeof providers / sizeof providers[0]; i++) {
-        for (const char *const *code = providers[i].codes; *code != NULL; code++) {
+        for (const char *const *code = providers[i].codes; *code != nullptr; code++) {
             const char *body = arena_printf(
                 &office->arena,
                 "{\"Code\":\"%s\",\"Response\":{\"SendStatusSet\":[{\"Code\":\"%s\"}]}}", *code,

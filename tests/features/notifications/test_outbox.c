@@ -41,12 +41,12 @@ static void test_a_post_goes_to_each_channel_of_its_station(struct office *offic
     office_settle(office, 1, MESSAGING_REJECTED, 0);
     CHECK_STR(office_states(office, "a"), "failed:no sent:");
     CHECK_INT(notification_next_due(office->store), 0);
-    CHECK(notification_can_send(office->store, "demo", MESSAGING_POST, NULL));
+    CHECK(notification_can_send(office->store, "demo", MESSAGING_POST, nullptr));
 }
 
 static void test_a_flood_of_news_leaves_room_for_alarms(struct office *office)
 {
-    enum { NEWS_COUNT = 300, SECONDS = 180, SENT_MAX = 100 };
+    constexpr int NEWS_COUNT = 300, SECONDS = 180, SENT_MAX = 100;
     instant sent[SENT_MAX];
     size_t n = 0;
     office_add_channel(office, "robot", MESSAGING_DINGTALK, "", 0);
@@ -54,12 +54,13 @@ static void test_a_flood_of_news_leaves_room_for_alarms(struct office *office)
         for (int i = 0; i < NEWS_COUNT / MINUTE_S && added < NEWS_COUNT; i++) {
             office_add(office, NEWS(arena_printf(&office->arena, "n%d", added++)));
         }
-        const char *alarm = second % 10 == 9 ? arena_printf(&office->arena, "a%d", second) : NULL;
-        if (alarm != NULL) {
+        const char *alarm =
+            second % 10 == 9 ? arena_printf(&office->arena, "a%d", second) : nullptr;
+        if (alarm != nullptr) {
             office_add(office, ALARM(alarm));
         }
         size_t claimed = office_claim(office);
-        if (alarm != NULL) {
+        if (alarm != nullptr) {
             CHECK_STR(claimed > 0 ? office->out[0].message.text : "nothing", alarm);
         }
         for (size_t i = 0; i < claimed && n < SENT_MAX; i++) {
@@ -145,7 +146,7 @@ static void test_a_rejected_link_is_left_out(struct office *office)
     office_add(office, alarm);
     CHECK_INT(office_claim(office), 1);
     CHECK(str_starts(office->out[0].message.text, "see http：//a．example\n"));
-    CHECK(strstr(office->out[0].message.text, "://") != NULL);
+    CHECK(strstr(office->out[0].message.text, "://") != nullptr);
     office_settle(office, 0, MESSAGING_REJECTED, 0);
     CHECK_INT(office_claim(office), 1);
     CHECK_STR(office->out[0].message.text, "see http：//a．example");
@@ -153,11 +154,11 @@ static void test_a_rejected_link_is_left_out(struct office *office)
     CHECK_STR(office_states(office, alarm.key), "failed:no");
 
     /* A robot that rejects everything is failing. */
-    CHECK(notification_can_send(office->store, "demo", MESSAGING_POST, NULL));
+    CHECK(notification_can_send(office->store, "demo", MESSAGING_POST, nullptr));
     office_add(office, NEWS("n"));
     CHECK_INT(office_claim(office), 1);
     office_settle(office, 0, MESSAGING_REJECTED, 0);
-    CHECK(!notification_can_send(office->store, "demo", MESSAGING_POST, NULL));
+    CHECK(!notification_can_send(office->store, "demo", MESSAGING_POST, nullptr));
 }
 
 static const char *post_about_request(struct office *office, const char *key)
@@ -275,14 +276,14 @@ static void test_back_off_failing_and_recovery(struct office *office)
     const char *id = office->out[0].message.id;
     for (size_t i = 0; i < sizeof pauses / sizeof pauses[0]; i++) {
         office_settle(office, 0, MESSAGING_RETRY, 0);
-        CHECK_INT(notification_can_send(office->store, "demo", MESSAGING_POST, NULL), i < 2);
+        CHECK_INT(notification_can_send(office->store, "demo", MESSAGING_POST, nullptr), i < 2);
         CHECK_INT(office_claim(office), 0);
         CHECK_INT(office_wait(office), pauses[i]);
         CHECK_INT(office_claim(office), 1);
         CHECK_STR(office->out[0].message.id, id);
     }
     office_settle(office, 0, MESSAGING_SENT, 0);
-    CHECK(notification_can_send(office->store, "demo", MESSAGING_POST, NULL));
+    CHECK(notification_can_send(office->store, "demo", MESSAGING_POST, nullptr));
 }
 
 static void test_a_block_is_waited_out(struct office *office)
@@ -400,7 +401,7 @@ static void test_a_receiver_that_is_gone(struct office *office)
     office_wait(office);
     CHECK_INT(office_claim(office), 0);
     CHECK_STR(office_states(office, "b"), "failed:no");
-    channel_note_result(office->store, "hook", MESSAGING_POST, &(struct messaging_result){0},
+    channel_note_result(office->store, "hook", MESSAGING_POST, &(struct messaging_result){},
                         TEST_NOW);
     CHECK_INT(office_add(office, ALARM("c")), 1);
 }

@@ -5,7 +5,7 @@
 #include "post_office.h"
 
 /* The hub stops during the try, so no answer comes. */
-enum { CUT = -1 };
+constexpr int CUT = -1;
 
 static const int answers[] = {MESSAGING_SENT,     MESSAGING_RETRY,   MESSAGING_THROTTLED,
                               MESSAGING_UNKNOWN,  MESSAGING_REFUSED, MESSAGING_BROKEN,
@@ -50,9 +50,9 @@ static void test_during_a_try(enum messaging_kind kind, enum messaging_way way)
     for (size_t i = 0; i < sizeof answers / sizeof answers[0]; i++) {
         const char *key = arena_printf(&office.arena, "alarm%zu", i);
         add_channels(&office, kind, i);
-        office_add(&office, (struct notification){.key = key,
-                                                  .way = way,
-                                                  .member = way != MESSAGING_POST ? "li" : NULL});
+        office_add(&office,
+                   (struct notification){
+                       .key = key, .way = way, .member = way != MESSAGING_POST ? "li" : nullptr});
         CHECK_INT(office_claim(&office), 1);
         notification_withdraw(office.store, "test", key);
         if (answers[i] == CUT) {

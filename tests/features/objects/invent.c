@@ -41,7 +41,7 @@ static json_t *invent_reference(struct inventor *inventor, uint64_t kinds)
     const char *id = "none";
     int64_t seen = 0;
     for (int kind = 0; kind < CONTENT_KIND_COUNT; kind++) {
-        const struct object_entry *all = NULL;
+        const struct object_entry *all = nullptr;
         size_t n = (kinds >> kind & 1) != 0
                        ? objects_list(inventor->studio, (enum content_kind)kind, LANG_ZH,
                                       inventor->arena, &all)
@@ -68,9 +68,9 @@ static json_t *invent(struct inventor *inventor, const struct rule *rule)
 {
     static const char *const icons[] = {"doc", "book", "users", "gift"};
     struct rng *rng = &inventor->rng;
-    const char *key = rule->key != NULL ? rule->key : "";
+    const char *key = rule->key != nullptr ? rule->key : "";
     int late = str_equal(key, "until") || str_equal(key, "ends") || str_equal(key, "closes");
-    json_t *value = NULL;
+    json_t *value = nullptr;
     if (str_equal(key, "live") || str_equal(key, "replay")) {
         return json_sprintf("https://example.org/%d#a", (int)rng_range(rng, 0, 99));
     }
@@ -122,7 +122,7 @@ static void fill(struct inventor *inventor, const struct shape *shape, json_t *o
 {
     for (size_t i = 0; i < shape->len; i++) {
         const struct rule *rule = &shape->rules[i];
-        bool is_there = json_object_get(object, rule->key) != NULL;
+        bool is_there = json_object_get(object, rule->key) != nullptr;
         bool is_required = rule->presence == REQUIRED;
         if (str_equal(rule->key, "id") || str_equal(rule->key, "picture") ||
             ((is_there || !is_required) && !rng_chance(&inventor->rng, per_mille))) {
@@ -144,24 +144,24 @@ void invent_keys(struct inventor *inventor, json_t *object, int per_mille)
 void invent_repair(struct inventor *inventor, json_t *object, const char *path)
 {
     const struct shape *shape = editable_section(mechanisms, inventor->kind)->shape;
-    const struct rule *rule = NULL;
-    char *rest = NULL;
+    const struct rule *rule = nullptr;
+    char *rest = nullptr;
     json_t *holder = object, *value = object;
     /* The last key of the path is repaired as a whole, also if a place in its list follows. */
-    for (char *step = strtok_r(arena_strdup(inventor->arena, path), ".", &rest); step != NULL;
-         step = strtok_r(NULL, ".", &rest)) {
+    for (char *step = strtok_r(arena_strdup(inventor->arena, path), ".", &rest); step != nullptr;
+         step = strtok_r(nullptr, ".", &rest)) {
         if (json_is_array(value)) {
-            value = json_array_get(value, (size_t)strtol(step, NULL, 10));
-        } else if (shape != NULL && json_is_object(value) && rule_find(shape, step) != NULL) {
+            value = json_array_get(value, (size_t)strtol(step, nullptr, 10));
+        } else if (shape != nullptr && json_is_object(value) && rule_find(shape, step) != nullptr) {
             rule = rule_find(shape, step);
             holder = value;
             value = json_object_get(holder, step);
-            shape = rule->item != NULL ? rule->item->shape : rule->shape;
+            shape = rule->item != nullptr ? rule->item->shape : rule->shape;
         }
     }
-    if (rule == NULL || str_equal(rule->key, "id")) {
+    if (rule == nullptr || str_equal(rule->key, "id")) {
         invent_keys(inventor, object, 150);
-    } else if (rule->presence == OPTIONAL && json_object_get(holder, rule->key) != NULL) {
+    } else if (rule->presence == OPTIONAL && json_object_get(holder, rule->key) != nullptr) {
         json_object_del(holder, rule->key);
     } else {
         json_object_set_new(holder, rule->key, invent(inventor, rule));

@@ -43,7 +43,7 @@ static json_t *keep(struct office *office, json_t *json)
 static const char *requote(struct office *office, const char *text)
 {
     char *copy = arena_strdup(&office->arena, text);
-    for (char *at = strchr(copy, '\''); at != NULL; at = strchr(at, '\'')) {
+    for (char *at = strchr(copy, '\''); at != nullptr; at = strchr(at, '\'')) {
         *at = '"';
     }
     return copy;
@@ -51,8 +51,8 @@ static const char *requote(struct office *office, const char *text)
 
 json_t *office_json(struct office *office, const char *text)
 {
-    json_t *json = json_loads(requote(office, text), JSON_DECODE_ANY, NULL);
-    assert(json != NULL);
+    json_t *json = json_loads(requote(office, text), JSON_DECODE_ANY, nullptr);
+    assert(json != nullptr);
     return keep(office, json);
 }
 
@@ -149,7 +149,7 @@ bool office_says(struct object_sentences sentences, const char *words)
 {
     bool does = false;
     for (size_t i = 0; i < sentences.n; i++) {
-        does = does || strstr(sentences.all[i], words) != NULL;
+        does = does || strstr(sentences.all[i], words) != nullptr;
     }
     return does;
 }

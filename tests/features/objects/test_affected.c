@@ -90,7 +90,7 @@ static void edit_notice(struct editor *editor, const json_t *was, const json_t *
 
 static void load_with_session(struct office *office, const char *notice, const char *session)
 {
-    struct content_row *rows = NULL;
+    struct content_row *rows = nullptr;
     int64_t revision = 0;
     size_t n = store_content(office->world.hub.store, "", &office->arena, &rows);
     for (size_t i = 0; i < n; i++) {
@@ -99,7 +99,7 @@ static void load_with_session(struct office *office, const char *notice, const c
                                         rows[i].json + 1);
         }
     }
-    CHECK_INT(revision_publish(office->world.hub.store, rows, n, NULL, &revision), OK);
+    CHECK_INT(revision_publish(office->world.hub.store, rows, n, nullptr, &revision), OK);
     station_settle(&office->world);
 }
 
@@ -114,14 +114,14 @@ static void test_a_draft_for_several_stations(struct office *office)
     json_t *notice = office_json(
         office,
         "{'id':'cut','station':'demo','kind':'closed','title':{'zh':'停电'},'from':'2026-11-24','until':'2026-12-09'}");
-    edit_notice(chief, NULL, notice);
+    edit_notice(chief, nullptr, notice);
     json_array_append_new(office_studio(chief)->to, json_string(ALL_STATIONS));
     (void)office_publish(office, chief);
     size_t others = count_to_tell(office, "hill");
     edit_make_id("notice", "cut", "hill", twin);
     load_with_session(office, twin, arena_printf(&office->arena, "%s.2026-12-09", class));
     CHECK_INT(count_to_tell(office, "hill"), others + 1);
-    edit_notice(chief, office_find(office, "notice", "cut"), NULL);
+    edit_notice(chief, office_find(office, "notice", "cut"), nullptr);
     CHECK(!is_affected(office, chief, "山下的课"));
     json_array_append_new(office_studio(chief)->to, json_string("hill"));
     CHECK(is_affected(office, chief, "“山下的课”: 1 "));

@@ -45,7 +45,7 @@ static void test_ids_are_never_used_twice(struct office *office)
     struct object_change copy = {.kind = CONTENT_LENDABLE,
                                  .object = office_get(office, head, CONTENT_LENDABLE, "raincoats")};
     json_t *item = office_get(office, head, CONTENT_LENDABLE, office_put(office, head, copy).id);
-    CHECK(item != NULL && !str_equal(json_word(item, "group"), "coat"));
+    CHECK(item != nullptr && !str_equal(json_word(item, "group"), "coat"));
     const char *queue =
         office_create(office, head, CONTENT_QUEUE,
                       "{'icon':'doc','name':'量血压','line':'大厅','during':'fair-25'}");
@@ -99,14 +99,14 @@ static void test_tile_in_the_same_step(struct office *office)
     CHECK(!editor_can(head, "publish"));
     editor_do(head, "redo");
     const char *created = office_publish(office, head);
-    CHECK(strstr(station_tiles(world, 0, "demo"), id) != NULL);
+    CHECK(strstr(station_tiles(world, 0, "demo"), id) != nullptr);
 
     office_change(office, head, CONTENT_SERIES, id, "'name':'电脑课'");
     (void)office_publish(office, head);
     CHECK_STR(station_name(world, 0, "demo", id), "电脑课");
     CHECK_INT(office_take_back(office, head, created), REASON_NONE);
     CHECK_STR(station_tiles(world, 0, "demo"), usual);
-    CHECK(office_find(office, "series", id) == NULL);
+    CHECK(office_find(office, "series", id) == nullptr);
 
     /* The riders' menu has room for one more tile, and hill has no such menu. */
     CHECK_INT(create(office, CONTENT_SERVICE, "{" SERVICE "}", 1U << VISITOR_RIDER).errors, 0);
@@ -129,9 +129,9 @@ static void test_planned_tile_waits_for_its_object(struct office *office)
     const char *publication = office_publish(office, &office->head);
     station_wait(world, 1);
     world_restart_kiosk(world, 0);
-    CHECK(strstr(station_tiles(world, 0, "demo"), id) == NULL);
+    CHECK(strstr(station_tiles(world, 0, "demo"), id) == nullptr);
     station_settle(world);
-    CHECK(strstr(station_tiles(world, 0, "demo"), id) != NULL);
+    CHECK(strstr(station_tiles(world, 0, "demo"), id) != nullptr);
     CHECK_INT(office_take_back(office, &office->head, publication), REASON_NONE);
 }
 
@@ -153,7 +153,7 @@ static void test_two_editors(struct office *office)
     CHECK_STR(json_word(series, "cost"), "十元");
     CHECK_INT(json_integer_value(json_object_get(series, "capacity")), 20);
     CHECK_STR(json_word(office_find(office, "service", "haircut"), "cost"), "五元");
-    CHECK(office_find(office, "room", "parlour") == NULL);
+    CHECK(office_find(office, "room", "parlour") == nullptr);
 }
 
 static void test_form_that_was_left_open(struct office *office)
@@ -231,7 +231,7 @@ static void test_size_limits(struct office *office)
     CHECK(!json_equal(office_find(office, "page", id), first));
     CHECK(station_agrees(&office->world));
     CHECK_INT(office_take_back(office, head, rewritten), REASON_NONE);
-    CHECK(first != NULL && json_equal(office_find(office, "page", id), first));
+    CHECK(first != nullptr && json_equal(office_find(office, "page", id), first));
 }
 
 int main(void)

@@ -98,7 +98,7 @@ static void test_a_form_and_its_service(struct office *office)
     CHECK(review_says(head, STALE "“只要 1 个工作日”"));
     (void)office_publish(office, head);
     const struct request_kind *kind = catalogue_find_request(read_kiosk(office), form);
-    CHECK_STR(promise_words_say(NULL, kind->urgencies, 0, LANG_EN, &office->arena),
+    CHECK_STR(promise_words_say(nullptr, kind->urgencies, 0, LANG_EN, &office->arena),
               "Contact within 3 working days");
     CHECK_STR(kind->facts.when.zh, "11 个工作日内办完");
     CHECK_STR(catalogue_find_service(read_kiosk(office), service)->facts.when.zh,
@@ -196,10 +196,10 @@ static void test_details_of_a_station_from_files(struct office *office)
                       "closes", "17:00", "page/p", "id", "p", "station", "s", "line", cases[i][0]);
         const struct stale_detail *found =
             stale_find_details(before, after, "s", 0, &office->arena);
-        CHECK_STR(found != NULL && found->next == NULL ? found->mended : "", cases[i][1]);
+        CHECK_STR(found != nullptr && found->next == nullptr ? found->mended : "", cases[i][1]);
         stale_replace_details(before, after, "s", &(struct thing){"page", "p", "", ""},
                               &office->arena);
-        CHECK(stale_find_details(before, after, "s", 0, &office->arena) == NULL);
+        CHECK(stale_find_details(before, after, "s", 0, &office->arena) == nullptr);
     }
 }
 

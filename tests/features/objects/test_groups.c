@@ -16,7 +16,7 @@ static const json_t *find_tile(struct office *office, const char *name)
             return json_array_get(tiles, i);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool holds(struct office *office, const char *things)
@@ -48,7 +48,8 @@ static void test_a_stored_edit_of_release_0_6_fits(struct office *office)
     json_t *copy = station_content(&office->world, AT_HUB, "demo"), *older = json_deep_copy(copy);
     struct thing thing = {"menu", "resident", json_word(find_tile(office, "为老服务"), "id"), ""};
     CHECK(later_keys_remove("menu", json_object_get(older, "menu/resident"), 17));
-    CHECK_INT(edit_fit(copy, &(struct edit){thing, copy_holder(older, &thing), NULL}), EDIT_FITS);
+    CHECK_INT(edit_fit(copy, &(struct edit){thing, copy_holder(older, &thing), nullptr}),
+              EDIT_FITS);
     thing.key = KEY_TARGET;
     json_auto_t *seen = copy_get(older, &thing);
     CHECK(json_equal(seen, office_json(office, "{'target':'services'}")));
@@ -75,7 +76,7 @@ static void test_it_goes_with_its_last_thing(struct office *office)
     (void)retire(office, CONTENT_SERVICE, "bp-sugar");
     CHECK(holds(office, "[{'lendable':'wheelchairs'}]"));
     (void)retire(office, CONTENT_LENDABLE, "wheelchairs");
-    CHECK(find_tile(office, "为老服务") == NULL);
+    CHECK(find_tile(office, "为老服务") == nullptr);
 }
 
 static void send_form(struct office *office, const char *name, const char *const *ids, size_t n)
@@ -91,16 +92,16 @@ static void test_the_form(struct office *office)
     send_form(office, "甲", (const char *[]){"grid.g1", "", "."}, 3);
     CHECK(editor_reads(&office->head, "请至少勾上一样"));
     send_form(office, "甲", (const char *[]){"service.haircut", "room.gone"}, 2);
-    CHECK(editor_reads(&office->head, "房间已经撤下了") && find_tile(office, "甲") == NULL);
+    CHECK(editor_reads(&office->head, "房间已经撤下了") && find_tile(office, "甲") == nullptr);
     send_form(office, "甲", ids, 1);
     CHECK_STR(json_word(find_tile(office, "甲"), "ref"), "haircut");
     send_form(office, "乙", ids, 2);
     send_form(office, "丙", ids, 2);
     send_form(office, "丁", ids, 2);
-    CHECK(editor_reads(&office->head, "换掉哪一格") && find_tile(office, "丁") == NULL);
+    CHECK(editor_reads(&office->head, "换掉哪一格") && find_tile(office, "丁") == nullptr);
     send_form(office, "丁", ids, 3);
-    CHECK(find_tile(office, "丁") != NULL);
-    CHECK(strstr(station_tiles(&office->world, AT_HUB, "demo"), "policy") == NULL);
+    CHECK(find_tile(office, "丁") != nullptr);
+    CHECK(strstr(station_tiles(&office->world, AT_HUB, "demo"), "policy") == nullptr);
     for (size_t i = 0; i <= GROUP_HOLDS_MAX; i++) {
         ids[i] = arena_printf(&office->arena, "page.p%zu", i);
     }

@@ -41,8 +41,8 @@ static const struct catalogue *in_force(struct office *office)
 static const char *promised(struct office *office, const char *id, const char *station)
 {
     const struct request_kind *form = catalogue_find_offered(in_force(office), id, station);
-    return form != NULL ? promise_words_say(NULL, form->urgencies, 0, LANG_ZH, &office->arena)
-                        : "not offered";
+    return form != nullptr ? promise_words_say(nullptr, form->urgencies, 0, LANG_ZH, &office->arena)
+                           : "not offered";
 }
 
 static bool review_says(struct editor *editor, const char *words)
@@ -217,11 +217,11 @@ static void test_postponing(struct office *office)
     CHECK_INT(times_delayed(in_force(office), "demo", due_at, 1, world->clock.wall),
               due_at + 7 * DAY_S);
     /* A manager of all stations gets the dates of the request's own station. */
-    SCOPED_BUF json = {0};
+    SCOPED_BUF json = {};
     CHECK(matter_put(world->hub.store, &(struct member){.id = "all", .role = MEMBER_HEAD}, ticket,
                      &json));
-    CHECK(strstr(json.data,
-                 arena_printf(&office->arena, "\"delays\":[%lld,", due_at + 7LL * DAY_S)) != NULL);
+    CHECK(strstr(json.data, arena_printf(&office->arena, "\"delays\":[%lld,",
+                                         due_at + 7LL * DAY_S)) != nullptr);
     CHECK_INT(work(world, &office->clerks[1], OP_TAKE, ticket, "").code, VERDICT_ACCEPTED);
     CHECK_INT(
         work_to(world, &office->clerks[1], OP_DELAY, ticket, "缺货", "", due_at + DAY_S).due_at,
@@ -263,11 +263,11 @@ static const char *print_poster(struct office *office)
     struct store *store = office->world.hub.store;
     struct apply_context context = {.arrived_at = office->world.clock.wall, .by_staff = true};
     struct verdict verdict;
-    struct poster poster = {0};
+    struct poster poster = {};
     struct report_code code;
     char text[REPORT_CODE_SIZE];
-    CHECK_INT(store_submit(store, OP_POSTER_ADD, "{\"station\":\"demo\",\"by\":\"wang\"}", NULL,
-                           &context, NULL, &verdict),
+    CHECK_INT(store_submit(store, OP_POSTER_ADD, "{\"station\":\"demo\",\"by\":\"wang\"}", nullptr,
+                           &context, nullptr, &verdict),
               OK);
     CHECK(poster_find_at(store, "demo", "", &poster));
     report_code_sign(&office->world.hub.keys, poster.id, &code);
@@ -290,11 +290,11 @@ static bool phone_reads(struct office *office, const char *path, const char *id,
 static void check_filing(struct office *office, const char *id)
 {
     char ticket[TICKET_SIZE];
-    struct route_match *routes = NULL;
+    struct route_match *routes = nullptr;
     CHECK_INT(file_as(&office->world, id, "", "", ticket).code, VERDICT_ACCEPTED);
     CHECK(route_has_straight(in_force(office), id));
-    CHECK_INT(route_list_straight(office->world.hub.store, NULL, ticket, &office->arena, &routes),
-              1);
+    CHECK_INT(
+        route_list_straight(office->world.hub.store, nullptr, ticket, &office->arena, &routes), 1);
 }
 
 static void give_tile_a_line(struct office *office, const char *id, const char *line)

@@ -20,7 +20,7 @@
 #include "support/check.h"
 #include "support/sampling.h"
 
-enum { REPAIRS_MAX = 16, ATTEMPTS_MAX = 200 };
+constexpr int REPAIRS_MAX = 16, ATTEMPTS_MAX = 200;
 enum action { CREATE, COPY, EDIT, RETIRE, ACTIONS };
 
 struct trial {
@@ -33,7 +33,7 @@ struct trial {
 /* Returns the id of a random object of the kind. Later attempts go through the newest ones. */
 static const char *pick_object(struct trial *trial, int attempt)
 {
-    const struct object_entry *all = NULL;
+    const struct object_entry *all = nullptr;
     size_t n = objects_list(trial->inventor.studio, trial->inventor.kind, LANG_ZH,
                             &trial->office.arena, &all);
     if (n == 0) {
@@ -85,7 +85,7 @@ static bool attempt_action(struct trial *trial, enum action action, int attempt)
         /* Only a past year can be retired. */
         int year;
         if (action == EDIT) {
-            year = (int)strtol(id, NULL, 10);
+            year = (int)strtol(id, nullptr, 10);
         } else if (action == COPY) {
             year = 2025 - trial->year++;
         } else {
@@ -98,7 +98,7 @@ static bool attempt_action(struct trial *trial, enum action action, int attempt)
     unsigned homes = rng_chance(&inventor->rng, 500) ? 1U << rng_range(&inventor->rng, 0, 3) : 0;
     return put_repaired(trial,
                         (struct object_change){.kind = inventor->kind,
-                                               .id = action == EDIT ? id : NULL,
+                                               .id = action == EDIT ? id : nullptr,
                                                .homes = homes,
                                                .is_shared = rng_chance(&inventor->rng, 250)},
                         object);
@@ -108,10 +108,10 @@ static bool attempt_action(struct trial *trial, enum action action, int attempt)
 static void check_export(struct trial *trial)
 {
     struct world *world = &trial->office.world;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct export_result result;
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     int64_t revision = 0;
     day_number today = day_of_instant(world->clock.wall);
@@ -220,8 +220,8 @@ int main(int argc, char **argv)
 {
     static struct trial trial;
     enum content_kind kinds[CONTENT_KIND_COUNT];
-    uint64_t seed = argc > 1 ? strtoull(argv[1], NULL, 10) : 1;
-    long rounds = argc > 2 ? strtol(argv[2], NULL, 10) : 1;
+    uint64_t seed = argc > 1 ? strtoull(argv[1], nullptr, 10) : 1;
+    long rounds = argc > 2 ? strtol(argv[2], nullptr, 10) : 1;
     office_open(&trial.office);
     rng_init(&trial.inventor.rng, seed);
     trial.inventor.arena = &trial.office.arena;

@@ -22,7 +22,7 @@ static const char *ask_hub(struct office *office, const struct editor *editor, c
                               ? ask_sealed(&office->world, editor->clerk, what, ticket, "")
                               : ask(&office->world, editor->clerk, what, ticket, "");
     SCOPED_FREE char *text = json_dumps(answer, JSON_COMPACT);
-    return arena_strdup(&office->arena, text != NULL ? text : "");
+    return arena_strdup(&office->arena, text != nullptr ? text : "");
 }
 
 static void test_obstacles(struct office *office)
@@ -70,10 +70,10 @@ static void test_tiles_go_at_all_stations(struct office *office)
         office_retire(office, &office->chief, CONTENT_SERVICE, id);
     CHECK(office_says(retirement.also, "磨刀") && office_says(retirement.also, "All stations"));
     const char *publication = office_publish(office, &office->chief);
-    CHECK(strstr(station_tiles(world, 0, "demo"), id) == NULL);
+    CHECK(strstr(station_tiles(world, 0, "demo"), id) == nullptr);
     CHECK_STR(station_tiles(world, HILL_KIOSK, "hill"), "book report request");
     CHECK_INT(office_take_back(office, &office->chief, publication), REASON_NONE);
-    CHECK(strstr(station_tiles(world, 0, "demo"), id) != NULL);
+    CHECK(strstr(station_tiles(world, 0, "demo"), id) != nullptr);
     CHECK_STR(station_tiles(world, HILL_KIOSK, "hill"), "book report request knife");
 }
 
@@ -121,7 +121,7 @@ static void test_bookings(struct office *office)
     CHECK_STR(world_state(world->hub.store, booked), "cancelled");
     const char *to_tell = ask_hub(office, officer, "concerned", "");
     CHECK(strstr(to_tell, booked) && strstr(to_tell, waiting) && strstr(to_tell, "手机课"));
-    CHECK(strstr(ask_hub(office, officer, "open", booked), "refused") == NULL);
+    CHECK(strstr(ask_hub(office, officer, "open", booked), "refused") == nullptr);
 
     /* A booking that was made on the web or by phone has no kiosk to tell its station. */
     CHECK(member_expects(world->hub.store, "", id, "demo"));
@@ -133,8 +133,8 @@ static void test_bookings(struct office *office)
     const struct subject *subject =
         subject_find(subjects_begin(hub, store_catalogue(hub), "demo", today, &office->arena),
                      UINT64_C(1) << CONTENT_SERIES, id, today);
-    CHECK_STR(subject != NULL ? subject->category : NULL, "learn");
-    CHECK_STR(subject != NULL ? subject->name.zh : NULL, "手机课");
+    CHECK_STR(subject != nullptr ? subject->category : nullptr, "learn");
+    CHECK_STR(subject != nullptr ? subject->name.zh : nullptr, "手机课");
 }
 
 static struct request_summary summarise(struct office *office, const char *ticket)
@@ -189,15 +189,15 @@ static void test_requests(struct office *office)
     CHECK(retired_is_discreet(world->hub.store, true, "never-there"));
     CHECK_STR(summarise(office, tickets[0]).kind, "借梯子");
     CHECK(!summarise(office, tickets[0]).is_discreet);
-    CHECK(strstr(ask_hub(office, officer, "matter", tickets[0]), "借梯子") != NULL);
-    CHECK(strstr(ask_hub(office, officer, "matter", tickets[0]), "\"may_open\":1") != NULL);
+    CHECK(strstr(ask_hub(office, officer, "matter", tickets[0]), "借梯子") != nullptr);
+    CHECK(strstr(ask_hub(office, officer, "matter", tickets[0]), "\"may_open\":1") != nullptr);
     CHECK_INT(work(world, officer->clerk, OP_TAKE, tickets[0], "").code, VERDICT_ACCEPTED);
     CHECK_INT(work(world, officer->clerk, OP_DONE, tickets[0], "好了").code, VERDICT_ACCEPTED);
 
     CHECK(summarise(office, tickets[1]).is_discreet && summarise(office, tickets[2]).is_discreet);
     CHECK_STR(summarise(office, tickets[1]).kind, summarise(office, tickets[2]).kind);
-    CHECK(strstr(ask_hub(office, officer, "matter", tickets[1]), "心事") == NULL);
-    CHECK(strstr(ask_hub(office, officer, "matter", tickets[1]), "\"may_open\":0") != NULL);
+    CHECK(strstr(ask_hub(office, officer, "matter", tickets[1]), "心事") == nullptr);
+    CHECK(strstr(ask_hub(office, officer, "matter", tickets[1]), "\"may_open\":0") != nullptr);
 }
 
 /* The studio removes a form, or its urgency, while a visitor is filling it in. */
@@ -231,7 +231,7 @@ static void test_a_late_request_keeps_its_term(struct office *office, bool is_re
     const char *body =
         arena_printf(&office->arena,
                      "{\"ticket\":\"%s\",\"request\":\"%s\",\"urgency\":\"urgent\"}", ticket, id);
-    CHECK_INT(store_submit(kiosk->store, OP_FILE, body, NULL, &begun, NULL, &verdict), OK);
+    CHECK_INT(store_submit(kiosk->store, OP_FILE, body, nullptr, &begun, nullptr, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_PROVISIONAL);
     station_settle(world);
     CHECK_INT(summarise(office, ticket).due_at, verdict.judged_at + 48 * (instant)HOUR_S);
@@ -252,7 +252,7 @@ static void test_loans(struct office *office)
     CHECK(is_affected(office, &office->officer, "Items still on loan: 1"));
     (void)office_publish(office, &office->officer);
     station_wait(world, 7);
-    CHECK(strstr(ask_hub(office, &office->officer, "shelf", ""), "轮椅") != NULL);
+    CHECK(strstr(ask_hub(office, &office->officer, "shelf", ""), "轮椅") != nullptr);
     (void)world_do(kiosk->store, &kiosk->env, OP_RETURN, ticket, CHAIR, PROOF_GENUINE);
     station_settle(world);
     CHECK_INT(world_int(world->hub.store, "SELECT count(*) FROM loan WHERE returned_at IS NULL"),
@@ -275,7 +275,7 @@ static void test_a_load_retires_too(struct office *office)
 {
     struct store *hub = office->world.hub.store;
     struct editor *head = &office->head;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     int64_t revision = 0;
     CHECK_INT(revision_read(hub, &office->arena, &rows, &n), OK);
@@ -284,9 +284,9 @@ static void test_a_load_retires_too(struct office *office)
     ids[1] = office_create(office, head, CONTENT_REQUEST,
                            "{" FORM ",'name':'心事','confidential':true,'shown':'约见'}");
     ids[2] = office_create(office, head, CONTENT_REQUEST, "{" FORM ",'name':'约见'}");
-    CHECK_INT(revision_publish(hub, rows, n, NULL, &revision), OK);
+    CHECK_INT(revision_publish(hub, rows, n, nullptr, &revision), OK);
     for (size_t i = 0; i < 3; i++) {
-        CHECK(catalogue_find_request(store_catalogue(hub), ids[i]) == NULL);
+        CHECK(catalogue_find_request(store_catalogue(hub), ids[i]) == nullptr);
         CHECK_INT(retired_is_discreet(hub, true, ids[i]), i > 0);
         CHECK_STR(retired_find_title(hub, true, ids[i], &office->arena).zh,
                   i > 0 ? "约见" : "借梯子");

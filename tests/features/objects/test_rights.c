@@ -19,7 +19,7 @@ static enum reason send_key(struct office *office, struct editor *editor, const 
 {
     json_auto_t *edit = json_pack("{s:s, s:s, s:s, s:O*, s:O*}", "kind", kind, "id", id, "key", key,
                                   "was", json_object_get(office_find(office, kind, id), key), "now",
-                                  value != NULL ? office_json(office, value) : NULL);
+                                  value != nullptr ? office_json(office, value) : nullptr);
     SCOPED_FREE char *text = json_dumps(edit, JSON_COMPACT);
     return office_send(office, editor, text);
 }
@@ -65,7 +65,7 @@ static void test_forms_are_for_heads(struct office *office)
                       "you may not change it"));
     CHECK_INT(send_removal(office, officer, "subject", "ladder"), REASON_NO_RIGHT);
     CHECK_INT(send_removal(office, head, "subject", "ladder"), REASON_NONE);
-    CHECK(json_object_get(office_find(office, "request", "property"), "subjects") == NULL);
+    CHECK(json_object_get(office_find(office, "request", "property"), "subjects") == nullptr);
 }
 
 static void test_shared_forms(struct office *office)
@@ -93,7 +93,7 @@ static void test_other_stations(struct office *office)
     struct editor *head = &office->head;
     const char *id = office_create(office, &office->hill, CONTENT_SERIES, "{" CLASS "}");
     CHECK_STR(json_word(office_find(office, "series", id), "station"), "hill");
-    CHECK(office_get(office, head, CONTENT_SERIES, id) == NULL);
+    CHECK(office_get(office, head, CONTENT_SERIES, id) == nullptr);
     CHECK_INT(send_key(office, head, "series", id, "line", "'新'"), REASON_NO_RIGHT);
     CHECK_INT(send_removal(office, head, "series", id), REASON_NO_RIGHT);
     CHECK_INT(office_send(office, head, NEW("series", "x", "hill", CLASS)), REASON_NO_RIGHT);
@@ -145,7 +145,7 @@ static void test_answers_stay_personal(struct office *office)
         check_fields_refused(office, id, "[" CHOICE("ill", "别的话", ",'class':'staff'") "]");
         check_fields_refused(office, id, "[" CHOICE("why", "为什么", "") "]");
         check_fields_refused(office, id, "[" CHOICE("new", "什么病", OPEN) "]");
-        CHECK_INT(send_key(office, head, "request", id, "fields", NULL), REASON_NONE);
+        CHECK_INT(send_key(office, head, "request", id, "fields", nullptr), REASON_NONE);
     }
     CHECK_INT(send_key(office, head, "request", id, "fields", "[" CHOICE("new", "几楼", "") "]"),
               REASON_NONE);

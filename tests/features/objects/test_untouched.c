@@ -24,17 +24,17 @@ static day_number today;
 /* Gives the object these members, and creates it if need be. NULL removes it. */
 static void put(json_t *copy, const char *name, const char *members)
 {
-    if (members == NULL) {
+    if (members == nullptr) {
         CHECK_INT(json_object_del(copy, name), 0);
         return;
     }
     char *text = arena_strdup(&arena, members);
-    for (char *at = text; (at = strchr(at, '\'')) != NULL;) {
+    for (char *at = text; (at = strchr(at, '\'')) != nullptr;) {
         *at = '"';
     }
     json_t *object = json_copy(json_object_get(copy, name));
-    object = object != NULL ? object : json_object();
-    CHECK_INT(json_object_update_new(object, json_loads(text, 0, NULL)), 0);
+    object = object != nullptr ? object : json_object();
+    CHECK_INT(json_object_update_new(object, json_loads(text, 0, nullptr)), 0);
     json_object_set_new(copy, name, object);
 }
 
@@ -56,7 +56,7 @@ static const char *list_errors(const json_t *copy, const char *name)
 static const struct {
     const char *name, *members, *error;
 } cases[] = {
-    {"page/together", NULL, "menu/demo-resident ref: The page that was chosen"},
+    {"page/together", nullptr, "menu/demo-resident ref: The page that was chosen"},
     {"page/together", "{'station':'riverside'}", "menu/demo-resident ref: the page"},
     {"category/arts", "{'of':'services'}", "series/choir category: The category “Arts” is for"},
     {"series/choir", "{'category':'health'}",
@@ -71,7 +71,7 @@ static const struct {
     {"figure/settled", "{'counts':'residents'}",
      "figure/in-time share_of: Please choose an indicator"},
     {"figure/living-alone", "{'counts':'care-files'}", " figures: This indicator is about care"},
-    {"menu/demo-resident", NULL, "season/spring : its audience has no regular menu"},
+    {"menu/demo-resident", nullptr, "season/spring : its audience has no regular menu"},
     {"season/second", SEASON("second"), "season/second from: its dates overlap with \"春节\""},
     {"change/again", MOVE("again"), "change/earlier session: This session has been moved already."},
     {"request/donate", "{'fields':[" QUESTION "," QUESTION "]}",
@@ -85,7 +85,8 @@ static void test_errors_are_found(const json_t *content)
         CHECK_STR(list_errors(copy, cases[i].name), "");
         put(copy, cases[i].name, cases[i].members);
         const char *errors = list_errors(copy, cases[i].name);
-        CHECK_STR(strstr(errors, cases[i].error) != NULL ? cases[i].error : errors, cases[i].error);
+        CHECK_STR(strstr(errors, cases[i].error) != nullptr ? cases[i].error : errors,
+                  cases[i].error);
     }
 }
 
@@ -94,7 +95,7 @@ static void test_single_offers_are_those_of_the_lists(const json_t *content)
 {
     size_t found = 0;
     const char *group;
-    for (size_t g = 0; (group = offer_group_at(mechanisms, g)) != NULL; g++) {
+    for (size_t g = 0; (group = offer_group_at(mechanisms, g)) != nullptr; g++) {
         json_auto_t *offers = offer_list(mechanisms, content, group);
         for (size_t i = 0; i < json_array_size(offers); i++) {
             const json_t *offer = json_array_get(offers, i);
@@ -105,15 +106,15 @@ static void test_single_offers_are_those_of_the_lists(const json_t *content)
                 kind = is_rooms ? "room" : "category";
             }
             json_auto_t *single = offer_for(mechanisms, content, kind, ref);
-            CHECK(ref[0] != '\0' || is_rooms ? json_equal(single, offer) : single == NULL);
-            found += single != NULL;
+            CHECK(ref[0] != '\0' || is_rooms ? json_equal(single, offer) : single == nullptr);
+            found += single != nullptr;
         }
     }
     CHECK(found > 100);
     json_auto_t *copy = json_copy((json_t *)content);
     put(copy, "category/empty", "{'id':'empty','of':'services','icon':'doc','name':'空'}");
-    CHECK(offer_for(mechanisms, copy, "category", "empty") == NULL);
-    CHECK(offer_for(mechanisms, copy, "grid", "g1") == NULL);
+    CHECK(offer_for(mechanisms, copy, "category", "empty") == nullptr);
+    CHECK(offer_for(mechanisms, copy, "grid", "g1") == nullptr);
 }
 
 #define LIMIT(promise, within)                                                                     \
@@ -126,8 +127,8 @@ static const struct {
     const char *name, *members;
     const char *key, *warning; /* a part of it; NULL: the edit makes sense */
 } sayings[] = {
-    {"request/moving-lounge", LIMIT("'2 天内办好'", HOURS("48")), NULL, NULL},
-    {"request/moving-lounge", LIMIT("'2 小时内回话，2天内办好'", HOURS("48")), NULL, NULL},
+    {"request/moving-lounge", LIMIT("'2 天内办好'", HOURS("48")), nullptr, nullptr},
+    {"request/moving-lounge", LIMIT("'2 小时内回话，2天内办好'", HOURS("48")), nullptr, nullptr},
     {"request/moving-lounge", LIMIT("'12 小时内办好'", HOURS("2")), "promise",
      "not the time limit"},
     {"request/moving-lounge", LIMIT("'2 个工作日内办好'", HOURS("48")), "promise",
@@ -135,17 +136,17 @@ static const struct {
     {"request/moving-lounge", LIMIT("{'zh':'2 小时内','en':'Within 3 hours'}", HOURS("2")),
      "promise", "\"Within 3 hours\""},
     {"request/moving-lounge", "{'line':'5 个工作日内办好'}", "line", "not the time limit"},
-    {"request/moving-lounge", "{'line':'请提前 5 个工作日说'}", NULL, NULL},
+    {"request/moving-lounge", "{'line':'请提前 5 个工作日说'}", nullptr, nullptr},
     {"request/moving-lounge",
-     ASKING("周二、周六上门", "'kind':'date','max':9,'weekdays':['tue','sat']"), NULL, NULL},
+     ASKING("周二、周六上门", "'kind':'date','max':9,'weekdays':['tue','sat']"), nullptr, nullptr},
     {"request/moving-lounge", ASKING("周二、周六上门", "'kind':'date','max':9,'weekdays':['tue']"),
      "when", "other days"},
     {"request/moving-lounge", ASKING("周二、周六上门", "'kind':'halfdays','max':5"), "when",
      "other days"},
-    {"request/moving-lounge", ASKING("周一至周五", "'kind':'date','max':9,'working':true"), NULL,
-     NULL},
-    {"request/moving-lounge", ASKING("周一休息", "'kind':'date','max':9,'weekdays':['tue']"), NULL,
-     NULL},
+    {"request/moving-lounge", ASKING("周一至周五", "'kind':'date','max':9,'working':true"), nullptr,
+     nullptr},
+    {"request/moving-lounge", ASKING("周一休息", "'kind':'date','max':9,'weekdays':['tue']"),
+     nullptr, nullptr},
     {"request/moving-lounge", ASKING("随时", "'kind':'number','required':true,'min':1,'max':1"),
      "label", "only one possible answer"},
     {"request/moving-lounge",
@@ -157,13 +158,14 @@ static const struct {
     {"request/moving-lounge", "{'name':'消防隐患'}", "name", "Two entries"},
     {"series/choir", "{'when':'每周三 19:00–20:30'}", "when", "other days"},
     {"series/choir", "{'when':{'zh':'每周二','en':'Mondays'}}", "when", "\"Mondays\""},
-    {"series/choir", "{'when':{'zh':'每周一次','en':'Every month, sunny or not'}}", NULL, NULL},
-    {"series/choir", "{'when':'每周二晚上 7:00–8:30'}", NULL, NULL},
+    {"series/choir", "{'when':{'zh':'每周一次','en':'Every month, sunny or not'}}", nullptr,
+     nullptr},
+    {"series/choir", "{'when':'每周二晚上 7:00–8:30'}", nullptr, nullptr},
     {"series/choir", "{'when':'每周二 19:00–21:00'}", "when", "than 19:00 to 20:30"},
     {"series/fair-25", "{'when':'每月 5 日'}", "when", "other days"},
     {"series/choir", "{'line':'每次 5 元'}", "line", "whether it is free"},
     {"series/choir", "{'line':'免费学','cost':'每次 5 元'}", "line", "whether it is free"},
-    {"series/choir", "{'line':'免费学','cost':'免费；歌本 5 元'}", NULL, NULL},
+    {"series/choir", "{'line':'免费学','cost':'免费；歌本 5 元'}", nullptr, nullptr},
 };
 
 static void test_senseless_edits_get_a_warning(const json_t *content)
@@ -179,10 +181,10 @@ static void test_senseless_edits_get_a_warning(const json_t *content)
             said =
                 arena_printf(&arena, "%s%s: %s\n", said, problems.all[k].key, problems.all[k].text);
         }
-        bool is_expected = sayings[i].warning == NULL
+        bool is_expected = sayings[i].warning == nullptr
                                ? problems.n == 0
-                               : problems.n == 1 && strstr(said, sayings[i].key) != NULL &&
-                                     strstr(said, sayings[i].warning) != NULL;
+                               : problems.n == 1 && strstr(said, sayings[i].key) != nullptr &&
+                                     strstr(said, sayings[i].warning) != nullptr;
         CHECK_INT(problems.errors, 0);
         CHECK_STR(is_expected ? "" : arena_printf(&arena, "%s got %s", sayings[i].members, said),
                   "");
@@ -200,7 +202,7 @@ static void test_long_names_are_cut(void)
 int main(void)
 {
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     today = day_of_date((struct date){2026, 12, 1});
     CHECK_INT(content_read(mechanisms, "kiosk-config", today, &arena, &report, &rows, &n), OK);

@@ -38,8 +38,9 @@ struct scene {
 static void change(struct scene *scene, enum account_action action, const struct member *wanted)
 {
     enum admin_refusal refusal;
-    CHECK_INT(account_submit(scene->hub, &(struct account_change){action, NULL, wanted}, &refusal),
-              OK);
+    CHECK_INT(
+        account_submit(scene->hub, &(struct account_change){action, nullptr, wanted}, &refusal),
+        OK);
     CHECK_INT(refusal, ADMIN_ALLOWED);
     stage_sync(&scene->stage);
 }
@@ -55,8 +56,8 @@ static void give_post(struct scene *scene, struct clerk *clerk, const char *stat
 
 static void begin(struct scene *scene)
 {
-    *scene = (struct scene){.hub = NULL};
-    stage_start_with(&scene->stage, NULL, content);
+    *scene = (struct scene){.hub = nullptr};
+    stage_start_with(&scene->stage, nullptr, content);
     scene->hub = scene->stage.world.hub.store;
     hire_alone(&scene->stage.world, "sun", MEMBER_OFFICER, "demo", &scene->sun);
     (void)str_copy(scene->sun.member.name, sizeof scene->sun.member.name, "Sun");
@@ -86,7 +87,7 @@ static int count_stale(struct scene *scene, enum mention_kind kind)
 {
     struct mention_search search = search_demo(scene);
     int n = 0;
-    for (const struct mention *one = mentions_list_departed(&search); one != NULL;
+    for (const struct mention *one = mentions_list_departed(&search); one != nullptr;
          one = one->next) {
         n += one->kind == kind;
     }
@@ -99,7 +100,7 @@ static enum reason act(struct scene *scene, const struct clerk *by, enum op_kind
 {
     char made[ALARM_ID_SIZE];
     struct op_id op;
-    id = id != NULL ? id : made;
+    id = id != nullptr ? id : made;
     stage_make(&scene->stage, by, kind, TEXT(scene, "{'by':'%s',%s}", by->member.id, members), id);
     stage_sync(&scene->stage);
     CHECK(hex_decode(id, op.bytes, sizeof op.bytes));
@@ -137,7 +138,7 @@ static void test_an_alarm_passes_over_an_officer_who_has_moved(void)
     stage_set_phone(stage, "liu", LIU_MOBILE);
     stage_leap(stage, 0, 23);
     stage_clear(stage);
-    stage_make(stage, NULL, OP_SOS, "{}", id);
+    stage_make(stage, nullptr, OP_SOS, "{}", id);
     stage_sync(stage);
     CHECK_STR(stage_take_routes(stage), "call " LIU_MOBILE ", text " LIU_MOBILE);
     CHECK(judge_rota(&scene) != CHAIN_BROKEN);
@@ -150,7 +151,7 @@ static void test_an_alarm_passes_over_an_officer_who_has_moved(void)
     stage_sync(stage);
     stage_pass(stage, 30 * MINUTE_S);
     stage_clear(stage);
-    stage_make(stage, NULL, OP_SOS, "{}", id);
+    stage_make(stage, nullptr, OP_SOS, "{}", id);
     stage_sync(stage);
     CHECK_STR(stage_take_routes(stage), "call " HEAD_MOBILE ", text " HEAD_MOBILE);
     CHECK_INT(judge_rota(&scene), CHAIN_BROKEN);
@@ -230,13 +231,13 @@ static const char *add_elder(struct scene *scene, const struct clerk *by, const 
     struct op_id id;
     char *person = arena_alloc(&scene->arena, PERSON_ID_SIZE);
     CHECK_INT(people_enter(
-                  scene->hub, NULL, OP_RESIDENT,
+                  scene->hub, nullptr, OP_RESIDENT,
                   json_pack("{sssssi}", "station", "demo", "estate", estate, "building", building),
                   json_pack("{ss}", "name", MARKER), &id, &verdict),
               OK);
     hex_encode(id.bytes, sizeof id.bytes, person);
     stage_sync(&scene->stage);
-    CHECK_INT(act(scene, by, OP_CARE_OPEN, TEXT(scene, "'person':'%s'", person), NULL),
+    CHECK_INT(act(scene, by, OP_CARE_OPEN, TEXT(scene, "'person':'%s'", person), nullptr),
               REASON_NONE);
     return person;
 }
@@ -259,7 +260,7 @@ static void test_files_leave_with_the_grid(void)
     const char *own = add_elder(&scene, &stage->head, "e", 77),
                *other = add_elder(&scene, &stage->head, "s", 1);
     CHECK_INT(act(&scene, &scene.sun, OP_CARE_STEWARD,
-                  TEXT(&scene, "'person':'%s','to':'liu'", lent), NULL),
+                  TEXT(&scene, "'person':'%s','to':'liu'", lent), nullptr),
               REASON_NONE);
     CHECK_INT(count(&scene).other_grid, 1);
 
@@ -276,15 +277,15 @@ static void test_files_leave_with_the_grid(void)
     CHECK_STR(steward_of(&scene, other), "");
 
     /* The op of an earlier release left the files with her. They are listed all the same. */
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     struct verdict verdict;
     (void)str_copy(scene.sun.member.grids, sizeof scene.sun.member.grids, "g1");
     member_put_body(&scene.sun.member, &body);
     memcpy(strstr(body.data, ",\"narrows\""), "}", 2);
     CHECK_INT(store_submit(
-                  scene.hub, OP_MEMBER, body.data, NULL,
+                  scene.hub, OP_MEMBER, body.data, nullptr,
                   &(struct apply_context){.arrived_at = stage->world.clock.wall, .by_staff = true},
-                  NULL, &verdict),
+                  nullptr, &verdict),
               OK);
     CHECK_STR(steward_of(&scene, south), "sun");
     CHECK_INT(count(&scene).other_grid, 2);
@@ -305,7 +306,7 @@ static void add_warden(struct scene *scene, const char *id, int building, const 
 {
     enum admin_refusal refusal;
     hire_alone(&scene->stage.world, id, MEMBER_WARDEN, "demo", out);
-    CHECK_INT(warden_assign(scene->hub, NULL, id,
+    CHECK_INT(warden_assign(scene->hub, nullptr, id,
                             TEXT(scene, "{\"estate\":\"s\",\"building\":%d,\"people\":[%s]}",
                                  building, elders),
                             &refusal),
@@ -320,8 +321,8 @@ static const char *add_card(struct scene *scene, json_t *body)
     char *id = arena_alloc(&scene->arena, ALARM_ID_SIZE);
     json_object_update_new(body, json_pack("{ss ss ss ss ss}", "station", "demo", "by", "head",
                                            "grid", "g2", "background", "b", "way", "self"));
-    CHECK_INT(people_enter(scene->hub, NULL, OP_ROSTER_ADD, body, json_pack("{ss}", "name", "zhou"),
-                           &op, &verdict),
+    CHECK_INT(people_enter(scene->hub, nullptr, OP_ROSTER_ADD, body,
+                           json_pack("{ss}", "name", "zhou"), &op, &verdict),
               OK);
     CHECK_INT(verdict.reason, REASON_NONE);
     hex_encode(op.bytes, sizeof op.bytes, id);
@@ -330,7 +331,7 @@ static const char *add_card(struct scene *scene, json_t *body)
 }
 
 #define AT_DEMO(scene, by, kind, ...)                                                              \
-    act((scene), (by), (kind), TEXT((scene), "'station':'demo'," __VA_ARGS__), NULL)
+    act((scene), (by), (kind), TEXT((scene), "'station':'demo'," __VA_ARGS__), nullptr)
 
 static void test_a_building_head_leaves_the_team(void)
 {
@@ -392,10 +393,10 @@ static bool shows(struct scene *scene, const struct clerk *to, const char *path,
     struct ledger_asker asker = {scene->hub, &world->hub.keys, &to->member, world->clock.wall,
                                  LANG_EN};
     struct ledger_place *place = arena_alloc(&scene->arena, sizeof *place);
-    SCOPED_BUF json = {0};
+    SCOPED_BUF json = {};
     (void)str_copy(place->path, sizeof place->path, path);
     struct ledger_page page = ledger_make(&asker, place, &scene->arena);
-    return ledger_page_put(&page, &json) && strstr(json.data, text) != NULL;
+    return ledger_page_put(&page, &json) && strstr(json.data, text) != nullptr;
 }
 
 static void test_an_officer_leaves_the_team(void)

@@ -5,8 +5,8 @@
 
 static bool has_date(const struct rule *rule)
 {
-    bool has = rule->type == VALUE_DATE || (rule->item != NULL && has_date(rule->item));
-    for (size_t i = 0; rule->shape != NULL && i < rule->shape->len; i++) {
+    bool has = rule->type == VALUE_DATE || (rule->item != nullptr && has_date(rule->item));
+    for (size_t i = 0; rule->shape != nullptr && i < rule->shape->len; i++) {
         has = has || has_date(&rule->shape->rules[i]);
     }
     return has;

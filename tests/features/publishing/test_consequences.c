@@ -76,21 +76,21 @@ static void test_take_back_is_reviewed(void)
     CHECK(editor_reads(&editor, "撤回后会这样改") && editor_reads(&editor, "删掉：小区“新苑”"));
     CHECK(!editor_reads(&editor, "名册里还有")); /* Nobody lived there. */
     editor_do(&editor, "back");
-    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == NULL);
+    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == nullptr);
 
     publish_estate(&editor, "");
     CHECK_INT(
-        people_enter(hub, NULL, OP_RESIDENT,
+        people_enter(hub, nullptr, OP_RESIDENT,
                      json_pack("{ss ss si}", "station", "demo", "estate", "e1", "building", 1),
-                     json_pack("{ss}", "name", "Wang"), NULL, &verdict),
+                     json_pack("{ss}", "name", "Wang"), nullptr, &verdict),
         OK);
     editor_do(&editor, "@tiles/menu/resident/rooms rename =草稿 @records record.* back");
     CHECK(editor_reads(&editor, "“新苑”没有了，名册里还有 1 位居民"));
     CHECK(editor_reads(&editor, "原来的住址都还留着") && !editor_reads(&editor, "请先"));
-    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") != NULL);
+    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") != nullptr);
     editor_do(&editor, "back @review");
     CHECK(editor_reads(&editor, "草稿") && !editor_reads(&editor, "新苑"));
-    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == NULL);
+    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == nullptr);
     CHECK_STR(people_building_words(store_catalogue(hub), LANG_ZH, "e1", 1, &editor.arena),
               "新苑 1 号楼");
     /* A kiosk keeps no removed estates, and earlier releases kept none. */
@@ -112,10 +112,10 @@ static void test_estate_ends_by_itself(void)
     publish_estate(
         &editor, arena_printf(&editor.arena, "\"ends_at\":%lld,",
                               (long long)instant_of_day(day_of_instant(world.clock.wall) + 3, 0)));
-    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") != NULL);
+    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") != nullptr);
     station_wait(&world, 3);
     world_hub_time(&world);
-    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == NULL);
+    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == nullptr);
     CHECK_STR(people_building_words(store_catalogue(hub), LANG_ZH, "e1", 1, &editor.arena),
               "新苑 1 号楼");
     editor_close(&editor);
@@ -126,7 +126,7 @@ static const char *reminder_on(struct world *world, const struct member *member,
                                struct arena *arena)
 {
     struct date date;
-    SCOPED_BUF out = {0};
+    SCOPED_BUF out = {};
     CHECK(date_parse(day, &date));
     ledger_put_reminders(&(struct ledger_asker){world->hub.store, &world->hub.keys, member,
                                                 instant_of_day(day_of_date(date), 0), LANG_EN},
@@ -152,18 +152,19 @@ static void test_schedules_run_out(void)
                  {"holiday calendar ends on 31\u00a0Dec", "2026-11-30", "2026-12-01"},
                  {"holidays of 2027 are missing", "2026-12-31", "2027-01-01"}};
     struct world world;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct member head = {.role = MEMBER_HEAD, .station = "demo", .is_active = true},
                   greeter = head;
     greeter.role = MEMBER_GREETER;
     world_start(&world, 1);
     fixture_publish_changed(
         world.hub.store, 2,
-        "\"repeat\":{\"every\":\"school-day\"},\"starts\":\"10:00\",\"ends\":\"11:00\"", NULL,
+        "\"repeat\":{\"every\":\"school-day\"},\"starts\":\"10:00\",\"ends\":\"11:00\"", nullptr,
         content);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         CHECK(!strstr(reminder_on(&world, &head, cases[i].quiet, &arena), cases[i].words));
-        CHECK(strstr(reminder_on(&world, &head, cases[i].warned, &arena), cases[i].words) != NULL);
+        CHECK(strstr(reminder_on(&world, &head, cases[i].warned, &arena), cases[i].words) !=
+              nullptr);
         CHECK(!strstr(reminder_on(&world, &greeter, cases[i].warned, &arena), cases[i].words));
     }
     world_stop(&world);

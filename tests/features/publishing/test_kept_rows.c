@@ -17,7 +17,7 @@ static struct store *open_beside(struct sharing *sharing, enum store_access acce
                                  struct parsed_rows *rows)
 {
     char why[256];
-    struct store *store = NULL;
+    struct store *store = nullptr;
     const struct store_options options = {.path = store_path(sharing->writer),
                                           .role = STORE_HUB,
                                           .access = access,
@@ -32,15 +32,15 @@ static struct store *open_beside(struct sharing *sharing, enum store_access acce
 static void check_copies(struct store *store)
 {
     static const char *const stations[] = {"", "demo", "hill", "nowhere"};
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     for (size_t i = 0; i < sizeof stations / sizeof stations[0]; i++) {
-        struct content_row *rows = NULL;
+        struct content_row *rows = nullptr;
         size_t n = store_content(store, stations[i], &arena, &rows);
         json_t *fetched = copy_of_rows(rows, n),
                *kept = publication_read_content(store, stations[i]);
         CHECK(json_equal(kept, fetched));
         void *at = json_object_iter(kept);
-        for (size_t k = 0; k < n && at != NULL; k++, at = json_object_iter_next(kept, at)) {
+        for (size_t k = 0; k < n && at != nullptr; k++, at = json_object_iter_next(kept, at)) {
             CHECK_STR(json_object_iter_key(at),
                       arena_printf(&arena, "%s/%s", rows[k].kind, rows[k].id));
         }
@@ -54,8 +54,8 @@ static void check_store(struct store *store, const char *page, const char *name)
 {
     check_copies(store);
     const struct page *found = catalogue_find_page(store_catalogue(store), page);
-    CHECK_STR(found != NULL ? found->name.zh : "", name);
-    CHECK(kept_rows_find(store) != NULL);
+    CHECK_STR(found != nullptr ? found->name.zh : "", name);
+    CHECK(kept_rows_find(store) != nullptr);
     check_copies(store);
 }
 
@@ -112,7 +112,7 @@ static void test_uncommitted_rows(struct sharing *sharing)
     check_both(sharing, page, "甲");
     CHECK_INT(store_begin(sharing->writer), OK);
     publish_row(&(struct application){.store = sharing->writer},
-                &(struct content_row){"page", page, NULL}, NULL);
+                &(struct content_row){"page", page, nullptr}, nullptr);
     check_copies(sharing->writer);
     catalogue_forget(sharing->writer);
     check_store(sharing->writer, page, "");
@@ -129,7 +129,7 @@ static void test_another_writer(struct sharing *sharing)
     struct test_hub *hub = &sharing->office.world.hub;
     const char *page = create_page(sharing, &sharing->office.head);
     check_both(sharing, page, "甲");
-    hub->store = open_beside(sharing, STORE_READ_WRITE, NULL);
+    hub->store = open_beside(sharing, STORE_READ_WRITE, nullptr);
     (void)rename_page(sharing, page);
     store_close(hub->store);
     hub->store = sharing->writer;

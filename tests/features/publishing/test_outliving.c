@@ -30,7 +30,7 @@
 
 static const char *keep_text(struct story *story, struct buf *text)
 {
-    const char *kept = arena_strdup(&story->arena, text->data != NULL ? text->data : "");
+    const char *kept = arena_strdup(&story->arena, text->data != nullptr ? text->data : "");
     buf_fini(text);
     return kept;
 }
@@ -39,7 +39,7 @@ static const char *ask(struct story *story, json_t *question)
 {
     json_auto_t *answer = story_ask(story, 'h', question);
     SCOPED_FREE char *text = json_dumps(answer, JSON_COMPACT);
-    return arena_strdup(&story->arena, text != NULL ? text : "");
+    return arena_strdup(&story->arena, text != nullptr ? text : "");
 }
 
 static const char *read_list(struct story *story, const char *what)
@@ -62,15 +62,15 @@ static struct ledger_asker make_asker(struct story *story)
 
 static const char *read_page(struct story *story, const char *path)
 {
-    struct buf text = {0};
+    struct buf text = {};
     struct ledger_place place = {.station = "demo"};
     struct ledger_asker asker = make_asker(story);
     (void)str_copy(place.path, sizeof place.path, path);
     struct ledger_page page = ledger_make(&asker, &place, &story->arena);
     for (size_t i = 0; str_equal(page.path, path) && i < page.outline.n; i++) {
         const struct outline_part *part = &page.outline.parts[i];
-        buf_printf(&text, "%s\n%s\n", part->label != NULL ? part->label : "",
-                   part->line != NULL ? part->line : "");
+        buf_printf(&text, "%s\n%s\n", part->label != nullptr ? part->label : "",
+                   part->line != nullptr ? part->line : "");
     }
     return keep_text(story, &text);
 }
@@ -85,9 +85,9 @@ static const char *read_stock(struct story *story, const char *group)
 
 static const char *read_sheets(struct story *story, const char *station)
 {
-    struct buf text = {0};
+    struct buf text = {};
     struct ledger_asker asker = make_asker(story);
-    const struct supply *all = NULL;
+    const struct supply *all = nullptr;
     size_t n = receipts_list_supplies(asker.store, station, asker.now, &story->arena, &all);
     for (size_t i = 0; i < n; i++) {
         receipts_put(&asker, all[i].article.id, &text);
@@ -99,33 +99,33 @@ static const char *read_sheets(struct story *story, const char *station)
 
 /* Further records, made by the manager or a visitor. */
 static const struct story_row records[] = {
-    {0, OP_LEND, "v", "'ticket':'@A','item':'umbrellas','group':'umbr'", NULL},
+    {0, OP_LEND, "v", "'ticket':'@A','item':'umbrellas','group':'umbr'", nullptr},
     {0, OP_HAND_OUT, "v", "'item':'winter-parcels','group':'parcel','n':1", "'phone':'1'"},
     {0, OP_FILE, "v",
      "'ticket':'@B','request':'home-repair','grid':'g1','urgency':'usual','fields':{},"
      "'spot':'amenity/microwave','what':'broken'",
-     NULL},
+     nullptr},
     {0, OP_FILE, "v",
-     "'ticket':'@C','request':'home-repair','grid':'g1','urgency':'usual','fields':{}", NULL},
-    {0, OP_TAKE, "h", "'ticket':'@C'", NULL},
-    {0, OP_TRANSFER, "h", "'ticket':'@C','note':'给你','to':'desk'", NULL},
+     "'ticket':'@C','request':'home-repair','grid':'g1','urgency':'usual','fields':{}", nullptr},
+    {0, OP_TAKE, "h", "'ticket':'@C'", nullptr},
+    {0, OP_TRANSFER, "h", "'ticket':'@C','note':'给你','to':'desk'", nullptr},
     {0, OP_BOOK, "v", "'ticket':'@D','session':'meeting.2027-01-14.1000','seats':1,'pool':'hub'",
      "'name':'王','phone':'1'"},
-    {0, OP_POSTER_ADD, "h", "'station':'demo','spot':'road/wutong-road/bus-stop'", NULL},
-    {0, OP_POSTER_ADD, "h", "'station':'demo','spot':'estate/fangji/2'", NULL},
+    {0, OP_POSTER_ADD, "h", "'station':'demo','spot':'road/wutong-road/bus-stop'", nullptr},
+    {0, OP_POSTER_ADD, "h", "'station':'demo','spot':'estate/fangji/2'", nullptr},
     {0, OP_SENSOR_ATTACH, "h",
      "'station':'demo','source':'aep','code':'7','type':'smoke-detector','estate':'fangji',"
      "'building':4",
-     NULL},
-    {0, OP_POSTING_CHANGE, "h", "'posting':'$posting','what':'photo','photo':'lane-lamp'", NULL},
+     nullptr},
+    {0, OP_POSTING_CHANGE, "h", "'posting':'$posting','what':'photo','photo':'lane-lamp'", nullptr},
     {0, OP_OFFER_ENTER, "h",
      "'station':'demo','sort':'resource','what':'梯子','kinds':'venue.equipment',"
      "'partner':'xunda'",
-     NULL},
+     nullptr},
     {0, OP_RECAP, "h",
      "'station':'demo','event':'guest-show.2027-01-11.1000','date':'2027-01-11','version':1,"
      "'came':5,'minutes':60,'words':'','teams':['choir-group']",
-     NULL},
+     nullptr},
 };
 
 static const struct retirement {
@@ -202,21 +202,21 @@ static const char *list_warnings(struct story *story, enum content_kind kind, co
 {
     struct store *store = story->data.store;
     struct catalogue next;
-    struct buf text = {0};
+    struct buf text = {};
     CHECK_INT(copy_load_catalogue(mechanisms, after, 0, &story->arena, &next), OK);
     for (const struct reference *one =
              references_read(store, UINT64_C(1) << kind, story->clock.wall, &story->arena);
-         one != NULL; one = one->next) {
+         one != nullptr; one = one->next) {
         const char *sentence =
             reference_describe_dangling(one, store_catalogue(store), &next, LANG_ZH, &story->arena);
-        buf_puts(&text, sentence != NULL ? sentence : "");
+        buf_puts(&text, sentence != nullptr ? sentence : "");
     }
     return keep_text(story, &text);
 }
 
 static void check_has(const char *section, const char *text, const char *words)
 {
-    if (strstr(text, words) == NULL) {
+    if (strstr(text, words) == nullptr) {
         check_fail("%s: no \"%s\" in: %.900s", section, words, text);
     }
 }
@@ -224,7 +224,7 @@ static void check_has(const char *section, const char *text, const char *words)
 static void publish_without(struct story *story, const char *kind, const char *id)
 {
     struct store *store = story->data.store;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0, kept = 0;
     int64_t revision = 0;
     CHECK_INT(revision_read(store, &story->arena, &rows, &n), OK);
@@ -241,9 +241,9 @@ static void publish_without(struct story *story, const char *kind, const char *i
 
 static bool is_referred_to(enum content_kind kind)
 {
-    for (const struct mechanism *const *one = mechanisms; *one != NULL; one++) {
-        for (const struct reference_row *row = (*one)->references; row != NULL && row->sql != NULL;
-             row++) {
+    for (const struct mechanism *const *one = mechanisms; *one != nullptr; one++) {
+        for (const struct reference_row *row = (*one)->references;
+             row != nullptr && row->sql != nullptr; row++) {
             if ((row->kinds >> kind & 1U) != 0) {
                 return true;
             }
@@ -256,7 +256,7 @@ static void check_retirement(struct story *story, const json_t *copy, enum conte
                              const struct retirement *row)
 {
     const char *word = content_kind_word(kind);
-    if (row->id == NULL) {
+    if (row->id == nullptr) {
         CHECK_STR(is_referred_to(kind) ? "a section without records" : row->section, row->section);
         return;
     }
@@ -269,7 +269,7 @@ static void check_retirement(struct story *story, const json_t *copy, enum conte
         check_has(row->section, warnings, arena_strndup(&story->arena, at, len));
         at += len;
     }
-    if (row->read != NULL) {
+    if (row->read != nullptr) {
         story_mark(story);
         publish_without(story, word, row->id);
         check_has(row->section, row->read(story, row->argument), row->keeps);
@@ -342,13 +342,13 @@ static bool is_in_season(const struct look *look)
 
 static bool is_notice_shown(const struct look *look)
 {
-    const struct notice *notice = NULL;
+    const struct notice *notice = nullptr;
     size_t i = 0;
     do {
         notice = notices_find_shown(look->catalogue, "demo", day_of_instant(look->now), i++);
-    } while (notice != NULL && !str_equal(notice->id, look->id));
-    CHECK_INT(is_found(look), notice != NULL);
-    return notice != NULL;
+    } while (notice != nullptr && !str_equal(notice->id, look->id));
+    CHECK_INT(is_found(look), notice != nullptr);
+    return notice != nullptr;
 }
 
 static bool keeps_its_activity(const struct look *look)
@@ -359,7 +359,7 @@ static bool keeps_its_activity(const struct look *look)
 static bool is_gift_shown(const struct look *look)
 {
     const struct gift *gift = catalogue_gift(look->catalogue, "demo", look->now, 0);
-    return gift != NULL && str_equal(gift->id, look->id);
+    return gift != nullptr && str_equal(gift->id, look->id);
 }
 
 static bool is_out_of_order(const struct look *look)
@@ -375,7 +375,7 @@ static bool is_on_duty(const struct look *look)
 {
     const struct station *station = catalogue_find_station(look->catalogue, "demo");
     const struct duty *duty = presence_find(look->catalogue, station, look->now).phone.duty;
-    return duty != NULL && str_equal(duty->id, look->id);
+    return duty != nullptr && str_equal(duty->id, look->id);
 }
 
 static bool has_its_subject(const struct look *look)
@@ -426,21 +426,21 @@ static json_t *change_copy(struct story *story, const json_t *copy, const char *
                            const char *id, const char *members)
 {
     char *text = arena_strdup(&story->arena, members);
-    for (char *at = strchr(text, '\''); at != NULL; at = strchr(at, '\'')) {
+    for (char *at = strchr(text, '\''); at != nullptr; at = strchr(at, '\'')) {
         *at = '"';
     }
     const json_t *old = copy_object(copy, kind, id);
-    json_t *object =
-        old != NULL ? json_copy((json_t *)old) : json_pack("{ss ss}", "id", id, "station", "demo");
+    json_t *object = old != nullptr ? json_copy((json_t *)old)
+                                    : json_pack("{ss ss}", "id", id, "station", "demo");
     json_t *after = json_copy((json_t *)copy);
-    CHECK_INT(json_object_update_new(object, json_loads(text, 0, NULL)), 0);
+    CHECK_INT(json_object_update_new(object, json_loads(text, 0, nullptr)), 0);
     json_object_set_new(after, arena_printf(&story->arena, "%s/%s", kind, id), object);
     return after;
 }
 
 static instant noon_of(const char *day)
 {
-    struct date date = {0};
+    struct date date = {};
     CHECK(date_parse(day, &date));
     return instant_of_day(day_of_date(date), 12 * HOUR_S);
 }
@@ -479,7 +479,7 @@ static void check_section(struct story *story, const json_t *copy,
     }
     for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
         bool is_its = str_equal(endings[i].section, section->key);
-        if (is_its && endings[i].id != NULL) {
+        if (is_its && endings[i].id != nullptr) {
             check_ending(story, copy, section->kind, &endings[i]);
         }
         dated_rows += is_its;
@@ -511,8 +511,8 @@ static void test_service_of_an_ended_activity(struct story *story, const json_t 
 
 static const char *act(struct story *story, enum op_kind kind, char actor, const char *fields)
 {
-    struct verdict verdict =
-        story_submit(story, &(struct story_row){0, kind, "", fields, NULL}, actor, STORY_AT_KIOSK);
+    struct verdict verdict = story_submit(story, &(struct story_row){0, kind, "", fields, nullptr},
+                                          actor, STORY_AT_KIOSK);
     return verdict.code == VERDICT_ACCEPTED ? "accepted" : reason_word(verdict.reason);
 }
 
@@ -597,12 +597,12 @@ int main(void)
 {
     static struct story story;
     char folder[FOLDER_SIZE];
-    struct content_row *rows = NULL;
+    struct content_row *rows = nullptr;
     struct listed_section sections[CONTENT_KIND_COUNT];
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     folder_make(folder);
     story_begin(&story, arena_printf(&arena, "%s/hub.db", folder), &contact_cost_least);
-    story_play(&story, NULL);
+    story_play(&story, nullptr);
     for (size_t i = 0; i < sizeof records / sizeof records[0]; i++) {
         struct verdict verdict =
             story_submit(&story, &records[i], records[i].who[0], STORY_AT_KIOSK);

@@ -32,7 +32,7 @@ struct scene {
 
 static void begin(struct scene *scene)
 {
-    *scene = (struct scene){0};
+    *scene = (struct scene){};
     station_start(&scene->world);
     hire(&scene->world, "li", MEMBER_HEAD, "", &scene->head);
     editor_open(&scene->editor, &scene->world, &scene->head, AT_HUB);
@@ -65,10 +65,10 @@ static void go_to(struct scene *scene, const char *minute)
 static json_t *parse(struct scene *scene, const char *text)
 {
     char *json = arena_strdup(&scene->arena, text);
-    for (char *quote = strchr(json, '\''); quote != NULL; quote = strchr(quote, '\'')) {
+    for (char *quote = strchr(json, '\''); quote != nullptr; quote = strchr(quote, '\'')) {
         *quote = '"';
     }
-    return json_loads(json, JSON_DECODE_ANY, NULL);
+    return json_loads(json, JSON_DECODE_ANY, nullptr);
 }
 
 /* Publishes [[KIND, ID, KEY, VALUE], …] for these days, where NULL is now or for good. Returns the
@@ -89,9 +89,10 @@ static const char *publish(struct scene *scene, const char *changes, const char 
                                                json_array_get(one, 3)));
     }
     SCOPED_FREE char *text = json_dumps(edits, JSON_COMPACT);
-    instant starts_at = first != NULL ? moment(arena_printf(&scene->arena, "%s 00:00", first)) : 0;
+    instant starts_at =
+        first != nullptr ? moment(arena_printf(&scene->arena, "%s 00:00", first)) : 0;
     instant ends_at =
-        last != NULL ? moment(arena_printf(&scene->arena, "%s 00:00", last)) + DAY_S : 0;
+        last != nullptr ? moment(arena_printf(&scene->arena, "%s 00:00", last)) + DAY_S : 0;
     const char *members = arena_printf(
         &scene->arena, "\"station\":\"demo\",\"edits\":%s,\"starts_at\":%lld,\"ends_at\":%lld",
         text, (long long)starts_at, (long long)ends_at);
@@ -160,7 +161,7 @@ static size_t count_slots(struct scene *scene, const char *day)
     struct agenda_range range = {
         .of = AGENDA_ROOMS, .from = day_of_instant(from), .days = 1, .series = "meeting"};
     size_t shown = agenda_load(&source, &range, &scene->arena).n, offered = 0;
-    struct session_offer *all = NULL;
+    struct session_offer *all = nullptr;
     size_t n =
         session_offers_list(scene->hub, catalogue_find_room(store_catalogue(scene->hub), "meeting"),
                             now, &scene->arena, &all);
@@ -239,8 +240,8 @@ static void test_plans_overlap_and_are_taken_back(void)
     CHECK_INT(world_int(scene.hub, capacity), 15);
     CHECK_STR(say(&scene, "rider-tea.2026-12-09"), "12-09 14:30-15:00 20 小哥休息区");
 
-    const char *gone =
-        publish(&scene, "[['series','rider-tea','repeat.weekdays',['thu']]]", "2026-12-01", NULL);
+    const char *gone = publish(&scene, "[['series','rider-tea','repeat.weekdays',['thu']]]",
+                               "2026-12-01", nullptr);
     CHECK_STR(world_state(scene.hub, ticket), "cancelled");
     CHECK_STR(world_state(scene.hub, book(&scene, "rider-tea.2026-12-03")), "booked");
     take_back(&scene, gone);
@@ -269,24 +270,26 @@ static void test_the_past_survives_every_edit(void)
         "[['series','rider-tea','']]"};
     struct scene scene;
     begin(&scene);
-    (void)publish(&scene, "[['room','meeting','repeat.skip_holidays',true]]", NULL, "2026-11-26");
-    (void)publish(&scene, MOVE("rider-tea.2026-11-25", "2026-11-26"), NULL, NULL);
+    (void)publish(&scene, "[['room','meeting','repeat.skip_holidays',true]]", nullptr,
+                  "2026-11-26");
+    (void)publish(&scene, MOVE("rider-tea.2026-11-25", "2026-11-26"), nullptr, nullptr);
     (void)publish(&scene,
                   "[['notice','shut','',{'id':'shut','station':'demo','kind':'closed','title':"
                   "{'zh':'修灯'},'from':'2026-11-24','until':'2026-11-25',"
                   "'sessions':['meeting.2026-11-25.1000']}]]",
-                  NULL, NULL);
+                  nullptr, nullptr);
     const char *ticket = book(&scene, "rider-tea.2026-11-25");
     go_to(&scene, "2026-11-27 12:00");
     instant until = scene.world.clock.wall;
     const char *past = list_past(&scene, until);
-    CHECK(strstr(past, "11-26 10:00-11:00 15 小哥休息区") != NULL && strstr(past, "off") != NULL);
+    CHECK(strstr(past, "11-26 10:00-11:00 15 小哥休息区") != nullptr &&
+          strstr(past, "off") != nullptr);
     for (size_t i = 0; i < sizeof edits / sizeof edits[0]; i++) {
         scene.world.clock.wall += MINUTE_S;
-        (void)publish(&scene, edits[i], NULL, NULL);
+        (void)publish(&scene, edits[i], nullptr, nullptr);
         CHECK_STR(list_past(&scene, until), past);
     }
-    struct coming_session *listed = NULL;
+    struct coming_session *listed = nullptr;
     struct session_range range = {moment("2026-11-24 00:00"), day_of_instant(until) + 30,
                                   "rider-tea"};
     CHECK_INT(session_off_between(scene.hub, "demo", range, &scene.arena, &listed), 1);
@@ -298,10 +301,10 @@ static void test_the_past_survives_every_edit(void)
 static void test_a_session_moved_far_keeps_its_guests(void)
 {
     struct scene scene;
-    struct coming_session *listed = NULL;
+    struct coming_session *listed = nullptr;
     begin(&scene);
     (void)book(&scene, "rider-tea.2026-11-25");
-    (void)publish(&scene, MOVE("rider-tea.2026-11-25", "2026-11-28"), NULL, NULL);
+    (void)publish(&scene, MOVE("rider-tea.2026-11-25", "2026-11-28"), nullptr, nullptr);
     instant from = moment("2026-11-28 00:00");
     struct session_range range = {from, day_of_instant(from) + 1, "rider-tea"};
     CHECK_INT(session_off_between(scene.hub, "demo", range, &scene.arena, &listed), 1);
@@ -314,7 +317,7 @@ static void test_an_edit_in_the_middle_of_a_day(void)
     struct scene scene;
     begin(&scene);
     go_to(&scene, "2026-11-25 10:20");
-    (void)publish(&scene, "[['room','meeting','slot_minutes',30]]", NULL, NULL);
+    (void)publish(&scene, "[['room','meeting','slot_minutes',30]]", nullptr, nullptr);
     CHECK(str_starts(say(&scene, "meeting.2026-11-25.1000"), "11-25 10:00-11:00"));
     CHECK_STR(say(&scene, "meeting.2026-11-25.1030"), "none");
     CHECK(str_starts(say(&scene, "meeting.2026-11-25.1100"), "11-25 11:00-11:30"));
@@ -323,11 +326,11 @@ static void test_an_edit_in_the_middle_of_a_day(void)
     /* The new time has passed, so today's session keeps the old one. */
     (void)publish(&scene,
                   "[['series','rider-tea','starts','09:00'],['series','rider-tea','ends','09:30']]",
-                  NULL, NULL);
+                  nullptr, nullptr);
     CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "11-25 " TEA_AS_EVER);
     CHECK(str_starts(say(&scene, "rider-tea.2026-12-02"), "12-02 09:00-09:30"));
     go_to(&scene, "2026-11-25 14:40");
-    (void)publish(&scene, MOVE("rider-tea.2026-11-25", "2026-11-27"), NULL, NULL);
+    (void)publish(&scene, MOVE("rider-tea.2026-11-25", "2026-11-27"), nullptr, nullptr);
     CHECK(str_starts(say(&scene, "rider-tea.2026-11-25"), "11-27 10:00-11:00"));
     end(&scene);
 }
@@ -339,18 +342,18 @@ static enum status load_export(struct scene *scene, const char *old, const char 
 {
     struct export_result exported;
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     struct content_source source = {.features = store_mechanisms(scene->hub),
                                     .today = day_of_instant(scene->world.clock.wall)};
     CHECK_INT(revision_read(scene->hub, &scene->arena, &source.in_force, &source.in_force_len), OK);
-    CHECK_INT(export_prepare_files(source.features, NULL, 0, source.in_force, source.in_force_len,
-                                   source.today, &scene->arena, &exported),
+    CHECK_INT(export_prepare_files(source.features, nullptr, 0, source.in_force,
+                                   source.in_force_len, source.today, &scene->arena, &exported),
               OK);
-    for (size_t i = 0; old != NULL && i < exported.changes_len; i++) {
+    for (size_t i = 0; old != nullptr && i < exported.changes_len; i++) {
         struct content_file *file = &exported.changes[i];
         const char *at = strstr(file->text, old);
-        if (at != NULL) {
+        if (at != nullptr) {
             file->text = arena_printf(&scene->arena, "%.*s%s%s", (int)(at - file->text), file->text,
                                       now, at + strlen(old));
             file->len = strlen(file->text);
@@ -365,7 +368,7 @@ static void test_single_sessions_of_two_timetables(void)
 {
     struct scene scene;
     begin(&scene);
-    (void)publish(&scene, MOVE("rider-tea.2026-12-23", "2026-12-24"), NULL, NULL);
+    (void)publish(&scene, MOVE("rider-tea.2026-12-23", "2026-12-24"), nullptr, nullptr);
     (void)publish(&scene,
                   "[['series','rider-tea','repeat.weekdays',['fri']],"
                   "['series','rider-tea','room','meeting']]",
@@ -373,14 +376,14 @@ static void test_single_sessions_of_two_timetables(void)
     (void)publish(&scene,
                   "[['change','snow','',{'id':'snow','station':'demo','why':'下雪',"
                   "'session':'rider-tea.2026-12-04','starts':'16:00','ends':'17:00'}]]",
-                  NULL, NULL);
+                  nullptr, nullptr);
     for (int round = 0; round < 2; round++) {
         CHECK(str_starts(say(&scene, "rider-tea.2026-12-04"), "12-04 16:00-17:00"));
         CHECK_STR(say(&scene, "meeting.2026-12-04.1600"), "off");
         CHECK_STR(say(&scene, "meeting.2026-12-11.1400"), "off");
         CHECK(str_starts(say(&scene, "meeting.2026-11-25.1400"), "11-25"));
         CHECK(str_starts(say(&scene, "rider-tea.2026-12-23"), "12-24 10:00-11:00"));
-        CHECK_INT(load_export(&scene, NULL, NULL), OK);
+        CHECK_INT(load_export(&scene, nullptr, nullptr), OK);
         CHECK_INT(load_export(&scene, "rider-tea.2026-12-23", "rider-tea.2026-12-22"), ERR_PARSE);
         go_to(&scene, "2026-12-02 09:00");
     }
@@ -395,14 +398,14 @@ static void test_a_session_moves_into_another_timetable(void)
     (void)publish(&scene,
                   "[['series','rider-tea','repeat.weekdays',['fri']],"
                   "['series','rider-tea','where',{'zh':'大厅'}]]",
-                  "2026-11-26", NULL);
-    (void)publish(&scene, MOVE("rider-tea.2026-11-25", "2026-11-28"), NULL, NULL);
+                  "2026-11-26", nullptr);
+    (void)publish(&scene, MOVE("rider-tea.2026-11-25", "2026-11-28"), nullptr, nullptr);
     CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "11-28 10:00-11:00 15 大厅");
     CHECK_STR(world_state(scene.hub, ticket), "booked");
 
     /* The retirement removes the move, but the session has begun. */
     go_to(&scene, "2026-11-28 10:30");
-    (void)publish(&scene, "[['series','rider-tea','']]", NULL, NULL);
+    (void)publish(&scene, "[['series','rider-tea','']]", nullptr, nullptr);
     CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "11-28 10:00-11:00 15 大厅");
     end(&scene);
 }
@@ -411,8 +414,8 @@ static void test_plans_begin_and_end_during_a_break(void)
 {
     struct scene scene;
     begin(&scene);
-    (void)publish(&scene, "[['series','rider-tea','capacity',30]]", NULL, "2026-12-01");
-    (void)publish(&scene, "[['series','rider-tea','starts','14:00']]", "2026-12-01", NULL);
+    (void)publish(&scene, "[['series','rider-tea','capacity',30]]", nullptr, "2026-12-01");
+    (void)publish(&scene, "[['series','rider-tea','starts','14:00']]", "2026-12-01", nullptr);
     (void)publish(&scene, "[['series','rider-tea','']]", "2026-11-30", "2026-12-06");
     (void)publish(&scene, "[['series','rider-tea','']]", "2026-12-05", "2026-12-13");
     static const char *const times[] = {"2026-11-25 08:00", "2026-12-08 08:00", "2026-12-15 08:00"};
@@ -434,9 +437,9 @@ static void test_a_retirement_reopens_no_running_session(void)
                   "[['notice','shut','',{'id':'shut','station':'demo','kind':'closed','title':"
                   "{'zh':'修灯'},'from':'2026-11-24','until':'2026-11-25',"
                   "'sessions':['rider-tea.2026-11-25']}]]",
-                  NULL, NULL);
+                  nullptr, nullptr);
     go_to(&scene, "2026-11-25 14:40");
-    (void)publish(&scene, "[['series','rider-tea','']]", NULL, NULL);
+    (void)publish(&scene, "[['series','rider-tea','']]", nullptr, nullptr);
     CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "off");
     CHECK_STR(world_state(scene.hub, ticket), "cancelled");
     end(&scene);
@@ -447,20 +450,20 @@ static void test_files_leave_the_past_alone(void)
     struct scene scene;
     begin(&scene);
     go_to(&scene, "2026-11-26 09:00");
-    struct content_row *rows = NULL;
+    struct content_row *rows = nullptr;
     size_t n = store_content(scene.hub, "", &scene.arena, &rows);
     int64_t revision = 0;
     for (size_t i = 0; i < n; i++) {
         if (str_equal(rows[i].kind, "series") && str_equal(rows[i].id, "rider-tea")) {
-            json_auto_t *object = json_loads(rows[i].json, 0, NULL);
+            json_auto_t *object = json_loads(rows[i].json, 0, nullptr);
             json_object_set_new(object, "id", json_string("new-tea"));
             rows[i].id = "new-tea";
             rows[i].json = content_object_to_row("series", object, &scene.arena);
         }
     }
-    CHECK_INT(revision_publish(scene.hub, rows, n, NULL, &revision), OK);
+    CHECK_INT(revision_publish(scene.hub, rows, n, nullptr, &revision), OK);
     station_settle(&scene.world);
-    CHECK(catalogue_find_series(store_catalogue(scene.hub), "rider-tea") == NULL);
+    CHECK(catalogue_find_series(store_catalogue(scene.hub), "rider-tea") == nullptr);
     CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "11-25 " TEA_AS_EVER);
     CHECK_STR(say(&scene, "rider-tea.2026-12-02"), "none");
     CHECK_STR(say(&scene, "new-tea.2026-11-25"), "none");
@@ -504,7 +507,7 @@ static void test_an_offline_kiosk_knows_the_plan(void)
 /* Each edit adds a period. A kiosk gets the recent ones, however many they are. */
 static void test_a_kiosk_knows_the_past_after_many_edits(void)
 {
-    enum { EDITS = 66 };
+    constexpr int EDITS = 66;
     static const char *const count = "SELECT length(body) - length(replace(body, 'capacity', "
                                      "'capacit')) FROM timeline WHERE name = 'series/rider-tea'";
     struct scene scene;
@@ -513,13 +516,13 @@ static void test_a_kiosk_knows_the_past_after_many_edits(void)
     for (int i = 0; i < EDITS; i++) {
         (void)publish(&scene,
                       arena_printf(&scene.arena, "[['series','rider-tea','capacity',%d]]", 101 + i),
-                      NULL, NULL);
+                      nullptr, nullptr);
         scene.world.clock.wall += MINUTE_S;
         scene.world.clock.mono_ms += (int64_t)MINUTE_S * 1000;
     }
     CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "11-25 " TEA_AS_EVER);
     go_to(&scene, "2027-01-20 09:00");
-    (void)publish(&scene, "[['series','rider-tea','capacity',100]]", NULL, NULL);
+    (void)publish(&scene, "[['series','rider-tea','capacity',100]]", nullptr, nullptr);
     CHECK_INT(db_int(scene.hub->db, 0, count, ""), EDITS + 2);
     CHECK_INT(db_int(scene.world.kiosks[1].store->db, 0, count, ""), 64);
     end(&scene);
@@ -534,7 +537,7 @@ static void test_an_older_kiosk_books_across_a_dated_change(void)
     go_to(&scene, "2026-11-24 16:00"); /* The kiosks have been lent their places. */
     (void)publish(&scene, EARLY_CLOSING, "2026-11-26", "2026-11-27");
     (void)publish(&scene, "[['series','rider-tea','starts','14:00']]", "2026-11-25", "2026-11-25");
-    (void)publish(&scene, "[['series','rider-tea','ends','14:45']]", "2026-12-01", NULL);
+    (void)publish(&scene, "[['series','rider-tea','ends','14:45']]", "2026-12-01", nullptr);
     struct test_kiosk *kiosk = &scene.world.kiosks[0];
     db_run(kiosk->store->db, "DELETE FROM timeline", "");
     catalogue_forget(kiosk->store);
@@ -556,7 +559,7 @@ static void test_an_older_kiosk_books_across_a_dated_change(void)
     snprintf(body, sizeof body,
              "{\"ticket\":\"%s\",\"session\":\"%s\",\"seats\":1,\"pool\":\"hub\",\"starts_at\":%d}",
              moved, "rider-tea.2026-12-02", (int)moment("2026-12-02 14:30"));
-    CHECK_INT(store_submit(kiosk->store, OP_BOOK, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(kiosk->store, OP_BOOK, body, nullptr, &context, nullptr, &verdict), OK);
     station_settle(&scene.world);
     CHECK((heard_find_news(scene.hub, moved) & TERM_END) != 0);
     end(&scene);
@@ -571,9 +574,9 @@ static void test_a_late_booking_keeps_what_was_read(void)
     begin(&scene);
     (void)publish(&scene,
                   "[['series','rider-tea','ends','14:45'],['series','rider-tea','where','东厢']]",
-                  NULL, NULL);
-    const char *off =
-        publish(&scene, "[['series','rider-tea','repeat.except',['2026-11-25']]]", NULL, NULL);
+                  nullptr, nullptr);
+    const char *off = publish(&scene, "[['series','rider-tea','repeat.except',['2026-11-25']]]",
+                              nullptr, nullptr);
     number_make(1, 74, ticket);
     verdict.judged_at = scene.world.clock.wall;
     const struct verdict promised = verdict;
@@ -583,7 +586,7 @@ static void test_a_late_booking_keeps_what_was_read(void)
         "{\"ticket\":\"%s\",\"session\":\"rider-tea.2026-11-25\",\"seats\":1,\"pool\":\"hub\","
         "\"starts_at\":%d,\"ends_at\":%d,\"where\":\"小哥休息区\"}",
         ticket, (int)moment("2026-11-25 14:30"), (int)moment("2026-11-25 15:00"));
-    CHECK_INT(store_submit(scene.hub, OP_BOOK, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(scene.hub, OP_BOOK, body, nullptr, &context, nullptr, &verdict), OK);
     CHECK_STR(world_state(scene.hub, ticket), "cancelled");
     take_back(&scene, off);
     CHECK_STR(world_state(scene.hub, ticket), "booked");
@@ -600,7 +603,7 @@ static void test_an_edit_by_a_clock_that_was_ahead(void)
     struct scene scene;
     begin(&scene);
     go_to(&scene, "2026-12-10 09:00");
-    (void)publish(&scene, EARLY_CLOSING, NULL, NULL);
+    (void)publish(&scene, EARLY_CLOSING, nullptr, nullptr);
     scene.world.clock.wall = moment("2026-11-25 09:00");
     station_settle(&scene.world);
     CHECK_STR(say(&scene, "meeting.2026-11-25.1900"), "none");
@@ -652,11 +655,11 @@ static void test_a_deadline_keeps_its_time_of_day(void)
     struct scene scene;
     struct session_plan plan;
     begin(&scene);
-    publish(&scene, "[['series','rider-tea','closes_minutes',1350]]", NULL, NULL);
+    publish(&scene, "[['series','rider-tea','closes_minutes',1350]]", nullptr, nullptr);
     publish(
         &scene,
         "[['series','rider-tea','starts','14:00'],['series','rider-tea','closes_minutes',1320]]",
-        "2026-12-02", NULL);
+        "2026-12-02", nullptr);
     CHECK(catalogue_find_session(store_catalogue(scene.hub), "rider-tea.2026-12-02", &plan));
     CHECK_INT(plan.starts_at, moment("2026-12-02 14:00"));
     CHECK_INT(session_closes_at(&plan.series->bookable, plan.starts_at),
@@ -678,16 +681,16 @@ static void test_a_moved_session_keeps_the_deadlines_hour(void)
     };
     struct scene scene;
     struct session_plan plan;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     begin(&scene);
-    publish(&scene, MOVE("rider-tea.2026-12-02", "2026-12-03"), NULL, NULL);
+    publish(&scene, MOVE("rider-tea.2026-12-02", "2026-12-03"), nullptr, nullptr);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        publish(&scene, cases[i].edit, NULL, NULL);
+        publish(&scene, cases[i].edit, nullptr, nullptr);
         CHECK(catalogue_find_session(store_catalogue(scene.hub), "rider-tea.2026-12-02", &plan));
         const struct bookable *rules = &plan.series->bookable;
         CHECK_INT(session_closes_at(rules, plan.starts_at), moment(cases[i].closes));
         CHECK(strstr(rhythm_say_deadline(&arena, rules, second_of_instant(plan.starts_at)).zh,
-                     cases[i].words) != NULL);
+                     cases[i].words) != nullptr);
     }
     end(&scene);
 }

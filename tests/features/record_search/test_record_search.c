@@ -50,7 +50,7 @@ struct stage {
 static const char *quote(struct stage *stage, const char *text)
 {
     char *json = arena_strdup(&stage->arena, text);
-    for (char *at = json; (at = strchr(at, '\'')) != NULL;) {
+    for (char *at = json; (at = strchr(at, '\'')) != nullptr;) {
         *at = '"';
     }
     return json;
@@ -62,17 +62,18 @@ static const char *submit(struct stage *stage, struct store *store, enum op_kind
 {
     struct apply_context context = {.arrived_at = stage->world.clock.wall,
                                     .by_staff = store == stage->world.hub.store};
-    SCOPED_BUF plain = {0};
+    SCOPED_BUF plain = {};
     struct envelope envelope;
     struct verdict verdict;
     struct op_id id;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     char *hex = arena_alloc(&stage->arena, PERSON_ID_SIZE);
-    buf_puts(&plain, quote(stage, personal != NULL ? personal : "{}"));
-    CHECK_INT(envelope_seal(store, &stage->world.hub.env, NULL, &plain, "", &box, &envelope), OK);
+    buf_puts(&plain, quote(stage, personal != nullptr ? personal : "{}"));
+    CHECK_INT(envelope_seal(store, &stage->world.hub.env, nullptr, &plain, "", &box, &envelope),
+              OK);
     envelope.erase_days = 30;
-    CHECK_INT(store_submit(store, kind, quote(stage, body), personal != NULL ? &envelope : NULL,
-                           &context, &id, &verdict),
+    CHECK_INT(store_submit(store, kind, quote(stage, body),
+                           personal != nullptr ? &envelope : nullptr, &context, &id, &verdict),
               OK);
     CHECK(verdict.code != VERDICT_REFUSED && verdict.code != VERDICT_PARKED);
     hex_encode(id.bytes, sizeof id.bytes, hex);
@@ -128,7 +129,7 @@ static void begin(struct stage *stage)
 {
     *stage = (struct stage){.serial = 0};
     world_start(&stage->world, 1);
-    fixture_publish_changed(stage->world.hub.store, 2, NULL, NULL,
+    fixture_publish_changed(stage->world.hub.store, 2, nullptr, nullptr,
                             quote(stage, CONTENT("", "纺机新村")));
     world_settle(&stage->world);
     static const char wang[] = "{'name':'王','address':'阿姨','phone':'13800000021',"
@@ -142,7 +143,7 @@ static void begin(struct stage *stage)
     stage->lamp = make_ticket(stage, OP_FILE,
                               "'request':'fix','grid':'g2','urgency':'u','fields':{'w':'x'},"
                               "'shown':{'w':['哪里坏了','楼道灯']}",
-                              NULL);
+                              nullptr);
     stage->booking =
         make_ticket(stage, OP_BOOK, "'session':'large.2026-11-25','seats':1,'pool':'hub'",
                     "{'name':'王','phone':'13800000021','children':'乐乐'}");
@@ -183,7 +184,7 @@ static const char *count(struct stage *stage, const struct member *member, const
 static bool index_has(struct stage *stage, const char *text)
 {
     struct copy_key key;
-    SCOPED_BUF plain = {0};
+    SCOPED_BUF plain = {};
     bool has = false;
     copy_key_derive(&stage->world.hub.keys, &key);
     struct query *query = db_query(store_db(stage->world.hub.store),
@@ -192,7 +193,7 @@ static bool index_has(struct stage *stage, const char *text)
         size_t len = 0;
         const void *box = query_blob(query, 1, &len);
         CHECK(block_decrypt(&key, query_int(query, 0), box, len, &plain));
-        has = has || strstr(plain.data, text) != NULL;
+        has = has || strstr(plain.data, text) != nullptr;
     }
     return has;
 }
@@ -339,18 +340,18 @@ static void test_item_codes(void)
     static struct stage stage;
     begin(&stage);
     const char *loan =
-        make_ticket(&stage, OP_LEND, "'item':'chairs','group':'chair','thing':'CHAIR001'", NULL);
+        make_ticket(&stage, OP_LEND, "'item':'chairs','group':'chair','thing':'CHAIR001'", nullptr);
     world_settle(&stage.world);
     const char *const typed[] = {print_label(&stage, "CHAIR001"), "CHAIR001", "chai-r 001"};
     for (size_t i = 0; i < sizeof typed / sizeof typed[0]; i++) {
         struct record_results results = run(&stage, &greeter, typed[i]);
-        CHECK(results.of[RECORD_LOAN].n == 1 && results.unlent_code == NULL &&
+        CHECK(results.of[RECORD_LOAN].n == 1 && results.unlent_code == nullptr &&
               str_equal(results.of[RECORD_LOAN].all[0].id, loan));
         CHECK_STR(count(&stage, &stranger, typed[i]), "0000");
     }
     CHECK_STR(count(&stage, &greeter, "CHAIR002"), "0000");
     CHECK_STR(run(&stage, &greeter, print_label(&stage, "CHAIR002")).unlent_code, "CHAIR002");
-    CHECK(run(&stage, &stranger, print_label(&stage, "CHAIR002")).unlent_code == NULL);
+    CHECK(run(&stage, &stranger, print_label(&stage, "CHAIR002")).unlent_code == nullptr);
     end(&stage);
 }
 
@@ -369,7 +370,7 @@ static void test_erasing(void)
     begin(&stage);
     fill_block(&stage);
     submit(&stage, stage.world.kiosks[0].store, OP_WITHDRAW,
-           arena_printf(&stage.arena, "{'ticket':'%s'}", stage.leak), NULL);
+           arena_printf(&stage.arena, "{'ticket':'%s'}", stage.leak), nullptr);
     world_settle(&stage.world);
     CHECK_STR(count(&stage, &head, "漏水"), "0100");
     enter(&stage,
@@ -425,7 +426,8 @@ static void test_steps(void)
         take_step(&stage, OP_REQUEST_NOTE, stage.leak, "'by':'li'", "{'note':'钥匙在邻居家'}");
     take_step(&stage, OP_REPLY, stage.leak, "'by':'head','note':'[sealed]','only_texts':1",
               "{'texts':{'note':'明天来换阀门'}}");
-    const char *plain = take_step(&stage, OP_REPLY, stage.lamp, "'by':'head','note':'旧话'", NULL);
+    const char *plain =
+        take_step(&stage, OP_REPLY, stage.lamp, "'by':'head','note':'旧话'", nullptr);
     take_step(&stage, OP_JOB_PASS, stage.lamp,
               "'by':'head','desk':'[sealed]','words':'[sealed]','only_texts':1",
               "{'texts':{'desk':'供电所','words':'带梯子'}}");
@@ -447,13 +449,13 @@ static void test_steps(void)
                arena_printf(&stage.arena,
                             "{'by':'head','station':'demo','what':'step','ref':'%s','part':'%s'}",
                             i == 0 ? stage.leak : stage.lamp, i == 0 ? note : plain),
-               NULL);
+               nullptr);
         CHECK(!index_has(&stage, words));
         let_hub_index(&stage);
         CHECK_STR(count(&stage, &head, words), "0000");
         CHECK(index_has(&stage, "阀门"));
     }
-    take_step(&stage, OP_REFUSE, stage.leak, "'by':'head','note':'N'", NULL);
+    take_step(&stage, OP_REFUSE, stage.leak, "'by':'head','note':'N'", nullptr);
     pass_erase_days(&stage);
     CHECK(!index_has(&stage, "阀门"));
     CHECK_STR(count(&stage, &head, "阀门"), "0000");
@@ -470,10 +472,10 @@ static void test_erasing_a_wish(void)
                              "'name':'C','erase_days':10,'kinds':[{'id':'week','way':'visit','every_days':7}]}]";
     begin(&stage);
     struct store *hub = stage.world.hub.store;
-    fixture_publish_changed(hub, 3, NULL, NULL, quote(&stage, content));
+    fixture_publish_changed(hub, 3, nullptr, nullptr, quote(&stage, content));
     fill_block(&stage); /* No other erasure may drop the block of the wish. */
     const char *person = arena_printf(&stage.arena, "'by':'head','person':'%s'", stage.wang);
-    submit(&stage, hub, OP_CARE_OPEN, arena_printf(&stage.arena, "{%s}", person), NULL);
+    submit(&stage, hub, OP_CARE_OPEN, arena_printf(&stage.arena, "{%s}", person), nullptr);
     submit(
         &stage, hub, OP_CARE_WISH,
         arena_printf(&stage.arena, "{%s,'request':'jot','urgency':'u','kiosk':'demo-1'}", person),
@@ -483,7 +485,7 @@ static void test_erasing_a_wish(void)
     CHECK(hits.n == 1 && index_has(&stage, "欧阳"));
     submit(&stage, hub, OP_REFUSE,
            arena_printf(&stage.arena, "{'ticket':'%s','by':'head','note':'N'}", hits.all[0].id),
-           NULL);
+           nullptr);
     pass_erase_days(&stage);
     CHECK(!index_has(&stage, "欧阳"));
     CHECK_STR(count(&stage, &head, "欧阳"), "0000");
@@ -496,11 +498,11 @@ static void test_content(void)
     begin(&stage);
     fill_block(&stage);
     struct store *hub = stage.world.hub.store;
-    fixture_publish_changed(hub, 3, NULL, NULL, quote(&stage, CONTENT(SECRET, "纺机新村")));
+    fixture_publish_changed(hub, 3, nullptr, nullptr, quote(&stage, CONTENT(SECRET, "纺机新村")));
     CHECK_STR(count(&stage, &head, "漏水"), "0000");
     let_hub_index(&stage);
     CHECK(!index_has(&stage, "漏水") && index_has(&stage, "王河"));
-    fixture_publish_changed(hub, 4, NULL, NULL, quote(&stage, CONTENT("", "新纺家园")));
+    fixture_publish_changed(hub, 4, nullptr, nullptr, quote(&stage, CONTENT("", "新纺家园")));
     let_hub_index(&stage);
     CHECK_STR(count(&stage, &head, "漏水"), "0100");
     CHECK_STR(count(&stage, &head, "新纺家园"), "2000");
@@ -585,12 +587,12 @@ static void test_buildings(void)
                                             {"8号", "8号之一"},
                                             {"B2座", "B2"},
                                             {"翠湖苑东座", "东楼"}};
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     for (size_t i = 0; i < sizeof sought / sizeof sought[0]; i++) {
         struct terms terms = terms_parse(sought[i][0], &arena);
         const char *found = sought[i][0];
         for (size_t k = 0; k < sizeof labels / sizeof labels[0]; k++) {
-            SCOPED_BUF text = {0};
+            SCOPED_BUF text = {};
             terms_fold_text("Green Lake", &text);
             terms_fold_label("翠湖苑", labels[k], &arena, &text);
             terms_fold_text("2单元201", &text);
@@ -603,8 +605,8 @@ static void test_buildings(void)
 
 static void test_words_that_look_like_addresses(void)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF name = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF name = {};
     struct terms terms = terms_parse("王一栋", &arena);
     terms_fold_text("王一栋", &name);
     CHECK(terms_match(&terms, name.data) && terms_begin(&terms, name.data));
@@ -622,8 +624,8 @@ static void test_floor_in_a_text(void)
 {
     static const char *const sought[] = {"3栋5楼1号", "3栋5楼", "5楼1号", "3栋501",
                                          "3栋5楼1号门口"};
-    SCOPED_ARENA arena = {0};
-    SCOPED_SECRET_BUF text = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_SECRET_BUF text = {};
     terms_fold_text("3栋5楼1号门口漏水，4楼2个灯不亮", &text);
     for (size_t i = 0; i < sizeof sought / sizeof sought[0]; i++) {
         struct terms terms = terms_parse(sought[i], &arena);

@@ -39,7 +39,7 @@ static enum reason act(struct stage *s, const char *by, enum op_kind kind, json_
 {
     struct verdict verdict;
     json_t *personal =
-        name != NULL ? json_pack("{ss ss}", "name", name, "born", "1940-01-02") : NULL;
+        name != nullptr ? json_pack("{ss ss}", "name", name, "born", "1940-01-02") : nullptr;
     CHECK_INT(people_enter(s->hub, by, kind, body, personal, &s->last, &verdict), OK);
     return verdict.reason;
 }
@@ -65,7 +65,7 @@ static const char *enter(struct stage *s, const char *estate, const char *name)
 /* `more` has further members, and may be NULL. */
 static json_t *about(const char *person, json_t *more)
 {
-    json_t *body = more != NULL ? more : json_object();
+    json_t *body = more != nullptr ? more : json_object();
     json_object_set_new(body, "person", json_string(person));
     return body;
 }
@@ -73,7 +73,7 @@ static json_t *about(const char *person, json_t *more)
 static void must(struct stage *s, const char *by, enum op_kind kind, const char *person,
                  json_t *more)
 {
-    CHECK_INT(act(s, by, kind, about(person, more), NULL), REASON_NONE);
+    CHECK_INT(act(s, by, kind, about(person, more), nullptr), REASON_NONE);
 }
 
 static json_t *make_entry(const struct stage *s, const char *way, const char *result)
@@ -134,7 +134,7 @@ static void start(struct stage *s)
 {
     world_start(&s->world, 2);
     s->hub = s->world.hub.store;
-    fixture_publish_changed(s->hub, 2, NULL, NULL, content);
+    fixture_publish_changed(s->hub, 2, nullptr, nullptr, content);
     hire(&s->world, "head", MEMBER_HEAD, "demo", &s->head);
     hire(&s->world, "officer", MEMBER_OFFICER, "demo", &s->officer);
     s->kept = enter(s, "near", "Wang");
@@ -151,7 +151,7 @@ static void fill_files(struct stage *s)
 {
     const char *both[] = {s->kept, s->duplicate};
     for (int i = 0; i < 2; i++) {
-        must(s, i == 0 ? "head" : "officer", OP_CARE_OPEN, both[i], NULL);
+        must(s, i == 0 ? "head" : "officer", OP_CARE_OPEN, both[i], nullptr);
         must(s, "head", OP_CARE_BEGIN, both[i], json_pack("{ss}", "care", "week"));
         must(s, "head", OP_CARE_ENTER, both[i], make_entry(s, "visit", "seen"));
         CHECK_INT(act(s, "head", OP_CARE_ASSESS,
@@ -163,10 +163,10 @@ static void fill_files(struct stage *s)
     must(s, "head", OP_SENSOR_ATTACH, s->duplicate,
          json_pack("{ss ss ss ss}", "station", "demo", "source", "s", "code", "1", "type", "t"));
     hire_alone(&s->world, "warden", MEMBER_WARDEN, "demo", &s->warden);
-    CHECK_INT(act(s, NULL, OP_WARDEN_ASSIGN,
+    CHECK_INT(act(s, nullptr, OP_WARDEN_ASSIGN,
                   json_pack("{ss ss si s[s]}", "member", "warden", "estate", "near", "building", 1,
                             "people", s->duplicate),
-                  NULL),
+                  nullptr),
               REASON_NONE);
     world_settle(&s->world);
 }
@@ -195,7 +195,7 @@ static void test_history_follows(void)
     fill_files(&s);
     /* A kiosk that has not heard of the merge notes a visit, and then drops the duplicate. */
     make_offline(&s, OP_CARE_ENTER, about(s.duplicate, make_entry(&s, "visit", "seen")));
-    make_offline(&s, OP_CARE_CLOSE, about(s.duplicate, NULL));
+    make_offline(&s, OP_CARE_CLOSE, about(s.duplicate, nullptr));
     make_offline(&s, OP_RESIDENT_STATE, about(s.duplicate, json_pack("{ss}", "state", "moved")));
     CHECK_INT(merge(&s, "officer", s.kept, s.duplicate, 1), REASON_NONE);
     world_settle(&s.world);
@@ -231,7 +231,7 @@ static void test_undo_after_merge(void)
     static struct stage s;
     struct person person;
     start(&s);
-    must(&s, "head", OP_CARE_OPEN, s.duplicate, NULL);
+    must(&s, "head", OP_CARE_OPEN, s.duplicate, nullptr);
     must(&s, "head", OP_CARE_ENTER, s.duplicate, make_entry(&s, "visit", "hospital"));
     CHECK_INT(merge(&s, "head", s.kept, s.duplicate, 1), REASON_NONE);
     must(&s, "head", OP_CARE_ENTER, s.kept, make_entry(&s, "visit", "seen"));
@@ -253,7 +253,7 @@ static void test_refusals(void)
     CHECK_INT(merge(&s, "head", s.kept, s.kept, 1), REASON_BAD_BODY);
     CHECK_INT(merge(&s, "head", s.kept, gone, 1), REASON_NOT_ALLOWED_NOW);
     CHECK_INT(merge(&s, "head", s.kept, s.duplicate, 2), REASON_RESIDENT_CHANGED);
-    must(&s, "head", OP_CARE_OPEN, s.duplicate, NULL);
+    must(&s, "head", OP_CARE_OPEN, s.duplicate, nullptr);
     must(&s, "head", OP_CARE_BEGIN, s.duplicate,
          json_pack("{ss ss}", "care", "ring", "consent", "self"));
     must(&s, "head", OP_CARE_ENTER, s.duplicate, make_entry(&s, "call", "unanswered"));
@@ -306,7 +306,7 @@ static void test_listing_follows(void)
     const char *far = enter(&s, "far", "Wang");
     expect_listing(&s, "Wang:0* Wang:0 Wong:0 ");
     CHECK_STR(say_listing(&s, &s.officer), "Wang:0 Wong:0 ");
-    must(&s, "head", OP_CARE_OPEN, s.duplicate, NULL);
+    must(&s, "head", OP_CARE_OPEN, s.duplicate, nullptr);
     expect_listing(&s, "Wang:0* Wang:0 Wong:1 ");
     json_t *moved = json_pack("{ss si ss}", "person", far, "version", 1, "apart", s.kept);
     json_object_update_new(moved, make_place("near"));

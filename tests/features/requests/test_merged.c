@@ -78,9 +78,9 @@ static void move(struct stage *s, enum op_kind kind, const char *ticket, const c
 /* All that the holder of a slip is told. */
 static const char *told(struct stage *s, struct store *store, const char *ticket)
 {
-    SCOPED_BUF json = {0};
-    CHECK(query_ticket_opened_json(store, store == hub_of(s) ? &s->world.hub.keys : NULL, ticket,
-                                   &json, NULL));
+    SCOPED_BUF json = {};
+    CHECK(query_ticket_opened_json(store, store == hub_of(s) ? &s->world.hub.keys : nullptr, ticket,
+                                   &json, nullptr));
     return arena_strdup(&s->arena, json.data);
 }
 
@@ -271,7 +271,7 @@ static void check_set_aside(struct stage *s, enum op_kind kind, const char *tick
         .arrived_at = now, .by_staff = true, .proof = PROOF_GENUINE, .recorded = &recorded};
     const char *body = arena_printf(&s->arena, "{\"ticket\":\"%s\",%s}", ticket, more);
     int64_t tasks = world_staff(&s->world, "excess", ticket);
-    CHECK_INT(store_submit(hub_of(s), kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(hub_of(s), kind, body, nullptr, &context, nullptr, &verdict), OK);
     world_settle(&s->world);
     CHECK_INT(world_staff(&s->world, "excess", ticket), tasks + 1);
     check_states(s, "taken", "taken");
@@ -321,9 +321,9 @@ static void test_a_duplicate_never_closes_before_it_was_filed(struct stage *s)
 
 static bool is_shown_referred(struct stage *s, struct store *store, const char *ticket)
 {
-    SCOPED_BUF json = {0};
+    SCOPED_BUF json = {};
     CHECK(matter_put(store, &s->head.member, ticket, &json));
-    return strstr(json.data, "\"is_referred\":1") != NULL;
+    return strstr(json.data, "\"is_referred\":1") != nullptr;
 }
 
 static void test_staff_see_a_referral_also_offline(struct stage *s)
@@ -344,7 +344,7 @@ static void test_staff_see_a_referral_also_offline(struct stage *s)
 
 static void test_a_duplicate_shares_the_referral(struct stage *s)
 {
-    SCOPED_BUF json = {0};
+    SCOPED_BUF json = {};
     CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
     CHECK_INT(
         work(&s->world, &s->head, OP_REFUSE, s->a, text_get(LANG_ZH, ready_words(OP_REFUSE, 0)))
@@ -467,23 +467,24 @@ static void test_the_party_hears_only_what_a_neighbour_changes(struct stage *s)
               REASON_NONE);
     CHECK(tell_party(s));
     const struct job_visit *visit = job_list_visits(hub_of(s), &job, &s->arena);
-    CHECK(visit != NULL && visit->is_neighbours && visit->from == from && visit->next == NULL);
+    CHECK(visit != nullptr && visit->is_neighbours && visit->from == from &&
+          visit->next == nullptr);
     CHECK_INT(reclassify(s, s->a, "hazard", "urgent"), REASON_NONE);
     CHECK_INT(READ(s, "due_at", s->a), from + HOUR_S);
     CHECK(tell_party(s));
     CHECK_INT(say(s, OP_WITHDRAW, s->b, "").reason, REASON_NONE);
     CHECK(tell_party(s));
-    CHECK(job_list_visits(hub_of(s), &job, &s->arena) == NULL);
+    CHECK(job_list_visits(hub_of(s), &job, &s->arena) == nullptr);
 }
 
 static bool offers_done(struct stage *s, const char *ticket)
 {
-    SCOPED_BUF json = {0};
+    SCOPED_BUF json = {};
     CHECK(matter_put(s->world.kiosks[0].store, &s->head.member, ticket, &json));
     const char *moves = strstr(json.data, "\"moves\":");
-    bool offers = strstr(moves, "done") != NULL;
-    CHECK(strstr(moves, "agree") != NULL && offers == (strstr(moves, "refuse") != NULL) &&
-          offers == (strstr(moves, "transfer") != NULL));
+    bool offers = strstr(moves, "done") != nullptr;
+    CHECK(strstr(moves, "agree") != nullptr && offers == (strstr(moves, "refuse") != nullptr) &&
+          offers == (strstr(moves, "transfer") != nullptr));
     return offers;
 }
 
@@ -524,8 +525,8 @@ static void test_a_neighbour_has_agreed_to_no_postponement(struct stage *s)
         instant until = READ(s, "due_at", s->a) + DAY_S;
         CHECK_INT(work_to(&s->world, &s->head, OP_DELAY, s->a, words, "", until).code,
                   VERDICT_ACCEPTED);
-        CHECK(strstr(told(s, hub_of(s), s->a), words) != NULL);
-        CHECK_INT(strstr(told(s, hub_of(s), s->b), words) != NULL, i);
+        CHECK(strstr(told(s, hub_of(s), s->a), words) != nullptr);
+        CHECK_INT(strstr(told(s, hub_of(s), s->b), words) != nullptr, i);
     }
 }
 
@@ -538,7 +539,7 @@ static void test_a_note_that_a_release_shared_survives_a_rebuild(struct stage *s
     move(s, OP_TAKE, s->a, "");
     const char *body =
         arena_printf(&s->arena, "{\"ticket\":\"%s\",\"by\":\"li\",\"note\":\"记好了\"}", s->a);
-    CHECK_INT(store_submit(hub_of(s), OP_DONE, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(hub_of(s), OP_DONE, body, nullptr, &context, nullptr, &verdict), OK);
     CHECK_INT(world_int(hub_of(s), "SELECT count(*) FROM ticket_event WHERE note = '记好了'"), 1);
     CHECK(world_holds(&s->world));
     db_script(

@@ -53,19 +53,19 @@ static void test_every_state(struct world *world)
 /* `with` is who has it, or NULL if it is closed. */
 static void check_row(struct store *store, const char *ticket, const char *with)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF json = {0};
-    struct ticket_view view = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF json = {};
+    struct ticket_view view = {};
     char kiosk[KIOSK_ID_SIZE];
     CHECK(query_ticket_json(store, ticket, &json, kiosk));
     CHECK_INT(ticket_view_parse(json.data, &arena, &view), OK);
     enum request_state state = request_state_of(view.state);
     struct db *db = store_db(store);
-    CHECK_INT(request_is_open(state), with != NULL);
-    CHECK_INT(HOLDS(store, REQUEST_IS_OPEN, ticket), with != NULL);
+    CHECK_INT(request_is_open(state), with != nullptr);
+    CHECK_INT(HOLDS(store, REQUEST_IS_OPEN, ticket), with != nullptr);
     CHECK_INT(db_int(db, 0, "SELECT 1 FROM request r WHERE ticket = ?1 AND " REQUEST_IS_WITH("?2"),
-                     "ss", ticket, with != NULL ? with : "li"),
-              with != NULL);
+                     "ss", ticket, with != nullptr ? with : "li"),
+              with != nullptr);
     CHECK(!HOLDS(store, REQUEST_IS_WITH("'stranger'"), ticket));
     for (instant now = view.due_at; now <= view.due_at + 1; now++) {
         CHECK_INT(db_int(db, 0,
@@ -81,7 +81,7 @@ static void check_row(struct store *store, const char *ticket, const char *with)
     CHECK_INT(
         db_int(db, 0, "SELECT " REQUEST_BEGAN_AT " FROM request r WHERE ticket = ?1", "s", ticket),
         limit.began_at);
-    CHECK_INT(HOLDS(store, REQUEST_IS_OPEN_AT("r.closed_at"), ticket), with != NULL);
+    CHECK_INT(HOLDS(store, REQUEST_IS_OPEN_AT("r.closed_at"), ticket), with != nullptr);
     CHECK(HOLDS(store, REQUEST_IS_OPEN_AT("r.closed_at - 1"), ticket));
 }
 
@@ -112,31 +112,31 @@ static void test_every_move(struct world *world)
     move(world, ticket, OP_AGREE, later, "li");
     move(world, ticket, OP_WORK, "", "li");
     move(world, ticket, OP_DELAY, later, "li");
-    move(world, ticket, OP_REFUSE, "", NULL);
+    move(world, ticket, OP_REFUSE, "", nullptr);
     move(world, ticket, OP_REOPEN, "", "li");
     move(world, ticket, OP_TAKE, "", "li");
-    move(world, ticket, OP_DONE, "", NULL);
+    move(world, ticket, OP_DONE, "", nullptr);
     move(world, ticket, OP_REDO, "", "li");
     move(world, ticket, OP_TAKE, "", "li");
-    move(world, ticket, OP_DONE, "", NULL);
-    move(world, ticket, OP_CONFIRM, "", NULL);
+    move(world, ticket, OP_DONE, "", nullptr);
+    move(world, ticket, OP_CONFIRM, "", nullptr);
     file(world, ticket);
-    move(world, ticket, OP_WITHDRAW, "", NULL);
+    move(world, ticket, OP_WITHDRAW, "", nullptr);
 }
 
 /* The web's list, the API, the kiosk's desk and the metrics give the same answer. */
 static void check_readers(struct request_reader *reader, const char *ticket, instant due_at,
                           int64_t overdue)
 {
-    struct request_summary summary = {0};
-    struct gauges gauges = {0};
-    SCOPED_BUF text = {0};
+    struct request_summary summary = {};
+    struct gauges gauges = {};
+    SCOPED_BUF text = {};
     CHECK(request_summary_read(reader, ticket, &summary));
     CHECK_INT(summary.due_at, due_at);
     CHECK(matter_put(reader->store, reader->member, ticket, &text));
-    json_auto_t *matter = json_loads(text.data, 0, NULL);
+    json_auto_t *matter = json_loads(text.data, 0, nullptr);
     CHECK_INT(row_int(matter, "due_at"), due_at);
-    CHECK_INT((int64_t)request_list_find_overdue(reader, &(struct request_filter){0}).n, overdue);
+    CHECK_INT((int64_t)request_list_find_overdue(reader, &(struct request_filter){}).n, overdue);
     CHECK_INT(gauges_read(reader->store, reader->now, &gauges), OK);
     CHECK_INT(gauges.overdue_requests, overdue);
 }
@@ -144,7 +144,7 @@ static void check_readers(struct request_reader *reader, const char *ticket, ins
 static void test_a_concern(struct world *world)
 {
     char concern[TICKET_SIZE], other[TICKET_SIZE];
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct member li = {.id = "li", .station = "demo", .role = MEMBER_HEAD, .grids = "g1"};
     instant answer_by = world->clock.wall + HOUR_S, settle_by = world->clock.wall + 7 * DAY_S;
     struct request_reader reader = {
@@ -161,11 +161,11 @@ static void test_a_concern(struct world *world)
 
     /* Nobody owes an answer to a concern that was withdrawn, or whose form is public no more. */
     settle_by = file_as(world, "voice", "g1", "", concern).due_at;
-    move(world, concern, OP_WITHDRAW, "", NULL);
+    move(world, concern, OP_WITHDRAW, "", nullptr);
     check_readers(&reader, concern, settle_by, 0);
     settle_by = file_as(world, "voice", "g1", "", concern).due_at;
     check_readers(&reader, concern, world->clock.wall + HOUR_S, 0);
-    fixture_publish_changed(world->hub.store, 3, NULL, NULL, "," FORM("voice", "168", ""));
+    fixture_publish_changed(world->hub.store, 3, nullptr, nullptr, "," FORM("voice", "168", ""));
     check_readers(&reader, concern, settle_by, 0);
 }
 
@@ -173,14 +173,14 @@ static void test_a_concern(struct world *world)
 static void test_a_long_list(struct world *world)
 {
     char concern[TICKET_SIZE], other[TICKET_SIZE];
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     for (int i = 0; i < MATTERS_MAX; i++) {
         CHECK(world_file(&world->kiosks[0], other).code != VERDICT_REFUSED);
     }
     file_as(world, "voice", "", "", concern);
     struct member li = {.id = "li", .station = "demo"};
     CHECK_INT(matter_put_open(world->hub.store, &li, &text).open, 1);
-    json_auto_t *list = json_loads(text.data, 0, NULL);
+    json_auto_t *list = json_loads(text.data, 0, nullptr);
     CHECK_STR(row_text(json_array_get(list, 0), "ticket"), concern);
 }
 

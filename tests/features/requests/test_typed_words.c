@@ -45,18 +45,18 @@ static bool files_have(struct stage *s, const char *text)
 {
     bool has = false;
     DIR *folder = opendir(s->world.folder);
-    for (struct dirent *entry; (entry = readdir(folder)) != NULL;) {
-        SCOPED_BUF bytes = {0};
+    for (struct dirent *entry; (entry = readdir(folder)) != nullptr;) {
+        SCOPED_BUF bytes = {};
         char part[4096];
         FILE *file = fopen(arena_printf(&s->arena, "%s/%s", s->world.folder, entry->d_name), "rb");
-        for (size_t len; file != NULL && (len = fread(part, 1, sizeof part, file)) > 0;) {
+        for (size_t len; file != nullptr && (len = fread(part, 1, sizeof part, file)) > 0;) {
             buf_append(&bytes, part, len);
         }
         for (size_t at = 0; at + strlen(text) <= bytes.len; at++) {
             has =
                 has || (bytes.data[at] == text[0] && !memcmp(bytes.data + at, text, strlen(text)));
         }
-        if (file != NULL) {
+        if (file != nullptr) {
             (void)fclose(file);
         }
     }
@@ -67,9 +67,9 @@ static bool files_have(struct stage *s, const char *text)
 /* The ticket's last event, as the holder of its slip is told it. */
 static struct ticket_event told(struct stage *s, struct store *store, const struct hub_keys *keys)
 {
-    SCOPED_BUF json = {0};
-    struct ticket_view view = {0};
-    CHECK(query_ticket_opened_json(store, keys, s->ticket, &json, NULL));
+    SCOPED_BUF json = {};
+    struct ticket_view view = {};
+    CHECK(query_ticket_opened_json(store, keys, s->ticket, &json, nullptr));
     CHECK_INT(ticket_view_parse(json.data, &s->arena, &view), OK);
     return view.events[view.events_len - 1];
 }
@@ -81,7 +81,7 @@ static const char *at_hub(struct stage *s)
 
 static const char *at_kiosk(struct stage *s)
 {
-    return told(s, s->world.kiosks[0].store, NULL).note;
+    return told(s, s->world.kiosks[0].store, nullptr).note;
 }
 
 static const char *last_note(struct stage *s, const json_t *matter)
@@ -100,9 +100,9 @@ static const char *read_by(struct stage *s, const struct clerk *clerk)
 
 static const char *read_offline_by(struct stage *s, const struct clerk *clerk)
 {
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     CHECK(matter_put(s->world.kiosks[0].store, &clerk->member, s->ticket, &text));
-    json_auto_t *matter = json_loads(text.data, 0, NULL);
+    json_auto_t *matter = json_loads(text.data, 0, nullptr);
     return last_note(s, matter);
 }
 
@@ -130,7 +130,7 @@ static void erase_now(struct stage *s)
     CHECK(query_next(query));
     const char *body = arena_printf(&s->arena, "{\"op\":\"%s\"}", query_text(query, 0));
     query_end(query);
-    CHECK_INT(store_submit(hub_of(s), OP_ERASE, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(hub_of(s), OP_ERASE, body, nullptr, &context, nullptr, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 
@@ -151,7 +151,7 @@ static void test_words_are_encrypted_until_they_go_with_their_request(struct sta
     CHECK(files_have(s, s->ticket) && !files_have(s, "Zhang"));
     CHECK_STR(at_hub(s), WORDS);
     CHECK_STR(at_kiosk(s), text_get(LANG_ZH, MSG_TYPED_WAITING));
-    CHECK(told(s, s->world.kiosks[0].store, NULL).is_sealed);
+    CHECK(told(s, s->world.kiosks[0].store, nullptr).is_sealed);
     CHECK_STR(read_offline_by(s, &s->head), text_get(LANG_ZH, MSG_TYPED_SEALED));
     CHECK_STR(read_by(s, &s->greeter), text_get(LANG_ZH, MSG_TYPED_HIDDEN));
     CHECK_INT(world_int(hub_of(s), "SELECT count(*) FROM op WHERE kind = 'read'"), 0);
@@ -192,7 +192,7 @@ static void test_reasons_and_refused_words_are_encrypted_too(struct stage *s)
     int64_t op = world_int(hub_of(s), "SELECT n FROM op WHERE kind = 'open' AND code = 'accepted'");
     CHECK_STR(typed_read_op(hub_of(s), &s->world.hub.keys, op, "note", &s->arena).text,
               "Zhang rang");
-    CHECK_INT(typed_read_op(hub_of(s), NULL, op, "note", &s->arena).state, TYPED_SEALED);
+    CHECK_INT(typed_read_op(hub_of(s), nullptr, op, "note", &s->arena).state, TYPED_SEALED);
     move(s, OP_OPEN, WORDS);
     CHECK_INT(work(&s->world, &s->greeter, OP_DONE, s->ticket, WORDS).code, VERDICT_REFUSED);
     CHECK_INT(work(&s->world, &s->head, OP_TELL, s->ticket, WORDS).code, VERDICT_REFUSED);

@@ -49,14 +49,14 @@ void publish(struct stage *s, const char *starts)
         rows = arena_printf(&s->arena, "%s%s", rows, parts[i]);
     }
     s->world.clock.wall++;
-    fixture_publish_changed(s->store, ++s->revision, NULL, NULL, rows);
+    fixture_publish_changed(s->store, ++s->revision, nullptr, nullptr, rows);
     world_hub_time(&s->world);
 }
 
 void add_provider(struct stage *s, int ways)
 {
     struct channel_template chosen[TEMPLATES_MAX];
-    const struct message_template *template = NULL;
+    const struct message_template *template = nullptr;
     struct verdict verdict;
     struct channel_setup setup = {.id = "sms",
                                   .account = {.kind = MESSAGING_ALIYUN,
@@ -65,7 +65,7 @@ void add_provider(struct stage *s, int ways)
                                               .secret = "secret",
                                               .sign_name = "sign"},
                                   .templates = chosen};
-    for (size_t i = 0; i < TEMPLATES_MAX && (template = template_at(i)) != NULL; i++) {
+    for (size_t i = 0; i < TEMPLATES_MAX && (template = template_at(i)) != nullptr; i++) {
         enum messaging_way way = template_way(template);
         if ((ways & (way == MESSAGING_TEXT ? TEXTS : CALLS)) != 0) {
             chosen[setup.templates_len++] =
@@ -108,12 +108,12 @@ void submit(struct stage *s, enum op_kind kind, const char *body, const struct e
     struct apply_context context = {.arrived_at = ++s->world.clock.wall,
                                     .by_staff = !op_is_of_kiosks(s->store, kind),
                                     .proof = PROOF_GENUINE};
-    bool is_at_kiosk = (envelope != NULL && kind != OP_CONTACT) || kind == OP_RETURN;
+    bool is_at_kiosk = (envelope != nullptr && kind != OP_CONTACT) || kind == OP_RETURN;
     struct store *store = is_at_kiosk ? s->world.kiosks[0].store : s->store;
     if (is_at_kiosk) {
         world_settle(&s->world);
     }
-    CHECK_INT(store_submit(store, kind, body, envelope, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(store, kind, body, envelope, &context, nullptr, &verdict), OK);
     CHECK_STR(verdict.code == VERDICT_REFUSED || verdict.code == VERDICT_PARKED
                   ? reason_word(verdict.reason)
                   : "",
@@ -128,9 +128,9 @@ void submit(struct stage *s, enum op_kind kind, const char *body, const struct e
 const char *visit(struct stage *s, enum op_kind kind, const char *members, const char *phone,
                   const char *choice)
 {
-    SCOPED_BUF personal = {0};
-    struct envelope envelope = {0};
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_BUF personal = {};
+    struct envelope envelope = {};
+    SCOPED_FREE unsigned char *box = nullptr;
     char *ticket = arena_alloc(&s->arena, TICKET_SIZE);
     number_make(1, ++s->tickets, ticket);
     buf_printf(&personal, "{\"phone\":\"%s\",\"notify\":\"%s\"}", phone, choice);
@@ -161,14 +161,14 @@ const char *request(struct stage *s, const char *kind, const char *phone, const 
 void act(struct stage *s, enum op_kind kind, const char *ticket, const char *more)
 {
     submit(s, kind, arena_printf(&s->arena, "{\"ticket\":\"%s\",\"by\":\"wang\"%s}", ticket, more),
-           NULL);
+           nullptr);
 }
 
 void set_session(struct stage *s, enum op_kind kind, const char *session)
 {
     submit(s, kind,
            arena_printf(&s->arena, "{\"session\":\"%s\",\"by\":\"wang\",\"note\":\"x\"}", session),
-           NULL);
+           nullptr);
 }
 
 /* ---- what goes out ---- */
@@ -185,14 +185,14 @@ const char *send_as(struct stage *s, enum messaging_outcome outcome)
     for (size_t i = 0; i < n; i++) {
         const struct messaging_message *message = &out[i].message;
         struct messaging_result result = {.outcome = outcome};
-        if (message->call_id != NULL) {
+        if (message->call_id != nullptr) {
             result.pickup = s->reply;
         } else if (s->reply != MESSAGING_PICKUP_UNKNOWN) {
             result.call_id[0] = '1';
         }
         said = arena_printf(&s->arena, "%s%s%s %s %s", said, i > 0 ? "\n" : "",
                             notification_way_name(message->way), message->phone,
-                            message->call_id != NULL ? "?" : message->template_id);
+                            message->call_id != nullptr ? "?" : message->template_id);
         for (size_t k = 0; k < message->variables_len; k++) {
             CHECK(utf8_count(message->variables[k].value) <=
                   (message->way == MESSAGING_CALL ? 20 : 12));

@@ -17,7 +17,7 @@ static void plan(struct stage *s, const char *starts, const char *where, const c
 {
     s->world.clock.wall++;
     fixture_publish_changed(
-        s->store, ++s->revision, NULL, NULL,
+        s->store, ++s->revision, nullptr, nullptr,
         arena_printf(&s->arena,
                      ",[\"series\",\"yoga\",{\"id\":\"yoga\",\"station\":\"demo\",\"capacity\":1,"
                      "\"repeat\":{\"every\":\"day\"},\"starts\":\"%s\",\"ends\":\"18:00\","
@@ -68,7 +68,7 @@ static void test_a_text_to_a_mistyped_number_tells_nobody(struct stage *s)
 {
     (void)book(s, YOGA, MOBILE, "");
     plan(s, "15:00", "大厅", "");
-    CHECK(strstr(send_now(s), MOBILE) != NULL);
+    CHECK(strstr(send_now(s), MOBILE) != nullptr);
     CHECK_INT(to_phone(s), 0);
     s->world.clock.wall++;
     s->tickets--; /* The next op is about the same ticket. */
@@ -77,7 +77,7 @@ static void test_a_text_to_a_mistyped_number_tells_nobody(struct stage *s)
     CHECK_INT(the_one(s).truth.starts_at, at(3, 15));
     set_session(s, OP_SESSION_OFF, YOGA);
     const char *sent = send_now(s);
-    CHECK(strstr(sent, "13900000002") != NULL && strstr(sent, MOBILE) == NULL);
+    CHECK(strstr(sent, "13900000002") != nullptr && strstr(sent, MOBILE) == nullptr);
     CHECK_INT(to_phone(s), 0);
 }
 
@@ -196,7 +196,7 @@ static void test_a_kiosk_that_shows_the_usual_place(struct stage *s)
 
 static void test_a_kiosk_lists_a_later_session_that_is_booked(struct stage *s)
 {
-    struct coming_session *all = NULL;
+    struct coming_session *all = nullptr;
     instant now = s->world.clock.wall;
     size_t week = session_off_coming(s->store, "demo", now, &s->arena, &all);
     book(s, "yoga.2026-12-04", MOBILE, "");

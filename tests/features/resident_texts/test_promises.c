@@ -24,7 +24,7 @@ struct timetable {
 
 static const char *or_else(const char *text, const char *usual)
 {
-    return text != NULL ? text : usual;
+    return text != nullptr ? text : usual;
 }
 
 /* The usual timetable has yoga from 10:00 to 11:30, and a hall in slots of an hour. */
@@ -32,7 +32,7 @@ static void plan(struct stage *s, struct timetable t)
 {
     s->world.clock.wall++;
     fixture_publish_changed(
-        s->store, ++s->revision, NULL, NULL,
+        s->store, ++s->revision, nullptr, nullptr,
         arena_printf(&s->arena,
                      ",[\"series\",\"yoga\",{\"id\":\"yoga\",\"name\":\"瑜伽\",\"capacity\":10,"
                      "\"party_max\":4," DAILY ",\"starts\":\"%s\",\"ends\":\"%s\","
@@ -129,7 +129,7 @@ static void test_a_text_names_her_new_turn_or_no_time(struct stage *s)
     CHECK_INT(to_phone(s), 0);
     plan_turns(s, "10:30", 1, 30);
     const char *sent = send_now(s);
-    CHECK(strstr(sent, MOBILE " neutral_news") != NULL);
+    CHECK(strstr(sent, MOBILE " neutral_news") != nullptr);
     CHECK(the_one(s).truth.comes_at == 0);
 }
 
@@ -137,12 +137,12 @@ static void test_an_end_that_changes_back(struct stage *s)
 {
     const char *ticket = book(s, YOGA, MOBILE, "");
     plan(s, (struct timetable){.ends = "10:45"});
-    plan(s, (struct timetable){0});
+    plan(s, (struct timetable){});
     CHECK_INT(to_phone(s), 0);
     plan(s, (struct timetable){.ends = "10:45"});
     act(s, OP_TELL, ticket, TOLD);
     CHECK_INT(to_phone(s), 0);
-    plan(s, (struct timetable){0});
+    plan(s, (struct timetable){});
     CHECK((the_one(s).news & TERM_END) != 0);
 }
 
@@ -175,7 +175,7 @@ static void test_a_visitor_who_came_to_the_new_time(struct stage *s)
     s->world.clock.wall = at(3, 7) + 30 * MINUTE_S;
     act(s, OP_CHECK_IN, ticket, "");
     CHECK_INT(to_phone(s), 0);
-    plan(s, (struct timetable){0});
+    plan(s, (struct timetable){});
     CHECK(the_one(s).known.comes_at == at(3, 8) && (the_one(s).news & TERM_PLACE) != 0);
 }
 
@@ -258,7 +258,7 @@ static void test_several_hours_return(struct stage *s)
     const char *ticket = book_hours(s, HALL("1400"), 3);
     plan(s, (struct timetable){.rows = CLOSED("1600")});
     CHECK_STR(look(s, ticket), "called_off 14:00–17:00");
-    plan(s, (struct timetable){0});
+    plan(s, (struct timetable){});
     CHECK_STR(look(s, ticket), "booked 14:00–17:00");
     CHECK_INT(to_phone(s), 1);
     plan(s, (struct timetable){.rows = CLOSED("1600")});
@@ -332,7 +332,7 @@ static void test_an_old_op_replays_as_before(struct stage *s)
     submit(s, OP_CHANGE,
            arena_printf(&s->arena, "{\"session\":\"" YOGA "\",\"starts_at\":%lld,\"ends_at\":%lld}",
                         (long long)at(3, 10), (long long)at(3, 11)),
-           NULL);
+           nullptr);
     CHECK_STR(look(s, ticket), "booked 10:00–11:00");
     CHECK_INT(world_int(s->store, "SELECT count(*) FROM ticket_event"), 0);
 }
@@ -361,7 +361,7 @@ int main(void)
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct stage stage;
         start(&stage, tests[i].ways);
-        plan(&stage, (struct timetable){0});
+        plan(&stage, (struct timetable){});
         tests[i].run(&stage);
         stop(&stage); /* checks that places add up and that a rebuild agrees */
     }

@@ -28,7 +28,7 @@ static void expect_both(struct stage *s, const char *text)
     const char *own = arena_printf(&s->arena, "text " MOBILE " %s", text);
     const char *other = arena_printf(&s->arena, "text " NEIGHBOUR " %s", text);
     const char *said = send_now(s);
-    CHECK(strstr(said, own) != NULL && strstr(said, other) != NULL);
+    CHECK(strstr(said, own) != nullptr && strstr(said, other) != nullptr);
     CHECK_STR(send_now(s), "");
     s->world.clock.wall += 10L * MINUTE_S;
 }
@@ -85,8 +85,8 @@ static void test_a_kind_that_becomes_confidential_is_not_named(struct stage *s)
     CHECK_STR(send_now(s), "");
     act(s, OP_RECLASSIFY, ticket, ",\"request\":\"harm\",\"urgency\":\"u\"");
     const char *said = send_at(s, at(1, 8));
-    CHECK(strstr(said, "text " MOBILE " neutral_news") != NULL);
-    CHECK(strstr(said, "request_") == NULL);
+    CHECK(strstr(said, "text " MOBILE " neutral_news") != nullptr);
+    CHECK(strstr(said, "request_") == nullptr);
 }
 
 static void test_another_kind_is_announced(struct stage *s)
@@ -98,9 +98,9 @@ static void test_another_kind_is_announced(struct stage *s)
 
 static bool slip_shows_visit(struct stage *s, const char *ticket)
 {
-    SCOPED_BUF json = {0};
-    struct ticket_view view = {0};
-    CHECK(query_ticket_json(s->store, ticket, &json, NULL));
+    SCOPED_BUF json = {};
+    struct ticket_view view = {};
+    CHECK(query_ticket_json(s->store, ticket, &json, nullptr));
     CHECK_INT(ticket_view_parse(json.data, &s->arena, &view), OK);
     return view.agreed_at != 0;
 }
@@ -113,7 +113,7 @@ static void test_a_withdrawn_job_calls_off_the_neighbours_visit(struct stage *s)
     act(s, OP_AGREE, pair.other,
         arena_printf(&s->arena, ",\"number\":%lld,\"until\":%lld,\"word\":\"1234\"",
                      (long long)at(1, 14), (long long)at(1, 16)));
-    CHECK(strstr(send_now(s), "visit_agreed") != NULL);
+    CHECK(strstr(send_now(s), "visit_agreed") != nullptr);
     s->world.clock.wall += 10L * MINUTE_S;
     act(s, OP_WITHDRAW, pair.lead, "");
     CHECK_STR(send_now(s), "text " NEIGHBOUR " visit_off 报修");
@@ -131,7 +131,7 @@ static void test_another_clerk_does_not_call_off_the_repairer(struct stage *s)
     act(s, OP_AGREE, ticket,
         arena_printf(&s->arena, ",\"number\":%lld,\"until\":%lld,\"word\":\"1234\"",
                      (long long)at(1, 14), (long long)at(1, 16)));
-    CHECK(strstr(send_now(s), "visit_agreed") != NULL);
+    CHECK(strstr(send_now(s), "visit_agreed") != nullptr);
     s->world.clock.wall += 10L * MINUTE_S;
     act(s, OP_TRANSFER, ticket, ",\"note\":\"Off duty\"");
     CHECK_STR(send_now(s), "");

@@ -65,8 +65,8 @@ static void test_a_job_that_is_not_mended_is_not_called_finished(struct stage *s
     act_on_job(s, OP_JOB_FINISH, ticket);
     act(s, OP_REDO, ticket, ",\"note\":\"It still drips\"");
     const char *said = send_at(s, at(1, 8));
-    CHECK(said[0] != '\0' && strstr(said, "finished") == NULL);
-    CHECK(strstr(send_at(s, at(1, 9)), "finished") == NULL);
+    CHECK(said[0] != '\0' && strstr(said, "finished") == nullptr);
+    CHECK(strstr(send_at(s, at(1, 9)), "finished") == nullptr);
 }
 
 static void test_a_route_alone_is_no_taking(struct stage *s)
@@ -75,7 +75,7 @@ static void test_a_route_alone_is_no_taking(struct stage *s)
     submit(s, OP_JOB_PASS,
            arena_printf(&s->arena, "{\"ticket\":\"%s\",\"desk\":\"Waterworks\",\"to\":\"wang\"}",
                         ticket),
-           NULL);
+           nullptr);
     CHECK_STR(send_now(s), "");
     act_on_job(s, OP_JOB_ACCEPT, ticket);
     CHECK_STR(send_now(s), "text " MOBILE " request_taken 报修");
@@ -210,18 +210,18 @@ static const char *agree_visit(struct stage *s, const char *phone, const char *c
     act(s, OP_AGREE, ticket,
         arena_printf(&s->arena, ",\"number\":%lld,\"until\":%lld,\"word\":\"1234\"",
                      (long long)at(1, 14), (long long)at(1, 16)));
-    CHECK(strstr(send_now(s), "visit_agreed") != NULL);
+    CHECK(strstr(send_now(s), "visit_agreed") != nullptr);
     return ticket;
 }
 
 static bool is_reminded(struct stage *s)
 {
     struct member wang;
-    SCOPED_BUF out = {0};
+    SCOPED_BUF out = {};
     CHECK(member_find(s->store, "wang", &wang));
     struct ledger_asker asker = {s->store, &s->world.hub.keys, &wang, s->world.clock.wall, LANG_EN};
     ledger_put_reminders(&asker, "demo", &out);
-    return strstr(out.data, "Not delivered") != NULL;
+    return strstr(out.data, "Not delivered") != nullptr;
 }
 
 static void test_staff_learn_of_an_undelivered_visit(struct stage *s)
@@ -243,9 +243,9 @@ static void delay(struct stage *s, const char *ticket, int days)
 
 static instant agreed_on_page(struct stage *s, const char *ticket)
 {
-    SCOPED_BUF json = {0};
-    struct ticket_view view = {0};
-    CHECK(query_ticket_json(s->store, ticket, &json, NULL));
+    SCOPED_BUF json = {};
+    struct ticket_view view = {};
+    CHECK(query_ticket_json(s->store, ticket, &json, nullptr));
     CHECK_INT(ticket_view_parse(json.data, &s->arena, &view), OK);
     return view.agreed_at;
 }
@@ -301,7 +301,7 @@ static void test_a_cancelled_visit_waits_for_the_limit(struct stage *s)
     act(s, OP_AGREE, ticket,
         arena_printf(&s->arena, ",\"number\":%lld,\"until\":%lld,\"word\":\"1234\"",
                      (long long)at(1, 14), (long long)at(1, 16)));
-    CHECK(strstr(send_at(s, at(0, 12)), "visit_agreed") != NULL);
+    CHECK(strstr(send_at(s, at(0, 12)), "visit_agreed") != nullptr);
     hire_end(&s->world, "wang");
     CHECK_STR(send_now(s), "");
     CHECK_STR(send_at(s, at(1, 12)), "text " MOBILE " visit_off 报修");
@@ -498,17 +498,17 @@ static void test_loans_that_fall_due(struct stage *s)
     s->world.clock.wall = at(2, 16);
     world_hub_time(&s->world);
     CHECK_INT(queued_ever(s), 3);
-    submit(s, OP_RETURN, "{\"group\":\"chair\",\"thing\":\"CHAIR2\"}", NULL);
+    submit(s, OP_RETURN, "{\"group\":\"chair\",\"thing\":\"CHAIR2\"}", nullptr);
     CHECK_STR(send_now(s), "text " MOBILE " loan_due 轮椅 11月27日 23:59");
 }
 
 /* A loan at the PC has no kiosk that would tell its station. */
 static void test_a_loan_at_the_pc(struct stage *s)
 {
-    SCOPED_BUF personal = {0};
-    struct envelope envelope = {0};
+    SCOPED_BUF personal = {};
+    struct envelope envelope = {};
     struct verdict verdict;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     char ticket[TICKET_SIZE];
     number_make(NUMBER_OF_HUB, 1, ticket);
     buf_puts(&personal, "{\"phone\":\"" MOBILE "\"}");
@@ -520,7 +520,7 @@ static void test_a_loan_at_the_pc(struct stage *s)
                                     "\"station\":\"demo\",\"helper\":\"li\"}",
                                     ticket);
     struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
-    CHECK_INT(store_submit(s->store, OP_LEND, body, &envelope, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(s->store, OP_LEND, body, &envelope, &context, nullptr, &verdict), OK);
     CHECK_STR(send_at(s, at(2, 16)), "text " MOBILE " loan_due 轮椅 11月27日 23:59");
     CHECK_INT(world_int(s->store, "SELECT count(*) FROM notification WHERE station = 'demo'"), 1);
 }

@@ -16,7 +16,7 @@
 #include "support/check.h"
 
 #define FORMAT(...) arena_printf(&s->arena, __VA_ARGS__)
-#define HAS(text, part) (strstr(text, part) != NULL)
+#define HAS(text, part) (strstr(text, part) != nullptr)
 
 static struct desk make_desk(struct stage *s, const char *member)
 {
@@ -38,8 +38,8 @@ static size_t count_rows(struct stage *s, const char *member)
 static const char *ask_desk(struct stage *s, const char *question)
 {
     struct desk desk = make_desk(s, "wang");
-    SCOPED_BUF out = {0};
-    json_auto_t *json = json_loads(question, 0, NULL);
+    SCOPED_BUF out = {};
+    json_auto_t *json = json_loads(question, 0, nullptr);
     desk_answer(&desk, json, &out);
     return arena_strdup(&s->arena, out.data);
 }
@@ -124,7 +124,7 @@ static void plan_haircuts(struct stage *s, const char *ends)
 {
     s->world.clock.wall++;
     fixture_publish_changed(
-        s->store, ++s->revision, NULL, NULL,
+        s->store, ++s->revision, nullptr, nullptr,
         FORMAT(",[\"series\",\"hair\",{\"id\":\"hair\",\"station\":\"demo\",\"name\":\"理发\","
                "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\",\"ends\":\"%s\",\"capacity\":2,"
                "\"opens_days\":14,\"waiting_max\":4,\"turn_minutes\":30}]",
@@ -146,7 +146,7 @@ static void test_haircuts_that_end_earlier_are_no_news(struct stage *s)
 
 /* ---- a month ---- */
 
-enum { MONTH_DAYS = 30, REQUESTS_A_DAY = 5, BOOKINGS_A_DAY = 20 };
+constexpr int MONTH_DAYS = 30, REQUESTS_A_DAY = 5, BOOKINGS_A_DAY = 20;
 
 static bool happens(uint64_t *random, int percent)
 {
@@ -178,13 +178,13 @@ static size_t ring_everybody(struct stage *s)
  * of which 3 % change. Unchanged bookings make no rows, so the test leaves them out. */
 static void test_a_month_has_few_rows_a_day(struct stage *s)
 {
-    const char *open[REQUESTS_A_DAY] = {NULL};
+    const char *open[REQUESTS_A_DAY] = {nullptr};
     uint64_t random = 1;
     size_t rows = 0;
     for (int day = 1, person = 0; day <= MONTH_DAYS; day++) {
         s->world.clock.wall = at(day, 9);
         for (int i = 0; i < REQUESTS_A_DAY; i++) {
-            if (open[i] != NULL) {
+            if (open[i] != nullptr) {
                 write_to(s, &random, OP_DONE, open[i]);
             }
             open[i] =
@@ -214,7 +214,7 @@ static void test_a_month_has_few_rows_a_day(struct stage *s)
 /* Each history tries to ring one holder eight times, with gaps around the hour. */
 static void test_nobody_drops_off_untold(struct stage *s)
 {
-    enum { HISTORIES = 12, CALLS_EACH = 8 };
+    constexpr int HISTORIES = 12, CALLS_EACH = 8;
     static const instant gaps[] = {0, 2, 25L * MINUTE_S, HOUR_S - 2, HOUR_S - 1, HOUR_S};
     uint64_t random = 7;
     int folded = 0;
@@ -240,7 +240,7 @@ static void test_nobody_drops_off_untold(struct stage *s)
             CHECK_INT(count_rows(s, "wang"), counted < 3);
             CHECK_INT(guest_list_unaware(s->store, session, &s->arena)->is_given_up, counted >= 3);
         }
-        struct heard_try *tries = NULL;
+        struct heard_try *tries = nullptr;
         CHECK_INT(heard_list_tries(s->store, ticket, &s->arena, &tries), CALLS_EACH);
         s->world.clock.wall = at(3 * history + 2, 9);
         CHECK(HAS(read_list(s), ticket));
@@ -248,7 +248,7 @@ static void test_nobody_drops_off_untold(struct stage *s)
         CHECK_INT(HAS(read_list(s), ticket), counted < 3); /* The others are owed an apology. */
         folded += counted >= 3;
         tell_all(s, ticket);
-        CHECK(guest_list_unaware(s->store, session, &s->arena) == NULL);
+        CHECK(guest_list_unaware(s->store, session, &s->arena) == nullptr);
     }
     CHECK(folded > 0 && folded < HISTORIES);
 }
@@ -272,7 +272,7 @@ static void test_a_result_stays_folded_until_it_is_told(struct stage *s)
     CHECK(!HAS(read_list(s), repair));
     const char *matter = ask_desk(s, FORMAT("{\"what\":\"matter\",\"ticket\":\"%s\"}", repair));
     const char *tried = strstr(matter, "\"tell_unreached\"");
-    CHECK(tried != NULL && HAS(tried, "\"tell_told\""));
+    CHECK(tried != nullptr && HAS(tried, "\"tell_told\""));
 }
 
 /* ---- handing calls over ---- */
@@ -287,7 +287,7 @@ static bool may_open(struct stage *s, const char *member, const char *ticket)
 
 static size_t count_own_calls(struct stage *s, const char *member)
 {
-    SCOPED_FREE struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = nullptr;
     return guest_list_own_calls(s->store, member, s->world.clock.wall, &rows);
 }
 
@@ -300,15 +300,15 @@ static void test_the_call_about_a_closed_request_is_handed_over(struct stage *s)
     for (int is_by_row = 0; is_by_row < 2; is_by_row++) {
         const char *ticket = request(s, "repair", MOBILE, "");
         const char *own = FORMAT("\"ticket\":\"%s\",\"by\":\"li\"", ticket);
-        submit(s, OP_TAKE, FORMAT("{%s}", own), NULL);
-        submit(s, OP_DONE, FORMAT("{%s,\"note\":\"x\"}", own), NULL);
+        submit(s, OP_TAKE, FORMAT("{%s}", own), nullptr);
+        submit(s, OP_DONE, FORMAT("{%s,\"note\":\"x\"}", own), nullptr);
         CHECK_INT(count_own_calls(s, "li"), 1);
         CHECK(!may_open(s, "zhao", ticket));
         if (is_by_row) {
             submit(s, OP_CALL_BACK, FORMAT("{%s,\"result\":\"passed\",\"to\":\"zhao\"}", own),
-                   NULL);
+                   nullptr);
         } else {
-            submit(s, OP_HAND_OVER, "{\"by\":\"li\",\"to\":\"zhao\"}", NULL);
+            submit(s, OP_HAND_OVER, "{\"by\":\"li\",\"to\":\"zhao\"}", nullptr);
         }
         CHECK(count_own_calls(s, "li") == 0 && count_own_calls(s, "zhao") == 1);
         s->world.clock.wall += 4L * DAY_S;
@@ -336,7 +336,7 @@ static void test_whoever_was_told_done_hears_of_a_reopening(struct stage *s)
         if (is_by_staff) {
             act(s, OP_REDO, lead, ",\"note\":\"x\"");
         } else {
-            submit(s, OP_REOPEN, FORMAT("{\"ticket\":\"%s\"}", lead), NULL);
+            submit(s, OP_REOPEN, FORMAT("{\"ticket\":\"%s\"}", lead), nullptr);
         }
         CHECK_INT((heard_find_news(s->store, other) & TERM_STATE) != 0, was_told);
         CHECK_INT(heard_find_news(s->store, lead) != 0, is_by_staff);
@@ -350,7 +350,7 @@ static void test_whoever_was_told_done_hears_of_a_reopening(struct stage *s)
 static size_t count_anew(struct stage *s, const char *member)
 {
     struct desk desk = make_desk(s, member);
-    SCOPED_FREE struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = nullptr;
     size_t n = guest_changed(s->store, desk.member.station, desk.now, &rows);
     n = guest_count_people(rows, guest_keep_untold(s->store, &desk.member, rows, n));
     return n;
@@ -359,7 +359,7 @@ static size_t count_anew(struct stage *s, const char *member)
 /* The count keeps a long list across commits. The clock stands still, so no new minute helps it. */
 static void test_a_long_list_is_counted_right_after_each_change(struct stage *s)
 {
-    enum { PEOPLE = 90, MOVES = 6 };
+    constexpr int PEOPLE = 90, MOVES = 6;
     const char *tickets[PEOPLE];
     struct clerk clerk;
     hire_alone(&s->world, "li", MEMBER_OFFICER, "demo", &clerk);

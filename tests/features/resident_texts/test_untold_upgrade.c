@@ -30,7 +30,7 @@ static const char *item(struct stage *s, int n, const char *kind, const char *ti
 
 static void test_earlier_calls_enter_the_history(struct stage *s)
 {
-    struct heard_try *tries = NULL;
+    struct heard_try *tries = nullptr;
     const char *ticket = book(s, YOGA, MOBILE, "");
     set_session(s, OP_SESSION_OFF, YOGA);
     act(s, OP_TELL, ticket, ",\"note\":\"unreached\"");

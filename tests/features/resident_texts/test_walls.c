@@ -41,7 +41,7 @@ static void begin(struct scene *scene, const char *wall)
     struct stage *s = &scene->s;
     struct posting posting = {.id = ""};
     start(s, TEXTS);
-    fixture_publish_changed(s->store, ++s->revision, NULL, NULL,
+    fixture_publish_changed(s->store, ++s->revision, nullptr, nullptr,
                             WISH CLAIM FOLLOW NOTICE WISHES TOPICS);
     CHECK_INT(public_switch_set(s->store, true), OK);
     phone_open(&scene->phone, s->store, &s->world.hub.env, &s->world.hub.keys);
@@ -52,7 +52,7 @@ static void begin(struct scene *scene, const char *wall)
            arena_printf(&s->arena,
                         "{\"by\":\"wang\",\"wall\":\"%s\",\"zh\":\"台灯\",\"source\":\"%s\"}", wall,
                         scene->source),
-           NULL);
+           nullptr);
     CHECK(posting_of_source(s->store, scene->source, &s->arena, &posting));
     scene->posting = posting.id;
     CHECK_STR(send_now(s), "text " MOBILE " request_news 心愿");
@@ -81,7 +81,7 @@ static void take_step(struct scene *scene, const char *step)
     submit(&scene->s, OP_POSTING_STEP,
            arena_printf(&scene->s.arena, "{\"by\":\"wang\",\"posting\":\"%s\",\"step\":\"%s\"}",
                         scene->posting, step),
-           NULL);
+           nullptr);
 }
 
 static void open_page(struct scene *scene, const char *number, const char *query)
@@ -103,8 +103,8 @@ static bool shows(const struct scene *scene, const char *text)
 static void expect_both(struct stage *s, const char *to_source, const char *to_donor)
 {
     const char *said = send_now(s);
-    CHECK(strstr(said, arena_printf(&s->arena, "text " MOBILE " %s", to_source)) != NULL);
-    CHECK(strstr(said, arena_printf(&s->arena, "text " DONOR " %s", to_donor)) != NULL);
+    CHECK(strstr(said, arena_printf(&s->arena, "text " MOBILE " %s", to_source)) != nullptr);
+    CHECK(strstr(said, arena_printf(&s->arena, "text " DONOR " %s", to_donor)) != nullptr);
     CHECK_STR(send_now(s), "");
 }
 
@@ -188,7 +188,7 @@ static size_t count_tab(struct stage *s, enum request_tab tab)
 {
     struct member head;
     struct request_reader reader = make_reader(s, &head);
-    return request_list_find(&reader, &(struct request_filter){0}, tab, 0, 0).counts[tab].n;
+    return request_list_find(&reader, &(struct request_filter){}, tab, 0, 0).counts[tab].n;
 }
 
 static void test_a_follower_is_no_work_and_can_stop(struct scene *scene)

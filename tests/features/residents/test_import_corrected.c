@@ -49,7 +49,7 @@ static void pass_days(struct scene *s, int days)
 
 static struct import_plan import(struct scene *s, const char *table, bool writes)
 {
-    struct import_request request = {s->hub, &s->world.hub.keys, NULL, "demo", LANG_ZH,
+    struct import_request request = {s->hub, &s->world.hub.keys, nullptr, "demo", LANG_ZH,
                                      table,  strlen(table)};
     struct import_plan plan = import_plan(&request, &s->arena);
     CHECK_INT(plan.lines[IMPORT_MISTAKE].n, 0);
@@ -69,15 +69,15 @@ static struct import_plan import(struct scene *s, const char *table, bool writes
 
 static struct person find(struct scene *s, int32_t number)
 {
-    struct person person = {0};
+    struct person person = {};
     CHECK(people_find_number(s->hub, "demo", number, &person));
     return person;
 }
 
 static void enter(struct scene *s, enum op_kind kind, json_t *body, json_t *personal)
 {
-    struct verdict verdict = {0};
-    CHECK_INT(people_enter(s->hub, NULL, kind, body, personal, NULL, &verdict), OK);
+    struct verdict verdict = {};
+    CHECK_INT(people_enter(s->hub, nullptr, kind, body, personal, nullptr, &verdict), OK);
     CHECK_INT(verdict.reason, REASON_NONE);
     pass(s, 1);
 }
@@ -86,8 +86,8 @@ static void write_entry(struct scene *s, const struct person *was, const char *n
                         int32_t building, const char *room, json_t *more)
 {
     const struct estate *estate = catalogue_find_estate(store_catalogue(s->hub), "east");
-    json_t *body = resident_body(estate, building, was != NULL ? was->household : "", was);
-    json_object_update_new(body, more != NULL ? more : json_object());
+    json_t *body = resident_body(estate, building, was != nullptr ? was->household : "", was);
+    json_object_update_new(body, more != nullptr ? more : json_object());
     enter(s, OP_RESIDENT, body,
           person_details_json(&(struct person_details){.name = name, .room = room}));
 }
@@ -97,7 +97,7 @@ static int32_t correct(struct scene *s, enum correction how)
 {
     struct person first = find(s, 1);
     if (how == MERGED) {
-        write_entry(s, NULL, "孙丽秋", 1, "301", NULL);
+        write_entry(s, nullptr, "孙丽秋", 1, "301", nullptr);
         struct person kept = find(s, 2);
         write_entry(
             s, &kept, "孙丽秋", 1, "301",
@@ -105,10 +105,10 @@ static int32_t correct(struct scene *s, enum correction how)
         return 2;
     }
     write_entry(s, &first, how == WHOLE_NAME ? "欧阳小梅" : "孙丽秋", how == BUILDING ? 2 : 1,
-                how == ROOM ? "401" : "301", NULL);
+                how == ROOM ? "401" : "301", nullptr);
     if (how == TWICE) {
         struct person second = find(s, 1);
-        write_entry(s, &second, "孙丽秀", 1, "301", NULL);
+        write_entry(s, &second, "孙丽秀", 1, "301", nullptr);
     }
     return 1;
 }
@@ -124,7 +124,7 @@ static void erase(struct scene *s, const struct person *person)
                                .arena = &s->arena};
     struct rights_found found;
     struct rights_erased erased;
-    SCOPED_BUF plan = {0};
+    SCOPED_BUF plan = {};
     CHECK_INT(rights_find(&call, &contact_cost_least,
                           &(struct rights_subject){person->id, "", "", ""}, &found),
               OK);
@@ -152,16 +152,16 @@ static const char *try_again(struct scene *s, const char *table)
 {
     struct import_plan plan = import(s, table, false);
     const struct import_line *added = plan.lines[IMPORT_NEW].first;
-    if (added == NULL) {
+    if (added == nullptr) {
         return "not added";
     }
-    return added->doubt != NULL ? "doubted" : "added";
+    return added->doubt != nullptr ? "doubted" : "added";
 }
 
 /* `is_old`: an earlier release has made the correction, and has kept nothing of her former name. */
 static void check_case(const char *table, enum correction how, enum fate fate, bool is_old)
 {
-    struct scene s = {0};
+    struct scene s = {};
     begin(&s, table);
     struct person her = find(&s, correct(&s, how));
     pass_days(&s, 60);
@@ -171,7 +171,8 @@ static void check_case(const char *table, enum correction how, enum fate fate, b
     if (fate == IS_ERASED) {
         erase(&s, &her);
     } else if (fate != STAYS) {
-        enter(&s, OP_RESIDENT_STATE, json_pack("{ss ss}", "person", her.id, "state", "died"), NULL);
+        enter(&s, OP_RESIDENT_STATE, json_pack("{ss ss}", "person", her.id, "state", "died"),
+              nullptr);
         pass_days(&s, fate == DIES ? 40 : 0);
     }
     const char *expected =
@@ -186,7 +187,7 @@ static void check_case(const char *table, enum correction how, enum fate fate, b
 
 static void test_former_marks_last_as_long_as_her_own(void)
 {
-    struct scene s = {0};
+    struct scene s = {};
     begin(&s, tables[0]);
     struct person her = find(&s, correct(&s, WHOLE_NAME));
     pass_days(&s, QUICK_COPY_MARK_DAYS + 100);

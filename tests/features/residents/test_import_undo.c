@@ -43,7 +43,7 @@ static void end(struct scene *s)
 
 static void plan(struct scene *s, const char *table)
 {
-    s->request = (struct import_request){s->hub, &s->world.hub.keys, NULL, "demo", LANG_EN,
+    s->request = (struct import_request){s->hub, &s->world.hub.keys, nullptr, "demo", LANG_EN,
                                          table,  strlen(table)};
     s->plan = import_plan(&s->request, &s->arena);
     CHECK_INT(s->plan.lines[IMPORT_MISTAKE].n, 0);
@@ -73,8 +73,8 @@ static void import(struct scene *s, const char *table)
 static enum reason enter(struct scene *s, const char *by, enum op_kind kind, json_t *body,
                          json_t *personal)
 {
-    struct verdict verdict = {0};
-    CHECK_INT(people_enter(s->hub, by, kind, body, personal, NULL, &verdict), OK);
+    struct verdict verdict = {};
+    CHECK_INT(people_enter(s->hub, by, kind, body, personal, nullptr, &verdict), OK);
     return verdict.reason;
 }
 
@@ -87,8 +87,9 @@ static void pass(struct scene *s, instant seconds)
 
 static enum reason undo(struct scene *s, const char *by)
 {
-    enum reason reason = enter(s, by, OP_IMPORT_UNDO,
-                               json_pack("{ss ss}", "station", "demo", "undo", s->writer.id), NULL);
+    enum reason reason =
+        enter(s, by, OP_IMPORT_UNDO, json_pack("{ss ss}", "station", "demo", "undo", s->writer.id),
+              nullptr);
     for (int i = 0; i < 3; i++) {
         pass(s, 1);
     }
@@ -105,22 +106,22 @@ static const struct person *resident(struct scene *s, size_t i)
 static void by_hand(struct scene *s, const struct person *was, const char *name)
 {
     const struct estate *estate = catalogue_find_estate(store_catalogue(s->hub), "east");
-    CHECK_INT(enter(s, NULL, OP_RESIDENT, resident_body(estate, 1, "", was),
+    CHECK_INT(enter(s, nullptr, OP_RESIDENT, resident_body(estate, 1, "", was),
                     person_details_json(&(struct person_details){.name = name})),
               REASON_NONE);
 }
 
 static void set_state(struct scene *s, const struct person *person, const char *state)
 {
-    CHECK_INT(enter(s, NULL, OP_RESIDENT_STATE,
-                    json_pack("{ss ss}", "person", person->id, "state", state), NULL),
+    CHECK_INT(enter(s, nullptr, OP_RESIDENT_STATE,
+                    json_pack("{ss ss}", "person", person->id, "state", state), nullptr),
               REASON_NONE);
 }
 
 static void test_undo_keeps_the_work_of_staff(void)
 {
     static const char before[] = HEADER "Ann,east 1,13800000001\n";
-    struct scene s = {0};
+    struct scene s = {};
     struct clerk officer, head;
     struct import_run run;
     begin(&s);
@@ -137,7 +138,7 @@ static void test_undo_keeps_the_work_of_staff(void)
     CHECK_INT(undo(&s, "wang"), REASON_NONE);
     CHECK_INT(undo(&s, "wang"), REASON_NOT_ALLOWED_NOW);
     CHECK(import_run_find(s.hub, s.writer.id, &run) && run.state == IMPORT_UNDONE);
-    struct outline_part *kept = NULL;
+    struct outline_part *kept = nullptr;
     struct ledger_call call = {
         .store = s.hub, .catalogue = store_catalogue(s.hub), .lang = LANG_EN, .arena = &s.arena};
     CHECK_INT(import_words_kept(&call, &run, 0, 9, &kept), 2);
@@ -149,15 +150,15 @@ static void test_undo_keeps_the_work_of_staff(void)
     pass(&s, 28 * DAY_S);
     plan(&s, before);
     CHECK_INT(s.plan.same, 1);
-    by_hand(&s, NULL, "Ed");
+    by_hand(&s, nullptr, "Ed");
     CHECK_INT(resident(&s, 3)->number, 5);
     end(&s);
 }
 
 static void test_interrupted_import(void)
 {
-    struct scene s = {0};
-    SCOPED_BUF table = {0};
+    struct scene s = {};
+    SCOPED_BUF table = {};
     struct import_run run;
     begin(&s);
     buf_puts(&table, HEADER);
@@ -165,7 +166,7 @@ static void test_interrupted_import(void)
         buf_printf(&table, "A%c%c,east 1\n", 'a' + i / 26, 'a' + i % 26);
     }
     plan(&s, table.data);
-    by_hand(&s, NULL, "Aab");
+    by_hand(&s, nullptr, "Aab");
     CHECK_INT(write_plan(&s, 2), OK);
     CHECK_INT(s.writer.skipped, 1);
     pass(&s, MINUTE_S);
@@ -176,7 +177,7 @@ static void test_interrupted_import(void)
     import(&s, table.data);
     CHECK_STR(s.writer.id, run.id);
     CHECK_INT(world_int(s.hub, RESIDENTS), 450);
-    CHECK_INT(undo(&s, NULL), REASON_NONE);
+    CHECK_INT(undo(&s, nullptr), REASON_NONE);
     CHECK_INT(world_int(s.hub, RESIDENTS), 1);
     CHECK_INT(world_int(s.hub, SEALED), 1);
     end(&s);
@@ -185,22 +186,22 @@ static void test_interrupted_import(void)
 static void test_the_dead_do_not_come_back(void)
 {
     static const char table[] = HEADER "Ann,east 1\nBo,east 1\n";
-    struct scene s = {0};
+    struct scene s = {};
     begin(&s);
-    by_hand(&s, NULL, "Ann");
+    by_hand(&s, nullptr, "Ann");
     import(&s, table);
     set_state(&s, resident(&s, 0), "died");
     pass(&s, 20 * DAY_S);
     pass(&s, 20 * DAY_S);
     CHECK_INT(world_int(s.hub, SEALED), 1);
     CHECK_INT(world_int(s.hub, COPIES), 1);
-    CHECK_INT(undo(&s, NULL), REASON_NOT_ALLOWED_NOW);
+    CHECK_INT(undo(&s, nullptr), REASON_NOT_ALLOWED_NOW);
     plan(&s, table);
     CHECK(!import_is_due(&s.plan) && s.plan.lines[IMPORT_REMARK].n == 1);
     /* An earlier release erased residents without keeping marks. */
     world_int(s.hub, "DELETE FROM resident_copy");
     plan(&s, table);
-    CHECK(s.plan.same == 1 && s.plan.lines[IMPORT_NEW].first->doubt != NULL);
+    CHECK(s.plan.same == 1 && s.plan.lines[IMPORT_NEW].first->doubt != nullptr);
     end(&s);
 }
 
@@ -217,9 +218,9 @@ static int64_t count_idle_steps(struct scene *s)
 /* The hub looks for missing quick copies in every step, and so before it answers any sync. */
 static void test_a_step_does_not_read_the_register(void)
 {
-    enum { ROWS = 200 };
-    struct scene s = {0};
-    SCOPED_BUF table = {0};
+    constexpr int ROWS = 200;
+    struct scene s = {};
+    SCOPED_BUF table = {};
     begin(&s);
     import(&s, HEADER "Ann,east 1\n");
     int64_t few = count_idle_steps(&s);

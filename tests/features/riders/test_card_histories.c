@@ -29,7 +29,7 @@
     ",[\"supply\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"group\":\"" id "\","        \
     "\"name\":\"S\",\"count\":90,\"quota\":{\"times\":1,\"per\":\"day\"}}]"
 
-enum { STEPS = 60, RECORDS_MAX = 2 * STEPS + 32, ONLINE = 0, OFFLINE = 1 };
+constexpr int STEPS = 60, RECORDS_MAX = 2 * STEPS + 32, ONLINE = 0, OFFLINE = 1;
 
 static const char content[] =
     "[\"request\",\"leak\",{\"id\":\"leak\",\"station\":\"demo\",\"name\":\"L\","
@@ -89,12 +89,12 @@ static size_t draw(struct stage *s, size_t n)
 
 static bool works(const struct card_model *card)
 {
-    return card != NULL && card->fate <= LOST;
+    return card != nullptr && card->fate <= LOST;
 }
 
 static const struct card_model *find_last(const struct card_model *card)
 {
-    while (card != NULL && card->successor != NULL) {
+    while (card != nullptr && card->successor != nullptr) {
         card = card->successor;
     }
     return card;
@@ -124,9 +124,9 @@ static struct intent_answer submit(struct stage *s, int kiosk, struct intent *in
     return answer;
 }
 
-static const char *give_answer(void *answers, const char *subject, const struct ledger_field *field)
+static const char *give_answer(void *answers, [[maybe_unused]] const char *subject,
+                               const struct ledger_field *field)
 {
-    (void)subject;
     return json_string_value(json_object_get(answers, field->name));
 }
 
@@ -140,14 +140,14 @@ static bool send_form(struct stage *s, const char *path, json_t *answers)
     CHECK(str_copy(place.path, sizeof place.path, path));
     struct outline page = ledger_make_with(&asker, &place, &memory, &s->arena).outline;
     json_decref(answers);
-    const struct ledger_deed *deed = NULL;
+    const struct ledger_deed *deed = nullptr;
     for (size_t i = 0; i < page.n; i++) {
-        if (page.parts[i].kind == OUTLINE_FIELD && page.parts[i].field->error != NULL) {
+        if (page.parts[i].kind == OUTLINE_FIELD && page.parts[i].field->error != nullptr) {
             return false;
         }
         deed = page.parts[i].kind == OUTLINE_MAIN ? page.parts[i].deed : deed;
     }
-    if (deed == NULL) {
+    if (deed == nullptr) {
         return false;
     }
     char phone[PHONE_SIZE] = "";
@@ -217,7 +217,7 @@ static void type_a_number(struct stage *s, struct card_model *card, bool is_own)
             s, ONLINE, &intent, phone,
             TEXT("{\"card\":\"%s\",\"phone\":\"%s\"," DOOR "}", card->id, phone, "Typed", "Typed"));
         s->errands[s->errands_n++] = (struct errand_model){
-            TEXT("%s", answer.ticket), phone, "Typed", is_own ? card : NULL, .is_typed = true};
+            TEXT("%s", answer.ticket), phone, "Typed", is_own ? card : nullptr, .is_typed = true};
     }
 }
 
@@ -283,7 +283,7 @@ static bool is_listed(struct stage *s, struct card_errands listed, const struct 
 static void correct(struct stage *s, struct errand_model *errand)
 {
     struct card_model *card = errand->card;
-    if (errand->is_unsent || card == NULL) {
+    if (errand->is_unsent || card == nullptr) {
         return;
     }
     bool is_door = draw(s, 2) == 0, agrees = card->fate != LOST && draw(s, 3) != 0;
@@ -297,7 +297,7 @@ static void correct(struct stage *s, struct errand_model *errand)
     *(is_door ? &errand->door : &errand->phone) = value;
     if (agrees && works(card)) {
         for (size_t i = 0; !is_door && i < s->shares_n; i++) {
-            s->shares[i].phone = NULL;
+            s->shares[i].phone = nullptr;
         }
         const char **saved = is_door ? &card->door : &card->phone;
         for (struct errand_model *one = s->errands; one < s->errands + s->errands_n; one++) {
@@ -360,16 +360,16 @@ static enum demand find_demand(const struct stage *s, const struct share_model *
             continue;
         }
         bool is_same =
-            one->phone != NULL && share->phone != NULL && str_equal(one->phone, share->phone);
+            one->phone != nullptr && share->phone != nullptr && str_equal(one->phone, share->phone);
         bool is_at_hub = !one->is_unsent && (is_same || (works(one->card) && works(card) &&
                                                          str_equal(one->card->phone, card->phone)));
-        bool is_at_kiosk = one->kiosk == OFFLINE && one->card->synced_phone != NULL &&
+        bool is_at_kiosk = one->kiosk == OFFLINE && one->card->synced_phone != nullptr &&
                            str_equal(one->card->synced_phone,
-                                     card->synced_phone != NULL ? card->synced_phone : "");
+                                     card->synced_phone != nullptr ? card->synced_phone : "");
         if (share->is_unsent ? is_at_kiosk : is_at_hub) {
             return MUST_REFUSE;
         }
-        demand = is_same || one->phone == NULL || share->phone == NULL ? MAY_REFUSE : demand;
+        demand = is_same || one->phone == nullptr || share->phone == nullptr ? MAY_REFUSE : demand;
     }
     return demand;
 }
@@ -418,8 +418,8 @@ static void count_late_shares(struct stage *s)
         }
         const struct card_model *last = find_last(one->card);
         one->is_unsent = false;
-        one->phone = last->fate == ERASED ? NULL : last->phone;
-        if (one->day == day_of_instant(s->world.clock.wall) && one->phone != NULL) {
+        one->phone = last->fate == ERASED ? nullptr : last->phone;
+        if (one->day == day_of_instant(s->world.clock.wall) && one->phone != nullptr) {
             check_demand(
                 s, one,
                 db_int(s->world.hub.store->db, 0,
@@ -436,13 +436,13 @@ static void reconnect(struct stage *s)
     world_settle(&s->world);
     count_late_shares(s);
     for (struct card_model *card = s->cards; card < s->cards + s->cards_n; card++) {
-        card->synced_phone = works(card) ? card->phone : NULL;
+        card->synced_phone = works(card) ? card->phone : nullptr;
     }
     for (struct errand_model *one = s->errands; one < s->errands + s->errands_n; one++) {
         if (one->is_unsent) {
-            one->card = works(one->card) ? one->card : NULL;
-            one->phone = one->card != NULL ? one->card->phone : "";
-            one->door = one->card != NULL ? one->card->door : "";
+            one->card = works(one->card) ? one->card : nullptr;
+            one->phone = one->card != nullptr ? one->card->phone : "";
+            one->door = one->card != nullptr ? one->card->door : "";
             one->is_unsent = false;
         }
     }
@@ -507,27 +507,27 @@ static void act_and_restore(struct stage *s)
 
 static void check_details(struct stage *s, int64_t op, const char *phone, const char *door)
 {
-    json_auto_t *details = envelope_open(s->world.hub.store, &s->world.hub.keys, op, NULL);
+    json_auto_t *details = envelope_open(s->world.hub.store, &s->world.hub.keys, op, nullptr);
     const char *shown = json_string_value(
         json_array_get(json_object_get(json_object_get(details, "shown"), "door"), 1));
     CHECK_STR(row_text(details, "phone"), phone);
     CHECK_STR(row_text(json_object_get(json_object_get(details, "fields"), "door"), "words"), door);
-    CHECK_STR(shown != NULL ? shown : "", door);
+    CHECK_STR(shown != nullptr ? shown : "", door);
 }
 
 /* Counts the rows on all pages that the list leads to, by what they need. */
 static void count_rows(struct stage *s, const struct card_model *card, size_t *counts)
 {
     for (int64_t page = 0, next = 1; next > 0 && page < RECORDS_MAX; page++) {
-        SCOPED_BUF text = {0};
+        SCOPED_BUF text = {};
         rider_put_reports(s->world.hub.store, &s->world.hub.keys, card->id, page,
                           s->world.clock.wall, &text);
-        json_auto_t *answer = json_loads(text.data, 0, NULL);
+        json_auto_t *answer = json_loads(text.data, 0, nullptr);
         const json_t *rows = json_object_get(answer, "reports");
         for (size_t i = 0; i < json_array_size(rows); i++) {
             counts[row_int(json_array_get(rows, i), "needs")]++;
         }
-        CHECK(strstr(text.data, "Bring ID") == NULL);
+        CHECK(strstr(text.data, "Bring ID") == nullptr);
         next = row_int(answer, "next");
     }
 }
@@ -536,13 +536,13 @@ static void check_list(struct stage *s, const struct card_model *card, const cha
 {
     struct card_errands listed =
         card_find_errands(s->world.hub.store, &s->world.hub.keys, card->id, &s->arena);
-    size_t expected[CARD_NEEDS_READING + 1] = {0}, counts[CARD_NEEDS_READING + 1] = {0};
+    size_t expected[CARD_NEEDS_READING + 1] = {}, counts[CARD_NEEDS_READING + 1] = {};
     for (const struct errand_model *one = s->errands; one < s->errands + s->errands_n; one++) {
         bool is_own = !one->is_unsent && find_last(one->card) == card,
              is_there = is_listed(s, listed, one);
         is_own = is_own && (is_there || !one->may_be_unlisted);
         CHECK_INT(is_there, is_own);
-        CHECK(strstr(seen, one->ticket) == NULL);
+        CHECK(strstr(seen, one->ticket) == nullptr);
         expected[one->needs] += is_own;
     }
     count_rows(s, card, counts);
@@ -570,7 +570,7 @@ static void check_model(struct stage *s)
 {
     struct store *hub = s->world.hub.store;
     for (const struct card_model *card = s->cards; card < s->cards + s->cards_n; card++) {
-        SCOPED_BUF seen = {0};
+        SCOPED_BUF seen = {};
         rider_put_reports(hub, &s->world.hub.keys, card->id, 0, s->world.clock.wall, &seen);
         if (works(card)) {
             check_details(s, card_find_op(hub, card->id), card->phone, card->door);
@@ -721,7 +721,7 @@ static void lose_errands_in_a_restore(struct stage *s)
                                 .link = INTENT_LINK_ONLINE,
                                 .file = {.request = "leak", .urgency = "usual"},
                                 .person = {.erase_days = 30,
-                                           .note = has_note ? speech : NULL,
+                                           .note = has_note ? speech : nullptr,
                                            .note_len = has_note ? sizeof speech : 0}};
         str_copy(intent.person.phone, sizeof intent.person.phone, phone);
         str_copy(intent.person.json, sizeof intent.person.json, TEXT("{\"phone\":\"%s\"}", phone));
@@ -731,7 +731,7 @@ static void lose_errands_in_a_restore(struct stage *s)
         struct intent_answer answer =
             submit(s, OFFLINE, &intent, phone, TEXT("%s", intent.person.json));
         s->errands[s->errands_n++] = (struct errand_model){TEXT("%s", answer.ticket), phone, "",
-                                                           .card = has_card ? card : NULL};
+                                                           .card = has_card ? card : nullptr};
     }
     check_model(s);
     restore(s);

@@ -9,7 +9,7 @@ static const char *list_ids(struct store *store, const char *const *names, size_
                             struct arena *arena)
 {
     const char *ids = "";
-    for (const struct named_text *one = named_texts_find(store, names, n, arena); one != NULL;
+    for (const struct named_text *one = named_texts_find(store, names, n, arena); one != nullptr;
          one = one->next) {
         ids = arena_printf(arena, "%s%s", ids, one->id);
     }
@@ -23,7 +23,7 @@ int main(void)
     char folder[FOLDER_SIZE];
     struct test_clock clock = {.wall = TEST_NOW};
     struct env env = fixture_env(&clock);
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     folder_make(folder);
     struct store *store = fixture_open(folder, "hub.db", STORE_HUB, &env);
     db_run(store_db(store), "DELETE FROM content", "");
@@ -34,7 +34,7 @@ int main(void)
     CHECK_STR(list_ids(store, (const char *[]){"周红"}, 1, &arena), "01");
     CHECK_STR(list_ids(store, (const char *[]){"欧阳小明", "周红梅"}, 2, &arena), "15");
     CHECK_STR(list_ids(store, (const char *[]){"Officer Sun", "Li", "王芳"}, 3, &arena), "34");
-    CHECK_STR(list_ids(store, NULL, 0, &arena), "");
+    CHECK_STR(list_ids(store, nullptr, 0, &arena), "");
     store_close(store);
     fixture_remove(folder);
     return check_done();

@@ -31,9 +31,9 @@ struct stage {
 
 static void begin(struct stage *stage)
 {
-    stage->arena = (struct arena){0};
+    stage->arena = (struct arena){};
     world_start(&stage->world, 1);
-    fixture_publish_changed(stage->world.hub.store, 2, NULL, NULL, content);
+    fixture_publish_changed(stage->world.hub.store, 2, nullptr, nullptr, content);
     hire(&stage->world, "head", MEMBER_HEAD, "demo", &stage->head);
     hire(&stage->world, "liu", MEMBER_OFFICER, "demo", &stage->liu);
     hire(&stage->world, "sun", MEMBER_OFFICER, "demo", &stage->sun);
@@ -62,7 +62,7 @@ static struct ledger_page walk(struct stage *stage, const struct clerk *by,
 static enum reason save(struct stage *stage, struct ledger_page page)
 {
     const struct outline_part *part = ledger_page_part(&page, "rota.save");
-    if (part == NULL || part->deed == NULL) {
+    if (part == nullptr || part->deed == nullptr) {
         return REASON_COUNT;
     }
     const struct ledger_deed *deed = part->deed;
@@ -92,7 +92,7 @@ static const char *called(struct stage *stage, int days, int hour)
     size_t n = on_duty_list(store_catalogue(stage->world.kiosks[0].store), "demo",
                             instant_of_day(in_days(stage, days), hour * HOUR_S), all);
     for (size_t i = 0; i < n; i++) {
-        if (all[i].is_certain && all[i].duty != NULL) {
+        if (all[i].is_certain && all[i].duty != nullptr) {
             text = arena_printf(&stage->arena, "%s%s %s;", text,
                                 all[i].member[0] != '\0' ? all[i].member : all[i].duty->name.zh,
                                 all[i].phone);
@@ -114,7 +114,7 @@ static const char *read_cell(struct stage *stage, const char *const *steps, cons
 {
     struct ledger_page page = walk(stage, &stage->greeter, steps);
     for (size_t i = 0; i < page.outline.n; i++) {
-        if (page.outline.parts[i].id != NULL && strcmp(page.outline.parts[i].id, id) == 0) {
+        if (page.outline.parts[i].id != nullptr && strcmp(page.outline.parts[i].id, id) == 0) {
             return page.outline.parts[i].label;
         }
     }
@@ -198,8 +198,8 @@ static void test_a_colleague_has_left(void)
     CHECK_INT(state(&stage, NIGHT_ROW, 1), WEEK_LEFT);
     CHECK_INT(state(&stage, NIGHT_ROW, 3), WEEK_LEFT);
     struct ledger_page choice = walk(&stage, &stage.head, STEPS("shift.3.2200"));
-    CHECK(ledger_page_part(&choice, "who.sun") != NULL);
-    CHECK(ledger_page_part(&choice, "who.liu") == NULL);
+    CHECK(ledger_page_part(&choice, "who.sun") != nullptr);
+    CHECK(ledger_page_part(&choice, "who.liu") == nullptr);
     CHANGE(&stage, "shift.3.2200", "who.sun");
     for (int days = 1; days <= 3; days += 2) {
         CHECK_STR(called(&stage, days, 23), "sun 000;");
@@ -226,17 +226,18 @@ static void test_who_may_change_it(void)
 {
     struct stage stage;
     begin(&stage);
-    struct ledger_asker offline = {stage.world.kiosks[0].store, NULL, &stage.head.member,
+    struct ledger_asker offline = {stage.world.kiosks[0].store, nullptr, &stage.head.member,
                                    stage.world.clock.wall, LANG_EN};
-    struct ledger_page pages[] = {walk(&stage, &stage.greeter, NULL),
-                                  steps_walk(&offline, "rota/2026-11-25/480", NULL, &stage.arena)};
+    struct ledger_page pages[] = {
+        walk(&stage, &stage.greeter, nullptr),
+        steps_walk(&offline, "rota/2026-11-25/480", nullptr, &stage.arena)};
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         CHECK_STR(pages[i].outline.title, "Rota");
-        CHECK(ledger_page_part(&pages[i], "shift.3.0800") == NULL);
+        CHECK(ledger_page_part(&pages[i], "shift.3.0800") == nullptr);
     }
-    struct ledger_page own = walk(&stage, &stage.sun, NULL);
-    CHECK(ledger_page_part(&own, "shift.3.0800") != NULL);
-    CHECK(ledger_page_part(&own, "shift.1.0800") == NULL);
+    struct ledger_page own = walk(&stage, &stage.sun, nullptr);
+    CHECK(ledger_page_part(&own, "shift.3.0800") != nullptr);
+    CHECK(ledger_page_part(&own, "shift.1.0800") == nullptr);
     end(&stage);
 }
 

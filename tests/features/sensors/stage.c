@@ -69,9 +69,9 @@ void start(struct stage *stage)
     stage->hub = stage->world.hub.store;
     hire(&stage->world, "manager", MEMBER_HEAD, "demo", &stage->manager);
     hire(&stage->world, "greeter", MEMBER_GREETER, "demo", &stage->greeter);
-    CHECK_INT(people_enter(stage->hub, NULL, OP_RESIDENT,
+    CHECK_INT(people_enter(stage->hub, nullptr, OP_RESIDENT,
                            json_pack("{sssssi}", "station", "demo", "estate", "e", "building", 1),
-                           json_pack("{ssss}", "name", "Secret", "room", "9Z9"), NULL, &verdict),
+                           json_pack("{ssss}", "name", "Secret", "room", "9Z9"), nullptr, &verdict),
               OK);
     CHECK(str_copy(stage->person, PERSON_ID_SIZE, select_text(stage, "SELECT id FROM resident")));
     CHECK_INT(sensor_source_add(stage->hub, &source, stage->secret), OK);
@@ -114,7 +114,7 @@ bool deliver(struct stage *stage, enum sensor_format format, const char *body)
 {
     struct sensor_push parsed;
     instant now = stage->world.clock.wall;
-    CHECK(sensor_push_parse(format, body, strlen(body), &stage->arena, &parsed) == NULL);
+    CHECK(sensor_push_parse(format, body, strlen(body), &stage->arena, &parsed) == nullptr);
     bool is_attached = false;
     if (sensor_weigh(stage->hub, "aep", &parsed, now, &is_attached) != SENSOR_NO_NEWS) {
         CHECK_INT(store_begin(stage->hub), OK);
@@ -136,13 +136,13 @@ bool push(struct stage *stage, const char *values, instant ago)
 bool shows(struct stage *stage, const struct clerk *clerk, const char *path, const char *text)
 {
     struct ledger_place *place = arena_alloc(&stage->arena, sizeof *place);
-    SCOPED_BUF out = {0};
+    SCOPED_BUF out = {};
     struct ledger_asker asker = {stage->hub, &stage->world.hub.keys, &clerk->member,
                                  stage->world.clock.wall, LANG_EN};
     *place = (struct ledger_place){.typed = {{"code", "d2"}}};
     CHECK(str_copy(place->path, sizeof place->path, path));
     struct ledger_page page = ledger_make(&asker, place, &stage->arena);
-    return ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
+    return ledger_page_put(&page, &out) && strstr(out.data, text) != nullptr;
 }
 
 int64_t count_alarms(struct stage *stage)

@@ -139,7 +139,7 @@ static void test_a_report_that_seems_late(push_function *push_smoke)
         CHECK_INT(count_tasks(&stage), n);
     }
     const char *body = select_text(&stage, "SELECT body FROM op WHERE kind = 'file'");
-    CHECK(strstr(body, "Smoke") != NULL && strstr(body, "Secret") == NULL);
+    CHECK(strstr(body, "Smoke") != nullptr && strstr(body, "Secret") == nullptr);
     pass(&stage, HOUR);
     CHECK_INT(push_smoke(&stage, HOUR + 150), 2);
     CHECK_INT(count_tasks(&stage), 3);

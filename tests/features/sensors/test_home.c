@@ -19,7 +19,7 @@ enum answer { MOVED, STAYED, REMOVED, ANSWERS };
 static void enter(struct stage *stage, enum op_kind kind, json_t *body, json_t *personal)
 {
     struct verdict verdict;
-    CHECK_INT(people_enter(stage->hub, NULL, kind, body, personal, NULL, &verdict), OK);
+    CHECK_INT(people_enter(stage->hub, nullptr, kind, body, personal, nullptr, &verdict), OK);
     CHECK_INT(verdict.reason, REASON_NONE);
 }
 
@@ -47,7 +47,7 @@ static void change_address(struct stage *stage, enum way way)
     json_t *body = make_entry(stage, way == BY_DOOR ? 1 : 2);
     json_t *details = json_pack("{ss ss}", "name", "Secret", "room", "7Y7");
     if (way == BY_IMPORT) {
-        enter(stage, OP_IMPORT_BEGIN, json_pack("{ss si}", "station", "demo", "total", 1), NULL);
+        enter(stage, OP_IMPORT_BEGIN, json_pack("{ss si}", "station", "demo", "total", 1), nullptr);
         json_object_set_new(body, "import",
                             json_string(select_text(stage, "SELECT id FROM import_run")));
     } else if (way == BY_MERGE) {
@@ -76,12 +76,12 @@ static void press(struct stage *stage, const char *step, const char *id)
                    arena_printf(&stage->arena, "%s%s", find_page(stage), step)));
     struct ledger_page page = ledger_make(&asker, place, &stage->arena);
     const struct outline_part *part = ledger_page_part(&page, id);
-    CHECK(part != NULL);
-    if (part != NULL) {
+    CHECK(part != nullptr);
+    if (part != nullptr) {
         const struct ledger_deed *deed = part->deed;
-        CHECK(strstr(deed->body, "9Z9") == NULL);
-        enter(stage, deed->kind, json_loads(deed->body, 0, NULL),
-              json_loads(deed->personal, 0, NULL));
+        CHECK(strstr(deed->body, "9Z9") == nullptr);
+        enter(stage, deed->kind, json_loads(deed->body, 0, nullptr),
+              json_loads(deed->personal, 0, nullptr));
     }
 }
 
@@ -138,7 +138,7 @@ static void test_the_same_address_asks_nothing(bool is_undone)
         enter(&stage, OP_IMPORT_UNDO,
               json_pack("{ss ss}", "station", "demo", "undo",
                         select_text(&stage, "SELECT id FROM import_run")),
-              NULL);
+              nullptr);
     } else {
         json_t *body = make_entry(&stage, 1);
         json_object_set_new(body, "household", json_string(stage.person));

@@ -15,7 +15,7 @@ static const enum measure measures[] = {
 static void check_uncounted(struct stage *stage, const char *ticket)
 {
     instant now = stage->world.clock.wall;
-    struct count *count = count_begin(stage->hub, NULL, "demo", now, &stage->arena);
+    struct count *count = count_begin(stage->hub, nullptr, "demo", now, &stage->arena);
     for (size_t i = 0; i < sizeof measures / sizeof measures[0]; i++) {
         const struct figure figure = {
             .id = "f", .station = "demo", .measure = measures[i], .sex = "", .share_of = ""};
@@ -28,7 +28,7 @@ static void check_uncounted(struct stage *stage, const char *ticket)
     CHECK(request_summary_read(&reader, ticket, &summary));
     CHECK(!summary.time.is_late && !summary.time.is_on_time);
     struct request_list list =
-        request_list_find(&reader, &(struct request_filter){0}, REQUEST_TAB_ALL, 0, 9);
+        request_list_find(&reader, &(struct request_filter){}, REQUEST_TAB_ALL, 0, 9);
     CHECK_INT(list.n, 1);
     CHECK_INT(list.counts[REQUEST_TAB_UNCONFIRMED].n, 0);
 }
@@ -40,7 +40,7 @@ static void migrate_again(struct stage *stage)
     db_script(db, "DROP VIEW report_request; DROP INDEX request_filed;"
                   "DROP INDEX request_settled; ALTER TABLE request DROP COLUMN role");
     db_script(db, format_56_roles);
-    for (const char *const *sql = report_views; *sql != NULL; sql++) {
+    for (const char *const *sql = report_views; *sql != nullptr; sql++) {
         db_script(db, *sql);
     }
     CHECK_STR(select_text(stage, "SELECT role FROM report_request"), "sensor");

@@ -28,10 +28,10 @@ static void test_onenet(void)
          1800000000},
     };
     const struct sensor_event smoke = {.field = "smoke", .is = "1"};
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct sensor_push parsed;
-        SCOPED_BUF body = {0};
+        SCOPED_BUF body = {};
         buf_puts(&body, "{\"time\":1800000000000,\"msg\":");
         buf_put_json(
             &body,
@@ -39,7 +39,7 @@ static void test_onenet(void)
                 &arena, "{\"deviceId\":7,\"deviceName\":\"d1\",\"messageType\":\"%s\",\"data\":%s}",
                 cases[i].kind, cases[i].data));
         buf_putc(&body, '}');
-        CHECK(sensor_push_parse(SENSOR_ONENET, body.data, body.len, &arena, &parsed) == NULL);
+        CHECK(sensor_push_parse(SENSOR_ONENET, body.data, body.len, &arena, &parsed) == nullptr);
         CHECK(str_equal(parsed.device, "d1") && parsed.is_offline == cases[i].is_offline);
         CHECK(sensor_push_matches(&parsed, &smoke) == cases[i].is_smoke);
         CHECK_INT(parsed.at, cases[i].at);
@@ -52,9 +52,9 @@ static void test_odd_values_do_not_hide_an_alarm(void)
         "{\"deviceId\":861234567890123,\"timestamp\":1799999001234,\"payload\":"
         "{\"iccid\":89860012345678901234,\"state\":\"fire\\u0000\\u0000\"}}";
     const struct sensor_event fire = {.field = "state", .is = "fire"};
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct sensor_push parsed;
-    CHECK(sensor_push_parse(SENSOR_AEP, body, sizeof body - 1, &arena, &parsed) == NULL);
+    CHECK(sensor_push_parse(SENSOR_AEP, body, sizeof body - 1, &arena, &parsed) == nullptr);
     CHECK_STR(parsed.device, "861234567890123");
     CHECK_INT(parsed.at, 1799999001);
     CHECK(sensor_push_matches(&parsed, &fire));

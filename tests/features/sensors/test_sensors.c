@@ -27,7 +27,7 @@ static void test_alarms(void)
     CHECK(push(&stage, "\"smoke\":\"1\"", 0));
     CHECK_INT(count_alarms(&stage), 1);
     const char *words = select_text(&stage, "SELECT what_en || where_en || where_zh FROM alarm");
-    CHECK(strstr(words, "Elm") != NULL && !strstr(words, "Secret") && !strstr(words, "9Z9"));
+    CHECK(strstr(words, "Elm") != nullptr && !strstr(words, "Secret") && !strstr(words, "9Z9"));
     const char *id = select_text(&stage, "SELECT id FROM alarm");
     const char *page = arena_printf(&stage.arena, "alarm/one/%s", id);
     CHECK(shows(&stage, &stage.manager, page, "Secret"));
@@ -75,7 +75,7 @@ static void test_a_report_rings_again_when_the_helper_may_have_left(void)
 
 static enum status load_without_sensors(struct stage *stage)
 {
-    struct content_row *rows = NULL;
+    struct content_row *rows = nullptr;
     size_t n = store_content(stage->hub, "", &stage->arena, &rows), kept = 0;
     for (size_t i = 0; i < n; i++) {
         if (!str_equal(rows[i].kind, "sensor")) {
@@ -84,7 +84,7 @@ static enum status load_without_sensors(struct stage *stage)
     }
     CHECK(kept < n);
     int64_t revision = 0;
-    return revision_publish(stage->hub, rows, kept, NULL, &revision);
+    return revision_publish(stage->hub, rows, kept, nullptr, &revision);
 }
 
 static void test_an_open_fire_alarm_keeps_its_type(void)
@@ -166,10 +166,10 @@ static void test_an_undone_entry_leaves_the_alert(void)
         const struct ledger_deed *deed = page.outline.parts[i].deed;
         struct verdict verdict;
         struct apply_context context = {.arrived_at = stage.world.clock.wall, .by_staff = true};
-        if (deed != NULL && deed->kind == OP_CARE_UNDO) {
-            CHECK_INT(
-                store_submit(stage.hub, deed->kind, deed->body, NULL, &context, NULL, &verdict),
-                OK);
+        if (deed != nullptr && deed->kind == OP_CARE_UNDO) {
+            CHECK_INT(store_submit(stage.hub, deed->kind, deed->body, nullptr, &context, nullptr,
+                                   &verdict),
+                      OK);
         }
     }
     world_settle(&stage.world);
@@ -538,14 +538,14 @@ static void test_a_removed_type_dangles(void)
     const struct reference *reference =
         references_read(stage.hub, KIND(SENSOR), stage.world.clock.wall, &stage.arena);
     const char *text =
-        reference == NULL
-            ? NULL
+        reference == nullptr
+            ? nullptr
             : reference_describe_dangling(reference, store_catalogue(stage.hub),
                                           store_catalogue(bare.hub.store), LANG_EN, &stage.arena);
-    CHECK(text != NULL && strstr(text, "Devices of this type: 1") != NULL);
+    CHECK(text != nullptr && strstr(text, "Devices of this type: 1") != nullptr);
     world_stop(&bare);
     CHECK(!shows(&stage, &stage.manager, "sensors", "no sensor type"));
-    fixture_publish_changed(stage.hub, 9, NULL, NULL, "");
+    fixture_publish_changed(stage.hub, 9, nullptr, nullptr, "");
     CHECK(shows(&stage, &stage.manager, "sensors", "no sensor type"));
     stop(&stage);
 }
@@ -559,7 +559,7 @@ static void test_strays(void)
     CHECK(!push(&stage, "\"smoke\":1", 60) && !push(&stage, "\"smoke\":1", 0));
     CHECK_INT(count_alarms(&stage), 1);
     const char *words = select_text(&stage, "SELECT station || what_en || where_en FROM alarm");
-    CHECK(str_starts(words, "demoSmokePlace unknown") && strstr(words, "burning") == NULL);
+    CHECK(str_starts(words, "demoSmokePlace unknown") && strstr(words, "burning") == nullptr);
     const char *id = select_text(&stage, "SELECT id FROM alarm");
     const char *page = arena_printf(&stage.arena, "alarm/one/%s", id);
     pass(&stage, 60);
@@ -631,9 +631,9 @@ static void test_a_neighbour_gives_no_sign(void)
     start(&stage);
     const char *silent = arena_strdup(&stage.arena, stage.person);
     pass(&stage, 20 * (instant)HOUR);
-    CHECK_INT(people_enter(stage.hub, NULL, OP_RESIDENT,
+    CHECK_INT(people_enter(stage.hub, nullptr, OP_RESIDENT,
                            json_pack("{sssssi}", "station", "demo", "estate", "e", "building", 1),
-                           json_pack("{ssss}", "name", "Other", "room", "101"), NULL, &verdict),
+                           json_pack("{ssss}", "name", "Other", "room", "101"), nullptr, &verdict),
               OK);
     world_settle(&stage.world);
     CHECK(str_copy(

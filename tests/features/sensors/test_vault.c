@@ -21,7 +21,7 @@
 #include "service/staff_api/desk.h"
 #include "support/check.h"
 
-enum { FILE_MAX = 1 << 26 };
+constexpr int FILE_MAX = 1 << 26;
 
 static struct store *get_kiosk(struct stage *stage)
 {
@@ -30,13 +30,13 @@ static struct store *get_kiosk(struct stage *stage)
 
 static bool file_has(struct stage *stage, const char *name, const char *text)
 {
-    char *bytes = NULL;
+    char *bytes = nullptr;
     size_t len = 0;
     CHECK_INT(file_read(&stage->arena,
                         arena_printf(&stage->arena, "%s/%s", stage->world.folder, name), FILE_MAX,
                         &bytes, &len),
               OK);
-    return memmem(bytes, len, text, strlen(text)) != NULL;
+    return memmem(bytes, len, text, strlen(text)) != nullptr;
 }
 
 /* Looks into the database, its log, its spare and its copies. */
@@ -44,7 +44,7 @@ static bool kiosk_has(struct stage *stage, const char *text)
 {
     bool has = false;
     DIR *dir = opendir(stage->world.folder);
-    for (const struct dirent *file = readdir(dir); file != NULL; file = readdir(dir)) {
+    for (const struct dirent *file = readdir(dir); file != nullptr; file = readdir(dir)) {
         /* Closing the index of the log would release this process's locks on it. */
         has = has || (str_starts(file->d_name, "k0.db") && !strstr(file->d_name, "-shm") &&
                       file_has(stage, file->d_name, text));
@@ -116,7 +116,7 @@ static bool is_shown(struct stage *stage, const struct clerk *to, const char *pa
                      const char *text)
 {
     char kiosk[META_VALUE_MAX];
-    struct buf question = {0}, answer = {0};
+    struct buf question = {}, answer = {};
     struct desk desk = {
         .store = get_kiosk(stage), .env = &stage->world.kiosks[0].env, .member_keys = &to->keys};
     CHECK(store_meta_get(desk.store, "kiosk", kiosk, sizeof kiosk));
@@ -127,7 +127,7 @@ static bool is_shown(struct stage *stage, const struct clerk *to, const char *pa
     desk_sign(&to->keys, kiosk, &question);
     vault_close(desk.store);
     desk_answer_own(&desk, question.data, stage->world.clock.wall, &answer);
-    bool has = answer.len > 0 && strstr(answer.data, text) != NULL;
+    bool has = answer.len > 0 && strstr(answer.data, text) != nullptr;
     buf_fini(&question);
     buf_fini(&answer);
     return has;
@@ -179,7 +179,7 @@ static void test_a_reading_connection_opens_too(void)
 {
     struct stage stage;
     char why[256];
-    struct store *reader = NULL;
+    struct store *reader = nullptr;
     start_with_findings(&stage);
     enter_offline(&stage, "seen");
     struct store_options options = {.path = store_path(get_kiosk(&stage)),
@@ -232,7 +232,7 @@ static bool names_reader(const struct buf *answer, const struct clerk *clerk)
 {
     char name[2 * KEY_SIZE + 1];
     hex_encode(clerk->keys.box_public, KEY_SIZE, name);
-    return strstr(answer->data, name) != NULL;
+    return strstr(answer->data, name) != nullptr;
 }
 
 /* The hub knows the warden, and wraps the key when a kiosk asks for a new member. */
@@ -241,7 +241,7 @@ static void test_the_key_is_not_wrapped_for_a_warden(void)
     struct stage stage;
     struct clerk warden, novice;
     struct op_id key;
-    struct buf question = {0}, answer = {0};
+    struct buf question = {}, answer = {};
     start_with_findings(&stage);
     world_restart_kiosk(&stage.world, 0);
     hire_alone(&stage.world, "zhou", MEMBER_WARDEN, "demo", &warden);
@@ -252,7 +252,7 @@ static void test_the_key_is_not_wrapped_for_a_warden(void)
     /* The kiosk drops a reader whom it does not know, so the hub's answer is checked too. */
     db_script(store_db(get_kiosk(&stage)), "UPDATE vault_key SET is_old = 1");
     CHECK(vault_ask_anew(get_kiosk(&stage), &key, &question));
-    json_auto_t *asked = json_loads(question.data, 0, NULL);
+    json_auto_t *asked = json_loads(question.data, 0, nullptr);
     CHECK(vault_answer_anew(stage.hub, &stage.world.hub.keys, "demo", asked, &answer));
     CHECK(names_reader(&answer, &novice));
     CHECK(!names_reader(&answer, &warden));
@@ -265,7 +265,7 @@ static void test_a_repair_keeps_an_unsent_visit(void)
 {
     struct stage stage;
     char why[256];
-    struct store *repaired = NULL;
+    struct store *repaired = nullptr;
     start_with_findings(&stage);
     struct test_kiosk *kiosk = &stage.world.kiosks[0];
     const char *path = arena_strdup(&stage.arena, store_path(kiosk->store));
@@ -281,7 +281,7 @@ static void test_a_repair_keeps_an_unsent_visit(void)
         OK);
     store_close(repaired);
     spare_close(spare);
-    link_kiosk_start(kiosk, stage.world.folder, "k0.db", &stage.world.clock, NULL);
+    link_kiosk_start(kiosk, stage.world.folder, "k0.db", &stage.world.clock, nullptr);
     world_settle(&stage.world);
     CHECK_INT(count_entries(stage.hub), 3);
     CHECK_INT(count_entries(kiosk->store), 3);

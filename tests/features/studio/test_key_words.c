@@ -11,7 +11,7 @@
 
 static void check_text(const char *text, const char *group, const char *outer, const char *name)
 {
-    bool is_there = text != NULL && text[0] != '\0';
+    bool is_there = text != nullptr && text[0] != '\0';
     if (!is_there) {
         (void)fprintf(stderr, "assets/lang needs %s.%s.%s\n", group, outer, name);
     }
@@ -22,7 +22,7 @@ static void check_own_or_shared(enum lang lang, const char *group, const struct 
                                 const struct rule *rule)
 {
     const char *own = key_words(lang, group, shape->word, rule->key);
-    check_text(own != NULL ? own : key_words(lang, group, "any", rule->key), group, shape->word,
+    check_text(own != nullptr ? own : key_words(lang, group, "any", rule->key), group, shape->word,
                rule->key);
 }
 
@@ -33,7 +33,7 @@ static size_t check_shape(const struct shape *shape, const struct editable_kind 
 static size_t check_key(const struct shape *shape, const struct rule *rule, enum lang lang)
 {
     const struct rule *value = rule;
-    while (value->item != NULL) {
+    while (value->item != nullptr) {
         value = value->item;
     }
     check_own_or_shared(lang, "key", shape, rule);
@@ -43,8 +43,8 @@ static size_t check_key(const struct shape *shape, const struct rule *rule, enum
         check_text(key_words(lang, "key_word", rule->key, word), "key_word", rule->key, word);
     }
     /* A week has a form of its own. */
-    return 1 + (value->shape != NULL && value->shape != &week_shape
-                    ? check_shape(value->shape, NULL, lang)
+    return 1 + (value->shape != nullptr && value->shape != &week_shape
+                    ? check_shape(value->shape, nullptr, lang)
                     : 0);
 }
 
@@ -55,8 +55,8 @@ static size_t check_shape(const struct shape *shape, const struct editable_kind 
     size_t n = 0;
     for (size_t i = 0; i < shape->len; i++) {
         const struct rule *rule = &shape->rules[i];
-        if (editable != NULL ? !editable_is_fixed(editable, rule->key)
-                             : !str_equal(rule->key, "id")) {
+        if (editable != nullptr ? !editable_is_fixed(editable, rule->key)
+                                : !str_equal(rule->key, "id")) {
             n += check_key(shape, rule, lang);
         }
     }
@@ -65,7 +65,7 @@ static size_t check_shape(const struct shape *shape, const struct editable_kind 
 
 int main(void)
 {
-    for (size_t i = 0; editable_at(i) != NULL; i++) {
+    for (size_t i = 0; editable_at(i) != nullptr; i++) {
         const struct shape *shape = editable_section(mechanisms, editable_at(i)->kind)->shape;
         CHECK(check_shape(shape, editable_at(i), LANG_ZH) > 0);
         CHECK(check_shape(shape, editable_at(i), LANG_EN) > 0);

@@ -39,17 +39,18 @@ static const struct series *find_published(struct scene *scene, const char *name
             return &catalogue->series[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void check_published(struct scene *scene, const char *name, const char *expected)
 {
     const struct series *series = find_published(scene, name);
-    json_t *copy = station_content(&scene->world, 1, "demo"), *keys = json_loads(expected, 0, NULL);
-    const json_t *object = copy_object(copy, "series", series != NULL ? series->id : "");
+    json_t *copy = station_content(&scene->world, 1, "demo"),
+           *keys = json_loads(expected, 0, nullptr);
+    const json_t *object = copy_object(copy, "series", series != nullptr ? series->id : "");
     const char *key;
     json_t *value;
-    CHECK(keys != NULL);
+    CHECK(keys != nullptr);
     json_object_foreach(keys, key, value)
     {
         CHECK_STR(json_equal(json_object_get(object, key), value) ? key : "differs", key);
@@ -67,7 +68,7 @@ static void test_a_weekly_activity_is_published_and_taken_back(void)
     CHECK(editor_reads(li, "12月1日"));
     editor_do(li, "key.ends =1530 key.starts =1500 key.capacity places.10 key.capacity more next "
                   "key.where =二楼 key.category category.together");
-    CHECK(find_published(&scene, "手机课") == NULL);
+    CHECK(find_published(&scene, "手机课") == nullptr);
     editor_do(li, "review publish");
     check_published(&scene, "手机课",
                     "{\"starts\":\"15:00\",\"ends\":\"16:30\",\"capacity\":11,\"where\":\"二楼\","
@@ -75,7 +76,7 @@ static void test_a_weekly_activity_is_published_and_taken_back(void)
                     "\"repeat\":{\"every\":\"week\",\"weekdays\":[\"tue\",\"thu\"],"
                     "\"skip_holidays\":true,\"from\":\"2026-11-24\"}}");
     editor_do(li, "back back");
-    CHECK(find_published(&scene, "手机课") == NULL);
+    CHECK(find_published(&scene, "手机课") == nullptr);
     end(&scene);
 }
 
@@ -95,7 +96,7 @@ static void test_a_one_off_activity(void)
                     "\"name\":{\"zh\":\"包饺子\",\"en\":\"Dumplings\"},"
                     "\"repeat\":{\"every\":\"date\",\"dates\":[\"2026-11-28\"]}}");
     const struct series *series = find_published(&scene, "包饺子");
-    CHECK(series != NULL && series->facts.where.zh[0] == '\0');
+    CHECK(series != nullptr && series->facts.where.zh[0] == '\0');
     end(&scene);
 }
 

@@ -19,7 +19,7 @@
 #include "service/registry/features.h"
 #include "support/check.h"
 
-enum { LONG_DAYS = UPLOAD_KEPT_AFTER_END_S / DAY_S + 1 };
+constexpr int LONG_DAYS = UPLOAD_KEPT_AFTER_END_S / DAY_S + 1;
 
 struct scene {
     struct world world;
@@ -31,7 +31,7 @@ struct scene {
 
 static void begin(struct scene *scene)
 {
-    *scene = (struct scene){.page = NULL};
+    *scene = (struct scene){.page = nullptr};
     station_start(&scene->world);
     hire(&scene->world, "li", MEMBER_OFFICER, "demo", &scene->li);
     editor_open(&scene->editor, &scene->world, &scene->li, AT_HUB);
@@ -46,12 +46,13 @@ static void end(struct scene *scene)
 
 static struct uploaded_picture upload(struct scene *scene, char shade)
 {
-    enum { WIDTH_PX = PICTURE_LEAST_SIDE_PX, HEIGHT_PX = 16, BYTES = 4 * WIDTH_PX * HEIGHT_PX };
+    constexpr int WIDTH_PX = PICTURE_LEAST_SIDE_PX, HEIGHT_PX = 16,
+                  BYTES = 4 * WIDTH_PX * HEIGHT_PX;
     struct picture pixels = {WIDTH_PX, HEIGHT_PX, memset(xalloc(BYTES), shade, BYTES)};
     struct uploaded_picture picture = {.width_px = WIDTH_PX, .height_px = HEIGHT_PX};
     struct store *hub = scene->world.hub.store;
     struct packed_picture packed;
-    SCOPED_BUF jpeg = {0};
+    SCOPED_BUF jpeg = {};
     picture_encode_jpeg(&pixels, 90, &jpeg);
     CHECK_INT(upload_pack(jpeg.data, jpeg.len, WIDTH_PX, &packed), UPLOAD_PACKED);
     hash_name(packed.bytes.data, packed.bytes.len, picture.hash);
@@ -94,7 +95,7 @@ static void check_kiosks_show(struct scene *scene, const struct uploaded_picture
     for (int i = 0; i < scene->world.kiosks_len; i++) {
         json_auto_t *copy = station_content(&scene->world, i, "demo");
         const char *photo = json_word(copy_object(copy, "page", scene->page), "photo");
-        SCOPED_BUF bytes = {0};
+        SCOPED_BUF bytes = {};
         char hash[HASH_NAME_SIZE];
         int64_t size = 0;
         CHECK_STR(json_word(copy_object(copy, "photo", photo), "picture"), picture->hash);
@@ -202,7 +203,7 @@ static void export_and_load(struct scene *from, struct scene *to)
 {
     const char *folder = arena_printf(&to->arena, "%s/content", to->world.folder);
     day_number today = day_of_instant(to->world.clock.wall);
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     struct export_result result;
     struct content_report report;
     size_t n = 0;
@@ -213,7 +214,7 @@ static void export_and_load(struct scene *from, struct scene *to)
         CHECK_INT(export_write(&result.changes[i]), OK);
     }
     CHECK_INT(content_read(mechanisms, folder, today, &to->arena, &report, &rows, &n), OK);
-    CHECK_INT(revision_publish(to->world.hub.store, rows, n, NULL, &revision), OK);
+    CHECK_INT(revision_publish(to->world.hub.store, rows, n, nullptr, &revision), OK);
     for (size_t i = 0; i < result.changes_len; i++) {
         CHECK_INT(remove(result.changes[i].path), 0);
     }
@@ -248,7 +249,7 @@ static void test_the_picture_moves_to_another_hub_in_the_files(void)
 static void test_a_poster_after_retiring(enum content_kind kind)
 {
     struct scene scene;
-    const struct object_entry *activities = NULL;
+    const struct object_entry *activities = nullptr;
     begin(&scene);
     struct uploaded_picture picture = upload(&scene, 'a');
     struct studio *studio = scene.editor.studio;

@@ -55,7 +55,7 @@ static void compare_session(struct history *h, const char *who, struct date_of d
     const struct model_session *expected = model_session(&h->model, date);
     struct hours hours = hours_of(plan->starts_at, plan->ends_at);
     bool is_past_slot = plan->series->is_room && hours.end <= history_now(h);
-    const char *wrong = NULL;
+    const char *wrong = nullptr;
     if (!expected->exists) {
         wrong = "it should not exist";
     } else if (!is_same_hours(hours, expected->hours)) {
@@ -67,7 +67,7 @@ static void compare_session(struct history *h, const char *who, struct date_of d
     } else if (!is_past_slot && plan->is_withdrawn != expected->is_off) {
         wrong = expected->is_off ? "it should be off" : "it should take place";
     }
-    if (wrong != NULL) {
+    if (wrong != nullptr) {
         check_fail("session: %s: the %s has %s, %s", wrong, who, content_session(h, date),
                    history_say_hours(h, hours));
     }
@@ -80,7 +80,7 @@ static void compare_programme(struct history *h, struct store *store, int progra
     const char *who = store == h->world.hub.store ? "hub" : "kiosk";
     day_number first = day_of_instant(history_instant(0));
     bool is_listed[DAYS][SLOTS] = {{false}};
-    if (series != NULL) {
+    if (series != nullptr) {
         for (struct session_walk walk = timetable_walk(catalogue, series, first, first + DAYS - 2);
              timetable_next(&walk) && check_failures == 0;) {
             struct date_of date = {programme, walk.ref.day - first,
@@ -112,14 +112,14 @@ void checks_compare_sessions(struct history *h)
 static const char *describe_day(struct history *h, int day)
 {
     struct store *hub = h->world.hub.store;
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF text = {0};
-    struct coming_session *listed = NULL;
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF text = {};
+    struct coming_session *listed = nullptr;
     struct guest_row row;
     instant from = history_instant(day * DAY);
     day_number date = day_of_instant(from);
-    size_t n =
-        session_off_between(hub, "", (struct session_range){from, date + 1, NULL}, &arena, &listed);
+    size_t n = session_off_between(hub, "", (struct session_range){from, date + 1, nullptr}, &arena,
+                                   &listed);
     buf_puts(&text, "\n");
     for (size_t i = 0; i < n; i++) {
         buf_printf(&text, "%s: %d people%s\n", listed[i].id, (int)listed[i].seats,
@@ -137,13 +137,13 @@ static const char *describe_day(struct history *h, int day)
         }
     }
     for (int i = 0; i < PROGRAMMES; i++) {
-        struct unrecorded *counted = NULL;
+        struct unrecorded *counted = nullptr;
         n = unrecorded_list(hub, content_station(i), content_id(i), date, date, &arena, &counted);
         for (size_t k = 0; k < n; k++) {
             buf_printf(&text, "%s: %d came\n", counted[k].event, (int)counted[k].came);
         }
     }
-    history_count(h, SEEN_PAST, has_tickets && h->past[day] != NULL);
+    history_count(h, SEEN_PAST, has_tickets && h->past[day] != nullptr);
     return arena_strdup(&h->arena, text.data);
 }
 
@@ -151,7 +151,7 @@ void checks_compare_past(struct history *h)
 {
     for (int day = 0; day < history_now(h) / DAY; day++) {
         const char *text = describe_day(h, day);
-        h->past[day] = h->past[day] != NULL ? h->past[day] : text;
+        h->past[day] = h->past[day] != nullptr ? h->past[day] : text;
         if (!str_equal(text, h->past[day])) {
             check_fail("past: a day has changed: from%sto%s", h->past[day], text);
         }
@@ -173,7 +173,7 @@ struct terms checks_read_terms(struct history *h, struct holder *holder)
 {
     struct store *hub = h->world.hub.store;
     struct guest_row row = {.seats = 0};
-    struct session_plan plan = {0};
+    struct session_plan plan = {};
     CHECK(guest_find(hub, holder->ticket, &h->arena, &row));
     (void)catalogue_find_session(store_catalogue(hub), content_session(h, holder->date), &plan);
     bool is_cancelled = booking_is_cancelled(booking_status_of(row.state));
@@ -186,7 +186,7 @@ struct terms checks_read_terms(struct history *h, struct holder *holder)
                               is_cancelled ||
                               (holder->has_come && is_last_event(h, holder->ticket, "called_off")),
                           .is_waiting = str_equal(row.state, "waiting"),
-                          .has_turns = plan.series != NULL && plan.series->bookable.turn_s > 0 &&
+                          .has_turns = plan.series != nullptr && plan.series->bookable.turn_s > 0 &&
                                        (!holder->has_come || holder->is.has_turns),
                           .hours = hours_of(row.starts_at, row.ends_at),
                           .where = find_place(plan.where),
@@ -252,7 +252,7 @@ static const char *find_fault(const struct history *h, const struct holder *hold
         if (!is.is_off && !is_same_hours(is.hours, session->hours)) {
             return "it has the wrong hours";
         }
-        return NULL;
+        return nullptr;
     }
     if (!is.is_off && !model_has_hours(&h->model, programme, is.hours, now)) {
         return "the room is not open then";
@@ -261,7 +261,7 @@ static const char *find_fault(const struct history *h, const struct holder *hold
         !was.is_off && !was.is_waiting && model_has_hours(&h->model, programme, was.hours, now);
     return can_stay && (is.is_off || !is_same_hours(is.hours, was.hours))
                ? "it has lost hours that the room still has"
-               : NULL;
+               : nullptr;
 }
 
 static bool holds_room(const struct holder *holder)
@@ -328,7 +328,7 @@ int checks_compare_tickets(struct history *h)
             changed++;
         }
         const char *fault = find_fault(h, holder, was);
-        if (fault != NULL) {
+        if (fault != nullptr) {
             check_fail("ticket: %s: %s has %s", fault, holder->ticket, say_terms(h, holder->is));
         }
     }

@@ -12,7 +12,7 @@
 #include "support/check.h"
 
 enum form { NUMBER, FLAG, CLOCK, DATE, DATES, WEEKDAYS, RHYTHM, WORDS, OWN_ROOM, HOLIDAYS };
-enum { CLASSES = 1 << MORNING | 1 << EVENING, ROOMS = 1 << ROOM, ALL = CLASSES | ROOMS };
+constexpr int CLASSES = 1 << MORNING | 1 << EVENING, ROOMS = 1 << ROOM, ALL = CLASSES | ROOMS;
 
 static const struct {
     const char *name;
@@ -166,7 +166,7 @@ static json_t *make_list(enum form form, int mask)
 static json_t *make_value(int programme, enum form form, int value)
 {
     if (value == 0 && form != RHYTHM && form != HOLIDAYS) {
-        return NULL;
+        return nullptr;
     }
     switch (form) {
     case NUMBER:
@@ -194,7 +194,7 @@ static json_t *make_value(int programme, enum form form, int value)
 
 static void set_or_remove(json_t *object, const char *name, json_t *value)
 {
-    if (value != NULL) {
+    if (value != nullptr) {
         json_object_set_new(object, name, value);
     } else {
         json_object_del(object, name);
@@ -204,10 +204,10 @@ static void set_or_remove(json_t *object, const char *name, json_t *value)
 void content_set(json_t *object, int programme, enum key key, int value)
 {
     const char *name = keys[key].name, *dot = strchr(name, '.');
-    set_or_remove(dot != NULL ? json_object_get(object, "repeat") : object,
-                  dot != NULL ? dot + 1 : name, make_value(programme, keys[key].form, value));
+    set_or_remove(dot != nullptr ? json_object_get(object, "repeat") : object,
+                  dot != nullptr ? dot + 1 : name, make_value(programme, keys[key].form, value));
     if (key == KEY_ENDS) {
-        set_or_remove(object, "overnight", value > DAY ? json_true() : NULL);
+        set_or_remove(object, "overnight", value > DAY ? json_true() : nullptr);
     }
 }
 
@@ -255,8 +255,8 @@ static struct content_file make_station(struct history *h, int first)
 void content_publish_first(struct history *h)
 {
     struct content_report report;
-    const struct content_row *rows = NULL;
-    char *shared = NULL;
+    const struct content_row *rows = nullptr;
+    char *shared = nullptr;
     size_t len = 0, n = 0;
     int64_t revision = 0;
     CHECK_INT(file_read(&h->arena, "tests/support/station/all.yaml", 1 << 20, &shared, &len), OK);
@@ -265,5 +265,5 @@ void content_publish_first(struct history *h)
     CHECK_INT(content_read_files(mechanisms, files, 3, day_of_instant(TEST_NOW), &h->arena, &report,
                                  &rows, &n),
               OK);
-    CHECK_INT(revision_publish(h->world.hub.store, rows, n, NULL, &revision), OK);
+    CHECK_INT(revision_publish(h->world.hub.store, rows, n, nullptr, &revision), OK);
 }

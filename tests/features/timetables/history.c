@@ -107,7 +107,7 @@ void history_restart_hub(struct history *h)
 
 struct date_of history_pick_date(struct history *h)
 {
-    struct date_of date = {0};
+    struct date_of date = {};
     int now = history_now(h), today = now / DAY;
     for (int tries = history_pick(h, 0, 14) == 0 ? 1 : 20; tries > 0; tries--) {
         date.programme = history_pick(h, 0, PROGRAMMES - 1);
@@ -151,14 +151,14 @@ void history_pass_time(struct history *h)
 {
     int now = history_now(h), midnight = (now / DAY + 1) * DAY;
     int later = now + history_pick(h, 10, 60 * history_pick(h, 1, 8)) * 60;
-    const struct holder *next = NULL;
+    const struct holder *next = nullptr;
     for (const struct holder *one = h->holders; one < h->holders + h->holders_len; one++) {
         if (!one->has_left && !one->is.is_off && one->is.hours.start > now + HOUR &&
-            (next == NULL || one->is.hours.start < next->is.hours.start)) {
+            (next == nullptr || one->is.hours.start < next->is.hours.start)) {
             next = one;
         }
     }
-    if (next != NULL && next->is.hours.start < midnight && history_pick(h, 0, 1) == 0) {
+    if (next != nullptr && next->is.hours.start < midnight && history_pick(h, 0, 1) == 0) {
         go_to(h, next->is.hours.start + history_pick(h, -50, 10) * 60);
         (void)checks_compare_tickets(h);
         visitors_check_in(h);

@@ -98,7 +98,7 @@ int history_now(const struct history *h);
 instant history_instant(int time);
 int history_pick(struct history *h, int min, int max);
 void history_count(struct history *h, enum situation situation, bool has_occurred);
-void history_note(struct history *h, const char *format, ...) __attribute__((format(printf, 2, 3)));
+[[gnu::format(printf, 2, 3)]] void history_note(struct history *h, const char *format, ...);
 const char *history_say_hours(struct history *h, struct hours hours);
 /* Picks a session of the next days. It nearly always exists, and often has been booked. */
 struct date_of history_pick_date(struct history *h);

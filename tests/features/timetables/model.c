@@ -2,7 +2,7 @@
 
 #include <stddef.h>
 
-enum { BITS = 24 };
+constexpr int BITS = 24;
 
 enum sort model_sort(int programme)
 {
@@ -49,7 +49,7 @@ static const struct model_publication *find_about(const struct model *model, str
             return one;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool has_session(const struct model *model, struct date_of date)
@@ -76,13 +76,13 @@ static struct model_session make_session(struct date_of date, struct timetable t
 {
     const int *of = timetable.of;
     bool is_room = model_sort(date.programme) == ROOM;
-    bool is_elsewhere = move != NULL && move->moved_where != 0;
+    bool is_elsewhere = move != nullptr && move->moved_where != 0;
     int start = is_room ? date.slot * HALF_HOUR : of[KEY_STARTS];
     int end = is_room ? start + of[KEY_SLOT_MINUTES] * 60 : of[KEY_ENDS];
     struct hours usual = {date.day * DAY + start, date.day * DAY + end};
     return (struct model_session){.exists = true,
                                   .needs_room = of[KEY_ROOM] != 0 && !is_elsewhere,
-                                  .hours = move != NULL ? move->moved_to : usual,
+                                  .hours = move != nullptr ? move->moved_to : usual,
                                   .where = is_elsewhere ? move->moved_where : of[KEY_WHERE],
                                   .timetable = timetable,
                                   .move = move};
@@ -93,7 +93,7 @@ static struct model_session make_session(struct date_of date, struct timetable t
 static struct model_session plan(const struct model *model, struct date_of date,
                                  const struct model_publication *move)
 {
-    int day = move != NULL ? move->moved_to.start / DAY : date.day;
+    int day = move != nullptr ? move->moved_to.start / DAY : date.day;
     struct timetable timetable = model_timetable(model, date.programme, day);
     bool exists = timetable.of[KEY_RETIRED] == 0 && (day != date.day || has_session(model, date));
     return exists ? make_session(date, timetable, move) : (struct model_session){.move = move};
@@ -148,8 +148,8 @@ static void follow_session(struct model *model, struct date_of date, int now)
         move = session->move;
     }
     struct model_session next = plan(model, date, move);
-    if (move != NULL && move->until != FOR_GOOD && is_retired_before(model, move, now)) {
-        next = (struct model_session){.move = NULL};
+    if (move != nullptr && move->until != FOR_GOOD && is_retired_before(model, move, now)) {
+        next = (struct model_session){.move = nullptr};
     }
     struct model_session kept = make_session(date, session->timetable, move);
     if ((has_begun && kept.hours.start <= now) ||
@@ -160,7 +160,7 @@ static void follow_session(struct model *model, struct date_of date, int now)
         *session = next;
     }
     session->is_off = model->is_called_off[date.programme][date.day][date.slot] ||
-                      find_about(model, date, CLOSES) != NULL ||
+                      find_about(model, date, CLOSES) != nullptr ||
                       (model_sort(date.programme) == ROOM &&
                        is_room_needed(model, date.programme, session->hours));
 }

@@ -6,7 +6,6 @@
 #ifndef FEATURES_TIMETABLES_MODEL_H
 #define FEATURES_TIMETABLES_MODEL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { DAYS = 13, DAY = 86400, HOUR = 3600, HALF_HOUR = 1800, SLOTS = 48, FOR_GOOD = INT32_MAX };

@@ -32,8 +32,8 @@ static int read_review(struct history *h, const struct editor *editor)
     for (size_t i = 0; i < sentences.n; i++) {
         const char *number = strstr(sentences.all[i], "”: ");
         history_note(h, "  the review says: %s", sentences.all[i]);
-        if (number != NULL && strstr(number, "notify") != NULL) {
-            people += (int)strtol(number + strlen("”: "), NULL, 10);
+        if (number != nullptr && strstr(number, "notify") != nullptr) {
+            people += (int)strtol(number + strlen("”: "), nullptr, 10);
         }
     }
     return people;
@@ -86,7 +86,7 @@ static const char *put(struct history *h, struct editor *editor, enum content_ki
     if (result.errors > 0) {
         give_up(h, editor, result.problems[0].text);
     }
-    return result.errors > 0 ? NULL : result.id;
+    return result.errors > 0 ? nullptr : result.id;
 }
 
 static bool retire(struct history *h, struct editor *editor, enum content_kind kind, const char *id)
@@ -142,12 +142,12 @@ static bool draft_values(struct history *h, const struct model_publication *one)
     }
     history_note(h, "publication %d: %s%s, %s", h->model.publications_len, id, words,
                  history_say_hours(h, (struct hours){one->from, one->until}));
-    CHECK(object != NULL);
-    if (object == NULL || one->keys == 1U << KEY_RETIRED) {
+    CHECK(object != nullptr);
+    if (object == nullptr || one->keys == 1U << KEY_RETIRED) {
         json_decref(object);
         return retire(h, editor, find_kind(programme), id);
     }
-    return put(h, editor, find_kind(programme), id, object) != NULL;
+    return put(h, editor, find_kind(programme), id, object) != nullptr;
 }
 
 void staff_edit(struct history *h)
@@ -158,7 +158,7 @@ void staff_edit(struct history *h)
         .from = first > now / DAY ? first * DAY : now,
         .until = history_pick(h, 0, 1) == 0 ? FOR_GOOD : (first + history_pick(h, 1, 3)) * DAY};
     pick_values(h, &one);
-    if (one.keys != 0 && draft_values(h, &one) && publish(h, one, NULL)) {
+    if (one.keys != 0 && draft_values(h, &one) && publish(h, one, nullptr)) {
         history_count(h, one.from > now ? SEEN_EDIT_DATED : SEEN_EDIT_NOW, true);
         for (int key = 0; key < KEYS; key++) {
             h->tally->edits[key] += (int)(one.keys >> key & 1);
@@ -201,12 +201,12 @@ static const char *draft_object(struct history *h, int programme, const char *ki
     json_t *edits = json_array();
     json_object_update_new(object,
                            json_pack("{ss ss}", "id", id, "station", content_station(programme)));
-    if (replaced != NULL) {
+    if (replaced != nullptr) {
         edit_append(edits, &(struct edit){{kind, replaced, "", ""},
                                           copy_object(studio->base, kind, replaced),
-                                          NULL});
+                                          nullptr});
     }
-    edit_append(edits, &(struct edit){{kind, id, "", ""}, NULL, object});
+    edit_append(edits, &(struct edit){{kind, id, "", ""}, nullptr, object});
     studio_step_to(studio, edits);
     json_decref(object);
     return id;
@@ -232,15 +232,16 @@ void staff_move(struct history *h)
     history_note(h, "publication %d: %s moves to %s %s", h->model.publications_len,
                  content_session(h, date), history_say_hours(h, one.moved_to),
                  content_place(one.moved_where));
-    bool replaces = session->move != NULL && session->move->until == FOR_GOOD;
+    bool replaces = session->move != nullptr && session->move->until == FOR_GOOD;
     ptrdiff_t old = replaces ? session->move - h->model.publications : 0;
     const char *id = draft_object(
         h, date.programme, "change",
         json_pack("{ss so so so s{ss} so*}", "session", content_session(h, date), "date",
                   content_day(start / DAY), "starts", content_clock(start), "ends",
                   content_clock(one.moved_to.end), "why", "zh", "下雨", "where",
-                  one.moved_where != 0 ? json_make_text(content_place(one.moved_where), "") : NULL),
-        replaces ? h->published[old].object : NULL);
+                  one.moved_where != 0 ? json_make_text(content_place(one.moved_where), "")
+                                       : nullptr),
+        replaces ? h->published[old].object : nullptr);
     if (publish(h, one, id)) {
         history_count(h, SEEN_MOVE, true);
     }
@@ -260,7 +261,7 @@ void staff_close_session(struct history *h)
                      json_pack("{ss s{ss} so so s[s]}", "kind", "closed", "title", "zh", "修灯",
                                "from", content_day(now / DAY), "until", content_day(DAYS),
                                "sessions", content_session(h, date)),
-                     NULL);
+                     nullptr);
     struct model_publication one = {.does = CLOSES, .about = date, .from = now, .until = FOR_GOOD};
     history_count(h, SEEN_NOTICE, publish(h, one, id));
 }

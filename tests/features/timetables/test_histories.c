@@ -11,7 +11,7 @@
 #include "support/check.h"
 #include "support/sampling.h"
 
-enum { STEPS = 120, STEPS_OF_VISITORS = 5, FIRST_BOOKINGS = 10, ENOUGH_HISTORIES = 8 };
+constexpr int STEPS = 120, STEPS_OF_VISITORS = 5, FIRST_BOOKINGS = 10, ENOUGH_HISTORIES = 8;
 
 /* Returns whether the step may have changed a timetable. */
 static bool take_step(struct history *h)
@@ -82,11 +82,11 @@ static int report(const struct tally *tally)
 int main(int argc, char **argv)
 {
     static struct history history;
-    struct tally tally = {0};
-    uint64_t first = argc > 1 ? strtoull(argv[1], NULL, 10) : 1;
+    struct tally tally = {};
+    uint64_t first = argc > 1 ? strtoull(argv[1], nullptr, 10) : 1;
     uint64_t count = (uint64_t)sampling_choose(2, ENOUGH_HISTORIES);
     if (argc > 2) {
-        count = strtoull(argv[2], NULL, 10);
+        count = strtoull(argv[2], nullptr, 10);
     } else if (argc > 1) {
         count = 1;
     }

@@ -34,7 +34,7 @@ static enum reason send_booking(struct history *h, struct holder *holder, enum s
     const char *more = "";
     if (slots > 1) {
         more = arena_printf(&h->arena, ",\"slots\":%d", slots);
-    } else if (lead != NULL) {
+    } else if (lead != nullptr) {
         more = arena_printf(&h->arena, ",\"lead\":\"%s\"", lead);
     }
     if (way == SEEN_BY_KIOSK) {
@@ -76,11 +76,11 @@ static const char *book(struct history *h, struct date_of date, enum situation w
         CHECK(reason != REASON_UNKNOWN_SESSION);
     }
     if (!is_sold) {
-        return NULL;
+        return nullptr;
     }
     note_slip(h, holder, find_hours(h, date, slots));
     history_count(h, way, true);
-    history_count(h, SEEN_FURTHER_DATE, lead != NULL);
+    history_count(h, SEEN_FURTHER_DATE, lead != nullptr);
     history_count(h, SEEN_SEVERAL_SLOTS, slots > 1);
     history_count(h, SEEN_WAITING, holder->is.is_waiting);
     return h->holders[h->holders_len++].ticket;
@@ -94,8 +94,9 @@ void visitors_book(struct history *h)
     if (h->holders_len + 3 > HOLDERS_MAX) {
         return;
     }
-    const char *lead = book(h, date, is_room && way == SEEN_BY_PHONE ? SEEN_BY_KIOSK : way, NULL);
-    for (int more = history_pick(h, -3, 2); lead != NULL && !is_room && more > 0; more--) {
+    const char *lead =
+        book(h, date, is_room && way == SEEN_BY_PHONE ? SEEN_BY_KIOSK : way, nullptr);
+    for (int more = history_pick(h, -3, 2); lead != nullptr && !is_room && more > 0; more--) {
         if (++date.day < DAYS - 1) {
             (void)book(h, date, way, lead);
         }
@@ -111,7 +112,7 @@ static struct holder *pick_holder(struct history *h)
             return holder;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A visitor who has come knows the start and the place, and expects the old length or the old
@@ -141,7 +142,7 @@ void visitors_check_in(struct history *h)
 void visitors_cancel(struct history *h)
 {
     struct holder *holder = pick_holder(h);
-    if (holder != NULL && ask_hub(h, OP_CANCEL, holder->ticket, "").code == VERDICT_ACCEPTED) {
+    if (holder != nullptr && ask_hub(h, OP_CANCEL, holder->ticket, "").code == VERDICT_ACCEPTED) {
         history_note(h, "%s cancels", holder->ticket);
         history_count(h, SEEN_CANCEL, true);
         holder->has_left = true;
@@ -152,7 +153,7 @@ void visitors_cancel(struct history *h)
 void visitors_rebook(struct history *h)
 {
     struct holder *holder = pick_holder(h);
-    if (holder == NULL) {
+    if (holder == nullptr) {
         return;
     }
     struct date_of date = holder->date;

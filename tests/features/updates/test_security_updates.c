@@ -11,7 +11,7 @@
 #include "support/check.h"
 #include "support/folder.h"
 
-enum { NOW = 1800000000 };
+constexpr int NOW = 1800000000;
 
 #define SOURCES "etc/apt/sources.list"
 #define LISTS "var/lib/apt/lists/mirror_debian"
@@ -20,9 +20,9 @@ enum { NOW = 1800000000 };
 
 static void put_file(const char *root, const char *name, const char *text, int days_ago)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     char *path = arena_printf(&arena, "%s/%s", root, name);
-    for (char *slash = path + strlen(root); (slash = strchr(slash + 1, '/')) != NULL;) {
+    for (char *slash = path + strlen(root); (slash = strchr(slash + 1, '/')) != nullptr;) {
         *slash = '\0';
         (void)mkdir(path, 0700);
         *slash = '/';
@@ -32,11 +32,9 @@ static void put_file(const char *root, const char *name, const char *text, int d
     CHECK_INT(utimensat(AT_FDCWD, path, (struct timespec[]){at, at}, 0), 0);
 }
 
-static int remove_entry(const char *path, const struct stat *info, int kind, struct FTW *walk)
+static int remove_entry(const char *path, [[maybe_unused]] const struct stat *info,
+                        [[maybe_unused]] int kind, [[maybe_unused]] struct FTW *walk)
 {
-    (void)info;
-    (void)kind;
-    (void)walk;
     return remove(path);
 }
 

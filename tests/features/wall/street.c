@@ -35,7 +35,7 @@ static const char content[] =
 static const char *requote(struct street *s, const char *text)
 {
     char *json = arena_strdup(&s->arena, text);
-    for (char *at = json; (at = strchr(at, '\'')) != NULL;) {
+    for (char *at = json; (at = strchr(at, '\'')) != nullptr;) {
         *at = '"';
     }
     return json;
@@ -58,20 +58,20 @@ void street_stop(struct street *s)
 bool street_do(struct street *s, enum op_kind kind, const char *members)
 {
     instant now = ++s->world.clock.wall;
-    struct verdict verdict = {0},
+    struct verdict verdict = {},
                    old = {VERDICT_ACCEPTED, .judged_at = now, .left = -1, .due_at = now + DAY_S};
-    struct op_id id = {0};
+    struct op_id id = {};
     char *hex = arena_alloc(&s->arena, POSTING_ID_SIZE);
     struct apply_context context = {.arrived_at = now,
                                     .by_staff = !op_is_of_kiosks(s->store, kind),
                                     .proof = PROOF_GENUINE,
-                                    .recorded = s->is_release ? &old : NULL};
+                                    .recorded = s->is_release ? &old : nullptr};
     const char *body = requote(s, TEXT("{%s%s}", context.by_staff ? "'by':'wang'," : "", members));
     bool is_at_kiosk = kind == OP_POSTING_BACK || kind == OP_JOIN;
     if (is_at_kiosk) {
         world_settle(&s->world);
     }
-    CHECK_INT(store_submit(is_at_kiosk ? s->world.kiosks[0].store : s->store, kind, body, NULL,
+    CHECK_INT(store_submit(is_at_kiosk ? s->world.kiosks[0].store : s->store, kind, body, nullptr,
                            &context, &id, &verdict),
               OK);
     if (is_at_kiosk) {
@@ -86,7 +86,8 @@ bool street_do(struct street *s, enum op_kind kind, const char *members)
 
 bool street_move(struct street *s, enum op_kind kind, const char *ticket)
 {
-    return ticket != NULL && street_do(s, kind, TEXT("'ticket':'%s','note':'" REPLY "'", ticket));
+    return ticket != nullptr &&
+           street_do(s, kind, TEXT("'ticket':'%s','note':'" REPLY "'", ticket));
 }
 
 const char *street_file(struct street *s, const char *kind, const char *more)
@@ -99,7 +100,7 @@ const char *street_file(struct street *s, const char *kind, const char *more)
                      TEXT("'ticket':'%s','kiosk':'%s','request':'%s','urgency':'u'%s", ticket,
                           kiosk, kind, more))
                ? ticket
-               : NULL;
+               : nullptr;
 }
 
 const char *street_file_taken(struct street *s, const char *kind, const char *more)
@@ -125,7 +126,7 @@ const struct posting *street_find(struct street *s, const char *wall, const char
             return &all[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct ledger_asker make_asker(struct street *s)
@@ -146,14 +147,14 @@ struct ledger_page street_page(struct street *s, const char *path)
 
 static bool take_text_in(struct buf *json, const char *text)
 {
-    bool has = json->len > 0 && strstr(json->data, text) != NULL;
+    bool has = json->len > 0 && strstr(json->data, text) != nullptr;
     buf_fini(json);
     return has;
 }
 
 bool street_shows(struct street *s, const char *path, const char *text)
 {
-    struct buf json = {0};
+    struct buf json = {};
     struct ledger_page page = street_page(s, path);
     CHECK(ledger_page_put(&page, &json));
     return take_text_in(&json, text);
@@ -161,7 +162,7 @@ bool street_shows(struct street *s, const char *path, const char *text)
 
 bool street_reminds(struct street *s, const char *text)
 {
-    struct buf json = {0};
+    struct buf json = {};
     struct ledger_asker asker = make_asker(s);
     ledger_put_reminders(&asker, "demo", &json);
     return take_text_in(&json, text);
@@ -169,16 +170,17 @@ bool street_reminds(struct street *s, const char *text)
 
 int64_t street_count(struct street *s, enum measure measure, const char *of)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     instant now = s->world.clock.wall;
     struct figure figure = {.id = "f",
                             .station = "demo",
                             .measure = measure,
-                            .of = {&of, of != NULL},
+                            .of = {&of, of != nullptr},
                             .sex = "",
                             .share_of = ""};
-    struct amount amount = count_amount(count_begin(s->store, NULL, "demo", now, &arena), &figure,
-                                        months_around(day_of_instant(now), A_MONTH), WHOLE_STATION);
+    struct amount amount =
+        count_amount(count_begin(s->store, nullptr, "demo", now, &arena), &figure,
+                     months_around(day_of_instant(now), A_MONTH), WHOLE_STATION);
     CHECK(amount.is_known);
     return amount.n;
 }

@@ -25,7 +25,7 @@ static void test_a_mistaken_delivery(struct street *s)
     const char *claim = street_file(s, "claim", TEXT(",'posting':'%s'", id));
     instant wish_due = read_due(s, wish), claim_due = read_due(s, claim);
     step(s, id, "'step':'c'");
-    CHECK_INT(street_count(s, MEASURE_SETTLED, NULL), 1);
+    CHECK_INT(street_count(s, MEASURE_SETTLED, nullptr), 1);
     CHECK_INT(street_count(s, MEASURE_SETTLED, "claim"), 1);
     pass_days(s, 1);
     step(s, id, "'step':'c','undo':1");
@@ -45,11 +45,11 @@ static void test_a_mistaken_delivery(struct street *s)
     CHECK(read_due(s, wish) > wish_due);
     pass_days(s, 2);
     CHECK_INT(street_count(s, MEASURE_LATE, "claim"), 1);
-    CHECK_INT(street_count(s, MEASURE_DUE, NULL), 0);
+    CHECK_INT(street_count(s, MEASURE_DUE, nullptr), 0);
     pass_days(s, 3); /* It lapses a working day after it was due. */
     CHECK_STR(world_state(s->store, claim), "refused");
 
-    CHECK(street_file(s, "claim", TEXT(",'posting':'%s'", id)) != NULL);
+    CHECK(street_file(s, "claim", TEXT(",'posting':'%s'", id)) != nullptr);
     CHECK(street_move(s, OP_WITHDRAW, wish));
     CHECK(street_reminds(s, "claim is off"));
     CHECK(street_shows(s, TEXT("walls/wishes/%s", id), "posting.called"));
@@ -67,7 +67,7 @@ static void test_a_mistaken_posting(struct street *s)
         const char *id = street_post(s, "wishes", wish);
         const char *claim = street_file(s, "claim", TEXT(",'posting':'%s'", id));
         CHECK(street_do(s, OP_POSTING_REMOVE, TEXT("'posting':'%s','zh':'贴错了'", id)));
-        CHECK(street_find(s, "wishes", id) == NULL);
+        CHECK(street_find(s, "wishes", id) == nullptr);
         CHECK_STR(world_state(s->store, claim), "refused");
         CHECK_STR(world_state(s->store, wish), s->is_release ? "refused" : "taken");
         CHECK_INT(street_shows(s, "walls/wishes", wish), !s->is_release);
@@ -89,12 +89,12 @@ static void test_the_public_sentence(struct street *s)
     CHECK(!street_reminds(s, id));
 
     CHECK(street_move(s, OP_REOPEN, work) && street_move(s, OP_REFUSE, work));
-    CHECK(street_find(s, "works", id) == NULL && street_reminds(s, TEXT("%s/outcome", id)));
+    CHECK(street_find(s, "works", id) == nullptr && street_reminds(s, TEXT("%s/outcome", id)));
     const char *outcome = TEXT("'posting':'%s','what':'outcome','zh':'会挡消防通道'", id);
     CHECK(street_do(s, OP_POSTING_CHANGE, outcome));
-    CHECK(street_find(s, "works", id) != NULL && !street_reminds(s, id));
+    CHECK(street_find(s, "works", id) != nullptr && !street_reminds(s, id));
     CHECK(street_move(s, OP_REOPEN, work));
-    CHECK(street_find(s, "works", id) == NULL && !street_do(s, OP_POSTING_CHANGE, outcome));
+    CHECK(street_find(s, "works", id) == nullptr && !street_do(s, OP_POSTING_CHANGE, outcome));
 }
 
 static void test_the_ops_of_a_release(struct street *s)
@@ -102,9 +102,9 @@ static void test_the_ops_of_a_release(struct street *s)
     s->is_release = true;
     const char *work = street_file_taken(s, "wish", ""), *id = street_post(s, "works", work);
     CHECK(street_move(s, OP_REFUSE, work));
-    CHECK(street_find(s, "works", id) != NULL && street_reminds(s, id));
+    CHECK(street_find(s, "works", id) != nullptr && street_reminds(s, id));
     CHECK(street_move(s, OP_DONE, street_file_taken(s, "barber", "")));
-    CHECK_INT(street_count(s, MEASURE_OFFERS, NULL), 0);
+    CHECK_INT(street_count(s, MEASURE_OFFERS, nullptr), 0);
 
     const char *wish = street_file_taken(s, "wish", "");
     for (int round = 0; round < 3; round++) {
@@ -112,9 +112,9 @@ static void test_the_ops_of_a_release(struct street *s)
         id = street_post(s, "wishes", wish);
         step(s, id, "'step':'c'");
         CHECK_INT(street_count(s, MEASURE_POSTED, "wishes"), 1);
-        CHECK_INT(street_count(s, MEASURE_FULFILLED, NULL), 1);
+        CHECK_INT(street_count(s, MEASURE_FULFILLED, nullptr), 1);
         CHECK(street_move(s, OP_REOPEN, wish) && street_move(s, OP_TAKE, wish));
-        CHECK_INT(street_count(s, MEASURE_FULFILLED, NULL), 0);
+        CHECK_INT(street_count(s, MEASURE_FULFILLED, nullptr), 0);
         CHECK_INT(street_reminds(s, id), s->is_release);
     }
 }
@@ -199,7 +199,7 @@ static void test_an_invitation(struct street *s)
         CHECK_INT(day_of_instant(read_due(s, show)) - day_of_instant(TEST_NOW), cases[i].due_in);
     }
     pass_days(s, 25);
-    CHECK_INT(street_count(s, MEASURE_LATE, NULL), 2);
+    CHECK_INT(street_count(s, MEASURE_LATE, nullptr), 2);
 }
 
 /* The forms of early releases have no days_after_contact. */
@@ -211,7 +211,7 @@ static void test_an_invitation_on_an_old_form(struct street *s)
     CHECK(street_do(s, OP_FOLLOW_UP, TEXT("'ticket':'%s','note':'reached'", late)));
     CHECK_INT(day_of_instant(read_due(s, late)) - day_of_instant(TEST_NOW), 27);
     pass_days(s, 5);
-    CHECK_INT(street_count(s, MEASURE_LATE, NULL), 1);
+    CHECK_INT(street_count(s, MEASURE_LATE, nullptr), 1);
 }
 
 static void check_supporters(struct street *s, const char *id, int n)

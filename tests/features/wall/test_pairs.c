@@ -29,18 +29,18 @@ static const struct move {
     int party;
     const char *members; /* NULL: it moves the party's request */
 } moves[] = {
-    {'t', OP_TAKE, OWN, NULL},
-    {'d', OP_DONE, OWN, NULL},
-    {'f', OP_REFUSE, OWN, NULL},
-    {'w', OP_WITHDRAW, OWN, NULL},
-    {'o', OP_REOPEN, OWN, NULL},
-    {'r', OP_REDO, OWN, NULL},
-    {'k', OP_CONFIRM, OWN, NULL},
-    {'T', OP_TAKE, FIRST, NULL},
-    {'D', OP_DONE, FIRST, NULL},
-    {'F', OP_REFUSE, FIRST, NULL},
-    {'W', OP_WITHDRAW, FIRST, NULL},
-    {'O', OP_REOPEN, FIRST, NULL},
+    {'t', OP_TAKE, OWN, nullptr},
+    {'d', OP_DONE, OWN, nullptr},
+    {'f', OP_REFUSE, OWN, nullptr},
+    {'w', OP_WITHDRAW, OWN, nullptr},
+    {'o', OP_REOPEN, OWN, nullptr},
+    {'r', OP_REDO, OWN, nullptr},
+    {'k', OP_CONFIRM, OWN, nullptr},
+    {'T', OP_TAKE, FIRST, nullptr},
+    {'D', OP_DONE, FIRST, nullptr},
+    {'F', OP_REFUSE, FIRST, nullptr},
+    {'W', OP_WITHDRAW, FIRST, nullptr},
+    {'O', OP_REOPEN, FIRST, nullptr},
     {'c', OP_FILE, FIRST, ""},
     {'s', OP_POSTING_BACK, OWN, ""},
     {'b', OP_POSTING_STEP, OWN, ",'step':'b'"},
@@ -53,7 +53,7 @@ static const struct move {
     {'E', OP_OFFER_END, OWN, ""},
     {'1', OP_NEED_ORDER, FIRST, ""},
     {'2', OP_NEED_ORDER, SECOND, ""},
-    {'0', OP_NEED_RECALL, FIRST, NULL},
+    {'0', OP_NEED_RECALL, FIRST, nullptr},
 };
 
 #define ON_WISHES "tdfworkDFWOcBlLx"
@@ -83,21 +83,22 @@ static void change_fate(struct model *m, int party, enum fate from, enum fate to
 
 static void expect_on_wall(struct model *m, char letter)
 {
-    if (strchr("dl", letter) != NULL && !m->is_down && !m->is_fulfilled) {
+    if (strchr("dl", letter) != nullptr && !m->is_down && !m->is_fulfilled) {
         m->is_fulfilled = true;
         m->has_closed_claim = m->fates[FIRST] == OPEN;
         change_fate(m, OWN, OPEN, DONE);
         change_fate(m, FIRST, OPEN, DONE);
-    } else if (strchr("orL", letter) != NULL && !m->is_down) {
+    } else if (strchr("orL", letter) != nullptr && !m->is_down) {
         m->is_fulfilled = false;
         change_fate(m, OWN, DONE, OPEN);
         change_fate(m, FIRST, DONE, m->has_closed_claim ? OPEN : DONE);
-    } else if (!m->is_down && (strchr("fx", letter) != NULL || (letter == 'w' && !m->has_begun))) {
+    } else if (!m->is_down &&
+               (strchr("fx", letter) != nullptr || (letter == 'w' && !m->has_begun))) {
         m->is_down = true;
         m->owes_call = m->fates[FIRST] == OPEN;
         change_fate(m, OWN, OPEN, REFUSED);
         change_fate(m, FIRST, OPEN, REFUSED);
-    } else if (strchr("BFW", letter) != NULL) {
+    } else if (strchr("BFW", letter) != nullptr) {
         m->is_claimed = m->has_begun = false;
         change_fate(m, FIRST, OPEN, REFUSED);
     }
@@ -120,13 +121,13 @@ static bool is_listed(const struct model *m)
 static void expect(struct model *m, const struct move *move)
 {
     enum fate *fate = &m->fates[move->party], was = *fate;
-    if (strchr("dDep", move->letter) != NULL) {
+    if (strchr("dDep", move->letter) != nullptr) {
         *fate = DONE;
     } else if (move->kind == OP_REFUSE) {
         *fate = REFUSED;
     } else if (move->kind == OP_WITHDRAW) {
         *fate = WITHDRAWN;
-    } else if (strchr("oOrc", move->letter) != NULL) {
+    } else if (strchr("oOrc", move->letter) != nullptr) {
         *fate = OPEN;
     }
     if (is_wall(m)) {
@@ -136,7 +137,7 @@ static void expect(struct model *m, const struct move *move)
         if (move->kind == OP_OFFER_ENTER) {
             m->is_partners = move->letter == 'p';
         }
-    } else if (strchr("120", move->letter) != NULL ||
+    } else if (strchr("120", move->letter) != nullptr ||
                (was == REFUSED && str_equal(m->subject, "donate"))) {
         m->has_order[move->party] = move->kind == OP_NEED_ORDER;
     }
@@ -170,14 +171,14 @@ static const char *write_members(struct street *s, const struct model *m, const 
 static bool submit(struct street *s, struct model *m, const struct move *move)
 {
     const char *ticket = m->tickets[move->party];
-    if (move->members == NULL) {
+    if (move->members == nullptr) {
         return street_move(s, move->kind, ticket);
     }
     if (move->kind == OP_FILE) {
         const char *claim = street_file(s, "claim", TEXT(",'posting':'%s'", m->id));
-        CHECK_INT(claim != NULL, !m->is_down && !m->is_fulfilled && !m->is_claimed);
-        m->tickets[FIRST] = claim != NULL ? claim : ticket;
-        return claim != NULL;
+        CHECK_INT(claim != nullptr, !m->is_down && !m->is_fulfilled && !m->is_claimed);
+        m->tickets[FIRST] = claim != nullptr ? claim : ticket;
+        return claim != nullptr;
     }
     bool is_accepted = street_do(s, move->kind, write_members(s, m, move));
     if (move->kind == OP_POSTING_BACK) {
@@ -232,8 +233,8 @@ static void compare_wall(struct street *s, const struct model *m, struct totals 
 {
     const struct posting *shown = street_find(s, m->subject, m->id);
     const char *path = TEXT("walls/%s/%s", m->subject, m->id);
-    CHECK_INT(shown == NULL, m->is_down);
-    if (shown != NULL) {
+    CHECK_INT(shown == nullptr, m->is_down);
+    if (shown != nullptr) {
         const struct wall *wall = catalogue_find_wall(store_catalogue(s->store), m->subject);
         CHECK_INT(shown->ended_at != 0, m->is_fulfilled);
         CHECK_INT(posting_reached(shown, wall),
@@ -247,8 +248,8 @@ static void compare_wall(struct street *s, const struct model *m, struct totals 
     CHECK(!street_shows(s, path, REPLY) && !street_shows(s, path, "differs"));
     sum->posted += !m->is_down;
     sum->fulfilled += !m->is_down && m->is_fulfilled;
-    CHECK_INT(street_count(s, MEASURE_POSTED, NULL), sum->posted);
-    CHECK_INT(street_count(s, MEASURE_FULFILLED, NULL), sum->fulfilled);
+    CHECK_INT(street_count(s, MEASURE_POSTED, nullptr), sum->posted);
+    CHECK_INT(street_count(s, MEASURE_FULFILLED, nullptr), sum->fulfilled);
 }
 
 static void compare_lists(struct street *s, const struct model *m, struct totals *sum)
@@ -269,29 +270,29 @@ static void compare_lists(struct street *s, const struct model *m, struct totals
               m->fates[FIRST] != OPEN);
     CHECK_INT(need_list_open(&reader).len, sum->needs);
     CHECK_INT(need_list_handed_in(&reader, s->world.clock.wall).len, sum->fates[OPEN] - sum->needs);
-    CHECK_INT(street_count(s, MEASURE_OFFERS, NULL), sum->offers);
-    CHECK_INT(street_count(s, MEASURE_ORDERED, NULL), sum->ordered);
+    CHECK_INT(street_count(s, MEASURE_OFFERS, nullptr), sum->offers);
+    CHECK_INT(street_count(s, MEASURE_ORDERED, nullptr), sum->ordered);
 }
 
 static void compare(struct street *s, const struct model *m, struct totals *sum)
 {
     static const char *const states[] = {"", "filed taken", "done confirmed", "refused",
                                          "withdrawn"};
-    for (int party = OWN; party < PARTIES && m->tickets[party] != NULL; party++) {
+    for (int party = OWN; party < PARTIES && m->tickets[party] != nullptr; party++) {
         const char *state = world_state(s->store, m->tickets[party]);
-        CHECK(state[0] != '\0' && strstr(states[m->fates[party]], state) != NULL);
+        CHECK(state[0] != '\0' && strstr(states[m->fates[party]], state) != nullptr);
         sum->fates[m->fates[party]] += party == OWN || !is_wall(m);
     }
     (is_wall(m) ? compare_wall : compare_lists)(s, m, sum);
-    CHECK_INT(street_count(s, MEASURE_OPEN, NULL), sum->fates[OPEN]);
-    CHECK_INT(street_count(s, MEASURE_SETTLED, NULL), sum->fates[DONE]);
-    CHECK_INT(street_count(s, MEASURE_REFUSED, NULL), sum->fates[REFUSED]);
+    CHECK_INT(street_count(s, MEASURE_OPEN, nullptr), sum->fates[OPEN]);
+    CHECK_INT(street_count(s, MEASURE_SETTLED, nullptr), sum->fates[DONE]);
+    CHECK_INT(street_count(s, MEASURE_REFUSED, nullptr), sum->fates[REFUSED]);
 }
 
 static int walk(struct street *s, const struct beginning *beginning, size_t stride)
 {
     const char *letters = beginning->letters;
-    struct totals sum = {0};
+    struct totals sum = {};
     int pairs = 0;
     street_start(s);
     for (size_t i = 0; i < strlen(letters); i++) {

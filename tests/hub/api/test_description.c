@@ -15,7 +15,7 @@
 static const json_t *follow(const json_t *file, const char *reference)
 {
     char name[64];
-    for (const char *at = strchr(reference, '/'); at != NULL; at = strchr(at + 1, '/')) {
+    for (const char *at = strchr(reference, '/'); at != nullptr; at = strchr(at + 1, '/')) {
         (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(at + 1, "/"), at + 1);
         file = json_object_get(file, name);
     }
@@ -26,8 +26,8 @@ static void check_operation(const json_t *file, const json_t *operation,
                             const struct api_endpoint *endpoint)
 {
     size_t i = 0;
-    const json_t *parameter = NULL;
-    SCOPED_BUF names = {0};
+    const json_t *parameter = nullptr;
+    SCOPED_BUF names = {};
     buf_puts(&names, "");
     json_array_foreach(json_object_get(operation, "parameters"), i, parameter)
     {
@@ -46,26 +46,26 @@ static void check_operation(const json_t *file, const json_t *operation,
 static void test_operations(json_t *file)
 {
     json_t *paths = json_object_get(file, "paths");
-    for (const struct api_endpoint *one = api_endpoints; one->method != NULL; one++) {
+    for (const struct api_endpoint *one = api_endpoints; one->method != nullptr; one++) {
         const char *method = str_equal(one->method, "GET") ? "get" : "post";
         json_t *path = json_object_get(paths, one->path);
-        if (json_object_get(path, method) == NULL) {
+        if (json_object_get(path, method) == nullptr) {
             check_fail("openapi.json lacks %s %s", one->method, one->path);
         }
         check_operation(file, json_object_get(path, method), one);
         json_object_del(path, method);
     }
-    for (const struct route *const *list = route_table; *list != NULL; list++) {
-        for (const struct route *route = *list; route->path != NULL; route++) {
-            if (str_starts(route->path, API_ROOT) && route->read == NULL) {
+    for (const struct route *const *list = route_table; *list != nullptr; list++) {
+        for (const struct route *route = *list; route->path != nullptr; route++) {
+            if (str_starts(route->path, API_ROOT) && route->read == nullptr) {
                 CHECK_INT(
                     json_object_del(json_object_get(paths, route->path + strlen(API_ROOT)), "get"),
                     0);
             }
         }
     }
-    const char *name = NULL;
-    const json_t *path = NULL;
+    const char *name = nullptr;
+    const json_t *path = nullptr;
     json_object_foreach(paths, name, path)
     {
         if (json_object_size(path) > 0) {
@@ -93,7 +93,7 @@ static void test_limits(const json_t *file)
 
 int main(void)
 {
-    json_auto_t *file = json_loads(api_openapi_text, JSON_REJECT_DUPLICATES, NULL);
+    json_auto_t *file = json_loads(api_openapi_text, JSON_REJECT_DUPLICATES, nullptr);
     CHECK_STR(row_text(json_array_get(json_object_get(file, "servers"), 0), "url"), API_ROOT);
     test_operations(file);
     test_error_codes(file);

@@ -27,9 +27,9 @@ static int64_t read_clock(void *ctx)
     return atomic_fetch_add(&stage->now_ms, atomic_load(&stage->step_ms));
 }
 
-static void hash_input(void *ctx, const void *data, size_t len, unsigned char out[HASH_SIZE])
+static void hash_input([[maybe_unused]] void *ctx, const void *data, size_t len,
+                       unsigned char out[HASH_SIZE])
 {
-    (void)ctx;
     memset(out, 0, HASH_SIZE);
     memcpy(out, data, len < HASH_SIZE ? len : HASH_SIZE);
 }
@@ -42,7 +42,7 @@ static const char *program_path(struct stage *stage)
 static void install(struct stage *stage, const char *script)
 {
     FILE *file = fopen(program_path(stage), "w");
-    CHECK(file != NULL && fprintf(file, "#!/bin/sh\n%s\n", script) > 0 && fclose(file) == 0);
+    CHECK(file != nullptr && fprintf(file, "#!/bin/sh\n%s\n", script) > 0 && fclose(file) == 0);
     CHECK_INT(chmod(program_path(stage), S_IRWXU), 0);
 }
 
@@ -55,7 +55,7 @@ static void begin(struct stage *stage)
 
 static void end(struct stage *stage)
 {
-    CHECK(waitpid(-1, NULL, WNOHANG) == -1 && errno == ECHILD); /* No program is left behind. */
+    CHECK(waitpid(-1, nullptr, WNOHANG) == -1 && errno == ECHILD); /* No program is left behind. */
     previews_destroy(stage->previews);
     arena_fini(&stage->arena);
     fixture_remove(stage->folder);
@@ -65,7 +65,7 @@ static enum preview_outcome report(struct stage *stage, const char *input)
 {
     char key[PREVIEW_KEY_SIZE];
     struct preview_bytes bytes;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     return previews_report(stage->previews, "li", input, key, &arena, &bytes);
 }
 

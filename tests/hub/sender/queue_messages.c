@@ -7,7 +7,7 @@
 #include "ctl/common/ctl.h"
 #include "features/notifications/notification.h"
 
-enum { ARGUMENTS = 6, COUNT_MAX = 1000 };
+constexpr int ARGUMENTS = 6, COUNT_MAX = 1000;
 
 static enum notification_priority parse_priority(const char *word)
 {

@@ -56,7 +56,7 @@ static int64_t count_ops(const struct stage *stage)
 static void read_after(const struct browser *browser, const char *mark, char *out, size_t size)
 {
     const char *at = strstr(browser->html, mark);
-    at = at != NULL ? at + strlen(mark) : "";
+    at = at != nullptr ? at + strlen(mark) : "";
     (void)snprintf(out, size, "%.*s", (int)strcspn(at, "<\""), at);
 }
 
@@ -92,7 +92,7 @@ static void keep_form(const struct browser *browser, const char *fields, char *o
 
 static struct member find(const struct stage *stage, const char *id)
 {
-    struct member member = {0};
+    struct member member = {};
     CHECK(member_find(stage->hub, id, &member));
     return member;
 }
@@ -116,7 +116,7 @@ static void test_a_badge_is_made_and_shown_once(void)
     struct secrets secrets = read_secrets(head);
     CHECK(strlen(secrets.code) == BADGE_CODE_SIZE - 1 && pin_is_usable(secrets.pin));
     look(head, page);
-    CHECK(strstr(head->html, secrets.code) == NULL && says(head, "没有留底"));
+    CHECK(strstr(head->html, secrets.code) == nullptr && says(head, "没有留底"));
     post(head, "/admin/add", "turn=1&name=+He+&role=officer");
     CHECK_INT(count_ops(&stage), ops + 1);
     CHECK_STR(find(&stage, strrchr(page, '/') + 1).name, "He");
@@ -150,7 +150,7 @@ static void test_mistakes_keep_the_form(void)
     CHECK(says(head, "服务器正忙") && says(head, "value=\"He\"") &&
           says(head, "value=\"head\" required checked"));
     look(head, "/admin/add"); /* in another tab */
-    CHECK(strstr(head->html, "value=\"He\"") == NULL);
+    CHECK(strstr(head->html, "value=\"He\"") == nullptr);
     post(head, "/admin/name/demo-1", "name=Lobby");
     follow(head);
     CHECK(says(head, "服务器正忙") && says(head, "value=\"Lobby\""));
@@ -182,14 +182,14 @@ static void test_a_kept_form_hides_no_later_change(void)
 static bool has_watch(struct stage *stage, struct html *page, const char *cookie)
 {
     struct member member;
-    const char *station = NULL;
+    const char *station = nullptr;
     return watch_cookie_read(page, &stage->home.world.hub.keys, cookie, &member, &station);
 }
 
 static void test_ending_closes_her_browser(void)
 {
     static struct stage stage;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct browser hers;
     begin(&stage);
     sign_in_new(&stage, &hers, "demo", "zhao", MEMBER_OFFICER);
@@ -222,7 +222,7 @@ static void test_changing_renewing_and_ending(void)
     post(head, "/admin/staff/li", form);
     CHECK_STR(head->location, "/counter/admin?done=saved");
     post(head, "/admin/staff/li", stale);
-    CHECK(strstr(head->location, "why=changed_meanwhile") != NULL);
+    CHECK(strstr(head->location, "why=changed_meanwhile") != nullptr);
     CHECK(find(&stage, "li").role == MEMBER_OFFICER && can_sign_in(&stage, stage.home.badge, pin));
 
     look(head, "/admin/renew/li");
@@ -327,8 +327,8 @@ static void test_no_power_over_others(void)
     post(head, "/admin/staff/li", "name=li&role=head&works_at=other");
     CHECK_INT(head->status, 403);
     look(&other, "/admin?station=demo");
-    CHECK(strstr(other.html, "demo-1") == NULL &&
-          strstr(other.html, "data-account=\"li\"") == NULL);
+    CHECK(strstr(other.html, "demo-1") == nullptr &&
+          strstr(other.html, "data-account=\"li\"") == nullptr);
     post(head, "/admin/enrol", "turn=1&station=other");
     CHECK_INT(kiosk_tokens_count_open(stage.hub, "other", 0), 0);
     CHECK_INT(count_ops(&stage), ops);
@@ -381,7 +381,7 @@ static void test_kiosks(void)
 {
     static struct stage stage;
     struct browser *head = &stage.head;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     char second[KIOSK_ID_SIZE];
     begin(&stage);
     struct world *world = &stage.home.world;
@@ -401,12 +401,12 @@ static void test_kiosks(void)
     look(head, "/admin");
     CHECK(says(head, "Lobby没纸了") && says(head, "count due\">1<"));
     look(head, "");
-    CHECK(says(head, "Lobby") && says(head, "没纸了") && strstr(head->html, "demo-1") == NULL);
+    CHECK(says(head, "Lobby") && says(head, "没纸了") && strstr(head->html, "demo-1") == nullptr);
     CHECK(world_holds(world)); /* it rebuilds */
     CHECK_STR(kiosk_name(stage.hub, &arena, LANG_EN, "demo-1"), "Lobby");
     post(head, "/admin/name/demo-1", "name=");
     CHECK_STR(kiosk_name(stage.hub, &arena, LANG_EN, "demo-1"), "Kiosk 1");
-    struct kiosk_row returned = {0};
+    struct kiosk_row returned = {};
     CHECK(query_kiosk(stage.hub, second, &returned));
     static const char *const names[][2] = {
         {"Door", "Lobby"}, {"Lobby", "Kiosk 2"}, {"2 号机", "demo-2"}, {"", "demo-2"}};
@@ -428,7 +428,7 @@ static void test_kiosks(void)
     CHECK_INT(kiosk_tokens_count_open(stage.hub, "demo", world->clock.wall), 1);
     post(head, "/admin/enrol", "move=end");
     follow(head);
-    CHECK(strstr(head->html, "--enroll") == NULL);
+    CHECK(strstr(head->html, "--enroll") == nullptr);
     CHECK_INT(kiosk_tokens_count_open(stage.hub, "demo", world->clock.wall), 0);
     end(&stage);
 }
@@ -462,7 +462,7 @@ static void note_reading(struct stage *stage, const char *member, const char *st
 static int count_in_page(const struct browser *browser, const char *text)
 {
     int n = 0;
-    for (const char *at = browser->html; (at = strstr(at, text)) != NULL; at++) {
+    for (const char *at = browser->html; (at = strstr(at, text)) != nullptr; at++) {
         n++;
     }
     return n;
@@ -485,7 +485,7 @@ static void test_the_log_lists_refused_attempts(void)
         CHECK_INT(greeter.status, 403);
     }
     look(&greeter, page);
-    CHECK(strstr(greeter.html, "/admin/log") == NULL);
+    CHECK(strstr(greeter.html, "/admin/log") == nullptr);
     (void)snprintf(form, sizeof form, "ticket=%s&note=just+curious", stage.home.ticket);
     post(&greeter, "/open", form);
     note_reading(&stage, "li", "demo", "people");
@@ -514,7 +514,7 @@ static void test_the_log_lists_refused_attempts(void)
     note_reading(&stage, "li", "demo", "unknown/some-record");
     look(head, "/admin/log");
     CHECK(says(head, "<td>搬家转档") && says(head, "<td>网格队伍") && says(head, "<td>值班台"));
-    CHECK(strstr(head->html, "some-record") == NULL);
+    CHECK(strstr(head->html, "some-record") == nullptr);
     close_browser(&greeter);
     close_browser(&far);
     end(&stage);
@@ -528,7 +528,7 @@ static void test_only_a_manager_is_offered_the_hours(void)
     hire_at(&stage.home, "demo", "qian", MEMBER_OFFICER, stage.badge);
     sign_in(&officer, stage.badge, pin);
     look(&officer, "/more");
-    CHECK(says(&officer, "/counter/settings") && strstr(officer.html, "/counter/hours") == NULL);
+    CHECK(says(&officer, "/counter/settings") && strstr(officer.html, "/counter/hours") == nullptr);
     look(&stage.head, "/more");
     CHECK(says(&stage.head, "/counter/hours"));
     close_browser(&officer);
@@ -549,7 +549,7 @@ static void test_the_log(void)
     note_reading(&stage, "street", "all", "guests");
     look(head, "/admin/log?station=other");
     CHECK(says(head, "/ledger/people\">居民名册") && says(head, "叫号和签到 <small>1 条"));
-    CHECK(strstr(head->html, "<td>网格队伍") == NULL && strstr(head->html, "qian") == NULL);
+    CHECK(strstr(head->html, "<td>网格队伍") == nullptr && strstr(head->html, "qian") == nullptr);
     for (int i = 0; i < 60; i++) { /* all in the same second */
         (void)snprintf(text, sizeof text, "people/page-%d", i);
         note_reading(&stage, "li", "demo", text);

@@ -7,7 +7,7 @@
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
-enum { LINKS_MAX = 40, LINK_SIZE = 200 };
+constexpr int LINKS_MAX = 40, LINK_SIZE = 200;
 
 static void test_addresses(struct browser *head)
 {
@@ -23,7 +23,7 @@ static void test_addresses(struct browser *head)
 /* Each of its steps was tried in turn, and all attempts together filled the arena. */
 static void test_meaningless_path(struct browser *head)
 {
-    SCOPED_BUF path = {0};
+    SCOPED_BUF path = {};
     buf_puts(&path, "/ledger/none");
     for (int i = 0; i < 120; i++) {
         buf_puts(&path, "/x");
@@ -37,7 +37,7 @@ static void test_meaningless_path(struct browser *head)
 static size_t add_links(const char *html, char links[LINKS_MAX][LINK_SIZE], size_t n)
 {
     static const char mark[] = "href=\"/counter";
-    for (const char *at = html; n < LINKS_MAX && (at = strstr(at, mark)) != NULL;) {
+    for (const char *at = html; n < LINKS_MAX && (at = strstr(at, mark)) != nullptr;) {
         at += strlen(mark);
         snprintf(links[n], LINK_SIZE, "%.*s", (int)strcspn(at, "\"?#"), at);
         bool is_new = !str_starts(links[n], "/counter."); /* the page's own files */
@@ -69,7 +69,7 @@ static void test_pages_without_memory(struct browser *head)
 
 static void test_endless_list(struct store *store)
 {
-    struct arena arena = {0};
+    struct arena arena = {};
     struct arena_budget budget;
     size_t rows = 0;
     arena_budget_begin(&budget, 1 << 20);

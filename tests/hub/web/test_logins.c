@@ -10,7 +10,7 @@
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
-enum { PATH_SIZE = 64 };
+constexpr int PATH_SIZE = 64;
 
 static void save(struct counter_world *home)
 {
@@ -205,8 +205,8 @@ static void show_code(struct browser *pc, char path[PATH_SIZE])
     post(pc, "/link", "");
     follow(pc);
     const char *found = strstr(pc->html, "/counter/link/");
-    CHECK(found != NULL);
-    snprintf(path, PATH_SIZE, "%.38s", found != NULL ? found + strlen("/counter") : "");
+    CHECK(found != nullptr);
+    snprintf(path, PATH_SIZE, "%.38s", found != nullptr ? found + strlen("/counter") : "");
 }
 
 static void link_phone(struct browser *pc, struct browser *phone)
@@ -244,7 +244,7 @@ static void test_code(void)
     CHECK(says(&other, "绑定这部手机"));
     look(&phone, path);
     post(&phone, path, "pin=190284");
-    CHECK(!is_in(&phone) && strstr(phone.cookies, "yizhan_phone") == NULL);
+    CHECK(!is_in(&phone) && strstr(phone.cookies, "yizhan_phone") == nullptr);
     post(&phone, path, "pin=190283");
     CHECK(is_in(&phone));
     post(&other, path, "pin=190283");
@@ -254,7 +254,7 @@ static void test_code(void)
     CHECK(says(&phone, "就是这部"));
     post(&phone, "/link", "");
     follow(&phone);
-    CHECK(strstr(phone.html, "/counter/link/") == NULL);
+    CHECK(strstr(phone.html, "/counter/link/") == nullptr);
     /* A code ends after five minutes, and with the login that shows it. */
     show_code(&pc, path);
     pass(&home, 5 * MINUTE_MS);
@@ -325,7 +325,7 @@ static void test_unlinking(void)
         hire_at(&home, others[i].station, others[i].id, others[i].role, badge);
         sign_in(&other, badge, pin);
         look(&other, "/link");
-        CHECK((strstr(other.html, phones[0].id) != NULL) == (i == 2));
+        CHECK((strstr(other.html, phones[0].id) != nullptr) == (i == 2));
         post(&other, "/unlink", fields);
         CHECK(is_in(&phone) == (i < 2));
         close_browser(&other);

@@ -45,7 +45,7 @@ static void add_officer(struct stage *stage, const char *id, const char *grids,
                         struct browser *browser, char *badge)
 {
     struct member member = {.role = MEMBER_OFFICER, .station = "demo"};
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     struct verdict verdict;
     const struct env *env = &stage->home.world.hub.env;
     struct apply_context context = {.arrived_at = stage->home.world.clock.wall, .by_staff = true};
@@ -55,7 +55,8 @@ static void add_officer(struct stage *stage, const char *id, const char *grids,
     badge_make(env, badge);
     CHECK_INT(member_lock(env, badge, pin, &contact_cost_least, &member), OK);
     member_put_body(&member, &body);
-    CHECK_INT(store_submit(stage->hub, OP_MEMBER, body.data, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(stage->hub, OP_MEMBER, body.data, nullptr, &context, nullptr, &verdict),
+              OK);
     *browser = (struct browser){.home = &stage->home};
     sign_in(browser, badge, pin);
     look(browser, "");
@@ -66,7 +67,7 @@ static void enter(struct stage *stage, enum op_kind kind, json_t *body)
     struct verdict verdict;
     json_object_set_new(body, "person", json_string(stage->person));
     json_object_set_new(body, "by", json_string("liu"));
-    CHECK_INT(people_enter(stage->hub, "liu", kind, body, NULL, NULL, &verdict), OK);
+    CHECK_INT(people_enter(stage->hub, "liu", kind, body, nullptr, nullptr, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 
@@ -77,9 +78,9 @@ static void begin(struct stage *stage)
     struct op_id id;
     start(&stage->home);
     stage->hub = stage->home.world.hub.store;
-    fixture_publish_changed(stage->hub, 2, NULL, NULL, content);
+    fixture_publish_changed(stage->hub, 2, nullptr, nullptr, content);
     add_officer(stage, "liu", "g1", &stage->liu, stage->badge);
-    CHECK_INT(people_enter(stage->hub, NULL, OP_RESIDENT,
+    CHECK_INT(people_enter(stage->hub, nullptr, OP_RESIDENT,
                            json_pack("{sssssi}", "station", "demo", "estate", "e", "building", 1),
                            json_pack("{ssssss}", "name", "Secret", "phone", "13800000021",
                                      "contact_phone", "13800000022"),
@@ -107,7 +108,7 @@ static void sign_in_again(struct stage *stage, int64_t after_ms)
 
 static bool lacks(const struct browser *browser, const char *text)
 {
-    return strstr(browser->html, text) == NULL;
+    return strstr(browser->html, text) == nullptr;
 }
 
 static int64_t count_visits(const struct stage *stage)
@@ -189,7 +190,7 @@ static void test_only_good_news_is_green(void)
     } cases[] = {{"seen", true}, {"phoned", true}, {"later", false}};
     static struct stage stage;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        stage = (struct stage){0};
+        stage = (struct stage){};
         begin(&stage);
         enter(&stage, OP_CARE_ENTER,
               json_pack("{sssssi}", "way", "visit", "result", cases[i].result, "day",
@@ -243,7 +244,7 @@ static void settle(struct stage *stage, struct browser *browser, const char *pho
                    const char *entry)
 {
     static uint32_t dots[64 * 48];
-    struct buf form = {0}, jpeg = {0};
+    struct buf form = {}, jpeg = {};
     char path[64];
     const char *const fields[] = {"token", browser->token, "move",  "done",  "note",
                                   "A&B=C", "photos_page",  "/back", "entry", entry};
@@ -263,7 +264,7 @@ static void settle(struct stage *stage, struct browser *browser, const char *pho
     buf_puts(&form, "--edge--\r\n");
     snprintf(path, sizeof path, "/photos/matter/%s", stage->home.ticket);
     browser->form_len = form.len;
-    ask(browser, path, form.data, NULL);
+    ask(browser, path, form.data, nullptr);
     browser->form_len = 0;
     buf_fini(&form);
     buf_fini(&jpeg);
@@ -286,12 +287,12 @@ static void look_at_photo(struct browser *browser, const char *id)
 static void test_only_a_request_takes_photos(void)
 {
     static struct stage stage;
-    SCOPED_BUF form = {0};
+    SCOPED_BUF form = {};
     begin(&stage);
     look(&stage.liu, "");
     add_part(&form, "token", stage.liu.token, strlen(stage.liu.token));
     buf_puts(&form, "--edge--\r\n");
-    ask(&stage.liu, "/photos/in", form.data, NULL);
+    ask(&stage.liu, "/photos/in", form.data, nullptr);
     CHECK_INT(stage.liu.status, 403);
     end(&stage);
 }
@@ -314,10 +315,10 @@ static void test_a_form_with_photos(void)
     settle(&stage, &stage.liu, "p-pp", ENTRY);
     CHECK_STR(world_state(stage.hub, stage.home.ticket), "done");
     CHECK_INT(count_photos(&stage), 3);
-    SCOPED_BUF told = {0};
+    SCOPED_BUF told = {};
     CHECK(query_ticket_opened_json(stage.hub, &stage.home.world.hub.keys, stage.home.ticket, &told,
-                                   NULL));
-    CHECK(strstr(told.data, "\"A&B=C\"") != NULL);
+                                   nullptr));
+    CHECK(strstr(told.data, "\"A&B=C\"") != nullptr);
     CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM ticket_event WHERE kind = 'done'"), 1);
     world_settle(&stage.home.world);
     CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM feed f, op o WHERE o.kind = 'photo'"
@@ -340,8 +341,8 @@ static void pass_days(struct stage *stage, int days)
 static void test_who_sees_a_photo_and_for_how_long(void)
 {
     static struct stage stage;
-    SCOPED_ARENA arena = {0};
-    struct request_photo *photos = NULL;
+    SCOPED_ARENA arena = {};
+    struct request_photo *photos = nullptr;
     struct browser greeter = {.home = &stage.home};
     char page[64];
     begin(&stage);
@@ -402,8 +403,8 @@ static void expect_photo(struct browser *browser, const struct request_photo *ph
 static void test_a_confidential_request_gives_nothing_away(void)
 {
     static struct stage stage;
-    SCOPED_ARENA arena = {0};
-    struct request_photo *photos = NULL;
+    SCOPED_ARENA arena = {};
+    struct request_photo *photos = nullptr;
     struct test_kiosk *kiosk = &stage.home.world.kiosks[0];
     const char *ticket = stage.home.ticket;
     begin(&stage);
@@ -416,7 +417,7 @@ static void test_a_confidential_request_gives_nothing_away(void)
     world_settle(&stage.home.world);
     look(&stage.liu, "");
     CHECK(strstr(strstr(stage.liu.html, "<main"), ticket) ==
-          NULL); /* Her list would tell its grid. */
+          nullptr); /* Her list would tell its grid. */
     post(&stage.liu, arena_printf(&arena, "/matter/%s", ticket), "move=take");
     settle(&stage, &stage.liu, "p", "");
     CHECK_INT(request_photos_list(stage.hub, ticket, &arena, &photos), 1);

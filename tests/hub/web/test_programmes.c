@@ -17,7 +17,7 @@
 #include "service/setup/questions.h"
 #include "support/check.h"
 
-enum { BATCH = 20 };
+constexpr int BATCH = 20;
 
 #define ADD "class=\"adopt\""
 
@@ -74,8 +74,8 @@ static const char *start_station(const char *name, const char *ticks)
 /* The published content of the current station, with the shared content except search words. */
 static json_t *read_content(void)
 {
-    SCOPED_ARENA scratch = {0};
-    const struct content_row *rows = NULL;
+    SCOPED_ARENA scratch = {};
+    const struct content_row *rows = nullptr;
     size_t n = 0, kept = 0;
     CHECK_INT(revision_read(home.world.hub.store, &scratch, &rows, &n), OK);
     struct content_row *own = arena_array(&scratch, n, sizeof *own);
@@ -117,9 +117,9 @@ static const char *answer(const char *key)
 
 static void publish(void)
 {
-    CHECK(strstr(head.address, "/review") != NULL);
+    CHECK(strstr(head.address, "/review") != nullptr);
     press(&head, "data-part=\"publish\"", "part=publish");
-    CHECK(strstr(head.address, "/record/") != NULL);
+    CHECK(strstr(head.address, "/record/") != nullptr);
 }
 
 static void add(const char *key)
@@ -131,7 +131,7 @@ static void add(const char *key)
 
 static void take_back(void)
 {
-    CHECK(strstr(head.html, "/back/_/") != NULL);
+    CHECK(strstr(head.html, "/back/_/") != nullptr);
     look(&head, FORMAT("/studio/%s/back/_/%s", station, strrchr(head.address, '/') + 1));
     press(&head, "data-part=\"back\"", "part=back");
     CHECK(says(&head, "已撤回"));
@@ -183,7 +183,7 @@ static void reach(const json_t *content, json_t *reached, const char *kind, cons
     char name[THING_NAME_SIZE];
     thing_name(&(struct thing){.kind = kind, .id = id}, name);
     const json_t *object = json_object_get(content, name);
-    if (object == NULL || json_object_get(reached, name) != NULL) {
+    if (object == nullptr || json_object_get(reached, name) != nullptr) {
         return;
     }
     json_object_set_new(reached, name, json_true());
@@ -219,7 +219,7 @@ static void check_shown(const char *key, const char *page, const json_t *value)
 {
     const char *name, *text = json_word(value, "zh");
     json_t *member;
-    if (strstr(page, text) == NULL) {
+    if (strstr(page, text) == nullptr) {
         check_fail("%s publishes “%s” unseen", key, text);
     }
     for (size_t i = 0; i < json_array_size(value); i++) {
@@ -236,7 +236,7 @@ static void check_shown(const char *key, const char *page, const json_t *value)
 static bool is_public(const json_t *bare, const char *name, const char *other_kinds)
 {
     const char *kind = arena_strndup(&arena, name, strcspn(name, "/"));
-    return json_object_get(bare, name) == NULL &&
+    return json_object_get(bare, name) == nullptr &&
            !key_list_has("figure overview report sensor help origin", kind) &&
            !key_list_has(other_kinds, kind);
 }
@@ -296,12 +296,13 @@ static void publish_batch(struct batch *batch, const json_t *bare)
             check_shown(name, batch->pages.data, object);
         }
         const struct series *series = catalogue_find_series(catalogue, json_word(object, "id"));
-        if (series != NULL && catalogue_next_start(catalogue, series, home.world.clock.wall) == 0) {
+        if (series != nullptr &&
+            catalogue_next_start(catalogue, series, home.world.clock.wall) == 0) {
             check_fail("%s never takes place", name);
         }
     }
     buf_fini(&batch->pages);
-    *batch = (struct batch){0};
+    *batch = (struct batch){};
     take_back();
 }
 
@@ -309,14 +310,14 @@ static void test_the_editor(bool is_all)
 {
     const char *sections = "";
     json_auto_t *bare = read_content();
-    struct batch batch = {0};
+    struct batch batch = {};
     struct installer installer;
     installer_begin(&installer, &examples, station, bare);
     const struct installed_list had = installed_list(&installer);
     for (size_t i = 0; i < examples.programmes_len; i++) {
         const char *key = examples.programmes[i].key;
         const char *section = arena_strndup(&arena, key, strcspn(key, "."));
-        if (examples.programmes[i].is_dropped || installed_find(had, key) != NULL) {
+        if (examples.programmes[i].is_dropped || installed_find(had, key) != nullptr) {
             continue;
         }
         if (!is_all && key_list_has(sections, section)) {
@@ -325,14 +326,14 @@ static void test_the_editor(bool is_all)
         sections = FORMAT("%s %s", sections, section);
         open_programme(&head, key, answer(key));
         /* The draft may be full, or another programme may have brought this one. */
-        if (batch.n == (is_all ? 1 : BATCH) || (batch.n > 0 && strstr(head.html, ADD) == NULL)) {
+        if (batch.n == (is_all ? 1 : BATCH) || (batch.n > 0 && strstr(head.html, ADD) == nullptr)) {
             publish_batch(&batch, bare);
             open_programme(&head, key, answer(key));
         }
-        CHECK_STR(strstr(head.html, ADD) != NULL ? key : "no button", key);
+        CHECK_STR(strstr(head.html, ADD) != nullptr ? key : "no button", key);
         buf_puts(&batch.pages, head.html);
         submit(&head, ADD, answer(key));
-        CHECK_STR(strstr(head.location, "/review") != NULL ? key : head.location, key);
+        CHECK_STR(strstr(head.location, "/review") != nullptr ? key : head.location, key);
         batch.last = key;
         batch.n++;
     }
@@ -356,11 +357,11 @@ static void test_the_wizard(void)
         json_object_foreach(content, name, object)
         {
             const char *id = strstr(name, station);
-            const char *twin = id == NULL ? name
-                                          : FORMAT("%.*s%s%s", (int)(id - name), name, first,
-                                                   id + strlen(station));
+            const char *twin = id == nullptr ? name
+                                             : FORMAT("%.*s%s%s", (int)(id - name), name, first,
+                                                      id + strlen(station));
             json_object_set(usual, name, json_object_get(bare, twin));
-            if (is_public(usual, name, "") || (id != NULL && copy_is_of_kind(name, "request"))) {
+            if (is_public(usual, name, "") || (id != nullptr && copy_is_of_kind(name, "request"))) {
                 check_shown(name, page, object);
             }
         }
@@ -377,14 +378,14 @@ static void test_a_programme_brings_only_its_own(void)
     json_auto_t *before = read_content();
     open_programme(&head, "services.bp-sugar", answer("services.bp-sugar"));
     CHECK(says(&head, "东屋") && says(&head, "护士") && !says(&head, "免费"));
-    CHECK(strstr(head.html, "上门") == NULL);
+    CHECK(strstr(head.html, "上门") == nullptr);
     add("services.bp-sugar");
     json_auto_t *after = read_content();
     CHECK_INT(json_object_size(after), json_object_size(before) + 1);
 
     add("teams.choir-group");
     open_programme(&head, "teams.dance-group", "");
-    CHECK(says(&head, "<li>舞蹈队</li>") && strstr(head.html, "太极") == NULL);
+    CHECK(says(&head, "<li>舞蹈队</li>") && strstr(head.html, "太极") == nullptr);
 }
 
 static void test_repeats_and_rights(void)
@@ -411,14 +412,14 @@ static void test_repeats_and_rights(void)
     open_programme(&officer, "series.choir", answer("series.choir"));
     CHECK(says(&officer, ADD));
     open_programme(&officer, "services.home-repair", answer("services.home-repair"));
-    CHECK(says(&officer, "要站长才能添加") && strstr(officer.html, ADD) == NULL);
+    CHECK(says(&officer, "要站长才能添加") && strstr(officer.html, ADD) == nullptr);
     open_programme(&head, "services.home-repair", answer("services.home-repair"));
     const char *stamp = strstr(strstr(head.html, "name=\"seen\""), "value=\"") + strlen("value=\"");
     post(&officer, "/programmes/services.home-repair",
          FORMAT("seen=%.8s%s", stamp, answer("services.home-repair")));
     CHECK(says(&officer, "要站长才能添加"));
     open_programme(&officer, "pages.wishes/stop", "");
-    CHECK(says(&officer, "要站长才能") && strstr(officer.html, "class=\"stop\"") == NULL);
+    CHECK(says(&officer, "要站长才能") && strstr(officer.html, "class=\"stop\"") == nullptr);
     open_programme(&head, "own.request.message/stop", "");
     CHECK(says(&head, "不能停办"));
     look(&officer, "/programmes");
@@ -436,13 +437,14 @@ static void test_questions(void)
 {
     static const char *const wrong[] = {"", "2020-01-01", "soon"};
     open_programme(&head, "series.feast-show", "");
-    CHECK(says(&head, "哪天办") && strstr(head.html, "aria-invalid") == NULL);
+    CHECK(says(&head, "哪天办") && strstr(head.html, "aria-invalid") == nullptr);
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         press(&head, "class=\"ask\"",
               FORMAT("f.series.feast-show.hours=9:00-10:00&f.series.feast-show.where=东屋&"
                      "f.series.feast-show.dates=%s",
                      wrong[i]));
-        CHECK(says(&head, "aria-invalid") && says(&head, "东屋") && strstr(head.html, ADD) == NULL);
+        CHECK(says(&head, "aria-invalid") && says(&head, "东屋") &&
+              strstr(head.html, ADD) == nullptr);
     }
 }
 
@@ -469,8 +471,8 @@ static void test_retired_programme(void)
     publish();
     add("rooms.meeting");
     const struct catalogue *catalogue = store_catalogue(home.world.hub.store);
-    CHECK(catalogue_find_room(catalogue, id) == NULL);
-    CHECK(catalogue_find_room(catalogue, FORMAT("%s-v2", id)) != NULL);
+    CHECK(catalogue_find_room(catalogue, id) == nullptr);
+    CHECK(catalogue_find_room(catalogue, FORMAT("%s-v2", id)) != nullptr);
     open_programme(&head, "rooms.meeting", "");
     CHECK(says(&head, "rooms.meeting/stop"));
 }
@@ -493,9 +495,9 @@ static void test_an_ended_tile_gives_way(void)
     look(&head, FORMAT("/programmes/lendables.umbrellas/stop?station=%s", station));
     press(&head, "class=\"stop\"", "");
     publish();
-    for (int i = 0; i < MENU_NORMAL_MAX && strstr(head.html, "首页已经满了") == NULL; i++) {
+    for (int i = 0; i < MENU_NORMAL_MAX && strstr(head.html, "首页已经满了") == nullptr; i++) {
         add_event(FORMAT("Party%d", i), "2026-11-24");
-        if (strstr(head.address, "/review") != NULL) {
+        if (strstr(head.address, "/review") != nullptr) {
             publish();
         }
     }

@@ -27,7 +27,7 @@ static void take_text_of(void *request, const char *text)
 static bool hears(const struct waiter *waiter, const char *word)
 {
     for (int i = 0; i < 3000 && !waiter->is_answered; i++) {
-        nanosleep(&(struct timespec){.tv_nsec = 10000000}, NULL);
+        nanosleep(&(struct timespec){.tv_nsec = 10000000}, nullptr);
     }
     return waiter->is_answered && str_starts(waiter->text, word);
 }
@@ -36,7 +36,7 @@ static void wait_at(struct pulses *pulses, struct browser *browser, struct waite
 {
     static struct counter_job job;
     struct store *hub = browser->home->world.hub.store;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct counter_answer answer;
     struct counter_request request = {
         .path = "/pulse",
@@ -47,7 +47,7 @@ static void wait_at(struct pulses *pulses, struct browser *browser, struct waite
         .query_len = 2};
     CHECK_INT(counter_ask(browser->home->counter, hub, &arena, &request, &job, &answer),
               COUNTER_ANSWERS);
-    CHECK(answer.waits != NULL);
+    CHECK(answer.waits != nullptr);
     atomic_store(&waiter->is_answered, false);
     pulses_hold(pulses, answer.waits, waiter);
 }
@@ -89,12 +89,12 @@ static void test_a_late_taker(struct counter_world *home, struct pulses *pulses,
     char id[ALARM_ID_SIZE], body[100];
     CHECK_INT(store_submit(hub, OP_WHISTLE,
                            "{\"by\":\"li\",\"station\":\"demo\",\"kind\":\"water\",\"minutes\":5}",
-                           NULL, &context, &op, &verdict),
+                           nullptr, &context, &op, &verdict),
               OK);
     hex_encode(op.bytes, sizeof op.bytes, id);
     (void)snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"li\"}", id);
     wait_at(pulses, li, &page);
-    CHECK_INT(store_submit(hub, OP_ALARM_TAKE, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(hub, OP_ALARM_TAKE, body, nullptr, &context, nullptr, &verdict), OK);
     CHECK(hears(&page, "news "));
     /* First the alarm is due, and then her least time for the way ends. */
     for (int i = 0; i < 2; i++) {
@@ -131,7 +131,7 @@ int main(void)
     static struct counter_world home;
     static struct waiter last;
     struct browser li = {.home = &home}, far = {.home = &home};
-    struct pulses *pulses = NULL;
+    struct pulses *pulses = nullptr;
     char badge[BADGE_CODE_SIZE], why[256];
     start(&home);
     hire_at(&home, "far", "zhao", MEMBER_GREETER, badge);

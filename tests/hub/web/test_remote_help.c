@@ -31,9 +31,8 @@ struct stage {
     struct buf result; /* what the next log or screenshot is */
 };
 
-static void wake(void *ctx)
+static void wake([[maybe_unused]] void *ctx)
 {
-    (void)ctx;
 }
 
 static enum remote_state run(void *ctx, enum remote_kind kind, struct buf *result)
@@ -110,7 +109,7 @@ static void press(struct stage *stage, enum remote_kind kind)
     (void)snprintf(mark, sizeof mark, "value=\"%s\"", remote_kind_name(kind));
     look(&stage->head, PAGE);
     submit(&stage->head, mark, "");
-    CHECK(strstr(stage->head.location, "done=asked") != NULL);
+    CHECK(strstr(stage->head.location, "done=asked") != nullptr);
 }
 
 static void give(struct stage *stage, enum remote_kind kind)
@@ -118,8 +117,9 @@ static void give(struct stage *stage, enum remote_kind kind)
     struct store *hub = stage->world->hub.store;
     struct remote_reply reply;
     CHECK_INT(store_begin(hub), OK);
-    CHECK_INT(remote_ask(hub, NULL, &(struct remote_request){KIOSK, kind, REMOTE_SEEN_ALL}, &reply),
-              OK);
+    CHECK_INT(
+        remote_ask(hub, nullptr, &(struct remote_request){KIOSK, kind, REMOTE_SEEN_ALL}, &reply),
+        OK);
     CHECK_INT(store_commit(hub), OK);
     CHECK_INT(reply.refusal, ADMIN_ALLOWED);
 }
@@ -213,7 +213,7 @@ static void test_a_command_is_carried_out_once(void)
     look(&stage->head, PAGE);
     post(&stage->head, PAGE, "command=restart&seen=0");
     post(&stage->head, PAGE, "command=restart&seen=0");
-    CHECK(strstr(stage->head.location, "done=asked_before") != NULL);
+    CHECK(strstr(stage->head.location, "done=asked_before") != nullptr);
     give(stage, REMOTE_RESTART);
     world_copy(stage->world, "hub");
     CHECK(link_exchange(stage->kiosk, &stage->world->hub, true)); /* The command is lost. */
@@ -328,7 +328,7 @@ static void test_results_are_checked_and_deleted(void)
     talk(stage);
     CHECK(remote_agent_run(stage->agent, REMOTE_USE_NONE));
     for (int i = 0; i < 5; i++) { /* A proxy refuses the upload. */
-        SCOPED_BUF report = {0};
+        SCOPED_BUF report = {};
         CHECK(remote_agent_put_report(stage->agent, &report));
     }
     talk(stage);
@@ -345,7 +345,7 @@ static void test_results_are_checked_and_deleted(void)
 static void report(struct stage *stage, const char *kiosk, const char *state)
 {
     struct store *hub = stage->world->hub.store;
-    struct remote_command command = {0};
+    struct remote_command command = {};
     CHECK(remote_find_latest(hub, KIOSK, REMOTE_RESTART, &command));
     json_auto_t *body = json_pack("{ss ss}", "id", command.id, "state", state);
     CHECK_INT(store_begin(hub), OK);
@@ -384,22 +384,22 @@ static void test_rights(void)
 static void test_other_versions(void)
 {
     struct stage *stage = begin();
-    SCOPED_BUF sent = {0};
+    SCOPED_BUF sent = {};
     json_t *newer = json_pack("[{ss ss si} {ss} i]", "id", "0123456789abcdef0123456789abcdef",
                               "command", "dance", "left", 60, "id", "\"", 7);
     remote_agent_take_commands(stage->agent, newer);
     json_decref(newer);
     CHECK(!remote_agent_has_work(stage->agent) && remote_agent_put_report(stage->agent, &sent));
-    CHECK(sent.len > 0 && strstr(sent.data, "\"state\":\"unsupported\"") != NULL);
+    CHECK(sent.len > 0 && strstr(sent.data, "\"state\":\"unsupported\"") != nullptr);
     talk(stage);
     CHECK(!remote_agent_put_report(stage->agent, &sent));
 
     CHECK_INT(vitals_keep(stage->world->hub.store, KIOSK, &(struct vitals){.version = "0"}), OK);
     look(&stage->head, "/admin");
     CHECK(says(&stage->head, "does not support remote help"));
-    CHECK(strstr(stage->head.html, "name=\"command\"") == NULL);
+    CHECK(strstr(stage->head.html, "name=\"command\"") == nullptr);
     post(&stage->head, PAGE, "command=restart&seen=0");
-    CHECK(strstr(stage->head.location, "why=kiosk_too_old") != NULL);
+    CHECK(strstr(stage->head.location, "why=kiosk_too_old") != nullptr);
     CHECK_INT(count_commands(stage), 0);
     end(stage);
 }

@@ -53,7 +53,7 @@ static void begin(struct stage *s)
     *s = (struct stage){.greeter = {.home = &s->home}, .head = {.home = &s->home}};
     start(&s->home);
     s->hub = s->home.world.hub.store;
-    fixture_publish_changed(s->hub, 2, NULL, NULL, content);
+    fixture_publish_changed(s->hub, 2, nullptr, nullptr, content);
     hire(&s->home, "wang", MEMBER_HEAD, badge);
     world_settle(&s->home.world);
     sign_in(&s->greeter, s->home.badge, pin);
@@ -73,15 +73,15 @@ static void end(struct stage *s)
 /* A resident reports a leak in their own words, and leaves a phone number for 30 days. */
 static const char *file(struct stage *s, const char *kind, const char *urgency, const char *grid)
 {
-    SCOPED_BUF personal = {0};
-    struct envelope envelope = {0};
+    SCOPED_BUF personal = {};
+    struct envelope envelope = {};
     struct verdict verdict;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     char *ticket = arena_alloc(&s->arena, TICKET_SIZE);
     struct apply_context context = {.arrived_at = ++s->home.world.clock.wall};
     number_make(1, ++s->filed, ticket);
     buf_printf(&personal, "{\"phone\":\"13800005678\",\"fields\":{\"words\":\"%s\"}}",
-               s->words != NULL ? s->words : "my kitchen");
+               s->words != nullptr ? s->words : "my kitchen");
     CHECK_INT(envelope_seal(s->hub, &s->home.world.hub.env, &contact_cost_least, &personal,
                             "13800005678", &box, &envelope),
               OK);
@@ -90,8 +90,8 @@ static const char *file(struct stage *s, const char *kind, const char *urgency, 
                                     "{\"ticket\":\"%s\",\"request\":\"%s\",\"urgency\":\"%s\","
                                     "\"grid\":\"%s\",\"fields\":{\"what\":\"leak\"}}",
                                     ticket, kind, urgency, grid);
-    CHECK_INT(store_submit(s->home.world.kiosks[0].store, OP_FILE, body, &envelope, &context, NULL,
-                           &verdict),
+    CHECK_INT(store_submit(s->home.world.kiosks[0].store, OP_FILE, body, &envelope, &context,
+                           nullptr, &verdict),
               OK);
     world_settle(&s->home.world);
     return ticket;
@@ -119,7 +119,7 @@ static void resident_does(struct stage *s, enum op_kind kind, const char *ticket
 
 static bool lacks(const struct browser *browser, const char *text)
 {
-    return strstr(browser->html, text) == NULL;
+    return strstr(browser->html, text) == nullptr;
 }
 
 /* The rows of a list, as the order in which they were filed: "0" is the stage's own request. */
@@ -128,7 +128,7 @@ static const char *list(struct stage *s, struct browser *browser, const char *qu
     static const char link[] = "class=\"open\" href=\"/counter/matter/";
     const char *rows = "";
     look(browser, arena_printf(&s->arena, "/requests%s", query));
-    for (const char *at = browser->html; (at = strstr(at, link)) != NULL; at++) {
+    for (const char *at = browser->html; (at = strstr(at, link)) != nullptr; at++) {
         const char *ticket = arena_strndup(&s->arena, at + strlen(link), TICKET_SIZE - 1);
         int64_t place = db_int(store_db(s->hub), -1,
                                "SELECT count(*) FROM request WHERE op <"
@@ -184,7 +184,8 @@ static void test_a_request_stays_urgent_without_its_kind(struct stage *s)
     file(s, "repair", "today", "g1");
     s->home.world.clock.wall += 9 * (instant)HOUR_S;
     file(s, "repair", "now", "g1");
-    fixture_publish_changed(s->hub, 3, NULL, NULL, REQUEST("meet", "\"name\":\"Meeting\"," FIELDS));
+    fixture_publish_changed(s->hub, 3, nullptr, nullptr,
+                            REQUEST("meet", "\"name\":\"Meeting\"," FIELDS));
     CHECK_STR(list(s, &s->greeter, ""), "21");
     CHECK(says(&s->greeter, "紧急</span>") && says(&s->greeter, "尽快</span>"));
 }
@@ -212,9 +213,9 @@ static const char with_steps[] =
 
 static struct ticket_view read_view(struct stage *s, struct store *store, const char *ticket)
 {
-    SCOPED_BUF json = {0};
-    struct ticket_view view = {0};
-    CHECK(query_ticket_json(store, ticket, &json, NULL));
+    SCOPED_BUF json = {};
+    struct ticket_view view = {};
+    CHECK(query_ticket_json(store, ticket, &json, nullptr));
     CHECK_INT(ticket_view_parse(json.data, &s->arena, &view), OK);
     return view;
 }
@@ -240,14 +241,14 @@ static const char *print_slip(struct stage *s, const char *ticket, bool is_engli
     s->head.is_english = is_english;
     look(&s->head, arena_printf(&s->arena, "/slip/%s", ticket));
     const char *code = strstr(s->head.html, "<svg class=\"code\"");
-    code = code != NULL ? strstr(code, "<path d=") : NULL;
-    CHECK(code != NULL);
-    return code != NULL ? arena_strndup(&s->arena, code, strcspn(code, ">")) : "";
+    code = code != nullptr ? strstr(code, "<path d=") : nullptr;
+    CHECK(code != nullptr);
+    return code != nullptr ? arena_strndup(&s->arena, code, strcspn(code, ">")) : "";
 }
 
 static void test_the_desks_slip_has_the_promise_and_the_language(struct stage *s)
 {
-    fixture_publish_changed(s->hub, 3, NULL, NULL, SHOPPING("At your leisure", 72));
+    fixture_publish_changed(s->hub, 3, nullptr, nullptr, SHOPPING("At your leisure", 72));
     CHECK_INT(store_setting_set(s->hub, "public_url", "HTTPS://YIZHAN.EXAMPLE"), OK);
     world_settle(&s->home.world);
     const char *ticket = file(s, "shop", "u", "g1"), *chinese = print_slip(s, ticket, false);
@@ -258,10 +259,10 @@ static void test_the_desks_slip_has_the_promise_and_the_language(struct stage *s
 
 static void test_a_promise_outlasts_its_content(struct stage *s)
 {
-    fixture_publish_changed(s->hub, 3, NULL, NULL, SHOPPING("This afternoon", 8));
+    fixture_publish_changed(s->hub, 3, nullptr, nullptr, SHOPPING("This afternoon", 8));
     world_settle(&s->home.world);
     const char *early = file(s, "shop", "u", "g1");
-    fixture_publish_changed(s->hub, 4, NULL, NULL, SHOPPING("At your leisure", 72));
+    fixture_publish_changed(s->hub, 4, nullptr, nullptr, SHOPPING("At your leisure", 72));
     const char *offline = file(s, "shop", "u", "g1");
     const char *later = file(s, "shop", "u", "g1");
     for (int round = 0; round < 2; round++) {
@@ -312,13 +313,13 @@ static void test_english_answers_are_read_in_chinese(struct stage *s)
         {"door", "{\"estate\":\"e\",\"building\":3,\"unit\":2,\"room\":\"501\"}",
          "\"Where?\",\"Building 3\"", "住哪", "N 3 号楼 2 单元 501 室"}};
     const char *ticket = file(s, "repair", "usual", "g1");
-    fixture_publish_changed(s->hub, 3, NULL, NULL, bilingual);
+    fixture_publish_changed(s->hub, 3, nullptr, nullptr, bilingual);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const char *const *one = cases[i];
         json_auto_t *part =
             json_loads(arena_printf(&s->arena, "{\"fields\":{\"%s\":%s},\"shown\":{\"%s\":[%s]}}",
                                     one[0], one[1], one[0], one[2]),
-                       0, NULL);
+                       0, nullptr);
         json_t *zh = answers_read(s->hub, ticket, part, LANG_ZH),
                *en = answers_read(s->hub, ticket, part, LANG_EN);
         CHECK_STR(json_string_value(json_array_get(json_array_get(zh, 0), 0)), one[3]);
@@ -336,7 +337,7 @@ static void test_the_kiosks_list_marks_a_crisis(struct stage *s)
     file(s, "harm", "usual", "g1");
     const char *mark = arena_printf(&s->arena, "{\"!%s\":1}", file(s, "repair", "usual", "g1"));
     for (int may_read = 0; may_read < 2; may_read++) {
-        SCOPED_BUF json = {0};
+        SCOPED_BUF json = {};
         struct desk desk = {.store = s->hub, .keys = &s->home.world.hub.keys};
         CHECK(member_find(s->hub, may_read ? "wang" : "li", &desk.member));
         noted_put(&desk, &json);
@@ -349,15 +350,15 @@ static void press_main(struct stage *s, const char *ticket)
     static const char link[] = "primary\" href=\"/counter";
     open_request(s, &s->head, ticket);
     const char *actions = strstr(s->head.html, "line end actions");
-    const char *at = actions != NULL ? strstr(actions, link) : NULL;
-    CHECK(at != NULL);
-    at = at != NULL ? at + strlen(link) : "";
+    const char *at = actions != nullptr ? strstr(actions, link) : nullptr;
+    CHECK(at != nullptr);
+    at = at != nullptr ? at + strlen(link) : "";
     look(&s->head, arena_strndup(&s->arena, at, strcspn(at, "\"")));
 }
 
 static void test_the_main_button_is_the_next_step(struct stage *s)
 {
-    fixture_publish_changed(s->hub, 3, NULL, NULL, with_steps);
+    fixture_publish_changed(s->hub, 3, nullptr, nullptr, with_steps);
     world_settle(&s->home.world);
     const char *ticket = file(s, "wish", "usual", "g1");
     send(s, &s->head, ticket, "move=take");
@@ -366,7 +367,7 @@ static void test_the_main_button_is_the_next_step(struct stage *s)
     press_main(s, ticket);
     submit(&s->head, "value=\"posting.save\"", "part=posting.save&f.words=A+new+lamp");
     press_main(s, ticket);
-    CHECK(says(&s->head, "A new lamp") && strstr(s->head.address, "/walls/w/") != NULL);
+    CHECK(says(&s->head, "A new lamp") && strstr(s->head.address, "/walls/w/") != nullptr);
 
     ticket = file(s, "join", "usual", "g1");
     send(s, &s->head, ticket, "move=take");
@@ -379,7 +380,7 @@ static void test_the_main_button_is_the_next_step(struct stage *s)
     CHECK(says(&s->head, "已经加进名单"));
     CHECK_INT(world_int(s->hub, "SELECT count(*) FROM volunteer"), 1);
     press_main(s, ticket);
-    CHECK(strstr(s->head.address, "/done") != NULL && lacks(&s->head, "还没加进名单"));
+    CHECK(strstr(s->head.address, "/done") != nullptr && lacks(&s->head, "还没加进名单"));
 
     ticket = file(s, "post", "usual", "g1");
     send(s, &s->head, ticket, "move=take");
@@ -504,7 +505,7 @@ static int64_t count_steps_of(struct stage *s, const char *path)
 
 static void test_the_work_does_not_grow_with_other_stations(struct stage *s)
 {
-    enum { OTHERS = 2000 };
+    constexpr int OTHERS = 2000;
     static const char *const paths[] = {"", "/requests", "/tell", "/admin", "/ledger/alarm"};
     int64_t steps[sizeof paths / sizeof paths[0]];
     struct db *db = store_db(s->hub);
@@ -549,19 +550,19 @@ static void remind_loudly(struct ledger_call *call)
 static void test_only_one_ledger_may_ring(struct stage *s)
 {
     struct ledger ledger = {.word = RINGING_LEDGER, .remind = remind_loudly};
-    const struct mechanism *const alone[] = {&(struct mechanism){.ledger = &ledger}, NULL};
+    const struct mechanism *const alone[] = {&(struct mechanism){.ledger = &ledger}, nullptr};
     const struct mechanism *const *all = s->hub->mechanisms;
     struct ledger_asker asker = {.store = s->hub, .member = &(struct member){.station = "demo"}};
     int ended = 0;
-    CHECK(store_catalogue(s->hub) != NULL);
+    CHECK(store_catalogue(s->hub) != nullptr);
     s->hub->mechanisms = alone;
     CHECK_INT(ledger_list_ringing(&asker, "", &s->arena).n, 1);
     ledger.word = "loud";
     CHECK_INT(ledger_list_ringing(&asker, "", &s->arena).n, 0);
     pid_t child = fork();
     if (child == 0) {
-        (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0});
-        ledger_put_reminders(&asker, "", &(struct buf){0});
+        (void)setrlimit(RLIMIT_CORE, &(struct rlimit){});
+        ledger_put_reminders(&asker, "", &(struct buf){});
         _exit(0);
     }
     CHECK(waitpid(child, &ended, 0) == child && WIFSIGNALED(ended) && WTERMSIG(ended) == SIGABRT);
@@ -585,7 +586,7 @@ static void let_days_pass(struct stage *s, int days)
 
 static void test_a_reply_reaches_the_resident_and_a_note_never(struct stage *s)
 {
-    SCOPED_BUF told = {0};
+    SCOPED_BUF told = {};
     const char *ticket = file(s, "repair", "usual", "g1");
     send(s, &s->greeter, ticket, "move=request_note&text=rang+again&turn=1");
     send(s, &s->greeter, ticket, "move=request_note&text=rang+again&turn=1");
@@ -601,10 +602,10 @@ static void test_a_reply_reaches_the_resident_and_a_note_never(struct stage *s)
     open_request(s, &s->greeter, ticket);
     CHECK(says(&s->greeter, "rang again") && lacks(&s->greeter, "hard of hearing"));
     world_settle(&s->home.world);
-    CHECK(query_ticket_opened_json(s->hub, &s->home.world.hub.keys, ticket, &told, NULL));
-    CHECK(strstr(told.data, "at eleven") != NULL && strstr(told.data, "mended") != NULL);
-    CHECK(strstr(told.data, "a colleague answers") != NULL);
-    CHECK(strstr(told.data, "again") == NULL && strstr(told.data, "hearing") == NULL);
+    CHECK(query_ticket_opened_json(s->hub, &s->home.world.hub.keys, ticket, &told, nullptr));
+    CHECK(strstr(told.data, "at eleven") != nullptr && strstr(told.data, "mended") != nullptr);
+    CHECK(strstr(told.data, "a colleague answers") != nullptr);
+    CHECK(strstr(told.data, "again") == nullptr && strstr(told.data, "hearing") == nullptr);
     CHECK_INT(world_int(s->hub, "SELECT count(*) FROM op WHERE body LIKE '%hearing%'"), 0);
 }
 

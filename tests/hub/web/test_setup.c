@@ -93,7 +93,8 @@ static void refuse(struct browser *browser, const char *fields, const char *fiel
     snprintf(mark, sizeof mark, "<p class=\"error\" id=\"%s-hint\">", field);
     CHECK(says(browser, mark));
     const char *first = strstr(browser->html, "aria-invalid");
-    CHECK_STR(first != NULL && strstr(first + 1, "aria-invalid") == NULL ? field : fields, field);
+    CHECK_STR(first != nullptr && strstr(first + 1, "aria-invalid") == nullptr ? field : fields,
+              field);
 }
 
 static void test_bad_input_loses_nothing(struct bench *bench)
@@ -132,7 +133,7 @@ static void test_bad_input_loses_nothing(struct bench *bench)
     answer(head, "move=next&f.take.no.such=1&f.take.series.choir=1&" CLASS("9:00-10:00"), DONE);
     CHECK(says(head, "&lt;b&gt;&quot; is ready"));
     CHECK(says(head, "Enrol a kiosk") && says(head, "Connect your group chat"));
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct revision_load load;
     CHECK(revision_read_load(bench->store, 0, &arena, &load) && load.is_setup);
     CHECK_INT(store_catalogue(bench->store)->series_len, 1);
@@ -151,16 +152,17 @@ static void test_the_last_step_follows_the_earlier_ones(struct bench *bench)
     answer(head, "move=find&f.find=CHOIR+practice", "/setup/programmes");
     CHECK(says(head, "name=\"f.take.series.choir\" checked"));
     answer(head, "move=promises&" FLOODS, "/setup/promises");
-    CHECK(says(head, "within 30 minutes") && strstr(head->html, "Damaged road") == NULL);
+    CHECK(says(head, "within 30 minutes") && strstr(head->html, "Damaged road") == nullptr);
 
     look(head, "/setup/hours");
-    CHECK(strstr(head->html, "while the door is shut") == NULL);
+    CHECK(strstr(head->html, "while the door is shut") == nullptr);
     submit(head, WIZARD_FORM, WIZARD_WEEK "f.night=no&f.sat.staffed=14-17");
     look(head, "/setup/hours");
     CHECK(says(head, "Sat: someone is on duty while the door is shut"));
     look(head, "/setup/promises");
     CHECK(says(head, "Sat 14:00–17:00"));
-    CHECK(says(head, "within 1 working hour") && strstr(head->html, "within 30 minutes") == NULL);
+    CHECK(says(head, "within 1 working hour") &&
+          strstr(head->html, "within 30 minutes") == nullptr);
 
     /* The addresses of the former steps lead to the first one. */
     look(head, "/setup/grids");
@@ -168,10 +170,11 @@ static void test_the_last_step_follows_the_earlier_ones(struct bench *bench)
     answer(head, "f.name=First&f.kind=rest-stop&" WIZARD_STATION, "/setup/hours");
     look(head, "/setup/programmes");
     CHECK(says(head, "name=\"f.take.lendables.raincoats\" checked"));
-    CHECK(strstr(head->html, "value=\"any_hour\"") == NULL);
-    CHECK(says(head, "Answered within 1 working day") && strstr(head->html, "in 12 hours") == NULL);
+    CHECK(strstr(head->html, "value=\"any_hour\"") == nullptr);
+    CHECK(says(head, "Answered within 1 working day") &&
+          strstr(head->html, "in 12 hours") == nullptr);
     answer(head, "move=find&f.take.requests.rider-voice=", "/setup/programmes");
-    CHECK(says(head, "Tell us your problems") && strstr(head->html, "in 12 hours") == NULL);
+    CHECK(says(head, "Tell us your problems") && strstr(head->html, "in 12 hours") == nullptr);
     CHECK_INT(count_stations(bench), 0);
     end(bench);
 }
@@ -199,7 +202,7 @@ static void test_repeats_make_one_station(struct bench *bench)
         CHECK_INT(revision_in_force(bench->store), revision);
         CHECK_INT(count_stations(bench), stations);
         look(head, "/setup/station");
-        CHECK(strstr(head->html, "1 Main Road") == NULL);
+        CHECK(strstr(head->html, "1 Main Road") == nullptr);
     }
     refuse(head, "f.name=First&" WIZARD_STATION, "f.name");
     close_browser(&other);

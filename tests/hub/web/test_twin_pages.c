@@ -49,10 +49,10 @@ static void sign_both_in(struct hub *hub)
 static void file(struct hub *hub, const char *kind, struct arena *arena)
 {
     struct world *world = &hub->home.world;
-    SCOPED_BUF personal = {0};
-    struct envelope envelope = {0};
+    SCOPED_BUF personal = {};
+    struct envelope envelope = {};
     struct verdict verdict;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     struct apply_context context = {.arrived_at = world->clock.wall};
     number_make(1, 7, hub->ticket);
     buf_puts(&personal, "{\"name\":\"Zhao\",\"phone\":\"13800005678\"}");
@@ -66,7 +66,7 @@ static void file(struct hub *hub, const char *kind, struct arena *arena)
                      "\"grid\":\"%s\",\"fields\":{\"what\":\"%s\"}}",
                      hub->ticket, kind, kind, str_equal(kind, "harm") ? "g1" : "", kind);
     CHECK_INT(
-        store_submit(world->kiosks[0].store, OP_FILE, body, &envelope, &context, NULL, &verdict),
+        store_submit(world->kiosks[0].store, OP_FILE, body, &envelope, &context, nullptr, &verdict),
         OK);
     world_settle(world);
 }
@@ -78,7 +78,7 @@ static void begin(struct pair *pair, const char *content, enum member_role role,
         struct hub *hub = &pair->hubs[i];
         hub->reader.home = hub->head.home = &hub->home;
         start(&hub->home);
-        fixture_publish_changed(hub->home.world.hub.store, 2, NULL, NULL, content);
+        fixture_publish_changed(hub->home.world.hub.store, 2, nullptr, nullptr, content);
         hire(&hub->home, "zhou", role, hub->reader_badge);
         hire(&hub->home, "wang", MEMBER_HEAD, hub->head_badge);
         world_settle(&hub->home.world);
@@ -117,7 +117,7 @@ static bool is_same_page(struct pair *pair, const char *path, const char *form)
     struct browser *a = &pair->hubs[0].reader, *b = &pair->hubs[1].reader;
     for (int i = 0; i < 2; i++) {
         struct browser *browser = &pair->hubs[i].reader;
-        if (form != NULL) {
+        if (form != nullptr) {
             post(browser, path, form);
         } else {
             look(browser, path);
@@ -168,15 +168,15 @@ static void compare(struct pair *pair)
     const char *ticket = pair->hubs[0].ticket;
     const char *page = arena_printf(&pair->arena, "/matter/%s", ticket);
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
-        CHECK(is_same_page(pair, pages[i], NULL));
+        CHECK(is_same_page(pair, pages[i], nullptr));
         CHECK_INT(pair->hubs[0].reader.status, 200);
     }
     for (size_t i = 0; i < sizeof questions / sizeof questions[0]; i++) {
         CHECK(is_same_answer(pair, questions[i]));
     }
-    CHECK(is_same_page(pair, arena_printf(&pair->arena, "%s/transfer", page), NULL));
-    CHECK(is_same_page(pair, arena_printf(&pair->arena, "/slip/%s", ticket), NULL));
-    CHECK(is_same_page(pair, page, NULL));
+    CHECK(is_same_page(pair, arena_printf(&pair->arena, "%s/transfer", page), nullptr));
+    CHECK(is_same_page(pair, arena_printf(&pair->arena, "/slip/%s", ticket), nullptr));
+    CHECK(is_same_page(pair, page, nullptr));
     CHECK(says(&pair->hubs[0].reader, "<h1>Meeting</h1>"));
     CHECK(is_same_page(pair, "/search", "find=13800005678"));
     CHECK(is_same_page(pair, "/search", "find=Meeting"));
@@ -230,7 +230,7 @@ static void test_the_comparison_sees_a_difference(void)
 {
     static struct pair pair;
     begin(&pair, KINDS("72"), MEMBER_GREETER, "repair");
-    CHECK(!is_same_page(&pair, "/requests", NULL));
+    CHECK(!is_same_page(&pair, "/requests", nullptr));
     CHECK(!is_same_answer(&pair, "list"));
     end(&pair);
 }

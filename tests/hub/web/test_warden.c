@@ -55,13 +55,13 @@ struct stage {
 
 static bool lacks(const struct browser *browser, const char *text)
 {
-    return strstr(browser->html, text) == NULL;
+    return strstr(browser->html, text) == nullptr;
 }
 
 static void read_after(const char *text, const char *mark, char *out, size_t size)
 {
     const char *at = strstr(text, mark);
-    at = at != NULL ? at + strlen(mark) : "";
+    at = at != nullptr ? at + strlen(mark) : "";
     (void)snprintf(out, size, "%.*s", (int)strcspn(at, "<\""), at);
 }
 
@@ -70,7 +70,7 @@ static void care(struct stage *stage, enum op_kind kind, const char *person, jso
     struct verdict verdict;
     json_object_set_new(body, "person", json_string(person));
     json_object_set_new(body, "by", json_string("liu"));
-    CHECK_INT(people_enter(stage->hub, NULL, kind, body, NULL, NULL, &verdict), OK);
+    CHECK_INT(people_enter(stage->hub, nullptr, kind, body, nullptr, nullptr, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 
@@ -79,7 +79,7 @@ static void add_elder(struct stage *stage, const char *name, char out[PERSON_ID_
     struct verdict verdict;
     struct op_id id;
     CHECK_INT(
-        people_enter(stage->hub, NULL, OP_RESIDENT,
+        people_enter(stage->hub, nullptr, OP_RESIDENT,
                      json_pack("{sssssi}", "station", "demo", "estate", "e", "building", 1),
                      json_pack("{ssssss}", "name", name, "phone", "13800000021", "room", "501"),
                      &id, &verdict),
@@ -115,7 +115,7 @@ static void begin(struct stage *stage)
     char badge[BADGE_CODE_SIZE];
     start(&stage->home);
     stage->hub = stage->home.world.hub.store;
-    fixture_publish_changed(stage->hub, 2, NULL, NULL, content);
+    fixture_publish_changed(stage->hub, 2, nullptr, nullptr, content);
     hire(&stage->home, "liu", MEMBER_OFFICER, stage->liu_badge);
     hire(&stage->home, "wang", MEMBER_HEAD, badge);
     add_elder(stage, "Mine", stage->mine);
@@ -353,7 +353,7 @@ static void test_findings(void)
     look(&stage.zhou, "");
     CHECK(says(&stage.zhou, "Low on pills") && lacks(&stage.zhou, "Mine"));
     assign(&stage, TEXT(&stage, "place=e%%2F1&elder.%s=on", stage.mine));
-    fixture_publish_changed(stage.hub, 3, NULL, NULL, WITHOUT_JOT);
+    fixture_publish_changed(stage.hub, 3, nullptr, nullptr, WITHOUT_JOT);
     look(&stage.zhou, "/building/report");
     CHECK(says(&stage.zhou, "cannot be sent from here"));
     post(&stage.zhou, "/building/report", "about=building&finding=unsafe&when=soon");
@@ -388,7 +388,7 @@ static void check_questions(struct stage *stage)
                         .keys = &stage->home.world.hub.keys};
     CHECK(member_find_any(stage->hub, stage->id, &desk.member));
     for (size_t i = 0; i < sizeof questions / sizeof questions[0]; i++) {
-        SCOPED_BUF answer = {0};
+        SCOPED_BUF answer = {};
         json_auto_t *question = json_pack("{ssssss}", "what", questions[i], "ticket",
                                           stage->home.ticket, "path", "care");
         desk_answer(&desk, question, &answer);
@@ -402,7 +402,7 @@ static void test_everything_else_is_refused(void)
     size_t n = 0;
     begin(&stage);
     int64_t ops = count(&stage, "op");
-    for (const char *path; (path = routes_find_path(n)) != NULL; n++) {
+    for (const char *path; (path = routes_find_path(n)) != nullptr; n++) {
         if (strlen(path) > 1 && !str_equal(path, "/in") && !str_equal(path, "/out") &&
             !str_equal(path, "/link/*") && !str_equal(path, "/retry") &&
             !str_equal(path, "/scan/*")) {
@@ -418,8 +418,8 @@ static void test_everything_else_is_refused(void)
     CHECK(strncmp(stage.zhou.location, "/T/", 3) == 0);
     check_refused(&stage, TEXT(&stage, "/photos/matter/%s", stage.home.ticket));
     check_refused(&stage, TEXT(&stage, "/resident/%s", stage.mine));
-    for (const struct mechanism *const *one = mechanisms; *one != NULL; one++) {
-        if ((*one)->ledger != NULL) {
+    for (const struct mechanism *const *one = mechanisms; *one != nullptr; one++) {
+        if ((*one)->ledger != nullptr) {
             check_refused(&stage, TEXT(&stage, "/ledger/%s", (*one)->ledger->word));
         }
     }
@@ -440,13 +440,13 @@ static void test_she_is_no_colleague(void)
     static struct stage stage;
     struct member wanted;
     begin(&stage);
-    CHECK_INT((int64_t)member_list(stage.hub, "", NULL, 0), 3);
+    CHECK_INT((int64_t)member_list(stage.hub, "", nullptr, 0), 3);
     look(&stage.wang, "/requests");
     CHECK(says(&stage.wang, "liu") && lacks(&stage.wang, "Zhou"));
     look(&stage.wang, "/admin");
     CHECK(says(&stage.wang, TEXT(&stage, "data-warden=\"%s\"", stage.id)) &&
           lacks(&stage.wang, TEXT(&stage, "data-account=\"%s\"", stage.id)));
-    struct account_change change = {ACCOUNT_CHANGE, NULL, &wanted};
+    struct account_change change = {ACCOUNT_CHANGE, nullptr, &wanted};
     CHECK(member_find_any(stage.hub, stage.id, &wanted));
     wanted.station[0] = '\0';
     CHECK_INT(account_check(stage.hub, &change), ADMIN_WARDEN_STATION);

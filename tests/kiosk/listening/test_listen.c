@@ -28,7 +28,7 @@ static void say(struct world *world, const char *button, const char *words)
 
 static bool was_read(const struct world *world, const char *words)
 {
-    return strstr(world->all_heard.data, words) != NULL;
+    return strstr(world->all_heard.data, words) != nullptr;
 }
 
 static int64_t count_ops(struct world *world)
@@ -85,7 +85,7 @@ static void test_speech_alone_does_nothing(struct world *world)
     CHECK(shows(world, "没找到"));
     touch(world, "nav.home");
     CHECK(world->app.visit.listening.words[0] == '\0' &&
-          world->app.visit.listening.ogg.data == NULL);
+          world->app.visit.listening.ogg.data == nullptr);
     start_visit(world);
     CHECK_INT(count_ops(world), before);
 }
@@ -250,7 +250,7 @@ static void test_the_columns_are_level(struct world *world)
     say(world, "listen.again", "我想理发");
     const struct draw_cmd *left = draw_find_id(app_frame(&world->app), "found.service.haircut");
     const struct draw_cmd *right = draw_find_id(app_frame(&world->app), "listen.note");
-    CHECK(left != NULL && right != NULL && left->seen.y == right->seen.y);
+    CHECK(left != nullptr && right != nullptr && left->seen.y == right->seen.y);
 }
 
 int main(void)

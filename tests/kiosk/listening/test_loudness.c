@@ -4,7 +4,7 @@
 #include "kiosk/audio/loudness.h"
 #include "support/check.h"
 
-enum { FRAME = 1600, FRAMES = 200 };
+constexpr int FRAME = 1600, FRAMES = 200;
 
 /* The last stretch lasts to the end, and has 0 frames. */
 struct stretch {
@@ -15,7 +15,7 @@ struct stretch {
 static struct loudness hear(const struct stretch *stretch)
 {
     static int16_t samples[FRAMES * FRAME];
-    struct loudness loudness = {0};
+    struct loudness loudness = {};
     size_t n = 0;
     for (int done = 0; loudness.n < FRAMES && !loudness_ends_sentence(&loudness);) {
         for (int i = 0; i < FRAME; i++) {
@@ -40,9 +40,9 @@ struct signal {
 
 static bool is_steady(struct signal signal)
 {
-    enum { SAMPLES = 30 * FRAME };
+    constexpr int SAMPLES = 30 * FRAME;
     static int16_t samples[SAMPLES];
-    struct loudness loudness = {0};
+    struct loudness loudness = {};
     uint32_t dice = 1;
     for (int i = 0; i < SAMPLES; i++) {
         double s = i / (10.0 * FRAME);

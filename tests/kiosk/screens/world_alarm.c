@@ -14,11 +14,11 @@ static bool submit(struct world *world, enum op_kind kind, const char *fields)
     struct apply_context context = {.arrived_at = world->now, .by_staff = true};
     struct verdict verdict;
     char body[160];
-    if (alarm == NULL) {
+    if (alarm == nullptr) {
         return false;
     }
     (void)snprintf(body, sizeof body, "{\"op\":\"%s\",%s}", alarm->id, fields);
-    return store_submit(world->store, kind, body, NULL, &context, NULL, &verdict) == OK &&
+    return store_submit(world->store, kind, body, nullptr, &context, nullptr, &verdict) == OK &&
            verdict.code == VERDICT_ACCEPTED;
 }
 
@@ -30,9 +30,9 @@ static bool set_reach(struct world *world, const struct reach *reach)
     if (store_begin(world->store) != OK) {
         return false;
     }
-    reach_set(world->store, alarm != NULL ? REACH_ALARM : REACH_REQUEST,
-              alarm != NULL ? alarm->id : app->visit.submission.answer.ticket, app->setup.station,
-              reach);
+    reach_set(world->store, alarm != nullptr ? REACH_ALARM : REACH_REQUEST,
+              alarm != nullptr ? alarm->id : app->visit.submission.answer.ticket,
+              app->setup.station, reach);
     return store_commit(world->store) == OK;
 }
 
@@ -48,7 +48,7 @@ static bool add_channel(struct world *world)
 /* Staff raise many alarms and take each, but close none. */
 static bool add_crowd(struct world *world)
 {
-    enum { CROWD = 20 };
+    constexpr int CROWD = 20;
     struct apply_context context = {.arrived_at = world->now, .by_staff = true};
     bool is_done = true;
     for (int i = 0; i < CROWD && is_done; i++) {
@@ -58,13 +58,14 @@ static bool add_crowd(struct world *world)
         (void)snprintf(body, sizeof body,
                        "{\"by\":\"officer\",\"station\":\"%s\",\"kind\":\"water\",\"minutes\":30}",
                        world->app.setup.station);
-        is_done = store_submit(world->store, OP_WHISTLE, body, NULL, &context, &op, &verdict) == OK;
+        is_done =
+            store_submit(world->store, OP_WHISTLE, body, nullptr, &context, &op, &verdict) == OK;
         hex_encode(op.bytes, sizeof op.bytes, id);
         (void)snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"officer\"}", id);
-        is_done =
-            is_done &&
-            store_submit(world->store, OP_ALARM_TAKE, body, NULL, &context, NULL, &verdict) == OK &&
-            verdict.code == VERDICT_ACCEPTED;
+        is_done = is_done &&
+                  store_submit(world->store, OP_ALARM_TAKE, body, nullptr, &context, nullptr,
+                               &verdict) == OK &&
+                  verdict.code == VERDICT_ACCEPTED;
     }
     return is_done;
 }
@@ -108,22 +109,23 @@ static bool carry_out(struct world *world, const char *word)
 
 static bool finish_job(struct world *world)
 {
-    SCOPED_ARENA arena = {0};
-    struct job job = {0};
+    SCOPED_ARENA arena = {};
+    struct job job = {};
     struct query *row =
         db_query(store_db(world->store), "SELECT ticket FROM request ORDER BY op DESC LIMIT 1", "");
     const char *ticket = arena_strdup(&arena, query_next(row) ? query_text(row, 0) : "");
     query_end(row);
     bool is_done = true;
     for (int i = 0; is_done && i < 2; i++) {
-        SCOPED_BUF body = {0};
+        SCOPED_BUF body = {};
         struct verdict verdict;
         struct apply_context context = {.arrived_at = world->now, .by_staff = true};
-        job_put_body(world->store,
-                     &(struct job_body){ticket, job.id, "officer", .desk = i == 0 ? "物业" : NULL},
-                     &body);
-        is_done = store_submit(world->store, i == 0 ? OP_JOB_PASS : OP_JOB_FINISH, body.data, NULL,
-                               &context, NULL, &verdict) == OK &&
+        job_put_body(
+            world->store,
+            &(struct job_body){ticket, job.id, "officer", .desk = i == 0 ? "物业" : nullptr},
+            &body);
+        is_done = store_submit(world->store, i == 0 ? OP_JOB_PASS : OP_JOB_FINISH, body.data,
+                               nullptr, &context, nullptr, &verdict) == OK &&
                   verdict.code == VERDICT_ACCEPTED &&
                   job_find_current(world->store, ticket, &arena, &job);
     }

@@ -12,7 +12,7 @@
 #include "features/wall/content.h"
 #include "kiosk/transcripts/visitor.h"
 
-enum { LINKS_MAX = 64, DEEPEST = 3 };
+constexpr int LINKS_MAX = 64, DEEPEST = 3;
 
 static const struct catalogue *catalogue_of(const struct visitor_at_kiosk *her)
 {
@@ -55,8 +55,8 @@ static size_t collect_links(struct visitor_at_kiosk *her, struct link out[LINKS_
     for (int page = 0; has_more; page++) {
         has_more = visitor_turn_to(her, page);
         const struct draw_list *list = app_frame(&her->walk.world->app);
-        for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL && n < LINKS_MAX;
-             cmd = draw_next_node(list, cmd)) {
+        for (const struct draw_cmd *cmd = draw_next_node(list, nullptr);
+             cmd != nullptr && n < LINKS_MAX; cmd = draw_next_node(list, cmd)) {
             const struct draw_node *node = &cmd->node;
             if (node->action.kind != ACT_GO || node->enabled == NODE_DISABLED ||
                 str_starts(node->id, "nav.")) {
@@ -104,15 +104,15 @@ static bool is_first_time(struct walk *walk, const struct link *link)
 /* Gives the first answer to each question of a policy's card, up to the outlook. */
 static void answer_policy(struct visitor_at_kiosk *her)
 {
-    enum { QUESTIONS_MAX = 12 };
+    constexpr int QUESTIONS_MAX = 12;
     struct app *app = &her->walk.world->app;
     for (int i = 0; i < QUESTIONS_MAX && app_location(app)->screen == SCREEN_POLICY; i++) {
         const struct draw_list *list = app_frame(app);
-        const struct draw_cmd *cmd = draw_next_node(list, NULL);
-        while (cmd != NULL && cmd->node.role != ROLE_CHECK) {
+        const struct draw_cmd *cmd = draw_next_node(list, nullptr);
+        while (cmd != nullptr && cmd->node.role != ROLE_CHECK) {
             cmd = draw_next_node(list, cmd);
         }
-        if (cmd != NULL) {
+        if (cmd != nullptr) {
             (void)walk_tap(&her->walk, arena_printf(&her->paper->arena, "#%s", cmd->node.id));
         }
     }
@@ -172,7 +172,7 @@ static void read_pages(struct visitor_at_kiosk *her)
     for (int i = 0; i < VISITOR_COUNT; i++) {
         const struct menu *menu =
             catalogue_find_menu(all, her->walk.world->app.setup.station, (enum visitor)i);
-        if (menu != NULL && menu->visitor == (enum visitor)i &&
+        if (menu != nullptr && menu->visitor == (enum visitor)i &&
             take_up(her, VOLUME_PAGES, SCREEN_HOME,
                     (struct item){"home of", "", visitors[i], menu->greeting})) {
             her->errand.as = (enum visitor)i;
@@ -296,14 +296,14 @@ static void borrow(struct visitor_at_kiosk *her, const struct lendable *lendable
 /* She comes back every week until it is handed out. */
 static void fetch_supply(struct visitor_at_kiosk *her, const struct appointment *appointment)
 {
-    enum { WEEK_S = 7 * DAY_S, WEEKS_MAX = 53 };
+    constexpr int WEEK_S = 7 * DAY_S, WEEKS_MAX = 53;
     struct slip_held slip;
     struct appointment again = *appointment;
     her->is_silent = her->now > her->began_at;
     visitor_begin(her);
     her->is_silent = false;
     again.at += WEEK_S;
-    if (visitor_find(her, "submit") != NULL) {
+    if (visitor_find(her, "submit") != nullptr) {
         (void)visitor_finish(her, &slip);
     } else if (again.at > her->began_at + (instant)WEEKS_MAX * WEEK_S) {
         visitor_fail(her, "it is not handed out within a year");
@@ -316,8 +316,8 @@ static void use_things(struct visitor_at_kiosk *her)
 {
     const struct catalogue *all = catalogue_of(her);
     const struct article *article;
-    for (size_t i = 0; (article = catalogue_article(all, i)) != NULL; i++) {
-        bool is_lent = catalogue_supply_of(all, article) == NULL;
+    for (size_t i = 0; (article = catalogue_article(all, i)) != nullptr; i++) {
+        bool is_lent = catalogue_supply_of(all, article) == nullptr;
         if (!take_up(her, VOLUME_THINGS, is_lent ? SCREEN_THING : SCREEN_SUPPLY,
                      (struct item){is_lent ? "loan" : "supply", article->station, article->id,
                                    article->name})) {
@@ -359,10 +359,10 @@ static void come_as_rider(struct visitor_at_kiosk *her)
 
 /* ---- bookings and queues ---- */
 
-static void take_number(struct visitor_at_kiosk *her, const struct appointment *appointment)
+static void take_number(struct visitor_at_kiosk *her,
+                        [[maybe_unused]] const struct appointment *appointment)
 {
     struct slip_held slip;
-    (void)appointment;
     her->errand.first = arena_printf(&her->paper->arena, "#queue.%s", her->errand.ref);
     her->errand.ref = "";
     visitor_begin(her);
@@ -399,7 +399,7 @@ static void plan_bookings(struct visitor_at_kiosk *her)
 static void keep_appointments(struct visitor_at_kiosk *her)
 {
     struct world *world = her->walk.world;
-    while (her->appointments != NULL) {
+    while (her->appointments != nullptr) {
         const struct appointment *next = her->appointments;
         instant due_at;
         her->appointments = next->next;

@@ -46,7 +46,7 @@ static void work(struct visitor_at_kiosk *her, enum op_kind kind, const char *su
 static void give_up(struct visitor_at_kiosk *her, const char *button, const char *state)
 {
     if (!walk_tap(&her->walk, button)) {
-        walk_tell(&her->walk, "there is no", button, (struct box){0});
+        walk_tell(&her->walk, "there is no", button, (struct box){});
         return;
     }
     her->state = "asked if sure";
@@ -111,7 +111,7 @@ static const char *answer_leading_to(struct arena *arena, const struct request_k
                                      const struct field *field)
 {
     if (field->condition.kind == CONDITION_NONE) {
-        return NULL;
+        return nullptr;
     }
     const struct field *earlier = &kind->fields[field->condition.field];
     size_t option = field->condition.option + (field->condition.kind == CONDITION_UNLESS);
@@ -142,7 +142,7 @@ static void answer_otherwise(struct visitor_at_kiosk *her, const struct request_
             errands_once(her);
         }
     }
-    her->errand.answers[0] = her->errand.answers[1] = NULL;
+    her->errand.answers[0] = her->errand.answers[1] = nullptr;
 }
 
 /* The last ticket stays open, so it is filed after all other errands of the day. */
@@ -236,7 +236,7 @@ static void book(struct visitor_at_kiosk *her, const struct session_info *sessio
 
 void errands_booking(struct visitor_at_kiosk *her, const struct appointment *appointment)
 {
-    enum { LOOKED_AT = 40, PATIENCE_DAYS = 400, WEEK_DAYS = 7 };
+    constexpr int LOOKED_AT = 40, PATIENCE_DAYS = 400, WEEK_DAYS = 7;
     struct app *app = &her->walk.world->app;
     const struct series *series = catalogue_find_bookable(app->setup.catalogue, her->errand.ref);
     struct arena *arena = &her->paper->arena;
@@ -275,11 +275,11 @@ void errands_booking(struct visitor_at_kiosk *her, const struct appointment *app
 static void work_on_wall(struct visitor_at_kiosk *her, enum op_kind kind, const char *members)
 {
     struct apply_context context = {.arrived_at = her->walk.world->now, .by_staff = true};
-    struct verdict verdict = {0};
+    struct verdict verdict = {};
     const char *body = arena_printf(&her->paper->arena, "{\"by\":\"%s\",\"zh\":\"NOTE\",%s}",
                                     errands_staff, members);
     settle(her, kind,
-           store_submit(her->walk.world->store, kind, body, NULL, &context, NULL, &verdict),
+           store_submit(her->walk.world->store, kind, body, nullptr, &context, nullptr, &verdict),
            &verdict);
 }
 
@@ -292,7 +292,7 @@ static void answer_posting(struct visitor_at_kiosk *her, const struct wall *wall
     if (wall->manner != WALL_CLAIM) {
         const char *touch = wall->manner == WALL_SUPPORT ? "#posting.support" : "#opinion.1";
         if (!walk_tap(&her->walk, touch)) {
-            walk_tell(&her->walk, "there is no", touch, (struct box){0});
+            walk_tell(&her->walk, "there is no", touch, (struct box){});
         }
         her->state = "touched";
         walk_see(&her->walk);
@@ -300,7 +300,7 @@ static void answer_posting(struct visitor_at_kiosk *her, const struct wall *wall
     if (wall->answers[0] != '\0') {
         her->errand.first = "#posting.answer";
         (void)file_and_fail(her, claim);
-        her->errand.first = NULL;
+        her->errand.first = nullptr;
     }
 }
 
@@ -311,7 +311,7 @@ void errands_wall(struct visitor_at_kiosk *her, const struct wall *wall)
     struct posting posting;
     her->errand.first = "#wall.propose";
     visitor_begin(her);
-    her->errand.first = NULL;
+    her->errand.first = nullptr;
     if (!visitor_finish(her, &source)) {
         return;
     }

@@ -11,7 +11,7 @@
 #include "base/str.h"
 #include "kiosk/transcripts/visitor.h"
 
-enum { WIDTH_PX = 1080, HEIGHT_PX = 1920 };
+constexpr int WIDTH_PX = 1080, HEIGHT_PX = 1920;
 
 enum { OPTION_LANG, OPTION_STATION, OPTION_AT, OPTION_OFFLINE, OPTION_NO_PHONE, OPTIONS };
 
@@ -19,8 +19,8 @@ static const struct program_option options[OPTIONS] = {
     {"--lang", "zh|en", "only this language", OPTION_OPTIONAL},
     {"--station", "ID", "only this station", OPTION_OPTIONAL},
     {"--at", "SECONDS", "the Unix time of the first errand", OPTION_OPTIONAL},
-    {"--offline", NULL, "the kiosk has lost its hub", OPTION_OPTIONAL},
-    {"--no-phone", NULL, "the visitor leaves no number unless she must", OPTION_OPTIONAL},
+    {"--offline", nullptr, "the kiosk has lost its hub", OPTION_OPTIONAL},
+    {"--no-phone", nullptr, "the visitor leaves no number unless she must", OPTION_OPTIONAL},
 };
 
 static const struct program program = {
@@ -52,15 +52,15 @@ static void walk_stations(struct visitor_at_kiosk *her, const char *content,
                           const char *const *given)
 {
     struct world *world = her->walk.world;
-    const char *only = given[OPTION_STATION], *station = only != NULL ? only : "demo";
-    for (size_t next = 0; station != NULL;) {
-        open_station(her, station, content, given[OPTION_OFFLINE] != NULL);
+    const char *only = given[OPTION_STATION], *station = only != nullptr ? only : "demo";
+    for (size_t next = 0; station != nullptr;) {
+        open_station(her, station, content, given[OPTION_OFFLINE] != nullptr);
         errands_run(her);
         const struct catalogue *all = world->app.setup.catalogue;
         next += next < all->stations_len && str_equal(all->stations[next].id, "demo");
-        station = only == NULL && next < all->stations_len
+        station = only == nullptr && next < all->stations_len
                       ? arena_strdup(&her->paper->arena, all->stations[next++].id)
-                      : NULL;
+                      : nullptr;
         world_close(world);
     }
 }
@@ -68,11 +68,12 @@ static void walk_stations(struct visitor_at_kiosk *her, const char *content,
 /* For programs: a line for each screen or slip, with its time, errand, label and every phrase. */
 static bool write_table(struct paper *paper, const char *folder, const char *language)
 {
-    SCOPED_BUF out = {0};
-    for (const struct transcript *one = paper->transcripts; one != NULL; one = one->next) {
-        for (const struct passage *at = one->passages; at != NULL; at = at->next) {
+    SCOPED_BUF out = {};
+    for (const struct transcript *one = paper->transcripts; one != nullptr; one = one->next) {
+        for (const struct passage *at = one->passages; at != nullptr; at = at->next) {
             buf_printf(&out, "%lld\t%s\t%s", (long long)at->at, one->title, at->label);
-            for (const struct phrase *phrase = at->phrases; phrase != NULL; phrase = phrase->next) {
+            for (const struct phrase *phrase = at->phrases; phrase != nullptr;
+                 phrase = phrase->next) {
                 buf_printf(&out, "\t%s", phrase->text);
             }
             buf_putc(&out, '\n');
@@ -85,7 +86,7 @@ static bool write_table(struct paper *paper, const char *folder, const char *lan
 static bool write_language(const char *const *arguments, const char *const *given, instant at,
                            const char *language)
 {
-    struct paper paper = {0};
+    struct paper paper = {};
     SCOPED_FREE struct visitor_at_kiosk *her = xalloc(sizeof *her);
     *her = (struct visitor_at_kiosk){
         .walk = {.how.lang = str_equal(language, "zh") ? LANG_ZH : LANG_EN,
@@ -93,7 +94,7 @@ static bool write_language(const char *const *arguments, const char *const *give
                  .is_direct = true},
         .paper = &paper,
         .began_at = at,
-        .keeps_phone = given[OPTION_NO_PHONE] != NULL};
+        .keeps_phone = given[OPTION_NO_PHONE] != nullptr};
     walk_stations(her, arguments[0], given);
     bool is_written = paper_transcribe(&paper, arguments[1], language) &&
                       write_table(&paper, arguments[1], language);
@@ -108,18 +109,18 @@ static bool write_language(const char *const *arguments, const char *const *give
 int main(int argc, char **argv)
 {
     static const char *const languages[] = {"zh", "en"};
-    const char *given[OPTIONS] = {NULL}, *arguments[3];
+    const char *given[OPTIONS] = {nullptr}, *arguments[3];
     enum options_result parsed = options_parse(&program, argc, argv, given, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? 0 : EXIT_USAGE;
     }
     const char *only = given[OPTION_LANG];
     instant at = WORLD_NOW;
-    if (given[OPTION_AT] != NULL && !str_to_int(given[OPTION_AT], WORLD_NOW, INT32_MAX, &at)) {
+    if (given[OPTION_AT] != nullptr && !str_to_int(given[OPTION_AT], WORLD_NOW, INT32_MAX, &at)) {
         return options_complain(&program, "--at is \"%s\"; expected %d or more", given[OPTION_AT],
                                 WORLD_NOW);
     }
-    if (only != NULL && !str_equal(only, "zh") && !str_equal(only, "en")) {
+    if (only != nullptr && !str_equal(only, "zh") && !str_equal(only, "en")) {
         return options_complain(&program, "--lang is \"%s\"; expected zh or en", only);
     }
     if (mkdir(arguments[1], 0755) != 0 && errno != EEXIST) {
@@ -128,7 +129,7 @@ int main(int argc, char **argv)
     text_init();
     bool is_good = true;
     for (size_t i = 0; i < sizeof languages / sizeof languages[0]; i++) {
-        if (only == NULL || str_equal(only, languages[i])) {
+        if (only == nullptr || str_equal(only, languages[i])) {
             is_good &= write_language(arguments, given, at, languages[i]);
         }
     }

@@ -25,7 +25,7 @@ static const char legend[] =
 struct transcript *paper_begin(struct paper *paper, enum volume volume, const char *title)
 {
     struct transcript **end = &paper->transcripts;
-    while (*end != NULL) {
+    while (*end != nullptr) {
         end = &(*end)->next;
     }
     *end = arena_array(&paper->arena, 1, sizeof **end);
@@ -36,7 +36,7 @@ struct transcript *paper_begin(struct paper *paper, enum volume volume, const ch
 struct passage *paper_add_passage(struct paper *paper, struct transcript *to, const char *label)
 {
     struct passage **end = &to->passages;
-    while (*end != NULL) {
+    while (*end != nullptr) {
         end = &(*end)->next;
     }
     *end = arena_array(&paper->arena, 1, sizeof **end);
@@ -47,7 +47,7 @@ struct passage *paper_add_passage(struct paper *paper, struct transcript *to, co
 void paper_add_phrase(struct paper *paper, struct passage *to, const char *text)
 {
     struct phrase **end = &to->phrases;
-    while (*end != NULL) {
+    while (*end != nullptr) {
         end = &(*end)->next;
     }
     *end = arena_array(&paper->arena, 1, sizeof **end);
@@ -56,7 +56,7 @@ void paper_add_phrase(struct paper *paper, struct passage *to, const char *text)
 
 bool passage_has(const struct passage *passage, const char *text, size_t n)
 {
-    for (const struct phrase *at = passage->phrases; at != NULL && n-- > 0; at = at->next) {
+    for (const struct phrase *at = passage->phrases; at != nullptr && n-- > 0; at = at->next) {
         if (str_equal(at->text, text)) {
             return true;
         }
@@ -67,7 +67,7 @@ bool passage_has(const struct passage *passage, const char *text, size_t n)
 size_t passage_len(const struct passage *passage)
 {
     size_t n = 0;
-    for (const struct phrase *at = passage->phrases; at != NULL; at = at->next) {
+    for (const struct phrase *at = passage->phrases; at != nullptr; at = at->next) {
         n++;
     }
     return n;
@@ -77,7 +77,7 @@ size_t passage_len(const struct passage *passage)
 static size_t count_shared(const struct passage *passage, const struct passage *other)
 {
     size_t bytes = 0;
-    for (const struct phrase *at = passage->phrases; at != NULL; at = at->next) {
+    for (const struct phrase *at = passage->phrases; at != nullptr; at = at->next) {
         bytes += passage_has(other, at->text, SIZE_MAX) ? strlen(at->text) : 0;
     }
     return bytes;
@@ -86,20 +86,20 @@ static size_t count_shared(const struct passage *passage, const struct passage *
 static bool is_same(const struct passage *passage, const struct passage *other)
 {
     const struct phrase *a = passage->phrases, *b = other->phrases;
-    for (; a != NULL && b != NULL && str_equal(a->text, b->text); a = a->next, b = b->next) {
+    for (; a != nullptr && b != nullptr && str_equal(a->text, b->text); a = a->next, b = b->next) {
     }
-    return a == NULL && b == NULL;
+    return a == nullptr && b == nullptr;
 }
 
 /* Sets `same` or `model` to one of the earlier passages of the same screen, if any fits. */
 static void find_model(struct passage *earlier, struct passage *passage)
 {
     size_t most = count_shared(passage, passage) / 4;
-    for (; earlier != NULL && passage->same == NULL; earlier = earlier->next_new) {
+    for (; earlier != nullptr && passage->same == nullptr; earlier = earlier->next_new) {
         if (!str_equal(earlier->label, passage->label)) {
             continue;
         }
-        size_t shared = earlier->model == NULL ? count_shared(passage, earlier) : 0;
+        size_t shared = earlier->model == nullptr ? count_shared(passage, earlier) : 0;
         if (is_same(passage, earlier)) {
             passage->same = earlier;
         } else if (shared > most) {
@@ -107,8 +107,8 @@ static void find_model(struct passage *earlier, struct passage *passage)
             most = shared;
         }
     }
-    struct passage *referred = passage->same != NULL ? passage->same : passage->model;
-    if (referred != NULL) {
+    struct passage *referred = passage->same != nullptr ? passage->same : passage->model;
+    if (referred != nullptr) {
         referred->is_referred_to = true;
     }
 }
@@ -123,11 +123,11 @@ static bool is_ticket(const struct passage *passage)
 static bool is_repeated_on_ticket(const struct transcript *transcript, const struct passage *now,
                                   const char *text)
 {
-    const struct passage *first = NULL;
+    const struct passage *first = nullptr;
     bool is_everywhere = true;
-    for (const struct passage *at = transcript->passages; at != NULL; at = at->next) {
+    for (const struct passage *at = transcript->passages; at != nullptr; at = at->next) {
         is_everywhere = is_everywhere && (!is_ticket(at) || passage_has(at, text, SIZE_MAX));
-        first = first == NULL && is_ticket(at) ? at : first;
+        first = first == nullptr && is_ticket(at) ? at : first;
     }
     return is_ticket(now) && now != first && passage_has(first, text, SIZE_MAX) &&
            (is_everywhere || count_shared(first, now) * 3 > count_shared(first, first) * 2);
@@ -145,7 +145,7 @@ static bool was_given(const struct transcript *transcript, const struct passage 
 
 static void put_beginning(const char *text, struct buf *out)
 {
-    enum { KEPT_BYTES = 21, WORTH_BYTES = 9 };
+    constexpr int KEPT_BYTES = 21, WORTH_BYTES = 9;
     size_t len = strlen(text), at = 0;
     if (len < KEPT_BYTES + WORTH_BYTES) {
         buf_puts(out, text);
@@ -164,16 +164,16 @@ static void put_phrases(const struct transcript *transcript, const struct passag
 {
     const struct passage *model = passage->model;
     bool is_skipping = false;
-    for (const struct phrase *at = passage->phrases; at != NULL; at = at->next) {
-        bool is_known = model != NULL && (passage_has(model, at->text, SIZE_MAX) ||
-                                          is_repeated_on_ticket(transcript, passage, at->text));
+    for (const struct phrase *at = passage->phrases; at != nullptr; at = at->next) {
+        bool is_known = model != nullptr && (passage_has(model, at->text, SIZE_MAX) ||
+                                             is_repeated_on_ticket(transcript, passage, at->text));
         if (!is_known || !is_skipping) {
             const char *separator = is_known || is_skipping ? " " : " | ";
             buf_puts(out, at == passage->phrases ? ": " : separator);
         }
         if (is_known) {
             buf_puts(out, is_skipping ? "" : "…");
-        } else if (model != NULL && was_given(transcript, passage, at->text)) {
+        } else if (model != nullptr && was_given(transcript, passage, at->text)) {
             put_beginning(at->text, out);
         } else {
             buf_puts(out, at->text);
@@ -186,10 +186,11 @@ static void put_transcript(const struct transcript *transcript, int *numbers, st
 {
     bool is_repeating = false;
     buf_printf(out, "\n\n## %s", transcript->title);
-    for (struct passage *passage = transcript->passages; passage != NULL; passage = passage->next) {
-        if (passage->same != NULL) {
+    for (struct passage *passage = transcript->passages; passage != nullptr;
+         passage = passage->next) {
+        if (passage->same != nullptr) {
             buf_printf(out, "%s §%d", is_repeating ? "" : "\n=", passage->same->number);
-        } else if (passage->phrases == NULL) {
+        } else if (passage->phrases == nullptr) {
             buf_printf(out, "\n-- %s", passage->label);
         } else {
             buf_putc(out, '\n');
@@ -198,34 +199,34 @@ static void put_transcript(const struct transcript *transcript, int *numbers, st
                 buf_printf(out, "§%d ", passage->number);
             }
             buf_puts(out, passage->label);
-            if (passage->model != NULL) {
+            if (passage->model != nullptr) {
                 buf_printf(out, " ~§%d", passage->model->number);
             }
             put_phrases(transcript, passage, out);
         }
-        is_repeating = passage->same != NULL;
+        is_repeating = passage->same != nullptr;
     }
 }
 
 static void put_volume(struct paper *paper, enum volume volume, struct buf *out)
 {
-    struct passage *earlier = NULL;
+    struct passage *earlier = nullptr;
     int numbers = 0;
-    for (const struct transcript *one = paper->transcripts; one != NULL; one = one->next) {
-        for (struct passage *at = one->passages; at != NULL && one->volume == volume;
+    for (const struct transcript *one = paper->transcripts; one != nullptr; one = one->next) {
+        for (struct passage *at = one->passages; at != nullptr && one->volume == volume;
              at = at->next) {
-            if (at->phrases == NULL) {
+            if (at->phrases == nullptr) {
                 continue;
             }
             find_model(earlier, at);
-            if (at->same == NULL) {
+            if (at->same == nullptr) {
                 at->next_new = earlier;
                 earlier = at;
             }
         }
     }
     buf_puts(out, legend);
-    for (const struct transcript *one = paper->transcripts; one != NULL; one = one->next) {
+    for (const struct transcript *one = paper->transcripts; one != nullptr; one = one->next) {
         if (one->volume == volume) {
             put_transcript(one, &numbers, out);
         }
@@ -238,7 +239,7 @@ bool paper_transcribe(struct paper *paper, const char *folder, const char *langu
     static const char *const names[VOLUME_COUNT] = {"requests", "bookings", "things", "pages"};
     bool is_written = true;
     for (int i = 0; i < VOLUME_COUNT && is_written; i++) {
-        SCOPED_BUF out = {0};
+        SCOPED_BUF out = {};
         put_volume(paper, (enum volume)i, &out);
         const char *path = arena_printf(&paper->arena, "%s/%s-%s.txt", folder, language, names[i]);
         is_written = file_replace(path, out.data, out.len, 0644) == OK;

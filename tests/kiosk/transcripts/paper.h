@@ -2,7 +2,6 @@
 #ifndef KIOSK_TRANSCRIPTS_PAPER_H
 #define KIOSK_TRANSCRIPTS_PAPER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/arena.h"

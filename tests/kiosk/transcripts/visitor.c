@@ -10,7 +10,7 @@
 #include "lib/printer/slip.h"
 #include "lib/ui/segment.h"
 
-enum { PAGES_MAX = 40, STEPS_MAX = 12, HEADER_TEXTS = 2, DATES_READ = 4 };
+constexpr int PAGES_MAX = 40, STEPS_MAX = 12, HEADER_TEXTS = 2, DATES_READ = 4;
 
 static struct visitor_at_kiosk *visitor_of(struct walk *walk)
 {
@@ -81,7 +81,7 @@ static void word_node(const struct draw_node *node, struct buf *out)
                node->enabled == NODE_DISABLED && (is_choice || is_button) ? "-" : "", node->name,
                has_value && node->name[0] ? ": " : "", has_value ? node->value : "",
                is_button ? "]" : "");
-    for (char *at = out->data; (at = strchr(at, '\n')) != NULL;) {
+    for (char *at = out->data; (at = strchr(at, '\n')) != nullptr;) {
         *at = ' ';
     }
     level_numbers(out->data);
@@ -100,10 +100,10 @@ static const char *pager_words(struct visitor_at_kiosk *her)
 static void copy_page(struct visitor_at_kiosk *her, const struct draw_list *list, int header_texts,
                       struct passage *to)
 {
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     size_t known = passage_len(to);
     const char *pager = pager_words(her);
-    for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
+    for (const struct draw_cmd *cmd = draw_next_node(list, nullptr); cmd != nullptr;
          cmd = draw_next_node(list, cmd)) {
         header_texts = cmd->node.role == ROLE_TEXT ? header_texts - 1 : -1;
         if (header_texts >= 0 || is_furniture(&cmd->node) || str_starts(cmd->node.name, pager)) {
@@ -111,7 +111,7 @@ static void copy_page(struct visitor_at_kiosk *her, const struct draw_list *list
         }
         const struct draw_cmd *next = draw_next_node(list, cmd);
         if (app_location(app_of(her))->screen == SCREEN_SERIES && cmd->node.role == ROLE_ITEM &&
-            next != NULL && str_starts(next->node.id, "session.") &&
+            next != nullptr && str_starts(next->node.id, "session.") &&
             ++her->dates_read > DATES_READ) {
             continue;
         }
@@ -145,11 +145,11 @@ static struct passage *passage_of_screen(struct visitor_at_kiosk *her)
     (void)snprintf(key, sizeof key, "%s %s %d", label, at->ref,
                    at->screen == SCREEN_FORM || at->screen == SCREEN_POLICY ? at->arg : 0);
     struct passage *passage =
-        her->visited != NULL ? her->visited->next : her->errand.transcript->passages;
-    while (passage != NULL && !str_equal(passage->key, key)) {
+        her->visited != nullptr ? her->visited->next : her->errand.transcript->passages;
+    while (passage != nullptr && !str_equal(passage->key, key)) {
         passage = passage->next;
     }
-    if (passage == NULL) {
+    if (passage == nullptr) {
         tell_time(her);
         passage = paper_add_passage(her->paper, her->errand.transcript, label);
         passage->key = arena_strdup(&her->paper->arena, key);
@@ -170,7 +170,7 @@ bool visitor_turn_to(struct visitor_at_kiosk *her, int page)
 {
     show_page(app_of(her), page);
     const struct draw_cmd *next = draw_find_id(app_frame(app_of(her)), "nav.next");
-    return page < PAGES_MAX && next != NULL && next->node.enabled != NODE_DISABLED;
+    return page < PAGES_MAX && next != nullptr && next->node.enabled != NODE_DISABLED;
 }
 
 void walk_see(struct walk *walk)
@@ -201,16 +201,14 @@ void walk_look_through(struct walk *walk)
 }
 
 /* The walk asks this before each side trip. */
-bool walk_is_new(struct walk *walk, const char *what)
+bool walk_is_new([[maybe_unused]] struct walk *walk, [[maybe_unused]] const char *what)
 {
-    (void)walk;
-    (void)what;
     return false;
 }
 
-void walk_tell(struct walk *walk, const char *what, const char *name, struct box box)
+void walk_tell(struct walk *walk, const char *what, const char *name,
+               [[maybe_unused]] struct box box)
 {
-    (void)box;
     struct visitor_at_kiosk *her = visitor_of(walk);
     visitor_fail(her, arena_printf(&her->paper->arena, "%s %s", what, name));
 }
@@ -232,8 +230,8 @@ static void check_lines(struct visitor_at_kiosk *her, struct slip_data data, boo
         if (cmd->kind == DRAW_NODE) {
             end = text = cmd->node.name;
         }
-        const char *start = cmd->kind == DRAW_TEXT ? strstr(end, cmd->text.utf8) : NULL;
-        if (start == NULL) {
+        const char *start = cmd->kind == DRAW_TEXT ? strstr(end, cmd->text.utf8) : nullptr;
+        if (start == nullptr) {
             continue;
         }
         if (start > text && ((is_letter(start[-1]) && is_letter(start[0])) ||
@@ -246,9 +244,9 @@ static void check_lines(struct visitor_at_kiosk *her, struct slip_data data, boo
 
 static void read_slip(struct visitor_at_kiosk *her)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct slip_data data;
-    struct draw_list list = {0};
+    struct draw_list list = {};
     if (!her->is_silent && submission_slip(app_of(her), &arena, &data)) {
         slip_layout(&data, SLIP_PAPER_80, &world_measure, &arena, &list);
         struct passage *slip = paper_add_passage(her->paper, her->errand.transcript, "slip");
@@ -266,7 +264,7 @@ void visitor_remark(struct visitor_at_kiosk *her, const char *text)
 
 void visitor_fail(struct visitor_at_kiosk *her, const char *why)
 {
-    SCOPED_BUF page = {0};
+    SCOPED_BUF page = {};
     draw_dump(app_frame(app_of(her)), &page);
     printf("%s: %s, at %s\n%s", her->errand.transcript->title, why, app_screen_name(app_of(her)),
            page.data);
@@ -286,7 +284,7 @@ static const struct draw_node *turn_to_control(struct visitor_at_kiosk *her, con
     for (int page = -1; has_more; page++) {
         has_more = page < 0 || visitor_turn_to(her, page);
         const struct draw_list *list = app_frame(app);
-        for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
+        for (const struct draw_cmd *cmd = draw_next_node(list, nullptr); cmd != nullptr;
              cmd = draw_next_node(list, cmd)) {
             if (cmd->node.enabled != NODE_DISABLED && cmd->node.action.kind != 0 &&
                 (is_beginning ? str_starts(cmd->node.id, id) : str_equal(cmd->node.id, id))) {
@@ -295,13 +293,13 @@ static const struct draw_node *turn_to_control(struct visitor_at_kiosk *her, con
         }
     }
     show_page(app, shown);
-    return NULL;
+    return nullptr;
 }
 
 const char *visitor_find(struct visitor_at_kiosk *her, const char *beginning)
 {
     const struct draw_node *node = turn_to_control(her, beginning, true);
-    return node != NULL ? arena_printf(&her->paper->arena, "#%s", node->id) : NULL;
+    return node != nullptr ? arena_printf(&her->paper->arena, "#%s", node->id) : nullptr;
 }
 
 /* Returns her preferred answer to the question that this choice belongs to, or NULL. */
@@ -309,12 +307,12 @@ static const char *preferred_answer(const struct visitor_at_kiosk *her, const ch
 {
     for (size_t i = 0; i < sizeof her->errand.answers / sizeof her->errand.answers[0]; i++) {
         const char *answer = her->errand.answers[i];
-        if (answer != NULL &&
+        if (answer != nullptr &&
             strncmp(answer, choice, (size_t)(strrchr(answer, '.') - answer + 1)) == 0) {
             return answer;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool walk_tap(struct walk *walk, const char *what)
@@ -325,10 +323,11 @@ bool walk_tap(struct walk *walk, const char *what)
         return world_tap(walk->world, what);
     }
     walk_see(walk);
-    const struct draw_node *node = answer != NULL ? turn_to_control(her, answer + 1, false) : NULL;
-    if (node != NULL && !str_equal(node->value, "on")) {
+    const struct draw_node *node =
+        answer != nullptr ? turn_to_control(her, answer + 1, false) : nullptr;
+    if (node != nullptr && !str_equal(node->value, "on")) {
         what = answer;
-    } else if ((node = turn_to_control(her, what + 1, false)) == NULL) {
+    } else if ((node = turn_to_control(her, what + 1, false)) == nullptr) {
         return false;
     }
     if (!her->is_silent) {
@@ -346,13 +345,13 @@ void visitor_arrive(struct visitor_at_kiosk *her)
     struct app *app = app_of(her);
     her->walk.world->now = her->now; /* Errands take no time, so that they name the same times. */
     world_event(her->walk.world, (struct event){.kind = EVENT_TIME});
-    app_wipe(app, SCREEN_HOME, &(struct effects){0});
+    app_wipe(app, SCREEN_HOME, &(struct effects){});
     app->visit.visitor = her->errand.as;
     app_restyle(app);
     app_load(app);
     her->state = "";
     her->visited = her->errand.transcript->passages;
-    while (her->visited != NULL && her->visited->next != NULL) {
+    while (her->visited != nullptr && her->visited->next != nullptr) {
         her->visited = her->visited->next;
     }
 }
@@ -366,8 +365,8 @@ void visitor_begin(struct visitor_at_kiosk *her)
     bool was_silent = her->is_silent;
     her->is_silent |= her->errand.is_read;
     walk_see(&her->walk);
-    if (her->errand.first != NULL && !walk_tap(&her->walk, her->errand.first)) {
-        walk_tell(&her->walk, "there is no", her->errand.first, (struct box){0});
+    if (her->errand.first != nullptr && !walk_tap(&her->walk, her->errand.first)) {
+        walk_tell(&her->walk, "there is no", her->errand.first, (struct box){});
     }
     her->is_silent = was_silent;
 }
@@ -382,7 +381,7 @@ static bool is_outcome(enum screen_id screen)
 static bool tap_first(struct visitor_at_kiosk *her, const char *beginning)
 {
     const char *id = visitor_find(her, beginning);
-    return id != NULL && walk_tap(&her->walk, id);
+    return id != nullptr && walk_tap(&her->walk, id);
 }
 
 /* Takes the way on from a screen that is no step of a form. */
@@ -461,7 +460,7 @@ void visitor_look_up(struct visitor_at_kiosk *her, const struct slip_held *slip,
 void visitor_plan(struct visitor_at_kiosk *her, struct appointment appointment)
 {
     struct appointment **at = &her->appointments;
-    while (*at != NULL && (*at)->at <= appointment.at) {
+    while (*at != nullptr && (*at)->at <= appointment.at) {
         at = &(*at)->next;
     }
     appointment.errand = her->errand;

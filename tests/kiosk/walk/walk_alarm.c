@@ -63,7 +63,7 @@ static void see_question_about_form(struct walk *walk)
     app->model.evacuation = app->model.alert.own;
     app->is_stale = true;
     see(walk, "asked about a form in a fire");
-    app->model.evacuation = NULL;
+    app->model.evacuation = nullptr;
     walk_find(walk, "#idle.continue");
 }
 
@@ -90,7 +90,7 @@ void walk_alarm(struct walk *walk)
                        .link = {.state = LINK_ONLINE, .is_enrolled = true, .has_content = true}});
     for (size_t i = 0; i < sizeof news / sizeof news[0]; i++) {
         if (!world_escalate(world, news[i])) {
-            walk_tell(walk, "the hub refuses", news[i], (struct box){0});
+            walk_tell(walk, "the hub refuses", news[i], (struct box){});
         }
         see(walk, news[i]);
     }

@@ -7,7 +7,7 @@
 static void check_reading(struct walk *walk, const struct draw_list *list)
 {
     int before = 0, highest = 0;
-    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+    for (const struct draw_cmd *cmd = nullptr; (cmd = draw_next_node(list, cmd)) != nullptr;) {
         if (cmd->group != 0 && cmd->group != before && cmd->group <= highest) {
             walk_tell(walk, "a group is read out of order", cmd->node.name, cmd->seen);
             return;
@@ -21,13 +21,13 @@ void walk_groups(struct walk *walk)
 {
     const struct draw_list *list = app_frame(&walk->world->app);
     check_reading(walk, list);
-    const struct draw_cmd *last = NULL;
+    const struct draw_cmd *last = nullptr;
     int left_x = 0;
     for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
         if (cmd->kind != DRAW_RECT || cmd->group == 0 || box_is_empty(cmd->seen)) {
             continue;
         }
-        bool is_same = last != NULL && last->group == cmd->group;
+        bool is_same = last != nullptr && last->group == cmd->group;
         struct box box = cmd->seen;
         if (is_same && box_contains(last->seen, box.x, box.y)) {
             continue; /* it is drawn on that card or key */

@@ -16,7 +16,7 @@ static void look_for_button(struct walk *walk, const struct draw_list *list)
     static struct narration said;
     const struct app *app = &walk->world->app;
     const struct draw_cmd *button = draw_find_id(list, "nav.sos");
-    if (button == NULL || button->node.enabled != NODE_ENABLED) {
+    if (button == nullptr || button->node.enabled != NODE_ENABLED) {
         walk_tell(walk, "no way to call for help", "nav.sos", list->window);
         return;
     }
@@ -30,16 +30,16 @@ static void look_for_button(struct walk *walk, const struct draw_list *list)
     struct listener listener = speak_listener(app);
     memset(&said, 0, sizeof said);
     narrate_brief(&listener, list, &said);
-    if (strstr(said.text, button->node.name) == NULL) {
+    if (strstr(said.text, button->node.name) == nullptr) {
         walk_tell(walk, "the voice does not name", "nav.sos", button->box);
     }
 }
 
 static void look_for_text(struct walk *walk, const struct draw_list *list, const char *text)
 {
-    const struct draw_cmd *cmd = NULL;
-    while ((cmd = draw_next_node(list, cmd)) != NULL) {
-        if (strstr(cmd->node.name, text) != NULL && cmd->seen.h == cmd->box.h) {
+    const struct draw_cmd *cmd = nullptr;
+    while ((cmd = draw_next_node(list, cmd)) != nullptr) {
+        if (strstr(cmd->node.name, text) != nullptr && cmd->seen.h == cmd->box.h) {
             return;
         }
     }

@@ -14,9 +14,9 @@ struct items {
 
 static struct items count_items(const struct draw_list *list)
 {
-    struct items items = {0};
+    struct items items = {};
     const struct draw_cmd *pager = draw_find_id(list, "nav.next");
-    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != pager;) {
+    for (const struct draw_cmd *cmd = nullptr; (cmd = draw_next_node(list, cmd)) != pager;) {
         if (cmd->node.has_scroll) {
             items.turned = cmd->box;
         } else if (box_contains(items.turned, cmd->seen.x, cmd->seen.y) &&
@@ -41,7 +41,8 @@ void walk_lone(struct walk *walk)
     struct app *app = &walk->world->app;
     int page = app_location(app)->page;
     const struct draw_cmd *next = draw_find_id(app_frame(app), "nav.next");
-    if (app->style.orientation != LANDSCAPE || next == NULL || next->node.enabled == NODE_ENABLED) {
+    if (app->style.orientation != LANDSCAPE || next == nullptr ||
+        next->node.enabled == NODE_ENABLED) {
         return;
     }
     int previous = (int)draw_find_id(app_frame(app), "nav.previous")->node.action.arg;

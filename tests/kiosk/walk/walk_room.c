@@ -37,12 +37,12 @@ static bool is_paint(const struct draw_list *list, const struct draw_cmd *cmd)
 
 static const struct draw_cmd *find_turned(const struct draw_list *list)
 {
-    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+    for (const struct draw_cmd *cmd = nullptr; (cmd = draw_next_node(list, cmd)) != nullptr;) {
         if (cmd->node.has_scroll) {
             return cmd;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* The pager is drawn after the list that it turns, and begins with the button to the next page. */
@@ -135,7 +135,7 @@ void walk_room(struct walk *walk)
     struct app *app = &walk->world->app;
     const struct style *style = &app->style;
     const struct draw_cmd *next = draw_find_id(app_frame(app), "nav.next");
-    if (next == NULL || next->node.enabled != NODE_ENABLED ||
+    if (next == nullptr || next->node.enabled != NODE_ENABLED ||
         clerk_is_in(&app->visit.staff.clerk)) {
         return;
     }

@@ -41,7 +41,7 @@ static const char *find_words(const struct draw_list *list, const struct draw_cm
             return cmd->text.utf8;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A disc with a number is no button's shape, and neither is a white sheet that casts a shadow. */
@@ -62,8 +62,9 @@ static void look_at_shapes(struct walk *walk, const struct draw_list *list, size
     bool is_panel = first > 0;
     for (const struct draw_cmd *cmd = list->cmds + first; cmd < list->cmds + list->n; cmd++) {
         is_panel = is_panel && cmd->kind != DRAW_TEXT;
-        const char *words = has_buttons_shape(style, cmd) ? find_words(list, cmd) : NULL;
-        if (words != NULL && !is_panel && !is_touchable(&walk->world->app, list, first, cmd->box)) {
+        const char *words = has_buttons_shape(style, cmd) ? find_words(list, cmd) : nullptr;
+        if (words != nullptr && !is_panel &&
+            !is_touchable(&walk->world->app, list, first, cmd->box)) {
             walk_tell(walk, "a statement looks like a button", words, cmd->box);
         }
     }
@@ -103,7 +104,7 @@ static void look_at_ticks(struct walk *walk, const struct draw_list *list, size_
 /* How far down the page is filled, in percent of the paged area, in the mean of its halves. */
 static int measure_filling(const struct draw_list *list, const struct draw_cmd *paged)
 {
-    enum { STRIPS = 2 };
+    constexpr int STRIPS = 2;
     int filled = 0;
     for (int i = 0; i < STRIPS; i++) {
         struct box strip = box_column(paged->box, i, STRIPS, 0);
@@ -125,9 +126,9 @@ static int measure_filling(const struct draw_list *list, const struct draw_cmd *
 /* Where keys or bars leave little room, one block that moves on may well empty half of it. */
 static void look_at_filling(struct walk *walk, const struct draw_list *list)
 {
-    enum { FILLED_LEAST = 50 };
+    constexpr int FILLED_LEAST = 50;
     const struct draw_cmd *next = draw_find_id(list, "nav.next");
-    for (const struct draw_cmd *cmd = list->cmds; next != NULL && cmd < list->cmds + list->n;
+    for (const struct draw_cmd *cmd = list->cmds; next != nullptr && cmd < list->cmds + list->n;
          cmd++) {
         if (cmd->kind == DRAW_NODE && cmd->node.has_scroll && next->node.enabled == NODE_ENABLED &&
             2 * cmd->box.w * cmd->box.h >= list->window.w * list->window.h &&

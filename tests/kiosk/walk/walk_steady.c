@@ -30,8 +30,8 @@ static bool is_followed(const struct draw_list *list, const struct draw_cmd *hea
 
 static void look_at_headings(struct walk *walk, const struct draw_list *list)
 {
-    struct box turned = {0};
-    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+    struct box turned = {};
+    for (const struct draw_cmd *cmd = nullptr; (cmd = draw_next_node(list, cmd)) != nullptr;) {
         turned = cmd->node.has_scroll ? cmd->box : turned;
         if (cmd->node.trait == TRAIT_HEADING && box_contains(turned, cmd->seen.x, cmd->seen.y) &&
             !is_followed(list, cmd, turned)) {
@@ -44,15 +44,15 @@ static void look_at_headings(struct walk *walk, const struct draw_list *list)
 static bool is_needed_first(const struct app *app, const struct draw_node *node)
 {
     enum screen_id screen = app_location(app)->screen;
-    return node->action.kind == ACT_RATE || strstr(node->name, WALK_REPLY) != NULL ||
-           strstr(node->value, WALK_REPLY) != NULL ||
+    return node->action.kind == ACT_RATE || strstr(node->name, WALK_REPLY) != nullptr ||
+           strstr(node->value, WALK_REPLY) != nullptr ||
            (node->role == ROLE_INPUT && app_is_step_of_form(screen));
 }
 
 static int count_needed(const struct app *app, const struct draw_list *list)
 {
     int n = 0;
-    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+    for (const struct draw_cmd *cmd = nullptr; (cmd = draw_next_node(list, cmd)) != nullptr;) {
         n += is_needed_first(app, &cmd->node);
     }
     return n;
@@ -67,9 +67,9 @@ void walk_first_page(struct walk *walk)
     if (page == 0 || count_needed(app, list) == 0) {
         return;
     }
-    bool has_rating = draw_find_id(list, "rating.5") != NULL;
+    bool has_rating = draw_find_id(list, "rating.5") != nullptr;
     list = show_page(app, 0);
-    if (count_needed(app, list) == 0 || (has_rating && draw_find_id(list, "rating.5") == NULL)) {
+    if (count_needed(app, list) == 0 || (has_rating && draw_find_id(list, "rating.5") == nullptr)) {
         walk_tell(walk, "the next step is not on the first page", "", list->window);
     }
     (void)show_page(app, page);
@@ -89,7 +89,7 @@ void walk_undoing(struct walk *walk, struct box tapped)
     for (int i = 1; i < 4; i++) {
         const struct draw_cmd *hit =
             draw_hit(list, tapped.x + i * tapped.w / 4, tapped.y + tapped.h / 2);
-        if (hit != NULL && undoes(&hit->node)) {
+        if (hit != nullptr && undoes(&hit->node)) {
             walk_tell(walk, "it undoes, where the last step was", hit->node.name, hit->seen);
             return;
         }
@@ -128,11 +128,11 @@ void walk_offline(struct walk *walk)
     }
     const struct draw_list *offline = show_link(app, LINK_OFFLINE);
     const struct draw_list *online = show_link(app, LINK_ONLINE);
-    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(offline, cmd)) != NULL;) {
+    for (const struct draw_cmd *cmd = nullptr; (cmd = draw_next_node(offline, cmd)) != nullptr;) {
         const struct draw_cmd *same =
-            cmd->node.action.kind != 0 ? draw_find_id(online, cmd->node.id) : NULL;
+            cmd->node.action.kind != 0 ? draw_find_id(online, cmd->node.id) : nullptr;
         struct box box = cmd->seen;
-        if (same != NULL && has_offline_banner(app, offline) &&
+        if (same != nullptr && has_offline_banner(app, offline) &&
             !box_contains(same->seen, box.x + box.w / 2, box.y + box.h / 2)) {
             walk_tell(walk, "it moves when the network returns", same->node.id, same->seen);
             break;

@@ -8,17 +8,17 @@
 #include "base/str.h"
 #include "kiosk/walk/walk.h"
 
-enum { TILES_MAX = 16, PAGES_MAX = 4 };
+constexpr int TILES_MAX = 16, PAGES_MAX = 4;
 
 /* Writes the screen that a tile opens, what can be tapped there, and the bytes of its text. */
 static void follow_tile(struct walk *walk, const char *id)
 {
-    const struct draw_cmd *cmd = NULL;
+    const struct draw_cmd *cmd = nullptr;
     size_t bytes = 0;
     walk_start(walk);
     walk_find(walk, id);
     printf("TILE\t%s\t%s", id + 1, app_screen_name(&walk->world->app));
-    while ((cmd = draw_next_node(app_frame(&walk->world->app), cmd)) != NULL) {
+    while ((cmd = draw_next_node(app_frame(&walk->world->app), cmd)) != nullptr) {
         if (cmd->node.action.kind != 0 && cmd->node.enabled == NODE_ENABLED) {
             walk_write_value(cmd->node.id);
         } else {
@@ -31,13 +31,13 @@ static void follow_tile(struct walk *walk, const char *id)
 
 void walk_follow_tiles(struct walk *walk)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const char *ids[TILES_MAX * PAGES_MAX];
     size_t n = 0;
     walk_start(walk);
     for (int page = 0; page < PAGES_MAX && (page == 0 || walk_tap(walk, "#nav.next")); page++) {
-        const struct draw_cmd *cmd = NULL;
-        while ((cmd = draw_next_node(app_frame(&walk->world->app), cmd)) != NULL) {
+        const struct draw_cmd *cmd = nullptr;
+        while ((cmd = draw_next_node(app_frame(&walk->world->app), cmd)) != nullptr) {
             if (str_starts(cmd->node.id, "menu.") && n < sizeof ids / sizeof ids[0]) {
                 ids[n++] = arena_printf(&arena, "#%s", cmd->node.id);
             }

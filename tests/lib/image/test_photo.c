@@ -7,12 +7,12 @@
 #include "lib/image/photo.h"
 #include "support/check.h"
 
-enum { BASELINE = 0xC0, PROGRESSIVE = 0xC2 };
+constexpr int BASELINE = 0xC0, PROGRESSIVE = 0xC2;
 
 /* Its left half is black. Noise is the worst case for a JPEG. */
 static struct buf make_jpeg(int width, int height, bool is_noise)
 {
-    struct buf jpeg = {0};
+    struct buf jpeg = {};
     struct picture picture = {width, height, xalloc((size_t)width * (size_t)height * 4)};
     uint32_t random = 1;
     for (int i = 0; i < width * height; i++) {
@@ -45,7 +45,7 @@ static void test_it_is_turned_upright_and_loses_its_notes(void)
         "\xFF\xD8\xFF\xE1\0\x22"
         "Exif\0\0MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0"
         "\xFF\xFE\0\x08Secret";
-    struct buf plain = make_jpeg(1600, 400, false), file = {0}, photo = {0};
+    struct buf plain = make_jpeg(1600, 400, false), file = {}, photo = {};
     struct picture picture;
     buf_append(&file, notes, sizeof notes - 1);
     buf_append(&file, plain.data + 2, plain.len - 2);
@@ -69,7 +69,7 @@ static void test_pixels_are_limited_and_not_a_side(void)
         int width, height, kept_width, kept_height;
     } rows[] = {{2560, 1920, 1280, 960}, {1080, 12000, 332, 3699}, {2, 20000, 1, PHOTO_SIDE_PX}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct buf file = make_jpeg(rows[i].width, rows[i].height, false), photo = {0};
+        struct buf file = make_jpeg(rows[i].width, rows[i].height, false), photo = {};
         struct picture picture;
         CHECK_INT(photo_encode(file.data, file.len, &photo), OK);
         CHECK_INT(picture_read(photo.data, photo.len, 99999, &picture), OK);
@@ -83,7 +83,7 @@ static void test_pixels_are_limited_and_not_a_side(void)
 
 static void test_noise_is_made_small_enough(void)
 {
-    struct buf file = make_jpeg(1000, 800, true), photo = {0};
+    struct buf file = make_jpeg(1000, 800, true), photo = {};
     struct picture picture;
     CHECK_INT(photo_encode(file.data, file.len, &photo), OK);
     CHECK(photo.len <= PHOTO_BYTES_MAX);
@@ -97,7 +97,7 @@ static void test_noise_is_made_small_enough(void)
 /* A small file whose header claims another size and kind. */
 static enum status encode_claiming(int kind, int width, int height)
 {
-    struct buf file = make_jpeg(16, 16, false), photo = {0};
+    struct buf file = make_jpeg(16, 16, false), photo = {};
     unsigned char *at = (unsigned char *)file.data;
     while (at[0] != 0xFF || at[1] != BASELINE) {
         at++;
@@ -115,7 +115,7 @@ static enum status encode_claiming(int kind, int width, int height)
 
 static void test_the_limits(void)
 {
-    struct buf photo = {0};
+    struct buf photo = {};
     /* The largest picture of a 200-megapixel camera is let in, and then found to break off. */
     CHECK_INT(encode_claiming(BASELINE, 16384, 12288), ERR_PARSE);
     CHECK_INT(encode_claiming(BASELINE, 20000, 20000), ERR_LIMIT);

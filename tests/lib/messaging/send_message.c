@@ -35,8 +35,8 @@ static bool start(struct transport *transport, size_t index, const json_t *item)
         .variables = variables,
         .variables_len = 2};
     /* Without a URL, a provider's message would go to the real service. */
-    if (!messaging_kind_find(text(item, "kind"), &account.kind) || account.url == NULL ||
-        strstr(account.url, "://127.0.0.1:") == NULL) {
+    if (!messaging_kind_find(text(item, "kind"), &account.kind) || account.url == nullptr ||
+        strstr(account.url, "://127.0.0.1:") == nullptr) {
         return false;
     }
     transport_start(transport, (int64_t)index, &account, &message);
@@ -50,9 +50,9 @@ int main(int argc, char **argv)
     if (argc != 2 || !str_to_int(argv[1], 1, 600000, &timeout_ms) || env_real_init(&env) != OK) {
         return 2;
     }
-    json_t *items = json_loadf(stdin, 0, NULL);
+    json_t *items = json_loadf(stdin, 0, nullptr);
     struct transport *transport = transport_create(&env, (int)timeout_ms);
-    bool is_valid = items != NULL;
+    bool is_valid = items != nullptr;
     for (size_t i = 0; is_valid && i < json_array_size(items); i++) {
         is_valid = start(transport, i, json_array_get(items, i));
     }
@@ -65,7 +65,7 @@ int main(int argc, char **argv)
                    result.retry_after_s, result.code);
             (void)fflush(stdout);
         } else {
-            transport_wait(transport, NULL, 0, -1);
+            transport_wait(transport, nullptr, 0, -1);
         }
     }
     transport_destroy(transport);

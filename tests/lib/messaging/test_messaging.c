@@ -13,7 +13,7 @@ static struct messaging_request build(struct arena *arena, struct messaging_acco
                                       struct messaging_message message, instant now)
 {
     struct messaging_request request;
-    struct messaging_result refusal = {0};
+    struct messaging_result refusal = {};
     CHECK(messaging_request_build(arena, &account, &message, &(struct messaging_attempt){now, "ab"},
                                   &request, &refusal));
     CHECK_STR(refusal.code, "");
@@ -99,8 +99,8 @@ static void test_official_urls(void)
         "",
     };
     for (size_t i = 0; i < sizeof foreign / sizeof foreign[0]; i++) {
-        CHECK_STR(messaging_url_is_official(MESSAGING_DINGTALK, foreign[i]) ? foreign[i] : NULL,
-                  NULL);
+        CHECK_STR(messaging_url_is_official(MESSAGING_DINGTALK, foreign[i]) ? foreign[i] : nullptr,
+                  nullptr);
     }
     CHECK(messaging_url_is_official(MESSAGING_DINGTALK,
                                     "https://oapi.dingtalk.com/robot/send?access_token=0a1b"));
@@ -133,7 +133,7 @@ static void test_valid_urls(void)
         "http://a.example:99999999999999999999/",
     };
     for (size_t i = 0; i < sizeof invalid / sizeof invalid[0]; i++) {
-        CHECK_STR(messaging_url_is_valid(invalid[i]) ? invalid[i] : NULL, NULL);
+        CHECK_STR(messaging_url_is_valid(invalid[i]) ? invalid[i] : nullptr, nullptr);
     }
     CHECK(messaging_url_is_valid("http://[::1]:8080"));
     CHECK(messaging_url_is_valid("https://a.example?b=c%20d"));
@@ -149,7 +149,7 @@ static void test_chat_text(struct arena *arena)
                              100),
               "a\nb");
     static const char link[] = "\n我去：https://a.example/A/0123";
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     for (int i = 0; i < 100; i++) {
         buf_puts(&text, "急🚨a<");
     }
@@ -171,7 +171,7 @@ static void test_no_kind_mentions(struct arena *arena)
                                             .secret = webhook_secret};
         struct messaging_message message = {.id = "a", .text = "<@all>\\u003c\",\"at\":\""};
         CHECK(strstr(build(arena, account, message, 0).body,
-                     "\"＜＠all＞\\\\u003c\\\",\\\"at\\\":\\\"\"") != NULL);
+                     "\"＜＠all＞\\\\u003c\\\",\\\"at\\\":\\\"\"") != nullptr);
     }
 }
 
@@ -193,7 +193,7 @@ static const char *refusal_of(struct arena *arena, struct messaging_account acco
                               struct messaging_message message)
 {
     struct messaging_request request;
-    struct messaging_result refusal = {0};
+    struct messaging_result refusal = {};
     CHECK(!messaging_request_build(arena, &account, &message, &(struct messaging_attempt){0, "ab"},
                                    &request, &refusal));
     return arena_printf(arena, "%s %s", messaging_outcome_name(refusal.outcome), refusal.code);
@@ -226,7 +226,7 @@ static void test_web_addresses(struct arena *arena)
 
 int main(void)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     test_robot_signatures(&arena);
     test_provider_signatures(&arena);
     test_official_urls();

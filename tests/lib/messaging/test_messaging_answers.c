@@ -69,9 +69,9 @@ static void check_refusal(struct arena *arena, enum messaging_kind kind, const c
 static void test_refusals(struct arena *arena)
 {
     for (size_t i = 0; i < sizeof refusals / sizeof refusals[0]; i++) {
-        char *rest = NULL;
+        char *rest = nullptr;
         for (const char *code = strtok_r(arena_strdup(arena, refusals[i].codes), " ", &rest);
-             code != NULL; code = strtok_r(NULL, " ", &rest)) {
+             code != nullptr; code = strtok_r(nullptr, " ", &rest)) {
             check_refusal(arena, refusals[i].kind, code, refusals[i].expected);
         }
     }
@@ -160,7 +160,7 @@ static void test_replies_about_calls(void)
 
 int main(void)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     test_refusals(&arena);
     test_garbage_is_never_success(&arena);
     test_statuses(&arena);

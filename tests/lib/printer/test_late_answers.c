@@ -6,7 +6,7 @@
 
 #include "play.h"
 
-enum { HELD_MAX = 4096, LOOK_MS = 20000 };
+constexpr int HELD_MAX = 4096, LOOK_MS = 20000;
 
 struct habits {
     int left_over;  /* answers that an earlier program did not fetch */
@@ -60,10 +60,10 @@ static void step(struct play *play, struct late_printer *printer, const struct c
     int64_t answer_ms = has_answer ? printer->held[printer->sent].at_ms : INT64_MAX;
     if (todo.what == PRINTER_DO_OPEN || todo.what == PRINTER_DO_CLOSE) {
         printer->is_open = todo.what == PRINTER_DO_OPEN;
-        tell(play, printer->is_open ? PRINTER_EVENT_OPENED : PRINTER_EVENT_CLOSED, NULL, 0);
+        tell(play, printer->is_open ? PRINTER_EVENT_OPENED : PRINTER_EVENT_CLOSED, nullptr, 0);
     } else if (todo.what == PRINTER_DO_WRITE) {
         take_request(printer, condition->answers[todo.data[2] / 2], play->now_ms);
-        tell(play, PRINTER_EVENT_WRITTEN, NULL, todo.len);
+        tell(play, PRINTER_EVENT_WRITTEN, nullptr, todo.len);
     } else if (answer_ms <= play->now_ms) {
         tell(play, PRINTER_EVENT_BYTES, &printer->held[printer->sent++].byte, 1);
     } else {

@@ -16,7 +16,7 @@ static struct printer_port port_on(int fd, bool is_device)
 /* A full pipe knows no TIOCOUTQ, and reports POLLOUT only when its other end has read. */
 static void test_last_block_arrives_at_pollout(void)
 {
-    enum { BLOCKS_MOST = 1024 };
+    constexpr int BLOCKS_MOST = 1024;
     static char block[4096];
     int ends[2], blocks = 0;
     size_t taken = 0;

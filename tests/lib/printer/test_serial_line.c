@@ -14,7 +14,7 @@
 #include "lib/printer/printer_port.h"
 
 /* The printer signals "busy" with SPARE bytes of its buffer left, and loses what does not fit. */
-enum { BUFFER = 512, SPARE = 64, SLIP_LEN = 3000, TURNS_MAX = 10000, PAUSE_TURNS = 5 };
+constexpr int BUFFER = 512, SPARE = 64, SLIP_LEN = 3000, TURNS_MAX = 10000, PAUSE_TURNS = 5;
 
 static int signals;
 
@@ -39,7 +39,7 @@ int __wrap_ioctl(int fd, unsigned long request, ...)
 static int open_line(struct printer_port *port, const char *flow)
 {
     char text[128], why[PRINTER_WHY_SIZE];
-    struct printer_uri uri = {0};
+    struct printer_uri uri = {};
     int fd = posix_openpt(O_RDWR | O_NOCTTY);
     CHECK(fd >= 0 && grantpt(fd) == 0 && unlockpt(fd) == 0);
     (void)snprintf(text, sizeof text, "dev:%s?baud=230400&flow=%s", ptsname(fd), flow);
@@ -83,7 +83,7 @@ static size_t count_lost(const char *flow)
 
 static bool waits_for_cts(const struct printer_port *port)
 {
-    struct termios settings = {0};
+    struct termios settings = {};
     CHECK_INT(tcgetattr(port->fd, &settings), 0);
     return (settings.c_cflag & CRTSCTS) != 0;
 }

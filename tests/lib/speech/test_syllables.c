@@ -22,7 +22,7 @@ struct made_sound {
 
 static struct made_sound make(struct syllables *syllables, const char *pinyin, float pace)
 {
-    const int16_t *samples = NULL;
+    const int16_t *samples = nullptr;
     size_t n = 0;
     struct made_sound sound = {
         .status = syllables_make(syllables, pinyin, strlen(pinyin), pace, &samples, &n)};
@@ -57,7 +57,7 @@ static void test_spelling(void)
 
 static void test_every_syllable(struct syllables *syllables)
 {
-    SCOPED_BUF missing = {0};
+    SCOPED_BUF missing = {};
     for (size_t i = 0; i < tone_names_len; i++) {
         char pinyin[16];
         (void)snprintf(pinyin, sizeof pinyin, "%.6s%zu", tone_names[i], 1 + i % 4);
@@ -91,16 +91,16 @@ static void test_tones_and_paces(struct syllables *syllables)
 
 static void test_cut_file(struct syllables *syllables)
 {
-    SCOPED_ARENA arena = {0};
-    char top[] = "/tmp/yizhan-syllables-XXXXXX", *bytes = NULL;
+    SCOPED_ARENA arena = {};
+    char top[] = "/tmp/yizhan-syllables-XXXXXX", *bytes = nullptr;
     size_t len = 0;
-    CHECK(mkdtemp(top) != NULL);
+    CHECK(mkdtemp(top) != nullptr);
     const char *folder = arena_printf(&arena, "%s/ㄙㄢ", top);
     const char *path = arena_printf(&arena, "%s/3.ogg", folder);
     CHECK_INT(mkdir(folder, 0700), 0);
     CHECK_INT(file_read(&arena, "/usr/share/gcin-voice/ogg/ㄙㄢ/3.ogg", 1 << 20, &bytes, &len), OK);
     FILE *file = fopen(path, "wb");
-    CHECK(file != NULL && fwrite(bytes, len, 1, file) == 1 && fclose(file) == 0);
+    CHECK(file != nullptr && fwrite(bytes, len, 1, file) == 1 && fclose(file) == 0);
     setenv("YIZHAN_SYLLABLES", top, 1);
     CHECK_INT(make(syllables, "san1", 1).status, OK);
     for (off_t kept = (off_t)len - 1; kept >= 0; kept -= 500) {
@@ -113,11 +113,11 @@ static void test_cut_file(struct syllables *syllables)
 int main(void)
 {
     char why[300] = "";
-    struct syllables *syllables = NULL;
+    struct syllables *syllables = nullptr;
     test_spelling();
     CHECK_INT(syllables_open(&syllables, why, sizeof why), OK);
     CHECK_STR(why, "");
-    if (syllables != NULL) {
+    if (syllables != nullptr) {
         test_every_syllable(syllables);
         test_tones_and_paces(syllables);
         test_cut_file(syllables);

@@ -14,11 +14,11 @@ static int cover_at(const struct drawn_text *drawn, int x, int y)
 
 static void compare(TTF_Font *ttf, struct ideograph_font *font, uint32_t point, int px)
 {
-    struct drawn_text ours = {0};
+    struct drawn_text ours = {};
     int left = 0, top = 0, ink = 0, differences = 0;
     CHECK(ideograph_draw(font, point, px, &ours));
     CHECK_INT(TTF_SetFontSize(ttf, px), 0);
-    CHECK_INT(TTF_GlyphMetrics32(ttf, point, &left, NULL, NULL, &top, NULL), 0);
+    CHECK_INT(TTF_GlyphMetrics32(ttf, point, &left, nullptr, nullptr, &top, nullptr), 0);
     SDL_Surface *surface = TTF_RenderGlyph32_Shaded(ttf, point, (SDL_Color){255, 255, 255, 255},
                                                     (SDL_Color){0, 0, 0, 255});
     struct drawn_text theirs = {surface->pixels, surface->w,           surface->h,
@@ -61,7 +61,7 @@ int main(void)
     CHECK_INT(TTF_Init(), 0);
     CHECK_INT(faces_list("fonts/faces", try_face, &tried), OK);
     CHECK(tried >= 2);
-    CHECK(ideograph_open("no font", 7, 0) == NULL);
+    CHECK(ideograph_open("no font", 7, 0) == nullptr);
     TTF_Quit();
     return check_done();
 }

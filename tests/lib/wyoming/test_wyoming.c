@@ -10,7 +10,7 @@
 #include "base/scope.h"
 #include "lib/wyoming/wyoming.h"
 
-enum { PATIENCE_MS = 60000 };
+constexpr int PATIENCE_MS = 60000;
 
 struct canned_server {
     int fd;
@@ -51,15 +51,15 @@ static void *serve(void *ctx)
 {
     const struct canned_server *server = ctx;
     char ignored[4096];
-    int fd = accept(server->fd, NULL, NULL);
-    if (server->answer != NULL) {
+    int fd = accept(server->fd, nullptr, nullptr);
+    if (server->answer != nullptr) {
         (void)send(fd, server->answer, strlen(server->answer), MSG_NOSIGNAL);
         (void)shutdown(fd, SHUT_WR);
     }
     while (read(fd, ignored, sizeof ignored) > 0) {
     }
     (void)close(fd);
-    return NULL;
+    return nullptr;
 }
 
 /* Asks for a transcript, which must be `text`; or with NULL, only checks the server. */
@@ -67,15 +67,15 @@ static enum status ask(struct canned_server *server, const char *answer, const c
 {
     static const int16_t samples[100];
     struct wyoming_call call = {.address = &server->address,
-                                .limit_ms = answer != NULL ? PATIENCE_MS : 100};
-    SCOPED_BUF heard = {0};
+                                .limit_ms = answer != nullptr ? PATIENCE_MS : 100};
+    SCOPED_BUF heard = {};
     pthread_t thread;
     server->answer = answer;
-    CHECK_INT(pthread_create(&thread, NULL, serve, server), 0);
-    enum status status =
-        text != NULL ? wyoming_transcribe(&call, "zh", samples, 100, &heard) : wyoming_check(&call);
-    CHECK_INT(pthread_join(thread, NULL), 0);
-    CHECK_STR(heard.data != NULL ? heard.data : "", text != NULL ? text : "");
+    CHECK_INT(pthread_create(&thread, nullptr, serve, server), 0);
+    enum status status = text != nullptr ? wyoming_transcribe(&call, "zh", samples, 100, &heard)
+                                         : wyoming_check(&call);
+    CHECK_INT(pthread_join(thread, nullptr), 0);
+    CHECK_STR(heard.data != nullptr ? heard.data : "", text != nullptr ? text : "");
     return status;
 }
 
@@ -98,9 +98,9 @@ static void test_answers(struct canned_server *server)
         {"{\"type\":\"transcript\",\"data_length\":12}\n{\"te", "", ERR_IO},
         {"{\"type\":\"error\"}\n", "", ERR_IO},
         {"", "", ERR_IO},
-        {NULL, "", ERR_BUSY},
-        {"{\"type\":\"info\",\"data\":{\"asr\":[{}]}}\n", NULL, OK},
-        {"{\"type\":\"info\",\"data\":{\"asr\":[],\"tts\":[{}]}}\n", NULL, ERR_NOT_FOUND},
+        {nullptr, "", ERR_BUSY},
+        {"{\"type\":\"info\",\"data\":{\"asr\":[{}]}}\n", nullptr, OK},
+        {"{\"type\":\"info\",\"data\":{\"asr\":[],\"tts\":[{}]}}\n", nullptr, ERR_NOT_FOUND},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         CHECK_INT(ask(server, cases[i].answer, cases[i].text), cases[i].status);
@@ -119,16 +119,16 @@ static void *serve_twice(void *ctx)
 /* SenseVoice ends a piece with an emoji, which is removed later. */
 static void check_two_pieces(struct canned_server *server, const char *language, const char *text)
 {
-    enum { SAMPLES = 31 * WYOMING_RATE_HZ };
+    constexpr int SAMPLES = 31 * WYOMING_RATE_HZ;
     static int16_t samples[SAMPLES];
     struct wyoming_call call = {.address = &server->address, .limit_ms = PATIENCE_MS};
-    SCOPED_BUF heard = {0};
+    SCOPED_BUF heard = {};
     pthread_t thread;
     server->answer = "{\"type\":\"transcript\",\"data\":{\"text\":\"help😡\"}}\n";
-    CHECK_INT(pthread_create(&thread, NULL, serve_twice, server), 0);
+    CHECK_INT(pthread_create(&thread, nullptr, serve_twice, server), 0);
     CHECK_INT(wyoming_transcribe(&call, language, samples, SAMPLES, &heard), OK);
-    CHECK_INT(pthread_join(thread, NULL), 0);
-    CHECK_STR(heard.data != NULL ? heard.data : "", text);
+    CHECK_INT(pthread_join(thread, nullptr), 0);
+    CHECK_STR(heard.data != nullptr ? heard.data : "", text);
 }
 
 int main(void)
@@ -136,7 +136,7 @@ int main(void)
     test_only_this_machine_can_be_named();
     char folder[] = "/tmp/yizhan-wyoming-XXXXXX", uri[64];
     struct canned_server server = {.fd = socket(AF_UNIX, SOCK_STREAM, 0)};
-    CHECK(mkdtemp(folder) != NULL);
+    CHECK(mkdtemp(folder) != nullptr);
     (void)snprintf(uri, sizeof uri, "unix://%s/socket", folder);
     CHECK(wyoming_parse_uri(uri, &server.address));
     CHECK_INT(

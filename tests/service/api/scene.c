@@ -15,7 +15,7 @@
 void scene_begin(struct scene *scene)
 {
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     int64_t revision = 0;
     *scene = (struct scene){.figures = key_cache_create()};
@@ -23,7 +23,7 @@ void scene_begin(struct scene *scene)
     CHECK_INT(content_read(mechanisms, STATION, day_of_instant(TEST_NOW), &scene->arena, &report,
                            &rows, &n),
               OK);
-    CHECK_INT(revision_publish(scene->world.hub.store, rows, n, NULL, &revision), OK);
+    CHECK_INT(revision_publish(scene->world.hub.store, rows, n, nullptr, &revision), OK);
     world_settle(&scene->world);
     scene_add_key(scene, "城运", "demo", ALL_RIGHTS);
 }
@@ -51,11 +51,11 @@ const char *scene_add_key(struct scene *scene, const char *name, const char *sta
 
 static const struct api_parameter *split_query(struct arena *arena, const char *query)
 {
-    struct api_parameter *parameters = NULL;
+    struct api_parameter *parameters = nullptr;
     for (const char *at = query; *at != '\0'; at += strcspn(at, "&")) {
         char *name = arena_strndup(arena, at + 1, strcspn(at + 1, "&")), *sign = strchr(name, '=');
         struct api_parameter *one = arena_alloc(arena, sizeof *one);
-        *one = (struct api_parameter){name, sign != NULL ? sign + 1 : "", parameters};
+        *one = (struct api_parameter){name, sign != nullptr ? sign + 1 : "", parameters};
         name[strcspn(name, "=")] = '\0';
         parameters = one;
         at++;
@@ -73,8 +73,8 @@ static void run_steps(struct scene *scene, struct api_call *call)
         return;
     }
     void (*meanwhile)(struct scene *scene) = scene->meanwhile;
-    scene->meanwhile = NULL;
-    if (meanwhile != NULL) {
+    scene->meanwhile = nullptr;
+    if (meanwhile != nullptr) {
         meanwhile(scene);
     }
     CHECK_INT(store_begin(store), OK);
@@ -97,7 +97,7 @@ int scene_call(struct scene *scene, const char *method, const char *target, cons
                             .method = method,
                             .path = arena_strndup(arena, target, path_len),
                             .authorization = scene->authorization,
-                            .idempotency_key = scene->idempotency_key != NULL
+                            .idempotency_key = scene->idempotency_key != nullptr
                                                    ? scene->idempotency_key
                                                    : arena_printf(arena, "call-%d", scene->calls++),
                             .body = body,
@@ -107,7 +107,7 @@ int scene_call(struct scene *scene, const char *method, const char *target, cons
     api_end(&call);
     json_decref(scene->json);
     scene->text = call.json;
-    scene->json = json_loads(call.json, JSON_REJECT_DUPLICATES, NULL);
+    scene->json = json_loads(call.json, JSON_REJECT_DUPLICATES, nullptr);
     assert(json_is_object(scene->json));
     return scene->status = call.status;
 }
@@ -124,7 +124,7 @@ int scene_get(struct scene *scene, const char *format, ...)
 int scene_post(struct scene *scene, const char *target, const char *body)
 {
     char *json = arena_strdup(&scene->arena, body);
-    for (char *quote = json; (quote = strchr(quote, '\'')) != NULL;) {
+    for (char *quote = json; (quote = strchr(quote, '\'')) != nullptr;) {
         *quote = '"';
     }
     return scene_call(scene, "POST", target, json, strlen(json));
@@ -174,7 +174,7 @@ bool scene_lists(const struct scene *scene, const char *ticket)
 {
     char number[NUMBER_SHOWN_SIZE];
     number_show(ticket, number);
-    return strstr(scene->text, number) != NULL;
+    return strstr(scene->text, number) != nullptr;
 }
 
 const char *scene_find(struct scene *scene, const char *path)
@@ -182,12 +182,12 @@ const char *scene_find(struct scene *scene, const char *path)
     const json_t *value = scene->json;
     for (const char *at = path; *at != '\0'; at += strspn(at, ".")) {
         const char *name = arena_strndup(&scene->arena, at, strcspn(at, "."));
-        value = json_is_array(value) ? json_array_get(value, strtoul(name, NULL, 10))
+        value = json_is_array(value) ? json_array_get(value, strtoul(name, nullptr, 10))
                                      : json_object_get(value, name);
         at += strlen(name);
     }
-    if (value == NULL || json_is_string(value)) {
-        return value != NULL ? arena_strdup(&scene->arena, json_string_value(value)) : "-";
+    if (value == nullptr || json_is_string(value)) {
+        return value != nullptr ? arena_strdup(&scene->arena, json_string_value(value)) : "-";
     }
     SCOPED_FREE char *dumped = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
     return arena_strdup(&scene->arena, dumped);

@@ -38,7 +38,7 @@ const char *scene_add_key(struct scene *scene, const char *name, const char *sta
 /* `target` is a path with a query that is not encoded. These return the status. */
 int scene_call(struct scene *scene, const char *method, const char *target, const char *body,
                size_t body_len);
-int scene_get(struct scene *scene, const char *format, ...) __attribute__((format(printf, 2, 3)));
+[[gnu::format(printf, 2, 3)]] int scene_get(struct scene *scene, const char *format, ...);
 int scene_post(struct scene *scene, const char *target, const char *body);
 int scene_move(struct scene *scene, const char *ticket, const char *body);
 /* Files a request that must be accepted, and returns its number without dashes. */

@@ -37,7 +37,7 @@ static void test_keys(struct scene *s)
 static int try_endpoint(struct scene *s, const struct api_endpoint *endpoint, const char *ticket)
 {
     const char *path = endpoint->path, *hole = strchr(path, '{');
-    if (hole != NULL) {
+    if (hole != nullptr) {
         path = arena_printf(&s->arena, "/requests/%s%s", ticket, strchr(hole, '}') + 1);
     } else if (str_starts(endpoint->parameters, "station")) {
         path = arena_printf(&s->arena, "%s?station=demo", path);
@@ -45,7 +45,7 @@ static int try_endpoint(struct scene *s, const struct api_endpoint *endpoint, co
     if (str_equal(endpoint->method, "GET")) {
         return scene_get(s, "%s", path);
     }
-    return scene_post(s, path, hole != NULL ? "{'move':'take'}" : A_LAMP);
+    return scene_post(s, path, hole != nullptr ? "{'move':'take'}" : A_LAMP);
 }
 
 static void test_each_right_opens_only_its_endpoints(struct scene *s)
@@ -53,7 +53,7 @@ static void test_each_right_opens_only_its_endpoints(struct scene *s)
     const char *good = s->authorization, *ticket = scene_file(s, A_LAMP);
     for (int right = 0; right < API_RIGHT_COUNT; right++) {
         scene_add_key(s, "one", "demo", api_right_word((enum api_right)right));
-        for (const struct api_endpoint *one = api_endpoints; one->method != NULL; one++) {
+        for (const struct api_endpoint *one = api_endpoints; one->method != nullptr; one++) {
             bool is_open = one->right < 0 || one->right == right;
             try_endpoint(s, one, ticket);
             EXPECT(s, "error.code", is_open ? "-" : "no_right");
@@ -61,7 +61,7 @@ static void test_each_right_opens_only_its_endpoints(struct scene *s)
     }
     /* The ids of these stations contain that of the request's. */
     scene_add_key(s, "other", "demo-2 my-demo", ALL_RIGHTS);
-    for (const struct api_endpoint *one = api_endpoints; one->method != NULL; one++) {
+    for (const struct api_endpoint *one = api_endpoints; one->method != nullptr; one++) {
         if (try_endpoint(s, one, ticket) == 200) {
             EXPECT(s, str_equal(one->path, "/stations") ? "stations" : "requests", "[]");
         } else {
@@ -107,13 +107,13 @@ static void test_personal_data(struct scene *s)
            "'answers':{'what':'tap','when':['2026-11-25.pm'],"
            "'door':{'estate':'fangji','building':3,'unit':2,'room':501}}}");
     CHECK_INT(scene_get(s, "/requests"), 200);
-    CHECK(strstr(s->text, "欧阳") == NULL && strstr(s->text, "13800001234") == NULL);
-    CHECK(strstr(s->text, "501 室") == NULL);
+    CHECK(strstr(s->text, "欧阳") == nullptr && strstr(s->text, "13800001234") == nullptr);
+    CHECK(strstr(s->text, "501 室") == nullptr);
     CHECK_INT(count_readings(s, ticket), 0);
     CHECK_INT(scene_get(s, "/requests/%s/personal", ticket), 200);
     EXPECT(s, "state", "shown");
     EXPECT(s, "contact", "{\"name\":\"欧阳\",\"phone\":\"13800001234\"}");
-    CHECK(strstr(s->text, "501 室") != NULL);
+    CHECK(strstr(s->text, "501 室") != nullptr);
     CHECK_INT(count_readings(s, ticket), 1);
 
     CHECK_INT(scene_move(s, ticket, "{'move':'take'}"), 200);
@@ -146,7 +146,7 @@ static void test_confidential_requests(struct scene *s)
     scene_post(s, "/requests", "{'station':'demo','kind':'legal'}");
     EXPECT(s, "error.fields.0.field", "kind");
     CHECK_INT(scene_get(s, "/kinds?station=demo"), 200);
-    CHECK(strstr(s->text, "\"legal\"") == NULL && strstr(s->text, "\"praise\"") != NULL);
+    CHECK(strstr(s->text, "\"legal\"") == nullptr && strstr(s->text, "\"praise\"") != nullptr);
 }
 
 static void test_sessions_and_figures(struct scene *s)

@@ -25,10 +25,10 @@ struct mirror {
 static size_t read_page(struct scene *s, struct mirror *mirror, int limit)
 {
     size_t i = 0;
-    json_t *request = NULL;
+    json_t *request = nullptr;
     CHECK_INT(scene_get(s, "/requests?limit=%d%s%s", limit,
-                        mirror->cursor != NULL ? "&cursor=" : "",
-                        mirror->cursor != NULL ? mirror->cursor : ""),
+                        mirror->cursor != nullptr ? "&cursor=" : "",
+                        mirror->cursor != nullptr ? mirror->cursor : ""),
               200);
     json_array_foreach(json_object_get(s->json, "requests"), i, request)
     {
@@ -49,8 +49,8 @@ static size_t catch_up(struct scene *s, struct mirror *mirror)
     }
     CHECK_INT(json_object_size(mirror->requests),
               world_int(s->world.hub.store, "SELECT count(*) FROM request"));
-    const char *number = NULL;
-    json_t *request = NULL;
+    const char *number = nullptr;
+    json_t *request = nullptr;
     json_object_foreach(mirror->requests, number, request)
     {
         CHECK_INT(scene_get(s, "/requests/%s", number), 200);
@@ -63,7 +63,7 @@ static void test_changes_between_pages(struct scene *s, struct mirror *mirror)
 {
     static const char *const moves[] = {"{'move':'take'}", "{'move':'reply','note':'稍等'}",
                                         "{'move':'give_back','note':'退'}"};
-    enum { REQUESTS = 7 };
+    constexpr int REQUESTS = 7;
     const char *tickets[REQUESTS];
     CHECK_INT(catch_up(s, mirror), 0);
     for (int i = 0; i < REQUESTS; i++) {
@@ -95,7 +95,8 @@ static void submit(struct scene *s, enum op_kind kind, const char *body)
 {
     struct verdict verdict;
     struct apply_context context = {.arrived_at = ++s->world.clock.wall, .by_staff = true};
-    CHECK_INT(store_submit(s->world.hub.store, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(s->world.hub.store, kind, body, nullptr, &context, nullptr, &verdict),
+              OK);
     CHECK_INT(verdict.reason, REASON_NONE);
 }
 
@@ -107,7 +108,7 @@ static void add_partner(struct scene *s)
     for (struct query *row = db_query(store_db(hub), "SELECT kind, id, body FROM content", "");
          query_next(row);) {
         json_array_append_new(objects, json_pack("[sso]", query_text(row, 0), query_text(row, 1),
-                                                 json_loads(query_text(row, 2), 0, NULL)));
+                                                 json_loads(query_text(row, 2), 0, nullptr)));
     }
     json_auto_t *body = json_pack(
         "{sIso}", "revision", (json_int_t)store_catalogue(hub)->revision + 1, "objects", objects);
@@ -161,7 +162,7 @@ static void test_a_job_of_merged_requests(struct scene *s, struct mirror *mirror
     const char *lead = scene_file_at_kiosk(s, "property"), *other = merge_another(s, mirror, lead);
     step(s, mirror, OP_JOB_PASS, lead, ",\"desk\":\"Waterworks\"");
     expect_course(s, lead, "taken", "passed", "-");
-    CHECK(strstr(s->text, "Waterworks") == NULL);
+    CHECK(strstr(s->text, "Waterworks") == nullptr);
     expect_course(s, other, "taken", "passed", "-");
     step(s, mirror, OP_JOB_DECLINE, lead, ",\"note\":\"Not ours\"");
     expect_course(s, lead, "taken", "-", "-");
@@ -253,7 +254,7 @@ static void test_a_restore_with_the_journal(struct scene *s, struct mirror *mirr
     put_back(s);
     CHECK_INT(journal_replay(s->world.hub.store, journal, &replayed, why, sizeof why), OK);
     CHECK_STR(scene_file(s, A_LAMP), ticket);
-    s->idempotency_key = NULL;
+    s->idempotency_key = nullptr;
     CHECK_INT(catch_up(s, mirror), 1);
     CHECK(world_holds(&s->world)); /* It rebuilds the tables. */
     CHECK_INT(catch_up(s, mirror), 0);
@@ -306,7 +307,7 @@ static int64_t count_idle_steps(struct scene *s, struct mirror *mirror)
 
 static void test_polling_does_not_grow_with_the_requests(struct scene *s, struct mirror *mirror)
 {
-    enum { MORE = 60 };
+    constexpr int MORE = 60;
     int64_t before = count_idle_steps(s, mirror);
     for (int i = 0; i < MORE; i++) {
         const char *ticket = scene_file(s, A_LAMP);
@@ -320,10 +321,10 @@ static void test_polling_does_not_grow_with_the_requests(struct scene *s, struct
 int main(void)
 {
     struct scene scene;
-    struct mirror mirror = {NULL, json_object()};
+    struct mirror mirror = {nullptr, json_object()};
     scene_begin(&scene);
     test_changes_between_pages(&scene, &mirror);
-    hire(&scene.world, "li", MEMBER_HEAD, "demo", &(struct clerk){0});
+    hire(&scene.world, "li", MEMBER_HEAD, "demo", &(struct clerk){});
     add_partner(&scene);
     test_a_job_of_merged_requests(&scene, &mirror);
     test_a_system_takes_a_job_only_by_the_lead(&scene, &mirror);

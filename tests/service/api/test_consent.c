@@ -38,9 +38,10 @@ static const char *file(struct scene *s, const char *reader, bool is_agreed)
 
 static struct verdict submit(struct scene *s, enum op_kind kind, const char *body)
 {
-    struct verdict verdict = {0};
+    struct verdict verdict = {};
     struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
-    CHECK_INT(store_submit(s->world.hub.store, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(s->world.hub.store, kind, body, nullptr, &context, nullptr, &verdict),
+              OK);
     return verdict;
 }
 
@@ -61,7 +62,7 @@ static const char *read_personal(struct scene *s, const char *ticket)
     CHECK_INT(scene_get(s, "/requests/%s/personal", ticket), 200);
     EXPECT(s, "withheld", announced);
     if (str_equal(announced, "-")) {
-        CHECK(strstr(s->text, "\"phone\":\"138") != NULL);
+        CHECK(strstr(s->text, "\"phone\":\"138") != nullptr);
         return arena_strdup(&s->arena, scene_find(s, "state"));
     }
     json_object_del(s->json, "withheld");
@@ -163,7 +164,7 @@ static int follow(struct scene *s, const char **cursor, const char *ticket)
     int n = 0;
     CHECK_INT(scene_get(s, "/requests?cursor=%s", *cursor), 200);
     *cursor = arena_strdup(&s->arena, scene_find(s, "cursor"));
-    for (const char *at = s->text; (at = strstr(at, "\"number\"")) != NULL; at++) {
+    for (const char *at = s->text; (at = strstr(at, "\"number\"")) != nullptr; at++) {
         n++;
     }
     return scene_lists(s, ticket) ? n : 0;
@@ -185,7 +186,7 @@ static void test_staff_note_later_answers(struct scene *s)
 
     s->meanwhile = withdraw_last;
     CHECK_INT(scene_get(s, "/requests/%s/personal", ticket), 200);
-    CHECK(s->meanwhile == NULL && strstr(s->text, PHONE) == NULL);
+    CHECK(s->meanwhile == nullptr && strstr(s->text, PHONE) == nullptr);
     CHECK_STR(read_personal(s, ticket), "declined");
     CHECK_INT(scene_move(s, ticket, "{'move':'take'}"), 200);
     CHECK_INT(follow(s, &cursor, ticket), 1);
@@ -202,7 +203,7 @@ static bool reads_reply(struct scene *s, const char *ticket)
     CHECK_INT(submit(s, OP_REPLY, body).code, VERDICT_ACCEPTED);
     CHECK_INT(scene_get(s, "/requests/%s/personal", ticket), 200);
     EXPECT(s, "history.1.step", "reply");
-    return strstr(s->text, "daughter") != NULL;
+    return strstr(s->text, "daughter") != nullptr;
 }
 
 static void test_words_of_staff_need_the_consent_too(struct scene *s)
@@ -276,11 +277,11 @@ static void test_the_words_follow_the_facts(struct scene *s)
     CHECK(str_starts(word_consent(s, "legal"), "只有接单的网格员和驿站负责人能看到。办完"));
     CHECK(
         str_starts(word_consent(s, "praise"), "工作人员能看到；投诉工作人员的，只有负责人能看。"));
-    CHECK(strstr(word_consent(s, "fire-risk"), "别人只看得到问题、地点和时间") != NULL);
+    CHECK(strstr(word_consent(s, "fire-risk"), "别人只看得到问题、地点和时间") != nullptr);
     add_provider(s, "texts", MESSAGING_ALIYUN, "request_done");
-    CHECK(strstr(word_consent(s, "home-repair"), "通知由阿里云代发") != NULL);
+    CHECK(strstr(word_consent(s, "home-repair"), "通知由阿里云代发") != nullptr);
     CHECK_INT(channel_remove(s->world.hub.store, "texts", &verdict), OK);
-    CHECK(strstr(word_consent(s, "home-repair"), "代发") == NULL);
+    CHECK(strstr(word_consent(s, "home-repair"), "代发") == nullptr);
 }
 
 int main(void)

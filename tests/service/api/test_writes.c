@@ -42,7 +42,7 @@ static void test_filing(struct scene *s)
     scene_file(s, REQUEST("road", "'urgency':'fence','answers':{'what':'hole','passable':'yes',"
                                   "'place':{'words':'桥下'}}"));
     EXPECT(s, "request.urgency", "fence");
-    CHECK(strstr(s->text, "桥下") == NULL);
+    CHECK(strstr(s->text, "桥下") == nullptr);
 }
 
 static void test_wrong_values_are_named(struct scene *s)
@@ -89,7 +89,7 @@ static void test_wrong_values_are_named(struct scene *s)
                  "too_large");
     s->idempotency_key = "";
     EXPECT_ERROR(s, scene_post(s, "/requests", A_LAMP), "bad_idempotency_key");
-    s->idempotency_key = NULL;
+    s->idempotency_key = nullptr;
     CHECK_INT(count_ops(s), ops);
 }
 
@@ -136,7 +136,7 @@ static void test_idempotency(struct scene *s)
     s->meanwhile = file_a_lamp;
     EXPECT_ERROR(s, scene_post(s, "/requests", LAMP(AT_LOCKERS "}")), "idempotency_mismatch");
     CHECK_INT(count_ops(s), ops + 2);
-    s->idempotency_key = NULL;
+    s->idempotency_key = nullptr;
 }
 
 static void expect_refusal(struct scene *s, const char *ticket, const char *body,
@@ -168,7 +168,7 @@ static void test_moves_follow_the_rules(struct scene *s, const struct clerk *hea
     CHECK_INT(scene_move(s, ticket, "{'move':'done','note':'换好了'}"), 200);
     expect_refusal(s, ticket, "{'move':'refuse','note':'不'}", "not_allowed_now");
 
-    struct request_step *steps = NULL;
+    struct request_step *steps = nullptr;
     struct request_reader reader = {.store = s->world.hub.store,
                                     .member = &head->member,
                                     .arena = &s->arena,
@@ -178,7 +178,7 @@ static void test_moves_follow_the_rules(struct scene *s, const struct clerk *hea
     CHECK_STR(steps[0].words.text.text, "换好了");
     world_settle(&s->world);
     CHECK_STR(world_state(s->world.kiosks[0].store, ticket), "done");
-    CHECK_INT(world_staff(&s->world, "parked", NULL), 0);
+    CHECK_INT(world_staff(&s->world, "parked", nullptr), 0);
 }
 
 static void test_words_of_staff_are_personal(struct scene *s, const struct clerk *head)
@@ -190,7 +190,7 @@ static void test_words_of_staff_are_personal(struct scene *s, const struct clerk
     CHECK_INT(scene_get(s, "/requests/%s", ticket), 200);
     EXPECT(s, "history.1.note", "ours");
     EXPECT(s, "history.2.note_is_personal", "true");
-    CHECK(strstr(s->text, "daughter") == NULL);
+    CHECK(strstr(s->text, "daughter") == nullptr);
     CHECK_INT(scene_get(s, "/requests/%s/personal", ticket), 200);
     EXPECT(s, "history.2.note", "her daughter");
 }
@@ -202,7 +202,7 @@ static void test_added_words_need_the_consent(struct scene *s)
     for (int is_agreed = 0; is_agreed <= 1; is_agreed++) {
         const char *ticket = is_agreed ? scene_file(s, A_LAMP) : scene_file_at_kiosk(s, "property");
         struct outside_op op = {.proof = PROOF_GENUINE};
-        struct intent intent = {0};
+        struct intent intent = {};
         str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket);
         CHECK(intent_compose_addition("third floor", &intent));
         CHECK_INT(outside_make(&source, &intent, &op), OK);
@@ -210,7 +210,7 @@ static void test_added_words_need_the_consent(struct scene *s)
         outside_fini(&op);
         CHECK_INT(scene_get(s, "/requests/%s", ticket), 200);
         EXPECT(s, "history.1.step", "add_words");
-        CHECK(strstr(s->text, "third floor") == NULL);
+        CHECK(strstr(s->text, "third floor") == nullptr);
         CHECK_INT(scene_get(s, "/requests/%s/personal", ticket), 200);
         EXPECT(s, "history.1.note", is_agreed ? "third floor" : "-");
     }
@@ -286,7 +286,7 @@ static void test_the_habits_of_ordinary_clients(struct scene *s)
     const char *ticket =
         scene_file(s, LAMP("{'estate':'fangji','building':2.0,'unit':null,'road':'','point':null}},"
                            "'contact':{'name':null,'phone':null,'notify':null}"));
-    CHECK(strstr(scene_find(s, "request.place.en"), "2") != NULL);
+    CHECK(strstr(scene_find(s, "request.place.en"), "2") != nullptr);
     CHECK_INT(scene_post(s, "/requests", LAMP("null}")), 422);
     EXPECT(s, "error.fields.0.field", "answers.place");
     CHECK_INT(scene_post(s, "/requests", LAMP("{'estate':'fangji','building':2.5}}")), 422);
@@ -295,14 +295,14 @@ static void test_the_habits_of_ordinary_clients(struct scene *s)
     CHECK_INT(scene_move(s, ticket, "{'move':'take','note':null,'until':null}"), 200);
     CHECK_INT(scene_move(s, ticket, "{'move':'take'}"), 200);
     EXPECT(s, "repeated", "true");
-    s->idempotency_key = NULL;
+    s->idempotency_key = nullptr;
     CHECK_INT(scene_move(s, ticket, "{'move':'work','note':'','until':''}"), 200);
     CHECK_INT(
         scene_move(s, ticket,
                    "{'move':'delay','note':'a\\r\\nb','until':'2026-12-01 17:00:00.000+0800'}"),
         200);
     EXPECT(s, "request.due_at", "2026-12-01T17:00:00+08:00");
-    CHECK(strstr(s->text, "a\\nb") != NULL);
+    CHECK(strstr(s->text, "a\\nb") != nullptr);
     CHECK_INT(scene_get(s, "/requests?cursor=&station=&limit=100"), 200);
     CHECK(scene_lists(s, ticket));
 }
@@ -320,7 +320,7 @@ int main(void)
     test_words_of_staff_are_personal(&scene, &head);
     test_added_words_need_the_consent(&scene);
     test_idempotency(&scene);
-    scene.idempotency_key = NULL;
+    scene.idempotency_key = nullptr;
     test_the_habits_of_ordinary_clients(&scene);
     test_a_chosen_day_can_be_agreed(&scene);
     test_a_system_without_a_key_loses_its_requests(&scene);

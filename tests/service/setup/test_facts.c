@@ -104,7 +104,7 @@ static void fill(struct questions *questions, json_t *content)
 {
     CHECK(questions_fill(questions, content));
     for (size_t i = 0; i < questions->n; i++) {
-        if (questions->all[i].problem != NULL) {
+        if (questions->all[i].problem != nullptr) {
             check_fail("%s: %s", questions->all[i].name, questions->all[i].problem);
         }
     }
@@ -112,7 +112,7 @@ static void fill(struct questions *questions, json_t *content)
 
 static void blank_out(char *text, const char *words)
 {
-    for (char *at = NULL; words[0] != '\0' && (at = strstr(text, words)) != NULL;) {
+    for (char *at = nullptr; words[0] != '\0' && (at = strstr(text, words)) != nullptr;) {
         memset(at, '_', strlen(words));
     }
 }
@@ -129,7 +129,7 @@ static void check_texts(const char *name, const json_t *value, const struct ques
             blank_out(text, find_answer(&questions->all[i], round).zh);
             blank_out(text, find_answer(&questions->all[i], round).en);
         }
-        if (regexec(&fact, text, 0, NULL, 0) == 0) {
+        if (regexec(&fact, text, 0, nullptr, 0) == 0) {
             check_fail("%s says “%s”", name, json_string_value(value));
         }
     }
@@ -163,7 +163,7 @@ static const struct text *find_fact(const struct facts *facts, const char *id)
     if (str_equal(id, "whom")) {
         return &facts->whom;
     }
-    return NULL;
+    return nullptr;
 }
 
 static void check_shown(const struct questions *questions, int round, const struct facts *facts)
@@ -173,9 +173,9 @@ static void check_shown(const struct questions *questions, int round, const stru
         const struct answer answer = find_answer(&questions->all[i], round);
         const struct text *shown = find_fact(facts, id);
         bool has_dates = shown == &facts->when && str_equal(get_id(&questions->all[0]), "dates");
-        if (shown != NULL && !has_dates &&
-            (strstr(text_in(*shown, LANG_ZH), answer.zh) == NULL ||
-             strstr(text_in(*shown, LANG_EN), answer.en) == NULL)) {
+        if (shown != nullptr && !has_dates &&
+            (strstr(text_in(*shown, LANG_ZH), answer.zh) == nullptr ||
+             strstr(text_in(*shown, LANG_EN), answer.en) == nullptr)) {
             check_fail("%s is shown as “%s”", questions->all[i].name, text_in(*shown, LANG_ZH));
         }
     }
@@ -184,7 +184,7 @@ static void check_shown(const struct questions *questions, int round, const stru
 /* Each page of the programme has the answers, and every timetable in it was asked for. */
 static void check_screens(const json_t *added, const struct questions *questions, int round)
 {
-    struct catalogue catalogue = {0};
+    struct catalogue catalogue = {};
     char why[200];
     size_t n = 0;
     const struct content_row *rows = copy_to_rows(added, &arena, &n);
@@ -212,7 +212,7 @@ static void check_screens(const json_t *added, const struct questions *questions
                                                    : 1U << MONDAY | 1U << FRIDAY));
         }
     }
-    if (form != NULL) {
+    if (form != nullptr) {
         check_shown(questions, round, &form->facts);
     }
 }
@@ -232,7 +232,7 @@ static void check_installed(const json_t *content, const struct questions *quest
     struct content_problems problems =
         content_check_copy(mechanisms, content, added, examples.today, LANG_EN, &arena);
     for (size_t i = 0; i < problems.n; i++) {
-        if (i < problems.errors || strstr(problems.all[i].text, "agree") != NULL) {
+        if (i < problems.errors || strstr(problems.all[i].text, "agree") != nullptr) {
             check_fail("%s %s: %s", problems.all[i].id, problems.all[i].path, problems.all[i].text);
         }
     }
@@ -259,7 +259,7 @@ static size_t try_programme(const struct programme *programme)
     json_t *edition = install(bare, programme), *content = json_copy(edition);
     bool needs_answers = false;
     for (size_t i = 0; i < questions.n; i++) {
-        needs_answers = needs_answers || questions.all[i].typed == NULL;
+        needs_answers = needs_answers || questions.all[i].typed == nullptr;
     }
     CHECK(questions_fill(&questions, content) == !needs_answers && json_equal(content, edition));
     for (size_t i = 0; i < questions.n; i++) {
@@ -274,7 +274,7 @@ static size_t try_programme(const struct programme *programme)
         }
     }
     fill(&questions, content);
-    CHECK_STR(questions_summarise(&questions, NULL), questions_summarise(&questions, content));
+    CHECK_STR(questions_summarise(&questions, nullptr), questions_summarise(&questions, content));
     check_installed(content, &questions, 0);
     for (size_t i = 0; i < questions.n; i++) {
         change_answer(programme, i, content);
@@ -317,7 +317,7 @@ static void test_all_together(void)
     {
         if (!copy_is_of_kind(name, "service") && !copy_is_of_kind(name, "broadcast") &&
             !copy_is_of_kind(name, "station") && json_word(object, "station")[0] != '\0') {
-            check_texts(name, object, &(struct questions){0}, 0);
+            check_texts(name, object, &(struct questions){}, 0);
         }
     }
     addition_fini(&addition);
@@ -327,7 +327,7 @@ static void test_all_together(void)
 static struct question *answer_with(struct questions *questions, const char *key, const char *id,
                                     const char *typed)
 {
-    struct question *found = NULL;
+    struct question *found = nullptr;
     *questions = questions_list(&examples, examples_find_programme(&examples, key), LANG_ZH);
     for (struct question *one = questions->all; one < questions->all + questions->n; one++) {
         found = str_equal(get_id(one), id) ? one : found;
@@ -361,10 +361,11 @@ static void test_bad_answers(void)
         struct questions questions;
         const struct question *question =
             answer_with(&questions, cases[i][0], cases[i][1], cases[i][2]);
-        if (questions_check(&questions) || question == NULL || question->problem == NULL ||
-            strstr(question->problem, cases[i][3]) == NULL) {
+        if (questions_check(&questions) || question == nullptr || question->problem == nullptr ||
+            strstr(question->problem, cases[i][3]) == nullptr) {
             check_fail("%s takes “%s”, or does not say why not: %s", cases[i][0], cases[i][2],
-                       question != NULL && question->problem != NULL ? question->problem : "");
+                       question != nullptr && question->problem != nullptr ? question->problem
+                                                                           : "");
         }
     }
 }
@@ -400,7 +401,7 @@ static void test_a_confidential_form_keeps_its_cover(void)
     json_auto_t *first = install(bare, questions.programme);
     fill(&questions, first);
     json_auto_t *both = install(first, examples_find_programme(&examples, "services.mediation"));
-    CHECK(answer_with(&questions, "services.mediation", "limit", "") == NULL);
+    CHECK(answer_with(&questions, "services.mediation", "limit", "") == nullptr);
     fill(&questions, both);
     const json_t *form = copy_object(both, "request", STATION "-mediation");
     CHECK_INT(json_integer_value(question_find_value(form, "urgencies.usual.within.n", &arena)), 5);
@@ -430,14 +431,14 @@ static json_t *make_bare_station(void)
 int main(void)
 {
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     int64_t revision = 0;
     day_number today = day_of_instant(TEST_NOW);
     folder_make(world.folder);
     link_hub_start(&world.hub, world.folder, &world.clock);
     CHECK_INT(content_read(mechanisms, "kiosk-config", today, &arena, &report, &rows, &n), OK);
-    CHECK_INT(revision_publish(world.hub.store, rows, n, NULL, &revision), OK);
+    CHECK_INT(revision_publish(world.hub.store, rows, n, nullptr, &revision), OK);
     CHECK_INT(examples_read(world.hub.store, today, LANG_ZH, &arena, &examples), OK);
     CHECK_INT(regcomp(&fact, fact_pattern, REG_EXTENDED | REG_NOSUB), 0);
     bare = make_bare_station();

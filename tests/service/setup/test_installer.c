@@ -87,10 +87,11 @@ static void test_every_example_is_offered(void)
         CHECK(examples_find_programme(&examples, programme->key) == programme);
         installer_take(&installer, programme);
     }
-    for (const struct example *one = examples.all; one != NULL; one = one->next) {
-        if ((one->own == NULL) != is_excepted(one)) {
+    for (const struct example *one = examples.all; one != nullptr; one = one->next) {
+        if ((one->own == nullptr) != is_excepted(one)) {
             check_fail("%s/%s is %s", one->section->key, one->id,
-                       one->own == NULL ? "offered by no programme" : "offered, and an exception");
+                       one->own == nullptr ? "offered by no programme"
+                                           : "offered, and an exception");
         }
     }
 }
@@ -173,8 +174,8 @@ static void test_content_that_exists(void)
     json_object_del(content, "lendable/umbrellas");
     (void)adopt(&content, "demo", choir);
     (void)adopt(&content, "demo", examples_find_programme(&examples, "lendables.umbrellas"));
-    CHECK(copy_object(content, "series", "demo-choir-v2") != NULL);
-    CHECK(copy_object(content, "category", "arts") != NULL);
+    CHECK(copy_object(content, "series", "demo-choir-v2") != nullptr);
+    CHECK(copy_object(content, "category", "arts") != nullptr);
     CHECK_STR(json_word(copy_object(content, "lendable", "demo-umbrellas"), "group"), "umba");
 
     /* The home screens of residents and families are full. */
@@ -195,30 +196,30 @@ static void test_programmes_are_listed_with_or_without_a_record(void)
     installer_begin(&installer, &examples, "demo", content);
     struct installed_list list = installed_list(&installer);
     const struct installed *row = installed_find(list, "services.lend-a-hand");
-    CHECK(row != NULL && row->origin == NULL && !row->is_own && !row->is_stopped &&
+    CHECK(row != nullptr && row->origin == nullptr && !row->is_own && !row->is_stopped &&
           installed_has_object(row, "request/small-help"));
     row = installed_find(list, "own.series.chess");
-    CHECK(row != NULL && row->is_own && row->objects_len == 1);
-    CHECK(installed_find(list, "own.request.small-help") == NULL);
-    CHECK(installed_find(list, "series.choir") == NULL);
+    CHECK(row != nullptr && row->is_own && row->objects_len == 1);
+    CHECK(installed_find(list, "own.request.small-help") == nullptr);
+    CHECK(installed_find(list, "series.choir") == nullptr);
 
     (void)adopt(&content, "demo", examples_find_programme(&examples, "series.choir"));
     installer_begin(&installer, &examples, "demo", content);
     row = installed_find(installed_list(&installer), "series.choir");
-    CHECK(row != NULL && str_equal(origin_find_first(row->origin), "series/demo-choir"));
+    CHECK(row != nullptr && str_equal(origin_find_first(row->origin), "series/demo-choir"));
 }
 
 int main(void)
 {
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     int64_t revision = 0;
     day_number today = day_of_instant(TEST_NOW);
     folder_make(world.folder);
     link_hub_start(&world.hub, world.folder, &world.clock);
     CHECK_INT(content_read(mechanisms, "kiosk-config", today, &arena, &report, &rows, &n), OK);
-    CHECK_INT(revision_publish(world.hub.store, rows, n, NULL, &revision), OK);
+    CHECK_INT(revision_publish(world.hub.store, rows, n, nullptr, &revision), OK);
     CHECK_INT(examples_read(world.hub.store, today, LANG_ZH, &arena, &examples), OK);
     test_every_example_is_offered();
     test_the_order_does_not_matter();

@@ -7,18 +7,18 @@
 /* Returns the places in short, with the id of the other street after a crossing, or "refused". */
 static const char *read_list(enum nearby_list list, const char *lines, struct arena *arena)
 {
-    struct nearby nearby = {0};
+    struct nearby nearby = {};
     json_auto_t *content = json_object();
     nearby.lines[list] = lines;
     bool is_sound =
-        nearby_add(&nearby, (struct nearby_target){content, "s", NULL, ""}, LANG_ZH, arena);
+        nearby_add(&nearby, (struct nearby_target){content, "s", nullptr, ""}, LANG_ZH, arena);
     json_auto_t *all = copy_list(content, list == NEARBY_ESTATES ? "estate" : "road");
     const char *words = "";
     for (size_t i = 0; i < json_array_size(all); i++) {
         const json_t *one = json_array_get(all, i), *spots = json_object_get(one, "landmarks");
         const json_t *run = json_array_get(json_object_get(one, "buildings"), 0);
         words = arena_printf(arena, "%s[%s]", words, json_word(one, "name"));
-        if (run != NULL) {
+        if (run != nullptr) {
             words = arena_printf(arena, "%s%d-%d", words,
                                  (int)json_integer_value(json_object_get(run, "first")),
                                  (int)json_integer_value(json_object_get(run, "last")));
@@ -29,7 +29,7 @@ static const char *read_list(enum nearby_list list, const char *lines, struct ar
                              json_word(json_array_get(spots, k), "crossing"));
         }
     }
-    CHECK_INT(nearby.problems[list] == NULL, is_sound);
+    CHECK_INT(nearby.problems[list] == nullptr, is_sound);
     return is_sound ? words : "refused";
 }
 
@@ -63,7 +63,7 @@ static const char *const streets[][2] = {
 
 int main(void)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     for (size_t i = 0; i < sizeof estates / sizeof estates[0]; i++) {
         CHECK_STR(read_list(NEARBY_ESTATES, estates[i][0], &arena), estates[i][1]);
     }

@@ -11,7 +11,7 @@
 #include "support/check.h"
 #include "support/hire.h"
 
-enum { PROGRAMMES_MAX = 200, DEMO_WORDS_MAX = 400 };
+constexpr int PROGRAMMES_MAX = 200, DEMO_WORDS_MAX = 400;
 
 struct bench {
     struct world world;
@@ -41,10 +41,10 @@ static void gather_demo_words(struct bench *bench)
                                        "text_phone", "steward_phone", "badge"};
     for (size_t i = 0; i < bench->demo_len; i++) {
         const char *kind = arena_printf(&bench->arena, " %s ", bench->demo[i].kind);
-        if (strstr(" station grid estate road staff partner ", kind) == NULL) {
+        if (strstr(" station grid estate road staff partner ", kind) == nullptr) {
             continue;
         }
-        json_auto_t *object = json_loads(bench->demo[i].json, 0, NULL);
+        json_auto_t *object = json_loads(bench->demo[i].json, 0, nullptr);
         for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++) {
             const json_t *value = json_object_get(object, keys[k]);
             add_demo_word(bench, json_is_object(value) ? json_object_get(value, "zh") : value);
@@ -109,7 +109,7 @@ static size_t read_rows(struct bench *bench, const struct content_row **rows)
 
 static void refuse_word(const struct content_row *row, const char *word)
 {
-    if (strstr(row->json, word) != NULL) {
+    if (strstr(row->json, word) != nullptr) {
         check_fail("%s %s contains “%s”", row->kind, row->id, word);
     }
 }
@@ -122,7 +122,7 @@ static size_t check_no_demo(struct bench *bench)
                                         "二楼",     "消防志愿队", "应急队", "安和",   "剧团小院",
                                         "商街",     "墨香",       "墨韵",   "守护者", "便民服务队",
                                         "人民医院", "一楼服务台", "Anhe"};
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = read_rows(bench, &rows);
     for (size_t i = 0; i < n; i++) {
         CHECK(!str_equal(rows[i].kind, "staff"));
@@ -142,11 +142,12 @@ static void check_export(struct bench *bench)
 {
     struct export_result files;
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     int64_t revision = 0;
     day_number today = day_of_instant(TEST_NOW);
     size_t n = read_rows(bench, &rows);
-    CHECK_INT(export_prepare_files(mechanisms, NULL, 0, rows, n, today, &bench->arena, &files), OK);
+    CHECK_INT(export_prepare_files(mechanisms, nullptr, 0, rows, n, today, &bench->arena, &files),
+              OK);
     CHECK_INT(content_read_files(mechanisms, files.changes, files.changes_len, today, &bench->arena,
                                  &report, &rows, &n),
               OK);
@@ -161,7 +162,7 @@ static void answer(struct bench *bench, struct questions questions)
                                                         [QUESTION_HOURS] = "9:00-17:00",
                                                         [QUESTION_WEEKDAYS] = "mon,thu"};
     for (const struct question *one = questions.all; one < questions.all + questions.n; one++) {
-        if (one->is_required && answers[one->type] != NULL) {
+        if (one->is_required && answers[one->type] != nullptr) {
             json_object_set_new(bench->order.facts, one->name, json_string(answers[one->type]));
         }
     }
@@ -185,13 +186,13 @@ static size_t list_programmes(struct bench *bench, const char **keys)
 static void check_somebody_is_called(const struct catalogue *catalogue, const char *station)
 {
     for (instant at = TEST_NOW; at < TEST_NOW + 7 * DAY_S; at += HOUR_S) {
-        struct on_duty called[ON_DUTY_MAX] = {0};
+        struct on_duty called[ON_DUTY_MAX] = {};
         CHECK_INT(on_duty_list(catalogue, station, at, called), 1);
         CHECK(called[0].is_certain && called[0].kind != ON_DUTY_ROTA);
         CHECK_STR(called[0].phone, called[0].kind == ON_DUTY_DESK ? "010-61234567" : "13900001111");
     }
     const struct emergency *emergency = catalogue_find_emergency(catalogue, station);
-    CHECK(emergency != NULL && emergency->neighbours_len == 0);
+    CHECK(emergency != nullptr && emergency->neighbours_len == 0);
 }
 
 static void test_no_programme_and_all(struct bench *bench)
@@ -200,7 +201,7 @@ static void test_no_programme_and_all(struct bench *bench)
     begin(bench);
     struct store *store = bench->world.hub.store;
     size_t n = list_programmes(bench, keys);
-    start_station(bench, NULL, 0);
+    start_station(bench, nullptr, 0);
     size_t bare = check_no_demo(bench);
     check_export(bench);
     store_rollback(store);
@@ -266,7 +267,7 @@ static void test_promises_fit_the_hours(struct bench *bench)
 static void check_rows_stay(struct bench *bench, const struct content_row *before,
                             size_t before_len)
 {
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = read_rows(bench, &rows);
     CHECK(n > before_len);
     for (const struct content_row *old = before; old < before + before_len; old++) {
@@ -274,8 +275,8 @@ static void check_rows_stay(struct bench *bench, const struct content_row *befor
         while (i < n && !(str_equal(rows[i].id, old->id) && str_equal(rows[i].kind, old->kind))) {
             i++;
         }
-        json_auto_t *was = json_loads(old->json, 0, NULL);
-        json_auto_t *is = i < n ? json_loads(rows[i].json, 0, NULL) : NULL;
+        json_auto_t *was = json_loads(old->json, 0, nullptr);
+        json_auto_t *is = i < n ? json_loads(rows[i].json, 0, nullptr) : nullptr;
         /* The order is a number across all stations. */
         json_object_del(was, "order");
         json_object_del(is, "order");
@@ -292,10 +293,10 @@ static void test_further_stations_change_nothing_else(struct bench *bench)
     int64_t revision = 0;
     begin(bench);
     struct store *store = bench->world.hub.store;
-    CHECK_INT(revision_publish(store, bench->demo, bench->demo_len, NULL, &revision), OK);
+    CHECK_INT(revision_publish(store, bench->demo, bench->demo_len, nullptr, &revision), OK);
     size_t n = list_programmes(bench, keys);
     for (size_t i = 0; i < 2; i++) {
-        const struct content_row *before = NULL;
+        const struct content_row *before = nullptr;
         size_t before_len = read_rows(bench, &before);
         bench->order.answers.texts[SETUP_NAME] = names[i];
         const char *id = start_station(bench, keys, n);

@@ -45,13 +45,13 @@ static bool runs(const char *key)
 {
     struct installer installer = begin(content);
     const struct installed *row = installed_find(installed_list(&installer), key);
-    return row != NULL && !row->is_stopped;
+    return row != nullptr && !row->is_stopped;
 }
 
 /* It goes through edits, as a publication does. Returns the number of tiles without room. */
 static size_t turn(enum direction direction, const char *key)
 {
-    SCOPED_ARENA scratch = {0};
+    SCOPED_ARENA scratch = {};
     struct installer installer = begin(content);
     struct addition change =
         direction == STOP ? stopping_stop(&installer, key, "Li") : stopping_start(&installer, key);
@@ -143,11 +143,11 @@ static void test_a_tile_of_several_programmes(void)
     json_t *text = json_string("借场地"), *rooms = copy_list(content, "room");
     CHECK(copy_set(content, &name, text));
     for (size_t i = 0; i < json_array_size(rooms); i++) {
-        CHECK(find_tile("rooms") != NULL);
+        CHECK(find_tile("rooms") != nullptr);
         (void)turn(STOP,
                    arena_printf(&arena, "rooms.%s", json_word(json_array_get(rooms, i), "id")));
     }
-    CHECK(find_tile("rooms") == NULL);
+    CHECK(find_tile("rooms") == nullptr);
 
     /* Staff fill its place, and later make room again. */
     const struct thing other = {"menu", "demo-resident", "other", ""};
@@ -155,8 +155,8 @@ static void test_a_tile_of_several_programmes(void)
     json_object_set_new(tile, "id", json_string("other"));
     CHECK(copy_set(content, &other, tile));
     CHECK_INT(turn(START, "rooms.meeting"), 1);
-    CHECK(find_tile("rooms") == NULL && find_tile("other") != NULL);
-    CHECK(copy_set(content, &other, NULL));
+    CHECK(find_tile("rooms") == nullptr && find_tile("other") != nullptr);
+    CHECK(copy_set(content, &other, nullptr));
     CHECK_INT(turn(START, "rooms.parlour"), 0);
     CHECK_STR(json_word(find_tile("rooms"), "name"), "借场地");
     json_decref(rooms);
@@ -173,7 +173,7 @@ static void test_a_group_follows_its_programmes(void)
     (void)turn(STOP, "rooms.meeting");
     CHECK_INT(json_array_size(json_object_get(find_tile("policy"), "holds")), 1);
     (void)turn(STOP, "rooms.parlour");
-    CHECK(find_tile("policy") == NULL);
+    CHECK(find_tile("policy") == nullptr);
     (void)turn(START, "rooms.meeting");
     CHECK_INT(json_array_size(json_object_get(find_tile("policy"), "holds")), 1);
     (void)turn(START, "rooms.parlour");
@@ -201,7 +201,7 @@ static void test_what_goes_with_a_programme(void)
     (void)turn(STOP, "requests.road");
     CHECK(shared_is_declined(content, "demo", "road") && !copy_object(content, "request", own));
     (void)turn(START, "requests.road");
-    CHECK(copy_object(content, "request", own) != NULL && !runs("requests.flood"));
+    CHECK(copy_object(content, "request", own) != nullptr && !runs("requests.flood"));
     reset();
 }
 
@@ -256,12 +256,12 @@ static void test_edits_before_a_dated_stop_return(bool is_large)
     set_word((struct thing){"menu", "demo-resident", "haircut", "name"}, "剪头");
     json_auto_t *tile = json_deep_copy(find_tile("haircut"));
     json_object_set_new(tile, "id", json_string("shave"));
-    CHECK(copy_set(content, &(struct thing){"menu", "demo-resident", "queue", ""}, NULL));
+    CHECK(copy_set(content, &(struct thing){"menu", "demo-resident", "queue", ""}, nullptr));
     CHECK(copy_set(content, &(struct thing){"menu", "demo-resident", "shave", ""}, tile));
     json_auto_t *before = content;
     content =
         turn_foresee(mechanisms, rows, (struct publication_rows){rows, 3}, before, examples.today);
-    CHECK(!runs("services.haircut") && find_tile("shave") == NULL);
+    CHECK(!runs("services.haircut") && find_tile("shave") == nullptr);
 
     CHECK_INT(turn(START, "services.haircut"), 0);
     const json_t *service = copy_object(content, "service", "haircut");
@@ -278,7 +278,7 @@ static void test_edits_before_a_dated_stop_return(bool is_large)
 
 /* ---- pauses of programmes that share a tile, a page or a form ---- */
 
-enum { ROWS_MAX = 8 };
+constexpr int ROWS_MAX = 8;
 
 /* Returns whether the values differ only in the order of their lists' entries. */
 static bool is_reordered(const json_t *a, const json_t *b)
@@ -334,8 +334,8 @@ static void turn_row(struct publication_row *row, struct publication_rows rows)
     content = turn_foresee(mechanisms, row, rows, before, examples.today);
     json_auto_t *undoing = row->state == PUBLICATION_OVER
                                ? completion_list_undoing(mechanisms, row->edits, before, content)
-                               : NULL;
-    if (undoing != NULL) {
+                               : nullptr;
+    if (undoing != nullptr) {
         struct installer ended = begin(content);
         json_auto_t *settled = resettle_content(&ended, undoing, row->ends_at == 0);
         json_auto_t *edits = edits_between(mechanisms, content, settled);
@@ -353,7 +353,7 @@ struct story {
 
 static void play(const char *const keys[2], const json_t *original, struct story story)
 {
-    struct publication_row all[ROWS_MAX] = {0};
+    struct publication_row all[ROWS_MAX] = {};
     struct publication_rows rows = {all, 0};
     const char *what = arena_printf(&arena, "%s, %s: %s", keys[0], keys[1], story.steps);
     bool needs_attention = false;
@@ -416,20 +416,20 @@ static void check_pauses(const char *first, const char *second, bool is_all)
 /* Stops all programmes of a section except two. */
 static void check_last_two(const char *section, bool is_all)
 {
-    const char *keys[2] = {NULL, NULL};
+    const char *keys[2] = {nullptr, nullptr};
     struct installer installer = begin(demo);
     struct installed_list list = installed_list(&installer);
     for (const struct installed *row = list.all + list.len; row-- > list.all;) {
         if (!str_starts(row->key, section) || !stopping_is_possible(demo, row)) {
             continue;
         }
-        if (keys[1] == NULL) {
-            keys[keys[0] != NULL] = arena_strdup(&arena, row->key);
+        if (keys[1] == nullptr) {
+            keys[keys[0] != nullptr] = arena_strdup(&arena, row->key);
         } else if (runs(row->key)) {
             (void)turn(STOP, row->key);
         }
     }
-    CHECK(keys[1] != NULL);
+    CHECK(keys[1] != nullptr);
     check_pauses(keys[0], keys[1], is_all);
 }
 
@@ -467,8 +467,8 @@ static void test_a_damaged_record_loses_nothing(void)
 int main(int argc, char **argv)
 {
     struct content_report report;
-    const struct content_row *rows = NULL;
-    struct content_row *own = NULL;
+    const struct content_row *rows = nullptr;
+    struct content_row *own = nullptr;
     size_t n = 0;
     int64_t revision = 0;
     bool is_all = argc > 1 && str_equal(argv[1], "all");
@@ -476,7 +476,7 @@ int main(int argc, char **argv)
     folder_make(world.folder);
     link_hub_start(&world.hub, world.folder, &world.clock);
     CHECK_INT(content_read(mechanisms, "kiosk-config", today, &arena, &report, &rows, &n), OK);
-    CHECK_INT(revision_publish(world.hub.store, rows, n, NULL, &revision), OK);
+    CHECK_INT(revision_publish(world.hub.store, rows, n, nullptr, &revision), OK);
     CHECK_INT(examples_read(world.hub.store, today, LANG_ZH, &arena, &examples), OK);
     n = store_content(world.hub.store, "demo", &arena, &own);
     demo = copy_of_rows(own, n);

@@ -45,15 +45,16 @@ static void hire(struct stage *s, const char *id, enum member_role role)
     struct member member = {.role = role, .station = "demo"};
     struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
     struct verdict verdict;
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     char badge[BADGE_CODE_SIZE];
     str_copy(member.id, sizeof member.id, id);
     str_copy(member.name, sizeof member.name, id);
     badge_make(&s->world.hub.env, badge);
     CHECK_INT(member_lock(&s->world.hub.env, badge, "190283", &contact_cost_least, &member), OK);
     member_put_body(&member, &body);
-    CHECK_INT(
-        store_submit(s->world.hub.store, OP_MEMBER, body.data, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(s->world.hub.store, OP_MEMBER, body.data, nullptr, &context, nullptr,
+                           &verdict),
+              OK);
 }
 
 static const char *file(struct stage *s, const char *kind)
@@ -91,12 +92,12 @@ static void operator_does(struct stage *s, enum op_kind kind, const char *ticket
     struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
     struct envelope envelope;
     struct verdict verdict;
-    SCOPED_BUF body = {0};
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_BUF body = {};
+    SCOPED_FREE unsigned char *box = nullptr;
     buf_printf(&body, "{\"ticket\":\"%s\",\"by\":\"wang\"%s}", ticket, more);
     CHECK_INT(envelope_seal_texts(hub->store, &hub->env, kind, &body, &box, &envelope), OK);
-    CHECK_INT(store_submit(hub->store, kind, body.data, box != NULL ? &envelope : NULL, &context,
-                           NULL, &verdict),
+    CHECK_INT(store_submit(hub->store, kind, body.data, box != nullptr ? &envelope : nullptr,
+                           &context, nullptr, &verdict),
               OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
@@ -105,7 +106,7 @@ static void operator_does(struct stage *s, enum op_kind kind, const char *ticket
 static const char *ask(struct stage *s, const char *ticket, const char *token, const char *staff)
 {
     struct test_kiosk *kiosk = &s->world.kiosks[1];
-    const char *more = arena_printf(&s->arena, ",\"staff\":\"%s\"", staff != NULL ? staff : "");
+    const char *more = arena_printf(&s->arena, ",\"staff\":\"%s\"", staff != nullptr ? staff : "");
     CHECK(sync_client_ask(kiosk->client,
                           arena_printf(&s->arena,
                                        "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\"%s}",
@@ -116,7 +117,7 @@ static const char *ask(struct stage *s, const char *ticket, const char *token, c
 
 static bool has(const char *answer, const char *text)
 {
-    return strstr(answer, text) != NULL;
+    return strstr(answer, text) != nullptr;
 }
 
 /* A visitor's move at the second kiosk. Returns the ticket's state at the hub afterwards. */
@@ -145,8 +146,8 @@ static void test_replies_need_the_code(struct stage *s)
     operator_does(s, OP_AGREE, ticket,
                   arena_printf(&s->arena, ",\"number\":%lld,\"until\":%lld,\"word\":\"lotus\"",
                                (long long)at, (long long)at + HOUR_S));
-    const char *scanned = ask(s, ticket, make_token(s, ticket, TICKET_REQUEST), NULL);
-    const char *typed = ask(s, ticket, "", NULL), *by_staff = ask(s, ticket, "", "li");
+    const char *scanned = ask(s, ticket, make_token(s, ticket, TICKET_REQUEST), nullptr);
+    const char *typed = ask(s, ticket, "", nullptr), *by_staff = ask(s, ticket, "", "li");
     static const char *const details[] = {"police", "lotus",  "agreed_at",
                                           "Repair", "repair", "due_at"};
     for (size_t i = 0; i < sizeof details / sizeof details[0]; i++) {
@@ -191,7 +192,7 @@ static void test_the_hub_refuses_a_void_slip(struct stage *s)
 static void test_a_discreet_request_is_moved_only_with_the_code(struct stage *s, const char *kind)
 {
     const char *ticket = file(s, kind), *token = make_token(s, ticket, TICKET_REQUEST);
-    const char *typed = ask(s, ticket, "", NULL);
+    const char *typed = ask(s, ticket, "", nullptr);
     CHECK(has(typed, "\"may_move\":false") && !has(typed, kind));
     CHECK_STR(ask(s, ticket, "", "li"), typed);
     CHECK(has(ask(s, ticket, "", "wang"), "\"may_move\":true"));
@@ -202,7 +203,7 @@ static void test_a_discreet_request_is_moved_only_with_the_code(struct stage *s,
     CHECK_STR(move(s, OP_CONFIRM, ticket, "token", ""), "done");
     CHECK_STR(move(s, OP_REOPEN, ticket, "token", ""), "done");
     move(s, OP_RATE, ticket, "token", "");
-    CHECK(has(ask(s, ticket, token, NULL), "\"rating\":0"));
+    CHECK(has(ask(s, ticket, token, nullptr), "\"rating\":0"));
     CHECK_STR(move(s, OP_CONFIRM, ticket, "token", token), "confirmed");
     CHECK_STR(move(s, OP_WITHDRAW, file(s, kind), "helper", "wang"), "withdrawn");
 }
@@ -233,8 +234,8 @@ static void test_a_plain_code_does_not_withdraw_a_complaint(struct stage *s)
 static void test_a_confidential_booking(struct stage *s)
 {
     const char *ticket = book(s, 1, ""), *token = make_token(s, ticket, TICKET_BOOKING);
-    CHECK(has(ask(s, ticket, token, NULL), "starts_at"));
-    const char *typed = ask(s, ticket, "", NULL);
+    CHECK(has(ask(s, ticket, token, nullptr), "starts_at"));
+    const char *typed = ask(s, ticket, "", nullptr);
     CHECK(has(typed, "\"state\":\"booked\"") && !has(typed, "starts_at") && !has(typed, "talk"));
     CHECK_STR(move(s, OP_CANCEL, ticket, "token", ""), "booked");
     CHECK_STR(move(s, OP_CANCEL, ticket, "token", token), "cancelled");
@@ -243,14 +244,14 @@ static void test_a_confidential_booking(struct stage *s)
 static void test_a_scan_opens_the_other_dates_of_its_slip(struct stage *s)
 {
     const char *first = book(s, 2, ""), *second = book(s, 3, first);
-    CHECK(!has(ask(s, second, "", NULL), "starts_at"));
-    CHECK(has(ask(s, first, make_token(s, first, TICKET_BOOKING), NULL), second));
-    CHECK(has(ask(s, second, "", NULL), "starts_at"));
-    CHECK(!has(ask(s, first, "", NULL), second));
+    CHECK(!has(ask(s, second, "", nullptr), "starts_at"));
+    CHECK(has(ask(s, first, make_token(s, first, TICKET_BOOKING), nullptr), second));
+    CHECK(has(ask(s, second, "", nullptr), "starts_at"));
+    CHECK(!has(ask(s, first, "", nullptr), second));
     CHECK_STR(move(s, OP_CANCEL, second, "token", ""), "cancelled");
     s->world.clock.wall += HOUR_S;
     world_settle(&s->world);
-    CHECK(!has(ask(s, second, "", NULL), "starts_at"));
+    CHECK(!has(ask(s, second, "", nullptr), "starts_at"));
 }
 
 static const char *ask_by_code(struct stage *s, const char *ticket)

@@ -12,7 +12,7 @@ static struct verdict submit(struct world *world, struct store *store, enum op_k
     struct verdict verdict = {.code = VERDICT_PARKED};
     struct apply_context context = {.arrived_at = world->clock.wall,
                                     .by_staff = store == world->hub.store};
-    CHECK_INT(store_submit(store, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(store, kind, body, nullptr, &context, nullptr, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     return verdict;
 }

@@ -18,7 +18,7 @@ static void submit(struct test_kiosk *kiosk, enum op_kind kind, const char *body
     struct apply_context context = {.arrived_at = kiosk->env.wall(kiosk->env.ctx)};
     struct verdict verdict;
     struct op_id op;
-    CHECK_INT(store_submit(kiosk->store, kind, body, NULL, &context, &op, &verdict), OK);
+    CHECK_INT(store_submit(kiosk->store, kind, body, nullptr, &context, &op, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     hex_encode(op.bytes, sizeof op.bytes, id);
 }
@@ -60,8 +60,8 @@ static void check_hears(struct world *world, const char *member)
 
 static bool is_named_as_outdated(struct world *world)
 {
-    SCOPED_ARENA arena = {0};
-    struct kiosk_health *all = NULL;
+    SCOPED_ARENA arena = {};
+    struct kiosk_health *all = nullptr;
     bool is_named = false;
     CHECK_INT(kiosk_list(world->hub.store, "demo", world->clock.wall, &arena, &all), 2);
     for (size_t i = 0; i < all[0].troubles_len; i++) {
@@ -86,7 +86,7 @@ static void publish_without_the_duty(struct world *world)
 static void test_an_outdated_kiosk(bool does_hub_forget_its_runs)
 {
     struct world world;
-    SCOPED_BUF heard = {0};
+    SCOPED_BUF heard = {};
     char id[2 * OP_ID_SIZE + 1], ticket[TICKET_SIZE];
     start(&world);
     struct test_kiosk *kiosk = &world.kiosks[0];
@@ -109,10 +109,10 @@ static void test_an_outdated_kiosk(bool does_hub_forget_its_runs)
     CHECK_STR(world_state(kiosk->store, ticket), "booked");
     CHECK_INT(world_int(kiosk->store, "SELECT count(*) FROM content"), objects);
     CHECK_INT(world_int(kiosk->store, REVISION), 2);
-    CHECK(strstr(heard.data, "\"snapshot\":true") == NULL);
-    CHECK(strstr(heard.data, "\"t\":\"ticket\"") == NULL);
+    CHECK(strstr(heard.data, "\"snapshot\":true") == nullptr);
+    CHECK(strstr(heard.data, "\"t\":\"ticket\"") == nullptr);
 
-    kiosk->heard = NULL;
+    kiosk->heard = nullptr;
     become(&world, RELEASE_TODAY);
     CHECK(!is_named_as_outdated(&world));
     CHECK_INT(world_int(kiosk->store, REVISION), 3);
@@ -130,7 +130,7 @@ static void test_an_outdated_kiosk_is_told_its_ops(void)
     CHECK_INT(store_ops_tell(world.hub.store), OK);
     exchange(&world);
     CHECK(store_setting_get(world.kiosks[0].store, "ops", ops, sizeof ops));
-    CHECK(strstr(ops, " sos sos_off ") != NULL);
+    CHECK(strstr(ops, " sos sos_off ") != nullptr);
     world_stop(&world);
 }
 

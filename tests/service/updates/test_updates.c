@@ -35,7 +35,7 @@ static void read_editions(void)
 static void read_demo(void)
 {
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     CHECK_INT(content_read(mechanisms, "kiosk-config/demo", day_of_instant(TEST_NOW), &arena,
                            &report, &rows, &n),
@@ -49,7 +49,7 @@ static const char *list(const char *station)
     const char *keys = "";
     updates_fini(&updates);
     CHECK_INT(updates_list(&editions, station, content, LANG_EN, &updates), OK);
-    for (const struct update *one = updates.all; one != NULL; one = one->next) {
+    for (const struct update *one = updates.all; one != nullptr; one = one->next) {
         keys = one->is_declined ? keys : arena_printf(&arena, "%s %s", keys, one->key);
     }
     return keys;
@@ -82,7 +82,7 @@ static const char *get_text(const char *name, const char *path)
 
 static struct node *parse(const char *yaml)
 {
-    return yaml_read(&arena, yaml, strlen(yaml), &(struct yaml_reader){0}, NULL);
+    return yaml_read(&arena, yaml, strlen(yaml), &(struct yaml_reader){}, nullptr);
 }
 
 /* ---- a later release ---- */
@@ -93,7 +93,7 @@ static json_t *write_tree(const struct node *node)
         return json_string(node->text);
     }
     json_t *value = node->kind == NODE_MAP ? json_object() : json_array();
-    for (const struct node *child = node->first; child != NULL; child = child->next) {
+    for (const struct node *child = node->first; child != nullptr; child = child->next) {
         if (node->kind == NODE_MAP) {
             json_object_set_new(value, child->key, write_tree(child));
         } else {
@@ -110,7 +110,7 @@ static void release(void)
     json_t *objects = json_object_get(editions.earlier, "objects"), *value;
     for (const struct example *one = editions.ways[EDITION_FILES].all; one; one = one->next) {
         const char *name = arena_printf(&arena, "%s/%s", one->section->key, one->id), *key;
-        if (json_object_get(objects, name) == NULL) {
+        if (json_object_get(objects, name) == nullptr) {
             json_object_set_new(objects, name, json_array());
         }
         json_t *versions = json_object_get(objects, name), *keys = json_object();
@@ -129,14 +129,14 @@ static void release(void)
 
 static void ship(const char *name, const char *changes)
 {
-    struct example *example = examples_find(&editions.ways[EDITION_FILES], name, NULL);
+    struct example *example = examples_find(&editions.ways[EDITION_FILES], name, nullptr);
     tree_merge(&arena, example->node, parse(changes));
     example->has_references = false;
 }
 
 static void take_all(void)
 {
-    proposal_choose(&updates, NULL, true);
+    proposal_choose(&updates, nullptr, true);
     publish(proposal_make(&updates));
 }
 
@@ -221,7 +221,7 @@ static void test_privacy_is_never_lowered(void)
 static void test_calendars(void)
 {
     struct examples *files = &editions.ways[EDITION_FILES];
-    struct example *year = examples_find(files, "calendar/2028", NULL);
+    struct example *year = examples_find(files, "calendar/2028", nullptr);
     struct example *next = arena_alloc(&arena, sizeof *next);
     release();
     *next = *year;
@@ -236,7 +236,7 @@ static void test_calendars(void)
         get("calendar/2028", "holidays"),
         json_pack("{s:s, s:s, s:s}", "name", "站庆", "from", "2028-11-11", "until", "2028-11-11"));
     CHECK_STR(list("demo"), " shared.calendar.2028 shared.calendar.2099");
-    proposal_choose(&updates, NULL, false);
+    proposal_choose(&updates, nullptr, false);
     CHECK(json_equal(base_versions_hold(&updates.bases, proposal_make(&updates)), content));
     take_all();
     CHECK(json_is_true(get("calendar/2028", "announced")));
@@ -245,7 +245,7 @@ static void test_calendars(void)
               "站庆");
     CHECK_STR(list("demo"), " shared.calendar.2099");
     take_all();
-    CHECK(get("calendar/2099", "holidays") != NULL && get("calendar/2099", "terms") == NULL);
+    CHECK(get("calendar/2099", "holidays") != nullptr && get("calendar/2099", "terms") == nullptr);
     CHECK_STR(list("demo"), "");
 }
 
@@ -265,14 +265,14 @@ static void test_official_holidays_replace_an_estimate(void)
 /* In that wizard, each object but a menu brought all that it refers to. */
 static void take_old(struct examples *old, struct example *example)
 {
-    if (example == NULL || example->node == NULL || example->own != NULL) {
+    if (example == nullptr || example->node == nullptr || example->own != nullptr) {
         return;
     }
     example->own =
         arena_printf(&arena, "s1-%s", example->id + (str_starts(example->id, "demo-") ? 5 : 0));
     (void)installer_find_reference(old, example, example->node);
     for (const struct reference *one = example->references;
-         one != NULL && example->section->kind != CONTENT_MENU; one = one->next) {
+         one != nullptr && example->section->kind != CONTENT_MENU; one = one->next) {
         take_old(old, installer_resolve(old, one));
     }
 }
@@ -290,23 +290,24 @@ static void make_old_station(int edition, const char *names)
     json_object_set_new(content, "station/s1", station);
     installer_begin(&installer, old, "s1", content);
     old->plan = editions.ways[EDITION_FILES].plan;
-    for (struct example *one = old->all; one != NULL; one = one->next) {
+    for (struct example *one = old->all; one != nullptr; one = one->next) {
         editions_find_earlier(&editions, EDITION_WIZARD, one, trees);
         one->node = trees[edition];
         one->has_references = false;
-        one->own = one->is_shared && one->node != NULL ? one->id : NULL;
+        one->own = one->is_shared && one->node != nullptr ? one->id : nullptr;
     }
-    for (struct example *one = old->all; names == NULL && one != NULL; one = one->next) {
-        take_old(old, editions_lists(&editions, "own", one->section->key) ? NULL : one);
+    for (struct example *one = old->all; names == nullptr && one != nullptr; one = one->next) {
+        take_old(old, editions_lists(&editions, "own", one->section->key) ? nullptr : one);
     }
-    for (const char *name; names != NULL && (name = key_list_next(&names, &arena)) != NULL;) {
-        take_old(old, examples_find(old, name, NULL));
+    for (const char *name; names != nullptr && (name = key_list_next(&names, &arena)) != nullptr;) {
+        take_old(old, examples_find(old, name, nullptr));
     }
-    for (struct example *one = old->all; one != NULL; one = one->next) {
-        json_auto_t *object = one->own != NULL ? installer_make_object(&installer, one) : NULL;
+    for (struct example *one = old->all; one != nullptr; one = one->next) {
+        json_auto_t *object =
+            one->own != nullptr ? installer_make_object(&installer, one) : nullptr;
         bool is_jot = json_is_true(json_object_get(object, "for_staff"));
         const char *kind = content_kind_word(is_jot ? CONTENT_JOT : one->section->kind);
-        if (object != NULL) {
+        if (object != nullptr) {
             json_object_set_new(object, "station", json_string(one->is_shared ? "" : "s1"));
             CHECK(copy_set(content, &(struct thing){kind, one->own, "", ""}, object));
         }
@@ -321,10 +322,10 @@ static void check_take_back_spares_a_form_in_use(const json_t *old)
     json_object_del(own, "subjects");
     json_object_set_new(content, "service/ours", own);
     struct edit_outcome outcome =
-        outcome_work_out((struct outcome_rules){mechanisms, NULL, day_of_instant(TEST_NOW),
+        outcome_work_out((struct outcome_rules){mechanisms, nullptr, day_of_instant(TEST_NOW),
                                                 MERGE_UNDO, false, false},
                          content, undoing);
-    CHECK(json_object_get(outcome.copy, "request/s1-key-keep") != NULL);
+    CHECK(json_object_get(outcome.copy, "request/s1-key-keep") != nullptr);
     CHECK(json_array_size(outcome.leftover) > 0);
     CHECK(json_equal(json_object_get(outcome.copy, "request/s1-home-repair"),
                      json_object_get(old, "request/s1-home-repair")));
@@ -346,10 +347,10 @@ static void test_a_station_of_the_first_wizard(void)
     json_auto_t *old = json_incref(content);
     for (int is_calendar = 1; is_calendar >= 0; is_calendar--) {
         CHECK(list("s1")[0] != '\0' && updates.all->is_urgent == is_calendar);
-        proposal_choose(&updates, NULL, true);
-        for (const struct update_object *one = updates.objects; one != NULL; one = one->next) {
+        proposal_choose(&updates, nullptr, true);
+        for (const struct update_object *one = updates.objects; one != nullptr; one = one->next) {
             for (const struct update_change *change = one->changes; change; change = change->next) {
-                if (change->has_clash || change->obstacle != NULL) {
+                if (change->has_clash || change->obstacle != nullptr) {
                     check_fail("%s %s: %s", one->of->id, change->thing.key,
                                change->has_clash ? "a clash" : change->obstacle);
                 }
@@ -362,7 +363,7 @@ static void test_a_station_of_the_first_wizard(void)
     CHECK_STR(get_text("service/s1-key-keep", "ref"), "s1-key-keep");
     CHECK_STR(get_text("service/s1-companion", "ref"), "s1-companion");
     SCOPED_FREE char *all = json_dumps(content, 0);
-    CHECK(strstr(strstr(all, "category/"), "梧桐") == NULL);
+    CHECK(strstr(strstr(all, "category/"), "梧桐") == nullptr);
     check_take_back_spares_a_form_in_use(old);
 }
 
@@ -379,11 +380,11 @@ static void begin_demo(void)
 static void test_every_programme_is_one_publication(void)
 {
     begin_demo();
-    make_old_station(SECOND_WIZARD, NULL);
+    make_old_station(SECOND_WIZARD, nullptr);
     read_editions();
     CHECK(str_starts(list("s1"), " shared.calendar.2027 "));
     take_all();
-    CHECK(strstr(list("s1"), " request.home-repair") != NULL);
+    CHECK(strstr(list("s1"), " request.home-repair") != nullptr);
     take_all();
     CHECK_STR(list("s1"), "");
 }
@@ -423,15 +424,16 @@ static void compare_with_shipped(int edition, const struct installed_copy *one)
 static void test_the_first_wizards_end_like_today(void)
 {
     for (int edition = FIRST_WIZARD; edition <= SECOND_WIZARD; edition++) {
-        begin_old_station(edition, NULL);
+        begin_old_station(edition, nullptr);
         for (int is_calendar = 1; is_calendar >= 0; is_calendar--) {
             CHECK(list("s1")[0] != '\0');
             take_all();
         }
         CHECK_STR(list("s1"), "");
-        for (const struct installed_copy *one = updates.bases.all; one != NULL; one = one->next) {
+        for (const struct installed_copy *one = updates.bases.all; one != nullptr;
+             one = one->next) {
             /* A home screen with every tile is too full to change, so it keeps the old page. */
-            if (one->own != NULL && !str_equal(one->example->id, "policies")) {
+            if (one->own != nullptr && !str_equal(one->example->id, "policies")) {
                 compare_with_shipped(edition, one);
             }
         }
@@ -453,12 +455,12 @@ static void test_names_and_groups_arrive(void)
     CHECK_STR(list("s1"), "");
     CHECK_STR(get_text("request/s1-property", "name"), "楼道灯、暖气等楼里的问题");
     CHECK_STR(json_string_value(get("service/s1-haircut", "category")), "elder");
-    CHECK(get("service/s1-haircut", "also_in") == NULL);
+    CHECK(get("service/s1-haircut", "also_in") == nullptr);
     CHECK(json_place(get("lendable/s1-umbrellas", "also_in"), "borrow") >= 0);
     CHECK(json_place(get("lendable/s1-wheelchairs", "also_in"), "elder") >= 0);
     CHECK(json_place(get("series/s1-doctor-day", "also_in"), "elder") >= 0);
-    CHECK(get("menu/s1-elder", "items.report") != NULL);
-    CHECK(get("menu/s1-elder", "items.community") != NULL);
+    CHECK(get("menu/s1-elder", "items.report") != nullptr);
+    CHECK(get("menu/s1-elder", "items.community") != nullptr);
 }
 
 static void test_a_full_home_gives_up_only_an_unedited_tile(void)
@@ -471,8 +473,8 @@ static void test_a_full_home_gives_up_only_an_unedited_tile(void)
         }
         (void)list("s1");
         take_all();
-        CHECK_INT(get("menu/s1-elder", "items.community") != NULL, is_edited);
-        CHECK_INT(get("menu/s1-elder", "items.report") != NULL, !is_edited);
+        CHECK_INT(get("menu/s1-elder", "items.community") != nullptr, is_edited);
+        CHECK_INT(get("menu/s1-elder", "items.report") != nullptr, !is_edited);
     }
 }
 
@@ -524,7 +526,7 @@ static void set_flags(bool is_set)
     for (size_t i = 0; i < FLAGGED; i++) {
         json_t *form = json_object_get(content, arena_printf(&arena, "request/%s", flagged[i]));
         json_object_del(form, "by_phone");
-        json_object_set(form, "by_phone", is_set ? json_true() : NULL);
+        json_object_set(form, "by_phone", is_set ? json_true() : nullptr);
     }
 }
 
@@ -574,7 +576,7 @@ static void test_flags_arrive_beside_an_own_number(void)
         set_cap(own_caps[i]);
         ship_cap(NEW_CAP);
         ship_flags(true);
-        CHECK(strstr(list("demo"), " shared.request.praise") != NULL);
+        CHECK(strstr(list("demo"), " shared.request.praise") != nullptr);
         take_all();
         CHECK(json_is_true(get("request/praise", "by_phone")));
         CHECK_INT(get_cap(), own_caps[i]);
@@ -609,7 +611,7 @@ static void test_values_date_a_station_without_records(void)
     set_cap(NEW_CAP);
     CHECK_STR(list("demo"), ""); /* It has the new edition, so staff have removed the flags. */
     set_cap(OLD_CAP);
-    CHECK(strstr(list("demo"), CAP_UPDATE) != NULL);
+    CHECK(strstr(list("demo"), CAP_UPDATE) != nullptr);
     take_all();
     CHECK_INT(get_cap(), NEW_CAP);
     CHECK(json_is_true(get("request/praise", "by_phone")));
@@ -619,11 +621,11 @@ static void write_old_station(const char *folder)
 {
     struct export_result result;
     size_t n = 0;
-    make_old_station(SECOND_WIZARD, NULL);
+    make_old_station(SECOND_WIZARD, nullptr);
     /* The wizard leaves out the tiles that do not fit. */
     json_t *tiles = get("menu/s1-resident", "items");
     for (size_t i = 0, normal = 0; i < json_array_size(tiles); i++) {
-        if (json_object_get(json_array_get(tiles, i), "size") == NULL &&
+        if (json_object_get(json_array_get(tiles, i), "size") == nullptr &&
             ++normal > MENU_NORMAL_MAX) {
             json_array_remove(tiles, i--);
         }

@@ -14,7 +14,7 @@
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
-enum { VARIANTS_MAX = 40, STATEMENTS_LEAST = 50, STEPS_A_ROW = 40 };
+constexpr int VARIANTS_MAX = 40, STATEMENTS_LEAST = 50, STEPS_A_ROW = 40;
 
 struct tour_recording {
     struct world *world;
@@ -32,7 +32,7 @@ static void note_statement(void *ctx, const char *sql, const char *expanded)
     if (!str_starts(sql, "SELECT") && !str_starts(sql, "WITH")) {
         return;
     }
-    if (json_object_get(statements, sql) == NULL) {
+    if (json_object_get(statements, sql) == nullptr) {
         json_object_set_new(statements, sql, json_object());
     }
     json_t *variants = json_object_get(statements, sql);
@@ -42,18 +42,17 @@ static void note_statement(void *ctx, const char *sql, const char *expanded)
 }
 
 /* The player opens the world, so the recording begins with the tour's first picture. */
-static void begin_recording(void *ctx, const struct draw_list *list, const char *name)
+static void begin_recording(void *ctx, [[maybe_unused]] const struct draw_list *list,
+                            [[maybe_unused]] const char *name)
 {
     struct tour_recording *recording = ctx;
-    (void)list;
-    (void)name;
     db_trace(store_db(recording->world->reader), note_statement, recording->statements);
 }
 
 static void check_statement(struct life *const lives[HISTORIES], const char *sql, json_t *variants)
 {
-    int64_t most[HISTORIES] = {0};
-    for (void *at = json_object_iter(variants); at != NULL;
+    int64_t most[HISTORIES] = {};
+    for (void *at = json_object_iter(variants); at != nullptr;
          at = json_object_iter_next(variants, at)) {
         for (int history = 0; history < HISTORIES; history++) {
             int64_t n = steps_run(life_hub(lives[history])->store, json_object_iter_key(at));
@@ -61,7 +60,8 @@ static void check_statement(struct life *const lives[HISTORIES], const char *sql
         }
     }
     /* The board of concerns ends at CONCERNS_COUNTED rows, which the usual history lacks. */
-    bool is_limited = strstr(sql, "FROM concern c") != NULL && strstr(sql, "LIMIT ?3") != NULL &&
+    bool is_limited = strstr(sql, "FROM concern c") != nullptr &&
+                      strstr(sql, "LIMIT ?3") != nullptr &&
                       most[HISTORY_TENFOLD] <= (int64_t)STEPS_A_ROW * CONCERNS_COUNTED;
     if (!is_limited && steps_have_grown(most[HISTORY_USUAL], most[HISTORY_TENFOLD])) {
         check_fail("on the kiosk's drawing thread, %lld steps have become %lld: %s",
@@ -79,8 +79,8 @@ void drawing_check(struct life *const lives[HISTORIES])
                             .shot_ctx = &recording};
     player_run(&player, "kiosk-config");
     CHECK(json_object_size(recording.statements) >= STATEMENTS_LEAST);
-    const char *sql = NULL;
-    json_t *variants = NULL;
+    const char *sql = nullptr;
+    json_t *variants = nullptr;
     json_object_foreach(recording.statements, sql, variants)
     {
         check_statement(lives, sql, variants);
@@ -118,7 +118,7 @@ int64_t drawing_open_grid(struct life *life, struct steps *steps)
     app_go(app, SCREEN_STEWARD, "fangji");
     (void)app_frame(app);
     *steps = steps_collect(store);
-    CHECK(app->model.portrait != NULL && app->model.portrait->n > 0);
+    CHECK(app->model.portrait != nullptr && app->model.portrait->n > 0);
     app_destroy(app);
     return measured;
 }

@@ -47,10 +47,10 @@ static struct steps count_page(struct browser *browser, struct store *store,
 {
     char path[200];
     struct query *query =
-        page->last_step != NULL ? db_query(store_db(store), page->last_step, "") : NULL;
+        page->last_step != nullptr ? db_query(store_db(store), page->last_step, "") : nullptr;
     (void)snprintf(path, sizeof path, "%s%s", page->path,
-                   query != NULL && query_next(query) ? query_text(query, 0) : "");
-    if (query != NULL) {
+                   query != nullptr && query_next(query) ? query_text(query, 0) : "");
+    if (query != nullptr) {
         query_end(query);
     }
     look(browser, path);

@@ -18,7 +18,7 @@
 #define BUDGETS "tests/system/budgets/budgets.json"
 #define RELEASES "tests/system/budgets/releases.json"
 
-enum { USUAL_DAYS = 32, BACKLOG_DAYS = 14, CARE_FILES = 4, MARGIN_PERCENT = 25 };
+constexpr int USUAL_DAYS = 32, BACKLOG_DAYS = 14, CARE_FILES = 4, MARGIN_PERCENT = 25;
 
 /* A life leaves some alarms, requests and care files open for ever, and rings nobody. These are
  * work and no history, so both stations keep about as many. The care files with the most entries
@@ -71,8 +71,8 @@ static void check_budget(const json_t *budgets, enum history history, const stru
 /* Each rise stays within the margin, so only this shows how they add up. */
 static void print_drift(json_t *releases, enum history history, const struct cost *cost)
 {
-    const char *version = NULL, *best_version = NULL;
-    json_t *budgets = NULL;
+    const char *version = nullptr, *best_version = nullptr;
+    json_t *budgets = nullptr;
     int64_t best = 0;
     json_object_foreach(releases, version, budgets)
     {
@@ -103,7 +103,7 @@ static void check_growth(const struct cost *usual, const struct cost *tenfold)
 static void record(struct cost costs[HISTORIES][COSTS_MAX], size_t n)
 {
     FILE *file = fopen(BUDGETS, "w");
-    assert(file != NULL);
+    assert(file != nullptr);
     for (size_t i = 0; i < n; i++) {
         (void)fprintf(file, "%s\n  \"%s\": [%lld, %lld]", i == 0 ? "{" : ",",
                       costs[HISTORY_USUAL][i].name, (long long)costs[HISTORY_USUAL][i].steps.all,
@@ -117,7 +117,7 @@ int main(int argc, char **argv)
 {
     char folders[HISTORIES][FOLDER_SIZE];
     struct life *lives[HISTORIES];
-    struct cost costs[HISTORIES][COSTS_MAX] = {0};
+    struct cost costs[HISTORIES][COSTS_MAX] = {};
     size_t n = 0;
     text_init();
     for (int history = 0; history < HISTORIES; history++) {
@@ -133,9 +133,9 @@ int main(int argc, char **argv)
     if (argc > 1 && str_equal(argv[1], "--record")) {
         record(costs, n);
     }
-    json_t *budgets = json_load_file(BUDGETS, 0, NULL);
-    json_t *releases = json_load_file(RELEASES, 0, NULL);
-    CHECK(releases != NULL);
+    json_t *budgets = json_load_file(BUDGETS, 0, nullptr);
+    json_t *releases = json_load_file(RELEASES, 0, nullptr);
+    CHECK(releases != nullptr);
     CHECK_INT((int64_t)json_object_size(budgets), (int64_t)n);
     for (size_t i = 0; i < n; i++) {
         for (enum history history = HISTORY_USUAL; history < HISTORIES; history++) {

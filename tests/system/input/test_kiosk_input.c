@@ -14,7 +14,7 @@
 #include "kiosk/walk/walk.h"
 #include "lib/db/db.h"
 
-enum { MARKERS_MAX = 16, MARKER_SIZE = 8, BUTTONS_MAX = 8 };
+constexpr int MARKERS_MAX = 16, MARKER_SIZE = 8, BUTTONS_MAX = 8;
 
 static struct {
     char all[MARKERS_MAX][MARKER_SIZE], boxes[MARKERS_MAX][CONTENT_ID_SIZE];
@@ -29,14 +29,14 @@ static struct {
 static bool ends_plainly(const char *text)
 {
     const char *found = strstr(text, "ABC");
-    return found != NULL && str_equal(found, "ABC");
+    return found != nullptr && str_equal(found, "ABC");
 }
 
 /* The walk types "ABC" into every text box. Two more letters make that a marker. */
 void walk_see(struct walk *walk)
 {
     const struct draw_list *list = app_frame(&walk->world->app);
-    for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
+    for (const struct draw_cmd *cmd = draw_next_node(list, nullptr); cmd != nullptr;
          cmd = draw_next_node(list, cmd)) {
         if (cmd->node.role == ROLE_INPUT && ends_plainly(cmd->node.value) &&
             typed.n < MARKERS_MAX) {
@@ -61,16 +61,14 @@ void walk_look_through(struct walk *walk)
     walk_see(walk);
 }
 
-bool walk_is_new(struct walk *walk, const char *what)
+bool walk_is_new([[maybe_unused]] struct walk *walk, [[maybe_unused]] const char *what)
 {
-    (void)walk;
-    (void)what;
     return false;
 }
 
-void walk_tell(struct walk *walk, const char *what, const char *name, struct box box)
+void walk_tell(struct walk *walk, const char *what, const char *name,
+               [[maybe_unused]] struct box box)
 {
-    (void)box;
     check_fail("%s: %s %s", walk->way, what, name);
 }
 
@@ -134,7 +132,7 @@ static bool press_button(struct world *world, int passed, char id[CONTENT_ID_SIZ
            app_location(&world->app)->screen != SCREEN_HOME) {
         (void)turn_to(world, "submit");
         const struct draw_list *list = app_frame(&world->app);
-        for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
+        for (const struct draw_cmd *cmd = draw_next_node(list, nullptr); cmd != nullptr;
              cmd = draw_next_node(list, cmd)) {
             if (cmd->node.is_submit && passed-- == 0) {
                 (void)snprintf(id, CONTENT_ID_SIZE, "#%s", cmd->node.id);
@@ -153,9 +151,9 @@ static void read_arrivals(struct world *world, int64_t after, struct buf *out)
                  "SELECT n, body FROM op WHERE n > ?1 AND code = 'accepted'", "i", after);
     while (query_next(row)) {
         json_auto_t *opened =
-            envelope_open(world->store, &world->hub_keys, query_int(row, 0), NULL);
+            envelope_open(world->store, &world->hub_keys, query_int(row, 0), nullptr);
         SCOPED_FREE char *text = json_dumps(opened, JSON_COMPACT);
-        buf_printf(out, "%s%s", query_text(row, 1), text != NULL ? text : "");
+        buf_printf(out, "%s%s", query_text(row, 1), text != nullptr ? text : "");
     }
 }
 
@@ -164,7 +162,7 @@ static bool try_button(struct walk *walk, const struct request_kind *kind, struc
 {
     struct world *world = walk->world;
     char id[CONTENT_ID_SIZE];
-    SCOPED_BUF arrived = {0};
+    SCOPED_BUF arrived = {};
     int64_t before = db_int(store_db(world->store), 0, "SELECT max(n) FROM op", "");
     if (!fill(walk, kind, answer) || !press_button(world, passed, id)) {
         return false;
@@ -173,7 +171,7 @@ static bool try_button(struct walk *walk, const struct request_kind *kind, struc
     typed.presses++;
     typed.at_press += (int)typed.n;
     for (size_t i = 0; i < typed.n; i++) {
-        if (arrived.len > 0 && strstr(arrived.data, typed.all[i]) != NULL) {
+        if (arrived.len > 0 && strstr(arrived.data, typed.all[i]) != nullptr) {
             typed.sent++;
         } else if (arrived.len > 0 || world->app.visit.draft.kind == DRAFT_NONE) {
             check_fail("%s: %s is lost by %s, at %s", kind->id, typed.boxes[i], id,

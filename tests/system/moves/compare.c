@@ -35,7 +35,7 @@ void walk_expect_int(struct walk *walk, int slip, const char *surface, int64_t g
 void walk_expect_in(struct walk *walk, int slip, const char *surface, const char *html,
                     const char *text)
 {
-    if (strstr(html, text) == NULL) {
+    if (strstr(html, text) == nullptr) {
         walk_fail(walk, slip, surface, FORMAT("it lacks “%s”", text));
     }
 }
@@ -43,12 +43,13 @@ void walk_expect_in(struct walk *walk, int slip, const char *surface, const char
 const char *walk_find_element(struct walk *walk, const char *html, const char *name,
                               const char *text)
 {
-    const char *start = FORMAT("<%s", name), *stop = FORMAT("</%s>", name), *end = NULL;
+    const char *start = FORMAT("<%s", name), *stop = FORMAT("</%s>", name), *end = nullptr;
     for (const char *at = strstr(html, "<main");
-         at != NULL && (at = strstr(at, start)) != NULL && (end = strstr(at, stop)) != NULL;
+         at != nullptr && (at = strstr(at, start)) != nullptr &&
+         (end = strstr(at, stop)) != nullptr;
          at = end) {
         const char *element = FORMAT("%.*s", (int)(end - at), at);
-        if (strstr(element, text) != NULL) {
+        if (strstr(element, text) != nullptr) {
             return element;
         }
     }
@@ -79,7 +80,7 @@ const char *walk_read_copy(struct walk *walk, int slip, const char *kind)
                                    .kind = kind,
                                    .ticket = walk->tickets[slip],
                                    .title = ""};
-    struct rights_line *lines = NULL;
+    struct rights_line *lines = nullptr;
     size_t n = rights_copy_record(&call, &record, &lines);
     for (size_t i = 0; i < n; i++) {
         if (str_equal(lines[i].label, text_get(LANG_ZH, MSG_RIGHTS_STATE))) {
@@ -92,8 +93,8 @@ const char *walk_read_copy(struct walk *walk, int slip, const char *kind)
 const char *walk_find_text(struct walk *walk, const char *html, const char *mark)
 {
     const char *at = strstr(html, mark);
-    at = at != NULL ? strchr(at, '>') : NULL;
-    return at != NULL ? FORMAT("%.*s", (int)strcspn(at + 1, "<"), at + 1) : "";
+    at = at != nullptr ? strchr(at, '>') : nullptr;
+    return at != nullptr ? FORMAT("%.*s", (int)strcspn(at + 1, "<"), at + 1) : "";
 }
 
 static const struct ticket_description *describe(struct walk *walk, int slip, struct store *store)
@@ -128,7 +129,7 @@ static bool hides_details(struct walk *walk, int slip)
     return view.is_request &&
            (view.status.passed != PASSED_NO || view.party[0] != '\0' || view.agreed_at != 0 ||
             view.came_at != 0 || (has_reply && view.status.state == REQUEST_FILED)) &&
-           catalogue_find_request(store_catalogue(walk->hub), view.programme) == NULL;
+           catalogue_find_request(store_catalogue(walk->hub), view.programme) == nullptr;
 }
 
 /* Each step that has not happened yet has an empty ring. */
@@ -141,7 +142,7 @@ static void compare_progress(struct walk *walk, int slip)
         const char *name = told->progress[i].name;
         walk_expect_in(walk, slip, "the phone's progress", steps, name);
         walk_expect_int(walk, slip, FORMAT("the ring before %s", name),
-                        strstr(steps, FORMAT("\"ring\"></span>%s<", name)) != NULL,
+                        strstr(steps, FORMAT("\"ring\"></span>%s<", name)) != nullptr,
                         i >= told->reached);
     }
 }
@@ -197,7 +198,7 @@ static void compare_residents(struct walk *walk, int slip)
     }
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         bool has_button =
-            strstr(html, FORMAT("name=\"move\" value=\"%s\"", op_kind_word(kinds[i]))) != NULL;
+            strstr(html, FORMAT("name=\"move\" value=\"%s\"", op_kind_word(kinds[i]))) != nullptr;
         if (has_button != request_offers(&online.status, kinds[i], MOVER_VISITOR)) {
             walk_fail(walk, slip, "phone and kiosk offer different moves", op_kind_word(kinds[i]));
         }
@@ -239,7 +240,7 @@ static void compare_api(struct walk *walk, int slip)
 
 static struct sheet read_export(struct walk *walk)
 {
-    struct workbook book = {0};
+    struct workbook book = {};
     look(&walk->browser, "/requests.xlsx?view=all&date=today");
     if (walk->browser.location[0] != '\0') {
         follow(&walk->browser);
@@ -247,7 +248,7 @@ static struct sheet read_export(struct walk *walk)
     CHECK_INT(spreadsheet_read(&walk->phone.env, walk->browser.html, walk->browser.body_len,
                                &walk->phone.arena, &book),
               SPREADSHEET_READ);
-    return book.n > 0 ? book.sheets[0] : (struct sheet){0};
+    return book.n > 0 ? book.sheets[0] : (struct sheet){};
 }
 
 /* A statement must be a static string, because the database finds it again by its address. */
@@ -314,16 +315,17 @@ static void compare_exports(struct walk *walk, int slip, const struct sheet *she
 static void check_all_walked(struct walk *walk, int slip, enum walk_surface surface,
                              const char *mark)
 {
-    for (const char *at = strstr(walk_read(walk, surface, slip), mark); at != NULL;
+    for (const char *at = strstr(walk_read(walk, surface, slip), mark); at != nullptr;
          at = strstr(at, mark)) {
         at += strlen(mark);
         const char *name = FORMAT("%.*s", (int)strcspn(at, "\""), at);
         /* 知道了 is no move of the ticket, and told_news.c presses it. */
-        bool is_known =
-            str_equal(name, "seen") || strstr(walk->table->unwalked, FORMAT(" %s ", name)) != NULL;
-        for (const struct walk_move *move = walk->table->moves; move->name != NULL; move++) {
-            is_known |= move->surface == surface &&
-                        str_equal(move->page != NULL ? move->page : op_kind_word(move->kind), name);
+        bool is_known = str_equal(name, "seen") ||
+                        strstr(walk->table->unwalked, FORMAT(" %s ", name)) != nullptr;
+        for (const struct walk_move *move = walk->table->moves; move->name != nullptr; move++) {
+            is_known |=
+                move->surface == surface &&
+                str_equal(move->page != nullptr ? move->page : op_kind_word(move->kind), name);
         }
         if (!is_known) {
             walk_fail(walk, slip, "the table of moves lacks a button", name);
@@ -334,7 +336,7 @@ static void check_all_walked(struct walk *walk, int slip, enum walk_surface surf
 void walk_compare(struct walk *walk)
 {
     bool has_requests = walk->table->subject == OF_REQUESTS;
-    struct sheet sheet = has_requests ? read_export(walk) : (struct sheet){0};
+    struct sheet sheet = has_requests ? read_export(walk) : (struct sheet){};
     for (int slip = 0; slip < walk->slips; slip++) {
         if (walk->table->subject != OF_OTHERS) {
             compare_descriptions(walk, slip);
@@ -345,14 +347,14 @@ void walk_compare(struct walk *walk)
             compare_api(walk, slip);
             compare_exports(walk, slip, &sheet);
         }
-        for (enum walk_surface on = ON_PHONE; walk->table->unwalked != NULL && on < ON_KIOSK;
+        for (enum walk_surface on = ON_PHONE; walk->table->unwalked != nullptr && on < ON_KIOSK;
              on++) {
             check_all_walked(walk, slip, on, "name=\"move\" value=\"");
             check_all_walked(
                 walk, slip, on,
                 on == ON_WEB ? FORMAT("href=\"/counter/matter/%s/", walk->tickets[slip]) : "?do=");
         }
-        if (walk->table->compare != NULL) {
+        if (walk->table->compare != nullptr) {
             walk->table->compare(walk, slip);
         }
     }

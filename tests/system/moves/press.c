@@ -19,7 +19,7 @@
 
 #define FORMAT(...) arena_printf(&walk->phone.arena, __VA_ARGS__)
 
-enum { SHOWN = 200, REDIRECTED = 303 };
+constexpr int SHOWN = 200, REDIRECTED = 303;
 
 static const char *find_lead(struct walk *walk, int slip)
 {
@@ -78,7 +78,7 @@ static const char *open_page(struct walk *walk, enum walk_surface surface, int s
 const char *walk_read(struct walk *walk, enum walk_surface surface, int slip)
 {
     assert(surface < ON_KIOSK);
-    if (walk->pages[slip][surface] == NULL) {
+    if (walk->pages[slip][surface] == nullptr) {
         walk->pages[slip][surface] = open_page(walk, surface, slip, "");
     }
     return walk->pages[slip][surface];
@@ -86,20 +86,20 @@ const char *walk_read(struct walk *walk, enum walk_surface surface, int slip)
 
 struct ticket_view walk_read_slip(struct walk *walk, struct store *store, int slip)
 {
-    SCOPED_BUF json = {0};
-    struct ticket_view view = {0};
-    const struct hub_keys *keys = store == walk->hub ? walk->phone.host.keys : NULL;
-    CHECK(query_ticket_opened_json(store, keys, walk->tickets[slip], &json, NULL) &&
+    SCOPED_BUF json = {};
+    struct ticket_view view = {};
+    const struct hub_keys *keys = store == walk->hub ? walk->phone.host.keys : nullptr;
+    CHECK(query_ticket_opened_json(store, keys, walk->tickets[slip], &json, nullptr) &&
           ticket_view_parse(json.data, &walk->phone.arena, &view) == OK);
     return view;
 }
 
 json_t *walk_read_matter(struct walk *walk, struct store *store, int slip)
 {
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     CHECK(matter_put(store, &walk->manager, walk->tickets[slip], &text));
-    json_t *matter = json_loadb(text.data, text.len, JSON_REJECT_DUPLICATES, NULL);
-    CHECK(matter != NULL);
+    json_t *matter = json_loadb(text.data, text.len, JSON_REJECT_DUPLICATES, nullptr);
+    CHECK(matter != nullptr);
     return matter;
 }
 
@@ -114,30 +114,30 @@ static const char *make_new_text(struct walk *walk)
 static const char *fill_field(struct walk *walk, const char *html, const char *name,
                               const char *value)
 {
-    const char *mark = FORMAT("name=\"%s\" value=\"", name), *last = NULL;
+    const char *mark = FORMAT("name=\"%s\" value=\"", name), *last = nullptr;
     if (value[0] == '#') {
-        return strstr(html, FORMAT("name=\"%s\"", name)) != NULL ? make_new_text(walk) : NULL;
+        return strstr(html, FORMAT("name=\"%s\"", name)) != nullptr ? make_new_text(walk) : nullptr;
     }
     if (value[0] != '*') {
         value = value[0] == '@' ? walk->tickets[value[1] - '0'] : value;
-        return strstr(html, FORMAT("%s%s\"", mark, value)) != NULL ? value : NULL;
+        return strstr(html, FORMAT("%s%s\"", mark, value)) != nullptr ? value : nullptr;
     }
-    for (const char *at = strstr(html, mark); at != NULL; at = strstr(at + 1, mark)) {
+    for (const char *at = strstr(html, mark); at != nullptr; at = strstr(at + 1, mark)) {
         last = at + strlen(mark);
     }
-    return last != NULL ? FORMAT("%.*s", (int)strcspn(last, "\""), last) : NULL;
+    return last != nullptr ? FORMAT("%.*s", (int)strcspn(last, "\""), last) : nullptr;
 }
 
 static const char *fill_form(struct walk *walk, const char *html, const char *fields)
 {
     const char *all = "";
-    for (const char *at = fields; at != NULL && *at != '\0'; at += *at == '&') {
+    for (const char *at = fields; at != nullptr && *at != '\0'; at += *at == '&') {
         int len = (int)strcspn(at, "&"), name_len = (int)strcspn(at, "=");
         const char *name = FORMAT("%.*s", name_len, at);
         const char *value =
             fill_field(walk, html, name, FORMAT("%.*s", len - name_len - 1, at + name_len + 1));
-        if (value == NULL) {
-            return NULL;
+        if (value == nullptr) {
+            return nullptr;
         }
         all = FORMAT("%s%s=%s&", all, name, value);
         at += len;
@@ -150,21 +150,22 @@ static bool press_on_page(struct walk *walk, const struct walk_move *move, int s
     bool is_web = move->surface == ON_WEB;
     const char *word = op_kind_word(move->kind), *mark = FORMAT("name=\"move\" value=\"%s\"", word);
     const char *suffix =
-        FORMAT("%s%s", is_web ? "/" : "?do=", move->page != NULL ? move->page : word);
+        FORMAT("%s%s", is_web ? "/" : "?do=", move->page != nullptr ? move->page : word);
     const char *html = walk_read(walk, move->surface, slip);
     if (strstr(html,
                FORMAT("%s%s\"", is_web ? FORMAT("/counter/matter/%s", walk->tickets[slip]) : "",
-                      suffix)) != NULL) {
+                      suffix)) != nullptr) {
         html = open_page(walk, move->surface, slip, suffix);
-        if (strstr(html, text_get(LANG_ZH, MSG_REQUESTS_NOT_NOW)) != NULL) {
+        if (strstr(html, text_get(LANG_ZH, MSG_REQUESTS_NOT_NOW)) != nullptr) {
             walk_fail(walk, slip, "a link leads to a move that is not possible", word);
         }
     }
-    const char *fields = strstr(html, mark) != NULL ? fill_form(walk, html, move->fields) : NULL;
-    if (fields == NULL) {
+    const char *fields =
+        strstr(html, mark) != nullptr ? fill_form(walk, html, move->fields) : nullptr;
+    if (fields == nullptr) {
         return false;
     }
-    if (strstr(html, FORMAT("type=\"hidden\" %s", mark)) == NULL) {
+    if (strstr(html, FORMAT("type=\"hidden\" %s", mark)) == nullptr) {
         fields = FORMAT("%smove=%s", fields, word);
     }
     if (is_web) {
@@ -186,8 +187,8 @@ static bool press_on_page(struct walk *walk, const struct walk_move *move, int s
 
 static const char *find_value(const struct walk_move *move, const char *start)
 {
-    const char *at = move->fields != NULL ? strstr(move->fields, start) : NULL;
-    return at != NULL ? at + strlen(start) : "";
+    const char *at = move->fields != nullptr ? strstr(move->fields, start) : nullptr;
+    return at != nullptr ? at + strlen(start) : "";
 }
 
 static bool is_offered_to_staff(struct walk *walk, enum op_kind kind, int slip)
@@ -260,7 +261,7 @@ static bool press_as_resident(struct walk *walk, const struct walk_move *move, i
                                    MOVER_VISITOR);
     bool has_words = move->kind == OP_ADD_WORDS;
     bool is_offered = has_words
-                          ? strstr(walk_read(walk, ON_PHONE, slip), "id=\"add_words\"") != NULL
+                          ? strstr(walk_read(walk, ON_PHONE, slip), "id=\"add_words\"") != nullptr
                           : request_offers(&status, move->kind, MOVER_VISITOR);
     if (!is_offered || (rating[0] != '\0' && !may_rate)) {
         return false;
@@ -280,7 +281,7 @@ static bool press_as_resident(struct walk *walk, const struct walk_move *move, i
 static int count_in(const char *html, const char *text)
 {
     int n = 0;
-    for (const char *at = strstr(html, text); at != NULL; at = strstr(at + 1, text)) {
+    for (const char *at = strstr(html, text); at != nullptr; at = strstr(at + 1, text)) {
         n++;
     }
     return n;
@@ -306,7 +307,7 @@ static void check_accepted(struct walk *walk, int slip, int64_t last_op)
 
 static bool press_on_surface(struct walk *walk, const struct walk_move *move, int slip)
 {
-    if (move->press != NULL) {
+    if (move->press != nullptr) {
         return move->press(walk, move, slip);
     }
     if (move->surface == ON_KIOSK) {
@@ -321,13 +322,13 @@ static bool press_on_surface(struct walk *walk, const struct walk_move *move, in
 bool walk_press(struct walk *walk, const struct walk_move *move, int slip)
 {
     const char *before = walk->history;
-    bool has_text = move->fields != NULL && strchr(move->fields, '#') != NULL;
+    bool has_text = move->fields != nullptr && strchr(move->fields, '#') != nullptr;
     const char *kept = move->kept;
-    if (kept == NULL && has_text) {
+    if (kept == nullptr && has_text) {
         kept = make_new_text(walk);
     }
-    kept = walk->is_repeating ? NULL : kept;
-    int shown = kept != NULL && move->kept != NULL
+    kept = walk->is_repeating ? nullptr : kept;
+    int shown = kept != nullptr && move->kept != nullptr
                     ? count_in(walk_read(walk, move->reader, slip), kept)
                     : 0;
     int64_t last_op = world_int(walk->hub, "SELECT max(n) FROM op");
@@ -345,7 +346,7 @@ bool walk_press(struct walk *walk, const struct walk_move *move, int slip)
     if (move->press != walk_wait) {
         check_accepted(walk, slip, last_op);
     }
-    if (kept != NULL && count_in(walk_read(walk, move->reader, slip), kept) <= shown) {
+    if (kept != nullptr && count_in(walk_read(walk, move->reader, slip), kept) <= shown) {
         walk_fail(walk, slip, "the entry was not kept", move->name);
     }
     return true;

@@ -16,8 +16,8 @@
 #define NOW walk->home.world.clock.wall
 
 enum { TODAY, WAITER, TOMORROW, SLIPS };
-enum { UNANSWERED_MAX = 3 }; /* Staff need not ring again after so many unanswered calls. */
-enum { LATER = 1, LONGER = 2, ELSEWHERE = 4, LARGER = 8, CONFIDENTIAL = 16, STOPPED = 32 };
+constexpr int UNANSWERED_MAX = 3; /* Staff need not ring again after so many unanswered calls. */
+constexpr int LATER = 1, LONGER = 2, ELSEWHERE = 4, LARGER = 8, CONFIDENTIAL = 16, STOPPED = 32;
 
 /* The test's own record of what each holder has read or was told. */
 static struct terms {
@@ -112,7 +112,7 @@ static void begin(struct walk *walk)
 
 static bool press_if_there(struct walk *walk, const char *mark, const char *fields)
 {
-    bool is_there = strstr(walk->browser.html, mark) != NULL;
+    bool is_there = strstr(walk->browser.html, mark) != nullptr;
     if (is_there) {
         submit(&walk->browser, mark, fields);
     }
@@ -122,7 +122,7 @@ static bool press_if_there(struct walk *walk, const char *mark, const char *fiel
 /* move->page marks the form. */
 static bool press_on_slip(struct walk *walk, const struct walk_move *move, int slip)
 {
-    if (strstr(walk_read(walk, ON_WEB, slip), move->page) == NULL) {
+    if (strstr(walk_read(walk, ON_WEB, slip), move->page) == nullptr) {
         return false;
     }
     (void)walk_look(walk, FORMAT("/slip/%s", walk->tickets[slip]));
@@ -184,7 +184,7 @@ static bool ring(struct walk *walk, const struct walk_move *move, int slip)
     if (entry[0] == '\0') {
         return false;
     }
-    if (strstr(entry, "/counter/open") != NULL) {
+    if (strstr(entry, "/counter/open") != nullptr) {
         submit(&walk->browser, mark, "");
         follow(&walk->browser);
     }
@@ -193,13 +193,13 @@ static bool ring(struct walk *walk, const struct walk_move *move, int slip)
     }
     const char *rest = walk_look(walk, "/tell");
     for (int i = 0; i < SLIPS && str_equal(move->page, "unreached"); i++) {
-        known[i].unanswered += strstr(entry, mark_line(walk, i)) != NULL;
+        known[i].unanswered += strstr(entry, mark_line(walk, i)) != nullptr;
     }
     for (int i = 0; i < SLIPS && !str_equal(move->page, "unreached"); i++) {
-        if (strstr(entry, mark_line(walk, i)) != NULL) {
+        if (strstr(entry, mark_line(walk, i)) != nullptr) {
             learn(walk, i);
             walk_expect_int(walk, i, "the list after the call",
-                            strstr(rest, mark_line(walk, i)) != NULL,
+                            strstr(rest, mark_line(walk, i)) != nullptr,
                             walk_read_slip(walk, walk->hub, i).is_offered);
         }
     }
@@ -229,7 +229,7 @@ static const struct walk_move moves[] = {
     {"wait", .press = walk_wait, .value = 70},
     {0},
 };
-static const char *const starts[] = {"", "cancel told:1", "off told", "larger wait", NULL};
+static const char *const starts[] = {"", "cancel told:1", "off told", "larger wait", nullptr};
 
 /* ---- surfaces ---- */
 
@@ -274,9 +274,9 @@ static void compare_kiosk(struct walk *walk, int slip, struct store *store, cons
                 summarise(walk, date->state, false, date->starts_at, date->ends_at), expected);
 
     struct desk desk = {.store = store, .member = walk->manager, .now = NOW};
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     guests_put_one(&desk, view.ticket, &(struct access_shown){.n = 0}, &text);
-    json_t *answer = json_loads(text.data, 0, NULL), *guest = json_object_get(answer, "guest");
+    json_t *answer = json_loads(text.data, 0, nullptr), *guest = json_object_get(answer, "guest");
     walk_expect(walk, slip, "the staff's kiosk",
                 summarise(walk, row_text(guest, "status"), false, row_int(guest, "starts_at"),
                           row_int(guest, "ends_at")),
@@ -296,13 +296,13 @@ static void compare_pages(struct walk *walk, int slip, const struct ticket_view 
         walk_expect_in(walk, slip, "the phone", phone, start);
         walk_expect_in(walk, slip, "the desk's slip", walk_read(walk, ON_WEB, slip), start);
         walk_expect_int(walk, slip, "the place on the phone",
-                        strstr(phone, find_session_place(walk, slip)) != NULL, !is_confidential);
+                        strstr(phone, find_session_place(walk, slip)) != nullptr, !is_confidential);
     }
     if (booking_is_open(status)) {
         const char *paper = walk_look(walk, FORMAT("/slip/%s", view->ticket));
         walk_expect_in(walk, slip, "the printed slip", paper, start);
         walk_expect_int(walk, slip, "the slip's warning that the place is not certain",
-                        strstr(paper, "class=\"standing\"") != NULL,
+                        strstr(paper, "class=\"standing\"") != nullptr,
                         status != BOOKING_STATUS_BOOKED);
     }
     if (status != BOOKING_STATUS_BOOKED) {
@@ -345,7 +345,7 @@ static void compare_news(struct walk *walk, int slip, const char *list)
         /* Once the session's time has passed, somebody who only waited has missed nothing. */
         bool is_moot = view.ends_at <= NOW && was_waiting[slip];
         knows->may_think_off = true;
-        walk_expect_int(walk, slip, "the news that it is off", strstr(line, "取消了") != NULL,
+        walk_expect_int(walk, slip, "the news that it is off", strstr(line, "取消了") != nullptr,
                         !knows->is_off && !is_moot);
     }
     if (!booking_is_open(status_of(walk, &view))) {
@@ -398,7 +398,7 @@ static void compare(struct walk *walk, int slip)
 
 int main(int argc, char **argv)
 {
-    static const struct walk_table table = {"",      moves,       starts,     NULL,        begin,
+    static const struct walk_table table = {"",      moves,       starts,     nullptr,     begin,
                                             compare, OF_BOOKINGS, .days = 12, .vary = vary};
     return walk_main(&table, argc, argv);
 }

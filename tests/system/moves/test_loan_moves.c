@@ -9,7 +9,7 @@
 #define FORMAT(...) arena_printf(&walk->phone.arena, __VA_ARGS__)
 #define CHAIR "CHAIR0001"
 
-enum { LONGER = 1, RETIRED = 2, CHAIRS = 4 };
+constexpr int LONGER = 1, RETIRED = 2, CHAIRS = 4;
 enum fate { OUT, LOST, BACK, BROKEN };
 
 /* The test's own record of the loan. */
@@ -71,7 +71,8 @@ static bool press_at_desk(struct walk *walk, const struct walk_move *move, int s
     bool is_undo = str_equal(move->name, "undo");
     const char *mark = FORMAT("value=\"%s\"", move->name);
     if ((is_undo && receipt.step != walk->steps) ||
-        strstr(walk_look(walk, is_undo ? receipt.address : "/shelf?code=" CHAIR), mark) == NULL) {
+        strstr(walk_look(walk, is_undo ? receipt.address : "/shelf?code=" CHAIR), mark) ==
+            nullptr) {
         return false;
     }
     submit(&walk->browser, mark, FORMAT("move=%s", move->name));
@@ -105,12 +106,12 @@ static const struct walk_move moves[] = {
     {"kiosk_broken", .page = "broken", .press = press_at_kiosk, .value = BROKEN},
     {0},
 };
-static const char *const starts[] = {"", "wait", "lost", NULL};
+static const char *const starts[] = {"", "wait", "lost", nullptr};
 
 static void compare_store(struct walk *walk, int slip, struct store *store)
 {
     struct loan_item item = loan_item_read(store, "chair", CHAIR);
-    struct loan_row row = {0};
+    struct loan_row row = {};
     CHECK(loan_list_find(store, walk->tickets[slip], &row));
     walk_expect_int(walk, slip, "the loan's due time", row.due_at, loan.due_at);
     walk_expect_int(walk, slip, "the loan's return", row.returned_at != 0, loan.fate >= BACK);
@@ -141,7 +142,7 @@ static void compare(struct walk *walk, int slip)
     walk_expect(walk, slip, "the resident's copy", walk_read_copy(walk, slip, "loan"),
                 says[loan.fate].words);
     walk_expect_int(walk, slip, "the overdue loans",
-                    strstr(walk_look(walk, "/shelf?view=late"), walk->tickets[slip]) != NULL,
+                    strstr(walk_look(walk, "/shelf?view=late"), walk->tickets[slip]) != nullptr,
                     is_late);
     post(&walk->browser, "/search", "find=13800005670");
     follow(&walk->browser);
@@ -157,7 +158,7 @@ static void compare(struct walk *walk, int slip)
 
 int main(int argc, char **argv)
 {
-    static const struct walk_table table = {"",      moves,     starts,    NULL,        begin,
+    static const struct walk_table table = {"",      moves,     starts,    nullptr,     begin,
                                             compare, OF_OTHERS, .days = 1, .vary = vary};
     return walk_main(&table, argc, argv);
 }

@@ -6,7 +6,7 @@
 
 #define FORMAT(...) arena_printf(&walk->phone.arena, __VA_ARGS__)
 
-enum { OTHER_LETTER = 1, CLOSED = 2, REMOVED = 4 };
+constexpr int OTHER_LETTER = 1, CLOSED = 2, REMOVED = 4;
 
 /* The test's own record of the slips. The first `called` have been called. */
 static struct {
@@ -84,7 +84,7 @@ static const struct walk_move moves[] = {
     {"remove", .press = change_empty_queue, .value = REMOVED},
     {0},
 };
-static const char *const starts[] = {"", "call", "take call", NULL};
+static const char *const starts[] = {"", "call", "take call", nullptr};
 
 static void begin(struct walk *walk)
 {
@@ -133,7 +133,7 @@ static void compare(struct walk *walk, int slip)
 
 int main(int argc, char **argv)
 {
-    static const struct walk_table table = {"",      moves,     starts,    NULL,        begin,
+    static const struct walk_table table = {"",      moves,     starts,    nullptr,     begin,
                                             compare, OF_OTHERS, .days = 1, .vary = vary};
     return walk_main(&table, argc, argv);
 }

@@ -24,7 +24,7 @@ static const char content[] = PARTNER(
                "\"fields\":[" PLACE "],"
                "\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":1}}]}]";
 
-enum { SLOWER = 1, RETIRED = 2, NO_PARTNER = 4 };
+constexpr int SLOWER = 1, RETIRED = 2, NO_PARTNER = 4;
 
 static const char *vary(struct walk *walk)
 {
@@ -57,12 +57,12 @@ static bool press_for_system(struct walk *walk, const struct walk_move *move, in
     return true;
 }
 
-static bool press_correct(struct walk *walk, const struct walk_move *move, int slip)
+static bool press_correct(struct walk *walk, [[maybe_unused]] const struct walk_move *move,
+                          int slip)
 {
-    (void)move;
     struct arena *arena = &walk->phone.arena;
     const char *path = arena_printf(arena, "/ledger/contact/%s/answers", walk->tickets[slip]);
-    if (strstr(walk_read(walk, ON_WEB, slip), path) == NULL) {
+    if (strstr(walk_read(walk, ON_WEB, slip), path) == nullptr) {
         return false;
     }
     const char *number = arena_printf(arena, "%d", 1 + (int)(walk->steps % 999));
@@ -162,7 +162,7 @@ static const char *const starts[] = {
     "job accept finish confirm",
     "take done confirm_rated",
     "merge:1 take done caller_confirm_rated",
-    NULL,
+    nullptr,
 };
 
 /* A place with typed words is stored whole in the envelope. */
@@ -182,14 +182,14 @@ static void begin(struct walk *walk)
 static void check_place(struct walk *walk, int slip)
 {
     const char *web = walk_read(walk, ON_WEB, slip), *job = walk_read(walk, ON_JOB_PAGE, slip);
-    bool is_opened = strstr(web, "class=\"card contact shown\"") != NULL;
+    bool is_opened = strstr(web, "class=\"card contact shown\"") != nullptr;
     walk_expect_in(walk, slip, "the staff's address", web,
                    is_opened ? "Elm Court 6 号楼 " TYPED_PLACE : "Elm Court 6 号楼");
-    if (strstr(job, "Fault") != NULL || strstr(job, "Leak") != NULL) {
+    if (strstr(job, "Fault") != nullptr || strstr(job, "Leak") != nullptr) {
         walk_expect_in(walk, slip, "the party's address", job, "Elm Court 6 号楼");
     }
-    if (strstr(job, TYPED_PLACE) != NULL ||
-        strstr(walk_read(walk, ON_PHONE, slip), TYPED_PLACE) != NULL) {
+    if (strstr(job, TYPED_PLACE) != nullptr ||
+        strstr(walk_read(walk, ON_PHONE, slip), TYPED_PLACE) != nullptr) {
         walk_fail(walk, slip, "a page without a login", "it shows the typed words of the place");
     }
 }
@@ -212,7 +212,7 @@ static void check_promise(struct walk *walk, int slip)
                             " <= " PROMISED_DUE),
                 "kept");
     if (str_equal(is_same_limit, "yes") &&
-        strstr(walk_read(walk, ON_WEB, slip), ">超时 ") != NULL) {
+        strstr(walk_read(walk, ON_WEB, slip), ">超时 ") != nullptr) {
         walk_fail(walk, slip, "the staff web page", "it calls a kept promise overdue");
     }
 }
@@ -266,12 +266,12 @@ static void check_words(struct walk *walk, int slip)
     bool is_untaken = query_int(row, 0) != 0, is_told = false;
     query_end(row);
     const char *tag = strstr(walk_read(walk, ON_WEB, slip), "class=\"tag state");
-    for (size_t i = 0; tag != NULL && i < sizeof words / sizeof words[0]; i++) {
+    for (size_t i = 0; tag != nullptr && i < sizeof words / sizeof words[0]; i++) {
         const char *resident = shows_reply(walk, slip, facts) ? "回话了" : words[i].resident;
         is_told |= str_equal(words[i].facts, facts) &&
                    strstr(walk_read(walk, ON_PHONE, slip),
                           arena_printf(arena, "<h1>%s<",
-                                       walk_predict_heading(walk, slip, resident))) != NULL &&
+                                       walk_predict_heading(walk, slip, resident))) != nullptr &&
                    str_starts(tag + strcspn(tag, ">") + 1, words[is_untaken ? 0 : i].staff);
     }
     if (!is_told) {
@@ -285,7 +285,7 @@ static void check_return(struct walk *walk, int slip)
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
     const char *words = text_get(LANG_ZH, MSG_PASSED_TOLD_BACK);
     walk_expect_int(walk, slip, "the news that the party has given it back",
-                    strstr(walk_read(walk, ON_PHONE, slip), words) != NULL,
+                    strstr(walk_read(walk, ON_PHONE, slip), words) != nullptr,
                     view.status.state == REQUEST_TAKEN && view.events_len > 0 &&
                         str_equal(view.events[view.events_len - 1].kind, JOB_EVENT_BACK));
 }
@@ -309,15 +309,15 @@ static void compare(struct walk *walk, int slip)
     struct agreed agreed;
     agreed_read(walk->hub, walk->tickets[slip], &agreed);
     if (agreed.at == walk_read_slip(walk, walk->hub, slip).agreed_at &&
-        strstr(walk_read(walk, ON_WEB, slip), "上门先不算数") != NULL) {
+        strstr(walk_read(walk, ON_WEB, slip), "上门先不算数") != nullptr) {
         walk_fail(walk, slip, "the staff web page", "it calls off a visit that the slip shows");
     }
     if ((agreed_find_leak(walk->hub, walk->tickets[slip]) != 0) !=
-        (strstr(walk_read(walk, ON_WEB, slip), "还知道这个口令") != NULL)) {
+        (strstr(walk_read(walk, ON_WEB, slip), "还知道这个口令") != nullptr)) {
         walk_fail(walk, slip, "the staff web page", "it is wrong about who knows the door words");
     }
     if (walk_read_slip(walk, walk->hub, slip).status.has_system &&
-        strstr(walk_read(walk, ON_PHONE, slip), "等驿站安排") != NULL) {
+        strstr(walk_read(walk, ON_PHONE, slip), "等驿站安排") != nullptr) {
         walk_fail(walk, slip, "the resident's page", "it waits for the station, not the system");
     }
     check_return(walk, slip);
@@ -327,7 +327,7 @@ static void compare(struct walk *walk, int slip)
         db_int(store_db(walk->hub), 0,
                "SELECT count(*) FROM op WHERE ticket = ?1 AND body ->> 'rating' IS NOT NULL", "s",
                walk->tickets[slip]) != 0;
-    if (has_rated != (strstr(walk_read(walk, ON_WEB, slip), "<b>不好</b>") != NULL)) {
+    if (has_rated != (strstr(walk_read(walk, ON_WEB, slip), "<b>不好</b>") != nullptr)) {
         walk_fail(walk, slip, "the staff web page", "it shows another rating than this resident's");
     }
     for (size_t i = 0; i < sizeof rules / sizeof rules[0]; i++) {

@@ -37,7 +37,7 @@ static bool press_on_wall(struct walk *walk, const struct walk_move *move, int s
     }
     const char *mark = FORMAT("value=\"%s\"", move->fields);
     look(&walk->browser, FORMAT("/ledger/walls/%s/%s/%s", posting.wall, posting.id, move->page));
-    if (strstr(walk->browser.html, mark) == NULL) {
+    if (strstr(walk->browser.html, mark) == nullptr) {
         return false;
     }
     submit(&walk->browser, mark,
@@ -65,7 +65,8 @@ static const struct walk_move moves[] = {
     {0},
 };
 static const char *const starts[] = {"job:1 accept:1 finish:1 job:2 accept:2 finish:2 confirm:2",
-                                     "deliver done:1 done:2", "deliver undo_delivery step:1", NULL};
+                                     "deliver done:1 done:2", "deliver undo_delivery step:1",
+                                     nullptr};
 
 static void begin(struct walk *walk)
 {
@@ -111,7 +112,7 @@ static void compare(struct walk *walk, int slip)
 
 int main(int argc, char **argv)
 {
-    static const struct walk_table table = {content, moves,   starts,    NULL,
+    static const struct walk_table table = {content, moves,   starts,    nullptr,
                                             begin,   compare, .days = 1, .urgency = "一般"};
     return walk_main(&table, argc, argv);
 }

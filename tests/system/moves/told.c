@@ -20,7 +20,7 @@
 #include "system/moves/told_visits.h"
 #include "system/moves/told_wishes.h"
 
-enum { HISTORIES_A_HUB = 20, MOVES = 30, TRIES = 200, TEMPLATES_MAX = 128 };
+constexpr int HISTORIES_A_HUB = 20, MOVES = 30, TRIES = 200, TEMPLATES_MAX = 128;
 
 /* The wizard's events, and what a manager might make of them. Each takes place every day. */
 static const struct variant {
@@ -48,16 +48,16 @@ struct content {
 static const char *rename_station(struct arena *arena, const char *text, const char *station)
 {
     const char *at = strstr(text, station);
-    return at == NULL ? text
-                      : arena_printf(arena, "%.*sdemo%s", (int)(at - text), text,
-                                     rename_station(arena, at + strlen(station), station));
+    return at == nullptr ? text
+                         : arena_printf(arena, "%.*sdemo%s", (int)(at - text), text,
+                                        rename_station(arena, at + strlen(station), station));
 }
 
 static void add_variant(struct content *content, const struct content_row *like,
                         const struct variant *variant)
 {
-    json_auto_t *object = json_loads(like->json, 0, NULL);
-    json_object_update_new(object, json_loads(variant->changes, 0, NULL));
+    json_auto_t *object = json_loads(like->json, 0, nullptr);
+    json_object_update_new(object, json_loads(variant->changes, 0, nullptr));
     json_object_update_new(object,
                            json_pack("{sss{ss}}", "id", variant->id, "repeat", "every", "day"));
     SCOPED_FREE char *text = json_dumps(object, JSON_COMPACT);
@@ -69,8 +69,8 @@ static void add_variant(struct content *content, const struct content_row *like,
 static void read_content(struct content *content, const char *folder, const char *station)
 {
     struct arena *arena = &content->arena;
-    struct content_report report = {0};
-    const struct content_row *rows = NULL;
+    struct content_report report = {};
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     CHECK_INT(content_read(mechanisms, folder, day_of_instant(TEST_NOW), arena, &report, &rows, &n),
               OK);
@@ -80,7 +80,7 @@ static void read_content(struct content *content, const char *folder, const char
                                   rename_station(arena, rows[i].json, station)};
         content->rows[content->n++] = row;
         for (const struct variant *one = variants; one < variants + VARIANTS; one++) {
-            if (str_equal(row.kind, "series") && strstr(row.id, one->like) != NULL) {
+            if (str_equal(row.kind, "series") && strstr(row.id, one->like) != nullptr) {
                 add_variant(content, &row, one);
             }
         }
@@ -92,7 +92,7 @@ static void read_content(struct content *content, const char *folder, const char
 static void add_provider(struct store *hub)
 {
     struct channel_template chosen[TEMPLATES_MAX];
-    const struct message_template *template = NULL;
+    const struct message_template *template = nullptr;
     struct verdict verdict;
     struct channel_setup setup = {.id = "sms",
                                   .account = {.kind = MESSAGING_ALIYUN,
@@ -101,7 +101,7 @@ static void add_provider(struct store *hub)
                                               .secret = "secret",
                                               .sign_name = "sign"},
                                   .templates = chosen};
-    for (size_t i = 0; i < TEMPLATES_MAX && (template = template_at(i)) != NULL; i++) {
+    for (size_t i = 0; i < TEMPLATES_MAX && (template = template_at(i)) != nullptr; i++) {
         if (template_way(template) == MESSAGING_TEXT) {
             chosen[setup.templates_len++] =
                 (struct channel_template){MESSAGING_TEXT, template->name, template->name};
@@ -115,7 +115,7 @@ static void open_station(struct told *told, const struct content *content)
 {
     int64_t revision = 0;
     walk_open(&told->walk);
-    CHECK_INT(revision_publish(told->walk.hub, content->rows, content->n, NULL, &revision), OK);
+    CHECK_INT(revision_publish(told->walk.hub, content->rows, content->n, nullptr, &revision), OK);
     told->has_texts = told->seed / HISTORIES_A_HUB % 2 == 1;
     if (told->has_texts) {
         add_provider(told->walk.hub);
@@ -174,7 +174,7 @@ static const struct told_move *pick_move(struct told *told)
 {
     const struct told_move *move = told_moves;
     int total = 0;
-    for (const struct told_move *one = told_moves; one->name != NULL; one++) {
+    for (const struct told_move *one = told_moves; one->name != nullptr; one++) {
         total += one->weight;
     }
     for (int left = told_pick(told, 0, total - 1); left >= move->weight; move++) {
@@ -230,7 +230,7 @@ int main(int argc, char **argv)
 {
     static const struct walk_table table = {"", .subject = OF_BOOKINGS};
     static struct told told = {.walk.table = &table};
-    struct content content = {0};
+    struct content content = {};
     int64_t first = 0, count = 0;
     bool is_news = argc > 5 && str_equal(argv[5], "news");
     bool skips_bookings = is_news || (argc > 5 && str_equal(argv[5], "visits"));
@@ -242,7 +242,8 @@ int main(int argc, char **argv)
     read_content(&content, argv[1], argv[2]);
     play_all(&told, &content, first, skips_bookings ? 0 : count, play);
     printf("%lld histories", (long long)count);
-    for (const struct told_move *move = told_moves; !skips_bookings && move->name != NULL; move++) {
+    for (const struct told_move *move = told_moves; !skips_bookings && move->name != nullptr;
+         move++) {
         int64_t presses = told.walk.presses[move - told_moves];
         printf(", %s %lld", move->name, (long long)presses);
         CHECK(presses > 0 || count < HISTORIES_A_HUB);

@@ -48,13 +48,13 @@ void told_kiosk_close(void)
 const char *told_kiosk_book(const char *session, int32_t seats, const char *phone)
 {
     struct slip_data slip;
-    come(NULL);
+    come(nullptr);
     app_go(&world.app, SCREEN_SESSION, session);
     for (int32_t i = 1; i < seats; i++) {
         (void)try_to_go("party.more");
     }
     if (!try_to_go("session.book")) {
-        return NULL;
+        return nullptr;
     }
     if (HAS(read_screen(), "#list.names")) {
         go("key.王");
@@ -65,7 +65,7 @@ const char *told_kiosk_book(const char *session, int32_t seats, const char *phon
         return screen;
     }
     return TEXT("%s\n%s %s\n%s", screen, slip.when.label, slip.when.text,
-                slip.remark != NULL ? slip.remark : "");
+                slip.remark != nullptr ? slip.remark : "");
 }
 
 bool told_kiosk_scan(const char *code)

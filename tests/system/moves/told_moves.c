@@ -12,12 +12,12 @@ static void note(struct told *told, const char *words)
 /* Returns a random one of the values of the page's buttons or choices with this name, or NULL. */
 static const char *pick_value(struct told *told, const char *html, const char *name)
 {
-    const char *mark = FORMAT("name=\"%s\" value=\"", name), *chosen = NULL;
+    const char *mark = FORMAT("name=\"%s\" value=\"", name), *chosen = nullptr;
     int seen = 0;
-    for (const char *at = strstr(html, mark); at != NULL; at = strstr(at + 1, mark)) {
+    for (const char *at = strstr(html, mark); at != nullptr; at = strstr(at + 1, mark)) {
         chosen = told_pick(told, 0, seen++) == 0 ? at + strlen(mark) : chosen;
     }
-    return chosen != NULL ? FORMAT("%.*s", (int)strcspn(chosen, "\""), chosen) : NULL;
+    return chosen != nullptr ? FORMAT("%.*s", (int)strcspn(chosen, "\""), chosen) : nullptr;
 }
 
 /* ---- newcomers ---- */
@@ -46,14 +46,14 @@ static struct holder *admit(struct told *told, struct store *store)
                  "SELECT ticket FROM booking WHERE session = ?1 AND state <> 'refused'"
                  " ORDER BY op DESC LIMIT 1",
                  "s", told->session);
-    const char *ticket = query_next(row) ? FORMAT("%s", query_text(row, 0)) : NULL;
+    const char *ticket = query_next(row) ? FORMAT("%s", query_text(row, 0)) : nullptr;
     query_end(row);
-    for (int slip = 0; ticket != NULL && slip < walk->slips; slip++) {
-        ticket = str_equal(ticket, walk->tickets[slip]) ? NULL : ticket;
+    for (int slip = 0; ticket != nullptr && slip < walk->slips; slip++) {
+        ticket = str_equal(ticket, walk->tickets[slip]) ? nullptr : ticket;
     }
-    if (ticket == NULL) {
+    if (ticket == nullptr) {
         told->wish.is_refused = store == walk->hub;
-        return NULL;
+        return nullptr;
     }
     note(told, FORMAT("slip %d", walk->slips));
     str_copy(walk->tickets[walk->slips], TICKET_SIZE, ticket);
@@ -67,18 +67,17 @@ static struct holder *admit(struct told *told, struct store *store)
 /* A party of one chooses one of the form's times, or leaves the choice. */
 static const char *fill_form(struct told *told, const char *html)
 {
-    const char *turn = told->wish.seats == 1 ? pick_value(told, html, "f.turn") : NULL;
+    const char *turn = told->wish.seats == 1 ? pick_value(told, html, "f.turn") : nullptr;
     int64_t at = 0;
-    bool is_chosen = turn != NULL && str_to_int(turn, told->starts_at, told->ends_at, &at);
+    bool is_chosen = turn != nullptr && str_to_int(turn, told->starts_at, told->ends_at, &at);
     return FORMAT("%s%s%sphone=%s&f.name=Wang&f.consent=1&f.session=%s&f.seats=%d",
                   is_chosen ? "f.turn=" : "", is_chosen ? turn : "", is_chosen ? "&" : "",
                   make_phone(told), told->session, (int)told->wish.seats);
 }
 
-static bool book_on_phone(struct told *told, int slip)
+static bool book_on_phone(struct told *told, [[maybe_unused]] int slip)
 {
     struct phone *phone = &told->walk.phone;
-    (void)slip;
     if (!begin_newcomer(told, false)) {
         return false;
     }
@@ -96,10 +95,9 @@ static bool book_on_phone(struct told *told, int slip)
     return true;
 }
 
-static bool book_at_desk(struct told *told, int slip)
+static bool book_at_desk(struct told *told, [[maybe_unused]] int slip)
 {
     struct walk *walk = &told->walk;
-    (void)slip;
     if (!begin_newcomer(told, false)) {
         return false;
     }
@@ -124,8 +122,8 @@ static void book_offline(struct told *told)
     struct store *store = told->walk.home.world.kiosks[0].store;
     open_screens(told);
     const char *words = told_kiosk_book(told->session, told->wish.seats, make_phone(told));
-    struct holder *holder = words != NULL ? admit(told, store) : NULL;
-    if (holder != NULL) {
+    struct holder *holder = words != nullptr ? admit(told, store) : nullptr;
+    if (holder != nullptr) {
         struct terms terms = told_read_words(told, words);
         told_show(told, told->wish.slip, &terms);
         holder->was_promised =
@@ -134,10 +132,9 @@ static void book_offline(struct told *told)
     told_kiosk_close();
 }
 
-static bool book_at_kiosk(struct told *told, int slip)
+static bool book_at_kiosk(struct told *told, [[maybe_unused]] int slip)
 {
     struct walk *walk = &told->walk;
-    (void)slip;
     if (!begin_newcomer(told, false)) {
         return false;
     }
@@ -159,9 +156,8 @@ static bool book_at_kiosk(struct told *told, int slip)
     return true;
 }
 
-static bool walk_in(struct told *told, int slip)
+static bool walk_in(struct told *told, [[maybe_unused]] int slip)
 {
-    (void)slip;
     if (!begin_newcomer(told, true)) {
         return false;
     }
@@ -183,7 +179,7 @@ static const char *read_open(struct told *told, enum walk_surface surface, int s
     note(told, FORMAT("slip %d", slip));
     return slip < told->walk.slips && !holder->is_unsent && booking_is_open(holder->page.status)
                ? walk_read(&told->walk, surface, slip)
-               : NULL;
+               : nullptr;
 }
 
 /* Presses a random one of her page's buttons with this name, and returns its value or NULL. */
@@ -191,8 +187,8 @@ static const char *press_on_phone(struct told *told, int slip, const char *name)
 {
     struct phone *phone = &told->walk.phone;
     const char *html = read_open(told, ON_PHONE, slip);
-    const char *value = html != NULL ? pick_value(told, html, name) : NULL;
-    if (value != NULL) {
+    const char *value = html != nullptr ? pick_value(told, html, name) : nullptr;
+    if (value != nullptr) {
         note(told, value);
         phone->body = html;
         phone_send(phone, phone_find_form(phone, FORMAT("name=\"%s\" value=\"%s\"", name, value)),
@@ -204,28 +200,28 @@ static const char *press_on_phone(struct told *told, int slip, const char *name)
 static bool resize_on_phone(struct told *told, int slip)
 {
     const char *value = press_on_phone(told, slip, "seats");
-    if (value != NULL && told->walk.phone.location[0] != '\0') {
-        told->wish.keeps_start = strchr(value, '@') == NULL;
+    if (value != nullptr && told->walk.phone.location[0] != '\0') {
+        told->wish.keeps_start = strchr(value, '@') == nullptr;
         struct holder *holder = &told->holders[slip];
         if (holder->resized_from == 0 || holder->page.seats < holder->resized_from) {
             holder->resized_from = holder->page.seats;
         }
     }
-    return value != NULL;
+    return value != nullptr;
 }
 
 static bool choose_turn(struct told *told, int slip)
 {
     return told->series->bookable.turn_s > 0 &&
            told->holders[slip].page.status == BOOKING_STATUS_BOOKED &&
-           press_on_phone(told, slip, "turn") != NULL;
+           press_on_phone(told, slip, "turn") != nullptr;
 }
 
 /* The clerk's page may be old, so it asks for any number of people. */
 static bool resize_at_desk(struct told *told, int slip)
 {
     int32_t seats = told_pick(told, 1, told->series->bookable.party_max);
-    if (read_open(told, ON_WEB, slip) == NULL || seats == told->holders[slip].page.seats) {
+    if (read_open(told, ON_WEB, slip) == nullptr || seats == told->holders[slip].page.seats) {
         return false;
     }
     note(told, FORMAT("%d", (int)seats));
@@ -240,7 +236,7 @@ static bool cancel(struct told *told, int slip)
 {
     struct phone *phone = &told->walk.phone;
     phone->body = read_open(told, ON_PHONE, slip);
-    if (phone->body == NULL || !told->holders[slip].page.offers_cancel) {
+    if (phone->body == nullptr || !told->holders[slip].page.offers_cancel) {
         return false;
     }
     phone_send(phone, phone_find_form(phone, "value=\"cancel\""), "move=cancel");
@@ -252,7 +248,7 @@ static bool arrive(struct told *told, int slip)
 {
     struct holder *holder = &told->holders[slip];
     if (holder->page.status != BOOKING_STATUS_BOOKED || holder->page.comes_at > NOW + HOUR_S / 2 ||
-        NOW < told->starts_at - HOUR_S || read_open(told, ON_WEB, slip) == NULL) {
+        NOW < told->starts_at - HOUR_S || read_open(told, ON_WEB, slip) == nullptr) {
         return false;
     }
     holder->came = told_pick(told, 1, holder->page.seats);
@@ -268,7 +264,7 @@ static bool scan(struct told *told, int slip)
 {
     struct walk *walk = &told->walk;
     char code[QR_TEXT_MAX + 1];
-    if (read_open(told, ON_PHONE, slip) == NULL) {
+    if (read_open(told, ON_PHONE, slip) == nullptr) {
         return false;
     }
     intent_qr_text(walk->hub, walk->tickets[slip], walk_make_token(walk, slip), code);
@@ -281,19 +277,17 @@ static bool scan(struct told *told, int slip)
 
 /* ---- the network and the clock ---- */
 
-static bool switch_network(struct told *told, int slip)
+static bool switch_network(struct told *told, [[maybe_unused]] int slip)
 {
-    (void)slip;
     told->is_offline = !told->is_offline;
     note(told, told->is_offline ? "off" : "on");
     return true;
 }
 
-static bool wait_minutes(struct told *told, int slip)
+static bool wait_minutes(struct told *told, [[maybe_unused]] int slip)
 {
     bool is_filled = told->walk.slips >= WALK_TICKETS_MAX - 3 || NOW >= told->starts_at;
     int32_t minutes = told_pick(told, 2, is_filled ? 45 : 12);
-    (void)slip;
     note(told, FORMAT("%d", (int)minutes));
     told_pass(told, (instant)minutes * MINUTE_S);
     return true;

@@ -11,7 +11,7 @@
 #include "features/requests/times.h"
 #include "support/check.h"
 
-enum { MOVES = 22, TRIES = 200, REQUESTS = 3, DELIVERIES_MAX = 16 };
+constexpr int MOVES = 22, TRIES = 200, REQUESTS = 3, DELIVERIES_MAX = 16;
 
 /* What a page says, or what its holder knows. An empty text means that there is no such thing. */
 struct sight {
@@ -54,7 +54,7 @@ static void fail(struct news_walk *w, int slip, const char *what)
 static const char *read_fact(struct told *told, const char *html, enum msg label)
 {
     const char *at = strstr(html, FORMAT(">%s</dt>", text_get(LANG_ZH, label)));
-    return at != NULL ? walk_find_text(&told->walk, at, "<dd") : "";
+    return at != nullptr ? walk_find_text(&told->walk, at, "<dd") : "";
 }
 
 static void read_request(struct news_walk *w, int slip)
@@ -63,8 +63,8 @@ static void read_request(struct news_walk *w, int slip)
     struct sight *page = &w->all[slip].page;
     const char *html = walk_read(&told->walk, ON_PHONE, slip);
     const char *due = read_fact(told, html, MSG_RESULT_DUE);
-    bool may_withdraw = strstr(html, "value=\"withdraw\"") != NULL;
-    if (strstr(html, "value=\"confirm\"") != NULL) {
+    bool may_withdraw = strstr(html, "value=\"withdraw\"") != nullptr;
+    if (strstr(html, "value=\"confirm\"") != nullptr) {
         page->state = "done";
     } else {
         page->state = may_withdraw ? "open" : "refused";
@@ -140,7 +140,7 @@ static const char *find_value(const struct messaging_message *message, const cha
             return message->variables[i].value;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void read_booking_text(struct news_walk *w, int slip, const struct messaging_message *text)
@@ -150,21 +150,23 @@ static void read_booking_text(struct news_walk *w, int slip, const struct messag
     const char *old = find_value(text, "old");
     if (str_equal(name, "session_off")) {
         one->known.is_off = true;
-    } else if (time != NULL && !str_equal(name, "session_reminder")) {
+    } else if (time != nullptr && !str_equal(name, "session_reminder")) {
         if (!str_equal(one->page.state, "place") || !str_equal(time, one->page.time)) {
             fail(w, slip, "a text names a place or a time that she has not got");
-        } else if (old != NULL && !str_equal(old, one->known.time) && !one->is_excused) {
+        } else if (old != nullptr && !str_equal(old, one->known.time) && !one->is_excused) {
             fail(w, slip, "a text names a former time that she did not know");
         } else if (!has_news(w, one) && !one->page.is_offered && !one->is_excused &&
-                   !str_equal(name, "session_held") && find_value(text, "place") == NULL) {
+                   !str_equal(name, "session_held") && find_value(text, "place") == nullptr) {
             fail(w, slip, "a text has no news");
         }
         const struct sight before = one->known;
         if (!str_equal(name, "place_offered")) {
             one->known = one->page;
-            one->known.place = find_value(text, "place") != NULL ? one->page.place : before.place;
-            one->known.state =
-                old != NULL || find_value(text, "place") != NULL ? before.state : one->page.state;
+            one->known.place =
+                find_value(text, "place") != nullptr ? one->page.place : before.place;
+            one->known.state = old != nullptr || find_value(text, "place") != nullptr
+                                   ? before.state
+                                   : one->page.state;
             one->may_have_read = false;
         }
     }
@@ -190,7 +192,7 @@ static void deliver_texts(struct news_walk *w)
     for (size_t i = 0; i < n; i++) {
         const struct messaging_message *text = &out[i].message;
         int slip = text->phone[strlen(text->phone) - 1] - '0';
-        bool is_ours = strstr(text->phone, FORMAT("%07lld", (long long)told->seed)) != NULL ||
+        bool is_ours = strstr(text->phone, FORMAT("%07lld", (long long)told->seed)) != nullptr ||
                        (!w->has_requests &&
                         str_starts(text->phone, "1380000567")); /* as walk_make_intent has it */
         if (is_ours && w->has_requests) {
@@ -238,7 +240,8 @@ static void check_times(struct news_walk *w, int slip, const char *row)
     struct told *told = w->told;
     const struct knower *one = &w->all[slip];
     const char *end = strstr(row, text_get(LANG_ZH, MSG_STAFF_TOLD_UNREACHED));
-    for (const char *at = strchr(row, ':'); at != NULL && end == NULL; at = strchr(at + 1, ':')) {
+    for (const char *at = strchr(row, ':'); at != nullptr && end == nullptr;
+         at = strchr(at + 1, ':')) {
         const char *hour = at - (at[-2] >= '0' && at[-2] <= '9' ? 2 : 1);
         const char *time = FORMAT("%.*s", (int)(at - hour + 3), hour);
         if (!str_equal(time, one->page.time) && !str_equal(time, one->known.time) &&
@@ -255,7 +258,7 @@ static void check_replies(struct news_walk *w, int slip)
     const char *page = walk_read(&told->walk, ON_PHONE, slip), *fold = strstr(page, "<details");
     for (int reply = one->known.replies + 1; reply <= one->page.replies; reply++) {
         const char *at = strstr(page, FORMAT("reply%dhere", reply));
-        if (at == NULL || (fold != NULL && at > fold)) {
+        if (at == nullptr || (fold != nullptr && at > fold)) {
             fail(w, slip, "an unread reply is folded away");
         }
     }
@@ -337,7 +340,7 @@ static bool ask_at_kiosk(struct news_walk *w, int slip)
                how == WITH_BADGE ? "wang" : "");
     CHECK(sync_client_ask(client, FORMAT("%s}", question)));
     world_settle(&walk->home.world);
-    json_auto_t *answer = json_loads(sync_client_ask_answer(client), 0, NULL);
+    json_auto_t *answer = json_loads(sync_client_ask_answer(client), 0, nullptr);
     long long news_at = json_integer_value(json_object_get(answer, "news_at"));
     if (news_at != 0 && how != LOST) {
         CHECK(sync_client_ask(client, FORMAT("%s,\"seen_at\":%lld}", question, news_at)));
@@ -360,12 +363,13 @@ static bool ring(struct news_walk *w, int slip)
         return false;
     }
     const char *mark = FORMAT("name=\"ticket\" value=\"%s\"", walk->tickets[slip]);
-    if (strstr(walk_find_element(walk, walk->browser.html, "li", mark), "/counter/open") != NULL) {
+    if (strstr(walk_find_element(walk, walk->browser.html, "li", mark), "/counter/open") !=
+        nullptr) {
         submit(&walk->browser, mark, "");
         follow(&walk->browser);
     }
     for (int reply = one->known.replies + 1; reply <= one->page.replies; reply++) {
-        if (strstr(walk->browser.html, FORMAT("reply%dhere", reply)) == NULL) {
+        if (strstr(walk->browser.html, FORMAT("reply%dhere", reply)) == nullptr) {
             fail(w, slip, "staff cannot read a reply to her");
         }
     }
@@ -377,11 +381,10 @@ static bool ring(struct news_walk *w, int slip)
     return true;
 }
 
-static bool wait_hours(struct news_walk *w, int slip)
+static bool wait_hours(struct news_walk *w, [[maybe_unused]] int slip)
 {
     struct told *told = w->told;
     instant seconds = (instant)told_pick(told, 1, w->has_requests ? 40 : 5) * HOUR_S;
-    (void)slip;
     if (NOW + seconds > told->starts_at - 4 * HOUR_S) {
         return false;
     }
@@ -434,13 +437,12 @@ static bool make_usual(struct news_walk *w, int slip)
     return true;
 }
 
-static bool change_session(struct news_walk *w, int slip)
+static bool change_session(struct news_walk *w, [[maybe_unused]] int slip)
 {
     struct told *told = w->told;
     struct walk *walk = &told->walk;
     struct session_plan plan;
     int how = told_pick(told, 0, 3);
-    (void)slip;
     CHECK(catalogue_find_session(store_catalogue(walk->hub), told->session, &plan));
     walk->history = FORMAT("%s(%d)", walk->history, plan.is_withdrawn ? -1 : how);
     if (plan.is_withdrawn || how == 0) {
@@ -483,7 +485,8 @@ static bool reply(struct news_walk *w, int slip)
     struct sight *page = &w->all[slip].page;
     struct walk *walk = &told->walk;
     const char *mark = "name=\"move\" value=\"reply\"";
-    bool is_made = strstr(walk_look(walk, FORMAT("/matter/%s", walk->tickets[slip])), mark) != NULL;
+    bool is_made =
+        strstr(walk_look(walk, FORMAT("/matter/%s", walk->tickets[slip])), mark) != nullptr;
     if (is_made) { /* walk_press takes no text of the caller's choosing. */
         submit(&walk->browser, mark, FORMAT("text=reply%dhere&move=reply", page->replies + 1));
     }
@@ -516,14 +519,9 @@ static bool work_on(struct news_walk *w, int slip)
     static const struct {
         enum op_kind kind;
         const char *fields;
-    } steps[] = {{OP_TAKE, NULL},
-                 {OP_TAKE, NULL},
-                 {OP_TAKE, NULL},
-                 {OP_DELAY, "number=*&why=1"},
-                 {OP_TRANSFER, "to=&why=1"},
-                 {OP_MERGE, "result=@0"},
-                 {OP_DONE, "why=1"},
-                 {OP_REFUSE, "why=1"}};
+    } steps[] = {{OP_TAKE, nullptr},           {OP_TAKE, nullptr},         {OP_TAKE, nullptr},
+                 {OP_DELAY, "number=*&why=1"}, {OP_TRANSFER, "to=&why=1"}, {OP_MERGE, "result=@0"},
+                 {OP_DONE, "why=1"},           {OP_REFUSE, "why=1"}};
     struct told *told = w->told;
     int i = told_pick(told, 0, sizeof steps / sizeof steps[0] - 1);
     told->walk.history = FORMAT("%s(%s)", told->walk.history, op_kind_word(steps[i].kind));
@@ -534,7 +532,7 @@ static bool work_on(struct news_walk *w, int slip)
     for (int other = 0; other < told->walk.slips; other++) {
         struct knower *one = &w->all[other];
         const char *due = one->page.due;
-        told->walk.pages[other][ON_PHONE] = NULL;
+        told->walk.pages[other][ON_PHONE] = nullptr;
         read_request(w, other);
         one->is_excused |=
             steps[i].kind != OP_DELAY && one->page.due[0] != '\0' && !str_equal(due, one->page.due);
@@ -579,7 +577,7 @@ static void file_repairs(struct news_walk *w)
     const struct catalogue *catalogue = store_catalogue(walk->hub);
     const struct request_kind *kind = catalogue->requests;
     while (kind + 1 < catalogue->requests + catalogue->requests_len &&
-           strstr(kind->id, "property") == NULL) {
+           strstr(kind->id, "property") == nullptr) {
         kind++;
     }
     for (; walk->slips < REQUESTS; walk->slips++) {

@@ -12,7 +12,7 @@
 #include "support/check.h"
 #include "system/moves/told.h"
 
-enum { NEAR_BYTES = 60, DELIVERIES_MAX = 16 };
+constexpr int NEAR_BYTES = 60, DELIVERIES_MAX = 16;
 
 static const char *strip_markup(struct told *told, const char *html)
 {
@@ -31,14 +31,14 @@ static const char *strip_markup(struct told *told, const char *html)
 /* Returns the first time of day that closely follows `at`, or 0. */
 static instant read_clock(const struct told *told, const char *at)
 {
-    const char *colon = at != NULL ? strchr(at, ':') : NULL, *hour = colon;
-    if (colon == NULL || colon - at > NEAR_BYTES) {
+    const char *colon = at != nullptr ? strchr(at, ':') : nullptr, *hour = colon;
+    if (colon == nullptr || colon - at > NEAR_BYTES) {
         return 0;
     }
     while (hour > at && hour[-1] >= '0' && hour[-1] <= '9') {
         hour--;
     }
-    long minutes = strtol(hour, NULL, 10) * 60 + strtol(colon + 1, NULL, 10);
+    long minutes = strtol(hour, nullptr, 10) * 60 + strtol(colon + 1, nullptr, 10);
     return hour == colon
                ? 0
                : instant_of_day(day_of_instant(told->starts_at), (int32_t)minutes * MINUTE_S);
@@ -57,8 +57,9 @@ struct terms told_read_words(struct told *told, const char *words)
     struct terms terms = {
         .comes_at = read_clock(told, find_message(told, words, MSG_BOOKED_TURN)),
         .limit_at = read_clock(told, find_message(told, words, MSG_BOOKED_CHECK_IN_BY)),
-        .seats =
-            seats != NULL ? (int32_t)strtol(seats + strcspn(seats, "123456789"), NULL, 10) : 0};
+        .seats = seats != nullptr
+                     ? (int32_t)strtol(seats + strcspn(seats, "123456789"), nullptr, 10)
+                     : 0};
     terms.is_own_time = terms.comes_at != 0;
     const enum msg others[] = {MSG_TICKET_STEP_COME, MSG_RESULT_STARTS, MSG_FIELD_WHEN};
     for (size_t i = 0; terms.comes_at == 0 && i < sizeof others / sizeof others[0]; i++) {
@@ -90,7 +91,7 @@ static struct terms read_page(struct told *told, int slip)
            !str_equal(booking_say(LANG_ZH, terms.status), heading)) {
         terms.status++;
     }
-    terms.offers_cancel = strstr(html, "value=\"cancel\"") != NULL;
+    terms.offers_cancel = strstr(html, "value=\"cancel\"") != nullptr;
     return terms;
 }
 

@@ -91,7 +91,7 @@ static const char *check_start_is_kept(struct told *told, int slip)
     bool has_moved = was->is_own_time && (!is->is_own_time || is->comes_at != was->comes_at);
     return told->wish.slip == slip && told->wish.keeps_start && has_moved
                ? FORMAT("she had %s", CLOCK(was->comes_at))
-               : NULL;
+               : nullptr;
 }
 
 /* An absent party may have scanned at the kiosk, and so keeps its places until that has synced. */
@@ -111,7 +111,7 @@ static const char *check_no_waiter_fits(struct told *told, int slip)
     return holder->page.status == BOOKING_STATUS_WAITING && !may_be_held(told) &&
                    fits(told, holder->page.seats, counts_for_phones(holder), false)
                ? FORMAT("%d wait", (int)holder->page.seats)
-               : NULL;
+               : nullptr;
 }
 
 static const char *check_no_refused_party_fits(struct told *told, int slip)
@@ -120,7 +120,7 @@ static const char *check_no_refused_party_fits(struct told *told, int slip)
     return slip == 0 && wish->is_refused && !may_be_held(told) &&
                    fits(told, wish->seats, wish->is_by_phone, wish->is_there)
                ? FORMAT("%d were refused", (int)wish->seats)
-               : NULL;
+               : nullptr;
 }
 
 static const char *check_kept_places_stay_kept(struct told *told, int slip)
@@ -130,7 +130,7 @@ static const char *check_kept_places_stay_kept(struct told *told, int slip)
                        booking_has_place(holder->page.status);
     return is_promoted && counts_for_phones(holder) && count_room(told, false).phone_seats < 0
                ? "she has moved up into one"
-               : NULL;
+               : nullptr;
 }
 
 static const char *check_phones_may_wait(struct told *told, int slip)
@@ -144,7 +144,7 @@ static const char *check_phones_may_wait(struct told *told, int slip)
                    waiting <= rules->waiting_max &&
                    told->wish.seats <= rules->capacity - rules->kiosk_places
                ? "the list has room"
-               : NULL;
+               : nullptr;
 }
 
 static const char *check_a_place_has_a_turn(struct told *told, int slip)
@@ -153,12 +153,12 @@ static const char *check_a_place_has_a_turn(struct told *told, int slip)
     return told->series->bookable.turn_s > 0 && holder->page.status == BOOKING_STATUS_BOOKED &&
                    !holder->is_unsent && !holder->was_promised && !holder->page.is_own_time
                ? "she has none"
-               : NULL;
+               : nullptr;
 }
 
 static const char *check_no_time_is_past(struct told *told, int slip)
 {
-    enum { MOVE_S = MINUTE_S }; /* The move was made at most so long ago. */
+    constexpr int MOVE_S = MINUTE_S; /* The move was made at most so long ago. */
     const struct holder *holder = &told->holders[slip];
     const struct terms *was = &holder->page_before, *is = &holder->page;
     bool is_given = booking_is_open(is->status) && booking_has_place(is->status) &&
@@ -168,7 +168,7 @@ static const char *check_no_time_is_past(struct told *told, int slip)
     }
     return is_given && is->limit_at != 0 && is->limit_at < NOW - MOVE_S
                ? FORMAT("she is to come by %s", CLOCK(is->limit_at))
-               : NULL;
+               : nullptr;
 }
 
 static const char *check_no_time_precedes_her_turn(struct told *told, int slip)
@@ -176,12 +176,12 @@ static const char *check_no_time_precedes_her_turn(struct told *told, int slip)
     struct holder *holder = &told->holders[slip];
     instant shown = holder->early_limit != 0 ? holder->early_limit : holder->early_time;
     if (!holder->page.is_own_time) {
-        return NULL;
+        return nullptr;
     }
     holder->early_time = holder->early_limit = 0;
     return shown != 0 && shown < holder->page.comes_at
                ? FORMAT("she read %s, and has %s", CLOCK(shown), CLOCK(holder->page.comes_at))
-               : NULL;
+               : nullptr;
 }
 
 static const char *check_a_scan_leaves_cancelling(struct told *told, int slip)
@@ -189,7 +189,7 @@ static const char *check_a_scan_leaves_cancelling(struct told *told, int slip)
     const struct holder *holder = &told->holders[slip];
     const struct terms *was = &holder->page_before, *is = &holder->page;
     if (was->status != BOOKING_STATUS_BOOKED || was->comes_at <= NOW + HOUR_S) {
-        return NULL;
+        return nullptr;
     }
     /* An offline kiosk goes by the time that it knows, so only her page can then offer it. */
     if (told->wish.slip == slip && told->wish.is_scan && !holder->is_outdated &&
@@ -199,7 +199,7 @@ static const char *check_a_scan_leaves_cancelling(struct told *told, int slip)
     /* A scan at an offline kiosk takes effect when the kiosk is back. */
     return is->status == BOOKING_STATUS_CHECKED_IN && !is->offers_cancel
                ? "her page does not offer it"
-               : NULL;
+               : nullptr;
 }
 
 static const struct {
@@ -222,7 +222,7 @@ void told_check(struct told *told)
     for (size_t i = 0; i < sizeof rules / sizeof rules[0]; i++) {
         for (int slip = 0; slip < told->walk.slips; slip++) {
             const char *wrong = rules[i].check(told, slip);
-            if (wrong != NULL && (told->broken & 1U << i) == 0) {
+            if (wrong != nullptr && (told->broken & 1U << i) == 0) {
                 told->broken |= 1U << i;
                 check_fail("%s: %s, on slip %d of %s at %s; seed %lld:%s", rules[i].name, wrong,
                            slip, told->series->id, CLOCK(NOW), (long long)told->seed,

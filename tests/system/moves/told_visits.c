@@ -14,7 +14,7 @@
 #include "hub/web/requests/job_parts.h"
 #include "support/check.h"
 
-enum { SLIPS = 3, MOVES = 16, TRIES = 200 };
+constexpr int SLIPS = 3, MOVES = 16, TRIES = 200;
 /* An officer with a grid has another 今天 than the desk's. */
 enum post { OFFICER, GREETER, DEPUTY, POSTS };
 
@@ -56,15 +56,16 @@ static void hire_for(struct visits *visits, enum post post)
     struct apply_context context = {.arrived_at = NOW, .by_staff = true};
     struct member member;
     struct verdict verdict;
-    struct buf body = {0};
+    struct buf body = {};
     *one = (struct colleague){.id = ""};
     str_copy(one->id, sizeof one->id, FORMAT("m%lld-%d", (long long)told->seed, visits->hired++));
     hire(&told->walk.home, one->id, roles[post], one->badge);
     if (post == OFFICER && member_find(told->walk.hub, one->id, &member)) {
         str_copy(member.grids, sizeof member.grids, "elsewhere");
         member_put_body(&member, &body);
-        CHECK_INT(
-            store_submit(told->walk.hub, OP_MEMBER, body.data, NULL, &context, NULL, &verdict), OK);
+        CHECK_INT(store_submit(told->walk.hub, OP_MEMBER, body.data, nullptr, &context, nullptr,
+                               &verdict),
+                  OK);
         buf_fini(&body);
     }
 }
@@ -73,8 +74,8 @@ static void dismiss(struct told *told, const char *id)
 {
     struct apply_context context = {.arrived_at = NOW, .by_staff = true};
     struct verdict verdict;
-    CHECK_INT(store_submit(told->walk.hub, OP_MEMBER_END, FORMAT("{\"member\":\"%s\"}", id), NULL,
-                           &context, NULL, &verdict),
+    CHECK_INT(store_submit(told->walk.hub, OP_MEMBER_END, FORMAT("{\"member\":\"%s\"}", id),
+                           nullptr, &context, nullptr, &verdict),
               OK);
 }
 
@@ -84,7 +85,7 @@ static void sit_down(struct told *told, const struct colleague *who)
     struct walk *walk = &told->walk;
     close_browser(&walk->browser);
     walk->browser = (struct browser){.home = &walk->home};
-    sign_in(&walk->browser, who != NULL ? who->badge : walk->badge, pin);
+    sign_in(&walk->browser, who != nullptr ? who->badge : walk->badge, pin);
     memset(walk->pages, 0, sizeof walk->pages);
 }
 
@@ -98,7 +99,7 @@ static struct colleague *find_colleague(struct visits *visits, const char *id)
             return one;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct colleague *find_owner(struct visits *visits, int slip)
@@ -130,7 +131,7 @@ static bool press(struct visits *visits, const struct colleague *who, int slip, 
 
 static bool take(struct visits *visits, int slip)
 {
-    return press(visits, pick_colleague(visits), slip, OP_TAKE, NULL);
+    return press(visits, pick_colleague(visits), slip, OP_TAKE, nullptr);
 }
 
 static bool agree(struct visits *visits, int slip)
@@ -144,7 +145,7 @@ static bool agree(struct visits *visits, int slip)
         return false;
     }
     visits->agreed[slip] = times_coming(day, time);
-    visits->known[slip] = NULL;
+    visits->known[slip] = nullptr;
     return true;
 }
 
@@ -157,24 +158,25 @@ static bool transfer(struct visits *visits, int slip)
 
 static bool give_job(struct visits *visits, int slip)
 {
-    return press(visits, NULL, slip, OP_TRANSFER, "to=" REQUEST_TO_PARTY "&desk=#");
+    return press(visits, nullptr, slip, OP_TRANSFER, "to=" REQUEST_TO_PARTY "&desk=#");
 }
 
 static bool merge(struct visits *visits, int slip)
 {
     struct told *told = visits->told;
-    return press(visits, NULL, slip, OP_MERGE, FORMAT("result=@%d", told_pick(told, 0, SLIPS - 1)));
+    return press(visits, nullptr, slip, OP_MERGE,
+                 FORMAT("result=@%d", told_pick(told, 0, SLIPS - 1)));
 }
 
 static bool hand_over(struct visits *visits, int slip)
 {
     struct told *told = visits->told;
     struct walk *walk = &told->walk;
-    const struct colleague *from = visits->caller[slip] != NULL
+    const struct colleague *from = visits->caller[slip] != nullptr
                                        ? find_colleague(visits, visits->caller[slip])
                                        : find_owner(visits, slip);
     const struct colleague *to = pick_colleague(visits);
-    if (from == NULL || from == to) {
+    if (from == nullptr || from == to) {
         return false;
     }
     const char *fields = FORMAT("part=shift.save&f.to=%s", to->id);
@@ -184,23 +186,22 @@ static bool hand_over(struct visits *visits, int slip)
             *at = (char)tolower((unsigned char)*at);
         }
         fields = FORMAT("%s&%s.%s=1", fields, name, walk->tickets[i]);
-        if (visits->caller[i] != NULL && str_equal(visits->caller[i], from->id)) {
+        if (visits->caller[i] != nullptr && str_equal(visits->caller[i], from->id)) {
             visits->caller[i] = FORMAT("%s", to->id);
         }
     }
     sit_down(told, from);
-    if (strstr(walk_look(walk, "/ledger/shift"), "shift.save") != NULL) {
+    if (strstr(walk_look(walk, "/ledger/shift"), "shift.save") != nullptr) {
         submit(&walk->browser, "shift.save", fields);
     }
     return true;
 }
 
-static bool close_account(struct visits *visits, int slip)
+static bool close_account(struct visits *visits, [[maybe_unused]] int slip)
 {
     struct colleague *one = pick_colleague(visits);
-    (void)slip;
     for (int i = 0; i < SLIPS; i++) {
-        visits->leaked[i] = one->words[i] != NULL ? one->words[i] : visits->leaked[i];
+        visits->leaked[i] = one->words[i] != nullptr ? one->words[i] : visits->leaked[i];
     }
     dismiss(visits->told, one->id);
     hire_for(visits, (enum post)(one - visits->staff));
@@ -211,17 +212,16 @@ static bool disappoint(struct visits *visits, int slip)
 {
     struct told *told = visits->told;
     const struct colleague *owner = find_owner(visits, slip);
-    if (owner == NULL || !press(visits, owner, slip, OP_DONE, "why=1") ||
-        !press(visits, NULL, slip, OP_RATE, "rating=2")) {
-        return owner != NULL && READ_COLUMN(told, slip, "r.closed_at")[0] != '\0';
+    if (owner == nullptr || !press(visits, owner, slip, OP_DONE, "why=1") ||
+        !press(visits, nullptr, slip, OP_RATE, "rating=2")) {
+        return owner != nullptr && READ_COLUMN(told, slip, "r.closed_at")[0] != '\0';
     }
     visits->caller[slip] = FORMAT("%s", owner->id);
     return true;
 }
 
-static bool wait_hours(struct visits *visits, int slip)
+static bool wait_hours(struct visits *visits, [[maybe_unused]] int slip)
 {
-    (void)slip;
     told_pass(visits->told, (instant)told_pick(visits->told, 1, 12) * HOUR_S);
     return true;
 }
@@ -243,7 +243,7 @@ static const struct visit_move {
 static const char *read_fact(struct told *told, const char *html, enum msg label)
 {
     const char *at = strstr(html, FORMAT(">%s</dt>", text_get(LANG_ZH, label)));
-    return at != NULL ? walk_find_text(&told->walk, at, "<dd") : NULL;
+    return at != nullptr ? walk_find_text(&told->walk, at, "<dd") : nullptr;
 }
 
 static const char *make_link(struct told *told, int slip)
@@ -256,20 +256,20 @@ static bool shows_hour(struct visits *visits, const char *today, int slip)
     struct told *told = visits->told;
     const char *link = make_link(told, slip);
     const char *row = walk_find_element(&told->walk, today, "article", link);
-    row = strstr(row, link) != NULL ? row : walk_find_element(&told->walk, today, "li", link);
-    return strstr(row, text_clock(&told->walk.phone.arena, visits->agreed[slip].from)) != NULL;
+    row = strstr(row, link) != nullptr ? row : walk_find_element(&told->walk, today, "li", link);
+    return strstr(row, text_clock(&told->walk.phone.arena, visits->agreed[slip].from)) != nullptr;
 }
 
 static void check_held(struct visits *visits, int slip)
 {
     struct told *told = visits->told;
-    sit_down(told, NULL);
+    sit_down(told, nullptr);
     const char *today = walk_look(&told->walk, "");
     const char *own = strstr(today, make_link(told, slip));
-    bool is_first = own != NULL;
+    bool is_first = own != nullptr;
     for (int i = 0; is_first && i < SLIPS; i++) {
         const char *other = strstr(today, make_link(told, i));
-        is_first = other == NULL || other >= own || READ_COLUMN(told, i, "r.owner")[0] == '\0';
+        is_first = other == nullptr || other >= own || READ_COLUMN(told, i, "r.owner")[0] == '\0';
     }
     if (!is_first || !shows_hour(visits, today, slip)) {
         fail(visits, slip, "a visit on hold does not head the manager's day");
@@ -280,10 +280,10 @@ static void check_held(struct visits *visits, int slip)
 static void check_call(struct visits *visits, int slip, const char *word)
 {
     struct told *told = visits->told;
-    visits->known[slip] = visits->known[slip] != NULL ? visits->known[slip] : word;
-    if (!told->has_texts && (word == NULL || !str_equal(word, visits->known[slip]))) {
-        sit_down(told, NULL);
-        if (strstr(walk_look(&told->walk, "/tell"), told->walk.tickets[slip]) == NULL) {
+    visits->known[slip] = visits->known[slip] != nullptr ? visits->known[slip] : word;
+    if (!told->has_texts && (word == nullptr || !str_equal(word, visits->known[slip]))) {
+        sit_down(told, nullptr);
+        if (strstr(walk_look(&told->walk, "/tell"), told->walk.tickets[slip]) == nullptr) {
             fail(visits, slip, "nobody is asked to tell her of a hold or a new password");
         }
     }
@@ -295,14 +295,15 @@ static void check_visit(struct visits *visits, int slip)
     struct walk *walk = &told->walk;
     const char *page = walk_read(walk, ON_PHONE, slip);
     const char *word = read_fact(told, page, MSG_TICKET_DOOR_WORD);
-    bool stands = read_fact(told, page, MSG_TICKET_AGREED) != NULL;
+    bool stands = read_fact(told, page, MSG_TICKET_AGREED) != nullptr;
     bool has_job = READ_COLUMN(told, slip, "r.passed")[0] != '\0';
     struct colleague *owner = find_owner(visits, slip);
-    if (word != NULL && visits->leaked[slip] != NULL && str_equal(word, visits->leaked[slip])) {
+    if (word != nullptr && visits->leaked[slip] != nullptr &&
+        str_equal(word, visits->leaked[slip])) {
         fail(visits, slip, "a closed account knows the password");
     }
     /* There are few passwords, so a later one may be the same by chance. */
-    visits->leaked[slip] = word != NULL ? NULL : visits->leaked[slip];
+    visits->leaked[slip] = word != nullptr ? nullptr : visits->leaked[slip];
     bool has_owner = READ_COLUMN(told, slip, "r.owner")[0] != '\0';
     if (stands != (has_owner || has_job)) {
         fail(visits, slip, stands ? "nobody has a visit that stands" : "her page lost the visit");
@@ -316,7 +317,7 @@ static void check_visit(struct visits *visits, int slip)
     }
     check_call(visits, slip, word);
     visits->staff[DEPUTY].words[slip] = word;
-    if (owner != NULL) {
+    if (owner != nullptr) {
         owner->words[slip] = word;
     }
 }
@@ -325,7 +326,8 @@ static void check_call_back(struct visits *visits, int slip)
 {
     struct told *told = visits->told;
     sit_down(told, find_colleague(visits, visits->caller[slip]));
-    if (strstr(walk_look(&told->walk, "/requests?view=call"), told->walk.tickets[slip]) == NULL) {
+    if (strstr(walk_look(&told->walk, "/requests?view=call"), told->walk.tickets[slip]) ==
+        nullptr) {
         fail(visits, slip, "an owed call-back is not on the list of the member who has it");
     }
 }
@@ -334,7 +336,7 @@ static void check(struct visits *visits)
 {
     struct told *told = visits->told;
     for (int slip = 0; slip < SLIPS; slip++) {
-        if (visits->caller[slip] != NULL) {
+        if (visits->caller[slip] != nullptr) {
             check_call_back(visits, slip);
         } else if (visits->agreed[slip].until > NOW &&
                    READ_COLUMN(told, slip, "r.closed_at")[0] == '\0') {
@@ -351,7 +353,7 @@ static void file_repair(struct told *told)
     const struct catalogue *catalogue = store_catalogue(walk->hub);
     const struct request_kind *kind = catalogue->requests;
     while (kind + 1 < catalogue->requests + catalogue->requests_len &&
-           strstr(kind->id, "property") == NULL) {
+           strstr(kind->id, "property") == nullptr) {
         kind++;
     }
     struct intent *intent = walk_make_intent(walk, OP_FILE, walk->slips);

@@ -41,11 +41,10 @@ static const struct wall *find_wall(struct walk *walk)
 
 /* ---- moves ---- */
 
-static bool claim(struct walk *walk, const struct walk_move *move, int slip)
+static bool claim(struct walk *walk, [[maybe_unused]] const struct walk_move *move,
+                  [[maybe_unused]] int slip)
 {
     struct posting posting;
-    (void)move;
-    (void)slip;
     if (walk->slips == WALK_TICKETS_MAX || !find_posting(walk, &posting) || posting.ended_at != 0 ||
         posting.claim[0] != '\0') {
         return false;
@@ -55,18 +54,18 @@ static bool claim(struct walk *walk, const struct walk_move *move, int slip)
 }
 
 /* move->value is the wall's step, and move->fields the button on its page. */
-static bool press_on_wall(struct walk *walk, const struct walk_move *move, int slip)
+static bool press_on_wall(struct walk *walk, const struct walk_move *move,
+                          [[maybe_unused]] int slip)
 {
     struct arena *arena = &walk->phone.arena;
     struct posting posting;
     const char *mark = arena_printf(arena, "value=\"%s\"", move->fields);
-    (void)slip;
     if (!find_posting(walk, &posting)) {
         return false;
     }
     look(&walk->browser, arena_printf(arena, "/ledger/walls/%s/%s/step.%s", posting.wall,
                                       posting.id, find_wall(walk)->steps[move->value].id));
-    if (strstr(walk->browser.html, mark) == NULL) {
+    if (strstr(walk->browser.html, mark) == nullptr) {
         return false;
     }
     submit(&walk->browser, mark, arena_printf(arena, "part=%s&f.phrase=1&f.day=0", move->fields));
@@ -132,20 +131,20 @@ static const char *check_gift(struct told *told, const struct claim *was, const 
     const char *told_at = strstr(page, GIFT_TOLD);
     struct ticket_view wish = walk_read_slip(walk, walk->hub, WISH);
     const struct ticket_event *last = &wish.events[wish.events_len - 1];
-    if (has_come && (told_at == NULL || (fold != NULL && fold < told_at))) {
+    if (has_come && (told_at == nullptr || (fold != nullptr && fold < told_at))) {
         return "the wisher's page does not say it";
     }
     if (has_come && !str_equal(last->kind, op_kind_word(OP_REPLY))) {
         return "it is no news of which the wisher would be told";
     }
-    if (!waits && is->holds && strstr(last->note, GIFT_TOLD) != NULL) {
+    if (!waits && is->holds && strstr(last->note, GIFT_TOLD) != nullptr) {
         return "the wisher is not told that it was a mistake";
     }
     if (has_come && wish.due_at > NOW + 14 * (instant)DAY_S) {
         return "her officer has weeks to pass it on";
     }
-    if (waits == (strstr(row, GIFT_MARK) != NULL)) {
-        return NULL;
+    if (waits == (strstr(row, GIFT_MARK) != nullptr)) {
+        return nullptr;
     }
     return waits ? "her officer's 今天 does not say it"
                  : "her officer is told of a gift that is gone";
@@ -158,12 +157,12 @@ static const char *check_lapse(struct told *told, const struct claim *was, const
     instant from = instant_of_day(day_of_instant(was->due_at) + 1, 0);
     instant today = instant_of_day(day_of_instant(NOW), 0);
     if (!was->holds || !request_is_open(was->state)) {
-        return NULL;
+        return nullptr;
     }
     if (is->holds) {
         bool is_over = was->agreed_at == 0 && from < today &&
                        presence_holds_between(catalogue, station, PRESENCE_WORKING, from, today);
-        return is_over ? "it holds the wish for ever" : NULL;
+        return is_over ? "it holds the wish for ever" : nullptr;
     }
     if (was->agreed_at != 0) {
         return "it has lapsed although the helper may have come as agreed";
@@ -171,7 +170,7 @@ static const char *check_lapse(struct told *told, const struct claim *was, const
     if (from >= NOW || !presence_holds_between(catalogue, station, PRESENCE_WORKING, from, NOW)) {
         return "it has lapsed before staff had a day to note the gift";
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *check_words(struct told *told)
@@ -182,21 +181,21 @@ static const char *check_words(struct told *told)
     const char *own = walk_read(&told->walk, ON_PHONE, slip);
     const char *staffs = walk_read(&told->walk, ON_WEB, slip);
     for (size_t i = 0; i < sizeof for_helper / sizeof for_helper[0]; i++) {
-        if (strstr(own, for_helper[i]) != NULL) {
+        if (strstr(own, for_helper[i]) != nullptr) {
             return FORMAT("the helper reads %s", for_helper[i]);
         }
     }
     for (size_t i = 0; i < sizeof for_staff / sizeof for_staff[0]; i++) {
-        if (strstr(staffs, for_staff[i]) != NULL) {
+        if (strstr(staffs, for_staff[i]) != nullptr) {
             return FORMAT("staff read %s", for_staff[i]);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void report(struct told *told, unsigned rule, const char *name, const char *wrong)
 {
-    if (wrong != NULL && (told->broken & 1U << rule) == 0) {
+    if (wrong != nullptr && (told->broken & 1U << rule) == 0) {
         told->broken |= 1U << rule;
         check_fail("%s: %s; seed %lld: %s", name, wrong, (long long)told->seed, told->walk.history);
     }
@@ -229,12 +228,12 @@ static struct knowledge read_truth(struct walk *walk, int slip)
 static struct knowledge touch_page(struct walk *walk, int slip)
 {
     struct phone *phone = &walk->phone;
-    walk->pages[slip][ON_PHONE] = NULL;
+    walk->pages[slip][ON_PHONE] = nullptr;
     phone->body = walk_read(walk, ON_PHONE, slip);
     if (phone_shows(phone, "value=\"seen\"")) {
         phone_send(phone, phone_find_form(phone, "value=\"seen\""), "");
     }
-    walk->pages[slip][ON_PHONE] = NULL;
+    walk->pages[slip][ON_PHONE] = nullptr;
     return read_truth(walk, slip);
 }
 
@@ -242,7 +241,7 @@ static const char *check_row(struct told *told, const char *list, int slip, stru
 {
     const struct catalogue *catalogue = store_catalogue(told->walk.hub);
     const struct knowledge truth = read_truth(&told->walk, slip);
-    bool has_row = strstr(list, FORMAT("data-ticket=\"%s\"", told->walk.tickets[slip])) != NULL;
+    bool has_row = strstr(list, FORMAT("data-ticket=\"%s\"", told->walk.tickets[slip])) != nullptr;
     bool has_words = known->replies < truth.replies || (truth.is_closed && !known->is_closed);
     bool has_other_visit = known->visit_at != truth.visit_at;
     known->is_closed &= truth.is_closed;
@@ -260,13 +259,14 @@ static const char *check_row(struct told *told, const char *list, int slip, stru
     }
     return has_row && !has_words && !has_other_visit && truth.due_at <= known->due_at
                ? FORMAT("the row of slip %d has no news", slip)
-               : NULL;
+               : nullptr;
 }
 
 static int count_before(const char *page, const char *end, const char *text)
 {
     int n = 0;
-    for (const char *at = strstr(page, text); at != NULL && at < end; at = strstr(at + 1, text)) {
+    for (const char *at = strstr(page, text); at != nullptr && at < end;
+         at = strstr(at + 1, text)) {
         n++;
     }
     return n;
@@ -282,13 +282,13 @@ static const char *check_unread(struct walk *walk, const struct knowledge *known
         if (!str_equal(one->kind, op_kind_word(OP_REPLY)) || ++replies <= known->replies) {
             continue;
         }
-        bool is_gift = strstr(one->note, GIFT_TOLD) != NULL;
+        bool is_gift = strstr(one->note, GIFT_TOLD) != nullptr;
         gifts += is_gift;
         if (count_before(page, fold, one->note) < (is_gift ? gifts : 1)) {
             return "the wisher's page folds it away";
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void check_knowledge(struct told *told, struct knowledge known[WALK_TICKETS_MAX])
@@ -349,7 +349,7 @@ static void play(struct told *told)
         struct claim is = read_claim(walk);
         report(told, 0, "a gift's arrival is told", check_gift(told, &was, &is));
         report(told, 1, "a claim lapses only if nothing came",
-               has_waited ? check_lapse(told, &was, &is) : NULL);
+               has_waited ? check_lapse(told, &was, &is) : nullptr);
         report(told, 2, "a helper is no resident who waits", check_words(told));
         if (kind == AGREE) { /* Staff agree it with her on the phone. */
             known[walk->slips - 1].visit_at = is.agreed_at;

@@ -66,7 +66,7 @@ static void publish(struct walk *walk, int changes)
     walk->changes = changes;
     fixture_publish_retiring(walk->hub, ++walk->revision,
                              arena_printf(&walk->phone.arena, "%s%s", table->content,
-                                          table->vary != NULL ? table->vary(walk) : ""));
+                                          table->vary != nullptr ? table->vary(walk) : ""));
     world_settle(&walk->home.world);
 }
 
@@ -127,7 +127,7 @@ void walk_close(struct walk *walk)
 static int count_moves(const struct walk *walk)
 {
     int n = 0;
-    while (walk->table->moves[n].name != NULL) {
+    while (walk->table->moves[n].name != nullptr) {
         n++;
     }
     assert(n > 0 && n <= WALK_MOVES_MAX);
@@ -144,7 +144,7 @@ static bool take_step(struct walk *walk, int step)
 static void begin(struct walk *walk, const char *history)
 {
     arena_fini(&walk->phone.arena);
-    walk->phone.arena = (struct arena){0};
+    walk->phone.arena = (struct arena){};
     memset(walk->pages, 0, sizeof walk->pages);
     walk->history = "";
     walk->slips = 0;
@@ -161,10 +161,10 @@ static void begin(struct walk *walk, const char *history)
         const char *name = arena_strndup(&walk->phone.arena, at, len);
         int slip = at[len] == ':' ? at[len + 1] - '0' : 0;
         const struct walk_move *move = walk->table->moves;
-        while (move->name != NULL && !str_equal(move->name, name)) {
+        while (move->name != nullptr && !str_equal(move->name, name)) {
             move++;
         }
-        if (move->name == NULL || slip < 0 || slip >= walk->slips ||
+        if (move->name == nullptr || slip < 0 || slip >= walk->slips ||
             !walk_press(walk, move, slip)) {
             walk_fail(walk, slip, "a move of the start is not offered", name);
         }
@@ -218,17 +218,17 @@ static void walk_all(struct walk *walk, int start)
 static void walk_chosen(struct walk *walk, char *which)
 {
     int64_t only = -1;
-    char *slash = which != NULL ? strchr(which, '/') : NULL;
+    char *slash = which != nullptr ? strchr(which, '/') : nullptr;
     walk->part = walk->parts = 1;
-    if (slash != NULL) {
+    if (slash != nullptr) {
         *slash = '\0';
         CHECK(str_to_int(slash + 1, 1, INT32_MAX, &walk->parts) &&
               str_to_int(which, 1, walk->parts, &walk->part));
     } else {
-        CHECK(which == NULL || str_to_int(which, 0, INT32_MAX, &only));
+        CHECK(which == nullptr || str_to_int(which, 0, INT32_MAX, &only));
     }
     bool is_understood = check_failures == 0;
-    for (int i = 0; is_understood && walk->table->starts[i] != NULL; i++) {
+    for (int i = 0; is_understood && walk->table->starts[i] != nullptr; i++) {
         if (only < 0 || i == only) {
             walk_all(walk, i);
         }
@@ -255,7 +255,7 @@ static int take_rarest_step(struct walk *walk)
 /* Returns -1 if it finds no step that is offered. */
 static int take_random_step(struct walk *walk, uint64_t *seed)
 {
-    enum { TRIES = 500 };
+    constexpr int TRIES = 500;
     for (int i = 0; i < TRIES; i++) {
         *seed = *seed * UINT64_C(6364136223846793005) + 1;
         int step = (int)(*seed >> 33) % (count_moves(walk) * WALK_SLIPS_MAX);
@@ -269,7 +269,7 @@ static int take_random_step(struct walk *walk, uint64_t *seed)
 static void walk_pairs_of_turn(struct walk *walk)
 {
     uint64_t seed = sampling_turn() + 1;
-    for (const char *const *from = walk->table->starts; *from != NULL; from++) {
+    for (const char *const *from = walk->table->starts; *from != nullptr; from++) {
         begin(walk, *from);
         int first = take_random_step(walk, &seed), second = take_random_step(walk, &seed);
         if (first >= 0 && second >= 0) {
@@ -281,7 +281,7 @@ static void walk_pairs_of_turn(struct walk *walk)
 static void walk_sample(struct walk *walk)
 {
     walk_open(walk);
-    for (const char *const *from = walk->table->starts; *from != NULL; from++) {
+    for (const char *const *from = walk->table->starts; *from != nullptr; from++) {
         bool was_new = true;
         for (int i = 0; was_new; i++) {
             begin(walk, *from);
@@ -308,8 +308,8 @@ static void walk_sample(struct walk *walk)
 
 static void walk_randomly(struct walk *walk, uint64_t seed)
 {
-    enum { HISTORIES = 4, LENGTH = 10 };
-    for (const char *const *from = walk->table->starts; *from != NULL; from++) {
+    constexpr int HISTORIES = 4, LENGTH = 10;
+    for (const char *const *from = walk->table->starts; *from != nullptr; from++) {
         walk_open(walk);
         for (int i = 0; i < HISTORIES; i++) {
             begin(walk, *from);

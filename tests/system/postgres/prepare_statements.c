@@ -13,8 +13,8 @@
 
 static bool can_plan(struct db *db, const char *types, const char *sql)
 {
-    struct db_value values[DB_VALUES_MAX] = {0};
-    SCOPED_BUF text = {0};
+    struct db_value values[DB_VALUES_MAX] = {};
+    SCOPED_BUF text = {};
     int n = 0;
     for (; types[n] != '\0'; n++) {
         values[n] = (struct db_value){.type = types[n], .is_null = true};
@@ -37,8 +37,8 @@ int main(int argc, char **argv)
     struct env env = fixture_env(&clock);
     struct store_options options = {
         .mechanisms = mechanisms, .path = argv[argc - 1], .role = STORE_HUB, .env = &env};
-    struct store *store = NULL;
-    char why[512] = "usage: prepare_statements URL", *line = NULL;
+    struct store *store = nullptr;
+    char why[512] = "usage: prepare_statements URL", *line = nullptr;
     size_t size = 0;
     if (argc != 2 || store_open(&options, &store, why, sizeof why) != OK) {
         fprintf(stderr, "%s\n", why);

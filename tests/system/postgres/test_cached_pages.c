@@ -21,7 +21,7 @@
 #include "support/sampling.h"
 #include "system/recount/life.h"
 
-enum { PAGES_MAX = 400, STATEMENTS_MAX = 2048, NAMES_MAX = 256, HISTORY_DAYS = 20 };
+constexpr int PAGES_MAX = 400, STATEMENTS_MAX = 2048, NAMES_MAX = 256, HISTORY_DAYS = 20;
 enum { CACHED, PLAIN, SIDES };
 
 /* Each side has a counter of its own, because a counter remembers figures. */
@@ -80,7 +80,7 @@ static char *read_page(struct scene *scene, struct side *side, const char *path,
 {
     struct counter_job *job = arena_alloc(arena, sizeof *job);
     struct counter_answer answer;
-    struct preview_order preview = {0};
+    struct preview_order preview = {};
     struct counter_request request = {.path = path,
                                       .cookies = side->browser.cookies,
                                       .is_secure = true,
@@ -102,8 +102,8 @@ static char *read_page(struct scene *scene, struct side *side, const char *path,
         counter_finish(job, true, arena, &answer);
     }
     char *text = arena_printf(arena, "%d %.*s", answer.status, (int)answer.body_len,
-                              answer.body != NULL ? answer.body : "");
-    for (char *at = text; (at = strstr(at, side->browser.token)) != NULL;) {
+                              answer.body != nullptr ? answer.body : "");
+    for (char *at = text; (at = strstr(at, side->browser.token)) != nullptr;) {
         memset(at, '-', strlen(side->browser.token));
     }
     return text;
@@ -139,7 +139,7 @@ static bool is_in_name(char c)
 
 static bool has_name(const char *sql, const char *name)
 {
-    for (const char *at = sql; (at = strstr(at, name)) != NULL; at++) {
+    for (const char *at = sql; (at = strstr(at, name)) != nullptr; at++) {
         if ((at == sql || !is_in_name(at[-1])) && !is_in_name(at[strlen(name)])) {
             return true;
         }
@@ -153,7 +153,7 @@ static void compare_pages(struct scene *scene, const char *table, const char *ca
 {
     bool is_left[STATEMENTS_MAX] = {false}, is_seen = false;
     for (size_t i = 0; i < scene->statements_n; i++) {
-        is_left[i] = table == NULL || has_name(scene->statements[i], table);
+        is_left[i] = table == nullptr || has_name(scene->statements[i], table);
     }
     for (struct staff_page *page = scene->pages; page < scene->pages + scene->pages_n; page++) {
         bool is_needed = false;
@@ -162,7 +162,7 @@ static void compare_pages(struct scene *scene, const char *table, const char *ca
             is_left[i] = is_left[i] && !page->runs[i];
         }
         if (is_needed) {
-            SCOPED_ARENA arena = {0};
+            SCOPED_ARENA arena = {};
             uint64_t hash = hash_text(HASH_BEGIN, compare_page(scene, page, cause, &arena));
             is_seen = is_seen || hash != page->hash;
             page->hash = hash;
@@ -189,7 +189,7 @@ static const char *find_shape(const char *path, struct arena *arena)
 static void add_links(struct scene *scene, const char *html)
 {
     static const char mark[] = "<a href=\"/counter";
-    for (const char *at = html; (at = strstr(at, mark)) != NULL && scene->pages_n < PAGES_MAX;) {
+    for (const char *at = html; (at = strstr(at, mark)) != nullptr && scene->pages_n < PAGES_MAX;) {
         at += strlen(mark);
         const char *path = arena_strndup(&scene->arena, at, strcspn(at, "\"?#"));
         const char *shape = find_shape(path, &scene->arena);
@@ -212,7 +212,7 @@ static void find_pages(struct scene *scene)
         size_t known = scene->statements_n;
         const char *text = compare_page(scene, page, "the start", &scene->arena);
         page->hash = hash_text(HASH_BEGIN, text);
-        shown += str_starts(text, "200 ") && strstr(text, "<body class=\"staff\"") != NULL;
+        shown += str_starts(text, "200 ") && strstr(text, "<body class=\"staff\"") != nullptr;
         add_links(scene, scene->statements_n > known ? text : "");
     }
     CHECK(shown > 60);
@@ -376,7 +376,7 @@ static void live_on(struct scene *scene)
         }
         CHECK(count_ops(scene) > before);
         sign_in_both(scene);
-        compare_pages(scene, NULL, "an op");
+        compare_pages(scene, nullptr, "an op");
     }
 }
 
@@ -386,7 +386,7 @@ static struct store *open_store(struct scene *scene, const char *path, enum stor
                                 struct lease *lease)
 {
     char why[512];
-    struct store *store = NULL;
+    struct store *store = nullptr;
     struct store_options options = {.mechanisms = mechanisms,
                                     .path = path,
                                     .role = STORE_HUB,
@@ -403,7 +403,7 @@ static void move_hub(struct scene *scene, const char *path)
 {
     char url[LOCATION_URL_SIZE] = "", why[512];
     struct test_hub *hub = life_hub(scene->life);
-    struct db *server = NULL;
+    struct db *server = nullptr;
     fixture_choose_engine(path);
     bool is_ready =
         location_find_url(path, url) &&
@@ -420,7 +420,7 @@ static void move_hub(struct scene *scene, const char *path)
                        sizeof why),
               OK);
     scene->writer = store_db(hub->store);
-    scene->outsider = open_store(scene, path, STORE_READ_WRITE, NULL);
+    scene->outsider = open_store(scene, path, STORE_READ_WRITE, nullptr);
 }
 
 static void open_sides(struct scene *scene, const char *path)
@@ -433,7 +433,8 @@ static void open_sides(struct scene *scene, const char *path)
         world->hub = (struct test_hub){.store = hub->store, .env = fixture_env(&world->clock)};
         counter_init(&world->hub.env, &hub->keys, &counter_costs_least, &side->home.counter);
         side->browser.home = &side->home;
-        side->reader = open_store(scene, path, STORE_READ_ONLY, i == CACHED ? scene->lease : NULL);
+        side->reader =
+            open_store(scene, path, STORE_READ_ONLY, i == CACHED ? scene->lease : nullptr);
     }
     hire(&scene->sides[CACHED].home, "reader", MEMBER_HEAD, scene->badge);
     struct db *plain = store_db(scene->sides[PLAIN].reader);

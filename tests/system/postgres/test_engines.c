@@ -16,7 +16,7 @@
 static struct db *open_at(const char *path, const struct lease *lease)
 {
     char url[LOCATION_URL_SIZE], why[512];
-    struct db *db = NULL;
+    struct db *db = nullptr;
     struct postgres_options server = {.url = url, .lease_token = lease_token(lease)};
     enum status status = location_find_url(path, url)
                              ? postgres_open(&server, &db, why, sizeof why)
@@ -74,12 +74,12 @@ static void test_results(struct db *db)
         {"SELECT json_object('z', '张 \"', 'n', NULL, 'a', lower('{\"a\":[1,2]}') -> 'a')",
          "{\"z\":\"张 \\\"\",\"n\":null,\"a\":[1,2]},"},
     };
-    static const char *const words[] = {"a1", "阿", NULL, "B", "张", "a-2"};
+    static const char *const words[] = {"a1", "阿", nullptr, "B", "张", "a-2"};
     for (int i = 0; i < 6; i++) {
         add(db, i + 1, words[i]);
     }
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        SCOPED_BUF rows = {0};
+        SCOPED_BUF rows = {};
         for (struct query *query = db_query(db, cases[i][0], ""); query_next(query);) {
             buf_printf(&rows, "%s,", query_is_null(query, 0) ? "NULL" : query_text(query, 0));
         }
@@ -200,7 +200,7 @@ static void describe_sample(struct db *db, int64_t n, struct buf *out)
         db_query(db,
                  "SELECT n, ?2 || '$1', ?3 FROM sample WHERE n <= ?1"
                  " ORDER BY n DESC LIMIT ?4",
-                 "isbi", half, n % 3 == 0 ? NULL : "站", "a\0b", (size_t)(n % 4), n % 5);
+                 "isbi", half, n % 3 == 0 ? nullptr : "站", "a\0b", (size_t)(n % 4), n % 5);
     while (query_next(query)) {
         size_t len = 0;
         const void *bytes = query_blob(query, 2, &len);
@@ -212,7 +212,7 @@ static void describe_sample(struct db *db, int64_t n, struct buf *out)
 
 static void test_rehearsal(struct db *db)
 {
-    struct buf expected = {0}, found = {0};
+    struct buf expected = {}, found = {};
     for (int64_t n = 0; n < 60; n++) {
         describe_sample(db, n, &expected);
     }
@@ -308,7 +308,7 @@ int main(void)
         if (is_server) {
             fixture_choose_engine(path);
         }
-        struct db *db = open_at(path, NULL), *other = open_at(path, NULL);
+        struct db *db = open_at(path, nullptr), *other = open_at(path, nullptr);
         assert(postgres_is_engine_of(db) == is_server);
         db_script(db, "CREATE TABLE sample(n INTEGER PRIMARY KEY, word TEXT, bytes BLOB) STRICT");
         test_results(db);

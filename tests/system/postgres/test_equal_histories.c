@@ -15,7 +15,7 @@
 static struct store *play(struct world_options history, const char *path, const struct env *env)
 {
     struct world_result result;
-    struct store *store = NULL;
+    struct store *store = nullptr;
     char why[512] = "";
     history.hub_path = path;
     world_run(&history, &result);
@@ -55,8 +55,8 @@ int main(int argc, char **argv)
     log_set_level(LOG_LEVEL_ERROR);
     for (int i = 2; i < argc && check_failures == 0; i++) {
         char folder[FOLDER_SIZE], file[FOLDER_SIZE + 16], server[FOLDER_SIZE + 16], why[512] = "";
-        struct world_options history = {.seed = strtoull(argv[i], NULL, 10),
-                                        .length_ms = strtoll(argv[1], NULL, 10) * 60000};
+        struct world_options history = {.seed = strtoull(argv[i], nullptr, 10),
+                                        .length_ms = strtoll(argv[1], nullptr, 10) * 60000};
         struct transfer_count count;
         folder_make(folder);
         snprintf(file, sizeof file, "%s/file.db", folder);

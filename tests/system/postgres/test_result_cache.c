@@ -204,7 +204,7 @@ int main(void)
     char folder[FOLDER_SIZE], path[FOLDER_SIZE + 16], url[LOCATION_URL_SIZE] = "", why[512];
     struct test_clock clock = {.wall = TEST_NOW, .random = 1};
     struct env env = fixture_env(&clock);
-    struct store *stores[STORES] = {NULL};
+    struct store *stores[STORES] = {nullptr};
     folder_make(folder);
     snprintf(path, sizeof path, "%s/hub.db", folder);
     fixture_choose_engine(path);
@@ -218,7 +218,7 @@ int main(void)
                                         .env = &env,
                                         .access = i == WRITER || i == OUTSIDER ? STORE_READ_WRITE
                                                                                : STORE_READ_ONLY,
-                                        .lease = i == OUTSIDER ? NULL : lease};
+                                        .lease = i == OUTSIDER ? nullptr : lease};
         enum status status = store_open(&options, &stores[i], why, sizeof why);
         assert(status == OK);
     }

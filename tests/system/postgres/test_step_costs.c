@@ -10,7 +10,7 @@
 #include "support/check.h"
 #include "support/world.h"
 
-enum { POLL_MAX = 2, OP_MAX = 24, POLL_AFTER_OP_MAX = 5 };
+constexpr int POLL_MAX = 2, OP_MAX = 24, POLL_AFTER_OP_MAX = 5;
 
 /* Only a hub with the lease has the result cache. */
 static struct lease *lead(struct world *world)
@@ -47,10 +47,10 @@ static void check_exchange(struct world *world, int kiosk, const char *name, int
 
 static bool step_changes_feed(struct world *world)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     bool has_changed = false;
     instant due = 0;
-    hub_step(world->hub.hub, &arena, NULL, 0, NULL, &has_changed, &due);
+    hub_step(world->hub.hub, &arena, nullptr, 0, nullptr, &has_changed, &due);
     return has_changed;
 }
 

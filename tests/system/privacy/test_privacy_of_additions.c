@@ -24,7 +24,7 @@ static void send_from_other_kiosk(struct world *world, const struct intent *inte
 static void make_moves(struct world *world, const struct clerk *head, const char *ticket,
                        const char *token)
 {
-    struct intent intent = {0};
+    struct intent intent = {};
     str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket);
     str_copy(intent.move.token, sizeof intent.move.token, token);
     CHECK(intent_compose_addition(MARKER "Added", &intent));
@@ -51,7 +51,7 @@ static void make_moves(struct world *world, const struct clerk *head, const char
 
 static void look_up(struct world *world, const char *ticket, const char *token)
 {
-    SCOPED_BUF question = {0};
+    SCOPED_BUF question = {};
     buf_printf(&question, "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"\"}",
                ticket, token);
     CHECK(sync_client_ask(world->kiosks[0].client, question.data));
@@ -63,13 +63,13 @@ static void open_as(struct world *world, const struct clerk *clerk, const char *
 {
     json_auto_t *answer = ask_sealed(world, clerk, "matter", ticket, "");
     SCOPED_FREE char *text = json_dumps(answer, JSON_COMPACT);
-    buf_puts(world->kiosks[0].heard, text != NULL ? text : "");
+    buf_puts(world->kiosks[0].heard, text != nullptr ? text : "");
 }
 
 static void expect_no_marker(struct buf *heard, const char *sign_of_life)
 {
-    CHECK(strstr(heard->data, sign_of_life) != NULL);
-    CHECK(strstr(heard->data, MARKER) == NULL);
+    CHECK(strstr(heard->data, sign_of_life) != nullptr);
+    CHECK(strstr(heard->data, MARKER) == nullptr);
     buf_clear(heard);
 }
 
@@ -77,7 +77,7 @@ int main(void)
 {
     struct world world;
     struct clerk greeter, head;
-    SCOPED_BUF heard = {0};
+    SCOPED_BUF heard = {};
     struct ticket slip = {.kind = TICKET_REQUEST, .issued_at = TEST_NOW};
     char token[TOKEN_TEXT_SIZE];
     world_start(&world, 2);
@@ -96,7 +96,7 @@ int main(void)
     open_as(&world, &greeter, slip.number);
     expect_no_marker(&heard, "add_words");
     open_as(&world, &head, slip.number);
-    CHECK(strstr(heard.data, MARKER "Added") != NULL);
+    CHECK(strstr(heard.data, MARKER "Added") != nullptr);
     world_stop(&world);
     return check_done();
 }

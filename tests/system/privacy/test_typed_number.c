@@ -22,7 +22,7 @@
 
 /* The content allows a number CAP open bookings. A phone may send fewer than FLOOD forms with one
  * number at once. */
-enum { CAP = 3, FLOOD = 12, ANSWERS_MAX = 2000 };
+constexpr int CAP = 3, FLOOD = 12, ANSWERS_MAX = 2000;
 
 enum way { AT_KIOSK, ON_PHONE, AT_DESK, WAYS };
 
@@ -52,7 +52,7 @@ static int64_t count_bookings(void)
 
 static void book_at_kiosk(struct transcript *transcript, const char *session, const char *number)
 {
-    come(NULL);
+    come(nullptr);
     app_go(&world.app, SCREEN_SESSION, session);
     bool needs_name = str_starts(session, SECRET_EVENT);
     go(TEXT("session.book %s%s", needs_name ? "field.name WANG name.done " : "", number));
@@ -80,7 +80,7 @@ static void book_at_desk(const char *session, const char *number)
 /* No phone can send a confidential form. */
 static void file_at_kiosk(struct transcript *transcript, const char *number)
 {
-    come(NULL);
+    come(nullptr);
     app_go(&world.app, SCREEN_REQUEST, SECRET_FORM);
     go(TEXT("item.go field.what.other field.name WANG name.done %s contact.agree submit", number));
     CHECK(HAS(read_screen(), "#result.done"));
@@ -124,11 +124,11 @@ static void borrow(struct transcript *transcript, const char *number)
 static void look_up(struct transcript *transcript, const char *number)
 {
     unsigned char contact[HASH_SIZE];
-    SCOPED_BUF list = {0};
+    SCOPED_BUF list = {};
     CHECK_INT(envelope_contact(world.store, &contact_cost_least, number, contact), OK);
     own_requests_put(world.store, contact, &list);
     for (const struct own_booking *one = own_bookings_find(world.store, contact, world.now, &arena);
-         one != NULL; one = one->next) {
+         one != nullptr; one = one->next) {
         buf_printf(&list, " %s", one->session);
     }
     note(transcript, list.data);
@@ -186,7 +186,7 @@ static void add_poster(void)
     struct verdict verdict;
     struct apply_context context = {.arrived_at = world.now, .by_staff = true};
     CHECK_INT(store_submit(world.store, OP_POSTER_ADD, "{\"station\":\"demo\",\"by\":\"head\"}",
-                           NULL, &context, NULL, &verdict),
+                           nullptr, &context, nullptr, &verdict),
               OK);
 }
 
@@ -252,7 +252,7 @@ static void test_its_readers_see_a_possible_double(void)
     struct slip second = holder_book_at_desk(session, 1, "phone=13700000001&");
     CHECK(HAS(web_get(TEXT("/new/booked/%s", second.number)), "可能约重了"));
     const char *mark = strstr(web_get(list), "可能约重了");
-    CHECK(mark != NULL && HAS(mark + 1, "可能约重了"));
+    CHECK(mark != nullptr && HAS(mark + 1, "可能约重了"));
 
     holder_open_page(second.link);
     CHECK(!phone_shows(&phone, "约重"));

@@ -9,7 +9,7 @@ enum status sender_enrol(struct sender *sender, struct store *hub, const char *s
                          const unsigned char key[HASH_SIZE], instant now)
 {
     struct kiosk_row row;
-    *sender = (struct sender){0};
+    *sender = (struct sender){};
     enum status status = fleet_enroll_key(hub, station, key, now, sender->id);
     if (status != OK) {
         return status;
@@ -31,8 +31,8 @@ enum status sender_send(struct sender *sender, struct store *hub, const struct e
     op->seq = ++sender->seq;
     op->wall = context.arrived_at;
     op->has_offset = true;
-    op->has_envelope = envelope != NULL;
-    if (envelope != NULL) {
+    op->has_envelope = envelope != nullptr;
+    if (envelope != nullptr) {
         envelope_hash(env, envelope, op->envelope_hash);
     }
     op_chain(env, sender->chain, op, op->chain);

@@ -3,7 +3,7 @@
 #include "features/matching/content.h"
 #include "system/recount/story.h"
 
-enum { PARTNERS_USED = 3 }; /* few, so that each has several jobs in a month */
+constexpr int PARTNERS_USED = 3; /* few, so that each has several jobs in a month */
 
 static story_step answer, mend, confirm;
 

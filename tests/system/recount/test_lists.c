@@ -41,8 +41,9 @@ static int64_t count_listed(struct stage *s, const char *path)
     for (size_t i = 0; i < page.outline.n; i++) {
         /* An offer that has lapsed stays listed for a while, and is marked so. */
         const struct outline_part *part = &page.outline.parts[i];
-        n += part->kind == OUTLINE_ROW &&
-             (part->tag == NULL || !str_equal(part->tag, text_get(LANG_EN, MSG_MATCHING_LAPSED)));
+        n +=
+            part->kind == OUTLINE_ROW &&
+            (part->tag == nullptr || !str_equal(part->tag, text_get(LANG_EN, MSG_MATCHING_LAPSED)));
     }
     return n;
 }
@@ -76,7 +77,7 @@ static void compare(struct stage *s)
     for (size_t i = 0; i < LISTS; i++) {
         const char *const *paths = lists[i].paths;
         int64_t listed =
-            count_listed(s, paths[0]) + (paths[1] != NULL ? count_listed(s, paths[1]) : 0);
+            count_listed(s, paths[0]) + (paths[1] != nullptr ? count_listed(s, paths[1]) : 0);
         int64_t figure = count_figure(s, lists[i].measure, WHOLE_STATION);
         if (listed != figure) {
             check_fail("%s lists %d, but its figure is %d", paths[0], (int)listed, (int)figure);

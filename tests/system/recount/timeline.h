@@ -3,7 +3,6 @@
 #ifndef SYSTEM_RECOUNT_TIMELINE_H
 #define SYSTEM_RECOUNT_TIMELINE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/instant.h"

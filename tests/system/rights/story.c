@@ -17,7 +17,7 @@
 #include "support/check.h"
 
 /* 10:00 on Tuesday, 12 January 2027. */
-enum { STORY_START = 1799719200, TABLE_SIZE_MAX = 1024 * 1024 };
+constexpr int STORY_START = 1799719200, TABLE_SIZE_MAX = 1024 * 1024;
 
 static void require(enum status status, const char *what)
 {
@@ -43,8 +43,9 @@ static struct verdict operate(struct story *story, enum op_kind kind, const char
 {
     struct verdict verdict;
     struct apply_context context = {.arrived_at = story->clock.wall, .by_staff = true};
-    require(store_submit(story->data.store, kind, body, NULL, &context, &story->last_op, &verdict),
-            body);
+    require(
+        store_submit(story->data.store, kind, body, nullptr, &context, &story->last_op, &verdict),
+        body);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     return verdict;
 }
@@ -77,7 +78,7 @@ static const char *find_station(char letter)
 static void hire(struct story *story, char letter, const struct contact_cost *cost)
 {
     struct story_actor *actor = story_actor(story, letter);
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     actor->member = (struct member){.id = {letter}, .name = "\"<z:s>", .is_active = true};
     actor->member.role = find_role(letter);
     str_copy(actor->member.station, sizeof actor->member.station, find_station(letter));
@@ -98,7 +99,7 @@ void story_begin(struct story *story, const char *db_path, const struct contact_
     *story = (struct story){.clock = {.wall = STORY_START - 3 * DAY_S, .random = 7}};
     story->names = json_object();
     story->env = fixture_env(&story->clock);
-    require(hub_data_open(db_path, NULL, &story->env, data, why, sizeof why), why);
+    require(hub_data_open(db_path, nullptr, &story->env, data, why, sizeof why), why);
     require(hub_open(data->store, &data->keys, &story->env, public_url_none, &story->hub, why,
                      sizeof why),
             why);
@@ -139,15 +140,15 @@ void story_undo(struct story *story)
 
 json_t *story_ask(struct story *story, char actor, json_t *question)
 {
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     const struct desk desk = {.store = story->data.store,
                               .env = &story->env,
                               .now = story->clock.wall,
                               .keys = &story->data.keys,
                               .member = story_actor(story, actor)->member};
     desk_answer(&desk, question, &text);
-    json_t *answer = json_loadb(text.data, text.len, 0, NULL);
-    CHECK(answer != NULL);
+    json_t *answer = json_loadb(text.data, text.len, 0, nullptr);
+    CHECK(answer != nullptr);
     json_decref(question);
     return answer;
 }
@@ -183,14 +184,14 @@ static enum status apply_from_kiosk(struct story *story, struct op *op,
     struct apply_context context = {.arrived_at = story->clock.wall,
                                     .proof = PROOF_GENUINE,
                                     .by_staff = by_staff,
-                                    .member = by_staff ? signer.id : NULL};
+                                    .member = by_staff ? signer.id : nullptr};
     op->incarnation = 1;
     op->seq = ++story->seq;
     op->wall = story->clock.wall;
     op->has_offset = true;
     op->revision = store_catalogue(store)->revision;
-    op->has_envelope = envelope != NULL;
-    if (envelope != NULL) {
+    op->has_envelope = envelope != nullptr;
+    if (envelope != nullptr) {
         envelope_hash(&story->env, envelope, op->envelope_hash);
     }
     op_chain(&story->env, story->chain, op, op->chain);
@@ -200,8 +201,8 @@ static enum status apply_from_kiosk(struct story *story, struct op *op,
 
 static unsigned char *seal(struct story *story, const char *fields, struct envelope *out)
 {
-    SCOPED_BUF plain = {0};
-    unsigned char *box = NULL;
+    SCOPED_BUF plain = {};
+    unsigned char *box = nullptr;
     buf_putc(&plain, '{');
     expand(story, fields, &plain);
     buf_putc(&plain, '}');
@@ -216,19 +217,19 @@ struct verdict story_submit(struct story *story, const struct story_row *row, ch
                             enum story_way way)
 {
     struct store *store = story->data.store;
-    SCOPED_BUF body = {0};
-    struct op op = {0};
+    SCOPED_BUF body = {};
+    struct op op = {};
     struct envelope envelope;
-    struct verdict verdict = {0};
+    struct verdict verdict = {};
     SCOPED_FREE unsigned char *box =
-        row->sealed != NULL ? seal(story, row->sealed, &envelope) : NULL;
+        row->sealed != nullptr ? seal(story, row->sealed, &envelope) : nullptr;
     story->env.random(story->env.ctx, op.id.bytes, sizeof op.id.bytes);
     str_copy(op.kind, sizeof op.kind, op_kind_word(row->kind));
     str_copy(op.kiosk, sizeof op.kiosk, way == STORY_ON_WEB ? "hub" : story->kiosk);
     buf_putc(&body, '{');
     expand(story, row->fields, &body);
     bool names_staff = actor != STORY_VISITOR || !op_is_of_kiosks(store, row->kind);
-    if (names_staff && strstr(row->fields, "'by'") == NULL) {
+    if (names_staff && strstr(row->fields, "'by'") == nullptr) {
         buf_printf(&body, ",\"by\":\"%c\"", actor != STORY_VISITOR ? actor : 'h');
     }
     buf_putc(&body, '}');
@@ -238,10 +239,11 @@ struct verdict story_submit(struct story *story, const struct story_row *row, ch
     op.body = body.data;
     if (way == STORY_ON_WEB) {
         require(desk_submit(store, &story->env, row->kind, &op.id, op.body,
-                            box != NULL ? &envelope : NULL, &verdict),
+                            box != nullptr ? &envelope : nullptr, &verdict),
                 body.data);
     } else {
-        require(apply_from_kiosk(story, &op, box != NULL ? &envelope : NULL, &verdict), body.data);
+        require(apply_from_kiosk(story, &op, box != nullptr ? &envelope : nullptr, &verdict),
+                body.data);
     }
     story->last_op = op.id;
     return verdict;
@@ -249,7 +251,7 @@ struct verdict story_submit(struct story *story, const struct story_row *row, ch
 
 static struct verdict submit_as_hub(struct story *story, const struct story_row *row)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     buf_putc(&body, '{');
     expand(story, row->fields, &body);
     buf_putc(&body, '}');
@@ -280,19 +282,20 @@ static void play_line(struct story *story, int line, char *text,
 {
     const char *word = take_word(&text);
     if (str_equal(word, "wait")) {
-        story->clock.wall += strtol(text, NULL, 10);
+        story->clock.wall += strtol(text, nullptr, 10);
         return;
     }
     require(op_kind_parse(word) >= 0 ? OK : ERR_NOT_FOUND, word);
-    struct story_row row = {line, (enum op_kind)op_kind_parse(word), take_word(&text), NULL, NULL};
+    struct story_row row = {line, (enum op_kind)op_kind_parse(word), take_word(&text), nullptr,
+                            nullptr};
     const char *keep = take_word(&text);
     char *bar = strchr(text, '|');
-    if (bar != NULL) {
+    if (bar != nullptr) {
         *bar = '\0';
         row.sealed = bar + 1;
     }
     row.fields = text;
-    if (before != NULL) {
+    if (before != nullptr) {
         before(story, &row);
     }
     if (keep[0] == '+') {
@@ -308,12 +311,12 @@ static void play_line(struct story *story, int line, char *text,
 
 void story_play(struct story *story, void (*before)(struct story *, const struct story_row *))
 {
-    char *text = NULL;
+    char *text = nullptr;
     size_t len = 0;
     require(file_read(&story->arena, "tests/system/rights/ops.txt", TABLE_SIZE_MAX, &text, &len),
             "ops.txt");
-    char *end = NULL;
-    for (int line = 1; (end = strchr(text, '\n')) != NULL; line++, text = end + 1) {
+    char *end = nullptr;
+    for (int line = 1; (end = strchr(text, '\n')) != nullptr; line++, text = end + 1) {
         *end = '\0';
         if (text[0] != '\0' && text[0] != '#') {
             play_line(story, line, text, before);

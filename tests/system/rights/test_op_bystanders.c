@@ -19,7 +19,7 @@ static void try_unknown_ids(struct story *story, const struct story_row *row)
     if (row->kind == OP_REACH || row->kind == OP_EDIT_DISMISS) {
         return;
     }
-    for (const char *at = strchr(row->fields, '$'); at != NULL; at = strchr(at + 1, '$')) {
+    for (const char *at = strchr(row->fields, '$'); at != nullptr; at = strchr(at + 1, '$')) {
         struct story_row wrong = *row;
         wrong.fields = arena_printf(&story->arena, "%.*s" UNKNOWN_ID "%s", (int)(at - row->fields),
                                     row->fields, at + strcspn(at, "'"));
@@ -41,7 +41,7 @@ static void try_op(struct story *story, const struct story_row *row)
     const char *what =
         arena_printf(&story->arena, "ops.txt:%d: %s", row->line, op_kind_word(row->kind));
     story_mark(story);
-    bystanders_add(others, strpbrk(row->fields, "$@") != NULL && !op_makes_ticket(row->kind));
+    bystanders_add(others, strpbrk(row->fields, "$@") != nullptr && !op_makes_ticket(row->kind));
     struct verdict verdict = story_submit_as_first(story, row);
     if (verdict.code > VERDICT_WAITING) {
         check_fail("%s is refused among bystanders: %s", what, reason_word(verdict.reason));
@@ -90,13 +90,13 @@ static void try_merge(struct story *story, const struct replica_row *row)
     const char *key = arena_strdup(&story->arena, query_text(query, 0));
     const char *text = arena_strdup(&story->arena, query_text(query, 1));
     query_end(query);
-    json_auto_t *body = json_loads(text, 0, NULL);
+    json_auto_t *body = json_loads(text, 0, nullptr);
     story_mark(story);
     bystanders_add(others, false);
-    if (json_object_get(body, "box") == NULL) {
+    if (json_object_get(body, "box") == nullptr) {
         row->merge(store, key, text, body);
     }
-    row->merge(store, key, "", NULL);
+    row->merge(store, key, "", nullptr);
     bystanders_remove(others, arena_printf(&story->arena, "merging %s %s", row->table, key));
     story_undo(story);
     merges++;
@@ -117,12 +117,13 @@ int main(void)
     CHECK_INT(store_commit(store), OK); /* This writes the feed. */
     CHECK_INT(store_begin(store), OK);
     others = bystanders_open(store);
-    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
-        for (const struct due_kind *due = (*one)->due; due != NULL && due->kind != NULL; due++) {
+    for (const struct mechanism *const *one = store->mechanisms; *one != nullptr; one++) {
+        for (const struct due_kind *due = (*one)->due; due != nullptr && due->kind != nullptr;
+             due++) {
             try_timer(&story, due);
         }
         const struct replica_row *row = (*one)->rows;
-        for (; row != NULL && row->table != NULL; row++) {
+        for (; row != nullptr && row->table != nullptr; row++) {
             try_merge(&story, row);
         }
     }

@@ -16,7 +16,7 @@ static void check_cell(struct story *story, const struct story_row *row, char ac
     struct verdict verdict = story_submit(story, row, actor, way);
     story_undo(story);
     bool is_warden = actor == 'w' || actor == 'W';
-    bool may = strchr(row->who, actor) != NULL && !(is_warden && way == STORY_AT_KIOSK);
+    bool may = strchr(row->who, actor) != nullptr && !(is_warden && way == STORY_AT_KIOSK);
     bool lacks_right = verdict.code == VERDICT_REFUSED &&
                        (verdict.reason == REASON_NO_RIGHT || verdict.reason == REASON_NOT_PROVEN);
     if (may ? verdict.code > VERDICT_WAITING : !lacks_right) {

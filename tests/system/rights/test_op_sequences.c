@@ -64,7 +64,7 @@ static bool is_candidate(struct store *store, enum op_kind kind)
     if (body_parse(op_row_of(store, kind)->members,
                    "{\"ticket\":\"\",\"by\":\"b\",\"to\":\"t\",\"note\":\"n\"}", &body) == OK) {
         body_fini(&body);
-        return strstr(op_row_of(store, kind)->members, "to") != NULL;
+        return strstr(op_row_of(store, kind)->members, "to") != nullptr;
     }
     return str_starts(op_row_of(store, kind)->members, "ticket") && !op_makes_ticket(kind);
 }
@@ -76,7 +76,7 @@ static bool note_state(struct search *search)
                                    "SELECT state || ' ' || owner FROM request WHERE ticket = ?1",
                                    "s", search->ticket);
     CHECK(query_next(query));
-    bool is_new = json_object_get(search->seen, query_text(query, 0)) == NULL;
+    bool is_new = json_object_get(search->seen, query_text(query, 0)) == nullptr;
     json_object_set_new(search->seen, query_text(query, 0), json_true());
     query_end(query);
     return is_new;
@@ -89,7 +89,7 @@ static void look(struct search *search)
         json_pack("{ssssss}", "what", "open", "ticket", search->ticket, "note", "to ring"));
     json_auto_t *slip = story_ask(search->story, search->actor,
                                   json_pack("{ssss}", "what", "slip", "ticket", search->ticket));
-    bool reads = json_object_get(opened, "person") != NULL ||
+    bool reads = json_object_get(opened, "person") != nullptr ||
                  row_text(json_object_get(slip, "slip"), "token")[0] != '\0';
     if (reads && search->reading[0] == '\0') {
         (void)snprintf(search->reading, sizeof search->reading, "%.*s open", (int)search->path.len,
@@ -141,7 +141,7 @@ static void check_situation(struct story *story, const struct situation *situati
         story_mark(story);
         explore(&search);
         story_undo(story);
-        if ((search.reading[0] != '\0') != (strchr(situation->readers, *actor) != NULL)) {
+        if ((search.reading[0] != '\0') != (strchr(situation->readers, *actor) != nullptr)) {
             check_fail("%s: %c reads it %s", situation->name, *actor,
                        search.reading[0] != '\0' ? search.reading : "in no way");
         }

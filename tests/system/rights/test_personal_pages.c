@@ -13,7 +13,7 @@
 #include "system/rights/story.h"
 
 /* Of the pages whose paths begin alike and are equally long, this many are looked at. */
-enum { ALIKE_MAX = 3 };
+constexpr int ALIKE_MAX = 3;
 
 struct crawl {
     struct story *story;
@@ -25,7 +25,7 @@ struct crawl {
 /* The capital letter of the first personal mark in the text, or 0. */
 static char find_mark(const char *text)
 {
-    for (const char *at = text; at != NULL && (at = strstr(at, "<z:")) != NULL; at++) {
+    for (const char *at = text; at != nullptr && (at = strstr(at, "<z:")) != nullptr; at++) {
         if (isupper((unsigned char)at[3])) {
             return at[3];
         }
@@ -42,7 +42,7 @@ static json_int_t count(struct crawl *crawl, const char *key)
 
 static void add_path(struct crawl *crawl, const char *path)
 {
-    if (path == NULL || str_starts(path, "out/") || strchr(path, '{') != NULL ||
+    if (path == nullptr || str_starts(path, "out/") || strchr(path, '{') != nullptr ||
         count(crawl, path) > 1) {
         return;
     }
@@ -61,7 +61,7 @@ static void add_path(struct crawl *crawl, const char *path)
 
 static void check_silent(const char *path, const char *text)
 {
-    if (text != NULL && find_mark(text) != '\0') {
+    if (text != nullptr && find_mark(text) != '\0') {
         check_fail("%s: a kiosk would speak “%s”", path, text);
     }
 }
@@ -79,27 +79,27 @@ static bool check_part(struct crawl *crawl, const char *path, const struct outli
         if (!is_hidden && !(part->is_personal && part->kind == OUTLINE_FACT && i == 1)) {
             check_silent(path, texts[i]);
         }
-        if (mark != '\0' && strchr(crawl->marks, mark) == NULL) {
+        if (mark != '\0' && strchr(crawl->marks, mark) == nullptr) {
             crawl->marks[strlen(crawl->marks)] = mark;
         }
         shows = shows || mark != '\0';
     }
-    check_silent(path, deed != NULL ? deed->said : NULL);
-    add_path(crawl, deed != NULL ? deed->then : part->go);
+    check_silent(path, deed != nullptr ? deed->said : nullptr);
+    add_path(crawl, deed != nullptr ? deed->then : part->go);
     return shows;
 }
 
 static void check_page(struct crawl *crawl, const char *path)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF text = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF text = {};
     static struct ledger_place place = {.station = "demo",
                                         .typed = {{"who", "<z:N"}, {"wish", "\"<z:J>"}}};
     str_copy(place.path, sizeof place.path, path);
     buf_puts(&text, "{\"what\":\"ledger\"");
     ledger_place_put(&place, &text);
     buf_putc(&text, '}');
-    json_auto_t *answer = story_ask(crawl->story, 'h', json_loads(text.data, 0, NULL));
+    json_auto_t *answer = story_ask(crawl->story, 'h', json_loads(text.data, 0, nullptr));
     struct ledger_page page = ledger_page_take(json_object_get(answer, "page"), &arena);
     bool shows = find_mark(page.input.text) != '\0' && !page.keeps_typed;
     check_silent(path, page.outline.title);
@@ -107,11 +107,11 @@ static void check_page(struct crawl *crawl, const char *path)
     for (size_t i = 0; i < page.outline.n; i++) {
         shows = check_part(crawl, path, &page.outline.parts[i]) || shows;
     }
-    add_path(crawl, page.input.kind != LEDGER_NO_INPUT ? page.input.then : NULL);
+    add_path(crawl, page.input.kind != LEDGER_NO_INPUT ? page.input.then : nullptr);
     /* The record leaves out a form's step, which holds the choices. */
     const char *step = strstr(page.path, STEP_FORM);
     const char *recorded =
-        step != NULL ? arena_strndup(&arena, page.path, (size_t)(step - page.path)) : page.path;
+        step != nullptr ? arena_strndup(&arena, page.path, (size_t)(step - page.path)) : page.path;
     if (shows && !db_int(store_db(crawl->story->data.store), 0,
                          "SELECT 1 FROM report_access WHERE kind = 'read' AND staff = 'h'"
                          " AND subject = ?1",
@@ -140,13 +140,13 @@ int main(void)
     folder_make(folder);
     (void)snprintf(path, sizeof path, "%s/hub.db", folder);
     story_begin(&story, path, &contact_cost_least);
-    story_play(&story, NULL);
+    story_play(&story, nullptr);
     for (size_t i = 0; i < json_array_size(crawl.paths); i++) {
         check_page(&crawl, json_string_value(json_array_get(crawl.paths, i)));
     }
     check_search(&crawl);
     for (const char *mark = "NKWVT"; *mark != '\0'; mark++) {
-        if (strchr(crawl.marks, *mark) == NULL) {
+        if (strchr(crawl.marks, *mark) == nullptr) {
             check_fail("no page showed the text with the mark %c", *mark);
         }
     }

@@ -13,7 +13,7 @@ void callers_act(struct world *world)
     struct rng rng = rng_fork(&world->rng, 47000000 + (uint64_t)world->now_ms);
     enum op_kind kind = kinds[rng_range(&rng, 0, 4)];
     char ticket[TICKET_SIZE];
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     const char *sql =
         kind == OP_WITHDRAW
             ? "SELECT ticket FROM request WHERE state = 'taken' ORDER BY op LIMIT 1 OFFSET ?1"

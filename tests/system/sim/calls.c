@@ -123,7 +123,7 @@ static bool is_excused(const struct calls *calls, const char *alarm, instant beg
 {
     instant until = began_at + WITHIN_S;
     /* No fault makes the hub spend the reserve, so none excuses a refusal. */
-    for (const struct call *call = calls->list; call != NULL && call < calls->list + calls->len;
+    for (const struct call *call = calls->list; call != nullptr && call < calls->list + calls->len;
          call++) {
         if (call->is_limited && rings_manager(call, 0, until) && str_equal(call->alarm, alarm)) {
             return was_reserve_used(calls, call);

@@ -20,18 +20,18 @@ bool cases_are_played(const struct world *world)
 {
     const struct world_options *options = &world->options;
     return options->seed % 12 == 8 && options->seed != 9380 && options->plant == PLANT_NONE &&
-           options->hub_path == NULL;
+           options->hub_path == nullptr;
 }
 
 static struct op_id submit(struct world *world, instant ago_s, enum op_kind kind, json_t *body)
 {
-    struct op_id id = {0};
-    struct verdict verdict = {0};
+    struct op_id id = {};
+    struct verdict verdict = {};
     json_object_set_new(body, "earlier", json_true());
     node_env_set_clock(&world->hub.env, -ago_s * 1000, 0);
     enum status status = people_enter(
-        world->hub.store, kind == OP_MEMBER ? NULL : world->staff[0].member.id, kind, body,
-        kind == OP_RESIDENT ? json_pack("{ss}", "name", "Wang") : NULL, &id, &verdict);
+        world->hub.store, kind == OP_MEMBER ? nullptr : world->staff[0].member.id, kind, body,
+        kind == OP_RESIDENT ? json_pack("{ss}", "name", "Wang") : nullptr, &id, &verdict);
     if (status != OK || verdict.code != VERDICT_ACCEPTED) {
         violation(world, "H", "the earlier %s failed: %s", op_kind_word(kind),
                   reason_word(verdict.reason));
@@ -48,7 +48,7 @@ static void add_resident(struct world *world, const char *care, char person[PERS
                json_pack("{ss ss si}", "station", "demo", "estate", "mill", "building", 1));
     hex_encode(id.bytes, OP_ID_SIZE, person);
     submit(world, ago_s, OP_CARE_OPEN, json_pack("{ss}", "person", person));
-    if (care != NULL) {
+    if (care != nullptr) {
         submit(world, ago_s, OP_CARE_BEGIN, json_pack("{ss ss}", "person", person, "care", care));
     }
 }
@@ -65,12 +65,12 @@ static void enter_yesterday(struct world *world, const char *person, const char 
 static void hire_warden(struct world *world)
 {
     struct member warden = world->staff[2].member;
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     warden.role = MEMBER_WARDEN;
     str_copy(warden.id, sizeof warden.id, CASES_WARDEN);
     memset(warden.badge, 'a', strlen(warden.badge));
     member_put_body(&warden, &body);
-    submit(world, 0, OP_MEMBER, json_loads(body.data, 0, NULL));
+    submit(world, 0, OP_MEMBER, json_loads(body.data, 0, nullptr));
 }
 
 void cases_begin(struct world *world)
@@ -78,7 +78,7 @@ void cases_begin(struct world *world)
     char watched[PERSON_ID_SIZE], called[PERSON_ID_SIZE], sensed[PERSON_ID_SIZE];
     add_resident(world, "blue", watched);
     add_resident(world, "early", called);
-    add_resident(world, NULL, sensed);
+    add_resident(world, nullptr, sensed);
     enter_yesterday(world, watched, "curtain", "shut");
     enter_yesterday(world, called, "call", "phoned");
     submit(world, 115 * (instant)MINUTE_S, OP_SENSOR_ATTACH,
@@ -94,7 +94,7 @@ void cases_look(struct world *world, bool is_end)
 {
     struct store *store = world->hub.ctl;
     const struct env *env = &world->hub.env.env;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct care_files files = care_files_of(store, "demo", false, &arena);
     for (const struct care_file *file = files.all; file < files.all + files.n; file++) {
         struct care_standing standing;

@@ -25,10 +25,10 @@ static int compare_lines(const void *a, const void *b)
 static void describe(const struct catalogue *catalogue, const char *station, instant until,
                      struct buf *out)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF lines = {0};
-    const struct series *series = NULL;
-    for (size_t i = 0; (series = timetable_programme_at(catalogue, i)) != NULL; i++) {
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF lines = {};
+    const struct series *series = nullptr;
+    for (size_t i = 0; (series = timetable_programme_at(catalogue, i)) != nullptr; i++) {
         struct session_walk walk = timetable_walk(
             catalogue, series, day_of_instant(WORLD_START_S) - 1, day_of_instant(until));
         while (catalogue_is_for(series->station, station) && timetable_next(&walk)) {
@@ -74,11 +74,12 @@ static void expect_same(struct world *world, const char *who, const char *what, 
 void timetables_look(struct world *world)
 {
     struct past_sessions *past = &world->past;
-    SCOPED_BUF again = {0};
+    SCOPED_BUF again = {};
     int64_t faults = vfs_faults(world->hub.vfs);
     const struct catalogue *catalogue = store_catalogue(world->hub.ctl);
     db_clear(store_db(world->hub.ctl));
-    if (catalogue == NULL || vfs_faults(world->hub.vfs) != faults || vfs_is_down(world->hub.vfs)) {
+    if (catalogue == nullptr || vfs_faults(world->hub.vfs) != faults ||
+        vfs_is_down(world->hub.vfs)) {
         return;
     }
     if (past->until != 0 && past->restored_ms == world->hub.restored_ms) {
@@ -93,14 +94,14 @@ void timetables_look(struct world *world)
 
 static void check_kiosk(struct world *world, struct kiosk_node *kiosk, instant now)
 {
-    struct buf at_hub = {0}, here = {0};
+    struct buf at_hub = {}, here = {};
     struct query *query = db_query(store_db(world->hub.ctl),
                                    "SELECT station FROM kiosk WHERE id = ?1", "s", kiosk->id);
     char station[KIOSK_ID_SIZE];
     str_copy(station, sizeof station, query_next(query) ? query_text(query, 0) : "");
     query_end(query);
     const struct catalogue *own = store_catalogue(kiosk->app);
-    if (own != NULL && station[0] != '\0') {
+    if (own != nullptr && station[0] != '\0') {
         describe(store_catalogue(world->hub.ctl), station, now + 9 * (instant)DAY_S, &at_hub);
         describe(own, station, now + 9 * (instant)DAY_S, &here);
         expect_same(world, kiosk->label, "disagrees on a plan", at_hub.data, here.data);
@@ -160,7 +161,7 @@ static bool is_to_be_told(const struct concerned_row *rows, size_t n, const char
  * reach the hub a little after a change. */
 static bool has_scanned_since(const struct world *world, const char *ticket)
 {
-    enum { ON_THE_WAY_S = 60 };
+    constexpr int ON_THE_WAY_S = 60;
     instant changed_at = db_int(store_db(world->hub.ctl), 0,
                                 "SELECT max(at) FROM ticket_event WHERE ticket = ?1", "s", ticket);
     for (size_t i = 0; i < world->model.slips_len; i++) {
@@ -188,7 +189,7 @@ enum { COLUMNS_NUMBERED(HOLDER_COLUMNS) };
 static void check_holders(struct world *world, instant now)
 {
     struct store *hub = world->hub.ctl;
-    SCOPED_FREE struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = nullptr;
     size_t n = guest_changed(hub, "", now, &rows);
     const struct catalogue *catalogue = store_catalogue(hub);
     struct query *query = db_query(

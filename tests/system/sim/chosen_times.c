@@ -12,8 +12,8 @@ instant chosen_times_pick(struct world *world, const struct kiosk_node *kiosk,
                           const struct session_ref *ref)
 {
     struct rng rng = rng_fork(&world->rng, 52000000 + (uint64_t)world->now_ms);
-    bool may_choose = kiosk == NULL || (kiosk->release == RELEASE_TODAY &&
-                                        sync_client_state(kiosk->client) == SYNC_ONLINE);
+    bool may_choose = kiosk == nullptr || (kiosk->release == RELEASE_TODAY &&
+                                           sync_client_state(kiosk->client) == SYNC_ONLINE);
     for (const struct turned *turned = turneds; turned < turneds + TURNED_COUNT; turned++) {
         if (may_choose && str_equal(turned->id, ref->bookable)) {
             int64_t turn = rng_range(&rng, 0, TURNED_HOURS * 60 / turned->turn_minutes - 1);
@@ -39,7 +39,7 @@ void chosen_times_offer(struct world *world, struct kiosk_node *kiosk, struct se
                                   .party_max = turned->party_max,
                                   .chosen_at = chosen_times_pick(world, kiosk, &ref)};
     session_id_make(turned->id, ref.day, -1, pick->id);
-    if (kiosk != NULL && rng_chance(&rng, 50)) {
+    if (kiosk != nullptr && rng_chance(&rng, 50)) {
         troubles_cut_line(world, kiosk, rng_range(&rng, 30000, 300000));
     }
 }
@@ -49,7 +49,7 @@ void chosen_times_offer(struct world *world, struct kiosk_node *kiosk, struct se
 void chosen_times_look(struct world *world)
 {
     for (size_t i = 0; i < TURNED_COUNT; i++) {
-        SCOPED_BUF sql = {0};
+        SCOPED_BUF sql = {};
         buf_printf(&sql,
                    "WITH timed AS (SELECT ticket, session, seats, turn_s FROM booking"
                    " WHERE programme = '%s' AND turn_s >= 0 AND state IN('booked', 'checked_in'))"
@@ -83,7 +83,7 @@ static instant read_time(struct db *db, const struct told *told)
 static void check_free_places(struct world *world)
 {
     struct db *db = store_db(world->hub.ctl);
-    SCOPED_BUF sql = {0};
+    SCOPED_BUF sql = {};
     buf_printf(&sql,
                "SELECT b.ticket, b.session FROM booking b JOIN op o ON o.n = b.op"
                " JOIN pool p ON p.session = b.session AND p.owner = 'hub'"

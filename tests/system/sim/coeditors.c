@@ -17,7 +17,7 @@
 #include "kiosk_node.h"
 #include "troubles.h"
 
-enum { ENTRIES = 4 };
+constexpr int ENTRIES = 4;
 
 static void create(json_t *copy, const char *id, struct arena *arena)
 {
@@ -54,7 +54,7 @@ static void change(json_t *page, json_t *menu, const char *word, struct rng *rng
 static json_t *make_edits(struct world *world, struct store *store, const char *word,
                           struct rng *rng)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     json_t *before = publication_read_content(store, "demo"), *after = json_deep_copy(before);
     json_t *pages = copy_list(after, "page"), *menus = copy_list(after, "menu");
     db_clear(store_db(store));
@@ -65,7 +65,7 @@ static json_t *make_edits(struct world *world, struct store *store, const char *
         change(json_array_get(pages, 0), json_array_get(menus, 0), word, rng);
     }
     json_t *edits = edits_between(store_mechanisms(store), before, after);
-    json_t *result = json_array_size(edits) > 0 ? json_incref(edits) : NULL;
+    json_t *result = json_array_size(edits) > 0 ? json_incref(edits) : nullptr;
     json_decref(json_pack("[ooooo]", edits, pages, menus, before, after));
     return result;
 }
@@ -78,7 +78,7 @@ void editors_work_together(struct world *world, struct rng *rng)
     instant now = world->hub.env.env.wall(world->hub.env.env.ctx);
     (void)snprintf(word, sizeof word, "w%" PRId64 "w", world->now_ms / 1000);
     json_t *edits = make_edits(world, is_at_kiosk ? kiosk->app : world->hub.ctl, word, rng);
-    if ((is_at_kiosk && !kiosk_stands(world, kiosk)) || !hub_stands(world) || edits == NULL) {
+    if ((is_at_kiosk && !kiosk_stands(world, kiosk)) || !hub_stands(world) || edits == nullptr) {
         json_decref(edits);
         return;
     }

@@ -25,12 +25,13 @@ static void hire(struct world *world)
     const struct env *env = &world->hub.env.env;
     struct apply_context context = {.arrived_at = env->wall(env->ctx), .by_staff = true};
     struct verdict verdict;
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     snprintf(member.id, sizeof member.id, "temp-%lld", (long long)world->now_ms);
     snprintf(member.badge, sizeof member.badge, "%0*lld", MEMBER_BADGE_SIZE - 1,
              (long long)(world->now_ms % 100000000));
     member_put_body(&member, &body);
-    if (store_submit(world->hub.ctl, OP_MEMBER, body.data, NULL, &context, NULL, &verdict) == OK) {
+    if (store_submit(world->hub.ctl, OP_MEMBER, body.data, nullptr, &context, nullptr, &verdict) ==
+        OK) {
         world->hub.has_changed = true;
     }
 }
@@ -38,7 +39,7 @@ static void hire(struct world *world)
 static void move_request(struct world *world, const char *id, enum op_kind kind, const char *ticket)
 {
     const struct env *env = &world->hub.env.env;
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     actors_staff_say(&body, ticket, id, "", env->wall(env->ctx));
     actors_say_at_hub(world, kind, body.data);
 }

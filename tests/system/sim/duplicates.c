@@ -12,7 +12,7 @@
 static void correct_answer(struct world *world, struct rng *rng)
 {
     char ticket[TICKET_SIZE];
-    SCOPED_BUF members = {0};
+    SCOPED_BUF members = {};
     struct kiosk_node *kiosk = &world->kiosks[rng_range(rng, 0, world->kiosks_len - 1)];
     if (kiosk->is_up && actors_pick_at_hub(world,
                                            "SELECT ticket FROM request r WHERE " REQUEST_IS_AWAITED
@@ -32,7 +32,7 @@ void duplicates_act(struct world *world)
     struct rng rng = rng_fork(&world->rng, 19000000 + (uint64_t)world->now_ms);
     struct db *db = store_db(world->hub.ctl);
     char ticket[TICKET_SIZE] = "";
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     bool is_merge = rng_chance(&rng, 700);
     if (!rng_chance(&rng, 200)) {
         if (rng_chance(&rng, 150)) {

@@ -26,8 +26,8 @@ static bool has_editors(const struct world *world)
 static const char *pick_own(struct studio *studio, enum content_kind kind, struct rng *rng,
                             struct arena *arena)
 {
-    const struct object_entry *all = NULL;
-    const char *id = NULL;
+    const struct object_entry *all = nullptr;
+    const char *id = nullptr;
     int64_t seen = 0;
     for (size_t i = objects_list(studio, kind, LANG_ZH, arena, &all); i-- > 0;) {
         id = !all[i].is_shared && rng_range(rng, 0, seen++) == 0 ? all[i].id : id;
@@ -38,7 +38,7 @@ static const char *pick_own(struct studio *studio, enum content_kind kind, struc
 static void create(struct studio *studio, enum content_kind kind, const char *json,
                    struct arena *arena)
 {
-    json_auto_t *object = json_loads(json, 0, NULL);
+    json_auto_t *object = json_loads(json, 0, nullptr);
     json_auto_t *category =
         json_pack("{s:s, s:s, s:s}", "of", kind == CONTENT_SERIES ? "activities" : "requests",
                   "icon", "doc", "name", "新");
@@ -74,7 +74,7 @@ static struct studio *open_studio(struct world *world)
 {
     const struct env *env = &world->hub.env.env;
     struct studio_world around = {.store = world->hub.ctl, .now = env->wall(env->ctx)};
-    struct studio *studio = NULL;
+    struct studio *studio = nullptr;
     studio_open(&around, &world->staff[0].member, "demo", &studio);
     db_clear(store_db(world->hub.ctl));
     return studio;
@@ -83,7 +83,7 @@ static struct studio *open_studio(struct world *world)
 static void publish_and_close(struct world *world, struct studio *studio)
 {
     struct studio_next next = objects_publish(studio, LANG_ZH);
-    if (next.body != NULL) {
+    if (next.body != nullptr) {
         actors_say_at_hub(world, next.kind, next.body);
     }
     studio_close(studio);
@@ -91,7 +91,7 @@ static void publish_and_close(struct world *world, struct studio *studio)
 
 void editors_create(struct world *world, enum content_kind kind, const char *json)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct studio *studio = open_studio(world);
     create(studio, kind, json, &arena);
     publish_and_close(world, studio);
@@ -99,11 +99,11 @@ void editors_create(struct world *world, enum content_kind kind, const char *jso
 
 static void publish(struct world *world, struct rng *rng)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     enum content_kind kind = rng_chance(rng, 700) ? CONTENT_SERIES : CONTENT_REQUEST;
     struct studio *studio = open_studio(world);
     const char *id = pick_own(studio, kind, rng, &arena);
-    if (id == NULL || rng_chance(rng, 150)) {
+    if (id == nullptr || rng_chance(rng, 150)) {
         create(studio, kind, kind == CONTENT_SERIES ? new_class : new_form, &arena);
     } else if (rng_chance(rng, 650)) {
         change(studio, kind, id, rng, &arena);
@@ -115,7 +115,7 @@ static void publish(struct world *world, struct rng *rng)
 
 static void take_back(struct world *world, struct rng *rng)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     struct db *db = store_db(world->hub.ctl);
     struct query *query = db_query(db,
                                    "SELECT op FROM publication WHERE state = 'in_force'"
@@ -146,7 +146,7 @@ void editors_act(struct world *world)
 static const struct catalogue *look(struct world *world, struct kiosk_node *kiosk, struct rng *rng)
 {
     *rng = rng_fork(&world->rng, 42000000 + (uint64_t)world->now_ms);
-    return has_editors(world) && rng_chance(rng, 400) ? store_catalogue(kiosk->app) : NULL;
+    return has_editors(world) && rng_chance(rng, 400) ? store_catalogue(kiosk->app) : nullptr;
 }
 
 void editors_offer_session(struct world *world, struct kiosk_node *kiosk, instant now,
@@ -155,7 +155,7 @@ void editors_offer_session(struct world *world, struct kiosk_node *kiosk, instan
     struct rng rng;
     const struct catalogue *catalogue = look(world, kiosk, &rng);
     int64_t seen = 0;
-    for (size_t i = 0; catalogue != NULL && i < catalogue->series_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->series_len; i++) {
         const struct series *series = &catalogue->series[i];
         if (series->station[0] != '\0' && rng_range(&rng, 0, seen++) == 0) {
             day_number day = day_of_instant(now) + (day_number)rng_range(&rng, 0, 2);
@@ -175,7 +175,7 @@ void editors_offer_form(struct world *world, struct kiosk_node *kiosk, struct re
 {
     struct rng rng;
     const struct catalogue *catalogue = look(world, kiosk, &rng);
-    for (size_t i = 0; catalogue != NULL && i < catalogue->requests_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->requests_len; i++) {
         if (catalogue->requests[i].station[0] != '\0') {
             *pick = (struct request_pick){catalogue->requests[i].id, "usual", "north"};
         }

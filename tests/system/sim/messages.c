@@ -77,7 +77,7 @@ void messages_begin(struct world *world)
     if (!messages_has_channels(world)) {
         return;
     }
-    for (size_t i = 0; i < TEMPLATES_MAX && template_at(i) != NULL; i++) {
+    for (size_t i = 0; i < TEMPLATES_MAX && template_at(i) != nullptr; i++) {
         templates[setups[1].templates_len++] =
             (struct channel_template){template_way(template_at(i)), template_at(i)->name, "T1"};
     }
@@ -99,7 +99,7 @@ void messages_end(struct world *world)
 
 void messages_lose_answers(struct world *world)
 {
-    if (world->messages != NULL) {
+    if (world->messages != nullptr) {
         world->messages->first_open = world->messages->len;
         world->messages->is_recovered = false;
         calls_note_upset(&world->messages->calls, hub_wall(world));
@@ -323,11 +323,13 @@ void messages_send(struct world *world)
 static bool was_delivered(const struct world *world, const char *key, const char *alarm)
 {
     char wanted[KEY_MAX + 2];
-    snprintf(wanted, sizeof wanted, key != NULL ? "[%s]" : "[alarm/%s/", key != NULL ? key : alarm);
+    snprintf(wanted, sizeof wanted, key != nullptr ? "[%s]" : "[alarm/%s/",
+             key != nullptr ? key : alarm);
     for (size_t i = 0; i < world->messages->len; i++) {
         const struct request *request = &world->messages->requests[i];
-        if (request->is_delivered && (key != NULL || notification_is_pressing(request->priority)) &&
-            strstr(request->keys, wanted) != NULL) {
+        if (request->is_delivered &&
+            (key != nullptr || notification_is_pressing(request->priority)) &&
+            strstr(request->keys, wanted) != nullptr) {
             return true;
         }
     }
@@ -341,7 +343,7 @@ static void check_rows(struct world *world, struct db *db)
     while (query_next(query)) {
         const char *key = query_text(query, 0), *state = query_text(query, 1);
         instant long_ago = hub_wall(world) - 10 * (instant)MINUTE_S;
-        if (str_equal(state, "sent") && !was_delivered(world, key, NULL)) {
+        if (str_equal(state, "sent") && !was_delivered(world, key, nullptr)) {
             violation(world, label, "%s is shown as sent, but no service delivered it", key);
         }
         if ((str_equal(state, "sending") && query_int(query, 2) < long_ago) ||
@@ -360,7 +362,7 @@ static void check_alarms(struct world *world, struct db *db)
         struct reach reach;
         const char *id = query_text(query, 0);
         reach_find(world->hub.ctl, REACH_ALARM, id, &reach);
-        if (was_delivered(world, NULL, id)) {
+        if (was_delivered(world, nullptr, id)) {
             continue;
         }
         if (reach.state == REACH_SENT) {

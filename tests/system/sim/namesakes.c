@@ -21,7 +21,7 @@ void namesakes_act(struct world *world)
 {
     struct rng rng = rng_fork(&world->rng, 43000000 + (uint64_t)world->now_ms);
     struct db *db = store_db(world->hub.ctl);
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     /* No planted bug needs a merge to be found. */
     if (world->options.plant != PLANT_NONE || !rng_chance(&rng, 100)) {
         return;

@@ -24,9 +24,9 @@ static instant read_clock(const struct world *world)
 
 static void submit(struct world *world, enum op_kind kind, const struct job_body *step)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     job_put_body(world->hub.ctl, step, &body);
-    actors_seal_at_hub(world, kind, &body, kind == OP_JOB_PHOTO ? "photo" : NULL);
+    actors_seal_at_hub(world, kind, &body, kind == OP_JOB_PHOTO ? "photo" : nullptr);
 }
 
 /* ---- staff ---- */
@@ -44,14 +44,14 @@ static const char *pick_member(struct world *world, struct rng *rng, char id[CON
 /* The roofer is not in every revision of the content. */
 static void pass_on(struct world *world, struct rng *rng, const struct link *link)
 {
-    static const char *const parties[] = {"plumber", "plumber", "roofer", NULL};
+    static const char *const parties[] = {"plumber", "plumber", "roofer", nullptr};
     char member[CONTENT_ID_SIZE];
     struct job_body body = {.ticket = link->ticket,
                             .job = link->job,
                             .party = parties[rng_range(rng, 0, 3)],
                             .words = personal_name_mark,
                             .answer_s = rng_chance(rng, 500) ? 5 * MINUTE_S : 0};
-    body.desk = body.party == NULL ? "Waterworks" : NULL;
+    body.desk = body.party == nullptr ? "Waterworks" : nullptr;
     body.by = pick_member(world, rng, member);
     submit(world, OP_JOB_PASS, &body);
 }
@@ -59,10 +59,10 @@ static void pass_on(struct world *world, struct rng *rng, const struct link *lin
 static void close_request(struct world *world, enum op_kind kind, const char *ticket,
                           bool is_referred)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     buf_printf(&body, "{\"ticket\":\"%s\",\"by\":\"officer-1\",\"note\":\"asked\"%s}", ticket,
                is_referred ? ",\"referred\":1" : "");
-    actors_seal_at_hub(world, kind, &body, NULL);
+    actors_seal_at_hub(world, kind, &body, nullptr);
 }
 
 static void begin_job(struct world *world, struct rng *rng)
@@ -165,7 +165,7 @@ static bool pick_link(const struct world *world, struct rng *rng, struct link *o
 
 static void go_on(struct world *world, struct rng *rng)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct link link;
     struct job job = {.state = JOB_ENDED};
     bool is_silent = false;

@@ -16,7 +16,7 @@
 #include "trace.h"
 
 /* The same numbers as the visitors at kiosks have, so that one person uses both. */
-enum { RESIDENTS = 400, ERASE_DAYS = 90 };
+constexpr int RESIDENTS = 400, ERASE_DAYS = 90;
 
 static void sign_as(struct rng *rng, struct intent_person *person)
 {
@@ -30,7 +30,7 @@ static void sign_as(struct rng *rng, struct intent_person *person)
 static void want_place(struct world *world, struct rng *rng, struct intent *intent)
 {
     struct session_pick pick = programme_pick_session(rng, WORLD_START_S + world->now_ms / 1000);
-    chosen_times_offer(world, NULL, &pick);
+    chosen_times_offer(world, nullptr, &pick);
     intent->kind = OP_BOOK;
     intent->book.extras.turn_at = pick.chosen_at;
     memcpy(intent->book.session, pick.id, sizeof pick.id);

@@ -30,14 +30,15 @@ static json_t *make_clock(instant at)
 static json_t *make_edits(struct world *world, const char *session, const struct session_plan *plan,
                           struct arena *arena)
 {
-    struct content_row *rows = NULL;
+    struct content_row *rows = nullptr;
     size_t n = store_content(world->hub.ctl, "demo", arena, &rows);
     json_t *copy = copy_of_rows(rows, n), *changes = copy_list(copy, "change");
     json_t *edits = json_array();
     for (size_t i = 0; i < json_array_size(changes); i++) {
         const json_t *old = json_array_get(changes, i);
         if (str_equal(json_word(old, "session"), session)) {
-            edit_append(edits, &(struct edit){{"change", json_word(old, "id"), "", ""}, old, NULL});
+            edit_append(edits,
+                        &(struct edit){{"change", json_word(old, "id"), "", ""}, old, nullptr});
         }
     }
     const char *id = arena_printf(arena, "place-%d", (int)world->now_ms);
@@ -46,7 +47,7 @@ static json_t *make_edits(struct world *world, const char *session, const struct
                   "date", json_make_day(day_of_instant(plan->starts_at)), "starts",
                   make_clock(plan->starts_at), "ends", make_clock(plan->ends_at), "why",
                   json_make_text("修灯", ""), "where", json_make_text(id, ""));
-    edit_append(edits, &(struct edit){{"change", id, "", ""}, NULL, change});
+    edit_append(edits, &(struct edit){{"change", id, "", ""}, nullptr, change});
     json_decref(changes);
     json_decref(copy);
     return edits;
@@ -57,7 +58,7 @@ void relocations_act(struct world *world)
     struct rng rng = rng_fork(&world->rng, 44000000 + (uint64_t)world->now_ms);
     struct db *db = store_db(world->hub.ctl);
     struct session_plan plan;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     char session[CONTENT_ID_SIZE] = "";
     /* Only the activities of editors.h are complete enough for the checks of a publication. */
     if (world->options.seed % 3 != 2 || world->options.plant != PLANT_NONE ||
@@ -67,9 +68,9 @@ void relocations_act(struct world *world)
     const struct catalogue *catalogue = store_catalogue(world->hub.ctl);
     struct query *query = db_query(db, BOOKED_SESSIONS " ORDER BY 1", "i", read_clock(world));
     for (int64_t seen = 0; query_next(query);) {
-        if (catalogue != NULL && catalogue_find_session(catalogue, query_text(query, 0), &plan) &&
-            !plan.is_withdrawn && plan.series->station[0] != '\0' &&
-            rng_range(&rng, 0, seen++) == 0) {
+        if (catalogue != nullptr &&
+            catalogue_find_session(catalogue, query_text(query, 0), &plan) && !plan.is_withdrawn &&
+            plan.series->station[0] != '\0' && rng_range(&rng, 0, seen++) == 0) {
             str_copy(session, sizeof session, query_text(query, 0));
         }
     }
@@ -77,9 +78,9 @@ void relocations_act(struct world *world)
     json_auto_t *body =
         is_held ? json_pack("{ss ss so sb}", "by", world->staff[0].member.id, "station", "demo",
                             "edits", make_edits(world, session, &plan, &arena), "keeps_draft", 1)
-                : NULL;
+                : nullptr;
     db_clear(db);
-    if (body != NULL) {
+    if (body != nullptr) {
         SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
         actors_say_at_hub(world, OP_EDIT, text);
     }

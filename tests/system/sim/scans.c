@@ -11,14 +11,14 @@
 #include "actors.h"
 #include "checker.h"
 
-enum { NEWEST = 200 };
+constexpr int NEWEST = 200;
 
 /* Picks the slip of a booking for a session that is near or under way. */
 static const struct slip *pick_slip(struct world *world, struct rng *rng)
 {
     const struct model *model = &world->model;
     instant now = WORLD_START_S + world->now_ms / 1000;
-    const char *ticket = NULL;
+    const char *ticket = nullptr;
     int64_t seen = 0;
     for (size_t i = model->told_len; i > 0 && seen < NEWEST; i--) {
         const struct told *told = &model->told[i - 1];
@@ -29,19 +29,19 @@ static const struct slip *pick_slip(struct world *world, struct rng *rng)
             ticket = told->ticket;
         }
     }
-    for (size_t i = 0; ticket != NULL && i < model->slips_len; i++) {
+    for (size_t i = 0; ticket != nullptr && i < model->slips_len; i++) {
         if (str_equal(model->slips[i].number, ticket)) {
             return &model->slips[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 void scans_act(struct world *world, struct kiosk_node *kiosk, struct rng *rng)
 {
     char members[TOKEN_TEXT_SIZE + 48], ticket[TICKET_SIZE];
     const struct slip *slip = pick_slip(world, rng);
-    if (slip == NULL) {
+    if (slip == nullptr) {
         return;
     }
     bool is_answer = rng_chance(rng, 250);

@@ -43,14 +43,14 @@ void second_thoughts_act(struct world *world, struct rng *rng)
         return;
     }
     char *members = row + strcspn(row, " ");
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     *members++ = '\0';
     if (kind == OP_STRIKE) { /* It names its ticket in `ref`. */
         buf_printf(&body, "{%s}", members);
     } else {
         buf_printf(&body, "{\"ticket\":\"%s\",%s}", row, members);
     }
-    actors_seal_at_hub(world, kind, &body, kind == OP_VISITOR_PHOTO ? personal_name_mark : NULL);
+    actors_seal_at_hub(world, kind, &body, kind == OP_VISITOR_PHOTO ? personal_name_mark : nullptr);
 }
 
 void second_thoughts_check(struct world *world)

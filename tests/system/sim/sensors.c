@@ -12,7 +12,7 @@
 #include "hub_node.h"
 #include "trace.h"
 
-enum { DEVICES = 2, LATE_MAX_S = 600, TEXT_SIZE = 160 };
+constexpr int DEVICES = 2, LATE_MAX_S = 600, TEXT_SIZE = 160;
 
 static void check_delivery(struct world *world, const struct sensor_device *device, instant at)
 {
@@ -30,9 +30,9 @@ static void check_delivery(struct world *world, const struct sensor_device *devi
 static int64_t deliver(struct world *world, const char *body, instant now)
 {
     struct store *store = world->hub.ctl;
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct sensor_push push;
-    bool is_stored = sensor_push_parse(SENSOR_AEP, body, strlen(body), &arena, &push) == NULL &&
+    bool is_stored = sensor_push_parse(SENSOR_AEP, body, strlen(body), &arena, &push) == nullptr &&
                      store_begin(store) == OK;
     if (is_stored) {
         (void)sensor_receive(store, "aep", &push, now);

@@ -14,7 +14,7 @@
 static void report_or_join(struct world *world, struct kiosk_node *kiosk, struct rng *rng)
 {
     char station[META_VALUE_MAX] = "", members[160];
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct sighting *shown;
     (void)store_meta_get(kiosk->app, "station", station, sizeof station);
     size_t n = sighting_read(kiosk->app, station, &arena, &shown);
@@ -85,7 +85,7 @@ static void check_joins(struct world *world, struct db *db)
 
 static void check_sighting_board(struct world *world, struct kiosk_node *kiosk, const char *station)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct sighting *shown;
     size_t n = sighting_read(kiosk->app, station, &arena, &shown), i = 0;
     struct query *query =
@@ -129,8 +129,8 @@ enum { COLUMNS_NUMBERED(DEADLINE_COLUMNS) };
 
 static void check_concern_board(struct world *world, struct kiosk_node *kiosk, const char *station)
 {
-    SCOPED_ARENA arena = {0};
-    struct concerns shown, expected = {0};
+    SCOPED_ARENA arena = {};
+    struct concerns shown, expected = {};
     instant now = WORLD_START_S + world->now_ms / 1000;
     concern_read(kiosk->app, station, "question", now, &arena, &shown);
     struct query *query =

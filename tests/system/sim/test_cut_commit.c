@@ -7,7 +7,7 @@
 #include "checker.h"
 #include "hub_node.h"
 
-enum { TRIES_MAX = 400 };
+constexpr int TRIES_MAX = 400;
 
 static int64_t count_extensions(struct world *world)
 {
@@ -38,7 +38,7 @@ int main(void)
 {
     static struct world world;
     rng_init(&world.rng, 1);
-    hub_init(&world, NULL, 0);
+    hub_init(&world, nullptr, 0);
     hub_boot(&world);
     CHECK(cut_commits(&world));
     checker_look(&world);

@@ -41,7 +41,7 @@ static const struct series *find_own(const struct catalogue *catalogue, bool is_
             return &all[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- edits ---- */
@@ -96,7 +96,7 @@ static void edit_days(struct editing *editing)
     bool is_daily = rng_chance(rng, 400);
     const char *first = rng_chance(rng, 600) ? "mon" : "thu";
     set_key(editing, "repeat.every", json_string(is_daily ? "day" : "week"));
-    json_t *weekdays = NULL;
+    json_t *weekdays = nullptr;
     if (!is_daily) {
         weekdays = json_pack("[ss]", first, rng_chance(rng, 500) ? "tue" : "wed");
     }
@@ -117,7 +117,8 @@ static void edit_use(struct editing *editing)
         set_key(editing, "repeat.except",
                 json_pack("[oo]", json_make_day(first), json_make_day(first + 1)));
     } else {
-        set_key(editing, "room", rng_chance(editing->rng, 600) ? json_string(editing->room) : NULL);
+        set_key(editing, "room",
+                rng_chance(editing->rng, 600) ? json_string(editing->room) : nullptr);
     }
 }
 
@@ -148,7 +149,7 @@ static void edit(struct world *world, struct editing *editing, instant now, stru
 {
     static void (*const kinds[])(struct editing *editing) = {
         edit_hours, edit_hours, edit_size, edit_size, edit_days, edit_place, edit_use, edit_use};
-    struct content_row *rows = NULL;
+    struct content_row *rows = nullptr;
     size_t n = store_content(world->hub.ctl, "demo", arena, &rows);
     editing->copy = copy_of_rows(rows, n);
     editing->edits = json_array();
@@ -182,12 +183,12 @@ static void take_back(struct world *world, struct rng *rng)
 /* The hub ignores the members that say what the holder has heard. The checker reads them. */
 static void tell(struct world *world, struct rng *rng, instant now)
 {
-    SCOPED_FREE struct change_row *rows = NULL;
+    SCOPED_FREE struct change_row *rows = nullptr;
     struct session_plan plan;
     size_t n = change_list_all(world->hub.ctl, now, &rows);
-    const struct change_row *row = n > 0 ? &rows[rng_range(rng, 0, (int64_t)n - 1)] : NULL;
+    const struct change_row *row = n > 0 ? &rows[rng_range(rng, 0, (int64_t)n - 1)] : nullptr;
     const struct catalogue *catalogue = store_catalogue(world->hub.ctl);
-    bool is_ready = row != NULL && catalogue != NULL && !row->is_offered &&
+    bool is_ready = row != nullptr && catalogue != nullptr && !row->is_offered &&
                     !change_is_pending(world->hub.ctl, row->session, now) &&
                     db_status(store_db(world->hub.ctl)) == OK;
     db_clear(store_db(world->hub.ctl));
@@ -203,15 +204,15 @@ static void tell(struct world *world, struct rng *rng, instant now)
 
 static void change(struct world *world, struct rng *rng, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const struct catalogue *catalogue = store_catalogue(world->hub.ctl);
-    const struct series *room = catalogue != NULL ? find_own(catalogue, true) : NULL;
-    const struct series *class = catalogue != NULL ? find_own(catalogue, false) : NULL;
+    const struct series *room = catalogue != nullptr ? find_own(catalogue, true) : nullptr;
+    const struct series *class = catalogue != nullptr ? find_own(catalogue, false) : nullptr;
     struct editing editing = {
         .rng = rng, .is_room = rng_chance(rng, 550), .today = day_of_instant(now)};
-    if (room == NULL || class == NULL) {
-        editors_create(world, room == NULL ? CONTENT_ROOM : CONTENT_SERIES,
-                       room == NULL ? new_room : new_class);
+    if (room == nullptr || class == nullptr) {
+        editors_create(world, room == nullptr ? CONTENT_ROOM : CONTENT_SERIES,
+                       room == nullptr ? new_room : new_class);
     } else if (rng_chance(rng, 300)) {
         editing.id = arena_strdup(&arena, editing.is_room ? room->id : class->id);
         editing.room = arena_strdup(&arena, room->id);
@@ -273,10 +274,10 @@ void timetables_offer(struct world *world, struct kiosk_node *kiosk, instant now
     const struct catalogue *catalogue =
         has_timetables(world) && rng_chance(&rng, kiosk->is_cut_off ? 900 : 500)
             ? store_catalogue(kiosk->app)
-            : NULL;
+            : nullptr;
     const struct series *series =
-        catalogue != NULL ? find_own(catalogue, rng_chance(&rng, 550)) : NULL;
-    if (series == NULL) {
+        catalogue != nullptr ? find_own(catalogue, rng_chance(&rng, 550)) : nullptr;
+    if (series == nullptr) {
         return;
     }
     day_number today = day_of_instant(now);

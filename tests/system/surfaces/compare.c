@@ -28,12 +28,12 @@
 #include "system/surfaces/kiosk.h"
 
 #define TEXT(...) arena_printf(&s->arena, __VA_ARGS__)
-#define HAS(page, words) (strstr(page, words) != NULL)
+#define HAS(page, words) (strstr(page, words) != nullptr)
 
 enum surface { KIOSK, OFFLINE, PHONE, SURFACES };
 static const char *const names[SURFACES] = {"the kiosk", "the offline kiosk", "the phone"};
-enum { MARKERS_MAX = 400, PATHS_MAX = 1500, WORDS = 12 };
-enum { TEXTS_FROM = 2, TEXTS_UNTIL = 4, WORDS_DAY = 5, HOMES_FROM = 7 }; /* days */
+constexpr int MARKERS_MAX = 400, PATHS_MAX = 1500, WORDS = 12;
+constexpr int TEXTS_FROM = 2, TEXTS_UNTIL = 4, WORDS_DAY = 5, HOMES_FROM = 7; /* days */
 
 /* These lists name texts as KIND or KIND.KEY. Phones have no place for the first ones. */
 static const char kiosk_only[] = " partner help team.works duty photo request.urgencies.promise ";
@@ -66,16 +66,16 @@ struct scene {
 static const char *rename_station(struct scene *s, const char *text, const char *station)
 {
     const char *at = strstr(text, station);
-    return at == NULL ? text
-                      : TEXT("%.*sdemo%s", (int)(at - text), text,
-                             rename_station(s, at + strlen(station), station));
+    return at == nullptr ? text
+                         : TEXT("%.*sdemo%s", (int)(at - text), text,
+                                rename_station(s, at + strlen(station), station));
 }
 
 /* The test's kiosks belong to the station "demo". The notices are the test's own. */
 static void open_station(struct scene *s, const char *folder, const char *station)
 {
-    struct content_report report = {0};
-    const struct content_row *rows = NULL;
+    struct content_report report = {};
+    const struct content_row *rows = nullptr;
     size_t n = 0, kept = 0;
     int64_t revision = 0;
     world_start(&s->world, 2);
@@ -88,7 +88,7 @@ static void open_station(struct scene *s, const char *folder, const char *statio
         kept += !str_equal(rows[i].kind, "notice");
     }
     struct test_hub *hub = &s->world.hub;
-    CHECK_INT(revision_publish(hub->store, own, kept, NULL, &revision), OK);
+    CHECK_INT(revision_publish(hub->store, own, kept, nullptr, &revision), OK);
     CHECK_INT(public_switch_set(hub->store, true), OK);
     hire(&s->world, "zhao", MEMBER_HEAD, "", &s->clerk);
     editor_open(&s->editor, &s->world, &s->clerk, AT_HUB);
@@ -111,9 +111,9 @@ static bool publish(struct scene *s, json_t *edits, int from, int until)
 
 static void close_kiosks(struct scene *s)
 {
-    for (int i = 0; i < PHONE && s->kiosks[i] != NULL; i++) {
+    for (int i = 0; i < PHONE && s->kiosks[i] != nullptr; i++) {
         kiosk_close(s->kiosks[i]);
-        s->kiosks[i] = NULL;
+        s->kiosks[i] = nullptr;
     }
 }
 
@@ -155,9 +155,9 @@ static const char *get(struct scene *s, const char *path)
     phone_get(&s->phone, path);
     CHECK_STR(s->phone.status < 400 ? path : "a page", path);
     bool has_words = true;
-    for (const char *at = s->phone.body; (at = strstr(at, "<a ")) != NULL;) {
+    for (const char *at = s->phone.body; (at = strstr(at, "<a ")) != nullptr;) {
         const char *end = find_link_end(at, &has_words);
-        if (!has_words && strstr(TEXT("%.*s", (int)(end - at), at), " href=") != NULL) {
+        if (!has_words && strstr(TEXT("%.*s", (int)(end - at), at), " href=") != nullptr) {
             check_fail("%s has a link without text: %.*s", path, (int)(end - at), at);
         }
         at = end;
@@ -171,7 +171,7 @@ static const char *resolve(struct scene *s, const char *link)
     const char *path = link + strspn(link, "./");
     path = TEXT("/%.*s", (int)strcspn(path, "\"#?"), path);
     bool is_page = str_starts(path, "/S/demo") || str_starts(path, "/R/demo");
-    return is_page && !HAS(path, "/picture/") ? path : NULL;
+    return is_page && !HAS(path, "/picture/") ? path : nullptr;
 }
 
 static const char *find_item_path(struct scene *s, const struct search_item *item)
@@ -190,7 +190,7 @@ static const char *find_item_path(struct scene *s, const struct search_item *ite
 static const char *read_phone(struct scene *s)
 {
     const char **paths = arena_array(&s->arena, PATHS_MAX, sizeof *paths);
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     size_t n = 0;
     const struct search_item *items =
         search_items(&s->arena, store_catalogue(s->world.hub.store), "demo", LANG_ZH, &n);
@@ -201,13 +201,14 @@ static const char *read_phone(struct scene *s)
     for (size_t i = 0; i < n; i++) {
         const char *page = get(s, paths[i]);
         buf_puts(&text, page);
-        for (const char *at = page; (at = strstr(at, " href=\"")) != NULL; at++) {
+        for (const char *at = page; (at = strstr(at, " href=\"")) != nullptr; at++) {
             const char *path = resolve(s, at + strlen(" href=\""));
             size_t k = 0;
-            while (path != NULL && k < n && strncmp(paths[k], path, strcspn(path, ".") + 1) != 0) {
+            while (path != nullptr && k < n &&
+                   strncmp(paths[k], path, strcspn(path, ".") + 1) != 0) {
                 k++;
             }
-            if (path != NULL && k == n && n < PATHS_MAX) {
+            if (path != nullptr && k == n && n < PATHS_MAX) {
                 paths[n++] = path;
             }
         }
@@ -259,22 +260,22 @@ static json_t *mark_value(struct scene *s, const char *kind, const struct editab
                           const json_t *was)
 {
     const struct rule *rule = key->rule;
-    const struct shape *inner = rule->item != NULL ? rule->item->shape : NULL;
+    const struct shape *inner = rule->item != nullptr ? rule->item->shape : nullptr;
     if (rule->type == VALUE_TEXT || rule->type == VALUE_BODY) {
         return make_text(make_marker(s, kind, key->name));
     }
     json_t *now = json_deep_copy(was), *entry = json_array_get(now, 0);
-    for (size_t i = 0; inner != NULL && i < inner->len; i++) {
+    for (size_t i = 0; inner != nullptr && i < inner->len; i++) {
         const struct rule *part = &inner->rules[i];
         if ((part->type == VALUE_TEXT || part->type == VALUE_BODY) &&
-            json_object_get(entry, part->key) != NULL) {
+            json_object_get(entry, part->key) != nullptr) {
             const char *marker = make_marker(s, kind, TEXT("%s.%s", key->name, part->key));
             json_object_set_new(entry, part->key, make_text(marker));
         }
     }
     if (json_equal(now, was)) {
         json_decref(now);
-        return NULL;
+        return nullptr;
     }
     return now;
 }
@@ -293,23 +294,23 @@ static const json_t *choose_object(json_t *copy, const char *kind, const char *s
             return object;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void plan_texts(struct scene *s, int from, int until)
 {
     json_auto_t *copy = station_content(&s->world, AT_HUB, "demo");
     const char *shown = kiosk_read_all(s->kiosks[KIOSK]);
-    for (size_t i = 0; editable_at(i) != NULL; i++) {
+    for (size_t i = 0; editable_at(i) != nullptr; i++) {
         struct editable_key keys[EDITABLE_KEYS_MAX];
         const char *kind = content_kind_word(editable_at(i)->kind);
         const json_t *object = choose_object(copy, kind, shown);
-        size_t n = object != NULL ? editable_keys(mechanisms, editable_at(i)->kind, keys) : 0;
+        size_t n = object != nullptr ? editable_keys(mechanisms, editable_at(i)->kind, keys) : 0;
         json_t *edits = json_array();
         for (const struct editable_key *key = keys; key < keys + n; key++) {
             const json_t *was = json_object_get(object, key->name);
-            json_t *now = was != NULL ? mark_value(s, kind, key, was) : NULL;
-            if (now != NULL) {
+            json_t *now = was != nullptr ? mark_value(s, kind, key, was) : nullptr;
+            if (now != nullptr) {
                 json_array_append_new(edits, json_pack("{ss ss ss sO so}", "kind", kind, "id",
                                                        json_word(object, "id"), "key", key->name,
                                                        "was", was, "now", now));

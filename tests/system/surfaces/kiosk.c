@@ -10,7 +10,7 @@
 #include "kiosk/screens/world.h"
 #include "support/check.h"
 
-enum { PAGES_MAX = 40, PLACES_MAX = 2000 };
+constexpr int PAGES_MAX = 40, PLACES_MAX = 2000;
 
 struct kiosk_reader {
     struct app app;
@@ -53,7 +53,7 @@ void kiosk_close(struct kiosk_reader *reader)
 /* All sessions of an event count as one place. */
 static void note_place(struct kiosk_reader *reader, struct action action)
 {
-    const char *ref = action.ref != NULL ? action.ref : "";
+    const char *ref = action.ref != nullptr ? action.ref : "";
     size_t len = strcspn(ref, action.arg == SCREEN_SESSION ? "." : "") + 1;
     for (size_t i = 0; i < reader->places_n; i++) {
         if (reader->places[i].arg == action.arg && strncmp(reader->places[i].ref, ref, len) == 0) {
@@ -75,7 +75,7 @@ static void read_pages(struct kiosk_reader *reader, struct buf *out)
         app->is_stale = true;
         const struct draw_list *list = app_frame(app);
         has_more = false;
-        for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
+        for (const struct draw_cmd *cmd = draw_next_node(list, nullptr); cmd != nullptr;
              cmd = draw_next_node(list, cmd)) {
             const struct draw_node *node = &cmd->node;
             if (node->role != ROLE_INPUT) {
@@ -93,7 +93,7 @@ static void read_pages(struct kiosk_reader *reader, struct buf *out)
 static void arrive(struct kiosk_reader *reader, enum visitor visitor, enum type_scale scale)
 {
     struct app *app = &reader->app;
-    app_wipe(app, SCREEN_HOME, &(struct effects){0});
+    app_wipe(app, SCREEN_HOME, &(struct effects){});
     app->visit.visitor = visitor;
     app->visit.type_scale = scale;
     app_restyle(app);
@@ -109,7 +109,7 @@ static const char *keep(struct kiosk_reader *reader, struct buf *text)
 
 const char *kiosk_read_home(struct kiosk_reader *reader, bool is_wide, bool is_large)
 {
-    struct buf text = {0};
+    struct buf text = {};
     reader->app.setup.width_px = is_wide ? 1920 : 1080;
     reader->app.setup.height_px = is_wide ? 1080 : 1920;
     arrive(reader, VISITOR_RESIDENT, is_large ? SCALE_LARGE : SCALE_NORMAL);
@@ -119,7 +119,7 @@ const char *kiosk_read_home(struct kiosk_reader *reader, bool is_wide, bool is_l
 
 const char *kiosk_read_all(struct kiosk_reader *reader)
 {
-    struct buf text = {0};
+    struct buf text = {};
     for (int visitor = 0; visitor < VISITOR_COUNT; visitor++) {
         arrive(reader, (enum visitor)visitor, SCALE_NORMAL);
         read_pages(reader, &text);
@@ -136,7 +136,7 @@ const char *kiosk_read_all(struct kiosk_reader *reader)
 
 const char *kiosk_search(struct kiosk_reader *reader, const char *words)
 {
-    struct buf text = {0};
+    struct buf text = {};
     arrive(reader, VISITOR_RESIDENT, SCALE_NORMAL);
     app_go(&reader->app, SCREEN_SEARCH, "");
     finder_set(&reader->app, words);

@@ -14,9 +14,8 @@ static const struct request_kind *find_form(const char *id)
     return catalogue_find_request(store_catalogue(home.world.hub.store), id);
 }
 
-static const char *get_bad_phone(const void *ctx, const char *name)
+static const char *get_bad_phone([[maybe_unused]] const void *ctx, const char *name)
 {
-    (void)ctx;
     return str_equal(name, PHONE_IN_PHONE) ? "123" : "";
 }
 
@@ -39,20 +38,20 @@ static void test_a_phone_rewords_only_the_clerks_errors(void)
 static const char *find_api_problem(const char *field)
 {
     static struct intent intent;
-    intent = (struct intent){0};
+    intent = (struct intent){};
     struct form_values values = {.form = {.store = home.world.hub.store,
                                           .arena = &arena,
                                           .station = "demo",
                                           .now = TEST_NOW,
                                           .kind = find_form("property")}};
-    json_t *body = json_loads("{\"answers\":{\"place\":{\"estate\":\"no-such\"}}}", 0, NULL);
+    json_t *body = json_loads("{\"answers\":{\"place\":{\"estate\":\"no-such\"}}}", 0, nullptr);
     CHECK(!form_values_compose(&values, body, &intent));
     json_decref(body);
     const struct api_problem *problem = values.problems;
-    while (problem != NULL && !str_starts(problem->field, field)) {
+    while (problem != nullptr && !str_starts(problem->field, field)) {
         problem = problem->next;
     }
-    return problem != NULL ? problem->message : "";
+    return problem != nullptr ? problem->message : "";
 }
 
 static void test_the_api_tells_a_missing_answer_from_an_unknown_one(void)

@@ -25,20 +25,20 @@ struct old_kiosk {
 /* The caller releases the answer. */
 static json_t *send_request(struct test_hub *hub, struct hub_request request, int expected_status)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct hub_answer answer;
     bool has_changed = false;
     instant due = 0;
     request.body_len = strlen(request.body);
     hub_step(hub->hub, &arena, &request, 1, &answer, &has_changed, &due);
     CHECK_INT(answer.http_status, expected_status);
-    return json_loadb(answer.body, answer.body_len, 0, NULL);
+    return json_loadb(answer.body, answer.body_len, 0, nullptr);
 }
 
 static json_t *say_hello(struct old_kiosk *kiosk, int version, int expected_status)
 {
     const struct env *env = &kiosk->hub->env;
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     env->random(env->ctx, kiosk->nonce, NONCE_SIZE);
     exchange_make(env, &kiosk->mine);
     struct wire_part parts[] = {{kiosk->id, strlen(kiosk->id)},
@@ -57,8 +57,8 @@ static json_t *say_hello(struct old_kiosk *kiosk, int version, int expected_stat
 
 static void take_hello(struct old_kiosk *kiosk, const json_t *answer, struct session_keys *out)
 {
-    unsigned char chain[HASH_SIZE] = {0};
-    unsigned char their_key[KEY_SIZE] = {0};
+    unsigned char chain[HASH_SIZE] = {};
+    unsigned char their_key[KEY_SIZE] = {};
     const char *session = wire_text(answer, "session");
     const char *now = wire_text(answer, "now");
     char life[48];
@@ -79,7 +79,7 @@ static void test_first_release_is_served(struct old_kiosk *kiosk)
 {
     static const char body[] = "{\"incarnation\":7,\"ops\":[],\"remaining\":0,"
                                "\"cursor\":{\"run\":\"\",\"seq\":0},\"wait_ms\":0}";
-    struct session_keys keys = {0};
+    struct session_keys keys = {};
     char mac[MAC_HEX_SIZE];
     json_auto_t *hello = say_hello(kiosk, 1, 200);
     take_hello(kiosk, hello, &keys);
@@ -99,8 +99,8 @@ static void test_first_release_is_served(struct old_kiosk *kiosk)
 static json_t *sync_with(struct old_kiosk *kiosk, json_t *earlier, const char *members)
 {
     const json_t *cursor = json_object_get(earlier, "cursor");
-    struct session_keys keys = {0};
-    SCOPED_BUF body = {0};
+    struct session_keys keys = {};
+    SCOPED_BUF body = {};
     char mac[MAC_HEX_SIZE];
     json_auto_t *hello = say_hello(kiosk, 1, 200);
     take_hello(kiosk, hello, &keys);
@@ -123,7 +123,7 @@ static json_t *sync_with(struct old_kiosk *kiosk, json_t *earlier, const char *m
 static bool mentions(json_t *answer, const char *text)
 {
     SCOPED_FREE char *all = json_dumps(answer, JSON_COMPACT);
-    bool is_there = strstr(all, text) != NULL;
+    bool is_there = strstr(all, text) != nullptr;
     json_decref(answer);
     return is_there;
 }
@@ -147,15 +147,15 @@ static void test_the_feed_has_no_replies_and_no_content(struct old_kiosk *kiosk)
         "police",      "agreed_at",         "door_word",
         "series/talk", "\"snapshot\":true", "\"k\":\"revision\""};
     for (size_t i = 0; i < sizeof withheld / sizeof withheld[0]; i++) {
-        CHECK(mentions(sync_with(kiosk, NULL, ",\"content_keys\":9999"), withheld[i]));
-        CHECK(!mentions(sync_with(kiosk, NULL, ""), withheld[i]));
+        CHECK(mentions(sync_with(kiosk, nullptr, ",\"content_keys\":9999"), withheld[i]));
+        CHECK(!mentions(sync_with(kiosk, nullptr, ""), withheld[i]));
     }
 }
 
 /* Such a kiosk would print a slip again from an answer that lacks the details. */
 static void test_a_question_about_a_ticket_is_refused(struct old_kiosk *kiosk)
 {
-    struct session_keys keys = {0};
+    struct session_keys keys = {};
     char mac[MAC_HEX_SIZE], ticket[TICKET_SIZE], question[128];
     number_make(NUMBER_OF_HUB, 5, ticket);
     (void)snprintf(question, sizeof question,
@@ -174,7 +174,7 @@ static void test_a_question_about_a_ticket_is_refused(struct old_kiosk *kiosk)
 /* Without the list of ops, a kiosk up to release 0.8 offers no emergency button. */
 static void test_the_list_of_ops_arrives(struct old_kiosk *kiosk)
 {
-    CHECK(mentions(sync_with(kiosk, NULL, ""), " sos "));
+    CHECK(mentions(sync_with(kiosk, nullptr, ""), " sos "));
 }
 
 static void test_unknown_version_is_refused(struct old_kiosk *kiosk)

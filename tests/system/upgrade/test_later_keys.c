@@ -9,7 +9,7 @@ static void test_an_older_kiosk_can_remove_a_gift(void)
     json_auto_t *seen = json_pack("{ss ss}", "id", "tea", "name", "Tea");
     struct edit removal = {.thing = {"gift", "tea", "", ""}, .was = seen};
     CHECK_INT(edit_fit(copy, &removal), EDIT_FITS);
-    CHECK(json_object_get(json_object_get(copy, "gift/tea"), "closes") != NULL);
+    CHECK(json_object_get(json_object_get(copy, "gift/tea"), "closes") != nullptr);
     json_object_set_new(seen, "name", json_string("Soup"));
     CHECK_INT(edit_fit(copy, &removal), EDIT_CLASHES);
 }

@@ -51,12 +51,12 @@ static void describe_records(struct store *store, struct buf *out)
 /* Returns whether the release has a ready-made note. */
 static bool test_release(const char *release)
 {
-    char folder[FOLDER_SIZE], why[512] = "", *bytes = NULL;
+    char folder[FOLDER_SIZE], why[512] = "", *bytes = nullptr;
     size_t len = 0;
     struct test_clock clock = {.wall = TEST_NOW, .random = 3};
     struct env env = fixture_env(&clock);
-    struct store *store = NULL;
-    struct buf before = {0}, after = {0};
+    struct store *store = nullptr;
+    struct buf before = {}, after = {};
     bool is_same = false;
     folder_make(folder);
     const char *path = arena_printf(&arena, "%s/hub.db", folder);
@@ -74,7 +74,7 @@ static bool test_release(const char *release)
     CHECK_STR(after.data, before.data);
     CHECK_INT(store_rebuild(store, &is_same, why, sizeof why), OK);
     CHECK_STR(is_same ? release : why, release);
-    bool has_phrase = after.data != NULL && strstr(after.data, "translated 1") != NULL;
+    bool has_phrase = after.data != nullptr && strstr(after.data, "translated 1") != nullptr;
     buf_fini(&before);
     buf_fini(&after);
     store_close(store);
@@ -86,7 +86,7 @@ static bool test_release(const char *release)
 
 static struct alarm make_alarm(const char *where, const char *ticket)
 {
-    struct alarm alarm = {0};
+    struct alarm alarm = {};
     str_copy(alarm.where[LANG_ZH], sizeof alarm.where[LANG_ZH], where);
     str_copy(alarm.ticket, sizeof alarm.ticket, ticket);
     return alarm;
@@ -113,7 +113,7 @@ static void test_deciding_words(void)
     CHECK(typed_is_ready("已经办好了。") && typed_is_ready("机器当时不能用"));
     CHECK(!typed_is_ready(text_get(LANG_ZH, MSG_WALL_SUPPORT)));
     CHECK_STR(text_said(LANG_ZH, "已经办好了。"), text_get(LANG_ZH, MSG_STAFF_WORDS_DONE_1));
-    CHECK(strstr(door_word_in(&arena, LANG_EN, "苹果 月亮"), "苹果") == NULL);
+    CHECK(strstr(door_word_in(&arena, LANG_EN, "苹果 月亮"), "苹果") == nullptr);
 }
 
 static void test_new_records(void)
@@ -123,7 +123,7 @@ static void test_new_records(void)
     set_reworded(true);
     street_start(s);
     const char *wish = street_file_taken(s, "wish", ""), *id = street_post(s, "wishes", wish);
-    CHECK(street_file(s, "claim", TEXT(",'posting':'%s'", id)) != NULL);
+    CHECK(street_file(s, "claim", TEXT(",'posting':'%s'", id)) != nullptr);
     CHECK(street_do(s, OP_POSTING_REMOVE, TEXT("'posting':'%s','zh':'贴错了'", id)));
     CHECK_STR(world_state(s->store, wish), "taken");
 

@@ -31,13 +31,13 @@ static void test_a_reply_is_not_headed_as_just_received(void)
     CHECK_INT(public_switch_set(hub->store, true), OK);
     phone_open(&phone, hub->store, &hub->env, &hub->keys);
     phone_get(&phone, page);
-    CHECK(strstr(phone.body, received) != NULL);
+    CHECK(strstr(phone.body, received) != nullptr);
     CHECK_INT(world_do(hub->store, &hub->env, OP_REPLY, home.ticket,
                        ",\"by\":\"li\",\"note\":\"明天来\"", PROOF_NONE)
                   .code,
               VERDICT_ACCEPTED);
     phone_get(&phone, page);
-    CHECK(strstr(phone.body, "明天来") != NULL && strstr(phone.body, received) == NULL);
+    CHECK(strstr(phone.body, "明天来") != nullptr && strstr(phone.body, received) == nullptr);
     phone_close(&phone);
 }
 
@@ -52,7 +52,7 @@ static void test_a_notes_urgency_is_said_once(struct browser *head)
         head->is_english = lang == LANG_EN;
         go(head, page);
         CHECK(says(head, "急不急"));
-        CHECK(strstr(head->html, text_get(lang, MSG_REQUESTS_HOW_URGENT)) == NULL);
+        CHECK(strstr(head->html, text_get(lang, MSG_REQUESTS_HOW_URGENT)) == nullptr);
     }
 }
 

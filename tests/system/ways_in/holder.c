@@ -47,7 +47,7 @@ void holder_set_time(int day, int hour, int minute)
     bool has_changed = false;
     instant due = 0;
     world.now = holder_find_time(day, hour, minute);
-    hub_step(world.hub, &arena, NULL, 0, NULL, &has_changed, &due);
+    hub_step(world.hub, &arena, nullptr, 0, nullptr, &has_changed, &due);
     world_event(&world, (struct event){.kind = EVENT_TIME});
     world_follow_content(&world);
     world_wait(&world, 1000);

@@ -5,15 +5,15 @@
 #include "kiosk/screens/dump.h"
 #include "support/check.h"
 
-enum { PAGES_MAX = 4 };
+constexpr int PAGES_MAX = 4;
 
 struct world world;
 struct arena arena;
 
 const char *read_screen(void)
 {
-    SCOPED_BUF text = {0};
-    dump_page(NULL, app_frame(&world.app), &text);
+    SCOPED_BUF text = {};
+    dump_page(nullptr, app_frame(&world.app), &text);
     return arena_strdup(&arena, text.data);
 }
 
@@ -47,9 +47,9 @@ void go(const char *way)
 
 void come(const char *code)
 {
-    app_wipe(&world.app, SCREEN_HOME, &(struct effects){0});
+    app_wipe(&world.app, SCREEN_HOME, &(struct effects){});
     world_wait(&world, 1000);
-    if (code != NULL) {
+    if (code != nullptr) {
         world_type(&world, code, 3);
         world_event(&world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
         world_wait(&world, 1000);

@@ -10,7 +10,7 @@ extern struct world world;
 extern struct arena arena; /* keeps every text until the test ends */
 
 #define TEXT(...) arena_printf(&arena, __VA_ARGS__)
-#define HAS(page, words) (strstr(page, words) != NULL)
+#define HAS(page, words) (strstr(page, words) != nullptr)
 
 const char *read_screen(void);
 /* Taps these ids, on whichever page they are, and types what begins with a digit or a capital.

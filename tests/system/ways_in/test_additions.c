@@ -99,14 +99,14 @@ static bool reads(struct scene *s, struct browser *who, const char *ticket, cons
 {
     look(who, FORMAT("/matter/%s", ticket));
     CHECK(says(who, "id=\"timeline\""));
-    return strstr(who->html, text) != NULL;
+    return strstr(who->html, text) != nullptr;
 }
 
 static bool list_shows(struct scene *s, enum msg mark)
 {
     look(&s->handler, "/requests");
     CHECK(says(&s->handler, "/matter/"));
-    return strstr(s->handler.html, text_get(LANG_ZH, mark)) != NULL;
+    return strstr(s->handler.html, text_get(LANG_ZH, mark)) != nullptr;
 }
 
 static int64_t count(struct scene *s)
@@ -232,7 +232,7 @@ static void test_a_crisis_in_the_note_of_a_review_page(struct scene *s)
     CHECK(says(&s->manager, text_get(LANG_ZH, MSG_CRISIS_MARK)));
     look(&s->greeter, "/requests");
     CHECK(says(&s->greeter, answer.ticket) &&
-          strstr(s->greeter.html, text_get(LANG_ZH, MSG_CRISIS_MARK)) == NULL);
+          strstr(s->greeter.html, text_get(LANG_ZH, MSG_CRISIS_MARK)) == nullptr);
 }
 
 static void test_the_limit_and_the_slip(struct scene *s)
@@ -272,15 +272,15 @@ static void test_a_duplicate_at_the_staffs_kiosk(struct scene *s)
     work(s, OP_MERGE, s->ticket, FORMAT(",\"into\":\"%s\"", lead));
     phone_send(&s->phone, open_form(s), "words=Third+floor");
     CHECK(reads(s, &s->manager, lead, "Third floor") && list_shows(s, MSG_ADDITION_MARK));
-    SCOPED_BUF out = {0};
-    CHECK(query_ticket_opened_json(s->hub, s->phone.host.keys, lead, &out, NULL));
-    CHECK(strstr(out.data, "add_words") == NULL);
+    SCOPED_BUF out = {};
+    CHECK(query_ticket_opened_json(s->hub, s->phone.host.keys, lead, &out, nullptr));
+    CHECK(strstr(out.data, "add_words") == nullptr);
     struct desk desk = {
         .store = s->hub, .env = &s->phone.env, .keys = s->phone.host.keys, .now = TEST_NOW};
     json_auto_t *question = json_pack("{ss ss}", "what", "matter", "ticket", lead);
     CHECK(member_find(s->hub, "zhao", &desk.member));
     desk_answer(&desk, question, &out);
-    CHECK(strstr(out.data, "Third floor") != NULL && list_shows(s, MSG_ADDITION_MARK));
+    CHECK(strstr(out.data, "Third floor") != nullptr && list_shows(s, MSG_ADDITION_MARK));
     work(s, OP_REPLY, lead, ",\"note\":\"Thanks\"");
     CHECK(!list_shows(s, MSG_ADDITION_MARK));
 }
@@ -288,10 +288,10 @@ static void test_a_duplicate_at_the_staffs_kiosk(struct scene *s)
 /* A kiosk of 0.6 shows the first of "step", "is" and "kind" as it is, and any note. */
 static void test_the_event_for_an_older_kiosk(struct scene *s)
 {
-    SCOPED_BUF out = {0};
+    SCOPED_BUF out = {};
     phone_send(&s->phone, open_form(s), "words=Third+floor");
-    CHECK(query_ticket_opened_json(s->hub, s->phone.host.keys, s->ticket, &out, NULL));
-    CHECK(strstr(out.data, ",\"kind\":\"add_words\",\"note\":\"\"}") != NULL);
+    CHECK(query_ticket_opened_json(s->hub, s->phone.host.keys, s->ticket, &out, nullptr));
+    CHECK(strstr(out.data, ",\"kind\":\"add_words\",\"note\":\"\"}") != nullptr);
 }
 
 /* Files a request with a phone number, and makes it the scene's. `more` has further members. */
@@ -336,12 +336,12 @@ static void test_staff_correct_the_phone_number(struct scene *s)
         CHECK_INT(reads(s, &s->handler, s->ticket, warning), notes[i].warns);
         CHECK(says(&s->handler, "tel:13800000220") && says(&s->handler, added));
         look(&s->handler, added);
-        CHECK_INT(strstr(s->handler.html, "value=\"13800000202\"") != NULL, notes[i].suggests);
+        CHECK_INT(strstr(s->handler.html, "value=\"13800000202\"") != nullptr, notes[i].suggests);
     }
     look(&s->handler, plain);
-    CHECK(says(&s->handler, "正确的电话") && strstr(s->handler.html, "13800000202") == NULL);
+    CHECK(says(&s->handler, "正确的电话") && strstr(s->handler.html, "13800000202") == nullptr);
     look(&s->greeter, added);
-    CHECK(strstr(s->greeter.html, "13800000202") == NULL);
+    CHECK(strstr(s->greeter.html, "13800000202") == nullptr);
     /* She rings back, and learns that the note had a wrong digit too. */
     look(&s->handler, added);
     submit(&s->handler, "contact.save", "f.phone=13800000203&part=contact.save");
@@ -356,7 +356,7 @@ static void test_her_wishes_stand_by_the_reply(struct scene *s)
     file_with_phone(s, ",\"notify\":\"text\",\"lang\":\"en\"");
     CHECK(reads(s, &s->manager, s->ticket, english));
     CHECK(says(&s->manager, text_get(LANG_ZH, MSG_REQUESTS_WANTS_TEXT_BY_HAND)));
-    CHECK(strstr(s->manager.html, "13800000220") == NULL);
+    CHECK(strstr(s->manager.html, "13800000220") == nullptr);
     CHECK(!reads(s, &s->greeter, s->ticket, english));
     work(s, OP_TAKE, s->ticket, "");
     look(&s->handler, FORMAT("/matter/%s/done", s->ticket));

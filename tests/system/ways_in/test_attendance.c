@@ -14,7 +14,7 @@
 #include "system/ways_in/kiosk.h"
 #include "system/ways_in/web.h"
 
-enum { WEEK_DAYS = 7 };
+constexpr int WEEK_DAYS = 7;
 
 static bool is_web_open;
 
@@ -30,7 +30,7 @@ struct held_slip {
 static struct held_slip book_weekly(const char *phone)
 {
     const struct intent_answer *answer = &world.app.visit.submission.answer;
-    come(NULL);
+    come(nullptr);
     card_begin(&world.app);
     go(TEXT("field.name name.list key.王 field.address.1 name.done %s contact.agree card.save",
             phone));
@@ -58,7 +58,7 @@ static void run_timers(void)
 {
     bool has_changed = false;
     instant due = 0;
-    hub_step(world.hub, &arena, NULL, 0, NULL, &has_changed, &due);
+    hub_step(world.hub, &arena, nullptr, 0, nullptr, &has_changed, &due);
 }
 
 static void go_to_day(int day)
@@ -84,9 +84,9 @@ static int64_t count_present(const char *programme, int day)
 
 static const char *search(const char *form, const char *words)
 {
-    CHECK(words != NULL);
+    CHECK(words != nullptr);
     const char *field = "find=";
-    for (const char *at = words != NULL ? words : ""; *at != '\0'; at++) {
+    for (const char *at = words != nullptr ? words : ""; *at != '\0'; at++) {
         field = TEXT("%s%%%02X", field, (unsigned char)*at);
     }
     world_wait(&world, 1000);
@@ -155,8 +155,8 @@ static void test_a_confidential_booking_for_a_caller(void)
                         TEXT("phone=13900007788&f.name=Zhaolan&f.session=%s&f.seats=1&f.consent=1",
                              name_session("advice", 0))),
                "/slip/");
-    CHECK(link != NULL);
-    if (link == NULL) {
+    CHECK(link != nullptr);
+    if (link == nullptr) {
         return;
     }
     link = arena_strndup(&arena, link, strcspn(link, "\"#"));
@@ -168,7 +168,7 @@ static void test_a_confidential_booking_for_a_caller(void)
           !HAS(page, "咨询"));
     page = web_get("/guests");
     CHECK(HAS(page, "讲座") && !HAS(page, "面谈"));
-    check_in_at_desk(&(struct held_slip){"advice", number, number, "13900007788", NULL}, 0);
+    check_in_at_desk(&(struct held_slip){"advice", number, number, "13900007788", nullptr}, 0);
 
     CHECK(HAS(web_get("/ledger/corrections"), "面谈"));
     sign_in_as(MEMBER_GREETER);
@@ -189,7 +189,7 @@ static void test_a_class_without_a_check_in(const struct held_slip *slip)
     come(slip->qr);
     CHECK(HAS(read_screen(), "#ticket.done"));
     const struct draw_list *frame = app_frame(&world.app);
-    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(frame, cmd)) != NULL;) {
+    for (const struct draw_cmd *cmd = nullptr; (cmd = draw_next_node(frame, cmd)) != nullptr;) {
         if (cmd->node.trait == TRAIT_FILLED) {
             CHECK_STR(cmd->node.id, "ticket.arrive");
         }
@@ -236,8 +236,9 @@ static void test_ticking_the_next_day(void)
                            "{\"by\":\"head\",\"station\":\"demo\",\"event\":\"talk.2026-11-24\","
                            "\"date\":\"2026-11-24\",\"came\":9,\"minutes\":60,\"version\":1,"
                            "\"words\":\"\",\"teams\":[]}",
-                           NULL, &(struct apply_context){.arrived_at = world.now, .by_staff = true},
-                           NULL, &verdict),
+                           nullptr,
+                           &(struct apply_context){.arrived_at = world.now, .by_staff = true},
+                           nullptr, &verdict),
               OK);
     CHECK(HAS(web_send("/counter/there", ""), "记了 9 位"));
     CHECK_INT(read_figure(MEASURE_EVENTS), 1);
@@ -248,8 +249,8 @@ static void test_ticking_the_next_day(void)
                      "{\"by\":\"head\",\"station\":\"demo\",\"figure\":\"attendance\",\"n\":2,"
                      "\"first\":\"2026-11-24\",\"last\":\"2026-11-24\",\"grid\":\"\","
                      "\"words\":\"Paper\"}",
-                     NULL, &(struct apply_context){.arrived_at = world.now, .by_staff = true}, NULL,
-                     &verdict),
+                     nullptr, &(struct apply_context){.arrived_at = world.now, .by_staff = true},
+                     nullptr, &verdict),
         OK);
     CHECK(HAS(open_list("talk", 0), "已经补录了 2 人次"));
 
@@ -259,7 +260,7 @@ static void test_ticking_the_next_day(void)
 
 static void test_all_dates_on_one_page(const struct held_slip *slip)
 {
-    struct slip_date dates[BOOKING_DATES_MAX] = {0};
+    struct slip_date dates[BOOKING_DATES_MAX] = {};
     CHECK_INT(query_dates(world.store, slip->number, dates), 5);
     sign_in_as(MEMBER_HEAD);
     (void)web_get(TEXT("/slip/%s", dates[2].ticket));

@@ -34,7 +34,7 @@ static struct slip book_on_phone(const char *session, const char *number, const 
 
 static void open_at_kiosk(const char *session)
 {
-    come(NULL);
+    come(nullptr);
     app_go(&world.app, SCREEN_SESSION, session);
     world_wait(&world, 1000);
 }
@@ -174,8 +174,8 @@ static void test_several_days_are_one_form(void)
     (void)book_on_phone(name_session("care", 1), holder_make_phone(), days);
     CHECK_INT(count_booked("care.%"), 5);
     const char *second = strstr(phone.body, "name=\"drop.");
-    second = second != NULL ? strstr(second + 1, "name=\"drop.") : NULL;
-    CHECK(second != NULL &&
+    second = second != nullptr ? strstr(second + 1, "name=\"drop.") : nullptr;
+    CHECK(second != nullptr &&
           holder_send("cancel_some", TEXT("%.*s=on", (int)strcspn(second + 6, "\""), second + 6)));
     CHECK_INT(count_booked("care.%"), 4);
     CHECK_INT(count_booked(name_session("care", 2)), 1);
@@ -215,7 +215,7 @@ static void test_a_phone_changes_no_collector(void)
         struct phone_form form = phone_find_form(&phone, "value=\"children\"");
         phone_post(&phone, form.address,
                    TEXT("%s&%sname.1=Zhao&phone=%s", forms[i], form.fields, slip.phone));
-        CHECK_INT(phone.status, strstr(forms[i], "children") != NULL ? 303 : 400);
+        CHECK_INT(phone.status, strstr(forms[i], "children") != nullptr ? 303 : 400);
         CHECK(!phone_shows(&phone, "Lele") && !phone_shows(&phone, "Sun") &&
               !phone_shows(&phone, "Wang"));
         CHECK_INT(holder_read_int(&slip, named), 1);
@@ -312,7 +312,7 @@ static void test_staff_see_the_number_of_her_slip(void)
 static void test_staff_move_her_into_a_running_session(void)
 {
     const char *running = name_session("barber", 14);
-    phone.origin.cookies = NULL;
+    phone.origin.cookies = nullptr;
     holder_set_time(14, 17, 40);
     struct slip slip = holder_book_at_desk(name_session("barber", 15), 1, "");
     holder_open_page(slip.link);

@@ -22,7 +22,7 @@
 
 enum way { FORM, OFFLINE, REMARK, ADDED, SPOKEN, PHONE_FORM, PHONE_ADDED, PHONE_REOPEN, WAYS };
 enum channel_sort { NO_CHANNEL, ROBOT, PROVIDER, CHANNEL_SORTS };
-enum { DAY_HOUR = 11, NIGHT_HOUR = 22, MORNING_HOUR = 8, DELIVERIES_MAX = 16, CLAIMS_MAX = 8 };
+constexpr int DAY_HOUR = 11, NIGHT_HOUR = 22, MORNING_HOUR = 8, DELIVERIES_MAX = 16, CLAIMS_MAX = 8;
 
 static const struct words {
     const char *text, *line; /* a number that she must be given */
@@ -35,7 +35,7 @@ static const struct words {
     {"家里着火了", "119", true},
     {"被骗了十万，想死", "12356", true},
     {"我被骗了，刚转了钱", "96110", false},
-    {"楼下太吵", NULL, false},
+    {"楼下太吵", nullptr, false},
 };
 enum { WORDS = sizeof all_words / sizeof all_words[0] };
 
@@ -62,7 +62,7 @@ static void run_hub(struct scene *s)
         struct delivery out[DELIVERIES_MAX];
         bool has_changed = false;
         instant due = 0;
-        hub_step(world->hub, &s->arena, NULL, 0, NULL, &has_changed, &due);
+        hub_step(world->hub, &s->arena, nullptr, 0, nullptr, &has_changed, &due);
         CHECK_INT(store_begin(world->store), OK);
         n = notification_claim(world->store, &world->hub_keys, &s->arena, world->now, out,
                                DELIVERIES_MAX);
@@ -72,12 +72,12 @@ static void run_hub(struct scene *s)
             for (size_t k = 0; k < message->variables_len; k++) {
                 said = TEXT("%s %s", said, message->variables[k].value);
             }
-            EXPECT(strstr(said, MARKER) == NULL && strstr(said, "急难") == NULL);
+            EXPECT(strstr(said, MARKER) == nullptr && strstr(said, "急难") == nullptr);
             if (message->way != MESSAGING_TEXT &&
                 db_int(world->store->db, 0,
                        "SELECT 1 FROM notification WHERE id = ?1 AND topic = 'alarm'", "i",
                        one->row) != 0) {
-                EXPECT(strstr(said, "紧急留言") != NULL && strstr(said, "单号") == NULL);
+                EXPECT(strstr(said, "紧急留言") != nullptr && strstr(said, "单号") == nullptr);
                 s->rounds++;
             }
             notification_settle(world->store, one->row,
@@ -110,8 +110,8 @@ static void set_link(struct scene *s, enum link_state state)
 
 static const char *read_screen(struct scene *s)
 {
-    SCOPED_BUF text = {0};
-    dump_page(NULL, app_frame(&s->world.app), &text);
+    SCOPED_BUF text = {};
+    dump_page(nullptr, app_frame(&s->world.app), &text);
     return TEXT("%s", text.data);
 }
 
@@ -218,7 +218,7 @@ static const char *find_last_ticket(struct scene *s)
 
 static const char *send_cry(struct scene *s, enum way way, const char *text, bool has_number)
 {
-    const char *number = make_number(s, has_number), *read = NULL;
+    const char *number = make_number(s, has_number), *read = nullptr;
     set_link(s, way == OFFLINE ? LINK_OFFLINE : LINK_ONLINE);
     if (way == FORM || way == OFFLINE || way == REMARK) {
         read = (way == REMARK ? remark_at_kiosk : file_at_kiosk)(s, text, number);
@@ -256,18 +256,19 @@ static void answer_all(struct scene *s)
 {
     for (int64_t left = count_waiting(s); left > 0; left--) {
         const char *link = strstr(web_get("/"), "/ledger/alarm/one/");
-        EXPECT(link != NULL);
-        const char *page = web_get(TEXT("%.*s", link != NULL ? (int)strcspn(link, "?") : 0, link));
-        EXPECT(strstr(page, "tel:137") == NULL && strstr(page, MARKER) == NULL);
+        EXPECT(link != nullptr);
+        const char *page =
+            web_get(TEXT("%.*s", link != nullptr ? (int)strcspn(link, "?") : 0, link));
+        EXPECT(strstr(page, "tel:137") == nullptr && strstr(page, MARKER) == nullptr);
         page = web_send("value=\"alarm.take\"", "");
         run_hub(s);
         page = web_get(TEXT("%.18s", strstr(page, "/matter/")));
-        if (strstr(page, "/counter/open\"") != NULL) {
+        if (strstr(page, "/counter/open\"") != nullptr) {
             page = web_send("/counter/open\"", "");
         }
         const char *words = strstr(page, MARKER), *call = strstr(page, "tel:137");
-        EXPECT(words != NULL && (call == NULL || words < call));
-        EXPECT(strstr(page, "身边可能有人") != NULL);
+        EXPECT(words != nullptr && (call == nullptr || words < call));
+        EXPECT(strstr(page, "身边可能有人") != nullptr);
     }
     EXPECT(count_waiting(s) == 0);
 }
@@ -277,18 +278,18 @@ static void answer_all(struct scene *s)
 static void check_reading(struct scene *s, const char *read, const struct words *words,
                           bool is_told, bool is_night)
 {
-    bool promises = strstr(read, "马上通知值班的人") != NULL;
-    EXPECT(words->line == NULL || strstr(read, words->line) != NULL);
+    bool promises = strstr(read, "马上通知值班的人") != nullptr;
+    EXPECT(words->line == nullptr || strstr(read, words->line) != nullptr);
     EXPECT(promises == (words->is_danger && is_told));
-    EXPECT((strstr(read, "通知不到") != NULL) == (words->is_danger && !is_told));
-    EXPECT(!(promises && is_night) || strstr(read, "没留电话") != NULL);
-    EXPECT(promises || !is_night || words->line == NULL || strstr(read, "才有人看") != NULL);
+    EXPECT((strstr(read, "通知不到") != nullptr) == (words->is_danger && !is_told));
+    EXPECT(!(promises && is_night) || strstr(read, "没留电话") != nullptr);
+    EXPECT(promises || !is_night || words->line == nullptr || strstr(read, "才有人看") != nullptr);
 }
 
 static void try_case(struct scene *s, enum way way, int hour, bool has_number,
                      const struct words *words)
 {
-    struct alarm *shown = NULL;
+    struct alarm *shown = nullptr;
     bool has_channel = s->channel != NO_CHANNEL, is_night = hour == NIGHT_HOUR;
     bool rings = words->is_danger && has_channel, waits = is_night && !has_number;
     s->name = TEXT("way %d, channel %d, %d:00, number %d, %s", (int)way, (int)s->channel, hour,
@@ -405,9 +406,9 @@ static void open_scene(struct scene *s, const char *content)
     phone_open(&s->phone, world->store, &world->env, &world->hub_keys);
     struct verdict verdict;
     CHECK_INT(store_submit(world->store, OP_POSTER_ADD,
-                           TEXT("{\"station\":\"%s\",\"by\":\"head\"}", s->station), NULL,
+                           TEXT("{\"station\":\"%s\",\"by\":\"head\"}", s->station), nullptr,
                            &(struct apply_context){.arrived_at = world->now, .by_staff = true},
-                           NULL, &verdict),
+                           nullptr, &verdict),
               OK);
 }
 

@@ -9,7 +9,7 @@
 #include "support/check.h"
 #include "system/ways_in/kiosk.h"
 
-enum { MOVES_MAX = 8 };
+constexpr int MOVES_MAX = 8;
 
 enum move { BREAKS, MISTAKEN, VISITOR_MENDS, STAFF_MEND, OLDEST_DONE, NEWEST_REFUSED, MOVE_COUNT };
 static const char *const names[] = {"breaks",     "mistaken",    "visitor_mends",
@@ -27,7 +27,7 @@ struct facility {
 
 static void open_page(bool is_staff)
 {
-    come(is_staff ? world_badge : NULL);
+    come(is_staff ? world_badge : nullptr);
     if (is_staff) {
         go(world_pin);
     }
@@ -39,7 +39,7 @@ static void run_timers(void)
 {
     bool has_changed = false;
     instant due = 0;
-    hub_step(world.hub, &arena, NULL, 0, NULL, &has_changed, &due);
+    hub_step(world.hub, &arena, nullptr, 0, nullptr, &has_changed, &due);
     world_event(&world, (struct event){.kind = EVENT_DATA});
 }
 
@@ -109,7 +109,7 @@ static bool make(struct facility *model, enum move move)
 static bool compare(const struct facility *model)
 {
     open_page(false);
-    const char *wrong = NULL;
+    const char *wrong = nullptr;
     if (HAS(read_screen(), "#say.mended") != (model->fault >= 0)) {
         wrong = model->fault < 0 ? "it works, but is shown as broken"
                                  : "it is broken, but is shown as working";
@@ -128,10 +128,10 @@ static bool compare(const struct facility *model)
                          model->reports[i].state);
         }
     }
-    if (wrong != NULL) {
+    if (wrong != nullptr) {
         check_fail("%s, after%s", wrong, model->history);
     }
-    return wrong == NULL;
+    return wrong == nullptr;
 }
 
 static bool is_allowed(enum move move, bool is_broken, bool has_open_report)

@@ -53,16 +53,19 @@ static const struct difference {
     bool succeeds;
     const char *reason;
 } differences[] = {
-    {HOLDER_ACCEPT, BY(DESK), NULL, false, "staff note the answer on their list of people to tell"},
-    {HOLDER_ARRIVE, BY(PHONE), NULL, false, "a phone does not show that its holder has come"},
-    {HOLDER_CHANGE_HOURS, BY(KIOSK) | BY(PHONE), NULL, false, "only staff see a room's whole day"},
+    {HOLDER_ACCEPT, BY(DESK), nullptr, false,
+     "staff note the answer on their list of people to tell"},
+    {HOLDER_ARRIVE, BY(PHONE), nullptr, false, "a phone does not show that its holder has come"},
+    {HOLDER_CHANGE_HOURS, BY(KIOSK) | BY(PHONE), nullptr, false,
+     "only staff see a room's whole day"},
     {HOLDER_CHANGE_DATE, BY(PHONE), "room", false, "rooms are not booked on phones"},
-    {HOLDER_NAME_CHILD, BY(DESK), NULL, false, "the desk asks for the name with the larger party"},
-    {HOLDER_NAME_COLLECTORS, BY(PHONE) | BY(DESK), NULL, false,
+    {HOLDER_NAME_CHILD, BY(DESK), nullptr, false,
+     "the desk asks for the name with the larger party"},
+    {HOLDER_NAME_COLLECTORS, BY(PHONE) | BY(DESK), nullptr, false,
      "a link can be forwarded, and a caller can be anybody"},
     {HOLDER_RENAME, BY(PHONE), "care", false, "the holder collects the child"},
     {HOLDER_RENAME, BY(KIOSK), "talk", true, "the scan first checks an absentee in"},
-    {HOLDER_RENAME, BY(DESK), NULL, true, "staff correct a record at any time"},
+    {HOLDER_RENAME, BY(DESK), nullptr, true, "staff correct a record at any time"},
 };
 enum { DIFFERENCES = sizeof differences / sizeof differences[0] };
 
@@ -114,7 +117,7 @@ static void reach(struct move_trial *trial)
     enum stage stage = trial->state->stage;
     int day = trial->day += 3;
     const char *session = name_own_session(trial, day);
-    struct slip rival = {0};
+    struct slip rival = {};
     holder_set_time(day - 1, 10, 0);
     for (int i = 0; i < 2 && (stage == WAITING || stage == OFFERED); i++) {
         rival = holder_book_at_desk(session, 2, "");
@@ -228,8 +231,8 @@ static void try_on_phone(const struct move_trial *trial, enum holder_move move)
         const char *timed = TEXT("name=\"session\" value=\"%s@", trial->other);
         const char *at = strstr(phone.body, timed);
         press_on_phone("session",
-                       at != NULL
-                           ? TEXT("%s@%lld", trial->other, strtoll(at + strlen(timed), NULL, 10))
+                       at != nullptr
+                           ? TEXT("%s@%lld", trial->other, strtoll(at + strlen(timed), nullptr, 10))
                            : trial->other,
                        "");
     } else if (move == HOLDER_CHANGE_TURN) {
@@ -263,9 +266,9 @@ static void try_at_desk(const struct move_trial *trial, enum holder_move move)
         [HOLDER_ARRIVE] = "value=\"check_in\""};
     const char *details = TEXT("/ledger/contact/%s", trial->slip.number);
     const char *page = web_get(TEXT("/slip/%s", trial->slip.number));
-    if (marks[move] != NULL && HAS(page, marks[move])) {
+    if (marks[move] != nullptr && HAS(page, marks[move])) {
         (void)web_send(marks[move], move == HOLDER_CHANGE_PARTY ? "child.2=NANA" : "");
-    } else if (marks[move] == NULL && HAS(page, details) &&
+    } else if (marks[move] == nullptr && HAS(page, details) &&
                HAS(web_get(details), move == HOLDER_RENAME ? "f.name" : "f.child_1")) {
         (void)web_send("contact.save",
                        TEXT("part=contact.save&f.phone=%s&%s", trial->slip.phone,
@@ -308,7 +311,7 @@ static bool is_expected(const struct state *state, enum holder_move move, enum w
     for (size_t i = 0; i < DIFFERENCES; i++) {
         const struct difference *one = &differences[i];
         if (one->move == move && (one->ways & 1U << way) != 0 && one->succeeds != succeeds &&
-            (one->programme == NULL || str_equal(one->programme, state->programme))) {
+            (one->programme == nullptr || str_equal(one->programme, state->programme))) {
             is_used[i] = true;
             return one->succeeds;
         }
@@ -322,8 +325,8 @@ int main(void)
         [WAY_KIOSK] = "the kiosk", [WAY_PHONE] = "the phone", [WAY_DESK] = "the desk"};
     static void (*const ways[])(const struct move_trial *, enum holder_move) = {
         [WAY_KIOSK] = try_at_kiosk, [WAY_PHONE] = try_on_phone, [WAY_DESK] = try_at_desk};
-    struct move_trial trial = {0};
-    bool is_used[DIFFERENCES] = {0};
+    struct move_trial trial = {};
+    bool is_used[DIFFERENCES] = {};
     holder_open();
     world_publish_changed(&world, WAYS_CONTENT, "series", "talk",
                           "{\"contact\":{\"name\":\"full\"}}");

@@ -32,9 +32,9 @@ static bool has_sealed(struct world *world, const char *words)
     struct db *db = store_db(world->store);
     char text[INTENT_JSON_MAX] = "";
     json_auto_t *opened = envelope_open(world->store, &world->hub_keys,
-                                        db_int(db, 0, "SELECT max(op) FROM envelope", ""), NULL);
+                                        db_int(db, 0, "SELECT max(op) FROM envelope", ""), nullptr);
     (void)json_dumpb(opened, text, sizeof text - 1, JSON_COMPACT);
-    return strstr(text, words) != NULL &&
+    return strstr(text, words) != nullptr &&
            db_int(db, 0, "SELECT count(*) FROM op WHERE instr(body, ?1) > 0", "s", words) == 0;
 }
 
@@ -83,7 +83,7 @@ static void test_a_recording(struct world *world)
     scan(world, slip.qr);
     touch(world, "ticket.add note.open note.start note.stop note.keep addition.next field.agree");
     CHECK(has_sealed(world, "一段语音") && has_sealed(world, "},\"note\":\"T2dn"));
-    CHECK(world->app.visit.note.ogg.data == NULL);
+    CHECK(world->app.visit.note.ogg.data == nullptr);
 }
 
 static void test_a_note_on_the_review(struct world *world)

@@ -55,7 +55,7 @@ static void test_a_pair_whose_time_has_gone_is_refused(void)
     CHECK(phone_shows(&phone, name_time(1, 17, 0)) && phone_shows(&phone, name_time(1, 18, 0)));
     CHECK(!phone_shows(&phone, TEXT("value=\"%s\"", name_time(1, 17, 30))));
 
-    come(NULL);
+    come(nullptr);
     app_go(&world.app, SCREEN_SESSION, session);
     world_wait(&world, 1000);
     (void)try_to_go("party.more");
@@ -66,7 +66,7 @@ static void test_a_pair_at_the_kiosk_hears_that_its_time_has_gone(void)
 {
     const char *session = name_session("barber", 9);
     (void)book_turn(9, 1, 18, 30);
-    come(NULL);
+    come(nullptr);
     app_go(&world.app, SCREEN_SESSION, session);
     go("party.more turn.1730 session.book field.name WANG name.done 13600000007 contact.agree");
     struct slip other = book_turn(9, 1, 17, 30);
@@ -197,7 +197,7 @@ static void test_only_staff_correct_other_numbers(void)
 
 static void test_the_kiosk_corrects_its_number(void)
 {
-    come(NULL);
+    come(nullptr);
     app_go(&world.app, SCREEN_SESSION, name_session("barber", 10));
     go("session.book field.name WANG name.done 13600000001 contact.agree submit");
     struct slip slip = holder_find_slip("13600000001");
@@ -257,7 +257,7 @@ static void test_the_empty_seat_of_a_short_party(void)
     CHECK_INT(holder_read_int(&pair, "came"), 1);
     CHECK_INT(holder_read_int(&waiter, "state = 'waiting'"), 1);
     const char *row = strstr(web_get("/guests"), TEXT("/slip/%s", pair.number));
-    CHECK(row != NULL && HAS(TEXT("%.*s", (int)(strstr(row, "</small>") - row), row), "1 位"));
+    CHECK(row != nullptr && HAS(TEXT("%.*s", (int)(strstr(row, "</small>") - row), row), "1 位"));
     (void)web_send(there, "seats=1");
     struct slip walk_in = holder_find_slip("");
     CHECK_INT(holder_read_int(&walk_in, "state = 'checked_in'"), 1);
@@ -310,7 +310,7 @@ static void test_a_linked_kiosk_sells_only_turns_in_a_row(void)
     const char *set_turn = "UPDATE booking SET turn_s = ?2 WHERE ticket = ?1";
     world_set_alone(&world, false);
     world.app.link.state = LINK_ONLINE;
-    come(NULL);
+    come(nullptr);
     db_run(world.store->db, set_turn, "si", last.number, (int64_t)-1);
     app_go(&world.app, SCREEN_SESSION, name_session("barber", 17));
     db_run(world.store->db, set_turn, "si", last.number, (int64_t)90 * MINUTE_S);
@@ -326,14 +326,14 @@ static void test_a_scan_behind_a_warning_page(void)
     phone.origin.cookies = STAFF_PHONE_MARK;
     holder_open_page(TEXT("%s?continueFlag=1", slip.link));
     CHECK(str_starts(phone.location, "/counter" STAFF_PHONE_SCAN));
-    phone.origin.cookies = NULL;
+    phone.origin.cookies = nullptr;
 }
 
 static void test_a_rider_is_told_to_scan_for_an_activity(void)
 {
     for (int hour = 9; hour <= 17; hour += 8) {
         holder_set_time(13, hour, 0);
-        come(NULL);
+        come(nullptr);
         app_go(&world.app, SCREEN_PRESENT, "");
         world_wait(&world, 100);
         CHECK_INT(HAS(read_screen(), "约了活动的，还要扫码"), hour == 17);

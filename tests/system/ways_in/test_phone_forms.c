@@ -54,12 +54,12 @@ static struct filed read_last(void)
         db_query(world.store->db,
                  FILED_SELECT " FROM request r JOIN op o ON o.n = r.op ORDER BY r.op DESC", "");
     if (!query_next(row)) {
-        return (struct filed){"", NULL};
+        return (struct filed){"", nullptr};
     }
     struct ledger_call call = {
         .store = world.store, .keys = &world.hub_keys, .arena = &paper.arena};
     int64_t op = query_int(row, FILED_COLUMN_OP);
-    json_auto_t *body = json_loads(query_text(row, FILED_COLUMN_BODY), 0, NULL);
+    json_auto_t *body = json_loads(query_text(row, FILED_COLUMN_BODY), 0, nullptr);
     struct filed filed = {TEXT("%s", query_text(row, FILED_COLUMN_TICKET)),
                           json_pack("{ss ss ss sI sO?}", "kind", query_text(row, FILED_COLUMN_KIND),
                                     "urgency", query_text(row, FILED_COLUMN_URGENCY), "grid",
@@ -75,7 +75,7 @@ static struct filed read_last(void)
 
 static int read_day(const char *text)
 {
-    struct date date = {0};
+    struct date date = {};
     CHECK(date_parse(TEXT("%.10s", text), &date));
     return (int)day_of_date(date);
 }
@@ -88,7 +88,7 @@ static void put_option(struct buf *out, const struct field *field, const char *c
     } else {
         buf_printf(out, "&f.a.%s.o.%s=1", field->id, id);
     }
-    if (detail != NULL) {
+    if (detail != nullptr) {
         buf_printf(out, "&f.a.%s.d.%s=%s", field->id, id, detail + 1);
     }
 }
@@ -118,7 +118,7 @@ static void put_answer(struct buf *out, const struct field *field, const json_t 
         const char *one = json_string_value(json_array_get(answer, i));
         if (field->kind == FIELD_HALFDAYS) {
             buf_printf(out, "&f.a.%s.h.%d.%d=1", field->id, read_day(one),
-                       strstr(one, ".pm") != NULL);
+                       strstr(one, ".pm") != nullptr);
         } else {
             put_option(out, field, one);
         }
@@ -127,9 +127,9 @@ static void put_answer(struct buf *out, const struct field *field, const json_t 
         put_place(out, field->id, answer);
     } else if (json_is_integer(answer)) {
         buf_printf(out, "&f.a.%s=%d", field->id, (int)json_integer_value(answer));
-    } else if (text != NULL && field->kind == FIELD_CHOICE) {
+    } else if (text != nullptr && field->kind == FIELD_CHOICE) {
         put_option(out, field, text);
-    } else if (text != NULL) {
+    } else if (text != nullptr) {
         buf_printf(out, "&f.a.%s=%s", field->id,
                    field->kind == FIELD_DATE ? TEXT("%d", read_day(text)) : text);
     }
@@ -138,7 +138,7 @@ static void put_answer(struct buf *out, const struct field *field, const json_t 
 static const char *write_form(const struct request_kind *kind, const json_t *facts)
 {
     const json_t *person = json_object_get(facts, "person");
-    SCOPED_BUF out = {0};
+    SCOPED_BUF out = {};
     buf_printf(&out, "join=own&f.consent=1&phone=%s&f.name=%s&f.address=%s",
                row_text(person, "phone"), row_text(person, "name"), row_text(person, "address"));
     for (const struct field *field = kind->fields; field < kind->fields + kind->fields_len;
@@ -161,7 +161,7 @@ static bool is_linked(const struct request_kind *kind)
 static void send_shown_form(const char *values)
 {
     /* Like the visitor at the kiosk, she agrees to every outside reader. */
-    for (const char *at = phone.body; (at = strstr(at + 1, "name=\"f.reader.")) != NULL;) {
+    for (const char *at = phone.body; (at = strstr(at + 1, "name=\"f.reader.")) != nullptr;) {
         at += strlen("name=\"");
         values = TEXT("%s&%.*s=" CONSENT_YES, values, (int)strcspn(at, "\""), at);
     }
@@ -176,7 +176,7 @@ static void send_form(const char *kind, const char *values)
 
 static struct slip_held file_at_kiosk(const struct request_kind *kind)
 {
-    struct slip_held slip = {0};
+    struct slip_held slip = {};
     her.now = world.now + HOUR_S / 6;
     her.errand = (struct errand){.screen = SCREEN_REQUEST,
                                  .ref = kind->id,
@@ -192,7 +192,7 @@ static void check_keeping(const struct request_kind *kind)
     struct slip_held slip = file_at_kiosk(kind);
     const char *code = strstr(slip.qr, slip.number);
     phone.now = 0;
-    phone_get(&phone, TEXT("/T/%s", code != NULL ? code : ""));
+    phone_get(&phone, TEXT("/T/%s", code != nullptr ? code : ""));
     CHECK(phone.status == 200 && phone_shows(&phone, "id=\"code\""));
     CHECK(phone_shows(&phone, "id=\"keep\"") !=
           request_is_discreet(world.app.setup.catalogue, kind));
@@ -229,7 +229,7 @@ static void test_every_form(void)
     for (size_t i = 0; i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
         if (kind->visitors == 0 || !request_is_offered(kind, "demo") ||
-            strstr(on_walls, TEXT(" %s ", kind->id)) != NULL) {
+            strstr(on_walls, TEXT(" %s ", kind->id)) != nullptr) {
             continue;
         }
         if (poster_is_too_private(catalogue, kind)) {
@@ -256,9 +256,9 @@ struct subject {
 static void check_says(const struct subject *subject, const char *surface, const char *text,
                        bool has_fee)
 {
-    if (strstr(text, subject->heading) == NULL ||
-        (has_fee && subject->fee != NULL && strstr(text, subject->fee) == NULL) ||
-        (subject->hidden != NULL && strstr(text, subject->hidden) != NULL)) {
+    if (strstr(text, subject->heading) == nullptr ||
+        (has_fee && subject->fee != nullptr && strstr(text, subject->fee) == nullptr) ||
+        (subject->hidden != nullptr && strstr(text, subject->hidden) != nullptr)) {
         check_fail("%s: %s lacks %s or its fee, or says too much", subject->id, surface,
                    subject->heading);
     }
@@ -266,10 +266,10 @@ static void check_says(const struct subject *subject, const char *surface, const
 
 static const char *read_title(void)
 {
-    SCOPED_BUF text = {0};
-    dump_page(NULL, app_frame(&world.app), &text);
+    SCOPED_BUF text = {};
+    dump_page(nullptr, app_frame(&world.app), &text);
     const char *title = strstr(text.data, "  title ");
-    title = title != NULL ? TEXT("%.*s", (int)strcspn(title, "\n"), title) : "";
+    title = title != nullptr ? TEXT("%.*s", (int)strcspn(title, "\n"), title) : "";
     return title;
 }
 
@@ -278,7 +278,7 @@ static void check_receipts(const struct subject *subject, const struct slip_held
 {
     struct slip_data slip;
     CHECK(submission_slip(&world.app, &paper.arena, &slip));
-    const char *paid = slip.cost.text != NULL ? slip.cost.text : "";
+    const char *paid = slip.cost.text != nullptr ? slip.cost.text : "";
     check_says(subject, "the slip", TEXT("%s %s", slip.title, paid), true);
     visitor_arrive(&her);
     visitor_scan(&her, held->qr);
@@ -294,10 +294,10 @@ static void check_service_on_phone(const struct subject *subject, const struct r
     struct filed filed = read_last();
     phone_get(&phone, TEXT("/S/demo/services/service/%s", subject->id));
     const char *link = strstr(phone.body, TEXT("R/demo/%s", form->id));
-    if (link != NULL) {
+    if (link != nullptr) {
         char *address = arena_printf(&paper.arena, "/%.*s", (int)strcspn(link, "\""), link);
         char *joint = strstr(address, "&amp;");
-        phone_get(&phone, joint != NULL
+        phone_get(&phone, joint != nullptr
                               ? TEXT("%.*s&%s", (int)(joint - address), address, joint + 5)
                               : address);
         check_says(subject, "the form on a phone", phone.body, true);
@@ -315,11 +315,11 @@ static void check_service(const struct service *service, const struct request_ki
     bool is_hidden = request_is_discreet(world.app.setup.catalogue, form) ||
                      (request_find_answer(form, service->settles, &field, &option) &&
                       form->fields[field].class != FIELD_CLASS_OPEN);
-    bool is_own = strstr(form->shown.zh, service->name.zh) == NULL;
+    bool is_own = strstr(form->shown.zh, service->name.zh) == nullptr;
     const struct subject subject = {service->id, is_hidden ? form->shown.zh : service->name.zh,
-                                    is_hidden ? NULL : service->facts.cost.zh,
-                                    is_hidden && is_own ? service->name.zh : NULL};
-    struct slip_held slip = {0};
+                                    is_hidden ? nullptr : service->facts.cost.zh,
+                                    is_hidden && is_own ? service->name.zh : nullptr};
+    struct slip_held slip = {};
     her.now = world.now + HOUR_S / 6;
     her.errand = (struct errand){.screen = SCREEN_SERVICE,
                                  .ref = service->id,
@@ -344,7 +344,8 @@ static void test_every_service(void)
     for (size_t i = 0; i < catalogue->services_len; i++) {
         const struct service *service = &catalogue->services[i];
         const struct request_kind *form = services_find_form(catalogue, service, "demo");
-        if (form != NULL && service->ways_len == 0 && catalogue_is_for(service->station, "demo")) {
+        if (form != nullptr && service->ways_len == 0 &&
+            catalogue_is_for(service->station, "demo")) {
             check_service(service, form);
             checked++;
         }
@@ -356,7 +357,7 @@ static void test_a_report_is_headed_by_her_choice(void)
 {
     const struct request_kind *form = catalogue_find_request(world.app.setup.catalogue, "property");
     struct slip_held slip = file_at_kiosk(form);
-    check_receipts(&(struct subject){"property", "楼道灯不亮", NULL, NULL}, &slip);
+    check_receipts(&(struct subject){"property", "楼道灯不亮", nullptr, nullptr}, &slip);
     CHECK(phone_shows(&phone, "楼道灯不亮 · <span"));
 }
 
@@ -364,9 +365,9 @@ static void work(enum op_kind kind, const char *ticket, const char *more)
 {
     struct verdict verdict;
     CHECK_INT(store_submit(world.store, kind,
-                           TEXT("{\"ticket\":\"%s\",\"by\":\"head\"%s}", ticket, more), NULL,
-                           &(struct apply_context){.arrived_at = world.now, .by_staff = true}, NULL,
-                           &verdict),
+                           TEXT("{\"ticket\":\"%s\",\"by\":\"head\"%s}", ticket, more), nullptr,
+                           &(struct apply_context){.arrived_at = world.now, .by_staff = true},
+                           nullptr, &verdict),
               OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
@@ -442,8 +443,8 @@ static void test_a_visit_is_confirmed_and_can_be_reopened_with_words(void)
     CHECK(phone_shows(&phone, text_get(LANG_ZH, MSG_PHONES_RATED_REOPENED)));
     CHECK(phone_shows(&phone, TEXT("<h1>%s", text_get(LANG_ZH, MSG_PHONES_STEP_RECEIVED))));
     const struct addition *words =
-        additions_list(world.store, &world.hub_keys, NULL, ticket, &paper.arena);
-    CHECK(words != NULL && str_equal(words->text, "Still dark"));
+        additions_list(world.store, &world.hub_keys, nullptr, ticket, &paper.arena);
+    CHECK(words != nullptr && str_equal(words->text, "Still dark"));
     CHECK_INT(db_int(world.store->db, 0,
                      "SELECT count(*) FROM ticket_event WHERE ticket = ?1 AND kind = 'reopen'", "s",
                      ticket),
@@ -463,8 +464,9 @@ int main(void)
     CHECK(!is_linked(catalogue_find_request(world.app.setup.catalogue, "message")) &&
           phone.status == 200);
     CHECK_INT(store_submit(world.store, OP_POSTER_ADD, "{\"station\":\"demo\",\"by\":\"head\"}",
-                           NULL, &(struct apply_context){.arrived_at = world.now, .by_staff = true},
-                           NULL, &verdict),
+                           nullptr,
+                           &(struct apply_context){.arrived_at = world.now, .by_staff = true},
+                           nullptr, &verdict),
               OK);
     test_every_form();
     test_free_text_is_limited_by_width();

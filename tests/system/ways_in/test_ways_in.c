@@ -102,9 +102,10 @@ static void check_told(const struct ticket_trial *trial, const char *surface, co
     char number[NUMBER_SHOWN_SIZE];
     unsigned told = trial->kind->told & ~(trial->way >= WALK_IN_DESK ? ARRIVAL : 0U);
     number_show(find_last_ticket(), number);
-    expect(trial, strstr(text, number) != NULL, TEXT("%s lacks the number", surface));
+    expect(trial, strstr(text, number) != nullptr, TEXT("%s lacks the number", surface));
     for (size_t i = 0; i < sizeof phrases / sizeof phrases[0]; i++) {
-        expect(trial, (strstr(text, phrases[i].words) != NULL) == ((told & phrases[i].told) != 0),
+        expect(trial,
+               (strstr(text, phrases[i].words) != nullptr) == ((told & phrases[i].told) != 0),
                TEXT("%s is wrong about %s", surface, phrases[i].words));
     }
 }
@@ -115,12 +116,12 @@ static const char *recall(const char *label)
     char number[NUMBER_SHOWN_SIZE];
     const char *text = "";
     number_show(world.app.visit.submission.answer.ticket, number);
-    for (struct passage *passage = her.errand.transcript->passages; passage != NULL;
+    for (struct passage *passage = her.errand.transcript->passages; passage != nullptr;
          passage = passage->next) {
-        for (struct phrase *one = passage->phrases; one != NULL && str_equal(passage->label, label);
-             one = one->next) {
+        for (struct phrase *one = passage->phrases;
+             one != nullptr && str_equal(passage->label, label); one = one->next) {
             text = TEXT("%s\n%s", text,
-                        strstr(one->text, "XXX-XXXX-XXX") != NULL ? number : one->text);
+                        strstr(one->text, "XXX-XXXX-XXX") != nullptr ? number : one->text);
         }
     }
     return text;
@@ -251,19 +252,19 @@ static void use_form(const struct ticket_trial *trial)
 /* The greeter first puts the questions off. */
 static void walk_in_at_desk(const struct ticket_trial *trial)
 {
-    const char *link = NULL;
+    const char *link = nullptr;
     bool is_asked = trial->kind->required != 0;
     (void)web_get("/guests");
-    expect(trial, (strstr(web_send(trial->session, "seats=1"), "以后再补") != NULL) == is_asked,
+    expect(trial, (strstr(web_send(trial->session, "seats=1"), "以后再补") != nullptr) == is_asked,
            "the greeter is asked wrongly");
     link = TEXT("/ledger/contact/%s", find_last_ticket());
-    expect(trial, strstr(web_get("/guests"), link) != NULL, "no details can be added");
+    expect(trial, strstr(web_get("/guests"), link) != nullptr, "no details can be added");
     if (is_asked) {
         (void)web_get(link);
         use_form(trial);
-        expect(trial, strstr(web_get("/guests"), link) == NULL, "the reminder stays");
+        expect(trial, strstr(web_get("/guests"), link) == nullptr, "the reminder stays");
         const char *form = web_get(link);
-        expect(trial, strstr(form, "正确的电话") != NULL && strstr(form, "已经保存") == NULL,
+        expect(trial, strstr(form, "正确的电话") != nullptr && strstr(form, "已经保存") == nullptr,
                "a new form claims to be saved");
     }
 }
@@ -283,15 +284,16 @@ static void walk_in_at_kiosk(const struct ticket_trial *trial)
     type(world_pin);
     CHECK(walk_tap(&her.walk, "#staff.guests") && walk_tap(&her.walk, "#guests.there"));
     const struct draw_list *list = app_frame(&world.app);
-    const struct draw_cmd *cmd = draw_next_node(list, NULL);
-    while (cmd != NULL && !(cmd->node.action.kind == ACT_CHOOSE &&
-                            str_equal(cmd->node.action.ref, trial->session))) {
+    const struct draw_cmd *cmd = draw_next_node(list, nullptr);
+    while (cmd != nullptr && !(cmd->node.action.kind == ACT_CHOOSE &&
+                               str_equal(cmd->node.action.ref, trial->session))) {
         cmd = draw_next_node(list, cmd);
     }
-    CHECK(cmd != NULL && world_tap(&world, TEXT("#%s", cmd->node.id)));
+    CHECK(cmd != nullptr && world_tap(&world, TEXT("#%s", cmd->node.id)));
     for (unsigned answer = CHILD; answer <= NAME; answer <<= 1) {
         if ((trial->kind->required & answer) != 0) {
-            expect(trial, visitor_find(&her, "contact.save") == NULL, "it can be saved too early");
+            expect(trial, visitor_find(&her, "contact.save") == nullptr,
+                   "it can be saved too early");
             type(typed[answer]);
             expect(trial, world_tap(&world, answer == NUMBER ? "#write.done" : "#key.done"),
                    "a question is missing");
@@ -321,11 +323,11 @@ static void run(const struct kind *kind, enum way way)
     }
     const char *slip = web_get(TEXT("/slip/%s", find_last_ticket()));
     check_told(&trial, "the desk's slip", slip);
-    expect(&trial, (strstr(slip, "冒火花") != NULL) == (kind->sort == REQUEST),
+    expect(&trial, (strstr(slip, "冒火花") != nullptr) == (kind->sort == REQUEST),
            "the slip is wrong about the answer");
-    expect(&trial, strstr(slip, "查询码 ") != NULL, "the slip lacks the look-up code");
+    expect(&trial, strstr(slip, "查询码 ") != nullptr, "the slip lacks the look-up code");
     const char *title = kind->sort == REQUEST ? "冒火花</h2>" : TEXT("<h2>%s</h2>", kind->shown);
-    expect(&trial, strstr(slip, title) != NULL, "the title is wrong");
+    expect(&trial, strstr(slip, title) != nullptr, "the title is wrong");
 }
 
 static void hang_poster(void)
@@ -335,8 +337,9 @@ static void hang_poster(void)
     struct report_code code;
     char id[POSTER_ID_SIZE], text[REPORT_CODE_SIZE];
     CHECK_INT(store_submit(world.store, OP_POSTER_ADD, "{\"station\":\"demo\",\"by\":\"head\"}",
-                           NULL, &(struct apply_context){.arrived_at = world.now, .by_staff = true},
-                           &op, &verdict),
+                           nullptr,
+                           &(struct apply_context){.arrived_at = world.now, .by_staff = true}, &op,
+                           &verdict),
               OK);
     hex_encode(op.bytes, sizeof op.bytes, id);
     report_code_sign(&world.hub_keys, id, &code);

@@ -48,7 +48,7 @@ static int64_t count_waiting(const char *session)
 
 static void open_at_kiosk(const char *session)
 {
-    come(NULL);
+    come(nullptr);
     app_go(&world.app, SCREEN_SESSION, session);
     world_wait(&world, 1000);
 }

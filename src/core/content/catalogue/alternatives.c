@@ -14,7 +14,7 @@ static bool has_series(const struct service_way *way, const char *id)
 
 static bool have_same_terms(const struct series *a, const struct series *b)
 {
-    return a != NULL && b != NULL && str_equal(a->station, b->station) &&
+    return a != nullptr && b != nullptr && str_equal(a->station, b->station) &&
            a->is_confidential == b->is_confidential && a->is_collected == b->is_collected &&
            a->contact.phone == b->contact.phone && a->contact.name == b->contact.name &&
            a->contact.erase_days == b->contact.erase_days;

@@ -15,43 +15,43 @@
 const struct estate *catalogue_recall_estate(const struct catalogue *catalogue, const char *id)
 {
     const struct estate *found = catalogue_find_estate(catalogue, id);
-    return found == NULL && catalogue->retired != NULL
+    return found == nullptr && catalogue->retired != nullptr
                ? catalogue_find_estate(catalogue->retired, id)
                : found;
 }
 
 const struct building_run *building_find_run(const struct estate *estate, int64_t number)
 {
-    for (size_t i = 0; estate != NULL && i < estate->buildings_len; i++) {
+    for (size_t i = 0; estate != nullptr && i < estate->buildings_len; i++) {
         if (estate->buildings[i].first <= number && number <= estate->buildings[i].last) {
             return &estate->buildings[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *building_find_label(const struct estate *estate, int64_t number, enum lang lang)
 {
-    for (size_t i = 0; estate != NULL && i < estate->labels_len; i++) {
+    for (size_t i = 0; estate != nullptr && i < estate->labels_len; i++) {
         if (estate->labels[i].number == number) {
             return text_in(estate->labels[i].name, lang);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *building_find_plan_label(const struct catalogue *catalogue, const char *station,
                                      const struct plan_point *point, enum lang lang)
 {
     const struct ground_plan *plan = catalogue_find_plan(catalogue, station);
-    const struct estate *named = NULL, *last = NULL;
+    const struct estate *named = nullptr, *last = nullptr;
     size_t n = 0;
-    for (size_t i = 0; plan != NULL && i < catalogue->estates_len; i++) {
+    for (size_t i = 0; plan != nullptr && i < catalogue->estates_len; i++) {
         if (catalogue_is_for(catalogue->estates[i].station, station)) {
             last = &catalogue->estates[i];
             n++;
-            if (strstr(plan->name.zh, last->name.zh) != NULL &&
-                (named == NULL || strlen(last->name.zh) > strlen(named->name.zh))) {
+            if (strstr(plan->name.zh, last->name.zh) != nullptr &&
+                (named == nullptr || strlen(last->name.zh) > strlen(named->name.zh))) {
                 named = last;
             }
         }
@@ -73,8 +73,8 @@ bool building_has_labels(const struct catalogue *catalogue, const char *station)
 /* ---- reading ---- */
 
 /* A symbol is a character in its plain form, or NUMBER plus the value of a whole number. */
-enum { NUMBER = 0x200000 };
-enum { AFTER_NAME = ADDRESS_BUILDING | ADDRESS_VAGUE | ADDRESS_ONLY_ZH };
+constexpr int NUMBER = 0x200000;
+constexpr int AFTER_NAME = ADDRESS_BUILDING | ADDRESS_VAGUE | ADDRESS_ONLY_ZH;
 
 /* Returns 0 at the end of the text. */
 static uint32_t take_symbol(const char **at)
@@ -126,8 +126,8 @@ static struct building_match match_label(const char *label, const char *text, co
 struct building_match building_read_start(const struct estate *estate, const char *text)
 {
     const char *at = skip_word(text, ADDRESS_BEFORE);
-    struct building_match best = {0};
-    for (size_t i = 0; estate != NULL && i < estate->labels_len * LANG_COUNT; i++) {
+    struct building_match best = {};
+    for (size_t i = 0; estate != nullptr && i < estate->labels_len * LANG_COUNT; i++) {
         const struct building_label *label = &estate->labels[i / LANG_COUNT];
         struct building_match match =
             match_label(text_in(label->name, (enum lang)(i % LANG_COUNT)), text, at);
@@ -141,8 +141,8 @@ struct building_match building_read_start(const struct estate *estate, const cha
     }
     int32_t number = (int32_t)take_symbol(&at) - NUMBER;
     size_t len = number >= 0 ? (size_t)(skip_word(at, AFTER_NAME) - text) : 0;
-    bool is_plain = building_find_run(estate, number) != NULL &&
-                    building_find_label(estate, number, LANG_ZH) == NULL;
+    bool is_plain = building_find_run(estate, number) != nullptr &&
+                    building_find_label(estate, number, LANG_ZH) == nullptr;
     if (len > best.len || (len == best.len && is_plain)) {
         best = (struct building_match){.number = is_plain ? number : 0, .len = len};
     }
@@ -159,7 +159,7 @@ bool building_is_group(const struct estate *estate, int64_t number)
 {
     const struct building_run *run = building_find_run(estate, number);
     const char *at = building_find_label(estate, number, LANG_ZH);
-    if (at == NULL || run == NULL || run->units * run->floors * run->rooms > 1) {
+    if (at == nullptr || run == nullptr || run->units * run->floors * run->rooms > 1) {
         return false;
     }
     while (!is_at_end(skip_word(at, ADDRESS_GROUP))) {
@@ -176,7 +176,7 @@ const char *building_name(const struct estate *estate, int64_t number, enum buil
     static const enum msg numbered[] = {[BUILDING_USUAL] = MSG_PLACE_BUILDING_NAME,
                                         [BUILDING_ALARM] = MSG_ALARM_BUILDING};
     const char *label = building_find_label(estate, number, lang);
-    if (label != NULL) {
+    if (label != nullptr) {
         return arena_strdup(arena, label);
     }
     const char *digits = text_number(arena, number);
@@ -194,17 +194,17 @@ const char *building_address(const struct estate *estate, int64_t number, enum b
 
 const char *building_list_names(const struct estate *estate, enum lang lang, struct arena *arena)
 {
-    enum { MOST = 12 };
-    const char *names[MOST + 1] = {0};
+    constexpr int MOST = 12;
+    const char *names[MOST + 1] = {};
     size_t n = 0;
     int32_t first = 0;
     for (size_t i = 0; i < estate->buildings_len; i++) {
         for (int32_t at = estate->buildings[i].first; at <= estate->buildings[i].last && n <= MOST;
              at++) {
             first = first == 0 ? at : first;
-            if (building_find_label(estate, at, lang) != NULL ||
-                building_find_label(estate, at + 1, lang) != NULL ||
-                building_find_run(estate, at + 1) == NULL) {
+            if (building_find_label(estate, at, lang) != nullptr ||
+                building_find_label(estate, at + 1, lang) != nullptr ||
+                building_find_run(estate, at + 1) == nullptr) {
                 names[n++] = first < at ? arena_printf(arena, "%d–%d", (int)first, (int)at)
                                         : building_name(estate, at, BUILDING_TYPED, lang, arena);
                 first = 0;
@@ -218,7 +218,7 @@ const char *building_list_names(const struct estate *estate, enum lang lang, str
 /* An answer has a space before its building. */
 static bool has_name(const char *shown, const char *name)
 {
-    for (const char *at = shown; (at = strchr(at, ' ')) != NULL;) {
+    for (const char *at = shown; (at = strchr(at, ' ')) != nullptr;) {
         size_t bytes = 0;
         if (str_starts(++at, name)) {
             uint32_t next = address_peek(at + strlen(name), &bytes);
@@ -235,9 +235,9 @@ const char *building_update_shown(const struct catalogue *catalogue, const json_
 {
     const char *id = json_string_value(json_object_get(place, "estate"));
     const struct estate *estate =
-        id != NULL && catalogue != NULL ? catalogue_find_estate(catalogue, id) : NULL;
+        id != nullptr && catalogue != nullptr ? catalogue_find_estate(catalogue, id) : nullptr;
     int64_t number = json_integer_value(json_object_get(place, "building"));
-    if (building_find_run(estate, number) == NULL ||
+    if (building_find_run(estate, number) == nullptr ||
         has_name(shown, building_name(estate, number, BUILDING_USUAL, LANG_ZH, arena)) ||
         has_name(shown, building_name(estate, number, BUILDING_USUAL, LANG_EN, arena))) {
         return shown;

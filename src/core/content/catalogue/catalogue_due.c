@@ -2,14 +2,14 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/working_time.h"
 
-enum { NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S, AHEAD_DAYS_MAX = 366 };
+constexpr int NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S, AHEAD_DAYS_MAX = 366;
 
 /* An afternoon ends when the desk closes. A week may end at any hour, so it does not decide. */
 static instant end_of(const struct station *station, struct chosen_time time)
 {
     struct station_hours hours = station_find_hours(station, instant_of_day(time.day, DAY_S - 1));
     int32_t evening_s =
-        hours.week == NULL && hours.desk.closes_s > NOON_S ? hours.desk.closes_s : EVENING_S;
+        hours.week == nullptr && hours.desk.closes_s > NOON_S ? hours.desk.closes_s : EVENING_S;
     return instant_of_day(time.day, time.is_afternoon ? evening_s : NOON_S);
 }
 
@@ -39,12 +39,12 @@ instant catalogue_due(const struct catalogue *catalogue, const struct station *s
     instant limit = working_time_find_limit(catalogue, station, term, filed_at);
     instant due_at = move_to_service_day(catalogue, station, term, limit);
     const struct series *meeting =
-        term->before[0] != '\0' ? catalogue_find_series(catalogue, term->before) : NULL;
-    if (meeting == NULL) {
+        term->before[0] != '\0' ? catalogue_find_series(catalogue, term->before) : nullptr;
+    if (meeting == nullptr) {
         return due_at;
     }
     /* A change may have moved a date of the series to an earlier or a later day. */
-    enum { MOVED_DAYS_MAX = 62 };
+    constexpr int MOVED_DAYS_MAX = 62;
     day_number today = day_of_instant(filed_at), last = day_of_instant(due_at) + MOVED_DAYS_MAX;
     for (day_number day = today - MOVED_DAYS_MAX; day <= last; day++) {
         char id[CONTENT_ID_SIZE];

@@ -33,12 +33,12 @@ static struct closure_loss find_sessions(const struct closure_search *search,
             continue;
         }
         session_id_make(series->id, walk.ref.day, walk.ref.start_s, id);
-        if (search->before == NULL
-                ? walk.plan.change != NULL
+        if (search->before == nullptr
+                ? walk.plan.change != nullptr
                 : !catalogue_find_session(search->before, id, &was) || !was.is_withdrawn ||
                       was.starts_at != walk.plan.starts_at) {
             add_time(&found, walk.plan.starts_at);
-            found.is_regular = found.is_regular && walk.plan.change == NULL &&
+            found.is_regular = found.is_regular && walk.plan.change == nullptr &&
                                !days_contain(days->also, days->also_len, walk.ref.day);
         }
     }
@@ -47,7 +47,7 @@ static struct closure_loss find_sessions(const struct closure_search *search,
 
 static bool had_shift(const struct catalogue *before, const struct duty *duty, day_number day)
 {
-    for (size_t i = 0; before != NULL && i < before->duties_len; i++) {
+    for (size_t i = 0; before != nullptr && i < before->duties_len; i++) {
         const struct duty *was = &before->duties[i];
         if (str_equal(was->id, duty->id)) {
             return days_contain(was->dates, was->dates_len, day) && was->attends == duty->attends &&
@@ -92,12 +92,12 @@ const struct closure_loss *closure_list_losses(const struct catalogue *before,
                                                instant now, struct arena *arena)
 {
     const struct station *found = catalogue_find_station(after, station);
-    const struct closure_loss *list = NULL;
-    if (found == NULL) {
-        return NULL;
+    const struct closure_loss *list = nullptr;
+    if (found == nullptr) {
+        return nullptr;
     }
     for (const struct notice **all = station_list_closures(found, now, INT64_MAX, arena);
-         *all != NULL; all++) {
+         *all != nullptr; all++) {
         const struct closure *closure = (*all)->closure;
         const struct closure_search search = {
             before, after, *all, closure->from > now ? closure->from : now, closure->until};

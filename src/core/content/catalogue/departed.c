@@ -18,8 +18,8 @@ static bool works_at(const struct member *member, const char *station)
 static bool has_name(const char *text, const char *name)
 {
     size_t len = strlen(name);
-    const char *at = utf8_count(name) > 1 ? strstr(text, name) : NULL;
-    for (; at != NULL; at = strstr(at + 1, name)) {
+    const char *at = utf8_count(name) > 1 ? strstr(text, name) : nullptr;
+    for (; at != nullptr; at = strstr(at + 1, name)) {
         bool runs_on = isalnum((unsigned char)name[len - 1]) && isalnum((unsigned char)at[len]);
         bool runs_in =
             at > text && isalnum((unsigned char)name[0]) && isalnum((unsigned char)at[-1]);
@@ -32,7 +32,8 @@ static bool has_name(const char *text, const char *name)
 
 static bool has_surname(const char *text, const char *name)
 {
-    enum { XIAO = 0x5c0f, LAO = 0x8001, A = 0x963f }; /* 小周, 老王 and 阿芳 begin with these. */
+    constexpr int XIAO = 0x5c0f, LAO = 0x8001,
+                  A = 0x963f; /* 小周, 老王 and 阿芳 begin with these. */
     char surname[8] = "";
     size_t bytes = 0;
     uint32_t point = utf8_next(name, strlen(name) + 1, &bytes);
@@ -40,7 +41,7 @@ static bool has_surname(const char *text, const char *name)
         point = utf8_next(name + bytes, strlen(name + bytes) + 1, &bytes);
     }
     utf8_put(point, surname);
-    return utf8_is_chinese(point) && strstr(text, surname) != NULL;
+    return utf8_is_chinese(point) && strstr(text, surname) != nullptr;
 }
 
 static bool stays(const struct member *other, const struct member *member, const char *station)
@@ -57,13 +58,13 @@ static const struct member *find_present(const struct colleagues *staff,
             return one;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool departed_has_left(const struct colleagues *staff, const struct member *member,
                        const char *station)
 {
-    return !member->is_active && find_present(staff, member, station) == NULL;
+    return !member->is_active && find_present(staff, member, station) == nullptr;
 }
 
 bool departed_has_left_grid(const struct colleagues *staff, const struct member *member,
@@ -73,9 +74,9 @@ bool departed_has_left_grid(const struct colleagues *staff, const struct member 
         return false;
     }
     const struct member *now = find_present(staff, member, grid->station);
-    return now == NULL || (member_has_grid(member, grid->id) &&
-                           (!member_has_grid(now, grid->id) ||
-                            (now->role == MEMBER_GREETER && member->role != MEMBER_GREETER)));
+    return now == nullptr || (member_has_grid(member, grid->id) &&
+                              (!member_has_grid(now, grid->id) ||
+                               (now->role == MEMBER_GREETER && member->role != MEMBER_GREETER)));
 }
 
 bool departed_is_in_text(const struct colleagues *staff, const struct member *member,
@@ -119,14 +120,14 @@ static void replace_in_grid(const struct catalogue *catalogue, const struct coll
 {
     const struct station *station = catalogue_find_station(catalogue, grid->station);
     bool is_vacant = false;
-    for (size_t i = 0; station != NULL && !is_vacant && i < staff->len; i++) {
+    for (size_t i = 0; station != nullptr && !is_vacant && i < staff->len; i++) {
         is_vacant = !staff->all[i].is_active && departed_is_in_grid(staff, &staff->all[i], grid) &&
                     departed_has_left_grid(staff, &staff->all[i], grid);
     }
-    grid->steward = is_vacant || (station != NULL && text_is_empty(grid->written.steward))
+    grid->steward = is_vacant || (station != nullptr && text_is_empty(grid->written.steward))
                         ? station->name
                         : grid->written.steward;
-    grid->steward_hours = is_vacant || (station != NULL && text_is_empty(grid->written.hours))
+    grid->steward_hours = is_vacant || (station != nullptr && text_is_empty(grid->written.hours))
                               ? station->hours
                               : grid->written.hours;
     grid->steward_phone = is_vacant ? station->phone : grid->written.phone;
@@ -150,7 +151,7 @@ void departed_replace(struct catalogue *catalogue, const struct colleagues *staf
 {
     mark_vacant((struct station_rota){catalogue->duties, catalogue->duties_len}, staff);
     for (size_t i = 0; i < catalogue->stations_len; i++) {
-        for (const struct station_period *one = catalogue->stations[i].periods; one != NULL;
+        for (const struct station_period *one = catalogue->stations[i].periods; one != nullptr;
              one = one->next) {
             mark_vacant(one->rota, staff);
         }
@@ -158,8 +159,8 @@ void departed_replace(struct catalogue *catalogue, const struct colleagues *staf
     for (size_t g = 0; g < catalogue->grids_len; g++) {
         replace_in_grid(catalogue, staff, (struct grid *)&catalogue->grids[g]);
     }
-    for (const struct mechanism *const *one = catalogue->features; *one != NULL; one++) {
-        if ((*one)->catalogue != NULL && (*one)->catalogue->replace_departed != NULL) {
+    for (const struct mechanism *const *one = catalogue->features; *one != nullptr; one++) {
+        if ((*one)->catalogue != nullptr && (*one)->catalogue->replace_departed != nullptr) {
             (*one)->catalogue->replace_departed(catalogue, staff);
         }
     }

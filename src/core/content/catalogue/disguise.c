@@ -7,8 +7,8 @@ const struct text *disguise_find_for_service(const struct catalogue *catalogue,
 {
     if (service->action == SERVICE_ACTION_SERIES) {
         const struct series *series = catalogue_find_bookable(catalogue, service->action_ref);
-        return series != NULL && series->is_confidential ? &series->shown : NULL;
+        return series != nullptr && series->is_confidential ? &series->shown : nullptr;
     }
     const struct request_kind *form = services_find_form(catalogue, service, station);
-    return form != NULL && form->is_confidential ? &form->shown : NULL;
+    return form != nullptr && form->is_confidential ? &form->shown : nullptr;
 }

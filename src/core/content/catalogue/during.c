@@ -7,7 +7,7 @@ struct closure_ids during_list(const struct station *station, instant from, inst
 {
     const struct notice **all = station_list_closures(station, from, until, arena);
     size_t most = 0;
-    while (all[most] != NULL) {
+    while (all[most] != nullptr) {
         most++;
     }
     const char **ids = (const char **)arena_array(arena, most + 1, sizeof *ids);
@@ -23,7 +23,7 @@ struct closure_ids during_list(const struct station *station, instant from, inst
 bool during_is_movable(const struct catalogue *catalogue, const char *session,
                        const struct session_plan *plan)
 {
-    if (plan->notice == NULL || plan->notice->closure == NULL) {
+    if (plan->notice == nullptr || plan->notice->closure == nullptr) {
         return false;
     }
     struct catalogue open = *catalogue;
@@ -34,7 +34,7 @@ bool during_is_movable(const struct catalogue *catalogue, const char *session,
 
 json_t *during_make_json(struct closure_ids ids)
 {
-    json_t *list = ids.n > 0 ? json_array() : NULL;
+    json_t *list = ids.n > 0 ? json_array() : nullptr;
     for (size_t i = 0; i < ids.n; i++) {
         json_array_append_new(list, json_string(ids.all[i]));
     }

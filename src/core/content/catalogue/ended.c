@@ -24,7 +24,7 @@ static day_number find_last_day(const struct recurrence *recurrence)
 static bool has_series_ended(const struct catalogue *catalogue, const struct series *series,
                              instant now)
 {
-    enum { AHEAD_DAYS = 366 };
+    constexpr int AHEAD_DAYS = 366;
     day_number last = find_last_day(&series->bookable.recurrence), today = day_of_instant(now);
     if (last == 0 || last > today + AHEAD_DAYS) {
         return false;
@@ -46,16 +46,16 @@ static bool has_queue_ended(const struct catalogue *catalogue, const struct queu
 {
     const struct series *series = catalogue_find_series(catalogue, queue->during);
     day_number last = find_last_day(&queue->recurrence);
-    return series != NULL ? has_series_ended(catalogue, series, now)
-                          : last != 0 && day_of_instant(now) > last;
+    return series != nullptr ? has_series_ended(catalogue, series, now)
+                             : last != 0 && day_of_instant(now) > last;
 }
 
 bool ended_is_advertised(const struct catalogue *catalogue, const struct notice *notice,
                          instant now)
 {
     const struct series *series =
-        notice->series != NULL ? catalogue_find_series(catalogue, notice->series) : NULL;
-    return series != NULL && notice->kind == NOTICE_NEWS && notice->sessions_len == 0 &&
+        notice->series != nullptr ? catalogue_find_series(catalogue, notice->series) : nullptr;
+    return series != nullptr && notice->kind == NOTICE_NEWS && notice->sessions_len == 0 &&
            has_series_ended(catalogue, series, now);
 }
 
@@ -64,11 +64,11 @@ bool ended_is_object(const struct catalogue *catalogue, enum content_kind kind, 
 {
     if (kind == CONTENT_SERIES || kind == CONTENT_ROOM) {
         const struct series *series = catalogue_find_bookable(catalogue, id);
-        return series != NULL && has_series_ended(catalogue, series, now);
+        return series != nullptr && has_series_ended(catalogue, series, now);
     }
     if (kind == CONTENT_QUEUE) {
         const struct queue *queue = catalogue_find_queue(catalogue, id);
-        return queue != NULL && has_queue_ended(catalogue, queue, now);
+        return queue != nullptr && has_queue_ended(catalogue, queue, now);
     }
     for (size_t i = 0; kind == CONTENT_NOTICE && i < catalogue->notices_len; i++) {
         if (str_equal(catalogue->notices[i].id, id)) {
@@ -76,9 +76,10 @@ bool ended_is_object(const struct catalogue *catalogue, enum content_kind kind, 
                    ended_is_advertised(catalogue, &catalogue->notices[i], now);
         }
     }
-    for (const struct mechanism *const *one = catalogue->features; *one != NULL; one++) {
+    for (const struct mechanism *const *one = catalogue->features; *one != nullptr; one++) {
         const struct catalogue_part *part = (*one)->catalogue;
-        if (part != NULL && part->has_ended != NULL && part->has_ended(catalogue, kind, id, now)) {
+        if (part != nullptr && part->has_ended != nullptr &&
+            part->has_ended(catalogue, kind, id, now)) {
             return true;
         }
     }
@@ -104,15 +105,15 @@ enum tile_offer ended_find_offer(const struct catalogue *catalogue, const char *
                                  const struct menu_item *tile, instant now)
 {
     const struct groupable *held[GROUP_HOLDS_MAX];
-    if (tile->holds != NULL && groups_list_held(catalogue, tile, station, now, held) == 0) {
+    if (tile->holds != nullptr && groups_list_held(catalogue, tile, station, now, held) == 0) {
         return TILE_NOT_OFFERED;
     }
     const struct service *service =
-        tile->target == MENU_SERVICE ? catalogue_find_service(catalogue, tile->ref) : NULL;
+        tile->target == MENU_SERVICE ? catalogue_find_service(catalogue, tile->ref) : nullptr;
     /* A kiosk gets the plan after the menu that leads to it (core/store/ops/parts.h). */
-    if ((service != NULL && !services_is_offered(catalogue, service, station)) ||
+    if ((service != nullptr && !services_is_offered(catalogue, service, station)) ||
         (tile->target == MENU_ERRANDS && !errands_exist(catalogue, station)) ||
-        (tile->target == MENU_PLAN && catalogue_find_plan(catalogue, station) == NULL)) {
+        (tile->target == MENU_PLAN && catalogue_find_plan(catalogue, station) == nullptr)) {
         return TILE_NOT_OFFERED;
     }
     enum content_kind kind = find_ending_kind(tile);
@@ -124,7 +125,7 @@ enum tile_offer ended_find_offer(const struct catalogue *catalogue, const char *
 /* A tile that staff have hidden counts too, or hiding one tile would bring up another. */
 static bool has_tile_for(instant now, const struct menu *menu, const struct request_kind *form)
 {
-    for (size_t i = 0; form != NULL && i < menu->items_len; i++) {
+    for (size_t i = 0; form != nullptr && i < menu->items_len; i++) {
         const struct menu_item *item = &menu->items[i];
         bool opens = (item->target == MENU_REQUESTS && str_equal(item->ref, form->category)) ||
                      (item->target == MENU_REQUEST && str_equal(item->ref, form->id));

@@ -11,7 +11,7 @@
 
 /* Two errand names count as similar only if they share a word of at least LEAST_BYTES, which is
  * three Chinese characters in UTF-8. CHAINS is the number of hash buckets for looking names up. */
-enum { LEAST_BYTES = 9, CHAINS = 1024 };
+constexpr int LEAST_BYTES = 9, CHAINS = 1024;
 
 /* An errand (a guide to an official procedure) with its own topic and, in `also`, an optional
  * second topic. Imported errands are grouped by government department, where residents would not
@@ -45,13 +45,13 @@ static struct errand_topic *enter_topic(struct grouping *grouping, const struct 
         grouping->topics_len += topic == end;
         topic->name = topic == end || topic->name.en[0] == '\0' ? name : topic->name;
     }
-    topic->lead = topic->lead != NULL ? topic->lead : page;
+    topic->lead = topic->lead != nullptr ? topic->lead : page;
     return topic;
 }
 
 static void list_also(struct placed_errand *place, struct errand_topic *topic)
 {
-    if (place->also == NULL && place->own != topic) {
+    if (place->also == nullptr && place->own != topic) {
         place->also = topic;
     }
 }
@@ -87,7 +87,7 @@ static void list_similar(struct grouping *grouping, const char *words, struct er
         if (len < LEAST_BYTES) {
             continue;
         }
-        for (struct placed_errand *place = *find_chain(grouping, words); place != NULL;
+        for (struct placed_errand *place = *find_chain(grouping, words); place != nullptr;
              place = place->next) {
             if (strncmp(get_name(place), words, len) == 0) {
                 list_also(place, topic);
@@ -104,9 +104,9 @@ static void place_errands(struct grouping *grouping, const struct catalogue *cat
         struct placed_errand *place = &grouping->places[i];
         if (pages[i].is_errand && catalogue_is_for(pages[i].station, station)) {
             place->own = enter_topic(grouping, &pages[i]);
-            place->page = errands_is_shown(&pages[i], station) ? &pages[i] : NULL;
+            place->page = errands_is_shown(&pages[i], station) ? &pages[i] : nullptr;
         }
-        if (place->page != NULL && pages[i].card.checked != 0 &&
+        if (place->page != nullptr && pages[i].card.checked != 0 &&
             strnlen(get_name(place), LEAST_BYTES) == LEAST_BYTES) {
             struct placed_errand **chain = find_chain(grouping, get_name(place));
             place->next = *chain;
@@ -119,7 +119,7 @@ static void place_errands(struct grouping *grouping, const struct catalogue *cat
     for (int by_name = 0; by_name <= 1; by_name++) {
         for (size_t i = 0; i < catalogue->pages_len; i++) {
             struct errand_topic *topic = grouping->places[i].own;
-            if (topic == NULL || topic == &grouping->rest || pages[i].card.checked != 0) {
+            if (topic == nullptr || topic == &grouping->rest || pages[i].card.checked != 0) {
                 continue;
             }
             if (!by_name) {
@@ -135,7 +135,7 @@ static void place_errands(struct grouping *grouping, const struct catalogue *cat
 
 static void add_errand(struct errand_topic *topic, const struct page *page)
 {
-    if (topic != NULL && topic->errands != NULL) {
+    if (topic != nullptr && topic->errands != nullptr) {
         topic->errands[topic->n++] = page;
     }
 }
@@ -146,23 +146,23 @@ static void fill_topics(struct grouping *grouping, size_t len, struct arena *are
 {
     const struct placed_errand *places = grouping->places;
     for (size_t i = 0; i < len; i++) {
-        if (places[i].page != NULL) {
+        if (places[i].page != nullptr) {
             places[i].own->n++;
         }
-        if (places[i].page != NULL && places[i].also != NULL) {
+        if (places[i].page != nullptr && places[i].also != nullptr) {
             places[i].also->n++;
         }
     }
     for (size_t i = 0; i < len; i++) {
-        struct errand_topic *topic = places[i].also != NULL ? places[i].also : places[i].own;
-        if (places[i].page != NULL && topic->errands == NULL) {
+        struct errand_topic *topic = places[i].also != nullptr ? places[i].also : places[i].own;
+        if (places[i].page != nullptr && topic->errands == nullptr) {
             topic->errands = arena_array(arena, topic->n, sizeof(const struct page *));
             topic->n = 0;
         }
     }
     for (int is_confirmed = 1; is_confirmed >= 0; is_confirmed--) {
         for (size_t i = 0; i < len; i++) {
-            if (places[i].page != NULL && (places[i].page->card.checked != 0) == is_confirmed) {
+            if (places[i].page != nullptr && (places[i].page->card.checked != 0) == is_confirmed) {
                 add_errand(places[i].own, places[i].page);
                 add_errand(places[i].also, places[i].page);
             }
@@ -184,7 +184,7 @@ const struct errand_topic *errands_group(const struct catalogue *catalogue, cons
     grouping.topics[grouping.topics_len] = grouping.rest;
     *n = 0;
     for (size_t i = 0; i <= grouping.topics_len; i++) {
-        if (grouping.topics[i].errands != NULL) {
+        if (grouping.topics[i].errands != nullptr) {
             grouping.topics[(*n)++] = grouping.topics[i];
         }
     }
@@ -199,13 +199,13 @@ const struct errand_topic *errands_find_topic(const struct errand_topic *topics,
             return &topics[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *errands_summarise(const struct errand_topic *topic, enum lang lang, struct arena *arena)
 {
-    enum { NAMES_MAX = 3, CHINESE_MOST = 18, ENGLISH_MOST = 40 };
-    const char *names[NAMES_MAX], *line = NULL;
+    constexpr int NAMES_MAX = 3, CHINESE_MOST = 18, ENGLISH_MOST = 40;
+    const char *names[NAMES_MAX], *line = nullptr;
     size_t named = 0;
     for (size_t i = 0; i < topic->n && i < NAMES_MAX; i++) {
         names[named] = text_in(topic->errands[i]->name, lang);
@@ -219,6 +219,6 @@ const char *errands_summarise(const struct errand_topic *topic, enum lang lang, 
     if (named == topic->n) {
         return line;
     }
-    return line != NULL ? text_fmt(arena, lang, MSG_ERRANDS_AND_MORE, line, count)
-                        : text_fmt(arena, lang, MSG_ERRANDS_COUNT, count);
+    return line != nullptr ? text_fmt(arena, lang, MSG_ERRANDS_AND_MORE, line, count)
+                           : text_fmt(arena, lang, MSG_ERRANDS_COUNT, count);
 }

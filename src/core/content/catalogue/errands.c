@@ -40,7 +40,7 @@ day_number errands_count_date(day_number checked)
 
 const char *errands_shorten_name(const char *name, struct arena *arena)
 {
-    enum { LEAST_BYTES = 6 };
+    constexpr int LEAST_BYTES = 6;
     size_t start = word_list_measure_start(MSG_ERRAND_WORDS_VERBS, name);
     name += strlen(name) >= start + LEAST_BYTES ? start : 0;
     size_t len = strlen(name), end = word_list_measure_end(MSG_ERRAND_WORDS_VERBS, name);
@@ -54,12 +54,12 @@ static const char *find_spelling(const char *list, const char *text, size_t firs
 {
     char first[8] = "|";
     memcpy(first + 1, text, first_len);
-    for (const char *at = list; (at = strstr(at, first)) != NULL; at++) {
+    for (const char *at = list; (at = strstr(at, first)) != nullptr; at++) {
         if (strncmp(at + 1, text, strcspn(at + 1, "=")) == 0) {
             return at + 1;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *errands_identify(const char *name, struct arena *arena)
@@ -68,7 +68,7 @@ const char *errands_identify(const char *name, struct arena *arena)
     for (size_t at = 0, len = 0; name[at] != '\0'; at += len) {
         (void)utf8_next(name + at, strlen(name + at), &len);
         const char *entry = find_spelling(list, name + at, len);
-        if (entry != NULL) {
+        if (entry != nullptr) {
             const char *to = strchr(entry, '=') + 1;
             len = strcspn(to, "|");
             name = arena_printf(arena, "%.*s%.*s%s", (int)at, name, (int)len, to,
@@ -84,7 +84,7 @@ static void replace(const struct page *old, const struct page *by, struct arena 
 {
     /* A replaced errand page is hidden. The link is skipped if `by` is itself replaced by `old`,
      * because such a cycle would hide both pages. */
-    if (old != NULL && old->is_errand && errands_resolve(by, old->station) != old &&
+    if (old != nullptr && old->is_errand && errands_resolve(by, old->station) != old &&
         errands_resolve(by, by->station) != old) {
         struct page_replacement *link = arena_alloc(arena, sizeof *link);
         *link = (struct page_replacement){by, old->replacements};
@@ -127,7 +127,7 @@ static size_t drop_unique(struct named_errand *all, size_t n, struct arena *scra
 
 void errands_link(struct catalogue *catalogue, const char *const *identities, struct arena *arena)
 {
-    SCOPED_ARENA scratch = {0};
+    SCOPED_ARENA scratch = {};
     struct named_errand *all = arena_array(&scratch, catalogue->pages_len + 1, sizeof *all);
     size_t n = 0;
     for (size_t i = 0; i < catalogue->pages_len; i++) {
@@ -137,8 +137,8 @@ void errands_link(struct catalogue *catalogue, const char *const *identities, st
         }
         if (page->is_errand) {
             all[n++] = (struct named_errand){
-                identities[i] != NULL ? identities[i]
-                                      : errands_identify(text_in(page->name, LANG_ZH), &scratch),
+                identities[i] != nullptr ? identities[i]
+                                         : errands_identify(text_in(page->name, LANG_ZH), &scratch),
                 2 * (page->card.checked != 0) + (page->station[0] != '\0'), page};
         }
     }
@@ -157,9 +157,9 @@ void errands_link(struct catalogue *catalogue, const char *const *identities, st
 
 const struct page *errands_resolve(const struct page *page, const char *station)
 {
-    enum { STEPS_MAX = 8 };
-    const struct page_replacement *link = page != NULL ? page->replacements : NULL;
-    for (int steps = 0; link != NULL && steps < STEPS_MAX;) {
+    constexpr int STEPS_MAX = 8;
+    const struct page_replacement *link = page != nullptr ? page->replacements : nullptr;
+    for (int steps = 0; link != nullptr && steps < STEPS_MAX;) {
         if (catalogue_is_for(link->by->station, station)) {
             page = link->by;
             link = page->replacements;
@@ -211,9 +211,9 @@ struct errand_words errands_describe(const struct page *errand, const struct sta
 {
     const struct policy_card *card = &errand->card;
     const char *own = text_in(card->facts[ERRAND_PHONE], lang);
-    struct errand_words words = {.caveat = card->checked == 0 ? text_get(lang, MSG_ERRANDS_GENERAL)
-                                                              : NULL,
-                                 .phone = own[0] != '\0' || station == NULL ? own : station->phone};
+    struct errand_words words = {
+        .caveat = card->checked == 0 ? text_get(lang, MSG_ERRANDS_GENERAL) : nullptr,
+        .phone = own[0] != '\0' || station == nullptr ? own : station->phone};
     for (enum errand_fact fact = 0; fact < ERRAND_FACTS; fact++) {
         struct errand_line line = {facts[fact].icon, text_get(lang, facts[fact].label),
                                    text_in(card->facts[fact], lang)};

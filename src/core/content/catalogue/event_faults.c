@@ -11,7 +11,7 @@
 #include "core/i18n/msg/editor.h"
 #include "core/i18n/text.h"
 
-enum { YEAR_DAYS = 366 };
+constexpr int YEAR_DAYS = 366;
 
 static struct session_walk walk_year(const struct catalogue *catalogue, const struct series *series,
                                      instant now)
@@ -23,7 +23,7 @@ instant event_faults_find_shut_window(const struct catalogue *catalogue, const c
                                       const struct series *series, instant now)
 {
     const struct station *found = catalogue_find_station(catalogue, station);
-    if (found == NULL || series == NULL || series->bookable.capacity == 0 ||
+    if (found == nullptr || series == nullptr || series->bookable.capacity == 0 ||
         !catalogue_is_for(series->station, station)) {
         return 0;
     }
@@ -70,7 +70,7 @@ struct room_clash event_faults_find_clash(const struct catalogue *catalogue,
             }
         }
     }
-    return (struct room_clash){0};
+    return (struct room_clash){};
 }
 
 const struct series *event_faults_find_named_room(const struct catalogue *catalogue,
@@ -82,10 +82,10 @@ const struct series *event_faults_find_named_room(const struct catalogue *catalo
         const struct series *room = &catalogue->rooms[i];
         if (catalogue_is_for(room->station, station) &&
             str_equal(text_in(room->name, LANG_ZH), text_in(series->facts.where, LANG_ZH))) {
-            return ended_is_object(catalogue, CONTENT_SERIES, series->id, now) ? NULL : room;
+            return ended_is_object(catalogue, CONTENT_SERIES, series->id, now) ? nullptr : room;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool event_faults_lacks_chinese(const char *text)
@@ -95,7 +95,7 @@ bool event_faults_lacks_chinese(const char *text)
             return false;
         }
     }
-    return strpbrk(text, "abcdefghijklmnopqrstuvwxyz") != NULL;
+    return strpbrk(text, "abcdefghijklmnopqrstuvwxyz") != nullptr;
 }
 
 int32_t event_faults_measure_room(const struct series *room)
@@ -104,7 +104,7 @@ int32_t event_faults_measure_room(const struct series *room)
         return room->guests_max > 0 ? room->guests_max : room->bookable.capacity;
     }
     /* Most rooms state their size only to residents: their line begins with a number and a unit. */
-    char *rest = NULL, unit[8] = "";
+    char *rest = nullptr, unit[8] = "";
     long people = strtol(text_in(room->line, LANG_ZH), &rest, 10);
     rest += strspn(rest, " ");
     size_t len = 0;
@@ -117,6 +117,6 @@ int32_t event_faults_measure_room(const struct series *room)
         return 0;
     }
     memcpy(unit, rest, len);
-    return strstr(text_get(LANG_ZH, MSG_EVENT_FAULT_SIZE_UNITS), unit) != NULL ? (int32_t)people
-                                                                               : 0;
+    return strstr(text_get(LANG_ZH, MSG_EVENT_FAULT_SIZE_UNITS), unit) != nullptr ? (int32_t)people
+                                                                                  : 0;
 }

@@ -9,7 +9,7 @@
 static inline size_t catalogue_len_ever(const struct catalogue *catalogue, enum content_kind kind)
 {
     return catalogue_len(catalogue, kind) +
-           (catalogue->retired != NULL ? catalogue_len(catalogue->retired, kind) : 0);
+           (catalogue->retired != nullptr ? catalogue_len(catalogue->retired, kind) : 0);
 }
 
 /* Defines a function `name` that returns the i-th of them. */

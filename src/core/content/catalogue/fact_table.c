@@ -12,10 +12,10 @@ struct listed_facts fact_table_list(const struct facts *facts, enum fact_surface
     struct listed_facts list = {.n = 0};
     struct facts shown = *facts;
     if (!text_is_empty(shown.when) && !text_is_empty(shown.deadline) &&
-        strstr(text_in(shown.when, LANG_ZH), text_in(shown.deadline, LANG_ZH)) != NULL) {
+        strstr(text_in(shown.when, LANG_ZH), text_in(shown.deadline, LANG_ZH)) != nullptr) {
         shown.deadline = (struct text){"", ""};
     }
-    for (const struct fact_row *row = fact_rows; row->key != NULL; row++) {
+    for (const struct fact_row *row = fact_rows; row->key != nullptr; row++) {
         struct text text = *fact_table_locate(&shown, row);
         if ((row->surfaces & surface) != 0 && !text_is_empty(text)) {
             list.all[list.n++] = (struct listed_fact){row, text};

@@ -4,7 +4,7 @@
 
 #include "base/utf8.h"
 
-enum { TEXT_MAX_DEFAULT = 60, LETTERS_MAX = 200, NUMBER_MAX_DEFAULT = 99 };
+constexpr int TEXT_MAX_DEFAULT = 60, LETTERS_MAX = 200, NUMBER_MAX_DEFAULT = 99;
 
 int32_t field_text_most(const struct field *field)
 {

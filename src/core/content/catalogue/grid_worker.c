@@ -10,9 +10,9 @@ static const char *say_estates(const struct catalogue *catalogue, const char *st
     size_t n = 0;
     for (const struct grid *grid = catalogue->grids; grid < catalogue->grids + catalogue->grids_len;
          grid++) {
-        bool is_wanted = wanted != NULL ? grid == wanted
-                                        : catalogue_is_for(grid->station, station) &&
-                                              !grid_worker_is_named(grid);
+        bool is_wanted = wanted != nullptr ? grid == wanted
+                                           : catalogue_is_for(grid->station, station) &&
+                                                 !grid_worker_is_named(grid);
         for (size_t i = 0; is_wanted && i < catalogue->estates_len; i++) {
             if (str_equal(catalogue->estates[i].grid, grid->id)) {
                 names[n++] = text_in(catalogue->estates[i].name, lang);
@@ -22,7 +22,7 @@ static const char *say_estates(const struct catalogue *catalogue, const char *st
     if (n > 0) {
         return text_join(arena, lang, names, n);
     }
-    return wanted != NULL ? text_in(wanted->name, lang) : NULL;
+    return wanted != nullptr ? text_in(wanted->name, lang) : nullptr;
 }
 
 const struct grid_worker *grid_worker_list(const struct catalogue *catalogue,
@@ -31,7 +31,7 @@ const struct grid_worker *grid_worker_list(const struct catalogue *catalogue,
 {
     struct grid_worker *all = arena_array(arena, catalogue->grids_len + 1, sizeof *all);
     *n = 0;
-    for (size_t i = 0; station != NULL && i < catalogue->grids_len; i++) {
+    for (size_t i = 0; station != nullptr && i < catalogue->grids_len; i++) {
         const struct grid *grid = &catalogue->grids[i];
         if (catalogue_is_for(grid->station, station->id) && grid_worker_is_named(grid)) {
             all[(*n)++] = (struct grid_worker){
@@ -41,8 +41,9 @@ const struct grid_worker *grid_worker_list(const struct catalogue *catalogue,
                 text_in(grid->written.hours, lang)};
         }
     }
-    const char *others = *n > 0 ? say_estates(catalogue, station->id, NULL, lang, arena) : NULL;
-    if (others != NULL) {
+    const char *others =
+        *n > 0 ? say_estates(catalogue, station->id, nullptr, lang, arena) : nullptr;
+    if (others != nullptr) {
         all[(*n)++] =
             (struct grid_worker){others, text_in(station->name, lang), station->phone, ""};
     }

@@ -40,8 +40,8 @@ bool groups_read_groupable(struct reader *reader, enum content_kind kind, const 
 
 struct group_member groups_parse_member(const json_t *entry)
 {
-    struct group_member member = {0};
-    for (size_t i = 0; member.id == NULL && i < KINDS; i++) {
+    struct group_member member = {};
+    for (size_t i = 0; member.id == nullptr && i < KINDS; i++) {
         member.kind = kinds[i];
         member.id = json_string_value(json_object_get(entry, content_kind_word(kinds[i])));
     }
@@ -58,7 +58,7 @@ void groups_read_tile(struct reader *reader, const json_t *row, struct menu_item
     struct group_member *members = arena_array(reader->arena, n, sizeof *members);
     for (size_t i = 0; i < n; i++) {
         struct group_member member = groups_parse_member(json_array_get(entries, i));
-        if (member.id != NULL) {
+        if (member.id != nullptr) {
             member.id = arena_strdup(reader->arena, member.id);
             members[tile->holds_len++] = member;
         }
@@ -77,24 +77,24 @@ const struct groupable *groups_find(const struct catalogue *catalogue, enum cont
             return &catalogue->groupables[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool groups_is_in(const struct groupable *thing, const char *category)
 {
-    for (size_t i = 0; thing != NULL && i < thing->also_in_len; i++) {
+    for (size_t i = 0; thing != nullptr && i < thing->also_in_len; i++) {
         if (str_equal(thing->also_in[i], category)) {
             return true;
         }
     }
-    return thing != NULL && str_equal(thing->category, category);
+    return thing != nullptr && str_equal(thing->category, category);
 }
 
 const struct category *groups_find_namesake(const struct catalogue *catalogue,
                                             const struct category *category)
 {
-    if (category == NULL || category->of == CATEGORY_OF_ACTIVITIES) {
-        return NULL;
+    if (category == nullptr || category->of == CATEGORY_OF_ACTIVITIES) {
+        return nullptr;
     }
     for (size_t i = 0; i < catalogue->categories_len; i++) {
         const struct category *other = &catalogue->categories[i];
@@ -103,21 +103,21 @@ const struct category *groups_find_namesake(const struct catalogue *catalogue,
             return other;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool groups_is_among_services(const struct catalogue *catalogue, const struct groupable *thing)
 {
     for (size_t i = 0; i < thing->also_in_len; i++) {
         const struct category *category = catalogue_find_category(catalogue, thing->also_in[i]);
-        if (category != NULL && category->of != CATEGORY_OF_ACTIVITIES) {
+        if (category != nullptr && category->of != CATEGORY_OF_ACTIVITIES) {
             return true;
         }
     }
     /* A service that is one way of another is reached from that one's page. */
     return thing->kind == CONTENT_REQUEST ||
            (thing->kind == CONTENT_SERVICE &&
-            catalogue_find_need(catalogue, thing->id, false) == NULL);
+            catalogue_find_need(catalogue, thing->id, false) == nullptr);
 }
 
 bool groups_is_offered(const struct catalogue *catalogue, const struct groupable *thing,
@@ -144,10 +144,10 @@ static const struct groupable *find_offered(const struct catalogue *catalogue,
 {
     const struct request_kind *form = member.kind == CONTENT_REQUEST
                                           ? catalogue_find_offered(catalogue, member.id, station)
-                                          : NULL;
+                                          : nullptr;
     const struct groupable *thing =
-        groups_find(catalogue, member.kind, form != NULL ? form->id : member.id);
-    return thing != NULL && groups_is_offered(catalogue, thing, station, now) ? thing : NULL;
+        groups_find(catalogue, member.kind, form != nullptr ? form->id : member.id);
+    return thing != nullptr && groups_is_offered(catalogue, thing, station, now) ? thing : nullptr;
 }
 
 size_t groups_list_held(const struct catalogue *catalogue, const struct menu_item *tile,
@@ -161,7 +161,7 @@ size_t groups_list_held(const struct catalogue *catalogue, const struct menu_ite
         while (out[first] != out[n]) {
             first++;
         }
-        n += out[n] != NULL && first == n;
+        n += out[n] != nullptr && first == n;
     }
     return n;
 }
@@ -169,9 +169,9 @@ size_t groups_list_held(const struct catalogue *catalogue, const struct menu_ite
 const char *groups_say_held(const struct catalogue *catalogue, const struct menu_item *tile,
                             const char *station, instant now, enum lang lang, struct arena *arena)
 {
-    enum { CHINESE_MOST = 14, ENGLISH_MOST = 28 };
+    constexpr int CHINESE_MOST = 14, ENGLISH_MOST = 28;
     const struct groupable *held[GROUP_HOLDS_MAX];
-    const char *names[GROUP_HOLDS_MAX], *line = NULL;
+    const char *names[GROUP_HOLDS_MAX], *line = nullptr;
     size_t n = groups_list_held(catalogue, tile, station, now, held), named = 0;
     for (size_t i = 0; i < n; i++) {
         names[named] = text_in(held[i]->name, lang);

@@ -47,7 +47,7 @@ static struct listed_objects get_objects(const struct catalogue *catalogue, enum
 static bool is_indexed(const struct catalogue *catalogue, enum indexed_list list)
 {
     struct listed_objects now = get_objects(catalogue, list);
-    return catalogue->ids != NULL && catalogue->ids->lists[list].of.first == now.first &&
+    return catalogue->ids != nullptr && catalogue->ids->lists[list].of.first == now.first &&
            catalogue->ids->lists[list].of.len == now.len;
 }
 
@@ -100,8 +100,8 @@ size_t id_index_next(const struct catalogue *catalogue, enum indexed_list list, 
         return from;
     }
     const struct id_entry *entry = *find_bucket(&catalogue->ids->lists[list], id);
-    while (entry != NULL && (entry->at < from || strcmp(entry->id, id) != 0)) {
+    while (entry != nullptr && (entry->at < from || strcmp(entry->id, id) != 0)) {
         entry = entry->next;
     }
-    return entry != NULL ? entry->at : SIZE_MAX;
+    return entry != nullptr ? entry->at : SIZE_MAX;
 }

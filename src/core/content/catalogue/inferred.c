@@ -23,7 +23,7 @@ static size_t measure_word(const char *text, const char *words)
 
 static bool has_any_word(const char *text, const char *words)
 {
-    for (const char *at = text; at != NULL && *at != '\0'; at++) {
+    for (const char *at = text; at != nullptr && *at != '\0'; at++) {
         if (measure_word(at, words) > 0) {
             return true;
         }
@@ -48,13 +48,13 @@ bool inferred_says_only(const json_t *value, enum msg words)
 {
     const char *text =
         json_string_value(json_is_object(value) ? json_object_get(value, "zh") : value);
-    for (size_t len = 1; text != NULL && len > 0; text += len) {
+    for (size_t len = 1; text != nullptr && len > 0; text += len) {
         len = strspn(text, " ");
         for (int lang = 0; len == 0 && lang < LANG_COUNT; lang++) {
             len = measure_word(text, text_get((enum lang)lang, words));
         }
     }
-    return text != NULL && *text == '\0';
+    return text != nullptr && *text == '\0';
 }
 
 /* The first release had no key `arrival`, and later ones do not require it. */
@@ -63,10 +63,10 @@ bool inferred_is_danger(const json_t *urgency)
     const json_t *key = json_object_get(urgency, KEY_DANGER_TO_LIFE);
     const json_t *within = json_object_get(urgency, "within");
     const char *unit = json_string_value(json_object_get(within, "unit"));
-    if (key != NULL) {
+    if (key != nullptr) {
         return json_is_true(key);
     }
-    return unit != NULL && str_equal(unit, "minutes") &&
+    return unit != nullptr && str_equal(unit, "minutes") &&
            json_integer_value(json_object_get(within, "n")) <= INFERRED_DANGER_MINUTES &&
            (json_is_true(json_object_get(urgency, "arrival")) ||
             inferred_mentions(json_object_get(urgency, "promise"), MSG_DANGER_ARRIVAL_WORDS));

@@ -2,7 +2,6 @@
 #ifndef CORE_CONTENT_CATALOGUE_LARGE_TYPE_H
 #define CORE_CONTENT_CATALOGUE_LARGE_TYPE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum { LARGE_TILES = 6 };

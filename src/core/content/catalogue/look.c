@@ -34,36 +34,36 @@ struct look_shades look_get_shades(enum look_colour which)
 
 static const struct station_look *find_look(const struct catalogue *catalogue, const char *station)
 {
-    for (size_t i = 0; catalogue != NULL && i < catalogue->looks_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->looks_len; i++) {
         if (str_equal(catalogue->looks[i].station, station)) {
             return &catalogue->looks[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 enum look_colour look_find_colour(const struct catalogue *catalogue, const char *station)
 {
     const struct station_look *look = find_look(catalogue, station);
-    return look != NULL ? look->colour : LOOK_GREEN;
+    return look != nullptr ? look->colour : LOOK_GREEN;
 }
 
 const struct photo *look_find_logo(const struct catalogue *catalogue, const char *station)
 {
     const struct station_look *look = find_look(catalogue, station);
-    return look != NULL ? catalogue_find_photo(catalogue, look->photo) : NULL;
+    return look != nullptr ? catalogue_find_photo(catalogue, look->photo) : nullptr;
 }
 
 const struct photo *look_find_poster(const struct catalogue *catalogue, const struct notice *notice)
 {
-    return notice->photo != NULL ? catalogue_find_photo(catalogue, notice->photo) : NULL;
+    return notice->photo != nullptr ? catalogue_find_photo(catalogue, notice->photo) : nullptr;
 }
 
 const struct series *look_find_activity(const struct catalogue *catalogue,
                                         const struct notice *notice, instant now)
 {
-    return catalogue != NULL && notice->series != NULL &&
+    return catalogue != nullptr && notice->series != nullptr &&
                    !ended_is_object(catalogue, CONTENT_SERIES, notice->series, now)
                ? catalogue_find_series(catalogue, notice->series)
-               : NULL;
+               : nullptr;
 }

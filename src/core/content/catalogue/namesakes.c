@@ -7,11 +7,11 @@ static const char *find_activity(const struct catalogue *catalogue, enum content
                                  const char *id)
 {
     const struct service *service =
-        kind == CONTENT_SERVICE ? catalogue_find_service(catalogue, id) : NULL;
-    if (service != NULL && service->action == SERVICE_ACTION_SERIES) {
+        kind == CONTENT_SERVICE ? catalogue_find_service(catalogue, id) : nullptr;
+    if (service != nullptr && service->action == SERVICE_ACTION_SERIES) {
         return service->action_ref;
     }
-    return kind == CONTENT_SERIES ? id : NULL;
+    return kind == CONTENT_SERIES ? id : nullptr;
 }
 
 bool namesakes_differ(const struct catalogue *catalogue, enum content_kind kind, const char *id,
@@ -19,14 +19,14 @@ bool namesakes_differ(const struct catalogue *catalogue, enum content_kind kind,
 {
     const char *one = find_activity(catalogue, kind, id);
     const char *other = find_activity(catalogue, other_kind, other_id);
-    return one != NULL && other != NULL && !str_equal(one, other);
+    return one != nullptr && other != nullptr && !str_equal(one, other);
 }
 
 instant namesakes_find_start(const struct catalogue *catalogue, const char *station, const char *id,
                              instant now)
 {
     const struct series *series = catalogue_find_series(catalogue, id);
-    for (size_t i = 0; series != NULL && i < catalogue->series_len; i++) {
+    for (size_t i = 0; series != nullptr && i < catalogue->series_len; i++) {
         const struct series *other = &catalogue->series[i];
         if (other != series && catalogue_is_for(other->station, station) &&
             str_equal(other->name.zh, series->name.zh)) {
@@ -42,7 +42,7 @@ static enum content_kind find_opened_kind(const struct service *service,
     if (service->ways_len > 0 || service->settles[0] != '\0') {
         return CONTENT_KIND_COUNT;
     }
-    if (form != NULL) {
+    if (form != nullptr) {
         return CONTENT_REQUEST;
     }
     switch (service->action) {
@@ -62,7 +62,7 @@ static struct group_member find_opened(const struct catalogue *catalogue,
 {
     const struct request_kind *form = services_find_form(catalogue, service, station);
     enum content_kind kind = find_opened_kind(service, form);
-    return (struct group_member){kind, form != NULL ? form->id : service->action_ref};
+    return (struct group_member){kind, form != nullptr ? form->id : service->action_ref};
 }
 
 static bool leads_to(const struct catalogue *catalogue, const struct service *service,
@@ -76,8 +76,8 @@ static bool stands_for(const struct catalogue *catalogue, const char *station,
                        struct group_member one, struct group_member thing)
 {
     const struct service *service =
-        one.kind == CONTENT_SERVICE ? catalogue_find_service(catalogue, one.id) : NULL;
-    if (service == NULL || thing.kind == CONTENT_SERVICE) {
+        one.kind == CONTENT_SERVICE ? catalogue_find_service(catalogue, one.id) : nullptr;
+    if (service == nullptr || thing.kind == CONTENT_SERVICE) {
         return false;
     }
     if (str_equal(service->id, thing.id)) {
@@ -124,18 +124,18 @@ const bool *namesakes_pair(const struct catalogue *catalogue, const char *statio
         size_t at;
     } *all = arena_array(arena, n + 1, sizeof *all), *end = all;
     for (size_t i = 0; i < n; i++) {
-        const struct service *service = things[i] != NULL && things[i]->kind == CONTENT_SERVICE
+        const struct service *service = things[i] != nullptr && things[i]->kind == CONTENT_SERVICE
                                             ? catalogue_find_service(catalogue, things[i]->id)
-                                            : NULL;
-        if (service != NULL) {
+                                            : nullptr;
+        if (service != nullptr) {
             *end++ = (struct opener){service, find_opened(catalogue, service, station), i};
         }
     }
     for (size_t i = 0; i < n; i++) {
         const struct groupable *thing = things[i];
         size_t openers = 0, last = 0;
-        for (struct opener *one = all; thing != NULL && thing->kind != CONTENT_SERVICE && one < end;
-             one++) {
+        for (struct opener *one = all;
+             thing != nullptr && thing->kind != CONTENT_SERVICE && one < end; one++) {
             bool opens = one->opened.kind == thing->kind && str_equal(one->opened.id, thing->id);
             bool has_name = str_equal(one->service->name.zh, thing->name.zh);
             openers += opens;
@@ -146,7 +146,7 @@ const bool *namesakes_pair(const struct catalogue *catalogue, const char *statio
                 is_paired[one->at] |= thing->kind == CONTENT_REQUEST;
             }
         }
-        if (openers == 1 && thing != NULL) {
+        if (openers == 1 && thing != nullptr) {
             is_paired[i] = true;
             is_paired[last] |= thing->kind == CONTENT_REQUEST;
         }

@@ -6,11 +6,11 @@ static void add_station(struct catalogue *catalogue, struct arena *arena, const 
                         const char *station)
 {
     struct request_kind *kind = (struct request_kind *)catalogue_find_request(catalogue, id);
-    if (kind == NULL || kind->station[0] != '\0' || !request_is_offered(kind, station) ||
-        catalogue_find_station(catalogue, station) == NULL) {
+    if (kind == nullptr || kind->station[0] != '\0' || !request_is_offered(kind, station) ||
+        catalogue_find_station(catalogue, station) == nullptr) {
         return;
     }
-    if (kind->not_at == NULL) {
+    if (kind->not_at == nullptr) {
         kind->not_at = arena_array(arena, catalogue->stations_len, sizeof *kind->not_at);
     }
     ((const char **)kind->not_at)[kind->not_at_len++] = station;

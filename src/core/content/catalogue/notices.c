@@ -13,7 +13,7 @@
 #include "core/i18n/text.h"
 #include "core/parse/numerals.h"
 
-enum { WEEK_DAYS = 7 };
+constexpr int WEEK_DAYS = 7;
 
 /* The ranks by which notices are sorted for display, lowest first. Closures take a range of ranks,
  * one for each day until they begin. Important notices take one for each day until they expire. */
@@ -29,12 +29,12 @@ enum {
 
 static bool is_important(const struct notice *notice)
 {
-    return notice->kind == NOTICE_CHANGE && notice->closure == NULL && !notice->is_sudden;
+    return notice->kind == NOTICE_CHANGE && notice->closure == nullptr && !notice->is_sudden;
 }
 
 static int rank_of(const struct notice *notice, day_number today)
 {
-    if (notice->closure != NULL) {
+    if (notice->closure != nullptr) {
         int days = (int)(day_of_instant(notice->closure->from) - today);
         if (days < 0) {
             return RANK_CLOSED;
@@ -71,27 +71,27 @@ const struct notice *notices_find_shown(const struct catalogue *catalogue, const
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 struct home_notices notices_choose_for_home(const struct catalogue *catalogue, const char *station,
                                             day_number today)
 {
-    struct home_notices home = {0};
-    const struct notice *first[2] = {0}, *important = NULL, *notice = NULL;
-    for (; (notice = notices_find_shown(catalogue, station, today, home.n)) != NULL; home.n++) {
-        important = important == NULL && is_important(notice) ? notice : important;
+    struct home_notices home = {};
+    const struct notice *first[2] = {}, *important = nullptr, *notice = nullptr;
+    for (; (notice = notices_find_shown(catalogue, station, today, home.n)) != nullptr; home.n++) {
+        important = important == nullptr && is_important(notice) ? notice : important;
         if (home.n < 2) {
             first[home.n] = notice;
         }
     }
     /* If the first of several notices announces a closure, it is pinned and the second notice is
      * required too, so that a small screen drops neither of them. */
-    bool closure_leads = important == NULL && home.n > 1 && first[0]->closure != NULL;
-    home.lead = important != NULL ? important : first[0];
+    bool closure_leads = important == nullptr && home.n > 1 && first[0]->closure != nullptr;
+    home.lead = important != nullptr ? important : first[0];
     home.second = home.lead == first[0] ? first[1] : first[0];
-    home.is_lead_pinned = important != NULL || closure_leads;
-    home.needs_both = closure_leads || (important != NULL && home.second != NULL &&
+    home.is_lead_pinned = important != nullptr || closure_leads;
+    home.needs_both = closure_leads || (important != nullptr && home.second != nullptr &&
                                         rank_of(home.second, today) < RANK_ENDING);
     return home;
 }
@@ -112,7 +112,7 @@ static const char *find_day_word(const char *text, enum lang lang)
         entry += strcspn(entry, "|");
         entry += *entry == '|';
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the weekday (0 is Monday) whose Chinese name begins `text`, such as 三 for Wednesday, and
@@ -135,9 +135,9 @@ static const char *say_date(const char *text, day_number today, enum lang lang, 
                             struct arena *arena)
 {
     const char *entry = find_day_word(text, lang);
-    *len = entry != NULL ? strcspn(entry, "=|") : 1;
-    if (entry == NULL || entry[*len] != '=') {
-        return NULL;
+    *len = entry != nullptr ? strcspn(entry, "=|") : 1;
+    if (entry == nullptr || entry[*len] != '=') {
+        return nullptr;
     }
     const char *meaning = entry + *len + 1;
     day_number day = today + meaning[0] - '0';
@@ -145,7 +145,7 @@ static const char *say_date(const char *text, day_number today, enum lang lang, 
         size_t more = 0;
         int weekday = read_weekday(text + *len, &more);
         if (weekday < 0) {
-            return NULL;
+            return nullptr;
         }
         *len += more;
         day = today - (day_number)weekday_of_day(today) + (*++meaning - '0') * WEEK_DAYS + weekday;
@@ -159,17 +159,17 @@ static const char *say_date(const char *text, day_number today, enum lang lang, 
 const char *notices_write_dates(const char *text, day_number today, enum lang lang,
                                 struct arena *arena)
 {
-    const char *done = NULL, *rest = text;
+    const char *done = nullptr, *rest = text;
     size_t len = 0;
     for (const char *at = text; *at != '\0'; at += len) {
         const char *date = say_date(at, today, lang, &len, arena);
-        if (date != NULL) {
-            done = arena_printf(arena, "%s%.*s%s", done != NULL ? done : "", (int)(at - rest), rest,
-                                date);
+        if (date != nullptr) {
+            done = arena_printf(arena, "%s%.*s%s", done != nullptr ? done : "", (int)(at - rest),
+                                rest, date);
             rest = at + len;
         }
     }
-    return done != NULL ? arena_printf(arena, "%s%s", done, rest) : NULL;
+    return done != nullptr ? arena_printf(arena, "%s%s", done, rest) : nullptr;
 }
 
 /* ---- days that a text names ---- */
@@ -213,7 +213,7 @@ static bool starts_with_entry(const char *text, const char *list)
 static const char *write_digits(const char *text, struct arena *arena)
 {
     const char *month = text_get(LANG_ZH, MSG_NOTICE_DATES_MONTH_MARK);
-    const char *done = "", *rest = text, *after_month = NULL;
+    const char *done = "", *rest = text, *after_month = nullptr;
     for (const char *at = text, *end = text; *at != '\0'; at = end) {
         after_month = str_starts(at, month) ? at + strlen(month) : after_month;
         int number = numerals_take(&end);
@@ -250,7 +250,7 @@ static bool has_spelling(const char *text, struct spellings spellings, struct ar
 {
     for (const char *one = drop_spaces(spellings.all, arena); *one != '\0'; one = next_entry(one)) {
         const char *word = arena_strndup(arena, one, strcspn(one, "|"));
-        for (const char *at = strstr(text, word); at != NULL; at = strstr(at + 1, word)) {
+        for (const char *at = strstr(text, word); at != nullptr; at = strstr(at + 1, word)) {
             if (stands_alone(text, at, strlen(word), spellings)) {
                 return true;
             }
@@ -263,7 +263,7 @@ static bool has_spelling(const char *text, struct spellings spellings, struct ar
  * words are ambiguous, so each form is matched only if `day` is close enough to `today`. */
 static bool names_near_day(const char *text, day_number day, day_number today, struct arena *arena)
 {
-    enum { WITHOUT_MONTH_DAYS = 20 };
+    constexpr int WITHOUT_MONTH_DAYS = 20;
     const char *not_after = text_get(LANG_ZH, MSG_NOTICE_DATES_NOT_AFTER);
     const char *number = text_number(arena, date_of_day(day).day);
     const char *weekday = text_weekday(LANG_ZH, instant_of_day(day, 0));
@@ -317,10 +317,10 @@ static bool names_day(const char *text, day_number day, day_number today, struct
 const char *notices_warn_of_later_day(const char *title, const char *body, day_number today,
                                       day_number last, enum lang lang, struct arena *arena)
 {
-    enum { AHEAD_DAYS = 120 };
+    constexpr int AHEAD_DAYS = 120;
     const char *text = arena_printf(arena, "%s\n%s", title, body);
     const char *dated = notices_write_dates(text, today, LANG_ZH, arena);
-    text = write_digits(drop_spaces(dated != NULL ? dated : text, arena), arena);
+    text = write_digits(drop_spaces(dated != nullptr ? dated : text, arena), arena);
     for (day_number day = today + AHEAD_DAYS; last >= today && day > last; day--) {
         if (names_day(text, day, today, arena)) {
             return text_fmt(arena, lang, MSG_NOTICE_DATES_NAMES_LATER,
@@ -328,14 +328,14 @@ const char *notices_warn_of_later_day(const char *title, const char *body, day_n
                             text_date(arena, lang, instant_of_day(last, 0)));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- the wording that readers see ---- */
 
 bool notices_is_caution(const struct notice *notice)
 {
-    return notice->kind == NOTICE_CLOSED || notice->closure != NULL || notice->is_outage ||
+    return notice->kind == NOTICE_CLOSED || notice->closure != nullptr || notice->is_outage ||
            notice->is_warning;
 }
 
@@ -364,8 +364,8 @@ const char *notices_say_body(const struct notice *notice, enum lang lang, struct
 
 const char *notices_say_posted(const struct notice *notice, enum lang lang, struct arena *arena)
 {
-    return notice->is_sudden || notice->closure != NULL
-               ? NULL
+    return notice->is_sudden || notice->closure != nullptr
+               ? nullptr
                : text_fmt(arena, lang, MSG_NOTICE_DATES_POSTED,
                           text_date(arena, lang, instant_of_day(notice->from, 0)));
 }
@@ -379,11 +379,11 @@ const char *notices_say_title(const struct catalogue *catalogue, const struct no
         return text_fmt(arena, lang, MSG_NOTICES_SUDDEN, text_in(plan.series->name, lang),
                         text_moment(arena, lang, plan.starts_at, now));
     }
-    const char *title = notice->closure != NULL ? closure_say_title(notice, now, lang, arena)
-                                                : text_in(notice->title, lang);
-    const char *posted = notice->from < today ? notices_say_posted(notice, lang, arena) : NULL;
-    title =
-        posted != NULL ? text_fmt(arena, lang, MSG_NOTICE_DATES_AFTER_TITLE, title, posted) : title;
+    const char *title = notice->closure != nullptr ? closure_say_title(notice, now, lang, arena)
+                                                   : text_in(notice->title, lang);
+    const char *posted = notice->from < today ? notices_say_posted(notice, lang, arena) : nullptr;
+    title = posted != nullptr ? text_fmt(arena, lang, MSG_NOTICE_DATES_AFTER_TITLE, title, posted)
+                              : title;
     return notices_is_untranslated(notice->title, lang)
                ? text_fmt(arena, lang, MSG_NOTICES_IN_CHINESE, title)
                : title;

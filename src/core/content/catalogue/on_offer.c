@@ -22,7 +22,7 @@ bool on_offer_is_current(const struct catalogue *catalogue, enum content_kind ki
 
 bool on_offer_has_events(const struct catalogue *catalogue, const char *station, instant now)
 {
-    for (size_t i = 0; catalogue != NULL && i < catalogue->series_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->series_len; i++) {
         const struct series *series = &catalogue->series[i];
         if (catalogue_is_for(series->station, station) &&
             !ended_is_object(catalogue, CONTENT_SERIES, series->id, now)) {
@@ -35,7 +35,7 @@ bool on_offer_has_events(const struct catalogue *catalogue, const char *station,
 struct presence_span on_offer_find_events(const struct catalogue *catalogue, const char *station,
                                           day_number day)
 {
-    struct presence_span span = {0};
+    struct presence_span span = {};
     for (size_t i = 0; i < catalogue->series_len; i++) {
         const struct series *series = &catalogue->series[i];
         struct session_walk walk = timetable_walk(catalogue, series, day, day);
@@ -56,8 +56,8 @@ const char *on_offer_add_duties(const struct catalogue *catalogue, const struct 
 {
     const struct opening_week *week = station_find_hours(station, now).week;
     struct station_rota rota = station_find_rota(catalogue, station, now);
-    const char *more = NULL;
-    for (int day = MONDAY; week != NULL && day <= SUNDAY; day++) {
+    const char *more = nullptr;
+    for (int day = MONDAY; week != nullptr && day <= SUNDAY; day++) {
         for (size_t i = 0; week->days[day][OPENING_STAFFED].n == 0 && i < rota.n; i++) {
             const struct duty *duty = &rota.all[i];
             if (!catalogue_is_for(duty->station, station->id) || duty->attends != DUTY_AT_STATION ||
@@ -67,8 +67,8 @@ const char *on_offer_add_duties(const struct catalogue *catalogue, const struct 
             const char *one = arena_printf(arena, "%s %s", opening_say_row(lang, day),
                                            text_span(arena, instant_of_day(1, duty->starts_s),
                                                      instant_of_day(1, duty->ends_s)));
-            more = more != NULL ? text_fmt(arena, lang, MSG_HOURS_JOIN_GROUPS, more, one) : one;
+            more = more != nullptr ? text_fmt(arena, lang, MSG_HOURS_JOIN_GROUPS, more, one) : one;
         }
     }
-    return more != NULL ? text_fmt(arena, lang, MSG_HOURS_ALSO_STAFFED, hours, more) : hours;
+    return more != nullptr ? text_fmt(arena, lang, MSG_HOURS_ALSO_STAFFED, hours, more) : hours;
 }

@@ -8,12 +8,12 @@ struct own_time own_time_find(const struct catalogue *catalogue, struct booked_t
 {
     struct turns turns = {.n = 0};
     const struct series *series =
-        catalogue != NULL ? timetable_series_of(catalogue, NULL, booked.session) : NULL;
-    if (series != NULL) {
+        catalogue != nullptr ? timetable_series_of(catalogue, nullptr, booked.session) : nullptr;
+    if (series != nullptr) {
         turns_begin(&turns, &series->bookable, (int32_t)(booked.ends_at - booked.starts_at));
     }
     if (booked.turn_at == 0) {
-        return turns.n > 0 ? (struct own_time){0}
+        return turns.n > 0 ? (struct own_time){}
                            : (struct own_time){booked.starts_at, booked.ends_at};
     }
     instant leaves_at = booked.ends_at;
@@ -56,7 +56,7 @@ const char *own_time_say_arrival(const struct series *series, instant comes_at, 
     int32_t minutes = series->bookable.capacity > 1 ? series->bookable.no_show_minutes : 0;
     instant limit_at = comes_at + (instant)minutes * MINUTE_S;
     if (!series->bookable.has_check_in) {
-        return NULL;
+        return nullptr;
     }
     if (minutes > 0 && comes_at == 0) {
         return text_fmt(arena, lang, MSG_BOOKED_CHECK_IN_WITHIN, text_number(arena, minutes));

@@ -14,7 +14,7 @@
 /* Limits the memory of the cache of parsed pages. A cached page is not freed when its content
  * changes, because an older catalogue may still point to it. After this many bytes, further pages
  * are not cached. */
-enum { PAGE_BYTES_MOST = 16 << 20 };
+constexpr int PAGE_BYTES_MOST = 16 << 20;
 
 struct parsed_rows {
     pthread_mutex_t mutex;
@@ -38,9 +38,9 @@ struct object_head parsed_rows_read_head(const json_t *object)
 struct parsed_rows *parsed_rows_create(void)
 {
     struct parsed_rows *parsed = xalloc(sizeof *parsed);
-    pthread_mutex_init(&parsed->mutex, NULL);
+    pthread_mutex_init(&parsed->mutex, nullptr);
     parsed->kinds = json_object();
-    parsed->pages = g_hash_table_new(NULL, NULL);
+    parsed->pages = g_hash_table_new(nullptr, nullptr);
     return parsed;
 }
 
@@ -53,7 +53,7 @@ struct parsed_rows *parsed_rows_create_lasting(void)
 
 void parsed_rows_destroy(struct parsed_rows *parsed)
 {
-    if (parsed != NULL) {
+    if (parsed != nullptr) {
         parsed_rows_release_set(parsed->offered);
         json_decref(parsed->kinds);
         g_hash_table_destroy(parsed->pages);
@@ -68,9 +68,9 @@ static json_t *find_kept(struct parsed_rows *parsed, const struct content_row *r
     pthread_mutex_lock(&parsed->mutex);
     const json_t *kept = json_object_get(json_object_get(parsed->kinds, row->kind), row->id);
     json_t *object =
-        kept != NULL && str_equal(json_string_value(json_array_get(kept, 0)), row->json)
+        kept != nullptr && str_equal(json_string_value(json_array_get(kept, 0)), row->json)
             ? json_incref(json_array_get(kept, 1))
-            : NULL;
+            : nullptr;
     pthread_mutex_unlock(&parsed->mutex);
     return object;
 }
@@ -101,12 +101,12 @@ static void keep(struct parsed_rows *parsed, const struct content_row *row, json
 {
     json_t *entry = json_pack("[o O]", json_string_nocheck(row->json), object);
     pthread_mutex_lock(&parsed->mutex);
-    if (json_object_get(parsed->kinds, row->kind) == NULL) {
+    if (json_object_get(parsed->kinds, row->kind) == nullptr) {
         json_object_set_new_nocheck(parsed->kinds, row->kind, json_object());
     }
     json_t *of_kind = json_object_get(parsed->kinds, row->kind);
     const json_t *replaced = json_array_get(json_object_get(of_kind, row->id), 1);
-    parsed->len += replaced == NULL;
+    parsed->len += replaced == nullptr;
     g_hash_table_remove(parsed->pages, replaced);
     json_object_set_new_nocheck(of_kind, row->id, entry);
     keep_page(parsed, row, object);
@@ -115,10 +115,10 @@ static void keep(struct parsed_rows *parsed, const struct content_row *row, json
 
 json_t *parsed_rows_get(struct parsed_rows *parsed, const struct content_row *row)
 {
-    json_t *object = parsed != NULL ? find_kept(parsed, row) : NULL;
-    if (object == NULL) {
-        object = json_loads(row->json, JSON_REJECT_DUPLICATES, NULL);
-        if (parsed != NULL && object != NULL) {
+    json_t *object = parsed != nullptr ? find_kept(parsed, row) : nullptr;
+    if (object == nullptr) {
+        object = json_loads(row->json, JSON_REJECT_DUPLICATES, nullptr);
+        if (parsed != nullptr && object != nullptr) {
             keep(parsed, row, object);
         }
     }
@@ -127,8 +127,8 @@ json_t *parsed_rows_get(struct parsed_rows *parsed, const struct content_row *ro
 
 const struct kept_page *parsed_rows_find_page(struct parsed_rows *parsed, const json_t *object)
 {
-    if (parsed == NULL) {
-        return NULL;
+    if (parsed == nullptr) {
+        return nullptr;
     }
     pthread_mutex_lock(&parsed->mutex);
     const struct kept_page *kept = g_hash_table_lookup(parsed->pages, object);
@@ -138,7 +138,7 @@ const struct kept_page *parsed_rows_find_page(struct parsed_rows *parsed, const 
 
 void parsed_rows_trim(struct parsed_rows *parsed, size_t rows)
 {
-    if (parsed == NULL) {
+    if (parsed == nullptr) {
         return;
     }
     pthread_mutex_lock(&parsed->mutex);
@@ -162,7 +162,8 @@ int parsed_rows_compare(const void *a, const void *b)
 static struct row_set *acquire_offered(struct parsed_rows *parsed)
 {
     pthread_mutex_lock(&parsed->mutex);
-    struct row_set *set = parsed->offered != NULL ? g_atomic_rc_box_acquire(parsed->offered) : NULL;
+    struct row_set *set =
+        parsed->offered != nullptr ? g_atomic_rc_box_acquire(parsed->offered) : nullptr;
     pthread_mutex_unlock(&parsed->mutex);
     return set;
 }
@@ -170,19 +171,19 @@ static struct row_set *acquire_offered(struct parsed_rows *parsed)
 struct row_set *parsed_rows_make_set(struct parsed_rows *parsed, struct row_set fetched)
 {
     struct row_set *set = g_atomic_rc_box_dup(sizeof fetched, &fetched);
-    if (parsed == NULL) {
+    if (parsed == nullptr) {
         return set;
     }
     struct row_set *old = acquire_offered(parsed);
     set->objects = arena_array(&set->arena, set->n, sizeof(json_t *));
     set->stations = arena_array(&set->arena, set->n, sizeof *set->stations);
-    for (size_t i = 0, k = 0, old_n = old != NULL ? old->n : 0; i < set->n; i++) {
+    for (size_t i = 0, k = 0, old_n = old != nullptr ? old->n : 0; i < set->n; i++) {
         struct content_row *row = &set->rows[i];
         while (k < old_n && parsed_rows_compare(&old->rows[k], row) < 0) {
             k++;
         }
         /* Walking both sets in step finds an unchanged page sooner than a look-up does. */
-        bool is_same = k < old_n && parsed_rows_find_page(parsed, old->objects[k]) != NULL &&
+        bool is_same = k < old_n && parsed_rows_find_page(parsed, old->objects[k]) != nullptr &&
                        parsed_rows_compare(&old->rows[k], row) == 0 &&
                        str_equal(old->rows[k].json, row->json);
         set->objects[i] = is_same ? json_incref(old->objects[k]) : parsed_rows_get(parsed, row);
@@ -190,7 +191,7 @@ struct row_set *parsed_rows_make_set(struct parsed_rows *parsed, struct row_set 
                                   ? old->stations[k]
                                   : json_string_value(json_object_get(set->objects[i], "station"));
         /* These copies lie side by side, so a walk over them leaves the long texts alone. */
-        set->stations[i] = station != NULL ? arena_strdup(&set->arena, station) : NULL;
+        set->stations[i] = station != nullptr ? arena_strdup(&set->arena, station) : nullptr;
         row->kind = arena_strdup(&set->arena, row->kind);
         row->id = arena_strdup(&set->arena, row->id);
     }
@@ -201,7 +202,7 @@ struct row_set *parsed_rows_make_set(struct parsed_rows *parsed, struct row_set 
 static void clear_set(void *box)
 {
     struct row_set *set = box;
-    for (size_t i = 0; set->objects != NULL && i < set->n; i++) {
+    for (size_t i = 0; set->objects != nullptr && i < set->n; i++) {
         json_decref(set->objects[i]);
     }
     arena_fini(&set->arena);
@@ -209,7 +210,7 @@ static void clear_set(void *box)
 
 void parsed_rows_release_set(struct row_set *set)
 {
-    if (set != NULL) {
+    if (set != nullptr) {
         g_atomic_rc_box_release_full(set, clear_set);
     }
 }
@@ -226,9 +227,9 @@ void parsed_rows_offer_set(struct parsed_rows *parsed, struct row_set *set)
 struct row_set *parsed_rows_take_set(struct parsed_rows *parsed, int64_t revision, int64_t edition)
 {
     struct row_set *set = acquire_offered(parsed);
-    if (set != NULL && (set->revision != revision || set->edition != edition)) {
+    if (set != nullptr && (set->revision != revision || set->edition != edition)) {
         parsed_rows_release_set(set);
-        return NULL;
+        return nullptr;
     }
     return set;
 }

@@ -3,7 +3,7 @@
 #include "base/str.h"
 #include "core/i18n/text.h"
 
-enum { AHEAD_S = 21 * DAY_S, AHEAD_MAX_S = 2 * CLOSURE_DAYS_MAX * DAY_S };
+constexpr int AHEAD_S = 21 * DAY_S, AHEAD_MAX_S = 2 * CLOSURE_DAYS_MAX * DAY_S;
 
 /* ---- the hours and the closures ---- */
 
@@ -27,18 +27,18 @@ static struct station_presence find_by_hours(const struct catalogue *catalogue,
     const struct calendar *calendar = &catalogue->calendar;
     struct station_hours hours = station_find_hours(station, at);
     struct station_presence presence = {.closure = station_find_closure(station, at, at + 1)};
-    if (hours.week != NULL) {
+    if (hours.week != nullptr) {
         const struct opening_day *day = opening_find_day(hours.week, calendar, day_of_instant(at));
         presence.door = has_instant(&day[OPENING_OPEN], at) ? STATION_DOOR_OPEN : STATION_DOOR_SHUT;
         presence.is_desk_time = has_instant(&day[OPENING_STAFFED], at);
     } else {
         presence.is_desk_time = is_office_time(calendar, hours.desk, at);
     }
-    if (presence.closure != NULL && presence.closure->closure->is_shut) {
+    if (presence.closure != nullptr && presence.closure->closure->is_shut) {
         presence.door = STATION_DOOR_SHUT;
     }
-    presence.is_exact = hours.week != NULL || presence.closure != NULL;
-    presence.is_there = presence.is_desk_time && presence.closure == NULL;
+    presence.is_exact = hours.week != nullptr || presence.closure != nullptr;
+    presence.is_there = presence.is_desk_time && presence.closure == nullptr;
     presence.is_working = station_is_ever_staffed(station, 0, at)
                               ? presence.is_there
                               : is_office_time(calendar, hours.desk, at);
@@ -59,11 +59,11 @@ static struct present_duty find_in_shift(const struct catalogue *catalogue,
         bounds = (struct opening_span){0, DAY_S};
     }
     if (at < instant_of_day(day, bounds.from_s) || at >= instant_of_day(day, bounds.until_s)) {
-        return (struct present_duty){0};
+        return (struct present_duty){};
     }
     bool is_desk_time = find_by_hours(catalogue, station, at).is_desk_time;
     if (is_desks && !is_desk_time) {
-        return (struct present_duty){0};
+        return (struct present_duty){};
     }
     bool is_holiday = days_contain(calendar->holidays, calendar->holidays_len, day);
     bool is_at_station =
@@ -74,7 +74,7 @@ static struct present_duty find_in_shift(const struct catalogue *catalogue,
     return (struct present_duty){.duty = duty,
                                  .is_certain =
                                      (duty->dates_len > 0 || !is_holiday) &&
-                                     station_find_absence(station, duty, at, at + 1) == NULL,
+                                     station_find_absence(station, duty, at, at + 1) == nullptr,
                                  .is_at_station = is_at_station,
                                  .phone = duty->follows_phone ? station_phone : duty->phone};
 }
@@ -90,7 +90,8 @@ size_t presence_list_duties(const struct catalogue *catalogue, const struct stat
         for (size_t i = 0; i < rota.n && n < PRESENCE_DUTIES_MAX; i++) {
             if (str_equal(rota.all[i].station, station->id)) {
                 out[n] = find_in_shift(catalogue, station, &rota.all[i], day, at);
-                n += out[n].duty != NULL && station_rota_lists(rota, out[n].duty, station->id, day);
+                n += out[n].duty != nullptr &&
+                     station_rota_lists(rota, out[n].duty, station->id, day);
             }
         }
     }
@@ -102,22 +103,22 @@ struct station_presence presence_find(const struct catalogue *catalogue,
 {
     struct station_presence presence = find_by_hours(catalogue, station, at);
     struct present_duty duties[PRESENCE_DUTIES_MAX];
-    const struct present_duty *first = NULL; /* A duty at the station comes before the others. */
+    const struct present_duty *first = nullptr; /* A duty at the station comes before the others. */
     size_t n = presence_list_duties(catalogue, station, at, duties);
     for (const struct present_duty *one = duties; one < duties + n; one++) {
         /* The night phone does not replace that of a staffed desk. */
         bool is_shown = one->is_at_station || !one->duty->follows_phone ||
                         (!presence.is_there && one->phone[0] != '\0');
         if (one->is_certain && !one->duty->is_vacant && is_shown &&
-            (first == NULL || (one->is_at_station && !first->is_at_station))) {
+            (first == nullptr || (one->is_at_station && !first->is_at_station))) {
             first = one;
         }
     }
-    if (first != NULL) {
+    if (first != nullptr) {
         presence.is_there = presence.is_there || first->is_at_station;
         presence.phone = (struct desk_phone){
             .number = first->phone, .duty = first->duty, .is_on_call = !first->is_at_station};
-    } else if (presence.closure != NULL && presence.closure->phone[0] != '\0') {
+    } else if (presence.closure != nullptr && presence.closure->phone[0] != '\0') {
         presence.phone = (struct desk_phone){.number = presence.closure->phone, .is_night = true};
     } else if (!presence.is_there && station->night_phone[0] != '\0') {
         presence.phone = (struct desk_phone){.number = station->night_phone, .is_night = true};
@@ -153,15 +154,16 @@ static instant find_edge(const struct catalogue *catalogue, const struct station
     struct station_hours hours = station_find_hours(station, at);
     offer_edges(&edge, midnight + hours.desk.opens_s, midnight + hours.desk.closes_s);
     const struct opening_day *day =
-        hours.week != NULL ? opening_find_day(hours.week, &catalogue->calendar, day_of_instant(at))
-                           : NULL;
-    for (int kind = 0; day != NULL && kind < OPENING_KINDS; kind++) {
+        hours.week != nullptr
+            ? opening_find_day(hours.week, &catalogue->calendar, day_of_instant(at))
+            : nullptr;
+    for (int kind = 0; day != nullptr && kind < OPENING_KINDS; kind++) {
         for (int32_t i = 0; i < day[kind].n; i++) {
             struct opening_span span = day[kind].spans[i];
             offer_edges(&edge, midnight + span.from_s, midnight + span.until_s);
         }
     }
-    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+    for (const struct station_period *one = station->periods; one != nullptr; one = one->next) {
         offer_edges(&edge, one->from, one->until);
     }
     struct station_rota rota = station_find_rota(catalogue, station, at);
@@ -189,7 +191,7 @@ static bool holds(const struct catalogue *catalogue, const struct station *stati
     case PRESENCE_OPEN:
         return presence.door != STATION_DOOR_SHUT;
     case PRESENCE_SERVING:
-        return presence.door != STATION_DOOR_SHUT && presence.closure == NULL;
+        return presence.door != STATION_DOOR_SHUT && presence.closure == nullptr;
     case PRESENCE_WORKING:
         return presence.is_working;
     case PRESENCE_THERE:
@@ -227,13 +229,13 @@ struct presence_span presence_find_span(const struct catalogue *catalogue,
     struct presence_span span = {from, until};
     span.from = find_first(catalogue, station, aspect, true, span);
     span.until = find_first(catalogue, station, aspect, false, span);
-    return span.from < span.until ? span : (struct presence_span){0};
+    return span.from < span.until ? span : (struct presence_span){};
 }
 
 static instant find_horizon(const struct station *station, instant at)
 {
     instant horizon = at + AHEAD_S;
-    for (const struct station_period *one = station->periods; one != NULL;) {
+    for (const struct station_period *one = station->periods; one != nullptr;) {
         bool extends =
             one->from < horizon && one->until < at + AHEAD_MAX_S && one->until + AHEAD_S > horizon;
         horizon = extends ? one->until + AHEAD_S : horizon;
@@ -262,7 +264,7 @@ struct opening_day presence_find_shift(const struct catalogue *catalogue,
                                        const struct station *station, const struct duty *duty,
                                        day_number day)
 {
-    struct opening_day hours = {0};
+    struct opening_day hours = {};
     instant midnight = instant_of_day(day, 0), end = instant_of_day(day + 2, 0);
     for (instant at = midnight; at < end;) {
         struct edge edge = {at, find_edge(catalogue, station, PRESENCE_WORKING, at)};
@@ -283,9 +285,10 @@ const char *presence_say_shift(const struct catalogue *catalogue, const struct d
                                day_number day, struct arena *arena)
 {
     const struct station *station = catalogue_find_station(catalogue, duty->station);
-    struct opening_day hours = station != NULL ? presence_find_shift(catalogue, station, duty, day)
-                                               : (struct opening_day){0};
-    const char *text = NULL;
+    struct opening_day hours = station != nullptr
+                                   ? presence_find_shift(catalogue, station, duty, day)
+                                   : (struct opening_day){};
+    const char *text = nullptr;
     for (int32_t i = 0; i < hours.n; i++) {
         const char *span = text_span(arena, instant_of_day(day, hours.spans[i].from_s),
                                      instant_of_day(day, hours.spans[i].until_s));
@@ -301,7 +304,7 @@ bool presence_exceeds_desk(const struct catalogue *catalogue, const struct stati
         return duty->is_overnight;
     }
     /* A weekly duty is held against an ordinary week. */
-    const struct catalogue ordinary = {0};
+    const struct catalogue ordinary = {};
     bool is_weekly = duty->dates_len == 0;
     const struct catalogue *days = is_weekly ? &ordinary : catalogue;
     for (size_t i = 0; i < (is_weekly ? SUNDAY + 1 : duty->dates_len); i++) {

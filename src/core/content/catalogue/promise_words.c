@@ -27,7 +27,7 @@ bool promise_words_equal(const struct urgency *a, const struct urgency *b)
 static bool has_day_off(const struct opening_week *week)
 {
     bool has = false;
-    for (int row = MONDAY; week != NULL && row <= FRIDAY; row++) {
+    for (int row = MONDAY; week != nullptr && row <= FRIDAY; row++) {
         has = has || week->days[row][OPENING_STAFFED].n == 0;
     }
     return has;
@@ -37,10 +37,10 @@ static bool has_day_off(const struct opening_week *week)
  * announced later has not moved the due time, and so does not change the words either. */
 static bool misses_days(const struct station *station, instant at, int32_t days)
 {
-    enum { HOLIDAYS_MAX = 10 };
+    constexpr int HOLIDAYS_MAX = 10;
     instant until = at + (2 * (instant)days + HOLIDAYS_MAX) * DAY_S;
     bool misses = has_day_off(station_find_hours(station, at).week);
-    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+    for (const struct station_period *one = station->periods; one != nullptr; one = one->next) {
         misses = misses || (one->from < until && at < one->until &&
                             (one->kind == CONTENT_NOTICE ? one->announced_at <= at
                                                          : has_day_off(one->hours.week)));
@@ -57,7 +57,7 @@ static const char *replace_word(struct arena *arena, enum lang lang, const char 
         text = arena_printf(arena, "%c%s%s", toupper((unsigned char)other[0]), other + 1,
                             text + strlen(word));
     }
-    for (const char *at = strstr(text, word); at != NULL; at = strstr(text, word)) {
+    for (const char *at = strstr(text, word); at != nullptr; at = strstr(text, word)) {
         text = arena_printf(arena, "%.*s%s%s", (int)(at - text), text, other, at + strlen(word));
     }
     return text;
@@ -67,8 +67,8 @@ static const char *fit(const struct station *station, const char *text, instant 
                        struct arena *arena)
 {
     /* A form's line and its promises should use the same word, so short limits are all alike. */
-    enum { USUAL_DAYS_MAX = 7 };
-    if (text == NULL || station == NULL ||
+    constexpr int USUAL_DAYS_MAX = 7;
+    if (text == nullptr || station == nullptr ||
         !misses_days(station, at, days > USUAL_DAYS_MAX ? days : USUAL_DAYS_MAX)) {
         return text;
     }
@@ -88,7 +88,7 @@ const char *promise_words_fit(const struct station *station, const char *text, i
 const char *promise_words_say(const struct station *station, const struct urgency *urgency,
                               instant at, enum lang lang, struct arena *arena)
 {
-    if (urgency == NULL || urgency->promise == NULL) {
+    if (urgency == nullptr || urgency->promise == nullptr) {
         return "";
     }
     return fit(station, text_in(urgency->promise->written, lang), at,
@@ -97,10 +97,11 @@ const char *promise_words_say(const struct station *station, const struct urgenc
 
 bool promise_words_ask_to_ring(const struct urgency *urgency)
 {
-    if (urgency == NULL || urgency->promise == NULL) {
+    if (urgency == nullptr || urgency->promise == nullptr) {
         return false;
     }
     const char *words = text_in(urgency->promise->written, LANG_ZH);
-    return strstr(words, "119") != NULL || strstr(words, "110") != NULL ||
-           (strstr(words, "120") != NULL && urgency->is_danger); /* Otherwise it may be minutes. */
+    return strstr(words, "119") != nullptr || strstr(words, "110") != nullptr ||
+           (strstr(words, "120") != nullptr &&
+            urgency->is_danger); /* Otherwise it may be minutes. */
 }

@@ -6,7 +6,7 @@
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/setup.h"
 
-enum { ALL_WEEK = 0x7F, RANGE_LEAST = 3, LONGEST_MONTH = 31 };
+constexpr int ALL_WEEK = 0x7F, RANGE_LEAST = 3, LONGEST_MONTH = 31;
 
 const char *rhythm_pick_word(struct arena *arena, enum lang lang, enum msg list, int place)
 {
@@ -91,7 +91,7 @@ const char *rhythm_say_clock(struct arena *arena, int32_t second)
 const char *rhythm_say_eve(struct arena *arena, const struct bookable *bookable)
 {
     int32_t second = DAY_S + bookable->starts_s - bookable->closes_minutes * MINUTE_S;
-    return second >= 0 && second < DAY_S ? rhythm_say_clock(arena, second) : NULL;
+    return second >= 0 && second < DAY_S ? rhythm_say_clock(arena, second) : nullptr;
 }
 
 struct text rhythm_say_deadline(struct arena *arena, const struct bookable *bookable,
@@ -128,8 +128,8 @@ static const char *say_all(struct arena *arena, enum lang lang, const struct boo
                      arena_printf(arena, "%s\u2013%s", rhythm_say_clock(arena, bookable->starts_s),
                                   rhythm_say_clock(arena, bookable->ends_s)));
     /* Each slot of a room closes at another time. */
-    const char *eve = bookable->slot_s == 0 ? rhythm_say_eve(arena, bookable) : NULL;
-    words = eve != NULL ? text_fmt(arena, lang, MSG_QUESTIONS_BOOK_BY, words, eve) : words;
+    const char *eve = bookable->slot_s == 0 ? rhythm_say_eve(arena, bookable) : nullptr;
+    words = eve != nullptr ? text_fmt(arena, lang, MSG_QUESTIONS_BOOK_BY, words, eve) : words;
     /* A first day alone is soon history, and the list of dates shows it until then. */
     if (days->from != 0 && days->until != 0) {
         words = text_fmt(arena, lang, MSG_RHYTHM_FROM, words,

@@ -8,7 +8,7 @@ const struct request_kind *services_find_form(const struct catalogue *catalogue,
 {
     return service->action == SERVICE_ACTION_REQUEST
                ? catalogue_find_offered(catalogue, service->action_ref, station)
-               : NULL;
+               : nullptr;
 }
 
 bool services_is_offered(const struct catalogue *catalogue, const struct service *service,
@@ -16,14 +16,14 @@ bool services_is_offered(const struct catalogue *catalogue, const struct service
 {
     return catalogue_is_for(service->station, station) &&
            (service->action != SERVICE_ACTION_REQUEST || service->ways_len > 0 ||
-            services_find_form(catalogue, service, station) != NULL);
+            services_find_form(catalogue, service, station) != nullptr);
 }
 
 bool services_promise_differs(const struct request_kind *was, const struct request_kind *now)
 {
-    for (size_t i = 0; was != NULL && now != NULL && i < was->urgencies_len; i++) {
+    for (size_t i = 0; was != nullptr && now != nullptr && i < was->urgencies_len; i++) {
         const struct urgency *old = &was->urgencies[i], *kept = request_find_urgency(now, old->id);
-        if (kept == NULL || kept->term.unit != old->term.unit || kept->term.n != old->term.n ||
+        if (kept == nullptr || kept->term.unit != old->term.unit || kept->term.n != old->term.n ||
             !promise_words_equal(kept, old)) {
             return true;
         }
@@ -41,7 +41,7 @@ struct text services_read_line(const struct catalogue *catalogue, const struct s
 {
     const struct request_kind *own = services_find_form(catalogue, service, station);
     const struct request_kind *shared = catalogue_find_request(catalogue, service->action_ref);
-    if (own == NULL || shared == NULL || own == shared) {
+    if (own == nullptr || shared == nullptr || own == shared) {
         return service->line;
     }
     return services_promise_differs(shared, own) ||
@@ -56,7 +56,7 @@ struct facts services_read_facts(const struct catalogue *catalogue, const struct
     const struct request_kind *own = services_find_form(catalogue, service, station);
     const struct request_kind *shared = catalogue_find_request(catalogue, service->action_ref);
     struct facts facts = service->facts;
-    if (own != NULL && shared != NULL && own != shared) {
+    if (own != nullptr && shared != nullptr && own != shared) {
         facts.whom = choose(facts.whom, shared->facts.whom, own->facts.whom);
         facts.when = choose(facts.when, shared->facts.when, own->facts.when);
         facts.where = choose(facts.where, shared->facts.where, own->facts.where);

@@ -3,8 +3,6 @@
 #ifndef CORE_CONTENT_CATALOGUE_SESSION_PLAN_H
 #define CORE_CONTENT_CATALOGUE_SESSION_PLAN_H
 
-#include <stdbool.h>
-
 #include "core/content/catalogue/text.h"
 #include "core/domain/session.h"
 

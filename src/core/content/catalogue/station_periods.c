@@ -16,7 +16,7 @@ static const struct station_period *find_period(const struct station *station,
                                                 enum content_kind kind, instant at)
 {
     const struct station_period *period = station->periods;
-    while (period != NULL && !overlaps(period, kind, at, at + 1)) {
+    while (period != nullptr && !overlaps(period, kind, at, at + 1)) {
         period = period->next;
     }
     return period;
@@ -27,14 +27,14 @@ static const struct station_period *find_period(const struct station *station,
 struct station_hours station_find_hours(const struct station *station, instant at)
 {
     const struct station_period *period = find_period(station, CONTENT_STATION, at);
-    return period != NULL ? period->hours : (struct station_hours){station->week, station->desk};
+    return period != nullptr ? period->hours : (struct station_hours){station->week, station->desk};
 }
 
 const char *station_say_kind(const struct station *station, enum opening_kind kind, instant at,
                              enum lang lang, struct arena *arena)
 {
     struct station_hours hours = station_find_hours(station, at);
-    if (hours.week != NULL) {
+    if (hours.week != nullptr) {
         return opening_say_fully(arena, lang, hours.week, kind);
     }
     return kind == OPENING_OPEN ? text_in(station->hours, lang)
@@ -47,11 +47,11 @@ const char *station_say_usual(const struct station *station, instant at, enum la
                               struct arena *arena)
 {
     struct station_hours hours = station_find_hours(station, at);
-    const char *text = hours.week != NULL ? opening_say_week(arena, lang, hours.week)
-                                          : text_in(station->hours, lang);
+    const char *text = hours.week != nullptr ? opening_say_week(arena, lang, hours.week)
+                                             : text_in(station->hours, lang);
     /* A station without a week has a text of its own, which may leave out the desk. */
-    if (hours.week == NULL &&
-        strstr(text, text_clock(arena, instant_of_day(1, hours.desk.closes_s))) == NULL) {
+    if (hours.week == nullptr &&
+        strstr(text, text_clock(arena, instant_of_day(1, hours.desk.closes_s))) == nullptr) {
         text = text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, text,
                         station_say_kind(station, OPENING_STAFFED, at, lang, arena));
     }
@@ -61,11 +61,11 @@ const char *station_say_usual(const struct station *station, instant at, enum la
 const char *station_say_closures(const struct station *station, instant at, int days,
                                  enum lang lang, struct arena *arena)
 {
-    enum { TITLES_MAX = 3 };
+    constexpr int TITLES_MAX = 3;
     const struct notice **all =
         station_list_closures(station, at, at + (instant)days * DAY_S, arena);
-    const char *text = NULL;
-    for (size_t i = 0; i <= TITLES_MAX && all[i] != NULL; i++) {
+    const char *text = nullptr;
+    for (size_t i = 0; i <= TITLES_MAX && all[i] != nullptr; i++) {
         const char *title = closure_say_title(all[i], at, lang, arena);
         if (i == 0) {
             text = title;
@@ -82,7 +82,7 @@ const char *station_say_closures(const struct station *station, instant at, int 
 static instant find_other_hours(const struct station *station, instant at, struct arena *arena)
 {
     instant first = INT64_MAX;
-    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+    for (const struct station_period *one = station->periods; one != nullptr; one = one->next) {
         if (one->kind == CONTENT_STATION && at < one->from && one->from < first &&
             !str_equal(station_say_usual(station, at, LANG_ZH, arena),
                        station_say_usual(station, one->from, LANG_ZH, arena))) {
@@ -97,7 +97,7 @@ const char *station_say_planned(const struct station *station, instant at, enum 
 {
     instant from = find_other_hours(station, at, arena);
     if (from > at + (instant)CLOSURE_NOTICE_DAYS * DAY_S) {
-        return NULL;
+        return nullptr;
     }
     instant until = find_other_hours(station, from, arena);
     const char *days = text_day(arena, lang, from);
@@ -115,13 +115,14 @@ const char *station_say_hours(const struct station *station, instant at, int day
     const char *text = station_say_usual(station, at, lang, arena),
                *closures = station_say_closures(station, at, days, lang, arena),
                *planned = station_say_planned(station, at, lang, arena);
-    text = closures != NULL ? text_fmt(arena, lang, MSG_CLOSURE_AND_USUAL, closures, text) : text;
-    return planned != NULL ? text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, text, planned) : text;
+    text =
+        closures != nullptr ? text_fmt(arena, lang, MSG_CLOSURE_AND_USUAL, closures, text) : text;
+    return planned != nullptr ? text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, text, planned) : text;
 }
 
 static bool has_staff_on(const struct opening_week *week, unsigned weekdays)
 {
-    bool has = week == NULL;
+    bool has = week == nullptr;
     for (int row = MONDAY; !has && row <= SUNDAY; row++) {
         has = (weekdays == 0 || (weekdays >> row & 1U) != 0) &&
               week->days[row][OPENING_STAFFED].n > 0;
@@ -141,8 +142,8 @@ struct station_rota station_find_rota(const struct catalogue *catalogue,
                                       const struct station *station, instant at)
 {
     const struct station_period *period = find_period(station, CONTENT_DUTY, at);
-    return period != NULL ? period->rota
-                          : (struct station_rota){catalogue->duties, catalogue->duties_len};
+    return period != nullptr ? period->rota
+                             : (struct station_rota){catalogue->duties, catalogue->duties_len};
 }
 
 struct opening_span duty_find_bounds(const struct duty *duty, struct desk_hours desk)
@@ -215,7 +216,7 @@ const char *closure_say_title(const struct notice *notice, instant at, enum lang
                               struct arena *arena)
 {
     const char *title = text_in(notice->title, lang);
-    return notice->closure->from <= at || strpbrk(title, "0123456789") != NULL
+    return notice->closure->from <= at || strpbrk(title, "0123456789") != nullptr
                ? title
                : arena_printf(arena, "%s · %s", title,
                               closure_say_time(notice->closure, lang, arena));
@@ -234,9 +235,9 @@ bool closure_calls_off(const struct closure *closure, const char *programme)
 const struct notice *station_find_closure(const struct station *station, instant from,
                                           instant until)
 {
-    const struct notice *found = NULL;
+    const struct notice *found = nullptr;
     instant first = until;
-    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+    for (const struct station_period *one = station->periods; one != nullptr; one = one->next) {
         instant start = one->from > from ? one->from : from;
         if (overlaps(one, CONTENT_NOTICE, from, until) &&
             (start < first || (start == first && one->notice->closure->is_shut))) {
@@ -260,37 +261,37 @@ bool closure_ids_have(struct closure_ids ids, const char *id)
 const struct notice *station_find_absence(const struct station *station, const struct duty *duty,
                                           instant from, instant until)
 {
-    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+    for (const struct station_period *one = station->periods; one != nullptr; one = one->next) {
         if (duty->attends != DUTY_BY_PHONE && overlaps(one, CONTENT_NOTICE, from, until) &&
             !closure_ids_have(duty->during, one->notice->id)) {
             return one->notice;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct notice *station_find_call_off(const struct station *station,
                                            const struct session_plan *plan)
 {
-    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+    for (const struct station_period *one = station->periods; one != nullptr; one = one->next) {
         if (overlaps(one, CONTENT_NOTICE, plan->starts_at, plan->ends_at) &&
             closure_calls_off(one->notice->closure, plan->series->id) &&
-            (plan->change == NULL || !closure_ids_have(plan->change->during, one->notice->id))) {
+            (plan->change == nullptr || !closure_ids_have(plan->change->during, one->notice->id))) {
             return one->notice;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct notice **station_list_closures(const struct station *station, instant from,
                                             instant until, struct arena *arena)
 {
     size_t n = 0, most = 1;
-    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+    for (const struct station_period *one = station->periods; one != nullptr; one = one->next) {
         most += overlaps(one, CONTENT_NOTICE, from, until);
     }
     const struct notice **all = (const struct notice **)arena_array(arena, most, sizeof(void *));
-    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+    for (const struct station_period *one = station->periods; one != nullptr; one = one->next) {
         if (overlaps(one, CONTENT_NOTICE, from, until)) {
             size_t i = n++;
             for (; i > 0 && all[i - 1]->closure->from > one->notice->closure->from; i--) {
@@ -299,6 +300,6 @@ const struct notice **station_list_closures(const struct station *station, insta
             all[i] = one->notice;
         }
     }
-    all[n] = NULL;
+    all[n] = nullptr;
     return all;
 }

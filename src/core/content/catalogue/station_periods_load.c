@@ -18,7 +18,7 @@ static void add(struct catalogue *catalogue, const char *id, struct station_peri
         period.until = closure->until < period.until ? closure->until : period.until;
         catalogue->has_closures = true;
     }
-    if (station != NULL && period.from < period.until) {
+    if (station != nullptr && period.from < period.until) {
         period.next = station->periods;
         station->periods = memcpy(arena_alloc(arena, sizeof period), &period, sizeof period);
     }
@@ -30,7 +30,7 @@ static bool read_value(const json_t *value, struct arena *arena, struct station_
     char why[64];
     struct reader reader = {arena, "", "", why, sizeof why, false};
     if (out->kind == CONTENT_STATION && json_is_object(value)) {
-        struct station station = {0};
+        struct station station = {};
         read_station(&reader, value, &station);
         out->hours = (struct station_hours){station.week, station.desk};
     } else if (out->kind == CONTENT_DUTY) {
@@ -38,7 +38,7 @@ static bool read_value(const json_t *value, struct arena *arena, struct station_
         for (out->rota.all = duties; out->rota.n < json_array_size(value); out->rota.n++) {
             read_duty(&reader, json_array_get(value, out->rota.n), &duties[out->rota.n]);
         }
-    } else if (out->kind == CONTENT_NOTICE && json_object_get(value, "closure") != NULL) {
+    } else if (out->kind == CONTENT_NOTICE && json_object_get(value, "closure") != nullptr) {
         struct notice *notice = arena_alloc(arena, sizeof *notice);
         read_notice(&reader, value, notice);
         out->notice = notice;
@@ -54,7 +54,7 @@ static void add_timeline(struct catalogue *catalogue, int kind, const json_t *ti
     const json_t *periods = json_object_get(timeline, "periods");
     const char *station = json_string_value(json_object_get(timeline, "station"));
     instant until = INT64_MAX;
-    for (size_t i = json_array_size(periods); station != NULL && kind >= 0 && i-- > 0;) {
+    for (size_t i = json_array_size(periods); station != nullptr && kind >= 0 && i-- > 0;) {
         const json_t *entry = json_array_get(periods, i);
         struct station_period period = {
             .kind = (enum content_kind)kind,
@@ -72,7 +72,7 @@ static void complete_duties(const struct catalogue *catalogue, struct station_ro
     for (size_t i = 0; i < rota.n; i++) {
         struct duty *duty = (struct duty *)&rota.all[i];
         const struct station *station = catalogue_find_station(catalogue, duty->station);
-        if (station == NULL) {
+        if (station == nullptr) {
             continue;
         }
         struct opening_span bounds = duty_find_bounds(duty, station->desk);
@@ -88,8 +88,9 @@ static void complete_duties(const struct catalogue *catalogue, struct station_ro
 static void complete_title(const struct catalogue *catalogue, struct notice *notice,
                            struct arena *arena)
 {
-    struct closure *closure = notice != NULL ? (struct closure *)notice->closure : NULL;
-    for (size_t i = 0; closure != NULL && !closure->has_duties && i < catalogue->duties_len; i++) {
+    struct closure *closure = notice != nullptr ? (struct closure *)notice->closure : nullptr;
+    for (size_t i = 0; closure != nullptr && !closure->has_duties && i < catalogue->duties_len;
+         i++) {
         if (closure_ids_have(catalogue->duties[i].during, notice->id)) {
             enum msg title = closure->is_shut ? MSG_CLOSURE_SHUT_DUTIES : MSG_CLOSURE_AWAY_DUTIES;
             closure->has_duties = true;
@@ -102,10 +103,10 @@ static void complete_title(const struct catalogue *catalogue, struct notice *not
 
 void station_periods_load(struct catalogue *catalogue, const json_t *timelines, struct arena *arena)
 {
-    const char *name = NULL;
-    json_t *timeline = NULL;
+    const char *name = nullptr;
+    json_t *timeline = nullptr;
     for (size_t i = 0; i < catalogue->stations_len; i++) {
-        ((struct station *)catalogue->stations)[i].periods = NULL;
+        ((struct station *)catalogue->stations)[i].periods = nullptr;
     }
     json_object_foreach((json_t *)timelines, name, timeline)
     {
@@ -114,7 +115,7 @@ void station_periods_load(struct catalogue *catalogue, const json_t *timelines, 
     }
     for (size_t i = 0; i < catalogue->notices_len; i++) {
         const struct notice *notice = &catalogue->notices[i];
-        if (notice->closure != NULL && !notice->has_periods) {
+        if (notice->closure != nullptr && !notice->has_periods) {
             add(catalogue, notice->station,
                 (struct station_period){CONTENT_NOTICE, INT64_MIN, INT64_MAX, .notice = notice},
                 arena);
@@ -123,7 +124,7 @@ void station_periods_load(struct catalogue *catalogue, const json_t *timelines, 
     }
     complete_duties(catalogue, (struct station_rota){catalogue->duties, catalogue->duties_len});
     for (size_t i = 0; i < catalogue->stations_len; i++) {
-        for (const struct station_period *one = catalogue->stations[i].periods; one != NULL;
+        for (const struct station_period *one = catalogue->stations[i].periods; one != nullptr;
              one = one->next) {
             complete_duties(catalogue, one->rota);
             complete_title(catalogue, (struct notice *)one->notice, arena);

@@ -17,14 +17,14 @@ struct subject *subjects_read(const struct catalogue *catalogue, const char *sta
                                 .id = "",
                                 .why = why,
                                 .why_size = sizeof why};
-        json_auto_t *row = json_loads(catalogue->subject_rows[i], 0, NULL);
+        json_auto_t *row = json_loads(catalogue->subject_rows[i], 0, nullptr);
         struct subject *subject = &list[*n];
         reader.id = subject->id = read_string(&reader, row, "id");
         subject->offered_as = read_string(&reader, row, "offered_as");
         subject->leads_to = read_string(&reader, row, "leads_to");
         const struct request_kind *form =
             catalogue_find_offered(catalogue, subject->leads_to, station);
-        subject->leads_to = form != NULL ? form->id : subject->leads_to;
+        subject->leads_to = form != nullptr ? form->id : subject->leads_to;
         subject->words.zh = read_string(&reader, row, "zh");
         subject->words.en = read_string(&reader, row, "en");
         subject->hints = read_string(&reader, row, "hints");

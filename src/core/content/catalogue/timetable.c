@@ -36,7 +36,7 @@ static struct periods take_periods(const struct catalogue *catalogue, size_t fir
         end++;
     }
     return end > first ? (struct periods){&catalogue->periods[first], end - first}
-                       : (struct periods){NULL, 0};
+                       : (struct periods){nullptr, 0};
 }
 
 static struct periods find_periods(const struct catalogue *catalogue, const char *subject)
@@ -76,11 +76,11 @@ struct rules {
 
 static struct rules find_rules(const struct question *question, instant at)
 {
-    struct rules rules = {question->of_programme.n == 0 ? question->series : NULL,
+    struct rules rules = {question->of_programme.n == 0 ? question->series : nullptr,
                           &question->catalogue->calendar, INT64_MIN};
     for (size_t i = 0; i < question->of_programme.n; i++) {
         const struct timetable_period *period = &question->of_programme.all[i];
-        if (period->series != NULL && covers(period, at)) {
+        if (period->series != nullptr && covers(period, at)) {
             rules.series = period->series;
             rules.since = period->from;
         }
@@ -98,7 +98,7 @@ static const struct session_change *find_change(const struct question *question,
     const struct catalogue *catalogue = question->catalogue;
     for (size_t i = 0; i < question->of_session.n; i++) {
         const struct timetable_period *period = &question->of_session.all[i];
-        if (period->change != NULL && covers(period, at)) {
+        if (period->change != nullptr && covers(period, at)) {
             return period->change;
         }
     }
@@ -108,7 +108,7 @@ static const struct session_change *find_change(const struct question *question,
             return change;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const struct notice *find_listed_notice(const struct catalogue *catalogue, const char *id,
@@ -122,14 +122,14 @@ static const struct notice *find_listed_notice(const struct catalogue *catalogue
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const struct notice *find_notice(const struct question *question, instant at)
 {
     for (size_t i = 0; i < question->of_session.n; i++) {
         const struct timetable_period *period = &question->of_session.all[i];
-        if (period->notice != NULL && covers(period, at)) {
+        if (period->notice != nullptr && covers(period, at)) {
             return period->notice;
         }
     }
@@ -140,7 +140,8 @@ static void apply_change(const struct catalogue *catalogue, struct session_plan 
 {
     const struct session_change *change = plan->change;
     const struct series *room = timetable_find_programme(catalogue, change->room);
-    struct text where = room != NULL && text_is_empty(change->where) ? room->name : change->where;
+    struct text where =
+        room != nullptr && text_is_empty(change->where) ? room->name : change->where;
     plan->was_at = change->starts_at != plan->starts_at ? plan->starts_at : 0;
     plan->starts_at = change->starts_at;
     plan->ends_at = change->ends_at;
@@ -155,14 +156,14 @@ static void apply_change(const struct catalogue *catalogue, struct session_plan 
 static struct session_plan plan_by(const struct question *question, struct rules rules,
                                    const struct session_change *change)
 {
-    struct session_plan plan = {0};
+    struct session_plan plan = {};
     const struct session_ref *ref = question->ref;
-    if (rules.series == NULL) {
+    if (rules.series == nullptr) {
         return plan;
     }
     const struct bookable *bookable = &rules.series->bookable;
-    if (change != NULL && day_of_instant(change->starts_at) != ref->day && bookable->slot_s == 0 &&
-        ref->start_s < 0) {
+    if (change != nullptr && day_of_instant(change->starts_at) != ref->day &&
+        bookable->slot_s == 0 && ref->start_s < 0) {
         plan.starts_at = instant_of_day(ref->day, bookable->starts_s);
     } else if (!session_times(bookable, rules.calendar, ref, &plan.starts_at, &plan.ends_at)) {
         return plan;
@@ -171,7 +172,7 @@ static struct session_plan plan_by(const struct question *question, struct rules
     plan.where = rules.series->facts.where;
     plan.room = rules.series->room;
     plan.change = change;
-    if (change != NULL) {
+    if (change != nullptr) {
         apply_change(question->catalogue, &plan);
     }
     return plan;
@@ -187,10 +188,10 @@ static instant find_earliest(const struct question *question)
         return at;
     }
     const struct session_change *change = find_change(question, at);
-    at = change != NULL && change->starts_at < at ? change->starts_at : at;
+    at = change != nullptr && change->starts_at < at ? change->starts_at : at;
     for (size_t i = 0; i < question->of_session.n; i++) {
         change = question->of_session.all[i].change;
-        at = change != NULL && change->starts_at < at ? change->starts_at : at;
+        at = change != nullptr && change->starts_at < at ? change->starts_at : at;
     }
     return at;
 }
@@ -201,7 +202,7 @@ static instant find_running_end(const struct question *question, instant at)
     struct rules rules = find_rules(question, at - 1);
     struct session_ref ref = *question->ref;
     instant starts_at = 0, ends_at = 0;
-    if (rules.series == NULL || rules.series->bookable.slot_s == 0 ||
+    if (rules.series == nullptr || rules.series->bookable.slot_s == 0 ||
         day_of_instant(at) != ref.day) {
         return 0;
     }
@@ -229,15 +230,15 @@ static const struct session_change *choose_change(const struct question *questio
 {
     const struct session_plan *plan = &decision->plan;
     const struct session_change *change = find_change(question, at);
-    if (plan->series == NULL || change == plan->change) {
+    if (plan->series == nullptr || change == plan->change) {
         return change;
     }
     const struct bookable *usual = &plan->series->bookable;
     const struct session_ref *ref = question->ref;
     int32_t start_s = ref->start_s >= 0 ? ref->start_s : usual->starts_s;
     int32_t end_s = ref->start_s >= 0 ? start_s + usual->slot_s : usual->ends_s;
-    instant starts_at = change != NULL ? change->starts_at : instant_of_day(ref->day, start_s);
-    instant ends_at = change != NULL ? change->ends_at : instant_of_day(ref->day, end_s);
+    instant starts_at = change != nullptr ? change->starts_at : instant_of_day(ref->day, start_s);
+    instant ends_at = change != nullptr ? change->ends_at : instant_of_day(ref->day, end_s);
     return (plan->starts_at <= at ? ends_at : starts_at) <= at ? plan->change : change;
 }
 
@@ -245,22 +246,22 @@ static const struct session_change *choose_change(const struct question *questio
  * and one that has begun keeps its timetable, though it can still be moved or called off. */
 static void follow_boundary(const struct question *question, instant at, struct decision *decision)
 {
-    bool exists = decision->plan.series != NULL;
+    bool exists = decision->plan.series != nullptr;
     bool has_begun = exists && decision->plan.starts_at <= at;
     struct rules rules = find_rules(question, at);
     instant running_end = find_running_end(question, at);
     decision->busy_until = running_end > decision->busy_until ? running_end : decision->busy_until;
-    if (has_begun && rules.series == NULL) {
+    if (has_begun && rules.series == nullptr) {
         return; /* A retirement removes its change and its notice, but it keeps both. */
     }
     decision->at = at;
     const struct session_change *change = choose_change(question, at, decision);
     struct session_plan next = plan_by(question, rules, change);
     struct session_plan kept = plan_by(question, decision->rules, change);
-    if ((has_begun && kept.series != NULL && kept.starts_at <= at) ||
-        (exists && next.series != NULL && next.starts_at <= at)) {
-        decision->plan = kept.series != NULL ? kept : decision->plan;
-    } else if (next.series == NULL ||
+    if ((has_begun && kept.series != nullptr && kept.starts_at <= at) ||
+        (exists && next.series != nullptr && next.starts_at <= at)) {
+        decision->plan = kept.series != nullptr ? kept : decision->plan;
+    } else if (next.series == nullptr ||
                (next.starts_at > at && (exists || next.starts_at >= decision->busy_until))) {
         decision->plan = next;
         decision->rules = rules;
@@ -286,11 +287,11 @@ static bool has_one_rhythm(const struct catalogue *catalogue, const char *id)
 static instant find_last_moment(const struct question *question, const struct session_plan *plan,
                                 instant at)
 {
-    if (plan->series != NULL) {
+    if (plan->series != nullptr) {
         return plan->ends_at;
     }
     /* Once its day is over, only a change can bring a session about. */
-    if (question->of_session.n > 0 || find_change(question, at) != NULL) {
+    if (question->of_session.n > 0 || find_change(question, at) != nullptr) {
         return INT64_MAX;
     }
     return instant_of_day(question->ref->day + 1, 0);
@@ -329,18 +330,19 @@ static bool plan_until(const struct catalogue *catalogue, const struct series *s
         at = next;
         follow_boundary(&question, at, &decision);
     }
-    if (plan->series == NULL) {
+    if (plan->series == nullptr) {
         return false;
     }
     plan->notice = find_notice(&question, decision.at);
     const struct station *station =
-        catalogue->has_closures ? catalogue_find_station(catalogue, series->station) : NULL;
-    const struct notice *closure = station != NULL ? station_find_call_off(station, plan) : NULL;
-    plan->notice = closure != NULL ? closure : plan->notice;
+        catalogue->has_closures ? catalogue_find_station(catalogue, series->station) : nullptr;
+    const struct notice *closure =
+        station != nullptr ? station_find_call_off(station, plan) : nullptr;
+    plan->notice = closure != nullptr ? closure : plan->notice;
     plan->user = plan->series->is_room
                      ? catalogue_room_user(catalogue, series->id, plan->starts_at, plan->ends_at)
-                     : NULL;
-    plan->is_withdrawn = plan->user != NULL || plan->notice != NULL;
+                     : nullptr;
+    plan->is_withdrawn = plan->user != nullptr || plan->notice != nullptr;
     *out = *plan;
     return true;
 }
@@ -368,14 +370,14 @@ const struct series *timetable_programme_at(const struct catalogue *catalogue, s
             return catalogue->absent[k].series;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const struct series *find_programme(const struct catalogue *catalogue, const char *id,
                                            bool with_planned)
 {
     const struct series *series = catalogue_find_bookable(catalogue, id);
-    for (size_t i = 0; series == NULL && i < catalogue->absent_len; i++) {
+    for (size_t i = 0; series == nullptr && i < catalogue->absent_len; i++) {
         const struct absent_programme *absent = &catalogue->absent[i];
         if ((with_planned || !absent->is_planned) && str_equal(absent->series->id, id)) {
             series = absent->series;
@@ -397,7 +399,7 @@ bool catalogue_find_session(const struct catalogue *catalogue, const char *sessi
         return false;
     }
     const struct series *series = timetable_find_programme(catalogue, ref.bookable);
-    return series != NULL && catalogue_plan_session(catalogue, series, &ref, out);
+    return series != nullptr && catalogue_plan_session(catalogue, series, &ref, out);
 }
 
 const struct series *timetable_series_of(const struct catalogue *catalogue,
@@ -418,14 +420,14 @@ const struct notice *catalogue_find_session_notice(const struct catalogue *catal
 
 struct text catalogue_session_why(const struct catalogue *catalogue, const char *session_id)
 {
-    struct session_plan plan = {0};
+    struct session_plan plan = {};
     if (!catalogue_find_session(catalogue, session_id, &plan)) {
         plan.notice = find_listed_notice(catalogue, session_id, true);
     }
-    if (plan.notice != NULL) {
+    if (plan.notice != nullptr) {
         return plan.notice->title;
     }
-    return plan.change != NULL ? plan.change->why : (struct text){0};
+    return plan.change != nullptr ? plan.change->why : (struct text){};
 }
 
 struct text catalogue_session_where(const struct catalogue *catalogue, const struct series *series,
@@ -443,7 +445,7 @@ static const struct session_change *change_at(const struct catalogue *catalogue,
     if (i >= catalogue->changes_len) {
         return catalogue->periods[i - catalogue->changes_len].change;
     }
-    return catalogue->changes[i].has_periods ? NULL : &catalogue->changes[i];
+    return catalogue->changes[i].has_periods ? nullptr : &catalogue->changes[i];
 }
 
 /* Passes over the periods of other programmes, and returns whether a candidate is left. */
@@ -479,7 +481,7 @@ static void step(struct session_walk *walk)
     walk->next_s = periods.n == 0 ? next_slot(walk->series, from_s, DAY_S) : DAY_S;
     for (size_t i = 0; i < periods.n; i++) {
         const struct timetable_period *period = &periods.all[i];
-        if (period->series != NULL && period->until > instant_of_day(walk->day, 0) &&
+        if (period->series != nullptr && period->until > instant_of_day(walk->day, 0) &&
             period->from < instant_of_day(walk->day + 1, 0)) {
             walk->next_s = next_slot(period->series, from_s, walk->next_s);
         }
@@ -528,7 +530,7 @@ static bool walk_until(struct session_walk *walk, instant horizon)
     }
     while (seek_change(walk)) {
         const struct session_change *change = change_at(catalogue, walk->moved++);
-        if (change != NULL && is_within(walk, day_of_instant(change->starts_at)) &&
+        if (change != nullptr && is_within(walk, day_of_instant(change->starts_at)) &&
             session_id_parse(change->session, &walk->ref) && !is_within(walk, walk->ref.day) &&
             str_equal(walk->ref.bookable, walk->series->id) &&
             plan_until(catalogue, walk->series, &walk->ref, horizon, &walk->plan) &&
@@ -550,7 +552,7 @@ bool timetable_next(struct session_walk *walk)
 static bool needs_room(const struct catalogue *catalogue, const struct series *series,
                        const char *room, instant from, instant until)
 {
-    if (series == NULL || series->is_room) {
+    if (series == nullptr || series->is_room) {
         return false;
     }
     struct session_walk walk =
@@ -576,7 +578,7 @@ const struct series *catalogue_room_user(const struct catalogue *catalogue, cons
     }
     for (size_t i = 0; i < catalogue->periods_len; i++) {
         const struct timetable_period *period = &catalogue->periods[i];
-        if (period->series != NULL && period->until > from - 2 * (instant)DAY_S &&
+        if (period->series != nullptr && period->until > from - 2 * (instant)DAY_S &&
             period->from < until && str_equal(period->series->room, room) &&
             needs_room(catalogue, period->series, room, from, until)) {
             return period->series;
@@ -585,15 +587,15 @@ const struct series *catalogue_room_user(const struct catalogue *catalogue, cons
     for (size_t i = 0; i < catalogue->changes_len + catalogue->periods_len; i++) {
         struct session_ref ref;
         const struct session_change *change = change_at(catalogue, i);
-        bool may_meet = change != NULL && change->starts_at < until && from < change->ends_at &&
+        bool may_meet = change != nullptr && change->starts_at < until && from < change->ends_at &&
                         session_id_parse(change->session, &ref);
         const struct series *series =
-            may_meet ? find_programme(catalogue, ref.bookable, true) : NULL;
+            may_meet ? find_programme(catalogue, ref.bookable, true) : nullptr;
         if (needs_room(catalogue, series, room, from, until)) {
             return series;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool timetable_has_overlap(const struct catalogue *catalogue, const char *session,

@@ -10,7 +10,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/deadline.h"
 
-enum { WHY_SIZE = 200 };
+constexpr int WHY_SIZE = 200;
 
 struct loading {
     struct catalogue *catalogue;
@@ -68,10 +68,10 @@ static const struct series *read_version(struct reader *reader, const struct ser
 
 static const struct calendar *read_years(struct reader *reader, const json_t *value)
 {
-    struct catalogue all = {0};
+    struct catalogue all = {};
     const json_t **years = arena_array(reader->arena, json_object_size(value), sizeof(json_t *));
-    const char *id = NULL;
-    json_t *year = NULL;
+    const char *id = nullptr;
+    json_t *year = nullptr;
     size_t n = 0;
     json_object_foreach((json_t *)value, id, year)
     {
@@ -94,8 +94,9 @@ static void add_period(struct loading *loading, int kind, const struct series *l
 {
     struct reader *reader = &loading->reader;
     bool is_there = json_is_object(value);
-    if (latest != NULL) {
-        period.series = is_there ? read_version(reader, latest, kind == CONTENT_ROOM, value) : NULL;
+    if (latest != nullptr) {
+        period.series =
+            is_there ? read_version(reader, latest, kind == CONTENT_ROOM, value) : nullptr;
         add(loading, period, latest->id);
     } else if (kind == CONTENT_CALENDAR) {
         period.calendar = read_years(reader, value);
@@ -139,10 +140,11 @@ static void add_timeline(struct loading *loading, int kind, const char *id, cons
     size_t kept = loading->periods.len, n = json_array_size(periods);
     bool is_programme = kind == CONTENT_SERIES || kind == CONTENT_ROOM;
     const struct series *latest =
-        is_programme ? catalogue_find_bookable(loading->catalogue, id) : NULL;
-    struct absent_programme absent = {NULL, json_is_true(json_object_get(timeline, "is_planned"))};
+        is_programme ? catalogue_find_bookable(loading->catalogue, id) : nullptr;
+    struct absent_programme absent = {nullptr,
+                                      json_is_true(json_object_get(timeline, "is_planned"))};
     loading->reader.has_failed = false;
-    if (is_programme && latest == NULL) {
+    if (is_programme && latest == nullptr) {
         latest = absent.series = read_programme(&loading->reader, kind == CONTENT_ROOM,
                                                 json_object_get(timeline, "object"));
     }
@@ -157,7 +159,7 @@ static void add_timeline(struct loading *loading, int kind, const char *id, cons
         return;
     }
     mark_dated(loading->catalogue, kind, id);
-    if (absent.series != NULL) {
+    if (absent.series != nullptr) {
         buf_append(&loading->absent, &absent, sizeof absent);
     }
 }
@@ -173,7 +175,7 @@ static int compare_periods(const void *a, const void *b)
 static void *keep(struct buf *items, struct arena *arena)
 {
     void *kept =
-        items->len > 0 ? memcpy(arena_alloc(arena, items->len), items->data, items->len) : NULL;
+        items->len > 0 ? memcpy(arena_alloc(arena, items->len), items->data, items->len) : nullptr;
     buf_fini(items);
     return kept;
 }
@@ -182,8 +184,8 @@ void timetable_load(struct catalogue *catalogue, const json_t *timelines, struct
 {
     char why[WHY_SIZE];
     struct loading loading = {catalogue, {arena, "", "", why, sizeof why, false}, {0}, {0}};
-    const char *name = NULL;
-    json_t *timeline = NULL;
+    const char *name = nullptr;
+    json_t *timeline = nullptr;
     json_object_foreach((json_t *)timelines, name, timeline)
     {
         size_t len = strcspn(name, "/");

@@ -11,8 +11,8 @@
 static instant find_unkept(const struct catalogue *catalogue, const struct station *station,
                            const struct term *term, instant from)
 {
-    enum { STEP_S = 15 * MINUTE_S, WEEK_S = 7 * DAY_S };
-    if (station->week == NULL || station->night_phone[0] != '\0' ||
+    constexpr int STEP_S = 15 * MINUTE_S, WEEK_S = 7 * DAY_S;
+    if (station->week == nullptr || station->night_phone[0] != '\0' ||
         term->unit == TERM_WORKING_DAYS || term->unit == TERM_DESK_HOURS) {
         return 0;
     }
@@ -32,12 +32,12 @@ const char *unkept_say(const struct catalogue *catalogue, const struct station *
                        struct arena *arena)
 {
     if (kind->visitors == 0 || kind->wording.is_untimed || !request_is_offered(kind, station->id)) {
-        return NULL;
+        return nullptr;
     }
     struct catalogue ordinary = *catalogue;
     struct station usual = *station;
-    usual.periods = NULL;
-    ordinary.calendar = (struct calendar){0};
+    usual.periods = nullptr;
+    ordinary.calendar = (struct calendar){};
     day_number today = day_of_instant(now);
     instant monday = instant_of_day(today - (day_number)weekday_of_day(today), 0);
     const struct term answer = {.unit = TERM_HOURS, .n = kind->answer_hours};
@@ -53,7 +53,7 @@ const char *unkept_say(const struct catalogue *catalogue, const struct station *
                             text_clock(arena, at));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool is_shut(const struct catalogue *catalogue, const struct station *station, instant from,
@@ -68,14 +68,14 @@ static bool is_shut(const struct catalogue *catalogue, const struct station *sta
 instant unkept_find_session(const struct catalogue *catalogue, const struct station *station,
                             const struct bookable *times, instant now)
 {
-    enum { YEAR_DAYS = 366 };
+    constexpr int YEAR_DAYS = 366;
     day_number today = day_of_instant(now);
     for (day_number day = today; day < today + YEAR_DAYS; day++) {
         instant from = instant_of_day(day, times->starts_s),
                 until = instant_of_day(day, times->ends_s);
         if (from > now && recurrence_has_day(&times->recurrence, &catalogue->calendar, day) &&
             is_shut(catalogue, station, from, until) &&
-            station_find_closure(station, from, until) == NULL) {
+            station_find_closure(station, from, until) == nullptr) {
             return from;
         }
     }
@@ -86,5 +86,5 @@ bool unkept_is_shut(const struct catalogue *catalogue, const char *station, inst
                     instant until)
 {
     const struct station *found = catalogue_find_station(catalogue, station);
-    return found != NULL && is_shut(catalogue, found, from, until);
+    return found != nullptr && is_shut(catalogue, found, from, until);
 }

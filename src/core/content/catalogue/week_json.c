@@ -13,9 +13,9 @@ bool week_read_json(const json_t *json, struct opening_week *out)
         const json_t *day = json_object_get(json, opening_row_word(row));
         for (enum opening_kind kind = 0; kind < OPENING_KINDS; kind++) {
             const char *text = json_string_value(json_object_get(day, opening_kind_word(kind)));
-            is_read =
-                spans_read(text != NULL ? text : "", LANG_EN, &out->days[row][kind]) == NULL &&
-                is_read;
+            is_read = spans_read(text != nullptr ? text : "", LANG_EN, &out->days[row][kind]) ==
+                          nullptr &&
+                      is_read;
         }
     }
     return is_read;
@@ -23,7 +23,7 @@ bool week_read_json(const json_t *json, struct opening_week *out)
 
 json_t *week_make_json(const struct opening_week *week)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     json_t *json = json_object();
     for (int row = 0; row < OPENING_ROWS; row++) {
         json_auto_t *day = json_object();

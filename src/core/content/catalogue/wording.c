@@ -8,7 +8,7 @@ const struct request_wording *wording_of(const struct catalogue *catalogue,
                                          const struct request_kind *kind)
 {
     static const struct request_wording usual;
-    return kind != NULL && !request_is_discreet(catalogue, kind) ? &kind->wording : &usual;
+    return kind != nullptr && !request_is_discreet(catalogue, kind) ? &kind->wording : &usual;
 }
 
 enum wording_stage wording_stage_of(const char *state, bool is_posted)
@@ -34,7 +34,7 @@ const struct wording_step *wording_find(const struct request_wording *wording,
 {
     return stage < WORDING_STAGES && !text_is_empty(wording->steps[stage].name)
                ? &wording->steps[stage]
-               : NULL;
+               : nullptr;
 }
 
 static enum wording_stage stage_of_event(const char *event)

@@ -3,8 +3,6 @@
 #ifndef CORE_CONTENT_CATALOGUE_WORDING_H
 #define CORE_CONTENT_CATALOGUE_WORDING_H
 
-#include <stdbool.h>
-
 #include "core/content/catalogue/text.h"
 
 /* In the order in which they are reached. A request that is refused does not reach WORDING_DONE. */

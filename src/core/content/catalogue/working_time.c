@@ -1,7 +1,7 @@
 #include "core/content/catalogue/working_time.h"
 
 /* Counting ends here, so that a huge time limit at a rarely staffed station stays cheap. */
-enum { AHEAD_DAYS_MAX = 3660 };
+constexpr int AHEAD_DAYS_MAX = 3660;
 
 static struct presence_span find_work(const struct catalogue *catalogue,
                                       const struct station *station, instant from, instant until)
@@ -25,7 +25,7 @@ static struct presence_span find_day(const struct catalogue *catalogue,
 day_number working_time_add_days(const struct catalogue *catalogue, const struct station *station,
                                  day_number day, int32_t n)
 {
-    if (station == NULL) {
+    if (station == nullptr) {
         return calendar_add_working_days(&catalogue->calendar, day, n);
     }
     day_number last = day + AHEAD_DAYS_MAX;
@@ -62,7 +62,7 @@ static instant add_days(const struct catalogue *catalogue, const struct station 
 static instant add_hours(const struct catalogue *catalogue, const struct station *station,
                          instant start, int32_t hours)
 {
-    enum { WORKING_DAY_HOURS = 8 };
+    constexpr int WORKING_DAY_HOURS = 8;
     int32_t days = (hours + WORKING_DAY_HOURS - 1) / WORKING_DAY_HOURS;
     instant latest = add_days(catalogue, station, start, days > 1 ? days : 1);
     instant left_s = (instant)hours * HOUR_S;
@@ -79,10 +79,10 @@ static instant add_hours(const struct catalogue *catalogue, const struct station
 /* Whether a week or a closure says exactly when staff are there in this time. */
 static bool is_exact(const struct station *station, unsigned weekdays, instant from, instant until)
 {
-    return station != NULL && station_is_ever_staffed(station, weekdays, from) &&
-           (station_find_hours(station, from).week != NULL ||
-            station_find_hours(station, until - 1).week != NULL ||
-            station_find_closure(station, from, until) != NULL);
+    return station != nullptr && station_is_ever_staffed(station, weekdays, from) &&
+           (station_find_hours(station, from).week != nullptr ||
+            station_find_hours(station, until - 1).week != nullptr ||
+            station_find_closure(station, from, until) != nullptr);
 }
 
 instant working_time_find_limit(const struct catalogue *catalogue, const struct station *station,
@@ -100,7 +100,7 @@ instant working_time_find_limit(const struct catalogue *catalogue, const struct 
 
 struct presence_span working_time_find_half(day_number day, unsigned half)
 {
-    enum { MORNING_S = 9 * HOUR_S, AFTERNOON_S = 14 * HOUR_S, HALF_S = 3 * HOUR_S };
+    constexpr int MORNING_S = 9 * HOUR_S, AFTERNOON_S = 14 * HOUR_S, HALF_S = 3 * HOUR_S;
     instant from = instant_of_day(day, half == HALF_MORNING ? MORNING_S : AFTERNOON_S);
     return (struct presence_span){from, from + HALF_S};
 }
@@ -108,9 +108,9 @@ struct presence_span working_time_find_half(day_number day, unsigned half)
 static unsigned find_closed_halves(const struct station *station, day_number day)
 {
     unsigned closed = 0;
-    for (unsigned half = HALF_MORNING; station != NULL && half <= HALF_AFTERNOON; half <<= 1) {
+    for (unsigned half = HALF_MORNING; station != nullptr && half <= HALF_AFTERNOON; half <<= 1) {
         struct presence_span hours = working_time_find_half(day, half);
-        closed |= station_find_closure(station, hours.from, hours.until) != NULL ? half : 0;
+        closed |= station_find_closure(station, hours.from, hours.until) != nullptr ? half : 0;
     }
     return closed;
 }

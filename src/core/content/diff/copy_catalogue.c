@@ -9,7 +9,7 @@
 enum status copy_load_catalogue(const struct mechanism *const *features, const json_t *copy,
                                 int64_t revision, struct arena *arena, struct catalogue *out)
 {
-    return copy_load_known(features, copy, NULL, revision, arena, out);
+    return copy_load_known(features, copy, nullptr, revision, arena, out);
 }
 
 enum status copy_load_known(const struct mechanism *const *features, const json_t *copy,
@@ -18,8 +18,8 @@ enum status copy_load_known(const struct mechanism *const *features, const json_
 {
     size_t n = 0, room = json_object_size(copy);
     struct content_row *rows = arena_array(arena, room, sizeof *rows);
-    json_t **objects = arena_array(arena, room, sizeof(json_t *)), *object = NULL;
-    const char *name = NULL;
+    json_t **objects = arena_array(arena, room, sizeof(json_t *)), *object = nullptr;
+    const char *name = nullptr;
     json_object_foreach((json_t *)copy, name, object)
     {
         size_t len = strcspn(name, "/");

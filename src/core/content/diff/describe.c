@@ -31,8 +31,8 @@ static struct content_key key_of(struct slot slot)
 static const char *label_of(const struct wording *wording, struct slot slot)
 {
     const char *label = key_words(wording->lang, "key", slot.shape->word, slot.key);
-    label = label != NULL ? label : key_words(wording->lang, "key", "any", slot.key);
-    return label != NULL ? label : slot.key;
+    label = label != nullptr ? label : key_words(wording->lang, "key", "any", slot.key);
+    return label != nullptr ? label : slot.key;
 }
 
 static const char *join(const struct wording *wording, const char *list, const char *more)
@@ -53,8 +53,8 @@ static const char *name_target(const struct wording *wording, uint64_t kinds, co
 #undef WORD
     for (int kind = 0; kind < CONTENT_KIND_COUNT; kind++) {
         const json_t *object =
-            (kinds >> kind & 1U) != 0 ? copy_object(wording->copy, words[kind], id) : NULL;
-        if (object != NULL) {
+            (kinds >> kind & 1U) != 0 ? copy_object(wording->copy, words[kind], id) : nullptr;
+        if (object != nullptr) {
             return words_of_object(wording, words[kind], object);
         }
     }
@@ -71,16 +71,16 @@ static const char *name_entry(const struct wording *wording, const json_t *entry
         }
     }
     const json_t *number = json_object_get(entry, "number"), *date = json_object_get(entry, "date");
-    if (number != NULL) {
+    if (number != nullptr) {
         return text_number(wording->arena, json_integer_value(number));
     }
-    return date != NULL ? words_of_day(wording, json_day(date)) : words_of_span(wording, entry);
+    return date != nullptr ? words_of_day(wording, json_day(date)) : words_of_span(wording, entry);
 }
 
 const char *describe_icon(const struct wording *wording, const char *icon)
 {
     const char *name = text_word(wording->lang, "icon", icon);
-    return name != NULL ? name : text_get(wording->lang, MSG_EDIT_OTHER_ICON);
+    return name != nullptr ? name : text_get(wording->lang, MSG_EDIT_OTHER_ICON);
 }
 
 static const char *say_value(const struct wording *wording, struct slot slot, const json_t *value);
@@ -92,24 +92,24 @@ static const char *say_parts(const struct wording *wording, struct slot slot, co
     for (size_t i = 0; slot.rule->type == VALUE_LIST && i < json_array_size(value); i++) {
         const char *one = say_value(wording, (struct slot){slot.shape, slot.key, slot.rule->item},
                                     json_array_get(value, i));
-        words = join(wording, words, one != NULL ? one : "");
+        words = join(wording, words, one != nullptr ? one : "");
     }
     for (size_t i = 0; slot.rule->type == VALUE_OBJECT && i < shape->len; i++) {
         struct slot inner = {shape, shape->rules[i].key, &shape->rules[i]};
         const json_t *member = json_object_get(value, inner.key);
-        const char *one = member != NULL ? say_value(wording, inner, member) : NULL;
-        if (one != NULL) {
+        const char *one = member != nullptr ? say_value(wording, inner, member) : nullptr;
+        if (one != nullptr) {
             words = join(wording, words,
                          arena_printf(wording->arena, "%s %s", label_of(wording, inner), one));
         }
     }
-    return words[0] != '\0' ? words : NULL;
+    return words[0] != '\0' ? words : nullptr;
 }
 
 /* Returns NULL for a value that is only an id or a hash. */
 static const char *say_value(const struct wording *wording, struct slot slot, const json_t *value)
 {
-    enum { TEXT_MOST = 40 };
+    constexpr int TEXT_MOST = 40;
     struct content_key key = key_of(slot);
     const char *word = json_is_string(value) ? json_string_value(value) : "";
     switch (slot.rule->type) {
@@ -132,14 +132,15 @@ static const char *say_value(const struct wording *wording, struct slot slot, co
         if (str_equal(slot.key, "declines")) {
             return name_target(wording, KIND(REQUEST) | KIND(JOT), word);
         }
-        return str_equal(slot.key, "category") ? name_target(wording, KIND(CATEGORY), word) : NULL;
+        return str_equal(slot.key, "category") ? name_target(wording, KIND(CATEGORY), word)
+                                               : nullptr;
     case VALUE_NAME:
         if (str_equal(slot.key, "of")) {
             return name_target(wording, UINT64_MAX, word);
         }
         return str_equal(slot.key, "ref")
                    ? name_target(wording, KIND(REQUEST) | KIND(SERIES) | KIND(PAGE), word)
-                   : NULL;
+                   : nullptr;
     case VALUE_OBJECT:
         return name_entry(wording, value)[0] != '\0' ? name_entry(wording, value)
                                                      : say_parts(wording, slot, value);
@@ -147,7 +148,7 @@ static const char *say_value(const struct wording *wording, struct slot slot, co
         return say_parts(wording, slot, value);
     default:
         return str_equal(slot.key, "picture")
-                   ? NULL
+                   ? nullptr
                    : words_brief(wording, json_text(value, wording->lang), TEXT_MOST);
     }
 }
@@ -174,7 +175,7 @@ static const char *say_members(const struct wording *wording, const struct shape
 static const json_t *find_entry(const struct wording *wording, const json_t *list,
                                 const json_t *entry)
 {
-    const json_t *found = NULL;
+    const json_t *found = nullptr;
     const char *id = json_word(entry, "id"), *name = name_entry(wording, entry);
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *other = json_array_get(list, i);
@@ -199,18 +200,18 @@ static const char *say_entries(const struct wording *wording, struct slot slot, 
         for (size_t i = 0; i < json_array_size(list); i++) {
             json_t *entry = json_array_get(list, i);
             const json_t *other = find_entry(wording, is_new ? was : now, entry);
-            if (other == NULL) {
+            if (other == nullptr) {
                 json_array_append(alone, entry);
-            } else if (is_new && slot.rule->item->shape != NULL && !json_equal(other, entry)) {
+            } else if (is_new && slot.rule->item->shape != nullptr && !json_equal(other, entry)) {
                 words = join(wording, words,
                              say(wording, MSG_EDIT_OF_TILE, name_entry(wording, entry),
                                  say_members(wording, slot.rule->item->shape, other, entry)));
             }
         }
         const char *names = say_parts(wording, slot, alone);
-        if (names == NULL && json_array_size(alone) > 0) { /* they are only ids */
+        if (names == nullptr && json_array_size(alone) > 0) { /* they are only ids */
             words = say(wording, MSG_EDIT_OTHERWISE, label);
-        } else if (names != NULL) {
+        } else if (names != nullptr) {
             words = join(wording, words,
                          say(wording, is_new ? MSG_EDIT_ADDED : MSG_EDIT_TAKEN, label, names));
         }
@@ -225,13 +226,13 @@ static const char *say_change(const struct wording *wording, struct slot slot, c
     if (slot.rule->type == VALUE_LIST) {
         return say_entries(wording, slot, was, now);
     }
-    if (slot.rule->type == VALUE_OBJECT && was != NULL && now != NULL) {
+    if (slot.rule->type == VALUE_OBJECT && was != nullptr && now != nullptr) {
         const char *words = say_members(wording, slot.rule->shape, was, now);
         return words[0] != '\0' ? words : say(wording, MSG_EDIT_OTHERWISE, label);
     }
     /* An uploaded picture is deleted when it is replaced, and its name tells nothing. */
     if (slot.rule->type == VALUE_REF && slot.rule->refs == KIND(PHOTO)) {
-        return say(wording, now != NULL ? MSG_EDIT_NEW_PICTURE : MSG_EDIT_NO_PICTURE, label);
+        return say(wording, now != nullptr ? MSG_EDIT_NEW_PICTURE : MSG_EDIT_NO_PICTURE, label);
     }
     struct wording in = *wording;
     if (json_is_object(was) || json_is_object(now)) {
@@ -243,14 +244,14 @@ static const char *say_change(const struct wording *wording, struct slot slot, c
         }
     }
     bool is_flag = slot.rule->type == VALUE_FLAG;
-    const char *from = was != NULL && !is_flag ? say_value(&in, slot, was) : "";
-    const char *to = now != NULL || is_flag ? say_value(&in, slot, now) : "";
-    if ((slot.rule->type == VALUE_TEXT || slot.rule->type == VALUE_BODY) && was != NULL &&
-        now != NULL) {
+    const char *from = was != nullptr && !is_flag ? say_value(&in, slot, was) : "";
+    const char *to = now != nullptr || is_flag ? say_value(&in, slot, now) : "";
+    if ((slot.rule->type == VALUE_TEXT || slot.rule->type == VALUE_BODY) && was != nullptr &&
+        now != nullptr) {
         from = words_quote_change(&in, was, now);
         to = words_quote_change(&in, now, was);
     }
-    if (from == NULL || to == NULL || str_equal(from, to)) {
+    if (from == nullptr || to == nullptr || str_equal(from, to)) {
         return say(wording, MSG_EDIT_OTHERWISE, label);
     }
     if (from[0] == '\0') {
@@ -277,8 +278,8 @@ static const char *say_week_change(const struct wording *wording, const char *la
 {
     struct opening_week from, to;
     if (!week_read_json(was, &from) || !week_read_json(now, &to)) {
-        return say(wording, now != NULL ? MSG_EDIT_SET_NEW : MSG_EDIT_TAKEN, label,
-                   describe_week(wording, now != NULL ? now : was));
+        return say(wording, now != nullptr ? MSG_EDIT_SET_NEW : MSG_EDIT_TAKEN, label,
+                   describe_week(wording, now != nullptr ? now : was));
     }
     const char *words = opening_say_change(wording->arena, wording->lang, &from, &to);
     if (from.has_shifted_as_monday != to.has_shifted_as_monday) {
@@ -293,10 +294,10 @@ static const char *say_week_change(const struct wording *wording, const char *la
 const char *describe_edit(const struct wording *wording, const struct editable_key *key,
                           const struct edit *edit)
 {
-    enum { SENTENCE_MOST = 240 };
+    constexpr int SENTENCE_MOST = 240;
     struct slot slot = {key->shape, key->rule->key, key->rule};
     /* An earlier publication may have set the same value already. */
-    const json_t *was = json_equal(edit->was, edit->now) ? NULL : edit->was;
+    const json_t *was = json_equal(edit->was, edit->now) ? nullptr : edit->was;
     if (edit_is_shortened(edit)) {
         return say(wording, MSG_EDIT_OTHERWISE, label_of(wording, slot));
     }
@@ -329,7 +330,8 @@ static void add_contrast(struct contrasting *to, const char *place, const char *
 {
     struct arena *arena = to->wording->arena;
     *to->tail = arena_alloc(arena, sizeof **to->tail);
-    **to->tail = (struct contrast){place, arena_strdup(arena, was), arena_strdup(arena, now), NULL};
+    **to->tail =
+        (struct contrast){place, arena_strdup(arena, was), arena_strdup(arena, now), nullptr};
     to->tail = &(*to->tail)->next;
 }
 
@@ -342,7 +344,7 @@ static bool is_tile_key(struct slot slot, const char *key)
 static bool open_the_same(const json_t *a, const json_t *b)
 {
     const json_t *holds = json_object_get(a, KEY_HOLDS);
-    return holds != NULL ? json_equal(holds, json_object_get(b, KEY_HOLDS)) : offer_is_of(a, b);
+    return holds != nullptr ? json_equal(holds, json_object_get(b, KEY_HOLDS)) : offer_is_of(a, b);
 }
 
 static const char *say_opened(const struct wording *wording, const json_t *tile)
@@ -356,7 +358,7 @@ static const char *say_in_full(const struct wording *wording, struct slot slot, 
 {
     const struct shape *shape = slot.rule->shape;
     const char *words = "";
-    if (value == NULL || slot.rule->type == VALUE_TEXT || slot.rule->type == VALUE_BODY ||
+    if (value == nullptr || slot.rule->type == VALUE_TEXT || slot.rule->type == VALUE_BODY ||
         slot.rule->type == VALUE_STRING) {
         return json_text(value, wording->lang);
     }
@@ -369,7 +371,7 @@ static const char *say_in_full(const struct wording *wording, struct slot slot, 
     }
     if (slot.rule->type != VALUE_OBJECT) {
         words = say_value(wording, slot, value);
-        return words != NULL ? words : "";
+        return words != nullptr ? words : "";
     }
     const char *name = name_entry(wording, value);
     for (size_t i = 0; i < shape->len; i++) {
@@ -417,8 +419,8 @@ static const json_t *find_counterpart(const struct wording *wording, const json_
 {
     const json_t *found = find_entry(wording, others, json_array_get(list, i));
     const json_t *beside = json_array_get(others, i);
-    return found == NULL && beside != NULL && json_object_get(beside, "id") == NULL &&
-                   find_entry(wording, list, beside) == NULL
+    return found == nullptr && beside != nullptr && json_object_get(beside, "id") == nullptr &&
+                   find_entry(wording, list, beside) == nullptr
                ? beside
                : found;
 }
@@ -432,19 +434,19 @@ static void contrast_entries(struct contrasting *to, const char *outer, struct s
     struct contrast *const *before = to->tail;
     for (size_t i = 0; i < json_array_size(now); i++) {
         const json_t *old = find_counterpart(wording, now, i, was);
-        const char *name = old != NULL ? name_entry(wording, old) : "";
+        const char *name = old != nullptr ? name_entry(wording, old) : "";
         contrast_values(to, name[0] != '\0' ? extend(wording, outer, name) : place, item, old,
                         json_array_get(now, i));
     }
     for (size_t i = 0; i < json_array_size(was); i++) {
-        if (find_counterpart(wording, was, i, now) == NULL) {
-            contrast_values(to, place, item, json_array_get(was, i), NULL);
+        if (find_counterpart(wording, was, i, now) == nullptr) {
+            contrast_values(to, place, item, json_array_get(was, i), nullptr);
         }
     }
     if (before == to->tail) {
         const char *from = say_parts(wording, slot, was), *into = say_parts(wording, slot, now);
         add_contrast(to, extend(wording, place, text_get(wording->lang, MSG_CONTENT_UPDATE_ORDER)),
-                     from != NULL ? from : "", into != NULL ? into : "");
+                     from != nullptr ? from : "", into != nullptr ? into : "");
     }
 }
 
@@ -463,7 +465,7 @@ static void contrast_members(struct contrasting *to, const char *place, const st
             is_tile_key(slot, KEY_HOLDS)) {
             continue;
         }
-        if (slot.rule->type == VALUE_LIST && slot.rule->item->shape != NULL) {
+        if (slot.rule->type == VALUE_LIST && slot.rule->item->shape != nullptr) {
             contrast_entries(to, place, slot, a, b);
         } else {
             contrast_values(to, extend(to->wording, place, label_of(to->wording, slot)), slot, a,
@@ -475,7 +477,7 @@ static void contrast_members(struct contrasting *to, const char *place, const st
 static void contrast_values(struct contrasting *to, const char *place, struct slot slot,
                             const json_t *was, const json_t *now)
 {
-    if (slot.rule->type == VALUE_OBJECT && was != NULL && now != NULL) {
+    if (slot.rule->type == VALUE_OBJECT && was != nullptr && now != nullptr) {
         contrast_members(to, place, slot.rule->shape, was, now);
     } else if (slot.rule->type == VALUE_TEXT || slot.rule->type == VALUE_BODY) {
         contrast_texts(to, place, was, now);
@@ -491,7 +493,7 @@ static void contrast_values(struct contrasting *to, const char *place, struct sl
 
 struct contrast *describe_contrast(const struct wording *wording, const struct edit *edit)
 {
-    struct contrast *all = NULL;
+    struct contrast *all = nullptr;
     struct contrasting to = {wording, &all};
     const struct thing *thing = &edit->thing;
     char name[THING_NAME_SIZE];

@@ -27,11 +27,11 @@ json_t *digest_make(const json_t *value)
 
 bool digest_is_one(const json_t *value)
 {
-    return json_object_get(value, KEY_DIGEST) != NULL;
+    return json_object_get(value, KEY_DIGEST) != nullptr;
 }
 
 bool digest_matches(const json_t *digest, const json_t *value)
 {
-    json_auto_t *own = value != NULL ? digest_make(value) : NULL;
+    json_auto_t *own = value != nullptr ? digest_make(value) : nullptr;
     return json_equal(own, digest);
 }

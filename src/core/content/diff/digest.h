@@ -3,8 +3,6 @@
 #ifndef CORE_CONTENT_DIFF_DIGEST_H
 #define CORE_CONTENT_DIFF_DIGEST_H
 
-#include <stdbool.h>
-
 #include <jansson.h>
 
 /* The caller owns the result. */

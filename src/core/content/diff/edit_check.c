@@ -8,7 +8,7 @@ static struct content_problems check(const struct mechanism *const *features, co
                                      const json_t *edits, day_number today, enum lang lang,
                                      struct arena *arena)
 {
-    struct content_problems problems = {0};
+    struct content_problems problems = {};
     json_auto_t *touched = json_object();
     for (size_t i = 0; i < json_array_size(edits); i++) {
         char name[THING_NAME_SIZE];
@@ -68,11 +68,11 @@ static bool is_held(const json_t *copy, const struct content_problem *problem,
     const json_t *object = copy_object(copy, problem->kind, problem->id);
     const json_t *sessions = json_object_get(object, "sessions");
     struct session_plan plan;
-    bool is_held =
-        sessions != NULL || catalogue_find_session(catalogue, json_word(object, "session"), &plan);
+    bool is_held = sessions != nullptr ||
+                   catalogue_find_session(catalogue, json_word(object, "session"), &plan);
     for (size_t i = 0; is_held && i < json_array_size(sessions); i++) {
         const char *session = json_string_value(json_array_get(sessions, i));
-        is_held = session != NULL && catalogue_find_session(catalogue, session, &plan);
+        is_held = session != nullptr && catalogue_find_session(catalogue, session, &plan);
     }
     return is_held;
 }
@@ -130,18 +130,18 @@ static json_t *apply_sound(const struct mechanism *const *features, const json_t
     json_t *trying = json_copy((json_t *)edits);
     *left = 0;
     for (;;) {
-        SCOPED_ARENA arena = {0};
+        SCOPED_ARENA arena = {};
         json_t *after = json_copy((json_t *)copy);
         int unfit = 0;
         for (size_t i = 0; i < json_array_size(trying); i++) {
             struct edit edit = edit_at(trying, i);
-            bool is_removal = edit.thing.key[0] == '\0' && edit.now == NULL;
+            bool is_removal = edit.thing.key[0] == '\0' && edit.now == nullptr;
             bool yields =
                 force == EDITS_YIELD && !is_removal && edit_fit(after, &edit) != EDIT_FITS;
             unfit += yields || !edit_apply(after, &edit);
         }
         struct content_problems problems = check(features, after, trying, today, LANG_EN, &arena);
-        problems = has_dates ? excuse_unheld(problems, NULL) : problems;
+        problems = has_dates ? excuse_unheld(problems, nullptr) : problems;
         if (problems.errors > 0) {
             drop_blamed(trying, &problems, left);
         }

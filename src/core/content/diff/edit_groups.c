@@ -9,15 +9,15 @@
 static bool is_reference(const char *word, const char *id)
 {
     const char *slash = strchr(word, '/');
-    return (slash != NULL && str_equal(slash + 1, id)) ||
+    return (slash != nullptr && str_equal(slash + 1, id)) ||
            (str_starts(word, id) && (word[strlen(id)] == '\0' || word[strlen(id)] == '.'));
 }
 
 static bool mentions(const json_t *value, const char *id)
 {
     bool does = json_is_string(value) && is_reference(json_string_value(value), id);
-    const char *key = NULL;
-    json_t *member = NULL;
+    const char *key = nullptr;
+    json_t *member = nullptr;
     for (size_t i = 0; !does && i < json_array_size(value); i++) {
         does = mentions(json_array_get(value, i), id);
     }
@@ -50,7 +50,7 @@ static bool needs(const struct edit *a, const struct edit *b)
     }
     if (!str_equal(a->thing.kind, b->thing.kind) || !str_equal(a->thing.id, b->thing.id)) {
         return edit_is_whole(b) && !edit_is_order(a) &&
-               mentions(b->now != NULL ? a->now : a->was, b->thing.id);
+               mentions(b->now != nullptr ? a->now : a->was, b->thing.id);
     }
     if (!str_equal(a->thing.item, b->thing.item)) {
         return str_equal(a->thing.key, "size") && str_equal(b->thing.key, "size");

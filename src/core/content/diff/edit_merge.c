@@ -21,7 +21,7 @@ static bool is_rhythm(const struct edit *edit)
 {
     const json_t *list = json_array_size(edit->now) > 0 ? edit->now : edit->was;
     return thing_kind(&edit->thing) == CONTENT_DUTY ||
-           strstr(edit->thing.key, "weekdays") != NULL ||
+           strstr(edit->thing.key, "weekdays") != nullptr ||
            (str_starts(edit->thing.key, "repeat.") && json_day(json_array_get(list, 0)) == 0);
 }
 
@@ -96,7 +96,7 @@ static void resize_tiles(json_t *copy, const struct thing *order)
         struct thing size = {order->kind, order->id, json_word(tile, "id"), "size"};
         bool is_large = !has_size(tile, "bar") && large-- > 0;
         if (is_large != has_size(tile, "large")) {
-            (void)copy_set(copy, &size, is_large ? word : NULL);
+            (void)copy_set(copy, &size, is_large ? word : nullptr);
         }
     }
 }
@@ -137,7 +137,7 @@ static bool is_only_resized(const json_t *copy, const struct edit *removal)
 enum edit_fit edit_merge(struct merge *merge, json_t *copy, const struct edit *edit)
 {
     enum edit_fit fit = edit_fit(copy, edit);
-    bool is_removal = edit->thing.key[0] == '\0' && edit->now == NULL;
+    bool is_removal = edit->thing.key[0] == '\0' && edit->now == nullptr;
     if (fit == EDIT_IS_GONE) {
         return fit;
     }

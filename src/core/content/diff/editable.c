@@ -62,7 +62,7 @@ static const struct editable_kind kinds[] = {
 
 const struct editable_kind *editable_at(size_t n)
 {
-    return n < sizeof kinds / sizeof kinds[0] ? &kinds[n] : NULL;
+    return n < sizeof kinds / sizeof kinds[0] ? &kinds[n] : nullptr;
 }
 
 const struct editable_kind *editable_find(enum content_kind kind)
@@ -74,7 +74,7 @@ const struct editable_kind *editable_find(enum content_kind kind)
     }
     size_t n = 0;
     kind = kind == CONTENT_JOT ? CONTENT_REQUEST : kind;
-    while (editable_at(n) != NULL && editable_at(n)->kind != kind) {
+    while (editable_at(n) != nullptr && editable_at(n)->kind != kind) {
         n++;
     }
     return editable_at(n);
@@ -84,7 +84,7 @@ bool editable_is_fixed(const struct editable_kind *editable, const char *key)
 {
     char spaced[EDITABLE_KEY_SIZE + 2];
     (void)snprintf(spaced, sizeof spaced, " %s ", key);
-    return str_equal(key, "id") || strstr(editable->fixed, spaced) != NULL;
+    return str_equal(key, "id") || strstr(editable->fixed, spaced) != nullptr;
 }
 
 const struct section *editable_section(const struct mechanism *const *features,
@@ -103,13 +103,13 @@ bool editable_can_belong(const struct mechanism *const *features, enum content_k
                          bool to_all)
 {
     const struct section *section = editable_section(features, kind);
-    return section != NULL && section->scope != (to_all ? SCOPE_STATION : SCOPE_ALL);
+    return section != nullptr && section->scope != (to_all ? SCOPE_STATION : SCOPE_ALL);
 }
 
 bool editable_is_single(const struct mechanism *const *features, enum content_kind kind)
 {
     const struct section *section = editable_section(features, kind);
-    return section != NULL && section_is_single(section);
+    return section != nullptr && section_is_single(section);
 }
 
 bool editable_has_picture(enum content_kind kind)
@@ -124,14 +124,14 @@ bool editable_has_chosen_id(enum content_kind kind)
 
 static void name_entries(struct editable_namer namer, const struct shape *shape, json_t *object)
 {
-    for (size_t i = 0; shape != NULL && i < shape->len; i++) {
+    for (size_t i = 0; shape != nullptr && i < shape->len; i++) {
         const struct rule *rule = &shape->rules[i];
         json_t *value = json_object_get(object, rule->key);
-        const struct shape *inner = rule->item != NULL ? rule->item->shape : NULL;
+        const struct shape *inner = rule->item != nullptr ? rule->item->shape : nullptr;
         name_entries(namer, rule->shape, value);
-        for (size_t k = 0; inner != NULL && k < json_array_size(value); k++) {
+        for (size_t k = 0; inner != nullptr && k < json_array_size(value); k++) {
             json_t *entry = json_array_get(value, k);
-            if (rule_find(inner, "id") != NULL && json_word(entry, "id")[0] == '\0') {
+            if (rule_find(inner, "id") != nullptr && json_word(entry, "id")[0] == '\0') {
                 namer.name(namer.context, inner->word, value, entry);
             }
             name_entries(namer, inner, entry);
@@ -143,7 +143,7 @@ void editable_name_entries(const struct mechanism *const *features, enum content
                            json_t *object, struct editable_namer namer)
 {
     const struct section *section = editable_section(features, kind);
-    name_entries(namer, section != NULL ? section->shape : NULL, object);
+    name_entries(namer, section != nullptr ? section->shape : nullptr, object);
 }
 
 bool editable_is_id(const char *id)
@@ -187,9 +187,10 @@ size_t editable_keys(const struct mechanism *const *features, enum content_kind 
     static const struct rule sides[] = {{.key = "width", .type = VALUE_INT},
                                         {.key = "height", .type = VALUE_INT}};
     const struct editable_kind *editable = editable_find(kind);
-    const struct section *section = editable != NULL ? editable_section(features, kind) : NULL;
+    const struct section *section =
+        editable != nullptr ? editable_section(features, kind) : nullptr;
     size_t n = 0;
-    for (size_t i = 0; section != NULL && i < section->shape->len; i++) {
+    for (size_t i = 0; section != nullptr && i < section->shape->len; i++) {
         const struct rule *rule = &section->shape->rules[i];
         if (editable_is_fixed(editable, rule->key)) {
             continue;
@@ -202,7 +203,7 @@ size_t editable_keys(const struct mechanism *const *features, enum content_kind 
             add_key(out, &n, "", section->shape, rule);
         }
     }
-    for (size_t i = 0; section != NULL && editable_has_picture(kind) && i < 2; i++) {
+    for (size_t i = 0; section != nullptr && editable_has_picture(kind) && i < 2; i++) {
         add_key(out, &n, "", section->shape, &sides[i]);
     }
     return n;

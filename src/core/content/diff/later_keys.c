@@ -94,7 +94,7 @@ bool later_keys_remove(const char *kind, json_t *object, size_t known)
         }
         /* They also withheld `overnight` from a duty without hours. */
         if (str_equal(kind, "duty") && str_equal(keys[i].path, "during") &&
-            json_object_get(object, "starts") == NULL && remove_path(object, "overnight")) {
+            json_object_get(object, "starts") == nullptr && remove_path(object, "overnight")) {
             has_removed = true;
         }
         if (str_equal(keys[i].kind, kind) && remove_path(object, keys[i].path)) {

@@ -4,7 +4,6 @@
 #ifndef CORE_CONTENT_DIFF_LATER_KEYS_H
 #define CORE_CONTENT_DIFF_LATER_KEYS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct json_t;

@@ -47,19 +47,20 @@ static json_t *merge_removal(struct merge *merge, struct merge_entry entry, bool
 {
     struct merge_versions of = entry.of;
     if (json_is_string(of.base) && !are_lines) {
-        return keep(of.mine != NULL ? of.mine : of.current); /* A changed word is another word. */
+        return keep(of.mine != nullptr ? of.mine
+                                       : of.current); /* A changed word is another word. */
     }
-    if (merge->rule == MERGE_UNDO && (of.current == NULL || !entry.is_guessed)) {
-        return NULL;
+    if (merge->rule == MERGE_UNDO && (of.current == nullptr || !entry.is_guessed)) {
+        return nullptr;
     }
-    merge->has_lost_entry |= of.current == NULL;
+    merge->has_lost_entry |= of.current == nullptr;
     return merge_whole(merge, of);
 }
 
 static json_t *merge_entry(struct merge *merge, struct merge_entry entry, bool are_lines)
 {
     struct merge_versions of = entry.of;
-    if (is_contested(of) && (of.mine == NULL || of.current == NULL)) {
+    if (is_contested(of) && (of.mine == nullptr || of.current == nullptr)) {
         return merge_removal(merge, entry, are_lines);
     }
     if (!json_is_object(of.base)) {
@@ -70,7 +71,7 @@ static json_t *merge_entry(struct merge *merge, struct merge_entry entry, bool a
     add_flags(merge, part);
     /* A paragraph must not get my heading above a colleague's words. */
     if (part.has_clash && (part.rule == MERGE_YIELD || part.rule == MERGE_STRICT) &&
-        json_object_get(of.base, "id") == NULL) {
+        json_object_get(of.base, "id") == nullptr) {
         json_decref(merged);
         return keep(of.current);
     }
@@ -79,19 +80,19 @@ static json_t *merge_entry(struct merge *merge, struct merge_entry entry, bool a
 
 static json_t *merge_lists(struct merge *merge, struct merge_versions of, bool are_lines)
 {
-    SCOPED_ARENA arena = {0};
-    struct merge_entry *entries = NULL;
+    SCOPED_ARENA arena = {};
+    struct merge_entry *entries = nullptr;
     json_t *list = json_array();
     for (size_t i = 0, n = merge_order_entries(merge, of, &arena, &entries); i < n; i++) {
         json_auto_t *value = merge_entry(merge, entries[i], are_lines);
-        const char *word = are_lines ? NULL : json_string_value(value);
-        if (value != NULL && (word == NULL || json_place(list, word) < 0)) {
+        const char *word = are_lines ? nullptr : json_string_value(value);
+        if (value != nullptr && (word == nullptr || json_place(list, word) < 0)) {
             json_array_append(list, value);
         }
     }
     if (json_array_size(list) == 0) {
         json_decref(list);
-        return NULL;
+        return nullptr;
     }
     return list;
 }
@@ -146,7 +147,7 @@ static const char *merge_language(struct merge *merge, struct merge_versions of,
                      json_array_size(lines.current) > 0;
     json_auto_t *merged = has_lines && is_contested(lines) ? merge_lists(merge, lines, true)
                                                            : merge_whole(merge, lines);
-    SCOPED_BUF joined = {0};
+    SCOPED_BUF joined = {};
     for (size_t i = 0; i < json_array_size(merged); i++) {
         buf_printf(&joined, "%s%s", i > 0 ? "\n" : "",
                    json_string_value(json_array_get(merged, i)));
@@ -180,10 +181,10 @@ static json_t *merge_texts(struct merge *merge, struct merge_versions of)
 {
     /* Others have only translated the words that I replace. */
     if (differs(of.base, of.mine, LANG_ZH) && !differs(of.base, of.current, LANG_ZH) &&
-        (merge->rule == MERGE_UNDO || of.mine == NULL)) {
+        (merge->rule == MERGE_UNDO || of.mine == nullptr)) {
         return keep(of.mine);
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct merge chinese = {.rule = merge->rule}, english = chinese;
     if (differs(of.base, of.mine, LANG_ZH) && !differs(of.base, of.current, LANG_ZH)) {
         english.rule = MERGE_PREVAIL;
@@ -192,7 +193,7 @@ static json_t *merge_texts(struct merge *merge, struct merge_versions of)
     const char *en = merge_language(&english, of, LANG_EN, &arena);
     bool is_late = misses_rewording(of.base, of.mine, of.current);
     const json_t *winner = merge->rule == MERGE_PREVAIL ? of.mine : of.current;
-    json_t *text = NULL;
+    json_t *text = nullptr;
     if (zh[0] == '\0' || (is_late && merge->rule == MERGE_STRICT) ||
         (chinese.has_clash && str_equal(zh, json_text_only(winner, LANG_ZH)))) {
         text = merge_whole(merge, of);
@@ -209,8 +210,8 @@ static json_t *merge_texts(struct merge *merge, struct merge_versions of)
 
 static json_t *merge_members(struct merge *merge, struct merge_versions of)
 {
-    json_t *keys = json_copy((json_t *)of.current), *object = json_object(), *unused = NULL;
-    const char *key = NULL;
+    json_t *keys = json_copy((json_t *)of.current), *object = json_object(), *unused = nullptr;
+    const char *key = nullptr;
     json_object_update(keys, (json_t *)of.mine);
     json_object_foreach(keys, key, unused)
     {
@@ -218,7 +219,7 @@ static json_t *merge_members(struct merge *merge, struct merge_versions of)
             merge_values(merge, (struct merge_versions){json_object_get(of.base, key),
                                                         json_object_get(of.mine, key),
                                                         json_object_get(of.current, key)});
-        if (member != NULL) {
+        if (member != nullptr) {
             json_object_set_new(object, key, member);
         }
     }
@@ -228,23 +229,24 @@ static json_t *merge_members(struct merge *merge, struct merge_versions of)
 
 static bool is_text(const json_t *value)
 {
-    return value == NULL || json_is_string(value) || json_is_string(json_object_get(value, "zh"));
+    return value == nullptr || json_is_string(value) ||
+           json_is_string(json_object_get(value, "zh"));
 }
 
 /* A list of numbers or of lists may be a point or an outline, whose parts belong together. */
 static bool is_list(const json_t *value)
 {
     const json_t *first = json_array_get(value, 0);
-    return value == NULL ||
+    return value == nullptr ||
            (json_is_array(value) && !json_is_number(first) && !json_is_array(first));
 }
 
 /* A number belongs to its unit, and a reference to its kind of target. */
 static bool has_members(const json_t *value)
 {
-    return json_is_object(value) &&
-           (json_object_get(value, "id") != NULL ||
-            (json_object_get(value, "unit") == NULL && json_object_get(value, KEY_TARGET) == NULL));
+    return json_is_object(value) && (json_object_get(value, "id") != nullptr ||
+                                     (json_object_get(value, "unit") == nullptr &&
+                                      json_object_get(value, KEY_TARGET) == nullptr));
 }
 
 static bool are_all(struct merge_versions of, bool (*test)(const json_t *))

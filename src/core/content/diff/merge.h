@@ -5,8 +5,6 @@
 #ifndef CORE_CONTENT_DIFF_MERGE_H
 #define CORE_CONTENT_DIFF_MERGE_H
 
-#include <stdbool.h>
-
 #include <jansson.h>
 
 /* Decides a part that both sides have changed. */

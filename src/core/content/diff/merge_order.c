@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 
-enum { NONE = -1 };
+constexpr int NONE = -1;
 
 /* One side's version of the list. Entries are numbered as in the base, and new ones follow. */
 struct side {
@@ -35,14 +35,14 @@ static const json_t *value_at(const struct side *side, int place)
 static const char *dump(struct arena *arena, const json_t *value)
 {
     SCOPED_FREE char *text = json_dumps(value, JSON_COMPACT | JSON_SORT_KEYS | JSON_ENCODE_ANY);
-    return arena_strdup(arena, text != NULL ? text : "");
+    return arena_strdup(arena, text != nullptr ? text : "");
 }
 
 /* ---- matching entries ---- */
 
 static bool has_id(const json_t *value)
 {
-    return json_object_get(value, "id") != NULL;
+    return json_object_get(value, "id") != nullptr;
 }
 
 /* Entries without an id are compared by this member, or as a whole if it is NULL. */
@@ -51,7 +51,7 @@ static bool is_match(const json_t *a, const json_t *b, const char *key)
     if (has_id(a) || has_id(b)) {
         return json_equal(json_object_get(a, "id"), json_object_get(b, "id"));
     }
-    if (key == NULL) {
+    if (key == nullptr) {
         return json_equal(a, b);
     }
     const json_t *left = json_object_get(a, key), *right = json_object_get(b, key);
@@ -108,7 +108,7 @@ static void number_new(struct lists *lists, struct side *side)
                 pair(side, place, lists->len++);
             } else if (side->place[entry] == NONE &&
                        is_match(value_at(&lists->mine, lists->mine.place[entry]),
-                                value_at(side, place), NULL)) {
+                                value_at(side, place), nullptr)) {
                 pair(side, place, entry);
             }
         }
@@ -126,7 +126,7 @@ static int *make_numbers(const struct lists *lists)
 
 static struct side read_side(struct lists *lists, const json_t *list)
 {
-    static const char *const keys[] = {NULL,    "number", "date", "heading", "name",
+    static const char *const keys[] = {nullptr, "number", "date", "heading", "name",
                                        "label", "word",   "body", "text"};
     struct side side = {list,
                         (int)json_array_size(list),
@@ -147,19 +147,19 @@ static struct side read_side(struct lists *lists, const json_t *list)
 
 static void find_anchors(const struct lists *lists, struct side *side)
 {
-    const char *run = NULL;
+    const char *run = nullptr;
     for (int place = 0, anchor = NONE; place < side->len; place++) {
         int entry = side->entry[place];
         if (side->is_moved[entry]) {
             const json_t *value = value_at(side, place);
-            if (run == NULL) {
+            if (run == nullptr) {
                 run = dump(lists->arena, has_id(value) ? json_object_get(value, "id") : value);
             }
             side->anchor[entry] = anchor;
             side->run[entry] = run;
         } else {
             anchor = entry;
-            run = NULL;
+            run = nullptr;
         }
     }
 }

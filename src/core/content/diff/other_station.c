@@ -7,9 +7,9 @@ static void add_twin(json_t *edits, struct edit edit, const char *station)
 {
     char id[CONTENT_NAME_MAX + 1];
     edit_make_id(edit.thing.kind, edit.thing.id, station, id);
-    json_auto_t *whole = edit_is_whole(&edit) ? json_deep_copy(edit.now) : NULL;
+    json_auto_t *whole = edit_is_whole(&edit) ? json_deep_copy(edit.now) : nullptr;
     edit.thing.id = id;
-    if (whole != NULL) {
+    if (whole != nullptr) {
         json_object_set_new(whole, "id", json_string(id));
         json_object_set_new(whole, "station", json_string(station));
         json_object_del(whole, "order");
@@ -21,7 +21,7 @@ static void add_twin(json_t *edits, struct edit edit, const char *station)
 static bool is_of_station(const json_t *from, const struct edit *edit)
 {
     const char *whose = edit_station(from, edit);
-    return whose != NULL && whose[0] != '\0';
+    return whose != nullptr && whose[0] != '\0';
 }
 
 static bool has_twin(enum content_kind kind)
@@ -34,15 +34,16 @@ bool edits_can_spread(const json_t *edits, const json_t *from)
     bool can = false;
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        const json_t *object = edit_is_whole(&edit) && edit.now != NULL
+        const json_t *object = edit_is_whole(&edit) && edit.now != nullptr
                                    ? edit.now
                                    : copy_object(from, edit.thing.kind, edit.thing.id);
         if (!is_of_station(from, &edit)) {
             continue;
         }
         /* A notice's sessions, event and poster are one station's. */
-        if (!has_twin(thing_kind(&edit.thing)) || json_object_get(object, "sessions") != NULL ||
-            json_object_get(object, "series") != NULL || json_object_get(object, "photo") != NULL) {
+        if (!has_twin(thing_kind(&edit.thing)) || json_object_get(object, "sessions") != nullptr ||
+            json_object_get(object, "series") != nullptr ||
+            json_object_get(object, "photo") != nullptr) {
             return false;
         }
         can = true;

@@ -9,7 +9,7 @@
 #define KEY_CONFIDENTIAL "confidential"
 
 enum level { LEVEL_OPEN, LEVEL_STAFF, LEVEL_PERSONAL };
-enum { MARK_SIZE = 2 * CONTENT_NAME_MAX };
+constexpr int MARK_SIZE = 2 * CONTENT_NAME_MAX;
 
 const char *privacy_class_of(const json_t *field)
 {
@@ -57,7 +57,7 @@ void privacy_add_marks(json_t *marks, const json_t *object)
     const json_t *fields = json_object_get(object, "fields");
     if (json_is_true(json_object_get(object, KEY_CONFIDENTIAL))) {
         json_object_set_new(marks, KEY_CONFIDENTIAL, json_true());
-    } else if (object != NULL) {
+    } else if (object != nullptr) {
         json_object_del(marks, KEY_CONFIDENTIAL);
     }
     for (size_t i = 0; i < json_array_size(fields); i++) {
@@ -92,7 +92,7 @@ static enum privacy_loss_kind judge_field(const json_t *known, const json_t *bef
     char name[MARK_SIZE];
     const json_t *as_free = json_object_get(known, name_mark(field, true, name));
     const json_t *mark = json_object_get(known, name_mark(field, false, name));
-    if (privacy_is_free(field) && as_free == NULL && level_of(field) < LEVEL_PERSONAL) {
+    if (privacy_is_free(field) && as_free == nullptr && level_of(field) < LEVEL_PERSONAL) {
         return PRIVACY_FREE_TEXT;
     }
     bool is_lower = level_of(field) < json_integer_value(mark) ||
@@ -108,7 +108,7 @@ struct privacy_loss privacy_find_loss(const json_t *marks, const json_t *before,
     json_auto_t *known = json_is_object(marks) ? json_copy((json_t *)marks) : json_object();
     const json_t *fields = json_object_get(after, "fields");
     privacy_add_marks(known, before);
-    if (after != NULL && json_object_get(known, KEY_CONFIDENTIAL) != NULL &&
+    if (after != nullptr && json_object_get(known, KEY_CONFIDENTIAL) != nullptr &&
         !json_is_true(json_object_get(after, KEY_CONFIDENTIAL))) {
         loss.kind = PRIVACY_CONFIDENTIAL;
     }

@@ -14,7 +14,8 @@ static bool is_only_about(const json_t *notice, const char *id)
     for (size_t i = 0; i < json_array_size(sessions); i++) {
         struct session_ref ref;
         const char *session = json_string_value(json_array_get(sessions, i));
-        if (session == NULL || !session_id_parse(session, &ref) || !str_equal(ref.bookable, id)) {
+        if (session == nullptr || !session_id_parse(session, &ref) ||
+            !str_equal(ref.bookable, id)) {
             return false;
         }
     }
@@ -28,7 +29,7 @@ static void remove_from_list(json_t *copy, const struct content_problem *problem
     int at = json_place(ids, problem->target);
     if (at >= 0) {
         json_array_remove(ids, (size_t)at);
-        (void)copy_set(copy, &thing, json_array_size(ids) > 0 ? ids : NULL);
+        (void)copy_set(copy, &thing, json_array_size(ids) > 0 ? ids : nullptr);
     }
 }
 
@@ -39,12 +40,12 @@ static void release_tile(json_t *copy, const struct content_problem *problem)
     json_auto_t *tile = json_deep_copy(copy_holder(copy, &thing));
     json_t *holds = json_object_get(tile, KEY_HOLDS);
     const char *kind = strrchr(problem->path, '.');
-    for (size_t i = json_array_size(holds); kind != NULL && i-- > 0;) {
+    for (size_t i = json_array_size(holds); kind != nullptr && i-- > 0;) {
         if (str_equal(json_word(json_array_get(holds, i), kind + 1), problem->target)) {
             json_array_remove(holds, i);
         }
     }
-    (void)copy_set(copy, &thing, json_array_size(holds) > 0 ? tile : NULL);
+    (void)copy_set(copy, &thing, json_array_size(holds) > 0 ? tile : nullptr);
 }
 
 static void unlink_sections(json_t *copy, const struct content_problem *problem)
@@ -75,12 +76,12 @@ static void release(json_t *copy, const struct content_problem *problem)
         release_tile(copy, problem);
     } else if (kind == CONTENT_PAGE || kind == CONTENT_LOOK ||
                (kind == CONTENT_NOTICE && str_equal(problem->path, "photo")) ||
-               (kind == CONTENT_SUBJECT && json_object_get(object, "offered_as") != NULL)) {
+               (kind == CONTENT_SUBJECT && json_object_get(object, "offered_as") != nullptr)) {
         thing.key = problem->key;
-        (void)copy_set(copy, &thing, NULL);
+        (void)copy_set(copy, &thing, nullptr);
     } else if (kind == CONTENT_CHANGE || kind == CONTENT_SUBJECT ||
                (kind == CONTENT_NOTICE && is_only_about(object, problem->target))) {
-        (void)copy_set(copy, &thing, NULL);
+        (void)copy_set(copy, &thing, nullptr);
     }
 }
 
@@ -89,8 +90,8 @@ static bool is_retired(const json_t *edits, const char *id)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        if (edit_is_whole(&edit) && edit.now == NULL &&
-            (id == NULL || str_equal(edit.thing.id, id))) {
+        if (edit_is_whole(&edit) && edit.now == nullptr &&
+            (id == nullptr || str_equal(edit.thing.id, id))) {
             return true;
         }
     }
@@ -103,7 +104,7 @@ void release_references(const struct mechanism *const *features, const json_t *b
     /* Search words that go may be named by other objects, which the second round finds. */
     bool has_released = true;
     for (int round = 0; round < 2 && has_released; round++) {
-        SCOPED_ARENA arena = {0};
+        SCOPED_ARENA arena = {};
         json_auto_t *edits = edits_between(features, before, after);
         struct content_problems problems =
             edits_check(features, after, edits, today, LANG_EN, &arena);
@@ -121,21 +122,21 @@ void release_extend(const struct mechanism *const *features, const json_t *befor
                     day_number today)
 {
     bool removes = false;
-    if (!is_retired(edits, NULL)) {
+    if (!is_retired(edits, nullptr)) {
         return;
     }
     json_auto_t *bare = json_copy((json_t *)before);
     json_decref(edits_apply(bare, edits));
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        if (edit_is_whole(&edit) && edit.now == NULL &&
-            editable_find(thing_kind(&edit.thing)) != NULL &&
+        if (edit_is_whole(&edit) && edit.now == nullptr &&
+            editable_find(thing_kind(&edit.thing)) != nullptr &&
             thing_kind(&edit.thing) != CONTENT_NOTICE) {
             removes = edit_apply(bare, &edit);
         }
     }
     if (removes) {
-        SCOPED_ARENA arena = {0};
+        SCOPED_ARENA arena = {};
         json_auto_t *after = json_copy(bare);
         release_references(features, before, after, today);
         json_t *more = edits_between(features, bare, after), *all = json_copy(edits);

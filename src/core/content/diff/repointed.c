@@ -31,13 +31,13 @@ static bool is_same_but_for(const json_t *form, const json_t *was, const json_t 
 
 const char *repointed_find(const json_t *edits, const json_t *was, const json_t *now)
 {
-    for (size_t i = 0; was != NULL && now != NULL && i < json_array_size(edits); i++) {
+    for (size_t i = 0; was != nullptr && now != nullptr && i < json_array_size(edits); i++) {
         const json_t *form = json_object_get(json_array_get(edits, i), "now");
-        if (json_object_get(form, "replaces") != NULL && is_same_but_for(form, was, now)) {
+        if (json_object_get(form, "replaces") != nullptr && is_same_but_for(form, was, now)) {
             return json_word(form, "id");
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool repointed_is_photo(const json_t *edits, const struct edit *edit)
@@ -45,7 +45,7 @@ bool repointed_is_photo(const json_t *edits, const struct edit *edit)
     bool is_photo = str_equal(edit->thing.kind, "photo") && edit_is_whole(edit);
     for (size_t i = 0; is_photo && i < json_array_size(edits); i++) {
         struct edit other = edit_at(edits, i);
-        const json_t *value = edit->now != NULL ? other.now : other.was;
+        const json_t *value = edit->now != nullptr ? other.now : other.was;
         const json_t *id =
             str_equal(other.thing.key, "photo") ? value : json_object_get(value, "photo");
         if (json_is_string(id) && str_equal(json_string_value(id), edit->thing.id)) {

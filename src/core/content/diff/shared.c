@@ -11,8 +11,8 @@
 const json_t *shared_find(const json_t *copy, const char *id)
 {
     const json_t *form = copy_object(copy, "request", id);
-    form = form != NULL ? form : copy_object(copy, content_kind_word(CONTENT_JOT), id);
-    return json_word(form, "station")[0] == '\0' ? form : NULL;
+    form = form != nullptr ? form : copy_object(copy, content_kind_word(CONTENT_JOT), id);
+    return json_word(form, "station")[0] == '\0' ? form : nullptr;
 }
 
 bool shared_is_declined(const json_t *copy, const char *station, const char *id)
@@ -34,7 +34,7 @@ void shared_set_declined(json_t *copy, const char *station, const char *id, bool
     if (is_declined) {
         json_array_append_new(list, json_string(id));
     }
-    (void)copy_set(copy, &key, json_array_size(list) > 0 ? list : NULL);
+    (void)copy_set(copy, &key, json_array_size(list) > 0 ? list : nullptr);
 }
 
 const char *shared_find_own(const json_t *copy, const char *station, const char *id)
@@ -50,7 +50,7 @@ const char *shared_find_own(const json_t *copy, const char *station, const char 
             return json_word(object, "id");
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A list of ids selects records, such as those that a figure counts, so it keeps the old id too. */
@@ -58,7 +58,7 @@ static void point_to(json_t *value, const char *path, const char *id)
 {
     size_t len = strcspn(path, ".");
     if (path[len] == '.') {
-        point_to(json_is_array(value) ? json_array_get(value, strtoul(path, NULL, 10))
+        point_to(json_is_array(value) ? json_array_get(value, strtoul(path, nullptr, 10))
                                       : json_object_getn(value, path, len),
                  path + len + 1, id);
     } else if (!json_is_array(value)) {
@@ -72,9 +72,9 @@ static void point_to(json_t *value, const char *path, const char *id)
 static void move_references(const struct mechanism *const *features, json_t *copy,
                             const char *station, const struct thing *shared, const char *own)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     json_auto_t *without = json_copy(copy);
-    (void)copy_set(without, shared, NULL);
+    (void)copy_set(without, shared, nullptr);
     json_auto_t *edits = edits_between(features, copy, without);
     struct content_problems problems = edits_check(features, without, edits, 0, LANG_EN, &arena);
     for (const struct content_problem *one = problems.all; one < problems.all + problems.errors;
@@ -104,11 +104,11 @@ json_t *shared_rebase_edits(const struct mechanism *const *features, const json_
     json_t *rebased = json_array();
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        bool is_made_twice = edit_is_whole(&edit) && edit.was == NULL && edit.now != NULL &&
-                             copy_object(copy, edit.thing.kind, edit.thing.id) != NULL;
+        bool is_made_twice = edit_is_whole(&edit) && edit.was == nullptr && edit.now != nullptr &&
+                             copy_object(copy, edit.thing.kind, edit.thing.id) != nullptr;
         const json_t *shared =
-            is_made_twice ? shared_find(copy, json_word(edit.now, "replaces")) : NULL;
-        if (shared == NULL) {
+            is_made_twice ? shared_find(copy, json_word(edit.now, "replaces")) : nullptr;
+        if (shared == nullptr) {
             json_array_append(rebased, json_array_get(edits, i));
             continue;
         }
@@ -127,10 +127,11 @@ json_t *shared_rebase_edits(const struct mechanism *const *features, const json_
 const char *shared_make_own(const struct mechanism *const *features, json_t *copy,
                             const char *station, const char *id)
 {
-    if (shared_find(copy, id) != NULL && shared_find_own(copy, station, id) == NULL) {
+    if (shared_find(copy, id) != nullptr && shared_find_own(copy, station, id) == nullptr) {
         char own[CONTENT_NAME_MAX + 1];
-        const char *kind =
-            copy_object(copy, "request", id) != NULL ? "request" : content_kind_word(CONTENT_JOT);
+        const char *kind = copy_object(copy, "request", id) != nullptr
+                               ? "request"
+                               : content_kind_word(CONTENT_JOT);
         edit_make_id(id, id, station, own);
         json_auto_t *form = copy_form(shared_find(copy, id), own, station);
         (void)copy_set(copy, &(struct thing){kind, own, "", ""}, form);

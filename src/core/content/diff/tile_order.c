@@ -62,8 +62,8 @@ void tile_order_prepare(json_t *copy, const json_t *edits)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        json_auto_t *listed = edit_is_order(&edit) ? copy_get(copy, &edit.thing) : NULL;
-        if (listed == NULL) {
+        json_auto_t *listed = edit_is_order(&edit) ? copy_get(copy, &edit.thing) : nullptr;
+        if (listed == nullptr) {
             continue;
         }
         bool fits = edit_is_silent(&edit) ? ids_are_in_order(edit.was, listed)
@@ -78,7 +78,7 @@ void tile_order_restore(json_t *copy, const json_t *edits)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {
         const json_t *listed = json_object_get(json_array_get(edits, i), LISTED);
-        if (listed == NULL) {
+        if (listed == nullptr) {
             continue;
         }
         size_t large = 0;

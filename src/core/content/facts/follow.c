@@ -31,12 +31,12 @@ static void follow_details(const struct change *change, struct follower follower
         const char *old = json_text(json_object_get(change->was, keys[i]), LANG_ZH);
         json_t *value = json_object_get(change->now, keys[i]);
         /* A service must not hide a cost that is added, or keep one that is removed. */
-        bool may_follow = (old[0] != '\0' && value != NULL) || str_equal(keys[i], "cost");
+        bool may_follow = (old[0] != '\0' && value != nullptr) || str_equal(keys[i], "cost");
         if (may_follow && !stated_is_same(change->was, change->now, keys[i]) &&
             stated_is_same(follower.was, follower.now, keys[i]) &&
             str_equal(old, json_text(json_object_get(follower.now, keys[i]), LANG_ZH))) {
-            (void)(value != NULL ? json_object_set(follower.now, keys[i], value)
-                                 : json_object_del(follower.now, keys[i]));
+            (void)(value != nullptr ? json_object_set(follower.now, keys[i], value)
+                                    : json_object_del(follower.now, keys[i]));
         }
     }
 }
@@ -60,7 +60,7 @@ static void follow_event(const struct change *change, struct follower follower)
             !str_equal(get_chinese(change->was, key), get_chinese(follower.now, key))) {
             continue;
         }
-        if (value != NULL) {
+        if (value != nullptr) {
             json_object_set(follower.now, key, value);
         } else {
             json_object_del(follower.now, key);
@@ -75,7 +75,7 @@ static void follow_name(const struct change *change, struct follower follower)
     json_t *name = json_object_get(change->now, "name");
     if (!str_equal(old, json_text(name, LANG_ZH)) &&
         stated_is_same(follower.was, follower.now, "name") &&
-        (strstr(old, own) != NULL || strstr(own, old) != NULL)) {
+        (strstr(old, own) != nullptr || strstr(own, old) != nullptr)) {
         json_object_set(follower.now, "name", name);
     }
 }
@@ -123,18 +123,19 @@ static void replace_limit(struct follower follower, const char *key, const json_
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
         const char *text = json_text_only(json_object_get(follower.now, key), lang);
         const char *old = say_within(was, lang, arena), *words = say_within(now, lang, arena);
-        const char *at = words[0] != '\0' ? stated_find_words(text, old) : NULL;
-        if (at == NULL && words[0] != '\0' && str_equal(key, "promise")) { /* It lacks "within". */
+        const char *at = words[0] != '\0' ? stated_find_words(text, old) : nullptr;
+        if (at == nullptr && words[0] != '\0' &&
+            str_equal(key, "promise")) { /* It lacks "within". */
             old = stated_say_limit(json_object_get(was, "within"), lang, arena);
             words = stated_say_limit(json_object_get(now, "within"), lang, arena);
             at = stated_find_words(text, old);
         }
-        if (at == NULL && (lang == LANG_ZH || text[0] != '\0')) {
+        if (at == nullptr && (lang == LANG_ZH || text[0] != '\0')) {
             return;
         }
-        texts[lang] = at == NULL ? ""
-                                 : arena_printf(arena, "%.*s%s%s", (int)(at - text), text, words,
-                                                at + strlen(old));
+        texts[lang] = at == nullptr ? ""
+                                    : arena_printf(arena, "%.*s%s%s", (int)(at - text), text, words,
+                                                   at + strlen(old));
     }
     if (stated_is_same(follower.was, follower.now, key)) {
         json_object_set_new(follower.now, key, json_make_text(texts[LANG_ZH], texts[LANG_EN]));
@@ -173,7 +174,7 @@ void follow_new_limits(const json_t *model, json_t *form, struct arena *arena)
         json_t *now = json_array_get(all, i);
         const json_t *was =
             stated_find_entry(json_object_get(model, "urgencies"), json_word(now, "id"));
-        was = was != NULL ? was : suggested;
+        was = was != nullptr ? was : suggested;
         if (str_equal(json_text(json_object_get(was, "promise"), LANG_ZH),
                       json_text(json_object_get(now, "promise"), LANG_ZH))) {
             replace_limit((struct follower){now, now}, "promise", was, now, arena);
@@ -197,7 +198,7 @@ static size_t count_services(const json_t *content, const char *target)
 
 bool follow_is_only_way(const json_t *content, const json_t *service, const char *target)
 {
-    return stated_leads_to(service, target) && json_object_get(service, "ways") == NULL &&
+    return stated_leads_to(service, target) && json_object_get(service, "ways") == nullptr &&
            count_services(content, target) == 1;
 }
 
@@ -207,7 +208,7 @@ bool follow_is_part_of_event(const json_t *content, const char *service)
     const struct thing target = {"series", json_word(object, "ref"), "", ""};
     const json_t *event = copy_holder(content, &target);
     char name[THING_NAME_SIZE];
-    if (event == NULL) {
+    if (event == nullptr) {
         return false;
     }
     for (size_t i = 0; i < sizeof event_details / sizeof event_details[0]; i++) {
@@ -227,8 +228,8 @@ static json_t *follow_one(const struct change *change, const char *name, const j
          is_service = stated_leads_to(object, change->name);
     bool is_target = stated_leads_to(change->now, name) && stated_leads_to(change->was, name) &&
                      count_services(change->before, name) == 1;
-    if (!is_self && !is_service && !is_target && json_object_get(object, KEY_ORDER) == NULL) {
-        return NULL;
+    if (!is_self && !is_service && !is_target && json_object_get(object, KEY_ORDER) == nullptr) {
+        return nullptr;
     }
     const struct follower follower = {json_object_get(change->before, name),
                                       json_deep_copy(object)};
@@ -267,8 +268,8 @@ static void follow_change(const struct change *change, json_t *after, enum follo
     {
         bool may = stated_is_same(object, change->now, "station") &&
                    (scope == FOLLOW_EVERYWHERE || !copy_is_of_kind(name, "request"));
-        json_auto_t *followed = may ? follow_one(change, name, object) : NULL;
-        if (followed != NULL && !json_equal(followed, object)) {
+        json_auto_t *followed = may ? follow_one(change, name, object) : nullptr;
+        if (followed != nullptr && !json_equal(followed, object)) {
             json_object_iter_set(after, json_object_key_to_iter(name), followed);
         }
     }
@@ -279,7 +280,7 @@ static void follow_estate(const struct change *change, json_t *after)
 {
     const struct thing name = {"grid", json_word(change->now, "grid"), "", "name"};
     const json_t *grid = copy_holder(after, &name);
-    if (copy_is_of_kind(change->name, "estate") && grid != NULL &&
+    if (copy_is_of_kind(change->name, "estate") && grid != nullptr &&
         stated_is_same(change->was, change->now, "grid") &&
         str_equal(get_chinese(grid, "name"), get_chinese(change->was, "name")) &&
         !str_equal(get_chinese(grid, "name"), get_chinese(change->now, "name"))) {
@@ -293,8 +294,8 @@ static json_t *translate_price(const json_t *was, json_t *now, struct arena *are
     const json_t *old = json_object_get(was, "cost"), *cost = json_object_get(now, "cost");
     bool is_behind = json_word(cost, "en")[0] != '\0' && stated_is_same(old, cost, "en") &&
                      !stated_is_same(old, cost, "zh");
-    json_t *price = is_behind ? stated_make_price(json_word(cost, "zh"), arena) : NULL;
-    if (price == NULL) {
+    json_t *price = is_behind ? stated_make_price(json_word(cost, "zh"), arena) : nullptr;
+    if (price == nullptr) {
         return json_incref(now);
     }
     json_t *object = json_copy(now);
@@ -317,10 +318,10 @@ void follow_changes(const json_t *before, json_t *after, enum follow_scope scope
     json_object_foreach(edited, name, now)
     {
         const json_t *was = json_object_get(before, name);
-        if (was == NULL) { /* A station's new copy is a change of the shared form. */
+        if (was == nullptr) { /* A station's new copy is a change of the shared form. */
             was = shared_find(before, json_word(now, "replaces"));
         }
-        if (was != NULL && !json_equal(was, now)) {
+        if (was != nullptr && !json_equal(was, now)) {
             const struct change change = {before, arena, name, was, now};
             follow_change(&change, after, scope);
             if (scope == FOLLOW_EVERYWHERE) {

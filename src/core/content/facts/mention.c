@@ -12,7 +12,7 @@
 
 #define DIGITS "0123456789"
 
-enum { SIGN_BYTES_MAX = 4 };
+constexpr int SIGN_BYTES_MAX = 4;
 
 /* Returns the UTF-8 character at `*at` and advances past it, or returns 0 at the end of the text. A
  * look-alike of an ASCII character, such as a full-width digit, is returned as that ASCII
@@ -67,7 +67,7 @@ static const char *skip_joining(const char *text)
 
 size_t mention_read_words(const char *text, const char *at, const char *words)
 {
-    if (words == NULL || *words == '\0' || splits(text, at)) {
+    if (words == nullptr || *words == '\0' || splits(text, at)) {
         return 0;
     }
     const char *end = at, *next = at;
@@ -98,15 +98,15 @@ static bool marks_clock(const char *at, const char *end, uint32_t sign)
     char word[SIGN_BYTES_MAX + 1] = "";
     memcpy(word, at, (size_t)(end - at));
     return sign == ':' || sign == 'm' ||
-           (utf8_is_chinese(sign) && strstr(text_get(LANG_ZH, MSG_TYPED_HOUR), word) != NULL);
+           (utf8_is_chinese(sign) && strstr(text_get(LANG_ZH, MSG_TYPED_HOUR), word) != nullptr);
 }
 
 /* Parses the longest time of day that begins at `at` into `*out`, as seconds after midnight, and
  * returns its length or 0. An ambiguous early time such as 2:30 is read as an afternoon time. */
 static size_t read_clock(const char *text, const char *at, int32_t *out)
 {
-    enum { SIGNS_MAX = 10 };
-    SCOPED_ARENA arena = {0};
+    constexpr int SIGNS_MAX = 10;
+    SCOPED_ARENA arena = {};
     const char *end = at;
     size_t len = 0;
     bool is_marked = false;
@@ -135,7 +135,7 @@ static size_t read_clock(const char *text, const char *at, int32_t *out)
 
 size_t mention_read_hours(const char *text, const char *at, struct mentioned_hours *out)
 {
-    *out = (struct mentioned_hours){0};
+    *out = (struct mentioned_hours){};
     size_t first = read_clock(text, at, &out->from_s);
     const char *next = first > 0 ? skip_joining(at + first) : at;
     size_t second = next > at + first ? read_clock(text, next, &out->until_s) : 0;
@@ -159,5 +159,5 @@ const char *mention_cut_address(const char *address, enum lang lang, struct aren
     }
     const char *street = arena_strndup(arena, address, len + sign);
     bool names_street = lang != LANG_ZH || !isdigit((unsigned char)street[0]);
-    return names_street && strpbrk(street, DIGITS) != NULL ? street : address;
+    return names_street && strpbrk(street, DIGITS) != nullptr ? street : address;
 }

@@ -10,7 +10,7 @@
 #include "core/content/load/phrases.h"
 #include "core/i18n/msg/content_checks.h"
 
-enum { OLD_WORDS_MAX = 32 };
+constexpr int OLD_WORDS_MAX = 32;
 
 /* The keys whose texts may state facts. */
 static const char sentence_keys[] =
@@ -86,13 +86,13 @@ static bool list_old_facts(const struct search *search, struct old_facts *old)
     struct arena *arena = search->arena;
     const json_t *urgencies = json_object_get(search->was, "urgencies");
     const char *texts = "name where cost who", *counts = "capacity turn_minutes days hours",
-               *key = NULL;
+               *key = nullptr;
     list_times(search, old);
-    while ((key = key_list_next(&texts, arena)) != NULL) {
+    while ((key = key_list_next(&texts, arena)) != nullptr) {
         (void)add_words(old, json_text_only(json_object_get(search->was, key), old->lang),
                         json_text(json_object_get(search->now, key), old->lang));
     }
-    while ((key = key_list_next(&counts, arena)) != NULL) {
+    while ((key = key_list_next(&counts, arena)) != nullptr) {
         (void)add_words(old, say_count(search->was, key, arena),
                         say_count(search->now, key, arena));
     }
@@ -119,8 +119,8 @@ static bool names_old_fact(const struct old_facts *old, const char *text)
                 (old->was_free && phrase_is_in(sentence, MSG_PHRASES_FREE));
     for (size_t i = 0; !does && i < old->n; i++) {
         const char *was = old->words[i].was, *now = old->words[i].now;
-        does = stated_find_words(text, was) != NULL &&
-               (strstr(now, was) == NULL || strstr(text, now) == NULL);
+        does = stated_find_words(text, was) != nullptr &&
+               (strstr(now, was) == nullptr || strstr(text, now) == nullptr);
     }
     return does;
 }
@@ -130,8 +130,9 @@ static bool names_old_fact(const struct old_facts *old, const char *text)
 static bool names_subject(const struct search *search, const json_t *text, enum lang lang)
 {
     const char *name = json_text(json_object_get(search->was, "name"), lang);
-    return stated_find_words(json_text_only(text, lang), name) != NULL &&
-           (lang == LANG_ZH || strchr(name, ' ') != NULL || names_subject(search, text, LANG_ZH));
+    return stated_find_words(json_text_only(text, lang), name) != nullptr &&
+           (lang == LANG_ZH || strchr(name, ' ') != nullptr ||
+            names_subject(search, text, LANG_ZH));
 }
 
 static void read_sentence(struct search *search, const char *key, const json_t *was,
@@ -208,15 +209,15 @@ static void join_strings(const json_t *value, struct buf *out)
 /* Updates change a hundred objects at once, so most of the content must be passed over quickly. */
 static bool may_mention(const struct search *search, const json_t *object, const char **strings)
 {
-    if (*strings == NULL) {
-        SCOPED_BUF all = {0};
+    if (*strings == nullptr) {
+        SCOPED_BUF all = {};
         join_strings(object, &all);
         *strings = all.len > 0 ? arena_strndup(search->arena, all.data, all.len) : "";
     }
     const json_t *name = json_object_get(search->was, "name");
-    return strstr(*strings, json_word(search->now, "id")) != NULL ||
-           stated_find_words(*strings, json_text(name, LANG_ZH)) != NULL ||
-           stated_find_words(*strings, json_text(name, LANG_EN)) != NULL;
+    return strstr(*strings, json_word(search->now, "id")) != nullptr ||
+           stated_find_words(*strings, json_text(name, LANG_ZH)) != nullptr ||
+           stated_find_words(*strings, json_text(name, LANG_EN)) != nullptr;
 }
 
 static void read_content(struct search *search, const json_t *before, const json_t *after)
@@ -247,7 +248,8 @@ size_t stale_find_sentences(const json_t *before, const json_t *after, enum lang
     json_object_foreach((json_t *)after, search.name, search.now)
     {
         search.was = json_object_get(before, search.name);
-        bool is_changed = search.was != search.now && json_object_get(search.was, "line") != NULL,
+        bool is_changed =
+                 search.was != search.now && json_object_get(search.was, "line") != nullptr,
              has_old = false;
         for (unsigned i = 0; is_changed && i < LANG_COUNT; i++) {
             search.old[i] = (struct old_facts){.lang = (enum lang)((lang + i) % LANG_COUNT)};

@@ -31,20 +31,20 @@ struct finder {
 static void add_detail(struct finder *finder, const char *was, const char *now, bool is_hours)
 {
     struct detail **at = &finder->details;
-    while (*at != NULL && !str_equal((*at)->was, was)) {
+    while (*at != nullptr && !str_equal((*at)->was, was)) {
         at = &(*at)->next;
     }
-    if (*at == NULL && was[0] != '\0') {
+    if (*at == nullptr && was[0] != '\0') {
         *at = arena_alloc(finder->arena, sizeof **at);
-        **at = (struct detail){was, now[0] != '\0' ? now : NULL, is_hours, NULL};
-    } else if (*at != NULL && (*at)->now != NULL && !str_equal((*at)->now, now)) {
-        (*at)->now = NULL;
+        **at = (struct detail){was, now[0] != '\0' ? now : nullptr, is_hours, nullptr};
+    } else if (*at != nullptr && (*at)->now != nullptr && !str_equal((*at)->now, now)) {
+        (*at)->now = nullptr;
     }
 }
 
 static void add_phones(struct finder *finder, const json_t *was, const json_t *now)
 {
-    enum { WITH_AREA_CODE_LEAST = 11 };
+    constexpr int WITH_AREA_CODE_LEAST = 11;
     static const char *const keys[] = {"phone", "night_phone", "text_phone"};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         const char *old = json_word(was, keys[i]);
@@ -102,7 +102,7 @@ static void add_address(struct finder *finder, const json_t *was, const json_t *
  * the opening and closing times under its `desk` key then apply from Monday to Friday. */
 static struct opening_week read_week(const json_t *station)
 {
-    struct opening_week week = {0};
+    struct opening_week week = {};
     const json_t *desk = json_object_get(station, "desk");
     struct opening_day day = {.n = 1};
     if (!week_read_json(json_object_get(station, "week"), &week) &&
@@ -185,7 +185,7 @@ static bool list_details(struct finder *finder, const json_t *before, const json
     const json_t *was = copy_object(before, "station", finder->station),
                  *now = copy_object(after, "station", finder->station);
     finder->end = &finder->first;
-    if (was == NULL || now == NULL) {
+    if (was == nullptr || now == nullptr) {
         return false;
     }
     if (was != now) {
@@ -195,15 +195,15 @@ static bool list_details(struct finder *finder, const json_t *before, const json
     }
     add_detail(finder, read_police_text(before, finder->station),
                read_police_text(after, finder->station), false);
-    for (struct detail **at = &finder->details; *at != NULL;) {
-        if ((*at)->now != NULL && str_equal((*at)->was, (*at)->now)) {
+    for (struct detail **at = &finder->details; *at != nullptr;) {
+        if ((*at)->now != nullptr && str_equal((*at)->was, (*at)->now)) {
             *at = (*at)->next;
         } else {
             finder->has_new_hours = finder->has_new_hours || (*at)->is_hours;
             at = &(*at)->next;
         }
     }
-    return finder->details != NULL;
+    return finder->details != nullptr;
 }
 
 /* ---- replacing outdated details in one text ---- */
@@ -223,7 +223,7 @@ static size_t measure_hours(const struct finder *finder, const char *text, const
                                     .spans = {{.from_s = hours.from_s, .until_s = hours.until_s}}};
     const char *words = hours.until_s != 0 ? say_spans(&day, 0, 1, finder->arena)
                                            : rhythm_say_clock(finder->arena, hours.from_s);
-    for (const struct detail *one = finder->details; one != NULL; one = one->next) {
+    for (const struct detail *one = finder->details; one != nullptr; one = one->next) {
         *found = one->is_hours && str_equal(one->was, words) ? one : *found;
     }
     return len;
@@ -237,33 +237,33 @@ static const char *mend_text(struct finder *finder, const char *text)
     const char *done = "", *rest = text;
     bool is_stale = false;
     for (const char *at = text; *at != '\0';) {
-        const struct detail *found = NULL;
+        const struct detail *found = nullptr;
         size_t len = measure_hours(finder, text, at, &found);
-        for (const struct detail *one = finder->details; one != NULL; one = one->next) {
+        for (const struct detail *one = finder->details; one != nullptr; one = one->next) {
             size_t old = one->is_hours ? 0 : mention_read_words(text, at, one->was),
                    fresh = one->is_hours ? 0 : mention_read_words(text, at, one->now);
             if (old > len || fresh > len) {
-                found = old > fresh ? one : NULL;
+                found = old > fresh ? one : nullptr;
                 len = old > fresh ? old : fresh;
             }
         }
-        is_stale = is_stale || found != NULL;
-        if (found != NULL && found->now != NULL) {
+        is_stale = is_stale || found != nullptr;
+        if (found != nullptr && found->now != nullptr) {
             done =
                 arena_printf(finder->arena, "%s%.*s%s", done, (int)(at - rest), rest, found->now);
             rest = at + len;
         }
         at += len > 0 ? len : 1;
     }
-    const char *mended = rest != text ? arena_printf(finder->arena, "%s%s", done, rest) : NULL;
+    const char *mended = rest != text ? arena_printf(finder->arena, "%s%s", done, rest) : nullptr;
     if (is_stale) {
         struct stale_detail *one = arena_alloc(finder->arena, sizeof *one);
-        *one =
-            (struct stale_detail){finder->object, arena_strdup(finder->arena, text), mended, NULL};
+        *one = (struct stale_detail){finder->object, arena_strdup(finder->arena, text), mended,
+                                     nullptr};
         *finder->end = one;
         finder->end = &one->next;
     }
-    return mended != NULL ? mended : text;
+    return mended != nullptr ? mended : text;
 }
 
 /* ---- replacing outdated details in all content ---- */
@@ -284,7 +284,7 @@ static void mend_value(struct finder *finder, json_t *value)
     json_object_foreach(value, key, member)
     {
         if (!key_list_has("id picture checksum badge week", key) &&
-            !(str_equal(key, "hours") && json_object_get(value, "week") != NULL)) {
+            !(str_equal(key, "hours") && json_object_get(value, "week") != nullptr)) {
             mend_value(finder, member);
         }
     }
@@ -300,7 +300,8 @@ static json_t *mend_object(struct finder *finder, struct thing thing, const json
     finder->reads_hours =
         finder->has_new_hours &&
         (json_word(object, "station")[0] != '\0' || str_equal(thing.kind, "station")) &&
-        json_object_get(object, "starts") == NULL && json_object_get(object, "outage") == NULL;
+        json_object_get(object, "starts") == nullptr &&
+        json_object_get(object, "outage") == nullptr;
     mend_value(finder, mended);
     return mended;
 }
@@ -313,7 +314,7 @@ const struct stale_detail *stale_find_details(const json_t *before, const json_t
     const char *name;
     json_t *object;
     if (!list_details(&finder, before, after)) {
-        return NULL;
+        return nullptr;
     }
     json_object_foreach((json_t *)after, name, object)
     {
@@ -333,7 +334,7 @@ void stale_replace_details(const json_t *before, json_t *after, const char *stat
                            const struct thing *object, struct arena *arena)
 {
     struct finder finder = {.arena = arena, .station = station};
-    if (list_details(&finder, before, after) && copy_holder(after, object) != NULL) {
+    if (list_details(&finder, before, after) && copy_holder(after, object) != nullptr) {
         json_auto_t *mended = mend_object(&finder, *object, copy_holder(after, object));
         (void)copy_set(after, object, mended);
     }

@@ -62,7 +62,7 @@ json_t *stated_make_price(const char *text, struct arena *arena)
         }
     }
     if (yuan < 0) {
-        return NULL;
+        return nullptr;
     }
     const char *words[LANG_COUNT];
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
@@ -81,8 +81,8 @@ static bool are_digits(char a, char b)
 const char *stated_find_words(const char *text, const char *words)
 {
     size_t len = strlen(words);
-    const char *at = len > 0 ? strstr(text, words) : NULL;
-    while (at != NULL &&
+    const char *at = len > 0 ? strstr(text, words) : nullptr;
+    while (at != nullptr &&
            ((at > text && are_digits(at[-1], at[0])) || are_digits(at[len - 1], at[len]))) {
         at = strstr(at + 1, words);
     }
@@ -96,7 +96,7 @@ json_t *stated_find_entry(const json_t *list, const char *id)
             return json_array_get(list, i);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool stated_is_same(const json_t *a, const json_t *b, const char *key)

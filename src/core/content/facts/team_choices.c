@@ -10,19 +10,19 @@
 static void change_choice(json_t *options, const char *id, const json_t *was, const json_t *now)
 {
     json_t *option = stated_find_entry(options, id), *name = json_object_get(now, "name");
-    if (was == NULL && option == NULL) {
+    if (was == nullptr && option == nullptr) {
         json_array_append_new(options, json_pack("{s:s, s:O}", "id", id, "name", name));
     } else if (str_equal(json_text(json_object_get(option, "name"), LANG_ZH),
                          json_text(json_object_get(was, "name"), LANG_ZH))) {
         json_object_set(option, "name", name);
     }
-    for (size_t i = 0; now == NULL && i < json_array_size(options); i++) {
+    for (size_t i = 0; now == nullptr && i < json_array_size(options); i++) {
         if (json_array_get(options, i) == option) {
             json_array_remove(options, i);
             break;
         }
     }
-    if (option != NULL && json_array_size(options) == 0) {
+    if (option != nullptr && json_array_size(options) == 0) {
         json_t *any = json_make_text(text_get(LANG_ZH, MSG_QUESTIONS_ANY_TEAM),
                                      text_get(LANG_EN, MSG_QUESTIONS_ANY_TEAM));
         json_array_append_new(options, json_pack("{s:s, s:o}", "id", "any-team", "name", any));
@@ -32,7 +32,7 @@ static void change_choice(json_t *options, const char *id, const json_t *was, co
 static void change_forms(json_t *content, const json_t *was, const json_t *now, struct arena *arena)
 {
     static const char *const keys[] = {"request", "join"};
-    const json_t *team = now != NULL ? now : was;
+    const json_t *team = now != nullptr ? now : was;
     const char *answer = json_word(team, "settles");
     size_t len = strcspn(answer, ".");
     for (size_t i = 0; answer[len] == '.' && i < sizeof keys / sizeof keys[0]; i++) {
@@ -41,7 +41,7 @@ static void change_forms(json_t *content, const json_t *was, const json_t *now, 
         const json_t *field =
             stated_find_entry(json_object_get(form, "fields"), arena_strndup(arena, answer, len));
         change_choice(json_object_get(field, "options"), answer + len + 1, was, now);
-        if (field != NULL && stated_is_same(form, team, "station") &&
+        if (field != nullptr && stated_is_same(form, team, "station") &&
             !json_equal(form, copy_holder(content, &thing))) {
             (void)copy_set(content, &thing, form);
         }
@@ -58,7 +58,7 @@ static const char *find_fellow(const json_t *teams, const json_t *team)
             return json_word(other, "settles");
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A new team has no answer yet, or that of the team that it was copied from. */
@@ -67,12 +67,12 @@ static void add_team(json_t *content, const json_t *earlier, const json_t *team,
 {
     const struct thing thing = {"team", json_word(team, "id"), "", "settles"};
     const char *fellow = find_fellow(earlier, team);
-    if (fellow != NULL && json_object_get(team, "name") != NULL &&
+    if (fellow != nullptr && json_object_get(team, "name") != nullptr &&
         stated_is_same(copy_object(content, "request", json_word(team, "request")), team,
                        "station")) {
         json_auto_t *answer = json_sprintf("%.*s.%s", (int)strcspn(fellow, "."), fellow, thing.id);
         (void)copy_set(content, &thing, answer);
-        change_forms(content, NULL, copy_holder(content, &thing), arena);
+        change_forms(content, nullptr, copy_holder(content, &thing), arena);
     }
 }
 
@@ -82,7 +82,7 @@ void team_choices_follow(const json_t *before, json_t *after, struct arena *aren
     for (size_t i = 0; i < json_array_size(later); i++) {
         const json_t *now = json_array_get(later, i),
                      *was = stated_find_entry(earlier, json_word(now, "id"));
-        if (was == NULL) {
+        if (was == nullptr) {
             add_team(after, earlier, now, arena);
         } else if (!stated_is_same(was, now, "name")) {
             change_forms(after, was, now, arena);
@@ -90,9 +90,9 @@ void team_choices_follow(const json_t *before, json_t *after, struct arena *aren
     }
     for (size_t i = 0; i < json_array_size(earlier); i++) {
         const json_t *was = json_array_get(earlier, i);
-        if (stated_find_entry(later, json_word(was, "id")) == NULL &&
-            find_fellow(later, was) == NULL) {
-            change_forms(after, was, NULL, arena);
+        if (stated_find_entry(later, json_word(was, "id")) == nullptr &&
+            find_fellow(later, was) == nullptr) {
+            change_forms(after, was, nullptr, arena);
         }
     }
     json_decref(earlier);

@@ -18,13 +18,13 @@ static struct place add_spot(struct spots *spots, const struct content_problem *
 static const char *scalar_text(struct arena *arena, const json_t *value, const struct rule *rule)
 {
     long long number = json_integer_value(value);
-    bool wants_string = rule != NULL && rule->type != VALUE_INT && rule->type != VALUE_TENTHS &&
+    bool wants_string = rule != nullptr && rule->type != VALUE_INT && rule->type != VALUE_TENTHS &&
                         rule->type != VALUE_FLAG;
     if (wants_string && !json_is_string(value)) {
         return ""; /* a file's 5 becomes "5" in its row, but this value would stay a number */
     }
     if (json_is_integer(value)) {
-        return rule != NULL && rule->type == VALUE_TENTHS
+        return rule != nullptr && rule->type == VALUE_TENTHS
                    ? arena_printf(arena, "%lld.%lld", number / 10, number % 10)
                    : arena_printf(arena, "%lld", number);
     }
@@ -37,9 +37,9 @@ static const char *scalar_text(struct arena *arena, const json_t *value, const s
 /* What reading has added to an object, and no file says. */
 static bool is_added(const char *kind, const char *key, int depth)
 {
-    bool is_photo = kind != NULL && (str_equal(kind, "photo") || str_equal(kind, "plan"));
+    bool is_photo = kind != nullptr && (str_equal(kind, "photo") || str_equal(kind, "plan"));
     if (depth > 0) {
-        return kind != NULL && str_equal(kind, "sounds") && str_equal(key, "hash");
+        return kind != nullptr && str_equal(kind, "sounds") && str_equal(key, "hash");
     }
     return str_equal(key, "order") || str_equal(key, "station") || str_equal(key, "known_until") ||
            (is_photo && (str_equal(key, "width") || str_equal(key, "height")));
@@ -57,7 +57,7 @@ static const char *join_path(struct arena *arena, const char *path, const char *
 
 const char *json_tree_extend_path(struct arena *arena, const char *path, const char *step)
 {
-    if (path == NULL || step == NULL) {
+    if (path == nullptr || step == nullptr) {
         return path;
     }
     return path[0] == '\0' ? arena_strdup(arena, step) : join_path(arena, path, step);
@@ -75,12 +75,12 @@ static void add_members(struct spots *spots, struct content_problem spot, const 
         if (is_added(spot.kind, key, depth)) {
             continue;
         }
-        if (shape != NULL) {
+        if (shape != nullptr) {
             spot.key = outer[0] == '\0' ? key : join_path(spots->arena, outer, key);
             spot.path = json_tree_extend_path(spots->arena, path, key);
         }
-        const struct rule *rule = NULL;
-        if (shape != NULL) {
+        const struct rule *rule = nullptr;
+        if (shape != nullptr) {
             rule = rule_find(shape, key);
         } else if (str_equal(key, "zh") || str_equal(key, "en")) {
             rule = &language;
@@ -99,7 +99,7 @@ struct node *json_tree_make(struct spots *spots, struct content_problem spot, co
     node->at = add_spot(spots, &spot);
     if (json_is_object(value) && depth < YAML_DEPTH_MAX) {
         node->kind = NODE_MAP;
-        add_members(spots, spot, value, rule != NULL ? rule->shape : NULL, depth, node);
+        add_members(spots, spot, value, rule != nullptr ? rule->shape : nullptr, depth, node);
     } else if (json_is_array(value) && depth < YAML_DEPTH_MAX) {
         const char *path = spot.path;
         node->kind = NODE_LIST;
@@ -108,13 +108,14 @@ struct node *json_tree_make(struct spots *spots, struct content_problem spot, co
             const char *id = json_string_value(json_object_get(entry, "id"));
             /* A problem with a thing in a group belongs to the group's tile. */
             if (json_is_object(entry) && !str_equal(spot.key, KEY_HOLDS)) {
-                spot.item = id != NULL ? id : arena_printf(spots->arena, "%zu", i);
+                spot.item = id != nullptr ? id : arena_printf(spots->arena, "%zu", i);
                 spot.key = "";
             }
-            if (path != NULL) {
+            if (path != nullptr) {
                 spot.path = arena_printf(spots->arena, "%s.%zu", path, i);
             }
-            *tail = json_tree_make(spots, spot, entry, rule != NULL ? rule->item : NULL, depth + 1);
+            *tail = json_tree_make(spots, spot, entry, rule != nullptr ? rule->item : nullptr,
+                                   depth + 1);
         }
     } else {
         node->text = scalar_text(spots->arena, value, rule);
@@ -126,26 +127,26 @@ struct node *json_tree_make(struct spots *spots, struct content_problem spot, co
 const struct node *object_node(const struct object *object)
 {
     struct deferred *deferred = object->deferred;
-    if (deferred != NULL && deferred->node == NULL) {
+    if (deferred != nullptr && deferred->node == nullptr) {
         struct content_problem spot = {.kind = arena_strndup(deferred->spots->arena, deferred->name,
                                                              strcspn(deferred->name, "/")),
                                        .id = object->id,
                                        .item = "",
                                        .key = "",
-                                       .path = deferred->has_paths ? "" : NULL};
+                                       .path = deferred->has_paths ? "" : nullptr};
         deferred->node = json_tree_make(deferred->spots, spot, deferred->json,
                                         &(struct rule){.shape = deferred->shape}, 0);
     }
-    return deferred != NULL ? deferred->node : object->node;
+    return deferred != nullptr ? deferred->node : object->node;
 }
 
 bool object_has(const struct object *object, const char *key)
 {
-    return object->deferred != NULL ? json_object_get(object->deferred->json, key) != NULL
-                                    : yaml_get(object->node, key) != NULL;
+    return object->deferred != nullptr ? json_object_get(object->deferred->json, key) != nullptr
+                                       : yaml_get(object->node, key) != nullptr;
 }
 
 const json_t *object_json(const struct object *object)
 {
-    return object->deferred != NULL ? object->deferred->json : object->json;
+    return object->deferred != nullptr ? object->deferred->json : object->json;
 }

@@ -200,20 +200,21 @@ const char *key_list_next(const char **list, struct arena *arena)
     const char *word = *list + strspn(*list, " ");
     size_t len = strcspn(word, " ");
     *list = word + len;
-    return len > 0 ? arena_strndup(arena, word, len) : NULL;
+    return len > 0 ? arena_strndup(arena, word, len) : nullptr;
 }
 
 struct key_form key_form_of(const struct shape *shape)
 {
     struct key_form form = {.shape = shape->word};
     for (size_t i = 0; i < LEN(forms); i++) {
-        form = str_equal(forms[i].shape, shape->form != NULL ? shape->form : shape->word) ? forms[i]
-                                                                                          : form;
+        form = str_equal(forms[i].shape, shape->form != nullptr ? shape->form : shape->word)
+                   ? forms[i]
+                   : form;
     }
     const char **lists[] = {&form.front,    &form.defaults, &form.automatic, &form.locked,
                             &form.category, &form.rest,     &form.english};
     for (size_t i = 0; i < LEN(lists); i++) {
-        *lists[i] = *lists[i] != NULL ? *lists[i] : "";
+        *lists[i] = *lists[i] != nullptr ? *lists[i] : "";
     }
     return form;
 }
@@ -225,7 +226,7 @@ static const struct key_condition *find(const struct key_condition *row,
     while (row < end && !(key_list_has(row->shapes, shape->word) && key_list_has(row->keys, key))) {
         row++;
     }
-    return row < end ? row : NULL;
+    return row < end ? row : nullptr;
 }
 
 const struct key_condition *key_condition_of(const struct shape *shape, const char *key)
@@ -236,7 +237,7 @@ const struct key_condition *key_condition_of(const struct shape *shape, const ch
 const struct key_condition *key_fallback_next(const struct shape *shape, const char *key,
                                               const struct key_condition *after)
 {
-    return find(after != NULL ? after + 1 : fallbacks, fallbacks + LEN(fallbacks), shape, key);
+    return find(after != nullptr ? after + 1 : fallbacks, fallbacks + LEN(fallbacks), shape, key);
 }
 
 bool key_condition_holds(const struct key_condition *condition, const char *value)

@@ -80,5 +80,5 @@ const struct screen_wording *on_screen_find(enum msg in_file)
             return &wordings[i];
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -10,7 +10,7 @@
  */
 static const char *match_one(const char *text, const char *phrase, size_t len, int64_t *number)
 {
-    enum { DIGITS_MAX = 9, CASE_BIT = 0x20 };
+    constexpr int DIGITS_MAX = 9, CASE_BIT = 0x20;
     for (size_t i = 0; i < len; i++) {
         if (phrase[i] == ' ') {
             continue;
@@ -19,7 +19,7 @@ static const char *match_one(const char *text, const char *phrase, size_t len, i
         if (phrase[i] == '#') {
             size_t digits = ascii_count_digits(text);
             if (digits == 0 || digits > DIGITS_MAX) {
-                return NULL;
+                return nullptr;
             }
             for (*number = 0; digits > 0; digits--) {
                 *number = *number * 10 + (*text++ - '0');
@@ -28,7 +28,7 @@ static const char *match_one(const char *text, const char *phrase, size_t len, i
                    (ascii_is_letter(*text) && (*text | CASE_BIT) == phrase[i])) {
             text++;
         } else {
-            return NULL;
+            return nullptr;
         }
     }
     return text;
@@ -37,17 +37,17 @@ static const char *match_one(const char *text, const char *phrase, size_t len, i
 /* The same for the alternatives up to the next ";". A phrase without a number is a whole word. */
 static const char *match(const char *start, const char *at, const char *phrases, int64_t *number)
 {
-    const char *longest = NULL;
+    const char *longest = nullptr;
     bool is_in_word = at > start && ascii_is_letter(at[-1]) && ascii_is_letter(*at);
     if (at > start && ascii_is_digit(*at) && (ascii_is_digit(at[-1]) || at[-1] == '.')) {
-        return NULL;
+        return nullptr;
     }
     for (size_t len = 0;; phrases += len + 1) {
         len = strcspn(phrases, "|;");
         int64_t found = 0;
-        const char *end = len > 0 ? match_one(at, phrases, len, &found) : NULL;
-        if (end != NULL && (longest == NULL || end > longest) &&
-            (memchr(phrases, '#', len) != NULL ||
+        const char *end = len > 0 ? match_one(at, phrases, len, &found) : nullptr;
+        if (end != nullptr && (longest == nullptr || end > longest) &&
+            (memchr(phrases, '#', len) != nullptr ||
              !(is_in_word || (ascii_is_letter(*at) && ascii_is_letter(*end))))) {
             longest = end;
             *number = found;
@@ -60,8 +60,8 @@ static const char *match(const char *start, const char *at, const char *phrases,
 
 static const char *find(const char *text, const char *phrases, int64_t *number)
 {
-    const char *end = NULL;
-    for (const char *at = text; *at != '\0' && end == NULL; at++) {
+    const char *end = nullptr;
+    for (const char *at = text; *at != '\0' && end == nullptr; at++) {
         end = match(text, at, phrases, number);
     }
     return end;
@@ -70,20 +70,20 @@ static const char *find(const char *text, const char *phrases, int64_t *number)
 bool phrase_next(struct sentence *sentence, enum msg phrases, int64_t *number)
 {
     const char *end = find(sentence->text, text_get(sentence->lang, phrases), number);
-    sentence->text = end != NULL ? end : sentence->text;
-    return end != NULL;
+    sentence->text = end != nullptr ? end : sentence->text;
+    return end != nullptr;
 }
 
 bool phrase_is_in(struct sentence sentence, enum msg phrases)
 {
-    return phrase_next(&sentence, phrases, &(int64_t){0});
+    return phrase_next(&sentence, phrases, &(int64_t){});
 }
 
 bool phrase_is_all(struct sentence sentence, enum msg phrases)
 {
     const char *end =
-        match(sentence.text, sentence.text, text_get(sentence.lang, phrases), &(int64_t){0});
-    return end != NULL && *end == '\0';
+        match(sentence.text, sentence.text, text_get(sentence.lang, phrases), &(int64_t){});
+    return end != nullptr && *end == '\0';
 }
 
 uint32_t phrase_weekdays(struct sentence sentence)
@@ -94,11 +94,11 @@ uint32_t phrase_weekdays(struct sentence sentence)
 uint32_t phrase_any_weekdays(struct sentence sentence)
 {
     uint32_t mask = 0, bit = 1;
-    for (const char *names = text_get(sentence.lang, MSG_PHRASES_WEEKDAYS); names != NULL;
+    for (const char *names = text_get(sentence.lang, MSG_PHRASES_WEEKDAYS); names != nullptr;
          bit <<= 1) {
-        mask |= find(sentence.text, names, &(int64_t){0}) != NULL ? bit : 0;
+        mask |= find(sentence.text, names, &(int64_t){}) != nullptr ? bit : 0;
         names = strchr(names, ';');
-        names = names != NULL ? names + 1 : NULL;
+        names = names != nullptr ? names + 1 : nullptr;
     }
     return mask;
 }

@@ -3,7 +3,6 @@
 #ifndef CORE_CONTENT_LOAD_PHRASES_H
 #define CORE_CONTENT_LOAD_PHRASES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/i18n/text.h"

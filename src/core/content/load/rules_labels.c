@@ -6,7 +6,7 @@
 static struct text read_name(const struct node *label)
 {
     const struct node *name = yaml_get(label, "name");
-    return name != NULL && name->kind == NODE_SCALAR
+    return name != nullptr && name->kind == NODE_SCALAR
                ? (struct text){name->text, ""}
                : (struct text){node_word(name, "zh"), node_word(name, "en")};
 }
@@ -36,23 +36,23 @@ void check_labels(struct checker *checker, const struct node *estate_node)
 {
     struct building_run runs[ESTATE_RUNS_MAX] = {{0}};
     struct building_label labels[ESTATE_LABELS_MAX] = {{0}};
-    const struct node *names[ESTATE_LABELS_MAX] = {0};
+    const struct node *names[ESTATE_LABELS_MAX] = {};
     struct estate estate = {.buildings = runs, .labels = labels};
     for (const struct node *node = yaml_first(estate_node, "buildings");
-         node != NULL && estate.buildings_len < ESTATE_RUNS_MAX; node = node->next) {
+         node != nullptr && estate.buildings_len < ESTATE_RUNS_MAX; node = node->next) {
         struct building_run *run = &runs[estate.buildings_len++];
         if (node_int(node, "first", &run->first) && !node_int(node, "last", &run->last)) {
             run->last = run->first;
         }
     }
     for (const struct node *node = yaml_first(estate_node, "labels");
-         node != NULL && estate.labels_len < ESTATE_LABELS_MAX; node = node->next) {
+         node != nullptr && estate.labels_len < ESTATE_LABELS_MAX; node = node->next) {
         struct building_label label = {.name = read_name(node)};
         if (!node_int(node, "number", &label.number) || text_is_empty(label.name)) {
             continue;
         }
-        bool is_known = building_find_run(&estate, label.number) != NULL;
-        if (!is_known || building_find_label(&estate, label.number, LANG_ZH) != NULL) {
+        bool is_known = building_find_run(&estate, label.number) != nullptr;
+        if (!is_known || building_find_label(&estate, label.number, LANG_ZH) != nullptr) {
             check_say(checker, yaml_get(node, "number")->at,
                       is_known ? MSG_BUILDING_LABEL_TWICE : MSG_BUILDING_LABEL_UNKNOWN,
                       check_number(checker, label.number));

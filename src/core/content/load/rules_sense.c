@@ -8,12 +8,12 @@
 #include "core/content/load/rules_shared.h"
 #include "core/i18n/msg/content_checks.h"
 
-enum { ALL_WEEK = 0x7F, WORKING_WEEK = 0x1F };
+constexpr int ALL_WEEK = 0x7F, WORKING_WEEK = 0x1F;
 
 static struct sentence sentence_of(const struct node *map, const char *key, enum lang lang)
 {
     const struct node *text = yaml_get(map, key);
-    if (text != NULL && text->kind == NODE_SCALAR) {
+    if (text != nullptr && text->kind == NODE_SCALAR) {
         return (struct sentence){text->text, lang};
     }
     return (struct sentence){node_word(text, lang == LANG_ZH ? "zh" : "en"), lang};
@@ -45,7 +45,7 @@ static void compare(struct checker *checker, const struct node *map, const char 
 /* ---- time limits ---- */
 
 /* A length of time is in minutes, or negative and in working days. */
-enum { HOUR_MINUTES = 60, DAY_MINUTES = 24 * 60, WORKING_DAY = -1, LENGTHS_MAX = 8 };
+constexpr int HOUR_MINUTES = 60, DAY_MINUTES = 24 * 60, WORKING_DAY = -1, LENGTHS_MAX = 8;
 
 struct lengths {
     int64_t all[LENGTHS_MAX];
@@ -61,7 +61,7 @@ static struct lengths lengths_named(struct sentence sentence)
                  {MSG_PHRASES_HOURS, HOUR_MINUTES},
                  {MSG_PHRASES_DAYS, DAY_MINUTES},
                  {MSG_PHRASES_WORKING_DAYS, WORKING_DAY}};
-    struct lengths named = {0};
+    struct lengths named = {};
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
         struct sentence rest = sentence;
         int64_t number = 0;
@@ -105,7 +105,7 @@ static bool promises_otherwise(struct sentence sentence, const struct node *urge
 static bool advertises_otherwise(struct sentence sentence, const struct node *request)
 {
     struct lengths named = lengths_named(sentence);
-    for (const struct node *urgency = yaml_first(request, "urgencies"); urgency != NULL;
+    for (const struct node *urgency = yaml_first(request, "urgencies"); urgency != nullptr;
          urgency = urgency->next) {
         if (length_of(urgency) == 0 || lengths_have(&named, length_of(urgency))) {
             return false;
@@ -132,7 +132,7 @@ static uint32_t weekday_bit(const char *word)
 static uint32_t weekdays_of(const struct node *map)
 {
     uint32_t mask = weekday_bit(node_word(map, "weekday"));
-    for (const struct node *day = yaml_first(map, "weekdays"); day != NULL; day = day->next) {
+    for (const struct node *day = yaml_first(map, "weekdays"); day != nullptr; day = day->next) {
         mask |= weekday_bit(day->text);
     }
     return mask;
@@ -143,7 +143,7 @@ static bool repeats_otherwise(struct sentence sentence, const struct node *repea
     int32_t day = 0;
     int64_t named_day = 0;
     uint32_t held = weekdays_of(repeat);
-    if (yaml_get(repeat, "also") != NULL) {
+    if (yaml_get(repeat, "also") != nullptr) {
         return false;
     }
     if (held != 0) {
@@ -158,12 +158,12 @@ static bool offers_otherwise(struct sentence sentence, const struct node *reques
 {
     const uint32_t monday_to_friday = weekday_bit("mon") | weekday_bit("fri");
     uint32_t named = phrase_weekdays(sentence);
-    for (const struct node *field = yaml_first(request, "fields"); field != NULL && named != 0;
+    for (const struct node *field = yaml_first(request, "fields"); field != nullptr && named != 0;
          field = field->next) {
         const char *kind = node_word(field, "kind");
         uint32_t listed = weekdays_of(field);
         if ((!str_equal(kind, "date") && !str_equal(kind, "halfdays")) ||
-            yaml_get(field, "asked_if") != NULL) {
+            yaml_get(field, "asked_if") != nullptr) {
             continue;
         }
         bool is_right;
@@ -191,7 +191,7 @@ static bool names_other_hours(struct sentence sentence, const struct node *item)
     if (!node_clock(item, "starts", &starts) || !node_clock(item, "ends", &ends)) {
         return false;
     }
-    for (const char *at = sentence.text; (at = strpbrk(at, "0123456789")) != NULL;) {
+    for (const char *at = sentence.text; (at = strpbrk(at, "0123456789")) != nullptr;) {
         size_t len = strspn(at, "0123456789:");
         char clock[CLOCK_BYTES] = "00:00";
         if (len == CLOCK_BYTES - 1 || len == CLOCK_BYTES - 2) {
@@ -228,7 +228,7 @@ static bool has_same_name(struct sentence name, const struct node *other)
 
 static void check_answers(struct checker *checker, const struct node *options)
 {
-    for (const struct node *option = options; option != NULL; option = option->next) {
+    for (const struct node *option = options; option != nullptr; option = option->next) {
         for (const struct node *before = options; before != option; before = before->next) {
             compare(checker, option, "name", has_same_name, before, MSG_FILE_SAME_NAME);
         }
@@ -241,7 +241,7 @@ static bool asks_for_team(struct checker *checker, const struct node *request,
                           const struct node *field)
 {
     const char *form = node_word(request, "id"), *id = node_word(field, "id");
-    for (const struct object *other = checker->objects; other != NULL; other = other->next) {
+    for (const struct object *other = checker->objects; other != nullptr; other = other->next) {
         if (other->kind != CONTENT_TEAM) {
             continue;
         }
@@ -264,8 +264,8 @@ static void check_question(struct checker *checker, const struct node *request,
     int32_t min = 0, max = 0;
     bool has_one = str_equal(kind, "number")
                        ? node_int(field, "min", &min) && node_int(field, "max", &max) && min == max
-                       : str_equal(kind, "choice") && option != NULL && option->next == NULL &&
-                             yaml_get(option, "details") == NULL;
+                       : str_equal(kind, "choice") && option != nullptr &&
+                             option->next == nullptr && yaml_get(option, "details") == nullptr;
     if (has_one && node_flag(field, "required") && !asks_for_team(checker, request, field)) {
         check_warn(checker, yaml_get(field, "label")->at, MSG_FILE_ONE_ANSWER);
     }
@@ -274,14 +274,14 @@ static void check_question(struct checker *checker, const struct node *request,
 
 static bool is_checked(const struct object *object)
 {
-    return object->node != NULL && !object->is_in_force;
+    return object->node != nullptr && !object->is_in_force;
 }
 
 /* Items of one kind are listed together. Two activities may share a name, since their dates tell
  * them apart. Of two that are both checked, the later one gets the warning. */
 static void check_namesakes(struct checker *checker, const struct object *object)
 {
-    for (const struct object *other = checker->objects; other != NULL; other = other->next) {
+    for (const struct object *other = checker->objects; other != nullptr; other = other->next) {
         if (other->kind != object->kind || other == object ||
             (is_checked(other) && other->number > object->number) ||
             !(other->station[0] == '\0' || object->station[0] == '\0' ||
@@ -294,7 +294,7 @@ static void check_namesakes(struct checker *checker, const struct object *object
             const char *theirs =
                 json_string_value(json_is_object(name) ? json_object_get(name, lang_key) : name);
             const char *ours = sentence_of(object->node, "name", (enum lang)lang).text;
-            if (theirs != NULL && ours[0] != '\0' && str_equal(ours, theirs) &&
+            if (theirs != nullptr && ours[0] != '\0' && str_equal(ours, theirs) &&
                 !check_is_hidden(checker, other, object->station) &&
                 !check_is_hidden(checker, object, other->station)) {
                 check_warn(checker, yaml_get(object->node, "name")->at, MSG_FILE_SAME_NAME,
@@ -307,14 +307,14 @@ static void check_namesakes(struct checker *checker, const struct object *object
 
 static void check_form(struct checker *checker, const struct node *request)
 {
-    for (const struct node *urgency = yaml_first(request, "urgencies"); urgency != NULL;
+    for (const struct node *urgency = yaml_first(request, "urgencies"); urgency != nullptr;
          urgency = urgency->next) {
         compare(checker, urgency, "promise", promises_otherwise, urgency, MSG_FILE_OTHER_TERM);
     }
     compare(checker, request, "line", advertises_otherwise, request, MSG_FILE_OTHER_TERM);
     compare(checker, request, "when", advertises_otherwise, request, MSG_FILE_OTHER_TERM);
     compare(checker, request, "when", offers_otherwise, request, MSG_FILE_OTHER_DAYS);
-    for (const struct node *field = yaml_first(request, "fields"); field != NULL;
+    for (const struct node *field = yaml_first(request, "fields"); field != nullptr;
          field = field->next) {
         check_question(checker, request, field);
     }
@@ -324,7 +324,7 @@ static void check_form(struct checker *checker, const struct node *request)
 static void check_target(struct checker *checker, const struct node *service)
 {
     const char *word = node_word(service, "target"), *id = node_word(service, "ref");
-    for (const struct object *other = checker->objects; other != NULL; other = other->next) {
+    for (const struct object *other = checker->objects; other != nullptr; other = other->next) {
         if (!str_equal(other->id, id)) {
             continue;
         }
@@ -352,7 +352,7 @@ static void check_item(struct checker *checker, const struct object *object)
         compare(checker, item, "when", repeats_otherwise, yaml_get(item, "repeat"),
                 MSG_FILE_OTHER_DAYS);
         compare(checker, item, "when", names_other_hours, item, MSG_FILE_OTHER_HOURS);
-    } else if (yaml_get(item, "ways") == NULL) {
+    } else if (yaml_get(item, "ways") == nullptr) {
         check_target(checker, item);
     }
     if (object->kind != CONTENT_SERIES) {
@@ -362,7 +362,7 @@ static void check_item(struct checker *checker, const struct object *object)
 
 void check_sense(struct checker *checker)
 {
-    for (const struct object *object = checker->objects; object != NULL; object = object->next) {
+    for (const struct object *object = checker->objects; object != nullptr; object = object->next) {
         if (checker->errors == 0 && is_checked(object) &&
             (object->kind == CONTENT_REQUEST || object->kind == CONTENT_SERVICE ||
              object->kind == CONTENT_SERIES || object->kind == CONTENT_ROOM)) {

@@ -6,16 +6,16 @@
 static void check_named(struct checker *checker, const struct object *holder, const struct node *id)
 {
     const struct object *form = checker->objects;
-    while (form != NULL && !(form->kind == CONTENT_REQUEST && str_equal(form->id, id->text))) {
+    while (form != nullptr && !(form->kind == CONTENT_REQUEST && str_equal(form->id, id->text))) {
         form = form->next;
     }
     checker->file = holder->file;
-    if (form == NULL || form->station[0] != '\0') {
+    if (form == nullptr || form->station[0] != '\0') {
         check_warn(checker, id->at, MSG_SHARED_UNKNOWN, id->text);
         return;
     }
     for (const struct reference *one = checker->references;
-         holder->kind == CONTENT_STATION && one != NULL; one = one->next) {
+         holder->kind == CONTENT_STATION && one != nullptr; one = one->next) {
         if (one->kinds == KIND(REQUEST) && str_equal(one->id, id->text) &&
             str_equal(one->station, holder->id)) {
             checker->file = one->file;
@@ -26,12 +26,12 @@ static void check_named(struct checker *checker, const struct object *holder, co
 
 void check_shared_forms(struct checker *checker)
 {
-    for (const struct object *object = checker->objects; checker->errors == 0 && object != NULL;
+    for (const struct object *object = checker->objects; checker->errors == 0 && object != nullptr;
          object = object->next) {
         if (object->kind == CONTENT_REQUEST && object_has(object, "replaces")) {
             check_named(checker, object, yaml_get(object->node, "replaces"));
         }
-        for (const struct node *id = yaml_first(object->node, "declines"); id != NULL;
+        for (const struct node *id = yaml_first(object->node, "declines"); id != nullptr;
              id = id->next) {
             check_named(checker, object, id);
         }
@@ -45,8 +45,9 @@ bool check_is_hidden(const struct checker *checker, const struct object *form, c
     if (form->kind != CONTENT_REQUEST || form->station[0] != '\0') {
         return false;
     }
-    for (const struct object *one = checker->objects; one != NULL && !is_hidden; one = one->next) {
-        const json_t *json = str_equal(one->station, station) ? object_json(one) : NULL;
+    for (const struct object *one = checker->objects; one != nullptr && !is_hidden;
+         one = one->next) {
+        const json_t *json = str_equal(one->station, station) ? object_json(one) : nullptr;
         const json_t *declines = json_object_get(json, "declines");
         is_hidden = json_equal(json_object_get(json, "replaces"), id);
         for (size_t i = 0; i < json_array_size(declines); i++) {

@@ -7,8 +7,8 @@
 static const char *find_title(const struct node *request)
 {
     const struct node *title = yaml_get(request, "shown");
-    title = title != NULL ? title : yaml_get(request, "name");
-    return title != NULL && title->kind == NODE_SCALAR ? title->text : node_word(title, "zh");
+    title = title != nullptr ? title : yaml_get(request, "name");
+    return title != nullptr && title->kind == NODE_SCALAR ? title->text : node_word(title, "zh");
 }
 
 static bool are_twins(const struct object *a, const struct object *b)
@@ -34,12 +34,12 @@ static bool is_same_term(const struct node *a, const struct node *b)
 
 static bool has_terms_of(const struct node *request, const struct node *other)
 {
-    for (const struct node *its = yaml_first(other, "urgencies"); its != NULL; its = its->next) {
+    for (const struct node *its = yaml_first(other, "urgencies"); its != nullptr; its = its->next) {
         const struct node *own = yaml_first(request, "urgencies");
-        while (own != NULL && !is_same_term(own, its)) {
+        while (own != nullptr && !is_same_term(own, its)) {
             own = own->next;
         }
-        if (own == NULL) {
+        if (own == nullptr) {
             return false;
         }
     }
@@ -49,19 +49,19 @@ static bool has_terms_of(const struct node *request, const struct node *other)
 /* Whether it was read from a file or touched by the edit. */
 static bool is_checked(const struct object *object)
 {
-    return object->node != NULL && !object->is_in_force;
+    return object->node != nullptr && !object->is_in_force;
 }
 
 static void check_one(struct checker *checker, const struct object *object)
 {
     const struct node *urgencies = yaml_get(object->node, "urgencies");
-    for (const struct object *other = checker->objects; other != NULL; other = other->next) {
+    for (const struct object *other = checker->objects; other != nullptr; other = other->next) {
         /* Of two that are both checked, the later one gets the warning. */
         if ((!is_checked(other) || other->number < object->number) && are_twins(object, other) &&
             !(has_terms_of(object->node, object_node(other)) &&
               has_terms_of(object_node(other), object->node))) {
             checker->file = object->file;
-            check_warn(checker, urgencies != NULL ? urgencies->key_at : object->node->at,
+            check_warn(checker, urgencies != nullptr ? urgencies->key_at : object->node->at,
                        MSG_FILE_TWIN_TERMS, check_name(checker, other));
             return;
         }
@@ -71,12 +71,12 @@ static void check_one(struct checker *checker, const struct object *object)
 static bool is_too_private(const struct checker *checker, const struct object *object)
 {
     bool is_so = node_flag(object->node, "confidential");
-    for (const struct node *field = yaml_first(object->node, "fields"); field != NULL;
+    for (const struct node *field = yaml_first(object->node, "fields"); field != nullptr;
          field = field->next) {
         is_so = is_so || (str_starts(node_word(field, "kind"), "choice") &&
                           str_equal(node_word(field, "class"), "personal"));
     }
-    for (const struct object *other = checker->objects; other != NULL; other = other->next) {
+    for (const struct object *other = checker->objects; other != nullptr; other = other->next) {
         is_so = is_so || are_twins(object, other);
     }
     return is_so;
@@ -93,7 +93,7 @@ static void check_by_phone(struct checker *checker, const struct object *object)
 
 void check_twin_terms(struct checker *checker)
 {
-    for (const struct object *object = checker->objects; object != NULL; object = object->next) {
+    for (const struct object *object = checker->objects; object != nullptr; object = object->next) {
         if (checker->errors == 0 && object->kind == CONTENT_REQUEST && is_checked(object)) {
             check_one(checker, object);
             check_by_phone(checker, object);

@@ -7,7 +7,7 @@ const struct rule also_in_item = {.type = VALUE_REF, .refs = KIND(CATEGORY)};
 
 static void check_member(struct checker *checker, const struct node *node)
 {
-    if (node->first == NULL || node->first->next != NULL) {
+    if (node->first == nullptr || node->first->next != nullptr) {
         check_say(checker, node->at, MSG_GROUP_ONE_EACH);
     }
 }
@@ -21,8 +21,8 @@ const struct rule group_member_item = {.type = VALUE_OBJECT, .shape = &group_mem
 void check_holds(struct checker *checker, const struct node *tile)
 {
     const struct node *holds = yaml_get(tile, KEY_HOLDS);
-    if (holds != NULL &&
-        (!str_equal(node_word(tile, "target"), "services") || yaml_get(tile, "ref") != NULL)) {
+    if (holds != nullptr &&
+        (!str_equal(node_word(tile, "target"), "services") || yaml_get(tile, "ref") != nullptr)) {
         check_say(checker, holds->key_at, MSG_GROUP_WRONG_TARGET);
     }
 }
@@ -43,8 +43,8 @@ void check_also_in(struct checker *checker, const struct object *const *objects,
         if (objects[i]->kind == CONTENT_SERIES || !object_has(objects[i], KEY_ALSO_IN)) {
             continue;
         }
-        for (const struct node *one = yaml_first(object_node(objects[i]), KEY_ALSO_IN); one != NULL;
-             one = one->next) {
+        for (const struct node *one = yaml_first(object_node(objects[i]), KEY_ALSO_IN);
+             one != nullptr; one = one->next) {
             if (one->kind == NODE_SCALAR && is_of_events(objects, len, one->text)) {
                 checker->file = objects[i]->file;
                 check_say(checker, one->at, MSG_GROUP_ONLY_EVENTS);

@@ -1,7 +1,7 @@
 /* The keys of the record of where a programme came from (service/setup/origin.h). */
 #include "core/content/load/schema_rules.h"
 
-enum { KEY_MAX = 80, EDITION_MAX = 10000, OBJECTS_MAX = 2000, PIECE_MAX = 200000 };
+constexpr int KEY_MAX = 80, EDITION_MAX = 10000, OBJECTS_MAX = 2000, PIECE_MAX = 200000;
 
 #define STRING(name, need) {.key = (name), .type = VALUE_STRING, .presence = (need), .max = KEY_MAX}
 
@@ -22,4 +22,4 @@ static const struct rule origin_rules[] = {
     STRING("stopped_by", OPTIONAL),
     LIST_OF("kept", OPTIONAL, &piece_item, 1, OBJECTS_MAX),
 };
-SHARED_SHAPE(origin, "a programme's record", NULL, "");
+SHARED_SHAPE(origin, "a programme's record", nullptr, "");

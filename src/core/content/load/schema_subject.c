@@ -4,7 +4,7 @@
 #include "core/content/load/schema_rules.h"
 #include "core/i18n/msg/content_checks.h"
 
-enum { WORD_LIST_MAX = 2000, PAIRS_MAX = 20 };
+constexpr int WORD_LIST_MAX = 2000, PAIRS_MAX = 20;
 
 #define WORD_LIST(name)                                                                            \
     {.key = (name), .type = VALUE_STRING, .presence = OPTIONAL, .max = WORD_LIST_MAX}
@@ -16,13 +16,13 @@ static const struct rule pair_item = {.type = VALUE_STRING, .max = WORD_LIST_MAX
 static bool has_two_sides(const char *pair)
 {
     const char *plus = strchr(pair, '+');
-    return plus != NULL && strchr(plus + 1, '+') == NULL && plus > pair + strspn(pair, " ") &&
+    return plus != nullptr && strchr(plus + 1, '+') == nullptr && plus > pair + strspn(pair, " ") &&
            plus[1 + strspn(plus + 1, " ")] != '\0';
 }
 
 static void check_subject(struct checker *checker, const struct node *node)
 {
-    for (const struct node *pair = yaml_first(node, "pairs"); pair != NULL; pair = pair->next) {
+    for (const struct node *pair = yaml_first(node, "pairs"); pair != nullptr; pair = pair->next) {
         if (pair->kind == NODE_SCALAR && !has_two_sides(pair->text)) {
             check_say(checker, pair->at, MSG_FILE_PAIR, check_quote(checker, pair->text));
         }

@@ -5,23 +5,23 @@
 
 const struct tile_target *tile_target_at(const struct mechanism *const *features, size_t n)
 {
-    for (; *features != NULL; features++) {
+    for (; *features != nullptr; features++) {
         const struct schema *schema = (*features)->schema;
-        const struct tile_target *target = schema != NULL ? schema->targets : NULL;
-        for (; target != NULL && target->word != NULL; target++) {
+        const struct tile_target *target = schema != nullptr ? schema->targets : nullptr;
+        for (; target != nullptr && target->word != nullptr; target++) {
             if (n-- == 0) {
                 return target;
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct tile_target *tile_target_find(const struct mechanism *const *features,
                                            const char *word)
 {
     const struct tile_target *target = tile_target_at(features, 0);
-    for (size_t i = 1; target != NULL && !str_equal(target->word, word); i++) {
+    for (size_t i = 1; target != nullptr && !str_equal(target->word, word); i++) {
         target = tile_target_at(features, i);
     }
     return target;

@@ -10,7 +10,7 @@ enum moment_kind typed_key_find_moment(const struct rule *rule)
     if (rule->type == VALUE_DATE) {
         return MOMENT_DAY;
     }
-    return rule->item != NULL && rule->item->type == VALUE_DATE ? MOMENT_DAYS : MOMENT_NONE;
+    return rule->item != nullptr && rule->item->type == VALUE_DATE ? MOMENT_DAYS : MOMENT_NONE;
 }
 
 json_t *typed_key_read(const struct rule *rule, const char *typed, struct moment_window window,
@@ -19,7 +19,7 @@ json_t *typed_key_read(const struct rule *rule, const char *typed, struct moment
     const char *unread = moment_respell(typed_key_find_moment(rule), window, lang, arena, &typed);
     /* Content also has the year 9999, for an end that never comes. */
     json_t *value = content_key_read(rule, typed, window.earliest, lang, arena, problem);
-    if (value == NULL && unread != NULL) {
+    if (value == nullptr && unread != nullptr) {
         *problem = unread;
     }
     return value;

@@ -4,7 +4,7 @@
 #include "core/i18n/msg/hours.h"
 #include "core/parse/spans.h"
 
-enum { SPANS_CHARACTERS = 60 };
+constexpr int SPANS_CHARACTERS = 60;
 
 static void check_day(struct checker *checker, const struct node *node)
 {
@@ -12,7 +12,7 @@ static void check_day(struct checker *checker, const struct node *node)
         struct opening_day day;
         const char *key = opening_kind_word(kind);
         const char *problem = spans_read(node_word(node, key), checker->lang, &day);
-        if (problem != NULL) {
+        if (problem != nullptr) {
             check_note(checker, CONTENT_ERROR, yaml_get(node, key)->at, problem);
         }
     }
@@ -41,13 +41,13 @@ SHARED_SHAPE(week, "a week", check_week, "");
 
 bool week_read_node(const struct node *node, struct opening_week *out)
 {
-    bool is_read = node != NULL && node->kind == NODE_MAP;
+    bool is_read = node != nullptr && node->kind == NODE_MAP;
     out->has_shifted_as_monday = node_flag(node, "shifted_as_monday");
     for (int row = 0; row < OPENING_ROWS; row++) {
         const struct node *day = yaml_get(node, opening_row_word(row));
         for (enum opening_kind kind = 0; kind < OPENING_KINDS; kind++) {
             const char *text = node_word(day, opening_kind_word(kind));
-            is_read = spans_read(text, LANG_EN, &out->days[row][kind]) == NULL && is_read;
+            is_read = spans_read(text, LANG_EN, &out->days[row][kind]) == nullptr && is_read;
         }
     }
     return is_read;

@@ -24,7 +24,7 @@ struct chain_head *head_find(struct store *store, const char *kiosk)
     struct query *query = db_query(
         store->db, "SELECT " COLUMNS_SQL(HEAD_COLUMNS) " FROM kiosk WHERE id = ?1", "s", kiosk);
     if (!query_next(query)) {
-        return NULL;
+        return nullptr;
     }
     struct chain_head head = {.is_active = query_int(query, HEAD_COLUMN_IS_ACTIVE) != 0,
                               .incarnation = query_int(query, HEAD_COLUMN_INCARNATION),

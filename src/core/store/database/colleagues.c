@@ -46,14 +46,14 @@ struct colleagues colleagues_read(struct store *store, struct arena *arena)
 
 void colleagues_apply(struct store *store, struct catalogue *catalogue)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct colleagues staff = colleagues_read(store, &arena);
     departed_replace(catalogue, &staff);
 }
 
 bool colleagues_is_outsider(struct store *store, const char *id)
 {
-    return id != NULL && store->role == STORE_HUB &&
+    return id != nullptr && store->role == STORE_HUB &&
            db_int(store->db, 0, "SELECT 1 FROM member WHERE id = ?1 AND NOT " MEMBER_IS_STAFF_SQL,
                   "s", id) != 0;
 }

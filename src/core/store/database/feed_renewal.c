@@ -17,7 +17,7 @@
 #define META_KEY "feed_renewed_key"
 
 /* Requests wait behind a round. */
-enum { ROUND_MAX = 1000, ROUND_MS = 40 };
+constexpr int ROUND_MAX = 1000, ROUND_MS = 40;
 
 /* The row that was renewed last. */
 struct position {
@@ -59,15 +59,15 @@ void feed_renewal_read_last_version(struct store *store, char out[META_VALUE_MAX
 /* NULL: the table's rows are written only where they change, as those of the content are. */
 static const struct replica_row *find_writer(const struct store *store, const char *table)
 {
-    for (size_t m = 0; store->mechanisms[m] != NULL; m++) {
+    for (size_t m = 0; store->mechanisms[m] != nullptr; m++) {
         const struct replica_row *row = store->mechanisms[m]->rows;
-        for (; row != NULL && row->table != NULL; row++) {
-            if (row->put != NULL && str_equal(row->table, table)) {
+        for (; row != nullptr && row->table != nullptr; row++) {
+            if (row->put != nullptr && str_equal(row->table, table)) {
                 return row;
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 #define FEED_COLUMNS(FIRST, NEXT)                                                                  \
@@ -90,7 +90,7 @@ static bool renew_row(struct store *store, struct position *at)
     if (!query_next(query)) {
         return false;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     int64_t seq = query_int(query, FEED_COLUMN_SEQ);
     const char *table = arena_strdup(&arena, query_text(query, FEED_COLUMN_TABLE));
     const struct replica_row *writer = find_writer(store, table);
@@ -98,7 +98,7 @@ static bool renew_row(struct store *store, struct position *at)
     const char *scope = arena_strdup(&arena, query_text(query, FEED_COLUMN_SCOPE));
     const char *body = arena_strdup(&arena, query_text(query, FEED_COLUMN_BODY));
     query_end(query);
-    if (writer != NULL) {
+    if (writer != nullptr) {
         writer->put(store, key);
         /* The row stays with the same kiosks. If it is unchanged, they do not get it again. */
         db_run(store->db,

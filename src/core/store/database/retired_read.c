@@ -38,7 +38,7 @@ void retired_add_confidential(struct store *store, struct catalogue *catalogue, 
         const char *id = query_text(query, 0);
         const struct request_kind *kind =
             catalogue_find_request(retired_read(store, id, arena), id);
-        if (kind != NULL && kind->is_confidential) {
+        if (kind != nullptr && kind->is_confidential) {
             kinds[n++] = *kind;
         }
     }
@@ -57,7 +57,7 @@ bool retired_kind_is_recalled(int kind)
 void retired_add_recalled(struct store *store, struct catalogue *catalogue, struct arena *arena)
 {
     char why[128];
-    SCOPED_ARENA scratch = {0};
+    SCOPED_ARENA scratch = {};
     size_t room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM retired_content", ""), n = 0;
     if (room == 0) {
         return;

@@ -18,7 +18,7 @@
 #define LOG_MODULE "spare"
 #include "base/log.h"
 
-enum { HASH_DIGITS = 16, FILE_MAX = 1 << 30, MODE = 0600 };
+constexpr int HASH_DIGITS = 16, FILE_MAX = 1 << 30, MODE = 0600;
 
 /* How far the file has followed the database. */
 struct progress {
@@ -117,8 +117,8 @@ static void put_all(struct store *store, struct progress *progress, struct buf *
 
 static bool file_equals(const char *path, const struct buf *lines)
 {
-    SCOPED_ARENA arena = {0};
-    char *text = NULL;
+    SCOPED_ARENA arena = {};
+    char *text = nullptr;
     size_t len = 0;
     return file_read(&arena, path, lines->len, &text, &len) == OK && len == lines->len &&
            memcmp(text, lines->data, len) == 0;
@@ -126,8 +126,8 @@ static bool file_equals(const char *path, const struct buf *lines)
 
 static void rewrite(struct store *store, struct spare *spare)
 {
-    SCOPED_BUF lines = {0};
-    struct progress progress = {0};
+    SCOPED_BUF lines = {};
+    struct progress progress = {};
     int64_t failures = store_failures(store);
     put_all(store, &progress, &lines);
     /* If the database cannot be read, the spare may be the only copy. */
@@ -160,8 +160,8 @@ static bool append_lines(const char *path, const struct buf *lines)
 void spare_follow(struct store *store)
 {
     struct spare *spare = store->spare;
-    SCOPED_BUF lines = {0};
-    if (spare == NULL) {
+    SCOPED_BUF lines = {};
+    if (spare == nullptr) {
         return;
     }
     pthread_mutex_lock(&spare->mutex);
@@ -185,7 +185,7 @@ void spare_follow(struct store *store)
 void spare_trim(struct store *store)
 {
     struct spare *spare = store->spare;
-    if (spare == NULL) {
+    if (spare == nullptr) {
         return;
     }
     pthread_mutex_lock(&spare->mutex);
@@ -207,7 +207,7 @@ struct spare *spare_open(struct store *store)
 {
     struct spare *spare = xalloc(sizeof *spare);
     spare_path(store->path, spare->path);
-    pthread_mutex_init(&spare->mutex, NULL);
+    pthread_mutex_init(&spare->mutex, nullptr);
     spare->is_behind = true;
     spare_attach(spare, store);
     spare_follow(store);
@@ -221,7 +221,7 @@ void spare_attach(struct spare *spare, struct store *store)
 
 void spare_close(struct spare *spare)
 {
-    if (spare != NULL) {
+    if (spare != nullptr) {
         pthread_mutex_destroy(&spare->mutex);
         free(spare);
     }
@@ -233,18 +233,18 @@ static json_t *parse_line(const char *line, size_t len)
 {
     char hash[HASH_DIGITS + 1];
     if (len <= HASH_DIGITS + 1) {
-        return NULL;
+        return nullptr;
     }
     const char *json = line + HASH_DIGITS + 1;
     len -= HASH_DIGITS + 1;
     hash_line(json, len, hash);
-    return memcmp(hash, line, HASH_DIGITS) == 0 ? json_loadb(json, len, 0, NULL) : NULL;
+    return memcmp(hash, line, HASH_DIGITS) == 0 ? json_loadb(json, len, 0, nullptr) : nullptr;
 }
 
 static void take_object(const json_t *line, const char *name, json_t **out)
 {
     json_t *object = json_object_get(line, name);
-    if (object != NULL) {
+    if (object != nullptr) {
         json_decref(*out);
         *out = json_incref(object);
     }
@@ -257,7 +257,7 @@ static void take_line(json_t *line, struct spare_contents *out)
     if (hex_decode(row_text(line, "id"), out->newest.bytes, sizeof out->newest.bytes)) {
         out->newest_n = row_int(line, "n");
     }
-    if (json_object_get(line, "body") != NULL) {
+    if (json_object_get(line, "body") != nullptr) {
         json_array_append(out->ops, line);
     }
 }
@@ -265,19 +265,19 @@ static void take_line(json_t *line, struct spare_contents *out)
 void spare_read(const char *db_path, const unsigned char key[HASH_SIZE], struct spare_contents *out)
 {
     char path[PATH_MAX], own_key[2 * HASH_SIZE + 1];
-    SCOPED_ARENA arena = {0};
-    char *text = NULL;
+    SCOPED_ARENA arena = {};
+    char *text = nullptr;
     size_t len = 0;
     bool is_foreign = false;
     spare_path(db_path, path);
     hex_encode(key, HASH_SIZE, own_key);
     *out = (struct spare_contents){.ops = json_array()};
     out->is_whole = file_read(&arena, path, FILE_MAX, &text, &len) == OK && len > 0;
-    for (size_t at = 0; text != NULL && at < len;) {
+    for (size_t at = 0; text != nullptr && at < len;) {
         const char *end = memchr(text + at, '\n', len - at);
-        size_t line_len = end != NULL ? (size_t)(end - text) - at : len - at;
+        size_t line_len = end != nullptr ? (size_t)(end - text) - at : len - at;
         json_auto_t *line = parse_line(text + at, line_len);
-        if (line == NULL) {
+        if (line == nullptr) {
             out->is_whole = false;
         } else if (json_is_string(json_object_get(line, "key")) &&
                    !str_equal(row_text(line, "key"), own_key)) {
@@ -296,7 +296,7 @@ void spare_read(const char *db_path, const unsigned char key[HASH_SIZE], struct 
 void spare_add_database(const char *path, struct spare_contents *contents)
 {
     char why[256];
-    struct db *db = NULL;
+    struct db *db = nullptr;
     struct db_options options = {.path = path, .is_read_only = true, .synchronous = 2};
     if (db_open(&options, &db, why, sizeof why) != OK) {
         LOG_WARN("%s", why);
@@ -304,7 +304,7 @@ void spare_add_database(const char *path, struct spare_contents *contents)
     }
     struct query *query = db_query(db, SPARE_OPS_SQL " ORDER BY o.n", "");
     while (query_next(query)) {
-        json_auto_t *line = json_loads(query_text(query, 1), 0, NULL);
+        json_auto_t *line = json_loads(query_text(query, 1), 0, nullptr);
         if (query_int(query, 0) > contents->newest_n) {
             take_line(line, contents);
         } else {
@@ -319,5 +319,5 @@ void spare_contents_fini(struct spare_contents *contents)
     json_decref(contents->identity);
     json_decref(contents->addresses);
     json_decref(contents->ops);
-    *contents = (struct spare_contents){0};
+    *contents = (struct spare_contents){};
 }

@@ -46,7 +46,7 @@ static struct table *describe_table(struct db *model, const char *name, struct a
 /* The tables that refer to others come last. */
 static const struct table *list_tables(struct arena *arena)
 {
-    struct table *first = NULL, **end = &first;
+    struct table *first = nullptr, **end = &first;
     struct db *model = schema_open_model(schema_version_latest());
     struct query *query = db_query(model,
                                    "SELECT name FROM sqlite_schema WHERE type = 'table'"
@@ -56,7 +56,7 @@ static const struct table *list_tables(struct arena *arena)
         *end = describe_table(model, query_text(query, 0), arena);
         end = &(*end)->next;
     }
-    assert(first != NULL);
+    assert(first != nullptr);
     db_close(model);
     return first;
 }
@@ -89,13 +89,13 @@ static enum status check_both(struct db *one, struct db *other, const struct tab
 
 enum status transfer_copy(struct db *from, struct db *to, char *why, size_t why_size)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     enum status status = OK;
-    for (const struct table *table = list_tables(&arena); table != NULL && status == OK;
+    for (const struct table *table = list_tables(&arena); table != nullptr && status == OK;
          table = table->next) {
         struct query *query = db_scan(from, table->select, "");
         while (query_next(query)) {
-            struct db_value values[DB_VALUES_MAX] = {0};
+            struct db_value values[DB_VALUES_MAX] = {};
             for (int i = 0; i < table->columns; i++) {
                 values[i] = read_value(query, i, table->types[i]);
             }
@@ -116,7 +116,7 @@ struct digest {
 
 static struct digest digest_table(struct db *db, const struct table *table)
 {
-    struct digest digest = {0};
+    struct digest digest = {};
     struct query *query = db_scan(db, table->select, "");
     for (; query_next(query); digest.rows++) {
         uint64_t hash = HASH_BEGIN;
@@ -134,11 +134,11 @@ static struct digest digest_table(struct db *db, const struct table *table)
 enum status transfer_compare(struct db *one, struct db *other, struct transfer_count *count,
                              char *why, size_t why_size)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF unequal = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF unequal = {};
     enum status status = OK;
-    *count = (struct transfer_count){0};
-    for (const struct table *table = list_tables(&arena); table != NULL && status == OK;
+    *count = (struct transfer_count){};
+    for (const struct table *table = list_tables(&arena); table != nullptr && status == OK;
          table = table->next) {
         struct digest first = digest_table(one, table), second = digest_table(other, table);
         status = check_both(one, other, table, why, why_size);

@@ -8,23 +8,25 @@
 
 const struct vault_table *vault_find_table(const struct store *store, const char *feed)
 {
-    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
-        const struct vault_table *table = (*one)->vault != NULL ? (*one)->vault->tables : NULL;
-        for (; table != NULL && table->feed != NULL; table++) {
+    for (const struct mechanism *const *one = store->mechanisms; *one != nullptr; one++) {
+        const struct vault_table *table =
+            (*one)->vault != nullptr ? (*one)->vault->tables : nullptr;
+        for (; table != nullptr && table->feed != nullptr; table++) {
             if (str_equal(table->feed, feed)) {
                 return table;
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void visit_sql_tables(struct store *store, void (*visit)(struct db *db, const char *name))
 {
-    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
-        const struct vault_table *table = (*one)->vault != NULL ? (*one)->vault->tables : NULL;
-        for (; table != NULL && table->feed != NULL; table++) {
-            for (const char *const *name = table->sql_tables; *name != NULL; name++) {
+    for (const struct mechanism *const *one = store->mechanisms; *one != nullptr; one++) {
+        const struct vault_table *table =
+            (*one)->vault != nullptr ? (*one)->vault->tables : nullptr;
+        for (; table != nullptr && table->feed != nullptr; table++) {
+            for (const char *const *name = table->sql_tables; *name != nullptr; name++) {
                 visit(store->db, *name);
             }
         }
@@ -34,7 +36,7 @@ static void visit_sql_tables(struct store *store, void (*visit)(struct db *db, c
 /* SQLite looks for a name among the temporary tables first, also that of an index's table. */
 static void hide_table(struct db *db, const char *name)
 {
-    SCOPED_BUF script = {0};
+    SCOPED_BUF script = {};
     struct query *query =
         db_query(db,
                  "SELECT replace(sql, 'CREATE TABLE', 'CREATE TEMP TABLE') FROM main.sqlite_schema"

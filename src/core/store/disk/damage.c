@@ -17,7 +17,7 @@
 /* A disk is low when it is below both of the last two limits. */
 #define FULL_BYTES (UINT64_C(1) << 20)
 #define LOW_BYTES (UINT64_C(1) << 30)
-enum { LOW_PERCENT = 5 };
+constexpr int LOW_PERCENT = 5;
 
 static void note_path(const char *db_path, char out[PATH_MAX])
 {
@@ -100,9 +100,9 @@ enum fault fault_find(const char *db_path, char advice[DAMAGE_ADVICE_SIZE])
 {
     char reason[DAMAGE_REASON_SIZE];
     enum fault fault = damage_read(db_path, reason) ? FAULT_DAMAGED : find_disk_fault(db_path);
-    if (advice != NULL && fault == FAULT_DAMAGED) {
+    if (advice != nullptr && fault == FAULT_DAMAGED) {
         damage_advise(db_path, reason, advice, DAMAGE_ADVICE_SIZE);
-    } else if (advice != NULL && fault != FAULT_NONE) {
+    } else if (advice != nullptr && fault != FAULT_NONE) {
         (void)snprintf(advice, DAMAGE_ADVICE_SIZE,
                        "the database's disk is %s; make room on it, for example by deleting old "
                        "backups, but delete no file whose name starts with %.200s",
@@ -120,7 +120,7 @@ const char *fault_public_advice(enum fault fault)
 
 const char *fault_name(enum fault fault)
 {
-    static const char *const names[] = {[FAULT_NONE] = NULL,
+    static const char *const names[] = {[FAULT_NONE] = nullptr,
                                         [FAULT_DISK_LOW] = "hub_disk_low",
                                         [FAULT_DISK_FULL] = "hub_disk_full",
                                         [FAULT_DAMAGED] = "hub_damaged"};

@@ -3,7 +3,6 @@
 #ifndef CORE_STORE_DISK_DAMAGE_H
 #define CORE_STORE_DISK_DAMAGE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum { DAMAGE_REASON_SIZE = 256, DAMAGE_ADVICE_SIZE = 1024 };

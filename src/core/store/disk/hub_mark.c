@@ -24,38 +24,38 @@ static struct hub_mark find_mark(const char *db, const char *content, struct are
 {
     char folder[PATH_MAX];
     if (location_is_url(db)) {
-        return (struct hub_mark){0};
+        return (struct hub_mark){};
     }
-    if (db[0] != '/' && getcwd(folder, sizeof folder) != NULL) {
+    if (db[0] != '/' && getcwd(folder, sizeof folder) != nullptr) {
         db = arena_printf(arena, "%s/%s", folder, db + (str_starts(db, "./") ? 2 : 0));
     }
     int root_len = (int)strlen(db) - (int)strlen(INSTALLED_DB);
     if (root_len >= 0 && str_equal(db + root_len, INSTALLED_DB) &&
         access(arena_printf(arena, "%.*s/etc/yizhan/hub.conf", root_len, db), F_OK) == 0) {
         return (struct hub_mark){arena_printf(arena, "%.*s/etc/yizhan/hub-has-run", root_len, db),
-                                 NULL};
+                                 nullptr};
     }
     return (struct hub_mark){
-        content != NULL ? arena_printf(arena, "%s/.hub-has-run", content) : NULL, db};
+        content != nullptr ? arena_printf(arena, "%s/.hub-has-run", content) : nullptr, db};
 }
 
 static bool is_set(struct hub_mark mark, struct arena *arena)
 {
-    char *text = NULL;
+    char *text = nullptr;
     size_t len = 0;
-    if (mark.path == NULL || mark.db == NULL) {
-        return mark.path != NULL && access(mark.path, F_OK) == 0;
+    if (mark.path == nullptr || mark.db == nullptr) {
+        return mark.path != nullptr && access(mark.path, F_OK) == 0;
     }
     return file_read(arena, mark.path, PATH_MAX, &text, &len) == OK && str_equal(text, mark.db);
 }
 
 enum status hub_mark_write(const char *db, const char *content)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct hub_mark mark = find_mark(db, content, &arena);
-    const char *text = mark.db != NULL ? mark.db : "";
+    const char *text = mark.db != nullptr ? mark.db : "";
     enum status status = OK;
-    if (mark.path != NULL && !is_set(mark, &arena)) {
+    if (mark.path != nullptr && !is_set(mark, &arena)) {
         status = file_replace(mark.path, text, strlen(text), 0644);
         /* The hub's user must be able to read the file even if root wrote it. */
         (void)chmod(mark.path, 0644);
@@ -70,7 +70,7 @@ enum status hub_mark_check(const char *db, const char *content, char *why, size_
     if (location_is_url(db) || (stat(db, &info) == 0 ? info.st_size > 0 : errno == EACCES)) {
         return OK;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct hub_mark mark = find_mark(db, content, &arena);
     const char *journal = arena_printf(&arena, "%s.journal", db);
     enum status status = ERR_NOT_FOUND;

@@ -59,18 +59,18 @@ bool location_is_postgres(const char *db)
 const char *location_check(const char *db)
 {
     char line[LOCATION_URL_SIZE];
-    if (read_line(db, line) && !location_is_url(line) && strpbrk(line, "/@=#") != NULL &&
+    if (read_line(db, line) && !location_is_url(line) && strpbrk(line, "/@=#") != nullptr &&
         utf8_is_valid(line, strlen(line))) {
         return "the file is not a database; expected postgresql://USER@HOST/DATABASE on its first line";
     }
-    bool is_no_path = strstr(db, "://") != NULL || strstr(db, "host=") != NULL ||
-                      strstr(db, "dbname=") != NULL || str_starts(db, "postgresql:");
+    bool is_no_path = strstr(db, "://") != nullptr || strstr(db, "host=") != nullptr ||
+                      strstr(db, "dbname=") != nullptr || str_starts(db, "postgresql:");
     if (is_no_path && !location_is_url(db)) {
         return "only SQLite and PostgreSQL are supported; expected the path of a SQLite file, or "
                "postgresql://USER@HOST/DATABASE";
     }
     return strlen(db) + 1 >= LOCATION_URL_SIZE ? "expected a path or URL of at most 4094 bytes"
-                                               : NULL;
+                                               : nullptr;
 }
 
 void location_name_file(char out[PATH_MAX], const char *db, const char *ending)
@@ -78,7 +78,7 @@ void location_name_file(char out[PATH_MAX], const char *db, const char *ending)
     const char *name = "";
     if (location_is_url(db)) {
         const char *folder = getenv("YIZHAN_FILES");
-        db = folder != NULL && folder[0] != '\0' ? folder : "/var/lib/yizhan-hub";
+        db = folder != nullptr && folder[0] != '\0' ? folder : "/var/lib/yizhan-hub";
         name = "/hub.db";
     }
     snprintf(out, PATH_MAX, "%.*s%s%.23s", PATH_MAX - 32, db, name, ending);
@@ -86,13 +86,13 @@ void location_name_file(char out[PATH_MAX], const char *db, const char *ending)
 
 void location_follow_link(char out[PATH_MAX], const char *db)
 {
-    enum { LINKS_MAX = 16 };
+    constexpr int LINKS_MAX = 16;
     char target[PATH_MAX];
     ssize_t len = 0;
     location_name_file(out, db, "");
     for (int i = 0; i < LINKS_MAX && (len = readlink(out, target, sizeof target)) > 0; i++) {
         const char *slash = strrchr(out, '/');
-        size_t kept = target[0] != '/' && slash != NULL ? (size_t)(slash + 1 - out) : 0;
+        size_t kept = target[0] != '/' && slash != nullptr ? (size_t)(slash + 1 - out) : 0;
         snprintf(out + kept, PATH_MAX - kept, "%.*s", (int)len, target);
     }
 }
@@ -102,10 +102,10 @@ void location_follow_link(char out[PATH_MAX], const char *db)
  */
 static void move_password(char *from, const char *password, const char *end)
 {
-    SCOPED_SECRET_BUF plain = {0};
+    SCOPED_SECRET_BUF plain = {};
     for (const char *at = password; at < end; at++) {
         if (at[0] == '%' && strspn(at + 1, "0123456789abcdefABCDEF") >= 2) {
-            buf_putc(&plain, (char)strtol((char[]){at[1], at[2], '\0'}, NULL, 16));
+            buf_putc(&plain, (char)strtol((char[]){at[1], at[2], '\0'}, nullptr, 16));
             at += 2;
         } else {
             buf_putc(&plain, at[0]);
@@ -123,7 +123,7 @@ void location_hide_password(char *text)
 {
     static const char parameter[] = "password=";
     char *url = strstr(text, "postgres");
-    if (url == NULL || !location_is_url(url)) {
+    if (url == nullptr || !location_is_url(url)) {
         return;
     }
     char *user = strstr(url, "://") + strlen("://");
@@ -134,7 +134,7 @@ void location_hide_password(char *text)
         }
         move_password(colon, colon + 1, host);
     }
-    for (char *at = strchr(user, '?'); at != NULL; at = strchr(at + 1, '&')) {
+    for (char *at = strchr(user, '?'); at != nullptr; at = strchr(at + 1, '&')) {
         if (str_starts(at + 1, parameter)) {
             char separator = at[0];
             move_password(at, at + 1 + strlen(parameter), at + 1 + strcspn(at + 1, "&"));

@@ -5,7 +5,6 @@
 #define CORE_STORE_DISK_LOCATION_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 /* No SQLite file of ours is smaller than one page of this size. */
 enum { LOCATION_URL_SIZE = 4096 };

@@ -137,7 +137,7 @@ static void refill(struct disk_reserve *reserve)
 struct disk_reserve *reserve_open(const char *db_path)
 {
     if (location_is_postgres(db_path)) {
-        return NULL;
+        return nullptr;
     }
     struct disk_reserve *reserve = xalloc(sizeof *reserve);
     location_name_file(reserve->path, db_path, ENDING);
@@ -147,15 +147,15 @@ struct disk_reserve *reserve_open(const char *db_path)
         LOG_ERR("%s cannot be made, so a full disk will stop alarms: %s", reserve->path,
                 strerror(errno));
         free(reserve);
-        return NULL;
+        return nullptr;
     }
-    pthread_mutex_init(&reserve->mutex, NULL);
+    pthread_mutex_init(&reserve->mutex, nullptr);
     return reserve;
 }
 
 void reserve_close(struct disk_reserve *reserve)
 {
-    if (reserve != NULL) {
+    if (reserve != nullptr) {
         close(reserve->fd);
         pthread_mutex_destroy(&reserve->mutex);
         free(reserve);
@@ -177,7 +177,7 @@ static void log_change(struct disk_reserve *reserve, const struct space *space)
 bool reserve_enter(struct disk_reserve *reserve)
 {
     struct space space;
-    if (reserve == NULL) {
+    if (reserve == nullptr) {
         return false;
     }
     pthread_mutex_lock(&reserve->mutex);
@@ -193,7 +193,7 @@ bool reserve_enter(struct disk_reserve *reserve)
 
 void reserve_leave(struct disk_reserve *reserve)
 {
-    if (reserve == NULL) {
+    if (reserve == nullptr) {
         return;
     }
     pthread_mutex_lock(&reserve->mutex);

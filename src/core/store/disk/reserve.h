@@ -9,7 +9,6 @@
 #ifndef CORE_STORE_DISK_RESERVE_H
 #define CORE_STORE_DISK_RESERVE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/domain/op.h"

@@ -12,7 +12,7 @@
 #define META_BARRED_PERSON "erased_person."
 
 /* A kiosk deletes an op by itself sooner than this after its subject is over. */
-enum { KIOSK_KEEPS_DAYS = 60 };
+constexpr int KIOSK_KEEPS_DAYS = 60;
 
 void erasure_plan_to_empty_log(struct store *store)
 {
@@ -68,7 +68,7 @@ bool erasure_bars_person(struct store *store, const char *person)
 void erasure_drop_barred(struct application *a)
 {
     char id[2 * OP_ID_SIZE + 1];
-    if (a->envelope == NULL || !is_hub(a->store)) {
+    if (a->envelope == nullptr || !is_hub(a->store)) {
         return;
     }
     hex_encode(a->op->id.bytes, sizeof a->op->id.bytes, id);
@@ -97,12 +97,11 @@ void erasure_empty_log(struct store *store, instant *next_at)
     *next_at = *next_at == 0 || due < *next_at ? due : *next_at;
 }
 
-static void merge_erased(struct store *store, const char *id, const char *text,
+static void merge_erased(struct store *store, const char *id, [[maybe_unused]] const char *text,
                          const struct json_t *body)
 {
     struct op_id op;
-    (void)text;
-    if (body == NULL || !hex_decode(id, op.bytes, sizeof op.bytes)) {
+    if (body == nullptr || !hex_decode(id, op.bytes, sizeof op.bytes)) {
         return;
     }
     /* An op without a final verdict may have to be sent again with its envelope. */
@@ -117,16 +116,14 @@ static void merge_erased(struct store *store, const char *id, const char *text,
 }
 
 /* The row may leave the feed as soon as it is old enough. */
-static bool erased_is_over(struct store *store, const char *id, instant before)
+static bool erased_is_over([[maybe_unused]] struct store *store, [[maybe_unused]] const char *id,
+                           [[maybe_unused]] instant before)
 {
-    (void)store;
-    (void)id;
-    (void)before;
     return true;
 }
 
 static const struct replica_row rows[] = {
-    {"erased", PHASE_LAST, NULL, merge_erased, NULL, erased_is_over, NULL},
+    {"erased", PHASE_LAST, nullptr, merge_erased, nullptr, erased_is_over, nullptr},
     {0},
 };
 const struct mechanism mechanism_erasure = {.rows = rows};

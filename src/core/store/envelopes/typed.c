@@ -20,19 +20,19 @@
 #define REFERENCE_START "[#"
 #define PUBLIC_MARK "public_words"
 
-enum { CHECK_BYTES = 4, CHECK_SIZE = 2 * CHECK_BYTES + 1 };
+constexpr int CHECK_BYTES = 4, CHECK_SIZE = 2 * CHECK_BYTES + 1;
 
 const struct typed_row *typed_find_row(const struct store *store, int kind)
 {
-    for (size_t m = 0; store->mechanisms[m] != NULL; m++) {
+    for (size_t m = 0; store->mechanisms[m] != nullptr; m++) {
         const struct typed_row *row = store->mechanisms[m]->typed;
-        for (; row != NULL && row->members != NULL; row++) {
+        for (; row != nullptr && row->members != nullptr; row++) {
             if ((int)row->kind == kind) {
                 return row;
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool typed_next_member(const char **members, char out[TYPED_STORED_SIZE])
@@ -51,7 +51,7 @@ bool typed_is_ready(const char *text)
 bool typed_is_text(const struct typed_row *row, const char *value)
 {
     char word[TYPED_STORED_SIZE];
-    for (const char *words = row->words != NULL ? row->words : "";
+    for (const char *words = row->words != nullptr ? row->words : "";
          typed_next_member(&words, word);) {
         if (str_equal(word, value)) {
             return false;
@@ -72,18 +72,18 @@ static int append(const char *bytes, size_t len, void *out)
 static void replace(struct buf *text, const json_t *object)
 {
     buf_wipe(text);
-    *text = (struct buf){0};
+    *text = (struct buf){};
     (void)json_dump_callback(object, append, text, JSON_COMPACT);
 }
 
 bool typed_move(struct store *store, enum op_kind kind, struct buf *body, struct buf *personal)
 {
     const struct typed_row *row = typed_find_row(store, (int)kind);
-    if (row == NULL || row->members[0] == '\0') {
+    if (row == nullptr || row->members[0] == '\0') {
         return false;
     }
     char name[TYPED_STORED_SIZE];
-    json_t *object = json_loadb(body->data, body->len, 0, NULL), *texts = json_object();
+    json_t *object = json_loadb(body->data, body->len, 0, nullptr), *texts = json_object();
     for (const char *members = row->members; typed_next_member(&members, name);) {
         if (typed_is_text(row, row_text(object, name))) {
             json_object_set(texts, name, json_object_get(object, name));
@@ -96,7 +96,7 @@ bool typed_move(struct store *store, enum op_kind kind, struct buf *body, struct
     }
     if (has_texts) {
         json_auto_t *sealed =
-            is_new ? json_object() : json_loadb(personal->data, personal->len, 0, NULL);
+            is_new ? json_object() : json_loadb(personal->data, personal->len, 0, nullptr);
         if (is_new && row->is_public) {
             json_object_set_new(sealed, PUBLIC_MARK, json_true());
         }
@@ -138,9 +138,10 @@ static void read_check(struct store *store, int64_t op, char out[CHECK_SIZE])
 
 void typed_refer(struct application *a)
 {
-    const struct typed_row *row = is_hub(a->store) ? typed_find_row(a->store, (int)a->kind) : NULL;
+    const struct typed_row *row =
+        is_hub(a->store) ? typed_find_row(a->store, (int)a->kind) : nullptr;
     char name[TYPED_STORED_SIZE], check[CHECK_SIZE];
-    for (const char *members = row != NULL ? row->members : "";
+    for (const char *members = row != nullptr ? row->members : "";
          typed_next_member(&members, name);) {
         if (str_equal(row_text(a->body.json, name), TYPED_MARK)) {
             read_check(a->store, a->n, check);
@@ -163,7 +164,7 @@ static int64_t follow_reference(struct store *store, const char *stored,
         return 0;
     }
     char *first = strchr(text, '.'), *second = strrchr(text, '.'), *end = strrchr(text, ']');
-    if (first == second || end == NULL || end[1] != '\0') {
+    if (first == second || end == nullptr || end[1] != '\0') {
         return 0;
     }
     *first = *second = *end = '\0';
@@ -199,7 +200,7 @@ static struct typed_text open_text(struct store *store, const struct hub_keys *k
 {
     enum sealed_state state;
     json_auto_t *opened = envelope_open(store, keys, op, &state);
-    if (opened == NULL) {
+    if (opened == nullptr) {
         bool is_erased = state == SEALED_ERASED && is_hub(store);
         return (struct typed_text){is_erased ? TYPED_ERASED : TYPED_SEALED, ""};
     }
@@ -244,7 +245,7 @@ struct typed_text typed_read_op(struct store *store, const struct hub_keys *keys
     if (!query_next(query)) {
         return (struct typed_text){TYPED_NONE, ""};
     }
-    json_auto_t *body = json_loads(query_text(query, 0), 0, NULL);
+    json_auto_t *body = json_loads(query_text(query, 0), 0, nullptr);
     const char *value = arena_strdup(arena, row_text(body, member));
     bool is_erased = query_int(query, 1) != 0;
     query_end(query);
@@ -261,7 +262,7 @@ bool typed_is_event_note(struct store *store, const char *event_kind, const char
 {
     const struct typed_row *row = typed_find_row(store, op_kind_parse(event_kind));
     return str_equal(stored, TYPED_MARK) || str_starts(stored, REFERENCE_START) ||
-           (row != NULL && !row->is_public && row->members[0] != '\0' &&
+           (row != nullptr && !row->is_public && row->members[0] != '\0' &&
             typed_is_text(row, stored));
 }
 

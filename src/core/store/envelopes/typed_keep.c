@@ -44,17 +44,17 @@ static void forget(struct store *store, int64_t op)
         return;
     }
     const struct typed_row *row = typed_find_row(store, op_kind_parse(query_text(query, 0)));
-    json_auto_t *body = json_loads(query_text(query, 1), 0, NULL);
+    json_auto_t *body = json_loads(query_text(query, 1), 0, nullptr);
     query_end(query);
     forget_events(store, op);
-    if (row != NULL && row->forget != NULL) {
+    if (row != nullptr && row->forget != nullptr) {
         row->forget(store, op, body);
     }
 }
 
 static void erase_envelope(struct store *store, int64_t op)
 {
-    struct op_id id = {0};
+    struct op_id id = {};
     size_t len = 0;
     struct query *query = db_query(store->db,
                                    "SELECT o.id FROM op o JOIN envelope e ON e.op = o.n"
@@ -101,7 +101,7 @@ void typed_erase(struct store *store, int64_t op)
 
 void typed_replay(struct application *a)
 {
-    if (typed_find_row(a->store, (int)a->kind) != NULL) {
+    if (typed_find_row(a->store, (int)a->kind) != nullptr) {
         forget(a->store, a->n);
     }
 }
@@ -118,7 +118,7 @@ bool typed_is_kept(struct store *store, int64_t op)
 static instant find_end(struct store *store, const struct typed_row *row, int64_t record,
                         instant written_at)
 {
-    return row != NULL && row->kept_until != NULL && record != 0
+    return row != nullptr && row->kept_until != nullptr && record != 0
                ? row->kept_until(store, record, written_at)
                : written_at + TYPED_KEPT_DAYS * (instant)DAY_S;
 }
@@ -181,7 +181,7 @@ static int64_t enter(struct application *a, const struct typed_row *row)
         return 0;
     }
     int64_t record =
-        row->record != NULL
+        row->record != nullptr
             ? row->record(a)
             : db_int(db, 0, "SELECT min(op) FROM ticket WHERE number = ?1", "s", a->body.ticket);
     /* An envelope that holds more than texts has a time of its own. */
@@ -220,9 +220,9 @@ static bool was_erased_since(struct application *a, int64_t record)
 
 void typed_keep(struct application *a)
 {
-    bool is_read = is_hub(a->store) && a->body.json != NULL;
-    const struct typed_row *row = is_read ? typed_find_row(a->store, (int)a->kind) : NULL;
-    if (row == NULL) {
+    bool is_read = is_hub(a->store) && a->body.json != nullptr;
+    const struct typed_row *row = is_read ? typed_find_row(a->store, (int)a->kind) : nullptr;
+    if (row == nullptr) {
         return;
     }
     int64_t bare = enter(a, row);
@@ -240,7 +240,7 @@ void typed_keep(struct application *a)
 static void describe_kinds(const struct store *store, char out[OP_KIND_COUNT + 1])
 {
     for (int kind = 0; kind < OP_KIND_COUNT; kind++) {
-        out[kind] = typed_find_row(store, kind) != NULL ? 'y' : 'n';
+        out[kind] = typed_find_row(store, kind) != nullptr ? 'y' : 'n';
     }
     out[OP_KIND_COUNT] = '\0';
 }
@@ -262,7 +262,7 @@ static void enter_old(struct store *store, struct query *query, struct arena *ar
     struct application a = {.store = store, .op = &op, .context = &context};
     int kind = op_kind_parse(query_text(query, OLD_OP_COLUMN_KIND));
     const struct typed_row *row = typed_find_row(store, kind);
-    if (row == NULL && kind != OP_ERASE) {
+    if (row == nullptr && kind != OP_ERASE) {
         return;
     }
     size_t len = 0;
@@ -276,7 +276,7 @@ static void enter_old(struct store *store, struct query *query, struct arena *ar
     if (body_parse("", op.body, &a.body) != OK) {
         return;
     }
-    if (row == NULL) {
+    if (row == nullptr) {
         int64_t erased = db_int(store->db, 0, "SELECT n FROM op WHERE id = ?1", "b",
                                 a.body.op.bytes, sizeof a.body.op.bytes);
         if (erased != 0 && !has_box(store, erased)) {
@@ -290,7 +290,7 @@ static void enter_old(struct store *store, struct query *query, struct arena *ar
 
 enum status typed_begin(struct store *store)
 {
-    _Static_assert((int)OP_KIND_COUNT < (int)META_VALUE_MAX, "a letter for each kind fits");
+    static_assert((int)OP_KIND_COUNT < (int)META_VALUE_MAX, "a letter for each kind fits");
     char kinds[OP_KIND_COUNT + 1], known[META_VALUE_MAX];
     describe_kinds(store, kinds);
     if (store_meta_get(store, META_KINDS, known, sizeof known) && str_equal(known, kinds)) {
@@ -300,7 +300,7 @@ enum status typed_begin(struct store *store)
     if (status != OK) {
         return status;
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct query *query =
         db_scan(store->db, "SELECT " COLUMNS_SQL(OLD_OP_COLUMNS) " FROM op ORDER BY n", "");
     while (query_next(query)) {

@@ -41,14 +41,14 @@ static bool set_aside(const char *path, const char *aside)
     }
     location_name_file(log, path, "-shm");
     unlink(log);
-    (void)utimensat(AT_FDCWD, aside, NULL, 0);
+    (void)utimensat(AT_FDCWD, aside, nullptr, 0);
     return true;
 }
 
 bool journal_set_aside_if_damaged(const char *path, const char *db_path)
 {
     char why[256], aside[PATH_MAX];
-    struct db *journal = NULL;
+    struct db *journal = nullptr;
     struct db_options options = {.path = path, .synchronous = 2};
     if (access(path, F_OK) != 0 || damage_is_noted(db_path)) {
         return false;
@@ -70,7 +70,7 @@ bool journal_set_aside_if_damaged(const char *path, const char *db_path)
 bool journal_continues(struct store *store, const char *path)
 {
     char why[256];
-    struct db *other = NULL;
+    struct db *other = nullptr;
     /* One that only reads would leave a log beside it. */
     struct db_options options = {.path = path, .synchronous = 2};
     if (access(path, F_OK) != 0 || db_open(&options, &other, why, sizeof why) != OK) {

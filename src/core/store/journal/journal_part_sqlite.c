@@ -50,7 +50,7 @@ static void take_row(struct query *query, const char *types, struct db_value *ou
         } else {
             out[i].bytes = types[i] == 's' ? (const void *)query_text(query, i)
                                            : query_blob(query, i, &out[i].len);
-            out[i].bytes = out[i].bytes != NULL ? out[i].bytes : "";
+            out[i].bytes = out[i].bytes != nullptr ? out[i].bytes : "";
         }
     }
 }
@@ -135,7 +135,7 @@ enum status journal_part_seal(struct store *store, const struct backup_sealer *s
                               const char *scratch, int fd, int64_t *at)
 {
     char why[256];
-    struct db *part = NULL;
+    struct db *part = nullptr;
     struct backup_head head = {BACKUP_JOURNAL, .made_at = to->at};
     unlink(scratch); /* SQLite drops the log of an empty database by itself. */
     enum status status = journal_open(scratch, &part, why, sizeof why);
@@ -160,7 +160,7 @@ struct part_head {
 static bool read_head(const char *path, const char *hub, struct part_head *out)
 {
     char why[256];
-    struct db *part = NULL;
+    struct db *part = nullptr;
     struct db_options options = {.path = path, .is_read_only = true, .synchronous = 2};
     if (path[0] == '\0' || db_open(&options, &part, why, sizeof why) != OK) {
         return false;
@@ -199,8 +199,8 @@ enum status journal_join_parts(struct store *store, char *const *parts, size_t n
                                struct journal_joined *out, char *why, size_t why_size)
 {
     char hub[META_VALUE_MAX] = "";
-    struct db *joined = NULL;
-    *out = (struct journal_joined){0};
+    struct db *joined = nullptr;
+    *out = (struct journal_joined){};
     enum status status = journal_open(path, &joined, why, why_size);
     if (status != OK) {
         return status;
@@ -208,7 +208,7 @@ enum status journal_join_parts(struct store *store, char *const *parts, size_t n
     db_script(joined, "PRAGMA synchronous = OFF"); /* A restore that fails begins again. */
     (void)store_meta_get(store, "hub_key", hub, sizeof hub);
     for (size_t i = 0; i < n && db_status(joined) == OK; i++) {
-        struct part_head head = {0};
+        struct part_head head = {};
         if (!read_head(parts[i], hub, &head)) {
             out->unusable++;
             continue;

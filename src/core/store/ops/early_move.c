@@ -39,8 +39,8 @@ static bool is_overtaken(struct store *store, const char *ticket, instant at)
 
 bool early_move_hold(struct application *a)
 {
-    if (!is_hub(a->store) || a->context->recorded == NULL || a->verdict.code != VERDICT_ACCEPTED ||
-        !early_move_is_step(a->kind)) {
+    if (!is_hub(a->store) || a->context->recorded == nullptr ||
+        a->verdict.code != VERDICT_ACCEPTED || !early_move_is_step(a->kind)) {
         return false;
     }
     if (!is_forbidden(a->store, a->body.ticket, a->kind) &&

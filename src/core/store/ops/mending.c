@@ -119,7 +119,7 @@ static void revive(struct store *store, struct mending *mending, int64_t n,
 {
     struct application a = {.store = store,
                             .op = &parked->op,
-                            .envelope = parked->has_envelope ? &parked->envelope : NULL,
+                            .envelope = parked->has_envelope ? &parked->envelope : nullptr,
                             .context = context,
                             .n = n,
                             .turn = parked->turn,
@@ -156,7 +156,7 @@ static bool revive_if_known(struct store *store, struct mending *mending, int64_
         return false;
     }
     struct apply_context context = {.arrived_at = parked->arrived_at,
-                                    .recorded = is_recorded ? &recorded : NULL};
+                                    .recorded = is_recorded ? &recorded : nullptr};
     if (is_recorded ||
         str_equal(parked->op.kiosk,
                   "hub")) { /* The op's signature was checked when the op first arrived. */
@@ -164,7 +164,7 @@ static bool revive_if_known(struct store *store, struct mending *mending, int64_
                          str_copy(member, sizeof member, body.by);
         context.proof = PROOF_GENUINE;
         context.by_staff = is_signed || !op_is_of_kiosks(store, (enum op_kind)kind);
-        context.member = is_signed ? member : NULL;
+        context.member = is_signed ? member : nullptr;
     } else {
         mending->prove(store, &parked->op, parked->judged_at, &context, member);
     }
@@ -175,8 +175,8 @@ static bool revive_if_known(struct store *store, struct mending *mending, int64_
 
 bool mending_revive(struct store *store, struct mending *mending, int64_t n)
 {
-    SCOPED_ARENA arena = {0};
-    struct parked parked = {0};
+    SCOPED_ARENA arena = {};
+    struct parked parked = {};
     return read_parked(store, n, &arena, &parked) && revive_if_known(store, mending, n, &parked);
 }
 

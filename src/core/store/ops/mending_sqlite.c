@@ -43,7 +43,7 @@ static void take_verdict(struct store *store, struct mending *mending, struct qu
         return;
     }
     hex_encode(id, len, hex);
-    if (code == VERDICT_PARKED && json_object_get(mending->verdicts, hex) == NULL) {
+    if (code == VERDICT_PARKED && json_object_get(mending->verdicts, hex) == nullptr) {
         json_object_set_new(mending->verdicts, hex, json_string(data));
     } else if (code == (int)verdict.code && judged_at == verdict.judged_at) {
         /* A poorer copy, from a database that the older release wrote, must not win. */
@@ -57,7 +57,7 @@ static void take_verdict(struct store *store, struct mending *mending, struct qu
 static void read_file(struct store *store, struct mending *mending, const char *path)
 {
     char why[256] = "";
-    struct db *other = NULL;
+    struct db *other = nullptr;
     /* A connection that only reads would leave a log beside the file. */
     const struct db_options options = {.path = path, .synchronous = 2};
     if (db_open(&options, &other, why, sizeof why) != OK) {
@@ -88,20 +88,21 @@ static bool holds_ops(const char *file, const char *database)
 
 void mending_find_verdicts(struct store *store, struct mending *mending)
 {
-    if (store->vfs != NULL || location_is_postgres(store->path)) {
+    if (store->vfs != nullptr || location_is_postgres(store->path)) {
         return;
     }
-    SCOPED_ARENA arena = {0};
-    const char *slash = strrchr(store->path, '/'), *name = slash != NULL ? slash + 1 : store->path;
+    SCOPED_ARENA arena = {};
+    const char *slash = strrchr(store->path, '/'),
+               *name = slash != nullptr ? slash + 1 : store->path;
     const char *folder = arena_printf(&arena, "%.*s.", (int)(name - store->path), store->path);
     DIR *dir = opendir(folder);
-    for (struct dirent *file = dir != NULL ? readdir(dir) : NULL; file != NULL;
+    for (struct dirent *file = dir != nullptr ? readdir(dir) : nullptr; file != nullptr;
          file = readdir(dir)) {
         if (holds_ops(file->d_name, name)) {
             read_file(store, mending, arena_printf(&arena, "%s/%s", folder, file->d_name));
         }
     }
-    if (dir != NULL) {
+    if (dir != nullptr) {
         closedir(dir);
     }
 }

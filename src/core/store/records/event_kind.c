@@ -18,7 +18,7 @@ const char *event_kind_find(struct store *store, int64_t turn, const char *store
         store->db,
         "SELECT body FROM op WHERE n BETWEEN ?1 AND ?2 AND turn = ?3 ORDER BY n DESC LIMIT 1",
         "iii", first, last, turn);
-    json_auto_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    json_auto_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, nullptr) : nullptr;
     query_end(row);
     bool is_referral = row_int(body, "referred") == 1;
     return is_referral ? EVENT_REFERRAL : stored;

@@ -15,14 +15,14 @@
 void filing_add_posting(struct store *store, json_t *part)
 {
     json_t *pair = json_object_get(json_object_get(part, "shown"), QUERY_SHOWN_POSTING);
-    if (pair == NULL) {
+    if (pair == nullptr) {
         return;
     }
     struct query *row = db_query(store->db, "SELECT said FROM posting WHERE id = ?1", "s",
                                  row_text(part, "posting"));
-    json_auto_t *said = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    json_auto_t *said = query_next(row) ? json_loads(query_text(row, 0), 0, nullptr) : nullptr;
     query_end(row);
-    if (said != NULL) {
+    if (said != nullptr) {
         json_array_set_new(pair, 1, json_string(row_text(json_object_get(said, "words"), "zh")));
     }
 }
@@ -31,12 +31,12 @@ void filing_add_posting(struct store *store, json_t *part)
 
 /* A chosen option of at most this many characters, such as “灯” (lamp), is too vague to be a
  * request's heading by itself, so the form's name is put before it. */
-enum { SHORT_OPTION_MAX = 3 };
+constexpr int SHORT_OPTION_MAX = 3;
 
 static const char *read_pair(const json_t *pair, size_t at)
 {
     const char *words = json_string_value(json_array_get(pair, at));
-    return words != NULL ? words : "";
+    return words != nullptr ? words : "";
 }
 
 /* `pair` holds the Chinese wording that was stored when a request was filed. Returns the current
@@ -70,7 +70,7 @@ static struct text name_choice(const struct request_kind *form, const json_t *fi
                                struct arena *arena)
 {
     const struct field *field = request_first_field(form, FIELD_CHOICE, FIELD_CLASS_OPEN);
-    const char *id = field != NULL ? row_text(json_object_get(filing, "fields"), field->id) : "";
+    const char *id = field != nullptr ? row_text(json_object_get(filing, "fields"), field->id) : "";
     if (id[0] == '\0' || (!form->is_joinable && field != form->fields) ||
         row_text(filing, "posting")[0] != '\0' || says_nothing(form, field, id)) {
         return (struct text){"", ""};
@@ -97,18 +97,18 @@ static struct filing_subject make_subject(struct text heading, struct text cost,
 struct filing_subject filing_read_subject(const struct catalogue *catalogue,
                                           const struct request_kind *form, const json_t *filing)
 {
-    if (form == NULL || request_is_discreet(catalogue, form)) {
+    if (form == nullptr || request_is_discreet(catalogue, form)) {
         return (struct filing_subject){.has_own_cost = false};
     }
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const json_t *name = json_object_get(json_object_get(filing, "shown"), FILING_SERVICE);
     const json_t *cost = json_object_get(json_object_get(filing, "shown"), FILING_COST);
     const struct service *found =
-        catalogue_find_service(catalogue, read_pair(name != NULL ? name : cost, 2));
-    const struct service service = found != NULL ? *found : (struct service){.id = ""};
-    return make_subject(name != NULL ? translate(name, service.name)
-                                     : name_choice(form, filing, &arena),
-                        translate(cost, service.facts.cost), cost != NULL);
+        catalogue_find_service(catalogue, read_pair(name != nullptr ? name : cost, 2));
+    const struct service service = found != nullptr ? *found : (struct service){.id = ""};
+    return make_subject(name != nullptr ? translate(name, service.name)
+                                        : name_choice(form, filing, &arena),
+                        translate(cost, service.facts.cost), cost != nullptr);
 }
 
 void filing_put_subject(const struct filing_subject *subject, struct buf *out)
@@ -127,5 +127,5 @@ struct filing_subject filing_parse_subject(const json_t *ticket)
 {
     return make_subject((struct text){row_text(ticket, "heading"), row_text(ticket, "heading_en")},
                         (struct text){row_text(ticket, "cost"), row_text(ticket, "cost_en")},
-                        json_object_get(ticket, "cost") != NULL);
+                        json_object_get(ticket, "cost") != nullptr);
 }

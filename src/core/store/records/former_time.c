@@ -7,7 +7,7 @@ void former_time_find(struct ticket_view *view, instant first_turn_at, struct ar
 {
     instant turn_s = view->turn_at != 0 ? view->turn_at - view->starts_at : 0;
     instant own_at = view->starts_at + turn_s, at = 0;
-    struct ticket_event *first = NULL;
+    struct ticket_event *first = nullptr;
     for (size_t i = view->events_len; i > 0; i--) {
         struct ticket_event *event = &view->events[i - 1];
         bool is_rebook = str_equal(event->kind, "rebook");
@@ -18,15 +18,15 @@ void former_time_find(struct ticket_view *view, instant first_turn_at, struct ar
             first = event;
         }
     }
-    if (first != NULL && first_turn_at == 0 && view->turn_at != 0 &&
+    if (first != nullptr && first_turn_at == 0 && view->turn_at != 0 &&
         str_equal(first->kind, "rebook")) {
         view->was_at = 0; /* She got her former turn after she had booked, and no op records it. */
-    } else if (first != NULL) {
+    } else if (first != nullptr) {
         char *note = arena_alloc(arena, MINUTE_TEXT_SIZE);
         minute_write(view->was_at, note);
         first->note = note;
     }
-    if (first == NULL && view->turn_at != 0) {
+    if (first == nullptr && view->turn_at != 0) {
         view->was_at = first_turn_at; /* She has another turn in the same session. */
     }
     view->was_at = view->was_at == own_at ? 0 : view->was_at; /* moved back */

@@ -10,14 +10,14 @@
 const struct urgency *promised_read(const struct request_kind *kind, const char *id,
                                     const char *former, struct arena *arena)
 {
-    const struct urgency *today = kind != NULL ? request_find_urgency(kind, id) : NULL;
-    json_t *body = former[0] != '\0' ? json_loads(former, 0, NULL) : NULL;
-    if (body == NULL) {
+    const struct urgency *today = kind != nullptr ? request_find_urgency(kind, id) : nullptr;
+    json_t *body = former[0] != '\0' ? json_loads(former, 0, nullptr) : nullptr;
+    if (body == nullptr) {
         return today;
     }
     char why[128];
     struct reader reader = {arena, "", "", why, sizeof why, false};
-    struct request_kind form = {0};
+    struct request_kind form = {};
     bool is_as_chosen = json_is_true(json_object_get(body, "as_chosen"));
     json_auto_t *row = json_pack("{s[o]}", "urgencies", body);
     read_request(&reader, row, &form);
@@ -26,19 +26,18 @@ const struct urgency *promised_read(const struct request_kind *kind, const char 
     }
     struct urgency *urgency = arena_alloc(arena, sizeof *urgency);
     *urgency = form.urgencies[0];
-    urgency->is_danger = (today != NULL ? today : urgency)->is_danger;
-    if (today != NULL && is_as_chosen) {
+    urgency->is_danger = (today != nullptr ? today : urgency)->is_danger;
+    if (today != nullptr && is_as_chosen) {
         str_copy(urgency->term.follows, sizeof urgency->term.follows, today->term.follows);
         urgency->term.days = today->term.days;
     }
     return urgency;
 }
 
-void promised_merge(struct store *store, const char *key, const char *text, const json_t *row)
+void promised_merge(struct store *store, [[maybe_unused]] const char *key,
+                    [[maybe_unused]] const char *text, const json_t *row)
 {
-    (void)key;
-    (void)text;
-    if (row != NULL) {
+    if (row != nullptr) {
         db_run(store->db,
                "INSERT INTO former_urgency(form, id, revision, ended_at, body)"
                " VALUES(?1, ?2, ?3, ?4, ?5) ON CONFLICT DO NOTHING",
@@ -50,7 +49,7 @@ void promised_merge(struct store *store, const char *key, const char *text, cons
 /* The row goes to the kiosks that have its form. They may have run an older release at the time. */
 static void send_row(struct store *store, const json_t *row)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     const char *form = row_text(row, "form");
     struct query *query =
         db_query(store->db, "SELECT scope FROM feed WHERE tbl = 'content' AND key IN(?1, ?2)", "ss",
@@ -72,8 +71,9 @@ void promised_keep(struct store *store, const char *form, const json_t *was, con
         for (size_t k = 0; k < json_array_size(now); k++) {
             stays = stays || json_equal(urgency, json_array_get(now, k));
         }
-        SCOPED_FREE char *body = stays ? NULL : json_dumps(urgency, JSON_COMPACT | JSON_SORT_KEYS);
-        if (body != NULL) {
+        SCOPED_FREE char *body =
+            stays ? nullptr : json_dumps(urgency, JSON_COMPACT | JSON_SORT_KEYS);
+        if (body != nullptr) {
             json_auto_t *row = json_pack(
                 "{ss ss sI sI ss}", "form", form, "id", row_text(urgency, "id"), "revision",
                 (json_int_t)last_revision, "ended_at", (json_int_t)ended_at, "body", body);

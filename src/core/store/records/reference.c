@@ -11,7 +11,7 @@
 const char *reference_find_station(const struct reference_target *target)
 {
     const struct station *station = catalogue_find_station(target->catalogue, target->id);
-    return station != NULL ? text_in(station->name, target->lang) : NULL;
+    return station != nullptr ? text_in(station->name, target->lang) : nullptr;
 }
 
 const char *reference_find_grid(const struct reference_target *target)
@@ -21,25 +21,25 @@ const char *reference_find_grid(const struct reference_target *target)
             return text_in(target->catalogue->grids[i].name, target->lang);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *reference_find_estate(const struct reference_target *target)
 {
     const struct estate *estate = catalogue_find_estate(target->catalogue, target->id);
-    return estate != NULL && catalogue_is_for(estate->station, target->station)
+    return estate != nullptr && catalogue_is_for(estate->station, target->station)
                ? text_in(estate->name, target->lang)
-               : NULL;
+               : nullptr;
 }
 
 const char *reference_find_building(const struct reference_target *target)
 {
-    char *estate_id = NULL;
+    char *estate_id = nullptr;
     long number = strtol(target->id, &estate_id, 10);
     const struct estate *estate = catalogue_find_estate(target->catalogue, estate_id + 1);
-    return building_find_run(estate, number) != NULL
+    return building_find_run(estate, number) != nullptr
                ? building_address(estate, number, BUILDING_USUAL, target->lang, target->arena)
-               : NULL;
+               : nullptr;
 }
 
 const char *reference_find_working_day(const struct reference_target *target)
@@ -48,7 +48,7 @@ const char *reference_find_working_day(const struct reference_target *target)
     return str_to_int(target->id, 0, INT32_MAX, &day) &&
                    calendar_is_working_day(&target->catalogue->calendar, (day_number)day)
                ? text_day(target->arena, target->lang, instant_of_day((day_number)day, 0))
-               : NULL;
+               : nullptr;
 }
 
 /* Appends to a list, and returns its new end. */
@@ -71,10 +71,10 @@ static struct reference **read_row(struct store *store, const struct reference_r
 const struct reference *references_read(struct store *store, uint64_t kinds, instant now,
                                         struct arena *arena)
 {
-    struct reference *first = NULL, **end = &first;
-    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
-        for (const struct reference_row *row = (*one)->references; row != NULL && row->sql != NULL;
-             row++) {
+    struct reference *first = nullptr, **end = &first;
+    for (const struct mechanism *const *one = store->mechanisms; *one != nullptr; one++) {
+        for (const struct reference_row *row = (*one)->references;
+             row != nullptr && row->sql != nullptr; row++) {
             if ((row->kinds & kinds) != 0) {
                 end = read_row(store, row, now, arena, end);
             }
@@ -92,8 +92,8 @@ const char *reference_describe_dangling(const struct reference *reference,
                                       before};
     const char *name = reference->row->find(&target);
     target.catalogue = after;
-    if (name == NULL || name[0] == '\0' || reference->row->find(&target) != NULL) {
-        return NULL;
+    if (name == nullptr || name[0] == '\0' || reference->row->find(&target) != nullptr) {
+        return nullptr;
     }
     const char *records = text_number(arena, reference->records);
     if (reference->details[0] != '\0') {

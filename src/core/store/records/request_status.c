@@ -13,7 +13,7 @@ struct request_status request_status_read(struct store *store, struct query *row
 {
     enum { STATE, PASSED, OWNER, KIND, IS_REFERRED, RATING, IS_WORK, SIGHTINGS, CLAIMS };
     enum { IS_CONFIRMATION_NOTED = CLAIMS + 1, IS_RATING_NOTED, IS_ASSIGNED, ROLE, HAS_GIFT };
-    struct arena arena = {0};
+    struct arena arena = {};
     const struct request_kind *kind =
         retired_find_request(store, query_text(row, first + KIND), &arena);
     enum request_role role = request_role_of(query_text(row, first + ROLE));

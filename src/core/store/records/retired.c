@@ -44,22 +44,23 @@ const struct request_kind *retired_find_request(struct store *store, const char 
                                                 struct arena *arena)
 {
     const struct request_kind *kind = catalogue_find_request(store_catalogue_locked(store), id);
-    return kind != NULL ? kind : catalogue_find_request(retired_read(store, id, arena), id);
+    return kind != nullptr ? kind : catalogue_find_request(retired_read(store, id, arena), id);
 }
 
 const struct series *retired_find_bookable(struct store *store, const char *id, struct arena *arena)
 {
     const struct series *series = catalogue_find_bookable(store_catalogue_locked(store), id);
-    return series != NULL ? series : catalogue_find_bookable(retired_read(store, id, arena), id);
+    return series != nullptr ? series : catalogue_find_bookable(retired_read(store, id, arena), id);
 }
 
 bool retired_is_discreet(struct store *store, bool is_request, const char *id)
 {
-    SCOPED_ARENA arena = {0};
-    const struct request_kind *kind = is_request ? retired_find_request(store, id, &arena) : NULL;
-    const struct series *series = is_request ? NULL : retired_find_bookable(store, id, &arena);
-    return kind != NULL ? request_is_discreet(store_catalogue_locked(store), kind)
-                        : series == NULL || series->is_confidential;
+    SCOPED_ARENA arena = {};
+    const struct request_kind *kind =
+        is_request ? retired_find_request(store, id, &arena) : nullptr;
+    const struct series *series = is_request ? nullptr : retired_find_bookable(store, id, &arena);
+    return kind != nullptr ? request_is_discreet(store_catalogue_locked(store), kind)
+                           : series == nullptr || series->is_confidential;
 }
 
 struct text retired_find_title(struct store *store, bool is_request, const char *id,
@@ -77,7 +78,8 @@ struct text retired_find_name(struct store *store, enum content_kind kind, const
     struct query *query =
         db_query(store->db, "SELECT body FROM retired_content WHERE id = ?1 AND kind = ?2", "ss",
                  id, content_kind_word(kind));
-    json_auto_t *object = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    json_auto_t *object =
+        query_next(query) ? json_loads(query_text(query, 0), 0, nullptr) : nullptr;
     query_end(query);
     const json_t *name = json_object_get(object, "name");
     const char *zh = json_is_string(name) ? json_string_value(name) : row_text(name, "zh");

@@ -22,5 +22,5 @@ enum reason ticket_find_refusal(struct store *store, const char *number)
 const char *ticket_say_refusal(enum lang lang, enum reason reason)
 {
     const char *words = text_word(lang, "reason", reason_word(reason));
-    return strchr(words, '{') == NULL ? words : text_get(lang, MSG_PAGE_REFUSED_ASK);
+    return strchr(words, '{') == nullptr ? words : text_get(lang, MSG_PAGE_REFUSED_ASK);
 }

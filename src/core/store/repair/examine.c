@@ -14,7 +14,7 @@
 #include "lib/db/columns.h"
 #include "lib/sqlite/inspect.h"
 
-enum { QUICK_BYTES = 64 << 20, FORMAT_WITH_NEW_HASHES = 45 };
+constexpr int QUICK_BYTES = 64 << 20, FORMAT_WITH_NEW_HASHES = 45;
 
 static void copy_bytes(struct query *query, int column, unsigned char *out, size_t size)
 {
@@ -32,7 +32,7 @@ static bool is_structure_whole(struct store *store, char *reason)
     if (query_next(query) && !str_equal(query_text(query, 0), "ok")) {
         const char *last_line = strrchr(query_text(query, 0), '\n');
         (void)snprintf(reason, DAMAGE_REASON_SIZE, "%s",
-                       last_line != NULL ? last_line + 1 : query_text(query, 0));
+                       last_line != nullptr ? last_line + 1 : query_text(query, 0));
         is_whole = false;
     }
     query_end(query);
@@ -78,7 +78,7 @@ static bool are_chains_whole(struct store *store, char *reason)
                                     " WHERE o.kiosk <> 'hub' AND o.code <> 'parked'",
                 "");
     while (is_whole && query_next(query)) {
-        unsigned char previous[HASH_SIZE] = {0}, expected[HASH_SIZE];
+        unsigned char previous[HASH_SIZE] = {}, expected[HASH_SIZE];
         struct op op = {.incarnation = query_int(query, LINK_COLUMN_INCARNATION),
                         .seq = query_int(query, LINK_COLUMN_SEQ),
                         .wall = query_int(query, LINK_COLUMN_WALL),
@@ -140,7 +140,7 @@ static bool are_envelopes_whole(struct store *store, char *reason)
                 " ELSE e.contact IS NOT NULL AND length(e.box) < ?1 END",
                 "i", (int64_t)OUTBOX_BOX_MAX);
     while (is_whole && query_next(query)) {
-        unsigned char stored[HASH_SIZE] = {0}, expected[HASH_SIZE];
+        unsigned char stored[HASH_SIZE] = {}, expected[HASH_SIZE];
         int64_t op = query_int(query, 4);
         copy_bytes(query, 5, stored, sizeof stored);
         stored_envelope_hash(store, query, expected);

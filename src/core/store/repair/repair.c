@@ -25,7 +25,7 @@
 #define REPAIRED ".repaired"
 #define UNDONE ".undone"
 
-enum { FILE_MAX = 1 << 30 };
+constexpr int FILE_MAX = 1 << 30;
 
 struct name {
     char text[PATH_MAX];
@@ -90,7 +90,7 @@ static enum status open_checked(const struct store_options *options,
                                 size_t why_size)
 {
     char reason[DAMAGE_REASON_SIZE];
-    struct store *store = NULL;
+    struct store *store = nullptr;
     struct store_options unchanged = *options;
     bool had_log = size_of(options->path, "-wal") > 0;
     bool was_used = spare->newest_n != 0 || row_text(spare->identity, "kiosk")[0] != '\0';
@@ -149,8 +149,8 @@ static bool overwrite_key(int fd, const char *bytes, size_t len, const char *key
  * that is set aside. A file from which the keys cannot be removed is deleted. */
 static void erase_contact_keys(struct db *repaired, const char *path)
 {
-    SCOPED_ARENA arena = {0};
-    char *bytes = NULL;
+    SCOPED_ARENA arena = {};
+    char *bytes = nullptr;
     size_t len = 0;
     int fd = open(path, O_WRONLY | O_CLOEXEC);
     bool is_done = fd >= 0 && file_read(&arena, path, FILE_MAX, &bytes, &len) == OK;
@@ -174,7 +174,7 @@ static void clean_set_aside(const struct store_options *options, const char *rep
 {
     static const char *const endings[] = {STORE_DAMAGED_NEWER, STORE_DAMAGED_NEWER "-wal"};
     char why[256];
-    struct db *repaired = NULL;
+    struct db *repaired = nullptr;
     struct db_options db_options = {.path = repaired_path, .synchronous = 2};
     bool is_open = db_open(&db_options, &repaired, why, sizeof why) == OK;
     for (size_t i = 0; is_open && i < sizeof endings / sizeof endings[0]; i++) {
@@ -217,7 +217,7 @@ static enum status repair(const struct store_options *options, const struct spar
 {
     char why[256];
     struct name building = name_of(options->path, BUILDING);
-    struct store *fresh = NULL;
+    struct store *fresh = nullptr;
     struct store_options fresh_options = *options;
     fresh_options.path = building.text;
     fresh_options.notes_damage = false;
@@ -291,7 +291,7 @@ enum status repair_open_store(const struct store_options *options,
                               struct spare **spare_out, char *why, size_t why_size)
 {
     struct spare_contents spare;
-    struct store *store = NULL;
+    struct store *store = nullptr;
     struct store_options checked = *options;
     checked.has_checksums = checked.notes_damage = true;
     spare_read(options->path, key, &spare);

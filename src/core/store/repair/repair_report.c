@@ -15,7 +15,7 @@
 #define META_HAS_GAPS "repair_has_gaps"
 #define META_SYNCED_AT "repair_synced_at" /* 0 while the repair is pending */
 
-enum { ID_BYTES = 8, REPORTED_S = 30 * DAY_S, REPAIR_SHOWN_S = 7 * DAY_S };
+constexpr int ID_BYTES = 8, REPORTED_S = 30 * DAY_S, REPAIR_SHOWN_S = 7 * DAY_S;
 
 /* ---- on the kiosk ---- */
 
@@ -24,7 +24,7 @@ static json_t *load_tickets(struct store *store)
 {
     struct query *query =
         db_query(store->db, "SELECT value FROM meta WHERE key = ?1", "s", META_TICKETS);
-    json_t *tickets = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    json_t *tickets = query_next(query) ? json_loads(query_text(query, 0), 0, nullptr) : nullptr;
     query_end(query);
     return tickets;
 }
@@ -87,8 +87,8 @@ enum status repair_note_synced(struct store *store, instant hub_now)
 void repair_report_put(struct store *store, struct buf *out)
 {
     char id[META_VALUE_MAX];
-    const char *number = NULL, *separator = "";
-    json_t *value = NULL;
+    const char *number = nullptr, *separator = "";
+    json_t *value = nullptr;
     if (!store_meta_get(store, META_ID, id, sizeof id)) {
         return;
     }
@@ -122,7 +122,7 @@ void repair_report_take(struct store *store, const char *kiosk, const json_t *re
     for (size_t i = 0; i < json_array_size(tickets); i++) {
         char number[TICKET_SIZE];
         const char *text = json_string_value(json_array_get(tickets, i));
-        if (text != NULL && number_parse(text, number) && !ticket_is_known(store, number)) {
+        if (text != nullptr && number_parse(text, number) && !ticket_is_known(store, number)) {
             staff_tell(store, now, "lost_ticket", kiosk, number);
         }
     }
@@ -137,10 +137,10 @@ static bool was_reported(struct store *store, const char *kind, const char *kios
 void repair_each_trouble(struct store *store, const char *kiosk, instant now,
                          void (*each)(void *ctx, const char *name, const char *tickets), void *ctx)
 {
-    SCOPED_BUF line = {0};
+    SCOPED_BUF line = {};
     struct query *query =
         !was_reported(store, "lost_ticket", kiosk, now - REPORTED_S)
-            ? NULL
+            ? nullptr
             : db_query(
                   store->db,
                   "SELECT detail FROM staff_item WHERE kind = 'lost_ticket' AND ref = ?1 AND at > ?2"

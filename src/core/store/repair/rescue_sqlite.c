@@ -21,7 +21,7 @@
 #define LOG_MODULE "repair"
 #include "base/log.h"
 
-enum { FILE_MAX = 1 << 30, TURN_STEP = 1024 };
+constexpr int FILE_MAX = 1 << 30, TURN_STEP = 1024;
 
 /* An op that was read from either copy. */
 struct found_op {
@@ -107,7 +107,7 @@ static int64_t add_old_ops(struct rescue *rescue, struct query *query)
 {
     int64_t n = 0;
     while (query_next(query)) {
-        json_auto_t *row = json_loads(query_text(query, 1), 0, NULL);
+        json_auto_t *row = json_loads(query_text(query, 1), 0, nullptr);
         n = query_int(query, 0);
         if (!add_op(rescue, row, false)) {
             rescue->has_all_old_ops = false;
@@ -133,7 +133,7 @@ static void sort_ops(struct rescue *rescue)
 /* A database of an earlier release has no page checksums, so each op is compared with its hash. */
 static void drop_altered_ops(struct rescue *rescue)
 {
-    struct op previous = {0};
+    struct op previous = {};
     size_t kept = 0;
     sort_ops(rescue);
     for (size_t i = 0; i < rescue->ops_len; i++) {
@@ -153,7 +153,7 @@ static void drop_altered_ops(struct rescue *rescue)
 
 static void collect_ops(struct rescue *rescue)
 {
-    if (rescue->old != NULL) {
+    if (rescue->old != nullptr) {
         rescue->has_all_old_ops = true;
         int64_t n = add_old_ops(rescue, db_query(rescue->old, SPARE_OPS_SQL " ORDER BY o.n", ""));
         if (db_status(rescue->old) != OK) {
@@ -177,7 +177,7 @@ static void insert_op(struct application *a, const struct found_op *found)
 {
     const struct op *op = &found->op;
     const struct envelope *envelope = &found->envelope;
-    SCOPED_BUF data = {0};
+    SCOPED_BUF data = {};
     verdict_to_json(&found->verdict, &data);
     /* outbox_new_life gives it its place in a new chain afterwards. */
     db_run(a->store->db,
@@ -187,7 +187,7 @@ static void insert_op(struct application *a, const struct found_op *found)
            " ?11, x'', ?12, ?13, ?14, ?15, ?16, ?17, ?18, ?19)",
            "ibsssiiiisbiisssiis", a->n, op->id.bytes, sizeof op->id.bytes, op->kiosk, op->kind,
            a->body.ticket, op->wall, (int64_t)op->has_offset, op->offset_s, op->revision, op->body,
-           op->has_envelope ? op->envelope_hash : NULL, (size_t)HASH_SIZE, found->arrived_at,
+           op->has_envelope ? op->envelope_hash : nullptr, (size_t)HASH_SIZE, found->arrived_at,
            a->judged_at, verdict_code_word(found->verdict.code), reason_word(found->verdict.reason),
            data.data, a->turn, (int64_t)found->is_acked, a->body.helper);
     if (found->has_box) {
@@ -195,7 +195,7 @@ static void insert_op(struct application *a, const struct found_op *found)
                "INSERT INTO envelope(op, key_id, box, contact, erase_days)"
                " VALUES(?1, ?2, ?3, ?4, ?5)",
                "isbbi", a->n, envelope->key_id, envelope->box, envelope->box_len,
-               envelope->has_contact ? envelope->contact : NULL, (size_t)HASH_SIZE,
+               envelope->has_contact ? envelope->contact : nullptr, (size_t)HASH_SIZE,
                (int64_t)envelope->erase_days);
     }
 }
@@ -222,7 +222,7 @@ static bool store_op(struct store *store, const struct found_op *found, int64_t 
     struct application a = {.store = store,
                             .op = &found->op,
                             .kind = (enum op_kind)(kind < 0 ? 0 : kind),
-                            .envelope = found->has_box ? &found->envelope : NULL,
+                            .envelope = found->has_box ? &found->envelope : nullptr,
                             .context = &context,
                             .n = n,
                             .turn = n * TURN_STEP,
@@ -275,8 +275,8 @@ static void store_ops(struct rescue *rescue, const char *kiosk)
 
 static void insert_pairs(struct store *store, const char *sql, json_t *object)
 {
-    const char *key = NULL;
-    json_t *value = NULL;
+    const char *key = nullptr;
+    json_t *value = nullptr;
     json_object_foreach(object, key, value)
     {
         db_run(store->db, sql, "ss", key, json_string_value(value));
@@ -288,7 +288,7 @@ static void store_meta(struct rescue *rescue)
 {
     static const char insert[] = "INSERT OR IGNORE INTO meta(key, value) VALUES(?1, ?2)";
     insert_pairs(rescue->fresh, insert, rescue->spare->identity);
-    if (rescue->old == NULL) {
+    if (rescue->old == nullptr) {
         return;
     }
     struct query *query =
@@ -340,7 +340,7 @@ static const char *const copied_first[] = {
     COPY("draft", "1"),
     COPY("desk_slip", "1"),
     COPY("desk_order", "1"),
-    NULL};
+    nullptr};
 /* These say what has become of the kiosk's tickets since their ops were made. */
 static const char *const copied_last[] = {
     COPY("booking", OF_RESCUED_OPS),
@@ -348,19 +348,19 @@ static const char *const copied_last[] = {
     COPY("loan", OF_RESCUED_OPS),
     COPY("desk_copy", OF_RESCUED_OPS),
     COPY("ticket_event", "ticket IN (SELECT number FROM main.ticket)"),
-    NULL};
+    nullptr};
 
 /* Only page checksums show that what can be read of a table is right. */
 static enum status copy_tables(struct rescue *rescue, const char *const *scripts)
 {
     struct db *db = rescue->fresh->db;
-    if (rescue->old == NULL || !db_has_checksums(rescue->old)) {
+    if (rescue->old == nullptr || !db_has_checksums(rescue->old)) {
         return OK;
     }
     db_run(db, "ATTACH ?1 AS old", "s", rescue->old_path);
     bool is_attached = db_status(db) == OK;
     enum status status = OK;
-    for (; is_attached && *scripts != NULL && status != ERR_FULL; scripts++) {
+    for (; is_attached && *scripts != nullptr && status != ERR_FULL; scripts++) {
         db_script(db, "BEGIN");
         db_script(db, *scripts);
         db_script(db, "COMMIT");
@@ -394,8 +394,8 @@ static void search_file(struct rescue *rescue, const char *ending)
     static const char field[] = "\"ticket\":\"";
     const size_t field_len = sizeof field - 1;
     char path[PATH_MAX], number[TICKET_SIZE] = "";
-    SCOPED_ARENA arena = {0};
-    char *bytes = NULL;
+    SCOPED_ARENA arena = {};
+    char *bytes = nullptr;
     size_t len = 0;
     (void)snprintf(path, sizeof path, "%s%s", rescue->old_path, ending);
     if (file_read(&arena, path, FILE_MAX, &bytes, &len) == OK) {
@@ -411,7 +411,7 @@ static void search_file(struct rescue *rescue, const char *ending)
 /* The list may name tickets that were sent long ago. The hub ignores those that it has. */
 static void suspect_tickets(struct rescue *rescue, bool is_spare_enough)
 {
-    if (rescue->old != NULL) {
+    if (rescue->old != nullptr) {
         struct query *query = db_query(rescue->old, "SELECT number FROM ticket WHERE op > ?1", "i",
                                        is_spare_enough ? rescue->spare->newest_n : 0);
         while (query_next(query)) {
@@ -421,7 +421,7 @@ static void suspect_tickets(struct rescue *rescue, bool is_spare_enough)
     }
     /* Closing a file would release the locks of a connection to it. */
     db_close(rescue->old);
-    rescue->old = NULL;
+    rescue->old = nullptr;
     if (!is_spare_enough) {
         search_file(rescue, "");
         search_file(rescue, "-wal");
@@ -533,7 +533,7 @@ static enum status copy_drafts(struct store *store, struct db *old)
 void rescue_drafts(struct store *store, const char *path)
 {
     char why[256];
-    struct db *old = NULL;
+    struct db *old = nullptr;
     struct db_options options = {.path = path, .is_read_only = true, .synchronous = 2};
     enum status status = db_open(&options, &old, why, sizeof why);
     if (status == OK) {

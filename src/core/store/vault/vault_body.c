@@ -12,13 +12,13 @@
 #define BOXED_BEGIN "{\"boxed\":"
 
 /* The box holds the op's id and its body, filled up with zeros to a multiple of this. */
-enum { STEP = 512 };
+constexpr int STEP = 512;
 
 bool vault_has_kind(const struct store *store, const char *kind)
 {
-    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
-        const enum op_kind *op = (*one)->vault != NULL ? (*one)->vault->ops : NULL;
-        for (; op != NULL && *op != OP_KIND_COUNT; op++) {
+    for (const struct mechanism *const *one = store->mechanisms; *one != nullptr; one++) {
+        const enum op_kind *op = (*one)->vault != nullptr ? (*one)->vault->ops : nullptr;
+        for (; op != nullptr && *op != OP_KIND_COUNT; op++) {
             if (str_equal(op_kind_word(*op), kind)) {
                 return true;
             }
@@ -56,22 +56,22 @@ bool vault_box(struct store *store, const struct op *op, struct buf *out)
 
 const char *vault_unbox(const struct hub_keys *keys, const struct op *op, struct arena *arena)
 {
-    if (keys == NULL || !vault_is_boxed(op->body)) {
-        return NULL;
+    if (keys == nullptr || !vault_is_boxed(op->body)) {
+        return nullptr;
     }
-    json_t *json = json_loads(op->body, 0, NULL);
+    json_t *json = json_loads(op->body, 0, nullptr);
     size_t box_len = strlen(row_text(json, "boxed")) / 2, len = 0;
     unsigned char *box = arena_alloc(arena, box_len + 1);
-    char *plain = NULL;
+    char *plain = nullptr;
     bool is_open = hex_decode(row_text(json, "boxed"), box, box_len) &&
                    personal_open(keys, arena, box, box_len, &plain, &len) == OK &&
                    len > OP_ID_SIZE && plain[len - 1] == '\0' &&
                    memcmp(plain, op->id.bytes, OP_ID_SIZE) == 0;
     json_decref(json);
-    json = is_open ? json_loads(plain + OP_ID_SIZE, 0, NULL) : NULL;
+    json = is_open ? json_loads(plain + OP_ID_SIZE, 0, nullptr) : nullptr;
     is_open = json_is_object(json);
     json_decref(json);
-    return is_open ? plain + OP_ID_SIZE : NULL;
+    return is_open ? plain + OP_ID_SIZE : nullptr;
 }
 
 int64_t vault_box_stored(struct store *store, struct db *db)
@@ -79,7 +79,7 @@ int64_t vault_box_stored(struct store *store, struct db *db)
     int64_t n = 0;
     struct query *query = db_query(db, "SELECT n, id, kind, body FROM op ORDER BY n", "");
     while (query_next(query)) {
-        SCOPED_BUF boxed = {0};
+        SCOPED_BUF boxed = {};
         struct op op = {.body = query_text(query, 3)};
         size_t len = 0;
         const void *id = query_blob(query, 1, &len);

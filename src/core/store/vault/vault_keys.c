@@ -27,7 +27,7 @@ enum {
 
 static void derive(const unsigned char secret[KEY_SIZE], struct copy_key *out)
 {
-    struct hub_keys source = {0};
+    struct hub_keys source = {};
     SCOPED_WIPE(source);
     memcpy(source.box_secret, secret, KEY_SIZE);
     copy_key_derive(&source, out);
@@ -79,8 +79,8 @@ static json_t *wrap_for(const struct env *env, struct query *readers,
 
 static void add_readers(struct store *store, const struct op_id *id, json_t *all)
 {
-    const char *name = NULL;
-    json_t *value = NULL;
+    const char *name = nullptr;
+    json_t *value = nullptr;
     json_object_foreach(all, name, value)
     {
         unsigned char reader[KEY_SIZE], wrapped[WRAPPED_SIZE];
@@ -109,7 +109,8 @@ static void add_key(struct store *store)
     db_run(store->db,
            "INSERT INTO vault_key(id, for_hub, is_old) VALUES(?1, ?2, 0)"
            " ON CONFLICT(id) DO UPDATE SET for_hub = excluded.for_hub",
-           "bb", state->key_id.bytes, (size_t)OP_ID_SIZE, has_hub ? for_hub : NULL, sizeof for_hub);
+           "bb", state->key_id.bytes, (size_t)OP_ID_SIZE, has_hub ? for_hub : nullptr,
+           sizeof for_hub);
 }
 
 void vault_key_store(struct store *store)
@@ -141,10 +142,10 @@ bool vault_key_open(struct store *store, const struct op_id *id, const struct me
     if (!query_next(query)) {
         return false;
     }
-    SCOPED_SECRET_ARENA arena = {0};
-    struct hub_keys pair = {0};
+    SCOPED_SECRET_ARENA arena = {};
+    struct hub_keys pair = {};
     SCOPED_WIPE(pair);
-    char *secret = NULL;
+    char *secret = nullptr;
     size_t wrapped_len = 0, len = 0;
     const unsigned char *wrapped = query_blob(query, 0, &wrapped_len);
     memcpy(pair.box_public, keys->box_public, KEY_SIZE);
@@ -205,15 +206,15 @@ void vault_take_anew(struct store *store, const struct op_id *key, const json_t 
 bool vault_answer_anew(struct store *store, const struct hub_keys *keys, const char *station,
                        const json_t *question, struct buf *out)
 {
-    SCOPED_SECRET_ARENA arena = {0};
+    SCOPED_SECRET_ARENA arena = {};
     unsigned char for_hub[FOR_HUB_SIZE];
-    char *labelled = NULL;
+    char *labelled = nullptr;
     size_t len = 0;
-    if (json_object_get(question, "rows") == NULL) {
+    if (json_object_get(question, "rows") == nullptr) {
         return false;
     }
     buf_puts(out, "{\"readers\":");
-    if (keys != NULL && hex_decode(row_text(question, "rows"), for_hub, sizeof for_hub) &&
+    if (keys != nullptr && hex_decode(row_text(question, "rows"), for_hub, sizeof for_hub) &&
         personal_open(keys, &arena, for_hub, sizeof for_hub, &labelled, &len) == OK &&
         memcmp(labelled, label, sizeof label) == 0) {
         json_auto_t *all = wrap_for(store->env, db_query(store->db, READERS, "s", station),

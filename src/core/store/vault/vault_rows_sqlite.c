@@ -21,7 +21,7 @@
 #define OF_OPS "op"
 
 /* A text is filled up to a multiple of STEP, so that its length does not tell a state. */
-enum { STEP = 256, IDLE_S = 10 * MINUTE_S };
+constexpr int STEP = 256, IDLE_S = 10 * MINUTE_S;
 
 /* ---- storing ---- */
 
@@ -48,8 +48,8 @@ static unsigned char *seal_text(struct store *store, const char *key, const char
 
 static instant find_over_at(const struct vault_table *table, const char *text)
 {
-    json_auto_t *body = table->over_at != NULL ? json_loads(text, 0, NULL) : NULL;
-    instant at = body != NULL ? table->over_at(body) : 0;
+    json_auto_t *body = table->over_at != nullptr ? json_loads(text, 0, nullptr) : nullptr;
+    instant at = body != nullptr ? table->over_at(body) : 0;
     return at > 0 ? at - at % DAY_S + DAY_S : 0;
 }
 
@@ -153,7 +153,7 @@ static void merge_row(struct store *store, struct query *staged, int64_t seq)
         note_deletion(store);
         return;
     }
-    json_auto_t *body = json_loads(query_text(staged, 3), 0, NULL);
+    json_auto_t *body = json_loads(query_text(staged, 3), 0, nullptr);
     row.over_at = row_int(body, "over_at");
     row.box_len = strlen(row_text(body, "box")) / 2;
     row.box = xalloc(row.box_len + 1);
@@ -174,7 +174,7 @@ void vault_merge(struct store *store, bool is_snapshot)
         const char *feed = query_text(query, 0), *key = query_text(query, 1);
         has_members = has_members || str_equal(feed, "member");
         has_ops = has_ops || (str_equal(feed, "setting") && str_equal(key, "more_ops"));
-        if (vault_find_table(store, feed) != NULL) {
+        if (vault_find_table(store, feed) != nullptr) {
             seq = seq != 0 ? seq : raise_counter(store, META_SEQ);
             merge_row(store, query, seq);
         }
@@ -258,11 +258,11 @@ static void repeat_op(struct store *store, int64_t n, const char *id, const char
 
 static void repeat_row(struct store *store, const char *feed, const char *key, const char *text)
 {
-    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
-        const struct replica_row *row = (*one)->vault != NULL ? (*one)->rows : NULL;
-        for (; row != NULL && row->table != NULL; row++) {
+    for (const struct mechanism *const *one = store->mechanisms; *one != nullptr; one++) {
+        const struct replica_row *row = (*one)->vault != nullptr ? (*one)->rows : nullptr;
+        for (; row != nullptr && row->table != nullptr; row++) {
             if (str_equal(row->table, feed)) {
-                json_auto_t *body = json_loads(text, 0, NULL);
+                json_auto_t *body = json_loads(text, 0, nullptr);
                 row->merge(store, key, text, body);
             }
         }
@@ -280,7 +280,7 @@ enum { COLUMNS_NUMBERED(VAULT_COLUMNS) };
 /* Returns false if the member cannot open the row. */
 static bool open_row(struct opening *opening, struct query *row)
 {
-    struct op_id id = {0};
+    struct op_id id = {};
     size_t len = 0;
     const void *bytes = query_blob(row, VAULT_COLUMN_KEY_ID, &len);
     memcpy(id.bytes, bytes, len < OP_ID_SIZE ? len : OP_ID_SIZE);

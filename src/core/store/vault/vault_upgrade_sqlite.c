@@ -17,7 +17,7 @@
 #define FORGET_CURSOR "UPDATE meta SET value = '' WHERE key = 'cursor_run'"
 
 /* The first format with residents. */
-enum { FIRST_FORMAT = 10 };
+constexpr int FIRST_FORMAT = 10;
 
 /* Returns how many rows were changed. A copy of an old format may lack a table. */
 static int64_t empty_table(struct db *db, const char *name)
@@ -35,14 +35,14 @@ static int64_t empty_table(struct db *db, const char *name)
 static int64_t purge(struct store *store, struct db *db)
 {
     int64_t n = vault_box_stored(store, db);
-    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
+    for (const struct mechanism *const *one = store->mechanisms; *one != nullptr; one++) {
         const struct vault_part *part = (*one)->vault;
-        for (size_t i = 0; part != NULL && part->tables[i].feed != NULL; i++) {
-            for (const char *const *name = part->tables[i].sql_tables; *name != NULL; name++) {
+        for (size_t i = 0; part != nullptr && part->tables[i].feed != nullptr; i++) {
+            for (const char *const *name = part->tables[i].sql_tables; *name != nullptr; name++) {
                 n += empty_table(db, *name);
             }
         }
-        if (part != NULL && part->purge_sql != NULL) {
+        if (part != nullptr && part->purge_sql != nullptr) {
             db_script(db, part->purge_sql);
         }
     }
@@ -54,7 +54,7 @@ static int64_t purge(struct store *store, struct db *db)
 static enum status purge_copy(struct store *store, const char *path)
 {
     char why[256];
-    struct db *db = NULL;
+    struct db *db = nullptr;
     enum status status =
         db_open(&(struct db_options){.path = path, .synchronous = 2}, &db, why, sizeof why);
     if (status != OK) {
@@ -76,7 +76,7 @@ void vault_purge_copies(struct store *store)
     static const char *const endings[] = {"", "-wal", "-shm"};
     char path[PATH_MAX];
     struct stat info;
-    for (int format = FIRST_FORMAT; store->vfs == NULL && format < schema_version_latest();
+    for (int format = FIRST_FORMAT; store->vfs == nullptr && format < schema_version_latest();
          format++) {
         (void)snprintf(path, sizeof path, "%s.v%d", store->path, format);
         if (stat(path, &info) != 0) {
@@ -98,7 +98,7 @@ void vault_purge_copies(struct store *store)
 static void convert_rows(struct store *store, const struct replica_row *row)
 {
     const struct vault_table *table = vault_find_table(store, row->table);
-    if (table == NULL) {
+    if (table == nullptr) {
         return;
     }
     struct query *query = db_query(store->db, table->keys_sql, "");
@@ -125,13 +125,13 @@ static enum status convert(struct store *store)
         return status;
     }
     store->vault->convert = vault_convert_row;
-    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
-        for (const struct replica_row *row = (*one)->rows; row != NULL && row->table != NULL;
+    for (const struct mechanism *const *one = store->mechanisms; *one != nullptr; one++) {
+        for (const struct replica_row *row = (*one)->rows; row != nullptr && row->table != nullptr;
              row++) {
             convert_rows(store, row);
         }
     }
-    store->vault->convert = NULL;
+    store->vault->convert = nullptr;
     vault_key_store(store);
     if (has_unanswered_op(store)) {
         db_script(store->db, FORGET_CURSOR);

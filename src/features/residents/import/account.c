@@ -35,7 +35,7 @@ struct account {
 
 void account_open(struct import *import, const struct sheet *sheet)
 {
-    struct arena arena = {0};
+    struct arena arena = {};
     struct account *account = arena_alloc(&arena, sizeof *account);
     account->arena = arena;
     account->sheet = sheet;
@@ -47,15 +47,16 @@ void account_open(struct import *import, const struct sheet *sheet)
 
 static uint8_t *marks_of(const struct account *account, size_t row, int column)
 {
-    return account != NULL && row < account->sheet->rows && (size_t)column < account->sheet->columns
+    return account != nullptr && row < account->sheet->rows &&
+                   (size_t)column < account->sheet->columns
                ? &account->marks[row * account->sheet->columns + (size_t)column]
-               : NULL;
+               : nullptr;
 }
 
 void account_mark(struct import *import, size_t row, int column, enum mark mark)
 {
     uint8_t *marks = marks_of(import->account, row, column);
-    if (marks != NULL) {
+    if (marks != nullptr) {
         *marks |= (uint8_t)mark;
     }
 }
@@ -63,7 +64,7 @@ void account_mark(struct import *import, size_t row, int column, enum mark mark)
 bool account_has(const struct import *import, size_t row, int column, unsigned marks)
 {
     const uint8_t *own = marks_of(import->account, row, column);
-    return own != NULL && (*own & marks) != 0;
+    return own != nullptr && (*own & marks) != 0;
 }
 
 bool account_recalls(const struct import *import, uint64_t key)
@@ -94,8 +95,8 @@ static bool is_routine(enum msg remark)
 
 static void *find(const struct lookup *lookup, uint64_t key)
 {
-    const struct lookup_link *link = lookup_next(lookup, key, NULL);
-    return link != NULL ? link->item : NULL;
+    const struct lookup_link *link = lookup_next(lookup, key, nullptr);
+    return link != nullptr ? link->item : nullptr;
 }
 
 static struct group *group_for(struct account *account, size_t row, int column, enum msg remark)
@@ -106,7 +107,7 @@ static struct group *group_for(struct account *account, size_t row, int column, 
                        remark == MSG_CELL_NO_UNIT || remark == MSG_CELL_CLASS_NOT_SHARED;
     const char *text = is_any_text ? "" : sheet_cell(account->sheet, row, (size_t)column).text;
     size_t *texts = find(&account->texts, kind);
-    if (texts == NULL) {
+    if (texts == nullptr) {
         texts = arena_alloc(&account->arena, sizeof *texts);
         lookup_add(&account->texts, kind, texts);
     }
@@ -116,15 +117,15 @@ static struct group *group_for(struct account *account, size_t row, int column, 
             key = hash_word(key, (unsigned char)*at);
         }
     }
-    if (*texts == TEXTS_MOST && find(&account->groups, key) == NULL) {
+    if (*texts == TEXTS_MOST && find(&account->groups, key) == nullptr) {
         key = hash_word(kind, 0);
     }
     struct group *group = find(&account->groups, key);
-    if (group == NULL) {
+    if (group == nullptr) {
         group = arena_alloc(&account->arena, sizeof *group);
         *group = (struct group){.column = column, .remark = remark};
         lookup_add(&account->groups, key, group);
-        *(account->first != NULL ? &account->last->next : &account->first) = group;
+        *(account->first != nullptr ? &account->last->next : &account->first) = group;
         account->last = group;
         *texts += *texts < TEXTS_MOST;
     }
@@ -156,10 +157,10 @@ void account_remark(struct import *import, size_t row, int column, enum msg rema
 /* The cells after the group's first, such as C5, C8–C20. */
 static const char *other_cells(struct account *account, const struct group *group)
 {
-    struct arena scratch = {0};
-    struct buf cells = {0};
+    struct arena scratch = {};
+    struct buf cells = {};
     const struct run *run = group->first;
-    for (size_t shown = 0; run != NULL && shown < RUNS_SHOWN; run = run->next, shown++) {
+    for (size_t shown = 0; run != nullptr && shown < RUNS_SHOWN; run = run->next, shown++) {
         size_t first = run->first + (run == group->first);
         if (first <= run->last) {
             buf_printf(&cells, "%s%s", cells.len > 0 ? ", " : "",
@@ -169,7 +170,7 @@ static const char *other_cells(struct account *account, const struct group *grou
             buf_printf(&cells, "–%s", sheet_cell_name(run->last, (size_t)group->column, &scratch));
         }
     }
-    buf_puts(&cells, run != NULL ? " …" : "");
+    buf_puts(&cells, run != nullptr ? " …" : "");
     const char *text = arena_strndup(&account->arena, cells.data, cells.len);
     buf_fini(&cells);
     arena_fini(&scratch);
@@ -205,7 +206,7 @@ static void tell_group(struct import *import, const struct group *group, size_t 
             if (is_single) {
                 tell_row(import, group, row);
             }
-            if (is_doubtful && doubts[row] == NULL) {
+            if (is_doubtful && doubts[row] == nullptr) {
                 doubts[row] =
                     IF(import, MSG_CELL_DOUBT,
                        sheet_cell_name(row, (size_t)group->column, &import->account->arena));
@@ -220,13 +221,13 @@ const char **account_close(struct import *import, size_t entries)
     const char **doubts =
         (const char **)arena_array(import->arena, account->sheet->rows, sizeof *doubts);
     for (const struct group *group = account->first;
-         group != NULL && import->plan.lines[IMPORT_REMARK].n <= IMPORT_REMARKS_MOST;
+         group != nullptr && import->plan.lines[IMPORT_REMARK].n <= IMPORT_REMARKS_MOST;
          group = group->next) {
         tell_group(import, group, entries, doubts);
     }
     struct arena arena = account->arena;
     arena_wipe(&arena);
     arena_fini(&arena);
-    import->account = NULL;
+    import->account = nullptr;
     return doubts;
 }

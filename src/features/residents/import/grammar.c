@@ -13,7 +13,7 @@
 #include "features/residents/import/sheet_people.h"
 
 /* A longer text is never harmless, which also bounds the work for one cell. */
-enum { WORD_MOST = 150 /* bytes */, PROPER_MOST = 3, GIVEN_MOST = 2 /* characters */ };
+constexpr int WORD_MOST = 150 /* bytes */, PROPER_MOST = 3, GIVEN_MOST = 2 /* characters */;
 
 /* The length of the Chinese character with which the text begins, or 0. */
 static size_t chinese_length(const char *at)
@@ -26,7 +26,8 @@ static size_t chinese_length(const char *at)
 
 static bool speaks_of_leaving(const char *word)
 {
-    return sheet_find(word, MSG_CELL_DEPARTED) != NULL || sheet_find(word, MSG_CELL_AWAY) != NULL;
+    return sheet_find(word, MSG_CELL_DEPARTED) != nullptr ||
+           sheet_find(word, MSG_CELL_AWAY) != nullptr;
 }
 
 /* In the following, ends[n] is set if the first n bytes of `at` form one piece. */
@@ -46,11 +47,11 @@ static void reach_words(const char *at, enum msg words, bool *ends)
 
 static void reach_classes(const struct import *import, const char *at, bool *ends)
 {
-    enum { CLASS_MOST = 24 };
+    constexpr int CLASS_MOST = 24;
     char word[CLASS_MOST + 1] = "";
     for (size_t len = 1; len <= CLASS_MOST && at[len - 1] != '\0'; len++) {
         word[len - 1] = at[len - 1];
-        if (!utf8_is_continuation(at[len]) && people_class_called(import, word) != NULL) {
+        if (!utf8_is_continuation(at[len]) && people_class_called(import, word) != nullptr) {
             ends[len] = true;
         }
     }
@@ -67,8 +68,8 @@ static void reach_places(struct import *import, const char *at, bool *ends)
         len += chinese_length(at + len);
         size_t end = sheet_begins(at + len, MSG_CELL_PLACE_ENDS);
         (void)snprintf(proper, sizeof proper, "%.*s", (int)len, at);
-        if (end > 0 && sheet_find(proper, MSG_CELL_NO_NAME_PARTS) == NULL &&
-            sheet_find(proper, MSG_COLUMN_REGISTERED) == NULL &&
+        if (end > 0 && sheet_find(proper, MSG_CELL_NO_NAME_PARTS) == nullptr &&
+            sheet_find(proper, MSG_COLUMN_REGISTERED) == nullptr &&
             address_estate_begins(import, at) == 0) {
             ends[len + end] = true;
         }
@@ -120,7 +121,7 @@ static size_t count_chinese(const char **at)
 /* 阿依古丽·买买提, with any of the dots that people type. */
 static bool is_dotted_name(const char *at)
 {
-    enum { PART_MOST = 6 };
+    constexpr int PART_MOST = 6;
     for (size_t parts = 1;; parts++) {
         size_t n = count_chinese(&at), bytes = 0;
         if (n == 0 || n > PART_MOST || *at == '\0') {
@@ -138,7 +139,7 @@ bool grammar_is_name(const char *word)
 {
     char surname[5];
     size_t first = chinese_length(word), len = sheet_begins(word, MSG_CELL_LONG_SURNAMES);
-    if (sheet_find(word, MSG_CELL_NO_NAME_PARTS) != NULL) {
+    if (sheet_find(word, MSG_CELL_NO_NAME_PARTS) != nullptr) {
         return false;
     }
     if (first == 0) {
@@ -146,7 +147,8 @@ bool grammar_is_name(const char *word)
                !speaks_of_leaving(word);
     }
     (void)snprintf(surname, sizeof surname, "%.*s", (int)first, word);
-    len = len == 0 && strstr(text_get(LANG_ZH, MSG_CELL_SURNAMES), surname) != NULL ? first : len;
+    len =
+        len == 0 && strstr(text_get(LANG_ZH, MSG_CELL_SURNAMES), surname) != nullptr ? first : len;
     const char *rest = word + len;
     size_t given = count_chinese(&rest);
     return (len > 0 && given > 0 && given <= GIVEN_MOST && *rest == '\0') || is_dotted_name(word);
@@ -192,10 +194,10 @@ bool grammar_is_title(struct import *import, const char *word)
 {
     struct cell_text label;
     const char *colon = strrchr(word, ':');
-    if (colon != NULL && grammar_is_name(colon + 1)) {
+    if (colon != nullptr && grammar_is_name(colon + 1)) {
         (void)snprintf(label.word, sizeof label.word, "%.*s", (int)(colon - word), word);
-        return (sheet_find(label.word, MSG_ROLE_OTHER) != NULL ||
-                sheet_find(label.word, MSG_SHEET_MADE_ON) != NULL ||
+        return (sheet_find(label.word, MSG_ROLE_OTHER) != nullptr ||
+                sheet_find(label.word, MSG_SHEET_MADE_ON) != nullptr ||
                 sheet_is_among(label.word, MSG_COLUMN_TOTAL)) &&
                has_title_words(import, label.word);
     }

@@ -68,7 +68,8 @@ struct planner {
 
 static uint64_t building_key(const struct estate *estate, int32_t building)
 {
-    return hash_word(hash_part(HASH_BEGIN, estate != NULL ? estate->id : ""), (uint64_t)building);
+    return hash_word(hash_part(HASH_BEGIN, estate != nullptr ? estate->id : ""),
+                     (uint64_t)building);
 }
 
 static uint64_t namesake_key(const struct one *one)
@@ -168,7 +169,7 @@ static bool has_moved(const struct one *a, const struct one *b)
             (share(x->phone, y->phone) && births_agree(a, b)));
 }
 
-enum { FOR_SPELLING = 1, FOR_LIVING = 2, FOR_PHONE = 4, FOR_BIRTH = 8 };
+constexpr int FOR_SPELLING = 1, FOR_LIVING = 2, FOR_PHONE = 4, FOR_BIRTH = 8;
 
 /* Returns a score for how well `other` matches `one`, to choose among people with the same name. */
 static int weigh(const struct one *one, const struct one *other)
@@ -177,7 +178,7 @@ static int weigh(const struct one *one, const struct one *other)
                (one->details.born[0] && other->details.born[0] && births_agree(one, other)) +
            FOR_PHONE * share(one->details.phone, other->details.phone) +
            FOR_SPELLING * str_equal(one->details.name, other->details.name) +
-           FOR_LIVING * (other->person == NULL || !person_has_ended(other->person));
+           FOR_LIVING * (other->person == nullptr || !person_has_ended(other->person));
 }
 
 /* The tests by which two entries are the same person, the most reliable first. */
@@ -198,15 +199,16 @@ static struct one *find_like(struct one *one, const struct lookup *among,
     const uint64_t keys[] = {namesake_key(one), hash_part(one->name_hash, one->details.born),
                              hash_part(one->name_hash, one->details.phone)};
     bool is_anywhere = likeness->holds == has_moved;
-    struct one *best = NULL;
-    const struct one *rival = NULL;
+    struct one *best = nullptr;
+    const struct one *rival = nullptr;
     int most = -1;
     bool is_tied = false;
     for (size_t i = is_anywhere ? 1 : 0; i < (is_anywhere ? 3U : 1U); i++) {
-        for (const struct lookup_link *at = NULL; (at = lookup_next(among, keys[i], at)) != NULL;) {
+        for (const struct lookup_link *at = nullptr;
+             (at = lookup_next(among, keys[i], at)) != nullptr;) {
             struct one *other = at->item;
-            if (other != best && other->match == NULL &&
-                (other->row == NULL || other->row->sheet != one->row->sheet) &&
+            if (other != best && other->match == nullptr &&
+                (other->row == nullptr || other->row->sheet != one->row->sheet) &&
                 likeness->holds(one, other)) {
                 int weight = weigh(one, other);
                 is_tied = weight == most || (weight < most && is_tied);
@@ -218,11 +220,11 @@ static struct one *find_like(struct one *one, const struct lookup *among,
     }
     is_tied = is_tied && (most & FOR_LIVING) != 0;
     one->is_unsure = one->is_unsure || (is_tied && most >= likeness->least);
-    if (is_tied && best != NULL && rival != NULL && best->person != NULL &&
+    if (is_tied && best != nullptr && rival != nullptr && best->person != nullptr &&
         best->details.room[0] != '\0' && is_at_door(best, rival)) {
         one->has_duplicates = true;
     }
-    return most >= likeness->least && !is_tied ? best : NULL;
+    return most >= likeness->least && !is_tied ? best : nullptr;
 }
 
 static void tell_unsure(const struct one *one)
@@ -255,9 +257,9 @@ static void tell_two_doors(struct planner *p, struct one *one)
     const char *marks[] = {one->details.born, one->details.phone};
     for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
         const struct lookup_link *link =
-            lookup_next(&p->in_file, hash_part(one->name_hash, marks[i]), NULL);
-        const struct one *other = link != NULL ? link->item : NULL;
-        if (other != NULL && has_moved(one, other)) {
+            lookup_next(&p->in_file, hash_part(one->name_hash, marks[i]), nullptr);
+        const struct one *other = link != nullptr ? link->item : nullptr;
+        if (other != nullptr && has_moved(one, other)) {
             const char *place = row_place(other->row, other->name_column);
             import_tell(p->import, IMPORT_REMARK, row_place(one->row, one->name_column),
                         IF(p->import, MSG_CELL_TWO_DOORS, one->details.name, place));
@@ -281,9 +283,9 @@ static void tell_twice(const struct one *one, const struct one *first)
 static void add_to_file(struct planner *p, struct one one)
 {
     struct import *import = p->import;
-    struct one *same = NULL;
-    for (const struct lookup_link *at = NULL;
-         (at = lookup_next(&p->in_file, namesake_key(&one), at)) != NULL;) {
+    struct one *same = nullptr;
+    for (const struct lookup_link *at = nullptr;
+         (at = lookup_next(&p->in_file, namesake_key(&one), at)) != nullptr;) {
         const struct one *first = at->item;
         if (first->row->sheet == one.row->sheet && is_alike_at_door(first, &one)) {
             if (str_equal(first->details.phone, one.details.phone)) {
@@ -293,13 +295,13 @@ static void add_to_file(struct planner *p, struct one one)
             one.twin = first;
         }
     }
-    for (size_t i = 0; same == NULL && i < LIKENESSES && likenesses[i].holds != has_moved; i++) {
-        same = one.twin == NULL ? find_like(&one, &p->in_file, &likenesses[i]) : NULL;
+    for (size_t i = 0; same == nullptr && i < LIKENESSES && likenesses[i].holds != has_moved; i++) {
+        same = one.twin == nullptr ? find_like(&one, &p->in_file, &likenesses[i]) : nullptr;
     }
-    if (same != NULL) {
+    if (same != nullptr) {
         tell_differences(same, &one);
         add_details(import, &same->details, &one.details);
-        same->doubt = one.doubt != NULL ? one.doubt : same->doubt;
+        same->doubt = one.doubt != nullptr ? one.doubt : same->doubt;
         same->row = one.row;
         same->name_column = one.name_column;
     } else if (one.is_unsure) {
@@ -331,7 +333,7 @@ static void merge_listed(struct planner *p, const struct listed_person *listed, 
 
 static bool has_key(const struct lookup *lookup, uint64_t key)
 {
-    return lookup_next(lookup, key, NULL) != NULL;
+    return lookup_next(lookup, key, nullptr) != nullptr;
 }
 
 static struct person *keep_person(struct planner *p, const struct person *person)
@@ -365,7 +367,7 @@ static void add_gone(struct planner *p, struct person *person, uint64_t building
 static bool has_lost_marks(const struct planner *p, const struct person *person)
 {
     bool has_first = false;
-    for (const struct lookup_link *at = NULL; (at = next_former(p, person, at)) != NULL;) {
+    for (const struct lookup_link *at = nullptr; (at = next_former(p, person, at)) != nullptr;) {
         has_first = has_first || ((const struct former_marks *)at->item)->is_first;
     }
     return !has_first && db_int(p->reader.store->db, 0,
@@ -385,7 +387,7 @@ static void note_gone(struct planner *p, const struct one *one)
     if (has_marks) {
         add_gone(p, person, building, marks);
     }
-    for (const struct lookup_link *at = NULL; (at = next_former(p, person, at)) != NULL;) {
+    for (const struct lookup_link *at = nullptr; (at = next_former(p, person, at)) != nullptr;) {
         const struct former_marks *was = at->item;
         add_gone(p, person, find_former_building(p, was), was->marks);
     }
@@ -407,7 +409,7 @@ static void consider(void *ctx, const struct person *person, const struct person
     struct one one = {.estate = catalogue_find_estate(p->import->catalogue, person->estate),
                       .building = person->building,
                       .person = person};
-    if (details == NULL) {
+    if (details == nullptr) {
         if (person_has_ended(person)) {
             note_gone(p, &one);
         }
@@ -417,11 +419,11 @@ static void consider(void *ctx, const struct person *person, const struct person
     const uint64_t keys[] = {namesake_key(&one), hash_part(one.name_hash, details->born),
                              hash_part(one.name_hash, details->phone),
                              room_key(&one, details->room), room_key(&one, "")};
-    bool is_needed = person_has_ended(person) && next_former(p, person, NULL) != NULL;
+    bool is_needed = person_has_ended(person) && next_former(p, person, nullptr) != nullptr;
     for (size_t i = 0; !is_needed && i < sizeof keys / sizeof keys[0]; i++) {
         is_needed = has_key(&p->in_file, keys[i]);
     }
-    struct one *kept = NULL;
+    struct one *kept = nullptr;
     if (is_needed) {
         kept = arena_alloc(&p->arena, sizeof *kept);
         one.details = person_details_copy(details, p->import->arena);
@@ -431,7 +433,7 @@ static void consider(void *ctx, const struct person *person, const struct person
         add_identity(&p->in_register, kept);
         lookup_add(&p->homes, room_key(kept, details->room), kept);
     }
-    for (const struct lookup_link *at = NULL; (at = next_former(p, person, at)) != NULL;) {
+    for (const struct lookup_link *at = nullptr; (at = next_former(p, person, at)) != nullptr;) {
         const struct former_marks *was = at->item;
         lookup_add(&p->renamed, hash_word(find_former_building(p, was), was->marks.home), kept);
     }
@@ -454,14 +456,14 @@ static void read_register(struct planner *p)
 
 static bool is_known_by_phone(const struct one *one)
 {
-    return one->match != NULL && str_equal(one->details.phone, one->match->details.phone);
+    return one->match != nullptr && str_equal(one->details.phone, one->match->details.phone);
 }
 
 static bool had_name(const struct planner *p, const struct one *one, const struct one *resident)
 {
     bool had = false;
-    for (const struct lookup_link *at = NULL;
-         (at = next_former(p, resident->person, at)) != NULL;) {
+    for (const struct lookup_link *at = nullptr;
+         (at = next_former(p, resident->person, at)) != nullptr;) {
         const struct former_marks *was = at->item;
         struct person_marks marks =
             quick_copy_make_marks(&p->reader.key, was->estate, was->building, &one->details, false);
@@ -473,12 +475,11 @@ static bool had_name(const struct planner *p, const struct one *one, const struc
 /* Returns whether the imported person `one` may be `resident` with a misspelt name. That is so if
  * the names differ in one character and the birth dates do not conflict, or if the full birth dates
  * are equal. */
-static bool may_be_misspelt(const struct planner *p, const struct one *one,
+static bool may_be_misspelt([[maybe_unused]] const struct planner *p, const struct one *one,
                             const struct one *resident)
 {
     const char *a = one->details.name, *b = resident->details.name;
     size_t differences = 0, a_len = 0, b_len = 0;
-    (void)p;
     for (; *a != '\0' && *b != '\0'; a += a_len, b += b_len) {
         differences += utf8_next(a, strlen(a), &a_len) != utf8_next(b, strlen(b), &b_len);
     }
@@ -494,14 +495,15 @@ static struct one *find_at_door(const struct planner *p, const struct one *one,
                                               const struct one *))
 {
     uint64_t key = room_key(one, one->details.room);
-    for (const struct lookup_link *at = NULL; (at = lookup_next(&p->homes, key, at)) != NULL;) {
+    for (const struct lookup_link *at = nullptr;
+         (at = lookup_next(&p->homes, key, at)) != nullptr;) {
         struct one *other = at->item;
-        if (other->person != NULL && other->match == NULL && shares_building(one, other) &&
+        if (other->person != nullptr && other->match == nullptr && shares_building(one, other) &&
             agree(one->details.unit, other->details.unit) && holds(p, one, other)) {
             return other;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const struct lookup_link *next_renamed(const struct planner *p, const struct one *one,
@@ -518,14 +520,14 @@ static const struct lookup_link *next_renamed(const struct planner *p, const str
  * often to justify updating a current resident. */
 static struct one *find_ended(const struct planner *p, const struct one *one)
 {
-    for (const struct lookup_link *at = NULL; (at = next_renamed(p, one, at)) != NULL;) {
+    for (const struct lookup_link *at = nullptr; (at = next_renamed(p, one, at)) != nullptr;) {
         struct one *other = at->item;
-        if (other != NULL && other->match == NULL && person_has_ended(other->person) &&
+        if (other != nullptr && other->match == nullptr && person_has_ended(other->person) &&
             births_agree(one, other)) {
             return other;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Matches the imported people with registered residents, trying the most reliable tests first. Two
@@ -535,19 +537,19 @@ static void match(struct planner *p)
 {
     for (size_t i = 0; i < LIKENESSES + 2; i++) {
         for (struct one *one = p->file; one < p->file + p->n; one++) {
-            if (one->match == NULL) {
+            if (one->match == nullptr) {
                 one->match = i < LIKENESSES    ? find_like(one, &p->in_register, &likenesses[i])
                              : i == LIKENESSES ? find_at_door(p, one, had_name)
-                             : one->is_unsure  ? NULL
+                             : one->is_unsure  ? nullptr
                                                : find_ended(p, one);
             }
-            if (one->match != NULL) {
+            if (one->match != nullptr) {
                 one->match->match = one;
             }
         }
     }
     for (const struct one *one = p->file; one < p->file + p->n; one++) {
-        if (one->twin != NULL && !(is_known_by_phone(one) && is_known_by_phone(one->twin))) {
+        if (one->twin != nullptr && !(is_known_by_phone(one) && is_known_by_phone(one->twin))) {
             tell_twice(one, one->twin);
         }
     }
@@ -564,7 +566,7 @@ static void complete(struct import *import, struct one *one)
     }
     add_details(import, &details, &one->details);
     one->details = details;
-    one->household = is_at_door(one, was) ? was->household : NULL;
+    one->household = is_at_door(one, was) ? was->household : nullptr;
 }
 
 /* Returns the id of the household at this person's address, creating one if there is none. A
@@ -574,11 +576,12 @@ static const char *find_household(struct planner *p, struct one *one)
 {
     uint64_t key = room_key(one, one->details.room);
     bool has_room = one->details.room[0] != '\0';
-    for (const struct lookup_link *at = NULL;
-         has_room && (at = lookup_next(&p->homes, key, at)) != NULL;) {
+    for (const struct lookup_link *at = nullptr;
+         has_room && (at = lookup_next(&p->homes, key, at)) != nullptr;) {
         const struct one *other = at->item;
         if (shares_building(one, other) && details_share_door(&one->details, &other->details) &&
-            (other->person == NULL || (other->match == NULL && !person_has_ended(other->person)))) {
+            (other->person == nullptr ||
+             (other->match == nullptr && !person_has_ended(other->person)))) {
             return other->household;
         }
     }
@@ -592,7 +595,7 @@ static const char *find_household(struct planner *p, struct one *one)
 
 static const char *address_words(struct planner *p, const struct one *one)
 {
-    const char *estate = one->estate != NULL ? one->estate->id : one->person->estate;
+    const char *estate = one->estate != nullptr ? one->estate->id : one->person->estate;
     const char *door = people_door_words(&one->details, p->import->lang, &p->scratch);
     return arena_printf(&p->scratch, "%s%s%s",
                         people_building_words(p->import->catalogue, p->import->lang, estate,
@@ -610,14 +613,14 @@ static const char *changes_of(struct planner *p, const struct one *one)
     const struct one *was = one->match;
     const char *parts[DETAILS + 1];
     size_t n = 0;
-    if (was == NULL) {
+    if (was == nullptr) {
         parts[n++] = address_words(p, one);
     } else if (!is_at_door(one, was)) {
         parts[n++] = text_fmt(arena, lang, MSG_IMPORT_CHANGE, text_get(lang, MSG_PEOPLE_ADDRESS),
                               address_words(p, was), address_words(p, one));
     }
     for (enum detail detail = DETAIL_PHONE; detail < DETAILS; detail++) {
-        const struct person_details *before = was != NULL ? &was->details : &details_none;
+        const struct person_details *before = was != nullptr ? &was->details : &details_none;
         const char *old = detail_words(before, detail, catalogue, lang, arena);
         const char *now = detail_words(&one->details, detail, catalogue, lang, arena);
         const char *label = detail_label(detail, lang);
@@ -639,23 +642,23 @@ static const char *changes_of(struct planner *p, const struct one *one)
 static const char *doubt_of(struct planner *p, const struct one *one)
 {
     const struct one *was = one->match;
-    if (was == NULL) {
-        for (const struct lookup_link *at = NULL;
-             (at = lookup_next(&p->in_register, namesake_key(one), at)) != NULL;) {
-            if (((const struct one *)at->item)->match == NULL) {
+    if (was == nullptr) {
+        for (const struct lookup_link *at = nullptr;
+             (at = lookup_next(&p->in_register, namesake_key(one), at)) != nullptr;) {
+            if (((const struct one *)at->item)->match == nullptr) {
                 return IT(p->import, MSG_IMPORT_DOUBT_NAMESAKE);
             }
         }
         const struct one *alike = find_at_door(p, one, may_be_misspelt);
-        if (alike != NULL) {
+        if (alike != nullptr) {
             return IF(p->import, MSG_IMPORT_DOUBT_MISSPELT, alike->details.name);
         }
-        if (next_renamed(p, one, NULL) != NULL) {
+        if (next_renamed(p, one, nullptr) != nullptr) {
             return IT(p->import, MSG_IMPORT_DOUBT_FORMER);
         }
         return has_key(&p->gone, building_key(one->estate, one->building))
                    ? IT(p->import, MSG_IMPORT_DOUBT_GONE)
-                   : NULL;
+                   : nullptr;
     }
     if (!shares_building(one, was) || !agree(one->details.room, was->details.room) ||
         !agree(one->details.unit, was->details.unit)) {
@@ -667,7 +670,7 @@ static const char *doubt_of(struct planner *p, const struct one *one)
             return IT(p->import, MSG_IMPORT_DOUBT_REPLACED);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns true, and adds a remark to the import's preview, if the imported person is a resident who
@@ -676,8 +679,8 @@ static const char *doubt_of(struct planner *p, const struct one *one)
 static bool tell_if_gone(struct planner *p, const struct one *one)
 {
     struct import *import = p->import;
-    const struct person *was = one->match != NULL ? one->match->person : NULL;
-    if (was != NULL) {
+    const struct person *was = one->match != nullptr ? one->match->person : nullptr;
+    if (was != nullptr) {
         if (person_has_ended(was)) {
             import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
                         IF(import, MSG_IMPORT_ENDED, one->details.name,
@@ -690,28 +693,28 @@ static bool tell_if_gone(struct planner *p, const struct one *one)
                     IF(import, MSG_REGISTER_IMPORT_MERGED, one->details.name));
         return true;
     }
-    const struct lookup_link *found = NULL;
-    for (int is_as_typed = 0; found == NULL && is_as_typed < 2; is_as_typed++) {
+    const struct lookup_link *found = nullptr;
+    for (int is_as_typed = 0; found == nullptr && is_as_typed < 2; is_as_typed++) {
         struct person_marks marks = quick_copy_make_marks(
             &p->reader.key, one->estate->id, one->building, &one->details, is_as_typed);
         uint64_t home = hash_word(building_key(one->estate, one->building), marks.home);
-        found = lookup_next(&p->gone, marks.birth, NULL);
-        found = found != NULL ? found : lookup_next(&p->gone, home, NULL);
+        found = lookup_next(&p->gone, marks.birth, nullptr);
+        found = found != nullptr ? found : lookup_next(&p->gone, home, nullptr);
     }
-    if (found != NULL) {
+    if (found != nullptr) {
         was = found->item;
         import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
                     IF(import, MSG_IMPORT_ENDED_ERASED, one->details.name,
                        text_date_year(import->arena, import->lang, was->state_at),
                        people_say_state(p->reader.store, was, import->lang)));
     }
-    return found != NULL;
+    return found != nullptr;
 }
 
 static void plan_one(struct planner *p, struct one *one)
 {
     struct import *import = p->import;
-    const struct person *was = one->match != NULL ? one->match->person : NULL;
+    const struct person *was = one->match != nullptr ? one->match->person : nullptr;
     const char *changes = changes_of(p, one);
     if (changes[0] == '\0') {
         import->plan.same++;
@@ -719,15 +722,15 @@ static void plan_one(struct planner *p, struct one *one)
                     arena_strdup(import->arena, address_words(p, one)));
         return;
     }
-    enum import_news news = was != NULL ? IMPORT_CHANGED : IMPORT_NEW;
-    one->household = one->household != NULL ? one->household : find_household(p, one);
+    enum import_news news = was != nullptr ? IMPORT_CHANGED : IMPORT_NEW;
+    one->household = one->household != nullptr ? one->household : find_household(p, one);
     const char *doubt = doubt_of(p, one);
     import_tell(import, news, one->details.name, changes);
-    import->plan.lines[news].last->doubt = doubt != NULL ? doubt : one->doubt;
+    import->plan.lines[news].last->doubt = doubt != nullptr ? doubt : one->doubt;
     import_step(import, OP_RESIDENT, resident_body(one->estate, one->building, one->household, was),
                 person_details_json(&one->details));
     import->plan.last_step->details = &one->details;
-    import->plan.last_step->person = was != NULL ? was->id : NULL;
+    import->plan.last_step->person = was != nullptr ? was->id : nullptr;
 }
 
 void people_plan(struct import *import, const struct listed_person *listed, size_t n)
@@ -746,12 +749,13 @@ void people_plan(struct import *import, const struct listed_person *listed, size
     read_register(&p);
     match(&p);
     for (struct one *one = p.file; one < p.file + p.n; one++) {
-        if (one->match != NULL) {
+        if (one->match != nullptr) {
             complete(import, one);
         } else if (one->is_unsure) {
             tell_unsure(one);
         }
-        if (one->match != NULL && one->household != NULL && !person_has_ended(one->match->person)) {
+        if (one->match != nullptr && one->household != nullptr &&
+            !person_has_ended(one->match->person)) {
             lookup_add(&p.homes, room_key(one, one->details.room), one);
         }
     }

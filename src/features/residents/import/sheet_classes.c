@@ -24,7 +24,7 @@ const struct hardship *people_class_called(const struct import *import, const ch
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* 80岁以上 can name a class, but in 80岁以上独居老人 it only narrows another. */
@@ -39,26 +39,26 @@ const char *people_class_within(const struct import *import, const struct hardsh
                                 const char *word, bool *is_full_name)
 {
     struct cell_text name;
-    const char *rest = NULL;
+    const char *rest = nullptr;
     size_t longest = 0;
     if (word[0] == '\0' || !catalogue_is_for(hardship->station, import->request->station)) {
-        return NULL;
+        return nullptr;
     }
     for (int lang = 0; lang < LANG_COUNT; lang++) {
         const char *at =
             strstr(word, sheet_word_in(&name, text_in(hardship->name, (enum lang)lang)));
-        if (at != NULL && name.word[0] != '\0') {
+        if (at != nullptr && name.word[0] != '\0') {
             *is_full_name = true;
             return at + strlen(name.word);
         }
     }
     *is_full_name = false;
     for (const char *next = text_in(hardship->found_by, LANG_ZH);
-         next != NULL && *(next += strspn(next, " ")) != '\0';) {
+         next != nullptr && *(next += strspn(next, " ")) != '\0';) {
         size_t len = strcspn(next, " ");
         (void)snprintf(name.word, sizeof name.word, "%.*s", (int)len, next);
         const char *at = strstr(word, name.word);
-        if (at != NULL && len > longest && !is_only_an_age(name.word, at + len)) {
+        if (at != nullptr && len > longest && !is_only_an_age(name.word, at + len)) {
             rest = at + strlen(name.word);
             longest = len;
         }
@@ -69,7 +69,7 @@ const char *people_class_within(const struct import *import, const struct hardsh
 
 const struct hardship *people_class_among_words(const struct import *import, const char *text)
 {
-    enum { WORD_SIZE = 40 };
+    constexpr int WORD_SIZE = 40;
     while (*text != '\0') {
         char word[WORD_SIZE];
         size_t len = 0;
@@ -79,12 +79,12 @@ const struct hardship *people_class_among_words(const struct import *import, con
         }
         word[len] = '\0';
         const struct hardship *hardship = people_class_called(import, word);
-        if (hardship != NULL) {
+        if (hardship != nullptr) {
             return hardship;
         }
         text += len == 0;
     }
-    return NULL;
+    return nullptr;
 }
 
 bool people_class_is_mentioned(const struct import *import, const char *text)
@@ -94,10 +94,10 @@ bool people_class_is_mentioned(const struct import *import, const char *text)
     bool unused = false;
     for (size_t i = 0; i < catalogue_len(import->catalogue, CONTENT_HARDSHIP); i++) {
         if (people_class_within(import, &catalogue_hardships(import->catalogue)[i], word,
-                                &unused) != NULL) {
+                                &unused) != nullptr) {
             return true;
         }
     }
-    return people_class_called(import, word) != NULL ||
-           people_class_among_words(import, text) != NULL;
+    return people_class_called(import, word) != nullptr ||
+           people_class_among_words(import, text) != nullptr;
 }

@@ -24,7 +24,7 @@ static void tell_about(const struct finding *f, size_t column, enum msg remark)
 static struct party *add_party(struct people_table *table, struct party party)
 {
     if (table->n == TABLE_PARTIES_MAX) {
-        return NULL;
+        return nullptr;
     }
     memset(party.at, -1, sizeof party.at);
     table->parties[table->n] = party;
@@ -47,16 +47,16 @@ static bool is_replaced(const struct finding *f, const struct people_table *tabl
 /* Gives each column of names a party, and returns the one that the rows are about. */
 static struct party *find_parties(struct finding *f, struct people_table *table)
 {
-    struct party *main = NULL;
+    struct party *main = nullptr;
     for (size_t i = table->left; i < table->right; i++) {
         struct party *party = f->headings[i].field == FIELD_NAME && !is_replaced(f, table, i)
                                   ? add_party(table, f->headings[i].whose)
-                                  : NULL;
-        if (party == NULL) {
+                                  : nullptr;
+        if (party == nullptr) {
             continue;
         }
         party->at[FIELD_NAME] = (int)i;
-        bool is_better = main == NULL ||
+        bool is_better = main == nullptr ||
                          (party->role < main->role && main->role != PARTY_RESIDENT) ||
                          (party->role == PARTY_RESIDENT && main->role == PARTY_UNSAID);
         main = party->role < PARTY_CONTACT && is_better ? party : main;
@@ -68,7 +68,7 @@ static struct party *find_parties(struct finding *f, struct people_table *table)
 static struct party *party_named(struct people_table *table, struct party *main,
                                  const struct party *whose, size_t column)
 {
-    struct party *best = NULL;
+    struct party *best = nullptr;
     int most = 0;
     if (whose->role == PARTY_RESIDENT) {
         return main;
@@ -88,7 +88,7 @@ static struct party *party_named(struct people_table *table, struct party *main,
             most = likeness;
         }
     }
-    return best != NULL ? best : add_party(table, *whose);
+    return best != nullptr ? best : add_party(table, *whose);
 }
 
 static bool is_unknown(struct finding *f, size_t column)
@@ -99,7 +99,7 @@ static bool is_unknown(struct finding *f, size_t column)
 
 static bool holds_names(const struct finding *f, size_t column)
 {
-    enum { ROWS_SAMPLED = 20 };
+    constexpr int ROWS_SAMPLED = 20;
     struct cell_text word;
     for (size_t i = 1; i <= ROWS_SAMPLED; i++) {
         const char *text = sheet_cell(f->sheet, f->headings[column].row + i, column).text;
@@ -144,9 +144,10 @@ static void give_column(struct finding *f, struct people_table *table, struct pa
                       f->headings[*at].whose.role != PARTY_RESIDENT;
         party->at[FIELD_SPARE_PHONE] = is_own ? -1 : (int)column;
         *at = is_own ? (int)column : *at;
-    } else if (*at < 0 || (field == COLUMN_ADDRESS &&
-                           sheet_find(f->headings[column].word, MSG_COLUMN_ADDRESS_NOW) != NULL &&
-                           sheet_find(f->headings[*at].word, MSG_COLUMN_ADDRESS_NOW) == NULL)) {
+    } else if (*at < 0 ||
+               (field == COLUMN_ADDRESS &&
+                sheet_find(f->headings[column].word, MSG_COLUMN_ADDRESS_NOW) != nullptr &&
+                sheet_find(f->headings[*at].word, MSG_COLUMN_ADDRESS_NOW) == nullptr)) {
         *at = (int)column;
     }
 }
@@ -208,7 +209,7 @@ static void share_columns(struct finding *f, struct people_table *table, struct 
             struct party *party = heading->whose.role == PARTY_UNSAID
                                       ? party_implied(f, main, last, i)
                                       : party_named(table, main, &heading->whose, i);
-            if (party != NULL) {
+            if (party != nullptr) {
                 give_column(f, table, party, i);
                 last = heading->whose.role == PARTY_RESIDENT && heading->field >= ADDRESS_COLUMNS
                            ? main
@@ -243,7 +244,7 @@ static bool read_table(struct finding *f, size_t left, size_t right, struct peop
 {
     *table = (struct people_table){.left = left, .right = right, .registered = -1};
     struct party *main = find_parties(f, table);
-    if (main == NULL) {
+    if (main == nullptr) {
         return false;
     }
     share_columns(f, table, main);
@@ -343,7 +344,7 @@ static size_t end_of_table(struct finding *f, size_t left, size_t right, struct 
 bool people_header_read(struct import *import, const struct sheet *sheet, size_t row, bool tells,
                         struct people_header *out)
 {
-    struct arena scratch = {0};
+    struct arena scratch = {};
     struct finding f = {.import = import, .sheet = sheet, .scratch = &scratch};
     struct people_table trial;
     bool has_two_rows = headings_have_two_rows(&f, row);

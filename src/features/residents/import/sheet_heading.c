@@ -12,7 +12,7 @@
 #include "features/residents/content.h"
 #include "features/residents/import/grammar.h"
 
-enum { PHONE_DIGITS_LEAST = 7 };
+constexpr int PHONE_DIGITS_LEAST = 7;
 
 static const enum msg role_words[PARTY_ROLES] = {
     [PARTY_RESIDENT] = MSG_ROLE_RESIDENT, [PARTY_HEAD] = MSG_ROLE_HEAD,
@@ -37,25 +37,25 @@ static const struct {
 /* The person who is named last in the words counts: 老人子女 is a child of the resident. */
 static bool read_role(const char *word, struct arena *arena, struct party *out)
 {
-    const char *end = NULL;
+    const char *end = nullptr;
     for (const char *at = word; *at != '\0'; at++) {
         if (utf8_is_continuation(*at)) {
             continue; /* No word begins inside a character. */
         }
         for (enum party_role role = PARTY_RESIDENT; role < PARTY_ROLES; role++) {
             size_t len = sheet_begins(at, role_words[role]);
-            if (len > 0 && (end == NULL || at + len > end)) {
+            if (len > 0 && (end == nullptr || at + len > end)) {
                 *out = (struct party){.role = role, .word = arena_strndup(arena, at, len)};
                 end = at + len;
             }
         }
     }
-    if (end != NULL) {
+    if (end != nullptr) {
         const char *number = end;
         out->number = numerals_take(&number);
-        out->number = out->number > 0 ? out->number : (int)(strtol(end, NULL, 10) % 100);
+        out->number = out->number > 0 ? out->number : (int)(strtol(end, nullptr, 10) % 100);
     }
-    return end != NULL;
+    return end != nullptr;
 }
 
 /* Passes a number at the end of the word: 电话2 is a phone. */
@@ -87,7 +87,7 @@ static void read_other_heading(struct finding *f, const char *word, struct headi
     const struct hardship *hardship =
         people_class_called(f->import, word + sheet_begins(word, MSG_COLUMN_WHETHER));
     struct party whose;
-    if (hardship != NULL) {
+    if (hardship != nullptr) {
         out->field = FIELD_TICK;
         out->class_id = hardship->id;
     } else if (sheet_is_among(word, MSG_COLUMN_BARE_NOTE)) { /* 情况, but not 就业情况 */
@@ -162,9 +162,9 @@ struct heading heading_read(struct finding *f, const char *text)
     }
     /* 电话(本人/家属) and 联系人员电话 do not say whose number a cell holds. */
     bool is_either =
-        (sheet_find(after, MSG_ROLE_RESIDENT) != NULL &&
-         sheet_find(after, MSG_ROLE_CONTACT) != NULL) ||
-        (heading.whose.role == PARTY_RESIDENT && sheet_find(whole, MSG_ROLE_CONTACT) != NULL);
+        (sheet_find(after, MSG_ROLE_RESIDENT) != nullptr &&
+         sheet_find(after, MSG_ROLE_CONTACT) != nullptr) ||
+        (heading.whose.role == PARTY_RESIDENT && sheet_find(whole, MSG_ROLE_CONTACT) != nullptr);
     if (heading.field != FIELD_NONE &&
         (is_either || !is_qualifier(f, after) ||
          (longest > 0 ? !is_qualifier(f, before)
@@ -188,7 +188,7 @@ bool headings_have_two_rows(struct finding *f, size_t row)
         struct cell upper = sheet_cell(f->sheet, row, i), lower = sheet_cell(f->sheet, row + 1, i);
         const char *word = sheet_word(f->scratch, upper.text);
         struct party unused;
-        if (strchr(word, ':') != NULL || sheet_ends(word, MSG_TITLE_LIST) > 0 ||
+        if (strchr(word, ':') != nullptr || sheet_ends(word, MSG_TITLE_LIST) > 0 ||
             address_estate_begins(f->import, word) > 0 ||
             (word[0] != '\0' && sheet_longest_number(word) == strlen(word)) ||
             sheet_longest_number(word) >= PHONE_DIGITS_LEAST ||
@@ -252,7 +252,8 @@ void headings_read_two_rows(struct finding *f, size_t row)
             heading->row = upper.text[0] != '\0' ? row : heading->row;
             set_unclear(heading);
         }
-        if (heading->field < ADDRESS_COLUMNS && sheet_find(group, MSG_COLUMN_REGISTERED) != NULL) {
+        if (heading->field < ADDRESS_COLUMNS &&
+            sheet_find(group, MSG_COLUMN_REGISTERED) != nullptr) {
             heading->field = FIELD_NONE;
         }
     }
@@ -294,7 +295,7 @@ static bool names_group(const struct import *import, const char *text)
 
 void headings_read_village(struct finding *f, size_t below)
 {
-    struct heading *group = NULL, *village = NULL;
+    struct heading *group = nullptr, *village = nullptr;
     bool has_estate = false;
     for (size_t i = 0; i < f->sheet->columns; i++) {
         struct heading *own = &f->headings[i];
@@ -311,10 +312,10 @@ void headings_read_village(struct finding *f, size_t below)
             group = own;
         }
     }
-    if (group != NULL) {
+    if (group != nullptr) {
         group->field = COLUMN_BUILDING;
     }
-    if (group != NULL && village != NULL && !has_estate) {
+    if (group != nullptr && village != nullptr && !has_estate) {
         village->field = COLUMN_ESTATE;
     }
 }

@@ -6,20 +6,20 @@
 
 const struct sheet_kind *sheet_kind_at(const struct store *store, size_t n)
 {
-    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
-        for (size_t i = 0; (*one)->sheets != NULL && (*one)->sheets[i] != NULL; i++) {
+    for (const struct mechanism *const *one = store->mechanisms; *one != nullptr; one++) {
+        for (size_t i = 0; (*one)->sheets != nullptr && (*one)->sheets[i] != nullptr; i++) {
             if (n-- == 0) {
                 return (*one)->sheets[i];
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 size_t sheet_count_kinds(const struct store *store)
 {
     size_t n = 0;
-    while (sheet_kind_at(store, n) != NULL) {
+    while (sheet_kind_at(store, n) != nullptr) {
         n++;
     }
     return n;

@@ -55,14 +55,14 @@ static const char *take_classes(const struct sheet_row *row)
     struct cell_text text, list;
     const char *classes = "";
     str_copy(text.word, sizeof text.word, row_cell(row, FIELD_CLASSES));
-    for (char *at = text.word; (at = strchr(at, ' ')) != NULL; at++) {
+    for (char *at = text.word; (at = strchr(at, ' ')) != nullptr; at++) {
         *at = (unsigned char)at[-1] >= 0x80 ? ',' : ' ';
     }
     for (const char *at = sheet_word_in(&list, text.word); *(at += strspn(at, ",;/+")) != '\0';) {
         const char *word = text.word;
         (void)snprintf(text.word, sizeof text.word, "%.*s", (int)strcspn(at, ",;/+"), at);
         const struct hardship *hardship = people_class_called(import, word);
-        if (hardship != NULL) {
+        if (hardship != nullptr) {
             classes = classes_with(classes, hardship->id, true, import->arena);
         } else if (!sheet_is_among(word, MSG_CELL_NO_CLASS)) {
             row_mistake(row, FIELD_CLASSES, classes_expected(import));
@@ -97,11 +97,11 @@ static const char *add_ticks(const struct sheet_row *row, const struct people_ta
         const char *word = sheet_word_in(&text, row_cell(&view, 0));
         const struct hardship *named = people_class_called(row->import, word);
         bool is_grade = sheet_ends(word, MSG_CELL_GRADES) > 0 &&
-                        sheet_find(word, MSG_TITLE_NOT_ALL) == NULL &&
+                        sheet_find(word, MSG_TITLE_NOT_ALL) == nullptr &&
                         WORD_IS_MADE_OF(row->import, word, GRAMMAR_NUMBERS, MSG_CELL_GRADES,
                                         MSG_CELL_PLAIN_FACTS);
         if (is_grade || sheet_is_among(word, MSG_CELL_YES) || str_equal(word, "1") ||
-            (named != NULL && str_equal(named->id, table->columns[i].class_id))) {
+            (named != nullptr && str_equal(named->id, table->columns[i].class_id))) {
             classes = classes_with(classes, table->columns[i].class_id, true, row->import->arena);
         } else {
             row_mistake(&view, 0, IT(row->import, MSG_CELL_TICK));
@@ -115,17 +115,17 @@ static const char *add_ticks(const struct sheet_row *row, const struct people_ta
 /* Returns the first blank that is not beside a dot, as those of 古丽 · 艾山 are, or NULL. */
 static const char *find_parting_blank(const char *text)
 {
-    const char *blank = NULL;
+    const char *blank = nullptr;
     bool has_dot = false;
     for (size_t bytes = 0; *text != '\0'; text += bytes) {
         bool is_gap = person_name_fold_point(utf8_next(text, strnlen(text, 4), &bytes)) == 0;
-        if (!is_gap && blank != NULL && !has_dot) {
+        if (!is_gap && blank != nullptr && !has_dot) {
             return blank;
         }
         has_dot = is_gap && (has_dot || *text != ' ');
-        blank = *text != ' ' ? NULL : blank != NULL ? blank : text;
+        blank = *text != ' ' ? nullptr : blank != nullptr ? blank : text;
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Two words of two characters or more are two names; 李 梅 is one. */
@@ -135,10 +135,10 @@ static bool has_several_names(const char *text, const char *word)
     size_t bytes = 0;
     bool is_chinese = utf8_is_chinese(utf8_next(text, strlen(text), &bytes));
     if (!is_chinese) {
-        return strpbrk(word, ";/+") != NULL;
+        return strpbrk(word, ";/+") != nullptr;
     }
-    return strpbrk(word, ",;/+") != NULL || sheet_longest_number(word) >= 7 ||
-           (blank != NULL && (size_t)(blank - text) > bytes && strchr(word, '(') == NULL &&
+    return strpbrk(word, ",;/+") != nullptr || sheet_longest_number(word) >= 7 ||
+           (blank != nullptr && (size_t)(blank - text) > bytes && strchr(word, '(') == nullptr &&
             utf8_count(blank + 1) > 1);
 }
 
@@ -148,7 +148,7 @@ static const char *take_name(const struct sheet_row *row)
     struct cell_text text;
     const char *word = sheet_word_in(&text, row_cell(row, FIELD_NAME));
     char *bracket = strchr(text.word, '(');
-    bool has_departed = sheet_find(word, MSG_CELL_DEPARTED) != NULL;
+    bool has_departed = sheet_find(word, MSG_CELL_DEPARTED) != nullptr;
     if (cell_at(row, row->at[FIELD_NAME]).is_struck) {
         row_remark(row, FIELD_NAME, MSG_CELL_STRUCK_NAME);
         return "";
@@ -161,18 +161,18 @@ static const char *take_name(const struct sheet_row *row)
         row_mistake(row, FIELD_NAME, IT(row->import, MSG_CELL_ONE_NAME));
         return "";
     }
-    if (bracket != NULL) {
+    if (bracket != nullptr) {
         *bracket = '\0';
     }
     /* The English words also occur within names. */
-    has_departed = has_departed && (bracket != NULL || (unsigned char)word[0] >= 0x80);
+    has_departed = has_departed && (bracket != nullptr || (unsigned char)word[0] >= 0x80);
     if (has_departed || word[0] == '\0' || sheet_is_among(word, MSG_CELL_VACANT) ||
         sheet_is_among(word, MSG_CELL_LET) || sheet_is_among(word, MSG_CELL_NO_SPOUSE)) {
         row_remark(row, FIELD_NAME, MSG_CELL_NO_RESIDENT);
         return "";
     }
-    if (sheet_find(word, MSG_CELL_MASKED) != NULL || sheet_ends(word, MSG_CELL_KIN) > 0 ||
-        ((unsigned char)word[0] >= 0x80 && people_class_called(row->import, word) != NULL)) {
+    if (sheet_find(word, MSG_CELL_MASKED) != nullptr || sheet_ends(word, MSG_CELL_KIN) > 0 ||
+        ((unsigned char)word[0] >= 0x80 && people_class_called(row->import, word) != nullptr)) {
         row_mistake(row, FIELD_NAME, IT(row->import, MSG_CELL_REAL_NAME));
         return "";
     }
@@ -180,14 +180,14 @@ static const char *take_name(const struct sheet_row *row)
     if (name[0] != '\0' && !grammar_is_name(word)) {
         row_remark(row, FIELD_NAME, MSG_CELL_ODD_NAME);
     }
-    if (bracket == NULL || name[0] == '\0') {
+    if (bracket == nullptr || name[0] == '\0') {
         understand(row, FIELD_NAME);
         return name;
     }
     row_remark(row, FIELD_NAME, MSG_CELL_NAME_WORDS);
     size_t len = strcspn(name, "(");
     const char *wide = strstr(name, "\xEF\xBC\x88"); /* the full-width bracket */
-    len = wide != NULL && (size_t)(wide - name) < len ? (size_t)(wide - name) : len;
+    len = wide != nullptr && (size_t)(wide - name) < len ? (size_t)(wide - name) : len;
     return arena_strndup(row->import->arena, name, len - (len > 0 && name[len - 1] == ' '));
 }
 
@@ -202,8 +202,8 @@ static const char *decode_sex(const struct sheet_row *row, const char *word)
     const char *heading = sheet_cell(row->sheet, row->header, (size_t)row->at[FIELD_SEX]).text;
     const char *list = strchr(sheet_word_in(&text, heading), '(');
     const char *at =
-        list != NULL && ascii_count_digits(list + 1) == 1 ? strchr(list, word[0]) : NULL;
-    if (at == NULL) {
+        list != nullptr && ascii_count_digits(list + 1) == 1 ? strchr(list, word[0]) : nullptr;
+    if (at == nullptr) {
         return word;
     }
     at += 1 + strspn(at + 1, "=:.-");
@@ -287,7 +287,7 @@ static void take_contact(const struct sheet_row *row, const struct people_table 
             continue;
         }
         const char *name = sheet_word_in(&word, row_cell(&view, FIELD_NAME));
-        if (((unsigned char)name[0] >= 0x80 && sheet_find(name, MSG_CELL_DEPARTED) != NULL) ||
+        if (((unsigned char)name[0] >= 0x80 && sheet_find(name, MSG_CELL_DEPARTED) != nullptr) ||
             sheet_is_among(name, MSG_CELL_DEPARTED) || sheet_is_among(name, MSG_CELL_NO_SPOUSE)) {
             row_remark(&view, FIELD_NAME, MSG_CELL_CONTACT_DEPARTED);
         } else {
@@ -353,14 +353,14 @@ static enum use read_note(const struct sheet_row *view, const struct people_tabl
 {
     struct cell_text text;
     const char *word = sheet_word_in(&text, row_cell(view, 0));
-    bool has_departed = sheet_find(word, MSG_CELL_DEPARTED) != NULL;
+    bool has_departed = sheet_find(word, MSG_CELL_DEPARTED) != nullptr;
     if (sheet_is_among(word, MSG_CELL_VACANT) ||
-        (has_departed && sheet_find(word, MSG_CELL_RELATIVES) == NULL)) {
+        (has_departed && sheet_find(word, MSG_CELL_RELATIVES) == nullptr)) {
         row_remark(view, 0, MSG_CELL_NO_RESIDENT);
         return USE_NOBODY;
     }
     bool is_let = sheet_is_among(word, MSG_CELL_LET);
-    if (has_departed || sheet_find(word, MSG_CELL_AWAY) != NULL ||
+    if (has_departed || sheet_find(word, MSG_CELL_AWAY) != nullptr ||
         (is_let && table->main->role != PARTY_OWNER)) {
         row_remark(view, 0, MSG_CELL_NOTE_DOUBT);
     } else if (people_class_is_mentioned(view->import, row_cell(view, 0))) {
@@ -417,7 +417,7 @@ static const struct party *first_member(const struct people_table *table)
             return &table->parties[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Beside a column of members, the head's name labels a household of several rows. It is a resident
@@ -425,7 +425,7 @@ static const struct party *first_member(const struct people_table *table)
 static bool is_head_a_label(const struct sheet_row *row, const struct party *head,
                             const struct party *member)
 {
-    enum { HOUSEHOLD_ROWS_MOST = 30 };
+    constexpr int HOUSEHOLD_ROWS_MOST = 30;
     size_t heads = (size_t)head->at[FIELD_NAME], members = (size_t)member->at[FIELD_NAME];
     const char *name = sheet_cell(row->sheet, row->row, heads).text;
     bool has_member = sheet_cell(row->sheet, row->row, members).text[0] != '\0';
@@ -473,22 +473,23 @@ static const int *resident_columns(const struct sheet_row *row, const struct peo
     struct sheet_row view = row_with(row, party->at);
     const char *name = row_cell(&view, FIELD_NAME);
     if (name[0] == '\0' || !is_resident_role(table, party)) {
-        return NULL;
+        return nullptr;
     }
     if (use == USE_LET && (party->is_spouse ? main : party)->role == PARTY_OWNER) {
         row_remark(&view, FIELD_NAME, MSG_CELL_OWNER_AWAY);
         settle_unread(row, party);
-        return NULL;
+        return nullptr;
     }
-    if (party == main && member != NULL && is_head_a_label(row, main, member)) {
+    if (party == main && member != nullptr && is_head_a_label(row, main, member)) {
         settle_unread(row, party);
-        return NULL;
+        return nullptr;
     }
     if (cell_at(row, party->at[FIELD_NAME]).is_merged) {
         row_remark(&view, FIELD_NAME, MSG_CELL_MERGED);
-        return NULL;
+        return nullptr;
     }
-    if (party == main && member != NULL && cell_at(row, member->at[FIELD_NAME]).text[0] == '\0') {
+    if (party == main && member != nullptr &&
+        cell_at(row, member->at[FIELD_NAME]).text[0] == '\0') {
         return joined(row, main, member);
     }
     return party != main && person_name_equal(name, cell_at(row, main->at[FIELD_NAME]).text)
@@ -564,7 +565,7 @@ static void settle_row(const struct sheet_row *row, const struct people_table *t
 void people_row_read(const struct sheet_row *row, const struct people_table *table,
                      const struct people_titles *titles)
 {
-    struct address address = {0};
+    struct address address = {};
     enum use use = read_notes(row, table);
     size_t before = row->import->people->n;
     bool is_first = true, is_placed = false;
@@ -575,7 +576,7 @@ void people_row_read(const struct sheet_row *row, const struct people_table *tab
     for (const struct party *party = table->parties; party < table->parties + table->n; party++) {
         struct sheet_row view = row_with(row, resident_columns(row, table, party, use));
         struct person_details details = details_none;
-        if (view.at == NULL || (details.name = take_name(&view))[0] == '\0') {
+        if (view.at == nullptr || (details.name = take_name(&view))[0] == '\0') {
             continue;
         }
         is_placed = is_first ? row_address(row, &titles->place, &address) : is_placed;
@@ -586,11 +587,11 @@ void people_row_read(const struct sheet_row *row, const struct people_table *tab
         /* What the row says without naming anyone is about its first resident. */
         bool has_no_class =
             details.classes[0] == '\0' && cell_at(row, view.at[FIELD_CLASSES]).text[0] != '\0';
-        if (is_first && titles->class_id != NULL && !has_no_class &&
+        if (is_first && titles->class_id != nullptr && !has_no_class &&
             (party == table->main || table->main->role == PARTY_HEAD)) {
             details.classes =
                 classes_with(details.classes, titles->class_id, true, row->import->arena);
-        } else if (titles->class_id != NULL &&
+        } else if (titles->class_id != nullptr &&
                    cell_at(row, view.at[FIELD_CLASSES]).text[0] == '\0') {
             row_remark(&view, FIELD_NAME, MSG_CELL_CLASS_NOT_SHARED);
         }

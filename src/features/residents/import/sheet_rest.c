@@ -24,11 +24,11 @@ static const char *find_own_text(const char *word, enum msg text)
     struct cell_text own;
     for (int lang = 0; lang < LANG_COUNT; lang++) {
         const char *at = strstr(word, sheet_word_in(&own, text_get((enum lang)lang, text)));
-        if (at != NULL && strlen(at) == strlen(own.word)) {
+        if (at != nullptr && strlen(at) == strlen(own.word)) {
             return at;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 size_t people_find_export_stamp(const struct sheet *sheet)
@@ -36,8 +36,8 @@ size_t people_find_export_stamp(const struct sheet *sheet)
     struct cell_text word;
     for (size_t row = sheet->rows; row-- > 0;) {
         const char *text = sheet_cell(sheet, row, 0).text;
-        if (strchr(text, ':') != NULL &&
-            find_own_text(sheet_word_in(&word, text), MSG_RESPONSE_DESTROY) != NULL) {
+        if (strchr(text, ':') != nullptr &&
+            find_own_text(sheet_word_in(&word, text), MSG_RESPONSE_DESTROY) != nullptr) {
             return row;
         }
     }
@@ -107,7 +107,7 @@ static void note_left_out(const struct sheet_row *row)
 {
     struct lookup *left_out = &row->import->people->left_out;
     uint64_t key = name_key(row_cell(row, FIELD_NAME));
-    if (lookup_next(left_out, key, NULL) == NULL) {
+    if (lookup_next(left_out, key, nullptr) == nullptr) {
         struct sheet_row *kept = arena_alloc(row->import->arena, sizeof *kept);
         *kept = *row;
         lookup_add(left_out, key, kept);
@@ -121,8 +121,8 @@ void people_left_out_tell(struct import *import)
     for (size_t i = 0; i < people->n && import->plan.lines[IMPORT_MISTAKE].n == 0; i++) {
         struct listed_person *one = &people->all[i];
         const struct lookup_link *link =
-            lookup_next(&people->left_out, name_key(one->details.name), NULL);
-        if (link != NULL) {
+            lookup_next(&people->left_out, name_key(one->details.name), nullptr);
+        if (link != nullptr) {
             const char *place = row_place(link->item, FIELD_NAME);
             import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
                         IF(import, MSG_CELL_ALSO_LEFT_OUT, one->details.name, place));
@@ -165,7 +165,7 @@ static bool has_legend(const struct workbook *book)
     for (const struct sheet *sheet = book->sheets; sheet < book->sheets + book->n; sheet++) {
         for (size_t i = 0; i < sheet->rows * sheet->columns; i++) {
             const char *text = sheet->cells[i].text;
-            if (text != NULL && sheet_find(text, MSG_CELL_COLOURS) != NULL) {
+            if (text != nullptr && sheet_find(text, MSG_CELL_COLOURS) != nullptr) {
                 return true;
             }
         }
@@ -186,7 +186,7 @@ static void tell_colours(struct import *import, const struct sheet *sheet, size_
                          bool *is_told)
 {
     struct people_reading *people = import->people;
-    size_t counts[UINT8_MAX + 1] = {0}, all = 0, most = 0;
+    size_t counts[UINT8_MAX + 1] = {}, all = 0, most = 0;
     for (size_t row = 0; row < sheet->rows; row++) {
         if (is_entry_text(import, sheet, row, column)) {
             size_t count = ++counts[sheet_cell(sheet, row, column).colour];
@@ -214,7 +214,7 @@ static void tell_colours(struct import *import, const struct sheet *sheet, size_
 /* A place or a class says something about the rows below, so it must not be passed over. */
 static bool would_matter(struct import *import, const char *word)
 {
-    struct whereabouts place = {0};
+    struct whereabouts place = {};
     return whereabouts_read(import, word, &place) || people_class_is_mentioned(import, word);
 }
 
@@ -239,8 +239,8 @@ static void tell_cell(struct import *import, const struct sheet *sheet, size_t r
     if (has_people && find_own_text(word, MSG_PEOPLE_IN_HOSPITAL) == word) {
         account_remark(import, row, column, MSG_CELL_IN_HOSPITAL);
     } else if (has_people) {
-        bool has_left =
-            sheet_find(word, MSG_CELL_DEPARTED) != NULL || sheet_find(word, MSG_CELL_AWAY) != NULL;
+        bool has_left = sheet_find(word, MSG_CELL_DEPARTED) != nullptr ||
+                        sheet_find(word, MSG_CELL_AWAY) != nullptr;
         account_remark(import, row, column, has_left ? MSG_CELL_NOTE_DOUBT : MSG_CELL_UNKNOWN);
     } else if (!grammar_is_title(import, word) ||
                (!account_has(import, row, column, MARK_TITLE) && would_matter(import, word))) {

@@ -65,7 +65,8 @@ static void attend(struct application *a)
         mark_used(a, row_text(body, "person"));
     }
     /* An event that a later import replaces comes back unchanged if that import is undone. */
-    if (a->kind != OP_RESIDENT && !(a->kind == OP_RECAP && json_object_get(body, "was") != NULL)) {
+    if (a->kind != OP_RESIDENT &&
+        !(a->kind == OP_RECAP && json_object_get(body, "was") != nullptr)) {
         mark_used(a, row_text(body, "event"));
     }
 }
@@ -92,7 +93,7 @@ static const struct derived_row derived[] = {
 static const struct due_kind due[] = {{IMPORT_UNDO_DUE, import_undo_run_due, due_run_by},
                                       {QUICK_COPY_DUE, quick_copy_forget_marks, reset_marks},
                                       {0}};
-static const struct sheet_kind *const sheets[] = {&sheet_of_people, &sheet_of_buildings, NULL};
+static const struct sheet_kind *const sheets[] = {&sheet_of_people, &sheet_of_buildings, nullptr};
 const struct mechanism mechanism_import = {.ops = ops,
                                            .sheets = sheets,
                                            .derived = derived,

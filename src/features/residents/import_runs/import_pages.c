@@ -15,7 +15,7 @@
 #include "features/residents/pick.h"
 #include "lib/db/columns.h"
 
-enum { REMINDED_DAYS = 7 };
+constexpr int REMINDED_DAYS = 7;
 
 /* ---- words ---- */
 
@@ -140,14 +140,14 @@ static bool is_seen(const struct ledger_call *call, const struct import_run *run
 
 static void show_list(struct ledger_call *call)
 {
-    struct import_run *runs = NULL;
+    struct import_run *runs = nullptr;
     size_t all = import_run_list(call->store, call->station, call->arena, &runs), n = 0;
     for (size_t i = 0; i < all; i++) {
         if (is_seen(call, &runs[i])) {
             runs[n++] = runs[i];
         }
     }
-    ledger_title(call, say(call, MSG_IMPORTS_TITLE), NULL);
+    ledger_title(call, say(call, MSG_IMPORTS_TITLE), nullptr);
     struct slice slice = pick_slice(call, n, IMPORTS_PATH "/page", call->args[1]);
     for (size_t i = slice.from; i < slice.to; i++) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
@@ -159,7 +159,8 @@ static void show_list(struct ledger_call *call)
     }
     if (n == 0) {
         ledger_note(call, OUTLINE_INFO,
-                    say(call, call->keys != NULL ? MSG_IMPORTS_NONE : MSG_IMPORTS_OFFLINE), NULL);
+                    say(call, call->keys != nullptr ? MSG_IMPORTS_NONE : MSG_IMPORTS_OFFLINE),
+                    nullptr);
     }
     call->page.up = "people";
 }
@@ -172,7 +173,7 @@ static void add_kept(struct ledger_call *call, const struct import_run *run, con
     }
     ledger_heading(call, say(call, MSG_IMPORTS_KEPT));
     struct slice slice = pick_slice(call, kept, path, call->args[1]);
-    struct outline_part *rows = NULL;
+    struct outline_part *rows = nullptr;
     size_t n = import_words_kept(call, run, slice.from, slice.to - slice.from, &rows);
     for (size_t i = 0; i < n; i++) {
         ledger_add(call, rows[i]);
@@ -194,12 +195,12 @@ static void show_run(struct ledger_call *call, const struct import_run *run)
         json_t *body = json_pack("{ss ss}", "station", run->station, "undo", run->id);
         ledger_note(call, OUTLINE_CAUTION, say(call, MSG_IMPORTS_UNDO_SURE, run->done),
                     import_words_undo(call, run));
-        ledger_add(call,
-                   (struct outline_part){.kind = OUTLINE_MAIN,
-                                         .id = "import.sure",
-                                         .label = say(call, MSG_IMPORTS_UNDO),
-                                         .deed = ledger_deed(call, OP_IMPORT_UNDO, body, NULL, path,
-                                                             say(call, MSG_IMPORTS_UNDO_BEGUN))});
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_MAIN,
+                             .id = "import.sure",
+                             .label = say(call, MSG_IMPORTS_UNDO),
+                             .deed = ledger_deed(call, OP_IMPORT_UNDO, body, nullptr, path,
+                                                 say(call, MSG_IMPORTS_UNDO_BEGUN))});
         return;
     }
     ledger_add(call, import_words_state(call, run));
@@ -211,7 +212,7 @@ static void show_run(struct ledger_call *call, const struct import_run *run)
     if (may) {
         add_tool(call, "import.undo", MSG_IMPORTS_UNDO, LP(call, "%s/undo", path));
     } else if (run->state < IMPORT_UNDOING) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_IMPORTS_UNDO_WHO, IMPORT_UNDO_DAYS), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_IMPORTS_UNDO_WHO, IMPORT_UNDO_DAYS), nullptr);
     }
     add_kept(call, run, path);
     call->page.up = IMPORTS_PATH;
@@ -235,9 +236,8 @@ static bool show(struct ledger_call *call)
 }
 
 /* The register's first page leads here. */
-static void offer(struct ledger_call *call)
+static void offer([[maybe_unused]] struct ledger_call *call)
 {
-    (void)call;
 }
 
 /* A later import by the same person is taken for the remedy. */

@@ -12,7 +12,7 @@
 #include "features/residents/import_log.h"
 #include "lib/db/columns.h"
 
-enum { SLICE_ROWS = 300 };
+constexpr int SLICE_ROWS = 300;
 
 /* ---- asking for it ---- */
 
@@ -30,7 +30,7 @@ static bool may_undo(struct store *store, const struct import_run *run, const st
                  may ? run->id : "");
     while (query_next(query)) {
         const struct estate *estate = catalogue_find_estate(catalogue, query_text(query, 0));
-        matter.is_of_own_grid = estate != NULL && member_has_grid(member, estate->grid);
+        matter.is_of_own_grid = estate != nullptr && member_has_grid(member, estate->grid);
         may = may &&
               (query_text(query, 0)[0] == '\0' || member_may(member->role, RIGHT_CARE, &matter));
     }
@@ -40,7 +40,7 @@ static bool may_undo(struct store *store, const struct import_run *run, const st
 enum reason import_undo_why_not(struct store *store, const struct import_run *run,
                                 const struct member *member, instant now)
 {
-    if (member != NULL && !may_undo(store, run, member)) {
+    if (member != nullptr && !may_undo(store, run, member)) {
         return REASON_NO_RIGHT;
     }
     return run->state >= IMPORT_UNDOING || now - run->at >= IMPORT_UNDO_DAYS * (instant)DAY_S
@@ -53,14 +53,14 @@ void import_undo_judge(struct application *a)
 {
     struct member member;
     struct import_run run;
-    bool is_signed = a->context->member != NULL;
+    bool is_signed = a->context->member != nullptr;
     enum reason reason = REASON_NONE;
     if (is_signed && !right_signer(a, &member)) {
         reason = REASON_NO_RIGHT;
     } else if (is_hub(a->store)) {
         bool is_known = import_run_find(a->store, row_text(a->body.json, "undo"), &run) &&
                         str_equal(run.station, a->body.station);
-        const struct member *signer = is_signed ? &member : NULL;
+        const struct member *signer = is_signed ? &member : nullptr;
         reason = is_known ? import_undo_why_not(a->store, &run, signer, a->judged_at)
                           : REASON_NOT_ALLOWED_NOW;
     }
@@ -92,7 +92,7 @@ struct row {
 static void erase(struct application *a, int64_t op)
 {
     struct db *db = a->store->db;
-    struct op_id id = {0};
+    struct op_id id = {};
     if (a->store->is_rebuilding) {
         return;
     }
@@ -139,7 +139,7 @@ static bool revert_row(struct application *a, const struct import_run *run, cons
         return revert_resident(a, run, row);
     }
     if (str_equal(row->kind, "building") && !row->is_used) {
-        json_auto_t *was = json_loads(row->was, 0, NULL);
+        json_auto_t *was = json_loads(row->was, 0, nullptr);
         people_put_building(a, was);
     }
     return !row->is_used;
@@ -177,7 +177,7 @@ static bool next_row(struct store *store, const char *id, struct arena *arena, s
 
 void import_revert_effect(struct application *a)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct import_run run;
     struct row row;
     if (!import_run_find(a->store, row_text(a->body.json, "undo"), &run)) {
@@ -219,15 +219,15 @@ bool import_undo_step(struct store *store, const char *id)
     }
     json_t *body =
         json_pack("{ss si si}", "undo", id, "rows", SLICE_ROWS, "is_late", (int)is_late(store, id));
-    if (people_enter(store, NULL, OP_IMPORT_REVERT, body, NULL, NULL, &verdict) != OK ||
+    if (people_enter(store, nullptr, OP_IMPORT_REVERT, body, nullptr, nullptr, &verdict) != OK ||
         is_undoing(store, id, &run)) {
         return true;
     }
     return run.batch[0] != '\0' &&
-           people_enter(store, NULL, OP_SUPPLEMENT_DROP,
+           people_enter(store, nullptr, OP_SUPPLEMENT_DROP,
                         json_pack("{ss ss ss ss si}", "station", run.station, "batch", run.batch,
                                   "undo", id, "by", run.undone_by, "restores", 1),
-                        NULL, NULL, &verdict) != OK;
+                        nullptr, nullptr, &verdict) != OK;
 }
 
 void import_undo_run_due(struct store *store, const struct due_row *due, instant now)

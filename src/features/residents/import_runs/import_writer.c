@@ -45,8 +45,8 @@ void import_writer_prepare(struct import_writer *writer)
     const struct import_step *step = writer->next;
     arena_reset(&writer->slice_arena);
     writer->slices++;
-    for (size_t i = 0; i < IMPORT_SLICE_ROWS && step != NULL; i++, step = step->next) {
-        if (step->personal != NULL) {
+    for (size_t i = 0; i < IMPORT_SLICE_ROWS && step != nullptr; i++, step = step->next) {
+        if (step->personal != nullptr) {
             size_t len = strlen(step->personal);
             unsigned char *box = arena_alloc(&writer->slice_arena, len + SEAL_OVERHEAD);
             personal_seal(writer->env, key, step->personal, len, box);
@@ -68,7 +68,7 @@ static bool is_overtaken(const struct import_writer *writer, struct store *store
 
 static void note_edits(struct import_writer *writer, struct store *store)
 {
-    SCOPED_SECRET_ARENA scratch = {0};
+    SCOPED_SECRET_ARENA scratch = {};
     struct quick_reader reader = {store, writer->request.keys, writer->key};
     struct query *query = db_query(store->db,
                                    "SELECT n, kind = 'building', body FROM op WHERE n > ?1"
@@ -79,7 +79,7 @@ static void note_edits(struct import_writer *writer, struct store *store)
         struct person_details details = {.name = ""};
         if (query_int(query, 1) != 0 ||
             quick_reader_open(&reader, query_int(query, 0), &scratch, &details)) {
-            json_auto_t *body = json_loads(query_text(query, 2), 0, NULL);
+            json_auto_t *body = json_loads(query_text(query, 2), 0, nullptr);
             uint64_t subject = import_subject(body, details.name);
             buf_append(&writer->edited, &subject, sizeof subject);
         }
@@ -92,7 +92,7 @@ static bool is_outdated(const struct import_writer *writer, struct store *store,
                         const struct import_step *step)
 {
     struct person person;
-    if (step->person != NULL) {
+    if (step->person != nullptr) {
         return !people_find(store, step->person, &person) || person_has_ended(&person);
     }
     for (size_t at = 0; at < writer->edited.len; at += sizeof step->subject) {
@@ -107,12 +107,12 @@ static bool is_outdated(const struct import_writer *writer, struct store *store,
 
 static const char *member_id(const struct import_writer *writer)
 {
-    return writer->request.member != NULL ? writer->request.member->id : NULL;
+    return writer->request.member != nullptr ? writer->request.member->id : nullptr;
 }
 
 static enum status begin(struct import_writer *writer, struct store *store)
 {
-    const char *by = member_id(writer) != NULL ? member_id(writer) : "";
+    const char *by = member_id(writer) != nullptr ? member_id(writer) : "";
     instant since = writer->env->wall(writer->env->ctx) - IMPORT_UNDO_DAYS * (instant)DAY_S;
     json_t *body =
         json_pack("{ss ss ss sI}", "station", writer->request.station, "file", writer->file,
@@ -127,10 +127,10 @@ static enum status begin(struct import_writer *writer, struct store *store)
         json_object_set_new(body, "resume", json_string(writer->id));
         query_end(query);
     }
-    struct op_id id = {0};
+    struct op_id id = {};
     struct verdict verdict;
     enum status status =
-        people_enter(store, member_id(writer), OP_IMPORT_BEGIN, body, NULL, &id, &verdict);
+        people_enter(store, member_id(writer), OP_IMPORT_BEGIN, body, nullptr, &id, &verdict);
     hex_encode(id.bytes, sizeof id.bytes, writer->attempt);
     if (writer->id[0] == '\0') {
         str_copy(writer->id, sizeof writer->id, writer->attempt);
@@ -146,22 +146,22 @@ static enum status write_step(struct import_writer *writer, struct store *store,
                                     .by_staff = true,
                                     .member = member_id(writer)};
     struct verdict verdict;
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     buf_printf(&body, "{\"import\":\"%s\"", writer->attempt);
-    if (context.member != NULL) {
+    if (context.member != nullptr) {
         put_text(&body, "by", context.member);
     }
     buf_printf(&body, ",%s", step->body + 1);
     enum status status =
         store_submit_as(store, step->kind, body.data, writer->ids,
-                        step->personal != NULL ? envelope : NULL, &context, &verdict);
+                        step->personal != nullptr ? envelope : nullptr, &context, &verdict);
     char id[PERSON_ID_SIZE];
     struct person person;
     hex_encode(writer->ids->bytes, sizeof writer->ids->bytes, id);
     if (status != OK || verdict.code != VERDICT_ACCEPTED) {
         writer->skipped++;
-    } else if (step->details != NULL &&
-               people_find(store, step->person != NULL ? step->person : id, &person)) {
+    } else if (step->details != nullptr &&
+               people_find(store, step->person != nullptr ? step->person : id, &person)) {
         quick_copy_put(store, &writer->key, &person, step->details);
     }
     return status;
@@ -174,7 +174,7 @@ enum status import_writer_write(struct import_writer *writer, struct store *stor
     }
     note_edits(writer, store);
     enum status status = writer->attempt[0] == '\0' ? begin(writer, store) : OK;
-    for (size_t i = 0; status == OK && i < IMPORT_SLICE_ROWS && writer->next != NULL; i++) {
+    for (size_t i = 0; status == OK && i < IMPORT_SLICE_ROWS && writer->next != nullptr; i++) {
         if (is_outdated(writer, store, writer->next)) {
             writer->skipped++;
         } else {
@@ -183,10 +183,11 @@ enum status import_writer_write(struct import_writer *writer, struct store *stor
         writer->next = writer->next->next;
         writer->ids++;
     }
-    if (status == OK && writer->next == NULL) {
+    if (status == OK && writer->next == nullptr) {
         struct verdict verdict;
-        status = people_enter(store, member_id(writer), OP_IMPORT_END,
-                              json_pack("{ss}", "import", writer->attempt), NULL, NULL, &verdict);
+        status =
+            people_enter(store, member_id(writer), OP_IMPORT_END,
+                         json_pack("{ss}", "import", writer->attempt), nullptr, nullptr, &verdict);
         writer->is_finished = true;
     }
     writer->seen = db_int(store->db, 0, "SELECT max(n) FROM op", "");

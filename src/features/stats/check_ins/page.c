@@ -11,7 +11,7 @@
 /* A single kiosk's column would only repeat the total. */
 static const struct check_in_kiosk *list_columns(const struct check_in_tally *tally)
 {
-    return tally->kiosks->next != NULL ? tally->kiosks : NULL;
+    return tally->kiosks->next != nullptr ? tally->kiosks : nullptr;
 }
 
 static void put_number_column(struct ledger_call *call, const char *label)
@@ -25,8 +25,8 @@ static void put_row(struct ledger_call *call, const struct check_in_tally *tally
 {
     row.kind = OUTLINE_ROW;
     ledger_add(call, row);
-    ledger_value(call, LN(call, check_ins_sum(tally, NULL, first, last)));
-    for (const struct check_in_kiosk *one = list_columns(tally); one != NULL; one = one->next) {
+    ledger_value(call, LN(call, check_ins_sum(tally, nullptr, first, last)));
+    for (const struct check_in_kiosk *one = list_columns(tally); one != nullptr; one = one->next) {
         ledger_value(call, LN(call, check_ins_sum(tally, one, first, last)));
     }
 }
@@ -37,7 +37,7 @@ static void put_table(struct ledger_call *call, const struct check_in_tally *tal
     day_number end = day_of_instant(tally->last_at > call->now ? tally->last_at : call->now);
     ledger_column(call, say(call, is_by_day ? MSG_CHECK_INS_DAY : MSG_CHECK_INS_MONTH));
     put_number_column(call, say(call, MSG_CHECK_INS_COUNT));
-    for (const struct check_in_kiosk *one = list_columns(tally); one != NULL; one = one->next) {
+    for (const struct check_in_kiosk *one = list_columns(tally); one != nullptr; one = one->next) {
         put_number_column(call, kiosk_name(call->store, call->arena, call->lang, one->id));
     }
     put_row(call, tally, (struct outline_part){.label = say(call, MSG_CHECK_INS_TOTAL)},
@@ -79,8 +79,8 @@ static bool show(struct ledger_call *call)
     figures_offer_months(call, months, CHECK_INS_PATH, "");
     ledger_heading(call, LP(call, "%s · %s", text_in(station->name, call->lang),
                             months_words(months, call->lang, call->arena)));
-    if (tally.kiosks == NULL) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_CHECK_INS_NONE), NULL);
+    if (tally.kiosks == nullptr) {
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CHECK_INS_NONE), nullptr);
     } else {
         ledger_offer_export(call, say(call, MSG_TABLE_EXPORT));
         put_table(call, &tally);

@@ -16,12 +16,12 @@ struct check_in_tally check_ins_read(struct store *store, const char *station, s
                                      struct arena *arena)
 {
     struct check_in_tally tally = {.period = period};
-    struct check_in_kiosk *kiosk = NULL, **end = &tally.kiosks;
+    struct check_in_kiosk *kiosk = nullptr, **end = &tally.kiosks;
     struct query *query =
         db_query(store->db, BY_KIOSK_AND_DAY, "sii", station, instant_of_day(period.first, 0),
                  instant_of_day(period.last, DAY_S));
     while (query_next(query)) {
-        if (kiosk == NULL || !str_equal(kiosk->id, query_text(query, 0))) {
+        if (kiosk == nullptr || !str_equal(kiosk->id, query_text(query, 0))) {
             kiosk = *end = arena_alloc(arena, sizeof *kiosk);
             kiosk->id = arena_strdup(arena, query_text(query, 0));
             kiosk->days =
@@ -40,8 +40,9 @@ int64_t check_ins_sum(const struct check_in_tally *tally, const struct check_in_
 {
     assert(first >= tally->period.first && last <= tally->period.last);
     int64_t sum = 0;
-    for (const struct check_in_kiosk *kiosk = tally->kiosks; kiosk != NULL; kiosk = kiosk->next) {
-        for (day_number day = first; (only == NULL || only == kiosk) && day <= last; day++) {
+    for (const struct check_in_kiosk *kiosk = tally->kiosks; kiosk != nullptr;
+         kiosk = kiosk->next) {
+        for (day_number day = first; (only == nullptr || only == kiosk) && day <= last; day++) {
             sum += kiosk->days[day - tally->period.first];
         }
     }

@@ -5,7 +5,7 @@
 
 bool on_time_divides(const struct figure *figure, const struct figure *whole)
 {
-    return figure->measure == MEASURE_SETTLED_IN_TIME && whole != NULL &&
+    return figure->measure == MEASURE_SETTLED_IN_TIME && whole != nullptr &&
            (whole->measure == MEASURE_SETTLED || whole->measure == MEASURE_DUE);
 }
 

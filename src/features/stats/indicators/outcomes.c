@@ -61,7 +61,7 @@ const struct figure *ending_find_figure(const struct count *count, const char *i
             return figure;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- parties ---- */
@@ -113,7 +113,7 @@ static struct party_figures begin_party(const struct count *count, struct query 
     const struct partner *partner = catalogue_find_partner(count->catalogue, party.id);
     if (party.id[0] == '\0') {
         party.name = say_in_both(MSG_OUTCOMES_OTHERS);
-    } else if (partner != NULL) {
+    } else if (partner != nullptr) {
         party.name = partner->name;
     } else {
         party.name = (struct text){arena_strdup(count->arena, query_text(row, AT_NAME)),
@@ -166,7 +166,7 @@ static int64_t measure_wait(struct query *row)
 const struct counted_job *parties_list_jobs(const struct count *count, struct months months)
 {
     struct arena *arena = count->arena;
-    const struct counted_job *list = NULL;
+    const struct counted_job *list = nullptr;
     struct query *row =
         db_query(count->store->db, JOB_ROWS, "sii", count->station, instant_of_day(months.first, 0),
                  instant_of_day(months.last + 1, 0));
@@ -206,11 +206,11 @@ struct parties parties_count(const struct count *count, struct months months)
 {
     struct db *db = count->store->db;
     instant from = instant_of_day(months.first, 0), until = instant_of_day(months.last + 1, 0);
-    struct buf all = {0}, waits = {0};
-    struct party_figures party = {0};
+    struct buf all = {}, waits = {};
+    struct party_figures party = {};
     struct query *row = db_query(db, JOB_ROWS, "sii", count->station, from, until);
     while (query_next(row)) {
-        if (party.id == NULL || !str_equal(party.id, query_text(row, AT_PARTY))) {
+        if (party.id == nullptr || !str_equal(party.id, query_text(row, AT_PARTY))) {
             party = begin_party(count, row);
             buf_append(&all, &party, sizeof party);
             buf_clear(&waits);
@@ -252,13 +252,13 @@ static const char *say_rate(const struct party_figures *party, struct arena *are
     struct amount rate =
         amount_divide(&share, (struct amount){.is_known = true, .n = party->on_time},
                       (struct amount){.is_known = true, .n = party->due});
-    return rate.is_known ? amount_number(&share, rate, arena) : NULL;
+    return rate.is_known ? amount_number(&share, rate, arena) : nullptr;
 }
 
 static const char *say_rating(const struct party_figures *party, struct arena *arena)
 {
     if (party->rated == 0) {
-        return NULL;
+        return nullptr;
     }
     int64_t tenths = (20 * party->stars + party->rated) / (2 * party->rated);
     return arena_printf(arena, "%" PRId64 ".%d", tenths / 10, (int)(tenths % 10));
@@ -281,7 +281,7 @@ const char *party_number(const struct party_figures *party, enum party_column co
         return say_rating(party, arena);
     }
     if (column == PARTY_MINUTES && party->accepted == 0) {
-        return NULL;
+        return nullptr;
     }
     return text_number(arena, numbers[column]);
 }

@@ -25,7 +25,7 @@ static void put_cell(struct ledger_call *call, int column, const char *label)
 {
     ledger_add(call, (struct outline_part){.kind = OUTLINE_CELL,
                                            .column = column,
-                                           .label = label != NULL ? label : "\u2014"});
+                                           .label = label != nullptr ? label : "\u2014"});
 }
 
 static void put_parties(struct ledger_call *call, struct parties parties)
@@ -53,7 +53,7 @@ void view_put_outcomes(const struct figures_view *view)
     if (parties.n > 0) {
         put_parties(call, parties);
     } else {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_OUTCOMES_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_OUTCOMES_NONE), nullptr);
     }
 }
 

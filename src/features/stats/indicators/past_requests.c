@@ -130,7 +130,8 @@ struct counted_rows past_requests_list(const struct count *count, const struct f
                                        struct months months)
 {
     instant until = instant_of_day(months.last + 1, 0);
-    struct count *then = count_begin(count->store, NULL, count->station, until - 1, count->arena);
+    struct count *then =
+        count_begin(count->store, nullptr, count->station, until - 1, count->arena);
     struct reading *reading = arena_alloc(count->arena, sizeof *reading);
     *reading = (struct reading){.count = then, .measure = figure->measure};
     struct past_request request = {.row.ref = ""};

@@ -8,13 +8,13 @@ static const char *find_figure(const struct reference_target *target)
 {
     const struct figure *found =
         catalogue_find_figure(target->catalogue, target->station, target->id);
-    return found != NULL ? text_in(found->name, target->lang) : NULL;
+    return found != nullptr ? text_in(found->name, target->lang) : nullptr;
 }
 
 static const char *find_map(const struct reference_target *target)
 {
     const struct map *found = catalogue_find_map(target->catalogue, target->station, target->id);
-    return found != NULL ? text_in(found->name, target->lang) : NULL;
+    return found != nullptr ? text_in(found->name, target->lang) : nullptr;
 }
 
 static const struct reference_row references[] = {

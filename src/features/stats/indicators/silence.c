@@ -62,23 +62,23 @@ static const char *say_kiosk(const struct search *search, const struct silence *
         days = text_fmt(arena, asked->lang, MSG_FIGURES_DAYS, days,
                         text_date(arena, asked->lang, instant_of_day(last, 0)));
     }
-    return text_fmt(arena, asked->lang, MSG_FIGURES_SILENT,
-                    station != NULL ? text_in(station->name, asked->lang) : status->kiosk.station,
-                    kiosk_name(asked->store, arena, asked->lang, status->kiosk.id),
-                    arena_printf(arena, "%s %s",
-                                 text_date(arena, asked->lang, status->last_contact),
-                                 text_clock(arena, status->last_contact)),
-                    days);
+    return text_fmt(
+        arena, asked->lang, MSG_FIGURES_SILENT,
+        station != nullptr ? text_in(station->name, asked->lang) : status->kiosk.station,
+        kiosk_name(asked->store, arena, asked->lang, status->kiosk.id),
+        arena_printf(arena, "%s %s", text_date(arena, asked->lang, status->last_contact),
+                     text_clock(arena, status->last_contact)),
+        days);
 }
 
 const char *silence_say(struct silence_question question, struct arena *arena)
 {
     struct search search = {question, arena, {0}};
-    const char *all = NULL;
+    const char *all = nullptr;
     fleet_each(question.store, keep_if_silent, &search);
     for (size_t i = 0; i < search.silent.len / sizeof(struct silence); i++) {
         const char *one = say_kiosk(&search, (const struct silence *)search.silent.data + i);
-        all = all != NULL ? arena_printf(arena, "%s %s", all, one) : one;
+        all = all != nullptr ? arena_printf(arena, "%s %s", all, one) : one;
     }
     buf_fini(&search.silent);
     return all;

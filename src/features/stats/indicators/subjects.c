@@ -61,7 +61,7 @@ static void take_facts(struct arena *arena, const json_t *facts, struct version 
     const char **ids = arena_array(arena, json_array_size(members) + 1, sizeof *ids);
     for (size_t i = 0; i < json_array_size(members); i++) {
         const char *id = json_string_value(json_array_get(members, i));
-        ids[i] = arena_strdup(arena, id != NULL ? id : "");
+        ids[i] = arena_strdup(arena, id != nullptr ? id : "");
     }
     out->members = (struct id_list){ids, json_array_size(members)};
     out->subject.station = arena_strdup(arena, row_text(facts, "station"));
@@ -95,16 +95,16 @@ static void read_versions(struct subjects *subjects)
     while (query_next(query)) {
         struct version *version = arena_alloc(subjects->arena, sizeof *version);
         struct versioned_object *object = subjects->objects;
-        json_auto_t *facts = json_loads(query_text(query, VERSION_COLUMN_FACTS), 0, NULL);
+        json_auto_t *facts = json_loads(query_text(query, VERSION_COLUMN_FACTS), 0, nullptr);
         *version = (struct version){
             .op = query_int(query, VERSION_COLUMN_OP),
             .at = query_int(query, VERSION_COLUMN_AT),
-            .is_removal = facts == NULL,
+            .is_removal = facts == nullptr,
             .subject = {.kind = (enum content_kind)content_kind_parse(
                             query_text(query, VERSION_COLUMN_KIND)),
                         .id = arena_strdup(subjects->arena, query_text(query, VERSION_COLUMN_ID))}};
         take_facts(subjects->arena, facts, version);
-        if (object == NULL || object->latest->subject.kind != version->subject.kind ||
+        if (object == nullptr || object->latest->subject.kind != version->subject.kind ||
             !str_equal(object->latest->subject.id, version->subject.id)) {
             object = arena_alloc(subjects->arena, sizeof *object);
             *object = (struct versioned_object){.next = subjects->objects};
@@ -128,7 +128,7 @@ static const struct version *version_before(const struct versioned_object *objec
                                             struct moment moment)
 {
     const struct version *version = object->latest;
-    while (version != NULL &&
+    while (version != nullptr &&
            (version->is_removal || version->at >= moment.at || version->op >= moment.op)) {
         version = version->earlier;
     }
@@ -160,7 +160,7 @@ static void add_current(const struct catalogue *catalogue, struct month_subjects
                                                 .id = series->id,
                                                 .station = series->station,
                                                 .category = series->category,
-                                                .occasion = occasion != NULL ? occasion->id : "",
+                                                .occasion = occasion != nullptr ? occasion->id : "",
                                                 .grid = series->grid,
                                                 .name = {"", ""},
                                                 .is_confidential = series->is_confidential};
@@ -174,7 +174,7 @@ static struct subject *find_in(const struct month_subjects *list, uint64_t kinds
             return &list->all[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void apply_version(const struct subjects *subjects, const struct versioned_object *object,
@@ -183,7 +183,7 @@ static void apply_version(const struct subjects *subjects, const struct versione
     const struct version *latest = object->latest, *then = version_before(object, month_end);
     struct subject *subject =
         find_in(list, UINT64_C(1) << latest->subject.kind, latest->subject.id);
-    if (subject == NULL && latest->is_removal && latest->earlier != NULL) {
+    if (subject == nullptr && latest->is_removal && latest->earlier != nullptr) {
         subject = &list->all[list->n++];
         *subject = latest->earlier->subject;
         subject->removed_by = latest->op;
@@ -192,10 +192,10 @@ static void apply_version(const struct subjects *subjects, const struct versione
                 retired_find_name(subjects->store, subject->kind, subject->id, "", subjects->arena);
         }
     }
-    if (subject == NULL || then == NULL) {
+    if (subject == nullptr || then == nullptr) {
         return;
     }
-    if (catalogue_find_category(subjects->catalogue, then->subject.category) != NULL) {
+    if (catalogue_find_category(subjects->catalogue, then->subject.category) != nullptr) {
         subject->category = then->subject.category;
     }
     for (size_t i = 0; i < subjects->catalogue->grids_len; i++) {
@@ -216,17 +216,17 @@ static void apply_occasion(const struct versioned_object *occasion, struct momen
         struct moment moment = {month_end.at,
                                 subject->removed_by != 0 ? subject->removed_by : INT64_MAX};
         const struct version *then =
-            subject->kind == CONTENT_SERIES ? version_before(occasion, moment) : NULL;
+            subject->kind == CONTENT_SERIES ? version_before(occasion, moment) : nullptr;
         bool is_replaced = latest->is_removal && subject->occasion[0] != '\0';
         const struct version *last =
             subject->kind == CONTENT_SERIES && subject->removed_by != 0
                 ? version_before(occasion, (struct moment){INT64_MAX, moment.op})
-                : NULL;
-        if (last != NULL && id_list_has(last->members, subject->id)) {
+                : nullptr;
+        if (last != nullptr && id_list_has(last->members, subject->id)) {
             subject->is_confidential = subject->is_confidential || last->subject.is_confidential;
-            then = then != NULL ? then : last;
+            then = then != nullptr ? then : last;
         }
-        if (then != NULL && !is_replaced && id_list_has(then->members, subject->id)) {
+        if (then != nullptr && !is_replaced && id_list_has(then->members, subject->id)) {
             subject->occasion = then->subject.id;
             subject->is_confidential = subject->is_confidential || then->subject.is_confidential;
         }
@@ -240,10 +240,10 @@ static const struct month_subjects *subjects_in(struct subjects *subjects, day_n
         read_versions(subjects);
     }
     struct month_subjects *list = subjects->months;
-    while (list != NULL && (day < list->month.first || day > list->month.last)) {
+    while (list != nullptr && (day < list->month.first || day > list->month.last)) {
         list = list->next;
     }
-    if (list != NULL) {
+    if (list != nullptr) {
         return list;
     }
     list = arena_alloc(subjects->arena, sizeof *list);
@@ -295,15 +295,15 @@ static bool counts_for_category(const struct month_subjects *list, const struct 
 static bool was_named_until_removed(const struct subjects *subjects, const struct figure *figure,
                                     const struct subject *subject)
 {
-    const char *id = figure->selects_as != NULL ? figure->selects_as : figure->id;
+    const char *id = figure->selects_as != nullptr ? figure->selects_as : figure->id;
     for (const struct versioned_object *one = subjects->objects;
-         subject->removed_by != 0 && one != NULL; one = one->next) {
+         subject->removed_by != 0 && one != nullptr; one = one->next) {
         const struct subject *object = &one->latest->subject;
         if (object->kind == CONTENT_FIGURE && str_equal(object->id, id)) {
             const struct version *then =
                 version_before(one, (struct moment){INT64_MAX, subject->removed_by});
-            return then != NULL && (id_list_has(then->members, subject->id) ||
-                                    id_list_has(then->members, subject->occasion));
+            return then != nullptr && (id_list_has(then->members, subject->id) ||
+                                       id_list_has(then->members, subject->occasion));
         }
     }
     return false;
@@ -329,12 +329,12 @@ struct id_list subjects_of_figure(struct subjects *subjects, const struct figure
     for (const struct subject *one = list->all; one < list->all + list->n; one++) {
         const struct request_kind *form = (KIND(REQUEST) | KIND(JOT)) >> one->kind & 1
                                               ? catalogue_find_request(catalogue, one->id)
-                                              : NULL;
+                                              : nullptr;
         bool is_secret = is_public && one->removed_by != 0 && one->is_confidential;
         if ((kinds >> one->kind & 1) != 0 && !is_secret &&
             ((id_list_has(figure->of, one->category) && counts_for_category(list, one)) ||
              id_list_has(figure->of, one->occasion) ||
-             (form != NULL && id_list_has(figure->of, form->replaces)) ||
+             (form != nullptr && id_list_has(figure->of, form->replaces)) ||
              was_named_until_removed(subjects, figure, one))) {
             ids[n++] = one->id;
         }

@@ -12,7 +12,7 @@
 #include "features/stats/indicators/row_totals.h"
 
 /* In January the page offers last year, and compares it with the year before. */
-enum { REFRESHED_MONTHS = 2 * A_YEAR + 1 };
+constexpr int REFRESHED_MONTHS = 2 * A_YEAR + 1;
 
 /* What a month's sums were counted from. */
 struct basis {
@@ -46,16 +46,16 @@ struct key_cache {
 struct key_cache *key_cache_create(void)
 {
     struct key_cache *cache = xalloc(sizeof *cache);
-    pthread_mutex_init(&cache->mutex, NULL);
+    pthread_mutex_init(&cache->mutex, nullptr);
     return cache;
 }
 
 void key_cache_destroy(struct key_cache *cache)
 {
-    while (cache->stations != NULL) {
+    while (cache->stations != nullptr) {
         SCOPED_FREE struct kept_station *station = cache->stations;
         cache->stations = station->next;
-        while (station->months != NULL) {
+        while (station->months != nullptr) {
             SCOPED_FREE struct kept_month *month = station->months;
             station->months = month->next;
             free(month->sums);
@@ -71,19 +71,19 @@ void key_cache_destroy(struct key_cache *cache)
 static struct kept_month *find_month(struct key_cache *cache, const char *id, day_number first)
 {
     struct kept_station *station = cache->stations;
-    while (station != NULL && !str_equal(station->id, id)) {
+    while (station != nullptr && !str_equal(station->id, id)) {
         station = station->next;
     }
-    if (station == NULL) {
+    if (station == nullptr) {
         station = xalloc(sizeof *station);
         *station = (struct kept_station){.id = xstrdup(id), .next = cache->stations};
         cache->stations = station;
     }
     struct kept_month *month = station->months;
-    while (month != NULL && month->first != first) {
+    while (month != nullptr && month->first != first) {
         month = month->next;
     }
-    if (month == NULL) {
+    if (month == nullptr) {
         month = xalloc(sizeof *month);
         *month = (struct kept_month){.first = first, .next = station->months};
         station->months = month;
@@ -116,12 +116,12 @@ static void read_month(struct key_cache *cache, const struct key_station *statio
     pthread_mutex_lock(&cache->mutex);
     struct kept_month *kept = find_month(cache, station->id, month.first);
     struct basis then = kept->basis;
-    bool is_same = kept->sums != NULL && kept->regions == regions && then.terms == basis.terms &&
+    bool is_same = kept->sums != nullptr && kept->regions == regions && then.terms == basis.terms &&
                    then.stamp == basis.stamp;
-    struct buf own = {0};
+    struct buf own = {};
     if (is_same) {
         memcpy(out, kept->sums, size);
-        buf_append(&own, kept->totals.data, totals != NULL ? kept->totals.len : 0);
+        buf_append(&own, kept->totals.data, totals != nullptr ? kept->totals.len : 0);
     }
     pthread_mutex_unlock(&cache->mutex);
     bool is_stale = !is_same || has_time_mattered(station, month, then.at);
@@ -139,7 +139,7 @@ static void read_month(struct key_cache *cache, const struct key_station *statio
         buf_append(&kept->totals, own.data, own.len);
         pthread_mutex_unlock(&cache->mutex);
     }
-    if (totals != NULL) {
+    if (totals != nullptr) {
         buf_append(totals, own.data, own.len);
     }
     buf_fini(&own);
@@ -148,7 +148,7 @@ static void read_month(struct key_cache *cache, const struct key_station *statio
 /* An imported amount of a whole quarter or year counts there, but in none of its months. */
 static bool is_sum_of_months(const struct key_station *station, struct months months)
 {
-    enum { LONGEST_MONTH_DAYS = 31 };
+    constexpr int LONGEST_MONTH_DAYS = 31;
     return months_count(months) == A_MONTH ||
            db_int(station->store->db, 0,
                   "SELECT 1 FROM supplement WHERE station = ?1 AND last_day >= ?2"
@@ -163,14 +163,14 @@ struct key_sums *key_cache_read(struct key_cache *cache, const struct key_statio
     size_t regions = key_station_count_regions(station);
     struct key_sums *total = arena_array(arena, regions, sizeof *total);
     if (!months_are_whole(months) || !is_sum_of_months(station, months)) {
-        key_station_count(station, months, total, NULL);
+        key_station_count(station, months, total, nullptr);
         return total;
     }
     struct key_sums *one = arena_array(arena, regions, sizeof *one);
     for (struct months month = months_around(months.first, A_MONTH);
          month.last <= months.last && month.first <= day_of_instant(station->now);
          month = months_move(month, 1)) {
-        read_month(cache, station, month, one, NULL);
+        read_month(cache, station, month, one, nullptr);
         for (size_t i = 0; i < regions; i++) {
             key_sums_add(&total[i], &one[i]);
         }
@@ -182,14 +182,14 @@ struct key_sums *key_cache_read(struct key_cache *cache, const struct key_statio
 static void append_days(const struct key_station *station, struct months days, struct buf *totals)
 {
     SCOPED_SECRET_ARENA arena = {};
-    row_totals_append(count_begin(station->store, NULL, station->id, station->now, &arena), days,
+    row_totals_append(count_begin(station->store, nullptr, station->id, station->now, &arena), days,
                       totals);
 }
 
 void key_cache_prepare_count(struct key_cache *cache, const struct key_station *station,
                              struct months months, struct count *count, struct arena *arena)
 {
-    SCOPED_BUF totals = {0};
+    SCOPED_BUF totals = {};
     struct key_sums *sums = arena_array(arena, key_station_count_regions(station), sizeof *sums);
     for (struct months month = months_around(months.first, A_MONTH); month.first <= months.last;
          month = months_move(month, 1)) {
@@ -206,10 +206,10 @@ void key_cache_prepare_count(struct key_cache *cache, const struct key_station *
 /* False: the catalogue has no station at that index. */
 static bool refresh_station(struct key_cache *cache, struct store *store, size_t index, instant now)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     store_hold(store);
     const struct catalogue *catalogue = store_catalogue(store);
-    bool is_there = catalogue != NULL && index < catalogue->stations_len;
+    bool is_there = catalogue != nullptr && index < catalogue->stations_len;
     if (is_there) {
         struct key_station station =
             key_station_begin(store, catalogue->stations[index].id, now, &arena);

@@ -67,7 +67,7 @@ static bool counts_the_same(const struct catalogue *catalogue, const char *stati
         return figure->share_of[0] == '\0';
     }
     const struct figure *whole = catalogue_find_figure(catalogue, station, figure->share_of);
-    return whole != NULL && whole->of.len == 0 &&
+    return whole != nullptr && whole->of.len == 0 &&
            (on_time_divides(figure, whole) || whole->measure == keys[keys[key].whole].measure);
 }
 
@@ -84,7 +84,7 @@ static void find_figures(struct key_station *station, const struct catalogue *ca
         }
     }
     const struct figure *rate = station->figures[KEY_ON_TIME_RATE];
-    if (rate != NULL) {
+    if (rate != nullptr) {
         station->figures[KEY_DUE] = count_on_time_part(station->count, rate, ON_TIME_DUE);
         station->figures[KEY_LATE] = count_on_time_part(station->count, rate, ON_TIME_LATE);
         station->figures[KEY_DELAYED] = count_on_time_part(station->count, rate, ON_TIME_DELAYED);
@@ -103,7 +103,7 @@ static uint64_t hash_terms(const struct key_station *station, const struct catal
         hash = hash_part(hash, query_text(kiosks, 0));
     }
     for (enum key_figure key = 0; key < KEY_SUMS; key++) {
-        hash = hash_part(hash, station->figures[key] != NULL ? station->figures[key]->id : "");
+        hash = hash_part(hash, station->figures[key] != nullptr ? station->figures[key]->id : "");
     }
     for (size_t i = 0; i < station->grids.n; i++) {
         hash = hash_part(hash, station->grids.all[i]->id);
@@ -124,7 +124,7 @@ struct key_station key_station_begin(struct store *store, const char *id, instan
 {
     const struct catalogue *catalogue = store_catalogue(store);
     struct key_station station = {.store = store, .id = id, .now = now};
-    station.count = count_begin(store, NULL, id, now, arena);
+    station.count = count_begin(store, nullptr, id, now, arena);
     station.grids = count_grids(station.count);
     find_figures(&station, catalogue);
     station.terms = hash_terms(&station, catalogue);
@@ -156,10 +156,10 @@ void key_amount_add(struct amount *sum, struct amount more)
 void key_station_count(const struct key_station *station, struct months months,
                        struct key_sums *out, struct buf *totals)
 {
-    SCOPED_SECRET_ARENA arena = {0};
-    struct count *count = count_begin(station->store, NULL, station->id, station->now, &arena);
+    SCOPED_SECRET_ARENA arena = {};
+    struct count *count = count_begin(station->store, nullptr, station->id, station->now, &arena);
     for (enum key_figure key = 0; key < KEY_SERVICES; key++) {
-        struct figure figure = keys[key].takes_entries && station->figures[key] != NULL
+        struct figure figure = keys[key].takes_entries && station->figures[key] != nullptr
                                    ? *station->figures[key]
                                    : build_in(keys[key].measure, false);
         for (size_t i = 0; i < key_station_count_regions(station); i++) {
@@ -168,12 +168,12 @@ void key_station_count(const struct key_station *station, struct months months,
         }
     }
     for (size_t i = 0; i < key_station_count_regions(station); i++) {
-        out[i].of[KEY_SERVICES] = (struct amount){0};
+        out[i].of[KEY_SERVICES] = (struct amount){};
         for (size_t part = 0; part < KEY_SERVICE_PARTS; part++) {
             key_amount_add(&out[i].of[KEY_SERVICES], out[i].of[key_service_parts[part]]);
         }
     }
-    if (totals != NULL) {
+    if (totals != nullptr) {
         row_totals_append(count, months, totals);
     }
 }
@@ -192,8 +192,8 @@ struct amount key_amount(const struct key_station *station, const struct key_sum
         return sums->of[key];
     }
     struct figure plain = build_in(keys[key].measure, true);
-    const struct figure *figure = station != NULL ? station->figures[key] : NULL;
-    return amount_divide(figure != NULL ? figure : &plain, sums->of[keys[key].part],
+    const struct figure *figure = station != nullptr ? station->figures[key] : nullptr;
+    return amount_divide(figure != nullptr ? figure : &plain, sums->of[keys[key].part],
                          sums->of[keys[key].whole]);
 }
 

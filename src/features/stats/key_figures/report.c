@@ -5,7 +5,7 @@
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/say.h"
 
-enum { EM_STATION = 8 };
+constexpr int EM_STATION = 8;
 
 /* The stations that share one sheet of the statistics report. The sheet's table has a column for
  * their total, and then one for each station. */
@@ -17,7 +17,7 @@ struct group {
 
 const struct report *key_report_find(const struct catalogue *catalogue, const char *station)
 {
-    const struct report *first = NULL;
+    const struct report *first = nullptr;
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_REPORT); i++) {
         const struct report *report = &catalogue_reports(catalogue)[i];
         bool has_grids = false;
@@ -27,7 +27,7 @@ const struct report *key_report_find(const struct catalogue *catalogue, const ch
         if (catalogue_is_for(report->station, station) && !has_grids) {
             return report;
         }
-        first = first == NULL && catalogue_is_for(report->station, station) ? report : first;
+        first = first == nullptr && catalogue_is_for(report->station, station) ? report : first;
     }
     return first;
 }
@@ -81,7 +81,7 @@ static void end_sheet(struct making *making, const struct group *group)
 
 static struct key_sums add_up(const struct group *group)
 {
-    struct key_sums total = {0};
+    struct key_sums total = {};
     for (size_t i = 0; i < group->n; i++) {
         key_sums_add(&total, &group->rows[i]->sums);
     }
@@ -102,9 +102,10 @@ static void put_key(struct making *making, const struct group *group, enum key_f
     struct key_sums total = add_up(group);
     struct paper_cell *cells = add_line(making, group, say(making, key_name(key)),
                                         key >= KEY_SUMS ? "%" : say(making, unit));
-    cells[0] = making_amount(making, &figure, key_amount(NULL, &total, key));
+    cells[0] = making_amount(making, &figure, key_amount(nullptr, &total, key));
     for (size_t i = 0; group->n > 1 && i < group->n; i++) {
-        cells[1 + i] = making_amount(making, &figure, key_amount(NULL, &group->rows[i]->sums, key));
+        cells[1 + i] =
+            making_amount(making, &figure, key_amount(nullptr, &group->rows[i]->sums, key));
     }
 }
 
@@ -119,7 +120,7 @@ static const struct figure *find_figure(const struct making *making, const struc
 
 static bool count_alike(const struct figure *a, const struct figure *b)
 {
-    return a == NULL || b == NULL
+    return a == nullptr || b == nullptr
                ? a == b
                : a->measure == b->measure && a->of.len == b->of.len && a->has_age == b->has_age &&
                      a->age_from == b->age_from && a->age_to == b->age_to &&
@@ -134,7 +135,7 @@ static bool are_alike(const struct making *making, const struct key_row *one,
 {
     const struct report *a = key_report_find(making->catalogue, one->station->id);
     const struct report *b = key_report_find(making->catalogue, other->station->id);
-    if (a == NULL || b == NULL || a->rows_len != b->rows_len) {
+    if (a == nullptr || b == nullptr || a->rows_len != b->rows_len) {
         return a == b;
     }
     bool is_alike = str_equal(a->name.zh, b->name.zh);
@@ -163,16 +164,16 @@ static void count_station(struct making *making, const struct group *group, size
 {
     const struct paper_order *order = making->order;
     const struct key_row *row = group->rows[index];
-    SCOPED_SECRET_ARENA read = {0};
+    SCOPED_SECRET_ARENA read = {};
     struct count *count =
         count_begin(order->store, order->keys, row->station->id, order->now, &read);
     for (size_t i = 0; i < n; i++) {
-        if (lines[i].cells == NULL) {
+        if (lines[i].cells == nullptr) {
             continue;
         }
         const struct figure *figure = find_figure(making, row, i);
         struct amount own = count_amount(count, figure, order->months, WHOLE_STATION);
-        struct amount part = own, whole = {0};
+        struct amount part = own, whole = {};
         if (figure->share_of[0] != '\0') {
             count_share_parts(count, figure, order->months, WHOLE_STATION, &part, &whole);
         }
@@ -188,9 +189,9 @@ static void count_station(struct making *making, const struct group *group, size
 static struct paper_cell *add_form_line(struct making *making, const struct group *group,
                                         const struct report_row *row, const struct figure *figure)
 {
-    bool has_own_name = figure == NULL || !text_is_empty(row->name);
+    bool has_own_name = figure == nullptr || !text_is_empty(row->name);
     const char *name = making_copy(making, has_own_name ? row->name : figure->name);
-    const char *unit = figure != NULL ? figure_unit_words(figure, making->lang) : "";
+    const char *unit = figure != nullptr ? figure_unit_words(figure, making->lang) : "";
     struct paper_cell *numbers = add_line(making, group, name, arena_strdup(making->arena, unit));
     struct paper_cell *cells = group->table->last->cells;
     if (row->is_heading) {
@@ -200,7 +201,7 @@ static struct paper_cell *add_form_line(struct making *making, const struct grou
     } else if (row->code[0] != '\0') {
         cells[0].text = arena_strdup(making->arena, row->code);
     }
-    return row->is_heading || figure == NULL ? NULL : numbers;
+    return row->is_heading || figure == nullptr ? nullptr : numbers;
 }
 
 static void put_form(struct making *making, struct group *group, const struct report *report)
@@ -219,14 +220,14 @@ static void put_form(struct making *making, struct group *group, const struct re
         count_station(making, group, i, lines, report->rows_len);
     }
     for (size_t i = 0; group->n > 1 && i < report->rows_len; i++) {
-        if (lines[i].cells != NULL) {
+        if (lines[i].cells != nullptr) {
             const struct figure *figure = find_figure(making, group->rows[0], i);
             struct amount total = figure->share_of[0] != '\0'
                                       ? amount_divide(figure, lines[i].part, lines[i].whole)
                                       : lines[i].part;
             total.attention = ATTENTION_NONE;
             lines[i].cells[0] =
-                making_amount(making, figure, lines[i].has_gap ? (struct amount){0} : total);
+                making_amount(making, figure, lines[i].has_gap ? (struct amount){} : total);
         }
     }
 }
@@ -237,7 +238,7 @@ static void put_group(struct making *making, struct group *group)
         KEY_CHECK_INS, KEY_LOANS,   KEY_HAND_OUTS,    KEY_EVENTS, KEY_ATTENDANCE,
         KEY_FILED,     KEY_SETTLED, KEY_ON_TIME_RATE, KEY_RATED,  KEY_SATISFACTION};
     const struct report *report = key_report_find(making->catalogue, group->rows[0]->station->id);
-    if (report != NULL) {
+    if (report != nullptr) {
         put_form(making, group, report);
     } else {
         begin_sheet(making, group, say(making, MSG_TREND_REPORT), false);
@@ -248,14 +249,14 @@ static void put_group(struct making *making, struct group *group)
     struct key_sums total = add_up(group);
     const char *apart = ratings_say_apart(total.of[KEY_RATED], total.of[KEY_SATISFIED],
                                           making->lang, making->arena);
-    if (apart != NULL) {
+    if (apart != nullptr) {
         making_note(making, apart);
     }
     if (group->n > 1) {
         making_note(making, say(making, MSG_TREND_TOTAL_NOTE));
     }
     end_sheet(making, group);
-    if (report != NULL) {
+    if (report != nullptr) {
         form_add_signs(making, report);
     }
 }
@@ -273,7 +274,7 @@ static void put_own_form(struct making *making, const struct key_summary *summar
                          const struct report *report)
 {
     const struct paper_order *order = making->order;
-    SCOPED_SECRET_ARENA read = {0};
+    SCOPED_SECRET_ARENA read = {};
     making->count = count_begin(order->store, order->keys, order->station, order->now, &read);
     for (size_t i = 0; i < report->columns_len; i++) {
         struct months months = form_find_months(order, report->columns[i].span);
@@ -283,7 +284,7 @@ static void put_own_form(struct making *making, const struct key_summary *summar
         }
     }
     form_add(making, report);
-    making->count = NULL;
+    making->count = nullptr;
 }
 
 size_t key_report_add(struct making *making, const struct key_summary *summary)
@@ -294,7 +295,7 @@ size_t key_report_add(struct making *making, const struct key_summary *summary)
     making->document->author = station[0] != '\0'
                                    ? making_copy(making, summary->rows[0].station->name)
                                    : say(making, MSG_TREND_STREET);
-    if (station[0] != '\0' && key_report_find(making->catalogue, station) != NULL) {
+    if (station[0] != '\0' && key_report_find(making->catalogue, station) != nullptr) {
         put_own_form(making, summary, key_report_find(making->catalogue, station));
         return 1;
     }

@@ -29,7 +29,7 @@ static void put_row(struct making *making, struct paper_table *table, const stru
     const struct figure figure = {.share_of = ""};
     struct paper_cell *cell = making_row(making, table), *end = cell + table->columns_len;
     (cell++)->text = making_copy(making, use->station->name);
-    if (name != NULL) {
+    if (name != nullptr) {
         (cell++)->text = name;
     }
     for (; cell < end; cell++, numbers++) {
@@ -61,18 +61,18 @@ static void put_things(struct making *making, const struct use_station *all, siz
 {
     static const enum msg opened[] = {MSG_USE_OPENED, MSG_USE_OPENED_N};
     static const enum msg forms[] = {MSG_USE_FORM, MSG_USE_BEGUN, MSG_USE_SENT};
-    struct paper_table *table = NULL;
+    struct paper_table *table = nullptr;
     for (const struct use_station *use = all; use < all + n; use++) {
         const struct use_thing *things = are_forms ? use->forms : use->opened;
         for (size_t i = 0; i < (are_forms ? use->forms_n : use->opened_n); i++) {
-            if (table == NULL) {
+            if (table == nullptr) {
                 table = begin_table(making, are_forms ? forms : opened, are_forms ? 3 : 2, 2);
             }
             put_row(making, table, use, things[i].name,
                     (const int64_t[]){things[i].n, things[i].sent});
         }
     }
-    if (table != NULL && !are_forms) {
+    if (table != nullptr && !are_forms) {
         making_note(making, say(making, MSG_USE_ERRANDS_NOTE, USE_ERRAND_LEAST));
     }
 }
@@ -87,10 +87,10 @@ void use_sheet_add(struct making *making)
     const struct use_station *all = use_read(&question, making->arena, &n);
     (void)making_sheet_of_months(making, say(making, MSG_USE_SHEET));
     put_kiosks(making, all, n);
-    making_heading(making, say(making, MSG_USE_WAYS), NULL);
+    making_heading(making, say(making, MSG_USE_WAYS), nullptr);
     struct paper_table *table = begin_table(making, ways, USE_WAYS, 1);
     for (size_t i = 0; i < n; i++) {
-        put_row(making, table, &all[i], NULL, all[i].ways);
+        put_row(making, table, &all[i], nullptr, all[i].ways);
     }
     put_things(making, all, n, false);
     put_things(making, all, n, true);

@@ -61,11 +61,11 @@ static void settle_total(struct import *import, struct table_amount *total,
         }
     }
     if (parts > 0 && amounts_agree(total->figure, total->n, sum, parts)) {
-        total->figure = NULL;
+        total->figure = nullptr;
     } else if (total->n > sum && !measure_is_stock(total->figure->measure)) {
         for (size_t i = 0; i < n; i++) {
             if (is_alike(total, &all[i]) && all[i].grid[0] != '\0') {
-                all[i].figure = NULL;
+                all[i].figure = nullptr;
             }
         }
         if (sum > 0) {
@@ -85,18 +85,18 @@ void own_report_settle(struct import *import, size_t first)
         for (size_t k = 0; k < i; k++) {
             if (is_alike(&all[k], &all[i]) && all[k].n == all[i].n &&
                 str_equal(all[k].grid, all[i].grid)) {
-                all[i].figure = NULL;
+                all[i].figure = nullptr;
             }
         }
     }
     for (size_t i = 0; i < n; i++) {
-        if (all[i].figure != NULL && all[i].grid[0] == '\0') {
+        if (all[i].figure != nullptr && all[i].grid[0] == '\0') {
             settle_total(import, &all[i], all, n);
         }
     }
     gathered->amounts_len = first;
     for (size_t i = 0; i < n; i++) {
-        if (all[i].figure != NULL) {
+        if (all[i].figure != nullptr) {
             gathered->amounts[gathered->amounts_len++] = all[i];
         }
     }

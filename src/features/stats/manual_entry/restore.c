@@ -9,7 +9,7 @@
 #include "core/store/internal.h"
 #include "features/teams/recap.h"
 
-enum { ID_SIZE = 2 * OP_ID_SIZE + 1 };
+constexpr int ID_SIZE = 2 * OP_ID_SIZE + 1;
 
 struct entry {
     int64_t op;
@@ -31,7 +31,7 @@ static bool read_entry(struct store *store, const char *hex, int64_t before, str
         return false;
     }
     *out = (struct entry){query_int(query, 0), query_int(query, 1),
-                          json_loads(query_text(query, 2), 0, NULL)};
+                          json_loads(query_text(query, 2), 0, nullptr)};
     query_end(query);
     return true;
 }
@@ -77,7 +77,7 @@ static void restore_before(struct application *a, const char *newest)
 
 void supplement_restore_replaced(struct application *a, const char *batch)
 {
-    SCOPED_BUF ids = {0};
+    SCOPED_BUF ids = {};
     /* The amounts that the import still has, and its ops that only removed an amount. */
     struct query *query =
         db_query(a->store->db,

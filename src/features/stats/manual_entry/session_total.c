@@ -22,7 +22,7 @@
 #include "features/teams/recap.h"
 #include "features/teams/unrecorded.h"
 
-enum { PEOPLE_DIGITS = 4, PEOPLE_MAX = 9999 };
+constexpr int PEOPLE_DIGITS = 4, PEOPLE_MAX = 9999;
 
 static bool has_id(struct id_list list, const char *id)
 {
@@ -41,7 +41,7 @@ const struct figure *session_total_find_typed(struct store *store, const struct 
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const char *station = plan->series->station;
     day_number day = day_of_instant(plan->starts_at);
-    const struct figure *found = NULL;
+    const struct figure *found = nullptr;
     struct query *query = db_query(
         store->db,
         SUPPLEMENT_COLUMNS " WHERE station = ?1 AND last_day = ?2 AND batch = '' ORDER BY id", "si",
@@ -49,9 +49,9 @@ const struct figure *session_total_find_typed(struct store *store, const struct 
     while (query_next(query)) {
         struct supplement one = supplement_read(query, arena);
         const struct figure *figure = catalogue_find_figure(catalogue, station, one.figure);
-        if (figure == NULL || str_equal(one.figure, except) ||
+        if (figure == nullptr || str_equal(one.figure, except) ||
             (figure->measure != MEASURE_ATTENDANCE &&
-             (figure->measure != MEASURE_EVENTS || found != NULL))) {
+             (figure->measure != MEASURE_EVENTS || found != nullptr))) {
             continue;
         }
         struct subjects *subjects =
@@ -107,16 +107,16 @@ const char *session_total_ask(struct ledger_call *call, const struct figure *fig
     struct count *count =
         count_begin(call->store, call->keys, call->station, call->now, call->arena);
     struct id_list selected = subjects_of_figure(count->subjects, figure, day, false);
-    struct buf options = {0};
+    struct buf options = {};
     const struct series *series;
-    for (size_t i = 0; (series = timetable_programme_at(call->catalogue, i)) != NULL; i++) {
+    for (size_t i = 0; (series = timetable_programme_at(call->catalogue, i)) != nullptr; i++) {
         if (!series->is_room && str_equal(series->station, call->station) &&
             (figure->of.len == 0 || has_id(selected, series->id))) {
             add_sessions(call, series, day, &options);
         }
     }
     if (options.len == 0) {
-        return NULL;
+        return nullptr;
     }
     /* The id names the day, so the form asks again when the day changes. */
     struct ledger_option other = {.id = teams_date(call, day),
@@ -124,8 +124,8 @@ const char *session_total_ask(struct ledger_call *call, const struct figure *fig
     qsort(options.data, options.len / sizeof other, sizeof other, compare_times);
     buf_append(&options, &other, sizeof other);
     const char *stored = other.id;
-    if (first != NULL) {
-        stored = first[0] != '\0' ? first : NULL;
+    if (first != nullptr) {
+        stored = first[0] != '\0' ? first : nullptr;
     }
     const char *id =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
@@ -138,7 +138,7 @@ const char *session_total_ask(struct ledger_call *call, const struct figure *fig
                                                  .options = (const void *)options.data,
                                                  .options_len = options.len / sizeof other});
     buf_fini(&options);
-    return str_equal(id, other.id) ? NULL : id;
+    return str_equal(id, other.id) ? nullptr : id;
 }
 
 static json_t *list_teams(const char *ids)
@@ -154,7 +154,7 @@ static json_t *list_teams(const char *ids)
 static int64_t count_people(struct ledger_call *call, const char *session)
 {
     struct recap record;
-    struct unrecorded ticked = {0};
+    struct unrecorded ticked = {};
     if (recap_find(call->store, session, call->arena, &record) && record.minutes > 0) {
         return record.came;
     }
@@ -166,12 +166,12 @@ int64_t session_total_ask_people(struct ledger_call *call, const char *session)
 {
     int64_t counted = count_people(call, session), people = 0;
     const char *typed = ledger_field(
-        call,
-        (struct ledger_field){.kind = LEDGER_FIELD_NUMBER,
-                              .name = "people",
-                              .label = say(call, MSG_ATTENDANCE_HOW_MANY),
-                              .stored = counted > 0 ? LP(call, "%lld", (long long)counted) : NULL,
-                              .most = PEOPLE_DIGITS});
+        call, (struct ledger_field){.kind = LEDGER_FIELD_NUMBER,
+                                    .name = "people",
+                                    .label = say(call, MSG_ATTENDANCE_HOW_MANY),
+                                    .stored = counted > 0 ? LP(call, "%lld", (long long)counted)
+                                                          : nullptr,
+                                    .most = PEOPLE_DIGITS});
     if (!str_to_int(typed + strspn(typed, "0"), 1, PEOPLE_MAX, &people)) {
         ledger_field_error(call, "people", say(call, MSG_SUPPLEMENT_NEEDS_AMOUNT));
     }
@@ -181,7 +181,7 @@ int64_t session_total_ask_people(struct ledger_call *call, const char *session)
 struct ledger_deed *session_total_record(struct ledger_call *call, const char *session,
                                          const char *field, int64_t total)
 {
-    struct session_plan plan = {0};
+    struct session_plan plan = {};
     (void)catalogue_find_session(call->catalogue, session, &plan);
     struct recap was = {.day = day_of_instant(plan.starts_at), .words = "", .teams = ""};
     bool is_recorded = recap_find(call->store, session, call->arena, &was) && was.minutes > 0;
@@ -198,6 +198,6 @@ struct ledger_deed *session_total_record(struct ledger_call *call, const char *s
     if (is_recorded && was.is_imported) {
         json_object_set_new(body, "imported", json_true());
     }
-    return ledger_deed(call, OP_RECAP, body, NULL, LP(call, "events/one/%s", session),
+    return ledger_deed(call, OP_RECAP, body, nullptr, LP(call, "events/one/%s", session),
                        say(call, MSG_RECAP_SAVED));
 }

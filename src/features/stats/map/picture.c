@@ -6,16 +6,16 @@
 struct map_picture map_picture_of(const struct catalogue *catalogue,
                                   const struct outline_part *part)
 {
-    struct map_picture picture = {0};
+    struct map_picture picture = {};
     for (size_t i = 0;
-         catalogue != NULL && part->icon != NULL && i < catalogue_len(catalogue, CONTENT_MAP);
+         catalogue != nullptr && part->icon != nullptr && i < catalogue_len(catalogue, CONTENT_MAP);
          i++) {
         const struct map *map = &catalogue_maps(catalogue)[i];
         if (!str_equal(map->id, part->icon)) {
             continue;
         }
         const struct photo *photo = catalogue_find_photo(catalogue, map->photo);
-        if (photo != NULL) {
+        if (photo != nullptr) {
             picture = (struct map_picture){photo->picture, photo->width, photo->height};
         }
         for (size_t k = 0; k < catalogue->plans_len; k++) {
@@ -25,5 +25,5 @@ struct map_picture map_picture_of(const struct catalogue *catalogue,
             }
         }
     }
-    return picture.width > 0 && picture.height > 0 ? picture : (struct map_picture){NULL, 4, 3};
+    return picture.width > 0 && picture.height > 0 ? picture : (struct map_picture){nullptr, 4, 3};
 }

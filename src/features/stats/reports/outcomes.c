@@ -15,7 +15,7 @@ static void put_endings(struct making *making)
     static const struct paper_head heads[] = {{MSG_PAPER_FIGURE, {EM_NAME, true}},
                                               {MSG_PAPER_VALUE, {EM_NUMBER, false}},
                                               {MSG_PAPER_DEFINITION, {3 * EM_NAME, true}}};
-    making_heading(making, say(making, MSG_OUTCOMES_ENDINGS), NULL);
+    making_heading(making, say(making, MSG_OUTCOMES_ENDINGS), nullptr);
     struct paper_table *table = making_table(making, 0);
     making_heads(making, table, heads, sizeof heads / sizeof heads[0]);
     for (enum ending ending = 0; ending < ENDINGS; ending++) {
@@ -31,8 +31,8 @@ static struct paper_cell make_cell(struct making *making, const struct party_fig
                                    enum party_column column)
 {
     const char *number = party_number(party, column, making->arena);
-    making->has_unknown = making->has_unknown || number == NULL;
-    if (number == NULL) {
+    making->has_unknown = making->has_unknown || number == nullptr;
+    if (number == nullptr) {
         return (struct paper_cell){.text = "\u2014", .kind = PAPER_UNKNOWN};
     }
     return (struct paper_cell){.text = number,
@@ -62,7 +62,7 @@ static void fill_sheet(struct making *making, struct parties parties)
 {
     making->has_supplement = making->has_unknown = making->has_attention = false;
     put_endings(making);
-    making_heading(making, say(making, MSG_OUTCOMES_PARTIES), NULL);
+    making_heading(making, say(making, MSG_OUTCOMES_PARTIES), nullptr);
     if (parties.n > 0) {
         fill_parties(making, making_table(making, 0), parties);
         making_note(making, say(making, MSG_OUTCOMES_NOTE_JOBS));

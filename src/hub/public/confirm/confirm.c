@@ -11,7 +11,7 @@
 #define FIELD_ASKED_AT "code.at"
 #define FIELD_SENT_TO "code.to" /* without FIELD_ASKED_AT: it was found to be no mobile number */
 
-enum { AGAIN_AFTER_S = MINUTE_S, FINE = 200 };
+constexpr int AGAIN_AFTER_S = MINUTE_S, FINE = 200;
 
 static const char *get_posted(const struct public_visit *visit, const char *name)
 {
@@ -48,7 +48,7 @@ static enum confirm_next ask_to_wait(struct confirm *confirm, const struct publi
 static enum confirm_next skip(struct confirm *confirm)
 {
     confirm->is_skipped = true;
-    confirm->error = NULL;
+    confirm->error = nullptr;
     confirm->asked_at = 0;
     return CONFIRM_PASSED;
 }
@@ -95,7 +95,7 @@ static enum confirm_next provide_code(struct confirm *confirm, struct public_vis
         bool is_probe = supply == CODES_FAILING &&
                         sent_codes_may_probe(html->store, visit->station->id, html->now);
         const char *none = text_get(html->lang, MSG_CONFIRM_CANNOT_SEND);
-        confirm->error = confirm->error != NULL
+        confirm->error = confirm->error != nullptr
                              ? arena_printf(html->arena, "%s %s", confirm->error, none)
                              : none;
         return is_probe ? begin_sending(confirm, visit, need) : CONFIRM_ASKS;
@@ -150,7 +150,7 @@ static enum confirm_next check(struct confirm *confirm, struct public_visit *vis
             return CONFIRM_PASSED;
         }
         (void)public_limits_take(visit->call->ctx, &attempt, 1);
-        confirm->error = is_changed ? NULL : text_get(html->lang, MSG_CONFIRM_WRONG);
+        confirm->error = is_changed ? nullptr : text_get(html->lang, MSG_CONFIRM_WRONG);
     }
     return provide_code(confirm, visit, need, was_asked_at);
 }
@@ -176,12 +176,12 @@ void confirm_send(struct confirm *confirm, struct public_visit *visit, struct st
         sent_codes_find(store, keys, confirm->phone, now, &confirm->codes);
     }
     /* After a mistake the time stays, as it does for a number that has a code already. */
-    confirm->asked_at = confirm->error == NULL ? now : confirm->asked_at;
+    confirm->asked_at = confirm->error == nullptr ? now : confirm->asked_at;
 }
 
 bool confirm_has_error(const struct confirm *confirm)
 {
-    return confirm->error != NULL;
+    return confirm->error != nullptr;
 }
 
 /* ---- the page ---- */
@@ -190,8 +190,8 @@ static void put_field(const struct confirm *confirm, struct public_visit *visit)
 {
     struct html *html = &visit->html;
     bool is_checked = confirm->is_waiting;
-    bool is_expected = is_checked && confirm->error == NULL;
-    const char *fate = NULL;
+    bool is_expected = is_checked && confirm->error == nullptr;
+    const char *fate = nullptr;
     html_hidden(html, FIELD_ASKED_AT, text_number(html->arena, confirm->asked_at));
     if (is_expected) {
         const char *sent = html_say(html, MSG_CONFIRM_SENT, text_phone(html->arena, confirm->phone),
@@ -202,15 +202,16 @@ static void put_field(const struct confirm *confirm, struct public_visit *visit)
                                                STATION_PAGES_PATH "%s/" CONFIRM_FATE_WORD "/%s",
                                                visit->station->id, confirm->codes.mark));
     }
-    html_field(html, &(struct web_field){.label = html_say(html, MSG_CONFIRM_CODE)},
-               html_format(
-                   html,
-                   "<input name=\"" FIELD_CODE "\" inputmode=\"numeric\" maxlength=\"6\""
-                   " autocomplete=\"one-time-code\"%a%a%a%a><small>%s</small>",
-                   html_attribute(html, "aria-describedby", is_checked ? "code-news" : NULL),
-                   html_attribute(html, "value", is_checked ? NULL : get_posted(visit, FIELD_CODE)),
-                   html_attribute(html, "data-fate", fate), html_flag(is_checked, "autofocus"),
-                   html_say(html, MSG_CONFIRM_AGAIN)));
+    html_field(
+        html, &(struct web_field){.label = html_say(html, MSG_CONFIRM_CODE)},
+        html_format(
+            html,
+            "<input name=\"" FIELD_CODE "\" inputmode=\"numeric\" maxlength=\"6\""
+            " autocomplete=\"one-time-code\"%a%a%a%a><small>%s</small>",
+            html_attribute(html, "aria-describedby", is_checked ? "code-news" : nullptr),
+            html_attribute(html, "value", is_checked ? nullptr : get_posted(visit, FIELD_CODE)),
+            html_attribute(html, "data-fate", fate), html_flag(is_checked, "autofocus"),
+            html_say(html, MSG_CONFIRM_AGAIN)));
 }
 
 /* Says so before the form is filled in. */
@@ -236,7 +237,7 @@ void confirm_put(const struct confirm *confirm, struct public_visit *visit, enum
     if (shown.phone[0] != '\0') {
         html_hidden(html, FIELD_SENT_TO, shown.phone);
     }
-    if (confirm->error != NULL) {
+    if (confirm->error != nullptr) {
         struct attributes more = shown.asked_at != 0 ? ATTRIBUTES(" id=\"code-news\"")
                                                      : ATTRIBUTES(" tabindex=\"-1\" autofocus");
         html_notice_box(html, (struct web_notice){"bad", html_format(html, "%s", confirm->error),
@@ -244,7 +245,7 @@ void confirm_put(const struct confirm *confirm, struct public_visit *visit, enum
     }
     if (shown.asked_at != 0) {
         put_field(&shown, visit);
-    } else if (confirm->error == NULL) {
+    } else if (confirm->error == nullptr) {
         put_warning(visit, need);
     }
     keys_wipe(&shown, sizeof shown);

@@ -89,24 +89,25 @@ static const char *name_typed(const struct phone_form *form, const struct field 
 {
     return field->kind == FIELD_TEXT || field->kind == FIELD_PLACE
                ? phone_in_name(&form->intake.call, field, field->kind == FIELD_PLACE ? "words" : "")
-               : NULL;
+               : nullptr;
 }
 
 static enum crisis find_posted(const struct phone_form *form)
 {
     enum crisis crisis = crisis_form_find(
-        phone_form_value(form, form->kind != NULL ? PHONE_IN_ADDITION : PHONE_IN_ANSWER));
-    for (size_t i = 0; form->kind != NULL && i < form->kind->fields_len; i++) {
+        phone_form_value(form, form->kind != nullptr ? PHONE_IN_ADDITION : PHONE_IN_ANSWER));
+    for (size_t i = 0; form->kind != nullptr && i < form->kind->fields_len; i++) {
         const char *name = name_typed(form, &form->kind->fields[i]);
-        crisis = name != NULL ? crisis_pick(crisis, crisis_form_find(phone_form_value(form, name)))
-                              : crisis;
+        crisis = name != nullptr
+                     ? crisis_pick(crisis, crisis_form_find(phone_form_value(form, name)))
+                     : crisis;
     }
     return crisis;
 }
 
 bool public_crisis_is_cry(const struct intent *intent)
 {
-    json_t *person = json_loads(intent->person.json, 0, NULL);
+    json_t *person = json_loads(intent->person.json, 0, nullptr);
     bool is_cry = crisis_is_danger(crisis_form_find_in_answers(person));
     json_decref(person);
     return is_cry;
@@ -125,7 +126,7 @@ static void begin_help(struct public_visit *visit, const char *station, const ch
 
 void public_crisis_put_for_field(struct public_visit *visit, const char *name)
 {
-    if (visit->station != NULL) {
+    if (visit->station != nullptr) {
         begin_help(visit, visit->station->id, "", name);
         html_write(&visit->html, "</div>\n");
     }
@@ -134,19 +135,19 @@ void public_crisis_put_for_field(struct public_visit *visit, const char *name)
 void public_crisis_put_in_form(struct public_visit *visit, const struct phone_form *form)
 {
     struct html *html = &visit->html;
-    bool has_question = form->kind == NULL && !text_is_empty(form->series->question);
+    bool has_question = form->kind == nullptr && !text_is_empty(form->series->question);
     const char *names = has_question                   ? " " PHONE_IN_ANSWER
                         : phone_form_takes_words(form) ? " " PHONE_IN_ADDITION
                                                        : "";
-    for (size_t i = 0; form->kind != NULL && i < form->kind->fields_len; i++) {
+    for (size_t i = 0; form->kind != nullptr && i < form->kind->fields_len; i++) {
         const char *name = name_typed(form, &form->kind->fields[i]);
-        names = name != NULL ? arena_printf(html->arena, "%s %s", names, name) : names;
+        names = name != nullptr ? arena_printf(html->arena, "%s %s", names, name) : names;
     }
     if (names[0] == '\0') {
         return;
     }
     begin_help(visit, form->station, has_question ? "" : form->kind->id, names + 1);
-    put_with_reading(visit, find_posted(form), form->kind, NULL);
+    put_with_reading(visit, find_posted(form), form->kind, nullptr);
     html_write(html, "</div>\n");
 }
 
@@ -164,7 +165,7 @@ enum route_next public_crisis_answer_check(struct public_visit *visit)
     put_with_reading(
         visit, crisis,
         catalogue_find_request(store_catalogue(html->store), route_query(visit->call, "kind")),
-        NULL);
+        nullptr);
     (void)route_answer(visit->call, 200, "text/plain; charset=utf-8", html_cut(html, mark).html);
     return ROUTE_ANSWERS;
 }
@@ -174,11 +175,11 @@ struct markup public_crisis_format_sent(struct public_visit *visit, const char *
 {
     struct html *html = &visit->html;
     size_t mark = html_mark(html);
-    if (visit->station != NULL) {
+    if (visit->station != nullptr) {
         struct fresh_crisis found =
             fresh_crisis_find(html->store, visit->call->host->keys, ticket, html->now);
-        put_with_reading(visit, unsent != NULL ? crisis_form_find(unsent) : found.crisis, NULL,
-                         found.urgency);
+        put_with_reading(visit, unsent != nullptr ? crisis_form_find(unsent) : found.crisis,
+                         nullptr, found.urgency);
     }
     return html_cut(html, mark);
 }

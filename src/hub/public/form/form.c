@@ -20,14 +20,15 @@
 /* The question that the given place answers, at least in part; NULL: there is none. */
 static const struct field *find_filled(const struct phone_form *form)
 {
-    for (size_t i = 0; form->place != NULL && form->kind != NULL && i < form->kind->fields_len;
-         i++) {
+    for (size_t i = 0;
+         form->place != nullptr && form->kind != nullptr && i < form->kind->fields_len; i++) {
         const struct field *field = &form->kind->fields[i];
         if (field->kind == FIELD_PLACE) {
-            return field->place == PLACE_SPOT || form->place->way == PLACE_WAY_HOME ? field : NULL;
+            return field->place == PLACE_SPOT || form->place->way == PLACE_WAY_HOME ? field
+                                                                                    : nullptr;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *get_filled(const struct phone_form *form, const char *name)
@@ -35,7 +36,7 @@ static const char *get_filled(const struct phone_form *form, const char *name)
     const struct phone_in *call = &form->intake.call;
     const struct field *field = find_filled(form);
     const struct draft_place *place = form->place;
-    if (field == NULL) {
+    if (field == nullptr) {
         return "";
     }
     bool is_home = place->way == PLACE_WAY_HOME;
@@ -53,8 +54,8 @@ static const char *get_filled(const struct phone_form *form, const char *name)
 static const char *get_settled(const struct phone_form *form, const char *name)
 {
     const struct phone_in *call = &form->intake.call;
-    const char *dot = form->settled != NULL ? strchr(form->settled, '.') : NULL;
-    for (size_t i = 0; dot != NULL && i < form->kind->fields_len; i++) {
+    const char *dot = form->settled != nullptr ? strchr(form->settled, '.') : nullptr;
+    for (size_t i = 0; dot != nullptr && i < form->kind->fields_len; i++) {
         const struct field *field = &form->kind->fields[i];
         bool is_single = field->kind == FIELD_CHOICE;
         if ((is_single || field->kind == FIELD_CHOICES) &&
@@ -65,7 +66,7 @@ static const char *get_settled(const struct phone_form *form, const char *name)
             return is_single ? dot + 1 : "1";
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool is_first_text(const struct phone_form *form, const char *name)
@@ -80,22 +81,22 @@ static bool is_first_text(const struct phone_form *form, const char *name)
 
 const char *phone_form_value(const struct phone_form *form, const char *name)
 {
-    if (form->session != NULL && str_equal(name, PHONE_IN_SESSION)) {
+    if (form->session != nullptr && str_equal(name, PHONE_IN_SESSION)) {
         return form->session;
     }
-    if (form->get != NULL) {
+    if (form->get != nullptr) {
         return form->get(form->ctx, name);
     }
-    if (form->words != NULL && is_first_text(form, name)) {
+    if (form->words != nullptr && is_first_text(form, name)) {
         return form->words;
     }
     const char *settled = get_settled(form, name);
-    return settled != NULL ? settled : get_filled(form, name);
+    return settled != nullptr ? settled : get_filled(form, name);
 }
 
 bool phone_form_takes_words(const struct phone_form *form)
 {
-    bool takes = form->kind != NULL;
+    bool takes = form->kind != nullptr;
     for (size_t i = 0; takes && i < form->kind->fields_len; i++) {
         const struct field *field = &form->kind->fields[i];
         takes = field->kind != FIELD_TEXT || field->condition.kind != CONDITION_NONE;
@@ -137,7 +138,7 @@ static void reword_errors(struct phone_in *call)
     static const enum msg pairs[][2] = {{MSG_INTAKE_BAD_PHONE, MSG_PHONE_FORM_BAD_PHONE},
                                         {MSG_INTAKE_NEEDS_PHONE, MSG_PHONE_FORM_NEEDS_PHONE},
                                         {MSG_INTAKE_TOO_MUCH, MSG_PHONE_FORM_TOO_MUCH}};
-    for (struct phone_in_error *error = call->errors; error != NULL; error = error->next) {
+    for (struct phone_in_error *error = call->errors; error != nullptr; error = error->next) {
         for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
             if (error->msg == pairs[i][0]) {
                 error->text = text_get(call->lang, pairs[i][1]);
@@ -148,7 +149,7 @@ static void reword_errors(struct phone_in *call)
 
 static bool has_personal_answers(const struct intent *intent)
 {
-    json_t *person = json_loads(intent->person.json, 0, NULL);
+    json_t *person = json_loads(intent->person.json, 0, nullptr);
     bool has_some = json_object_size(json_object_get(person, "fields")) > 0 ||
                     row_text(person, "children")[0] != '\0';
     json_decref(person);
@@ -181,7 +182,7 @@ bool phone_form_compose(struct phone_form *form, struct intent *out)
     }
     reword_errors(call);
     form->cannot_join = call->cannot_join || is_personal;
-    return call->errors == NULL;
+    return call->errors == nullptr;
 }
 
 /* ---- writing ---- */
@@ -204,12 +205,12 @@ void phone_form_put_errors(struct phone_form *form)
 {
     const struct phone_in *call = &form->intake.call;
     const char *text = phone_in_find_error(call, PHONE_IN_WHOLE);
-    if (text == NULL && form->session != NULL) {
+    if (text == nullptr && form->session != nullptr) {
         text = phone_in_find_error(call, PHONE_IN_SESSION);
     }
-    if (call->errors != NULL) {
+    if (call->errors != nullptr) {
         html_outcome(form->html, "bad",
-                     text != NULL ? text : text_get(call->lang, MSG_PHONE_FORM_NOT_YET));
+                     text != nullptr ? text : text_get(call->lang, MSG_PHONE_FORM_NOT_YET));
     }
 }
 
@@ -222,7 +223,7 @@ static bool is_settled(const struct phone_form *form, const struct field *field)
     for (size_t i = 0; is_same && i < sizeof parts / sizeof parts[0]; i++) {
         const char *name = phone_in_name(call, field, parts[i]);
         is_same = str_equal(phone_form_value(form, name), get_filled(form, name)) &&
-                  phone_in_find_error(call, name) == NULL;
+                  phone_in_find_error(call, name) == nullptr;
     }
     return is_same;
 }
@@ -272,9 +273,9 @@ static void put_request(struct phone_form *form)
 void phone_form_put_questions(struct phone_form *form)
 {
     struct intake *intake = borrow_page(form);
-    if (form->kind != NULL) {
+    if (form->kind != nullptr) {
         put_request(form);
-    } else if (form->session == NULL) {
+    } else if (form->session == nullptr) {
         intake_put_sessions(intake, form->series);
     } else {
         intake_put_party(intake, form->session);
@@ -286,8 +287,8 @@ void phone_form_put_questions(struct phone_form *form)
 static bool can_be_personal(const struct phone_form *form, const struct contact_policy *policy)
 {
     bool can = contact_is_asked(policy) || phone_form_takes_words(form) ||
-               (form->series != NULL && form->series->is_collected);
-    for (size_t i = 0; form->kind != NULL && i < form->kind->fields_len; i++) {
+               (form->series != nullptr && form->series->is_collected);
+    for (size_t i = 0; form->kind != nullptr && i < form->kind->fields_len; i++) {
         const struct field *field = &form->kind->fields[i];
         can = can || field->class == FIELD_CLASS_PERSONAL || field->kind == FIELD_PLACE;
     }
@@ -319,15 +320,16 @@ static void put_consent(struct intake *intake)
                                              .label = text_get(html->lang, MSG_CONTACT_PRIVACY),
                                              .hint = intake_say_consent(intake),
                                              .classes = "choices consent"});
-    intake_put_choice(intake, PHONE_FORM_CONSENT, NULL, text_get(html->lang, MSG_CONTACT_AGREE),
-                      NULL);
+    intake_put_choice(intake, PHONE_FORM_CONSENT, nullptr, text_get(html->lang, MSG_CONTACT_AGREE),
+                      nullptr);
     intake_end_group(intake, PHONE_FORM_CONSENT);
 }
 
 /* A visitor who need not say who they are gets a short form, with the contact folded away. */
 static bool may_fold(const struct phone_form *form, const struct contact_policy *policy)
 {
-    bool may = form->kind != NULL && policy->phone == PHONE_OPTIONAL && policy->name != NAME_FULL;
+    bool may =
+        form->kind != nullptr && policy->phone == PHONE_OPTIONAL && policy->name != NAME_FULL;
     for (size_t i = 0; may && i < form->kind->fields_len; i++) {
         const struct field *field = &form->kind->fields[i];
         may = field->class != FIELD_CLASS_PERSONAL || field->condition.kind != CONDITION_NONE;
@@ -335,8 +337,8 @@ static bool may_fold(const struct phone_form *form, const struct contact_policy 
     return may && phone_form_value(form, PHONE_IN_PHONE)[0] == '\0' &&
            phone_form_value(form, PHONE_IN_NAME)[0] == '\0' &&
            phone_form_value(form, PHONE_FORM_CONSENT)[0] == '\0' &&
-           phone_in_find_error(&form->intake.call, PHONE_IN_PHONE) == NULL &&
-           phone_in_find_error(&form->intake.call, PHONE_FORM_CONSENT) == NULL;
+           phone_in_find_error(&form->intake.call, PHONE_IN_PHONE) == nullptr &&
+           phone_in_find_error(&form->intake.call, PHONE_FORM_CONSENT) == nullptr;
 }
 
 /* The consent stands outside the fold, because an answer can need it too. form.js hides it until
@@ -359,7 +361,7 @@ static void end_contact_fold(struct intake *intake)
 void phone_form_put_contact(struct phone_form *form)
 {
     const struct contact_policy *policy =
-        form->kind != NULL ? &form->kind->contact : &form->series->contact;
+        form->kind != nullptr ? &form->kind->contact : &form->series->contact;
     bool is_folded = may_fold(form, policy);
     struct intake *intake = borrow_page(form);
     struct html *html = &intake->html;
@@ -367,7 +369,7 @@ void phone_form_put_contact(struct phone_form *form)
         begin_fold(html, "filled contact", "phone", html_say(html, MSG_PHONE_FORM_LEAVE_PHONE),
                    MSG_PHONE_FORM_LEAVE_PHONE_LINE, MSG_PHONE_FORM_FILL_IN);
     }
-    if (policy->phone == PHONE_OPTIONAL && form->kind != NULL) {
+    if (policy->phone == PHONE_OPTIONAL && form->kind != nullptr) {
         html_button(html,
                     (struct web_button){html_say(html, MSG_KEPT_RECALL), .classes = "full recall",
                                         .more = ATTRIBUTES(" type=\"button\" hidden")});
@@ -386,7 +388,7 @@ void phone_form_put_contact(struct phone_form *form)
     if (is_folded) {
         end_contact_fold(intake);
     }
-    if (form->series != NULL) {
+    if (form->series != nullptr) {
         intake_put_sharer(intake);
     }
     if (can_be_personal(form, policy)) {

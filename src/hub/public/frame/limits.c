@@ -9,7 +9,7 @@
 #include "base/buf.h"
 #include "hub/route/rate.h"
 
-enum { HOUR_MS = 3600 * 1000 };
+constexpr int HOUR_MS = 3600 * 1000;
 
 static const struct {
     int64_t burst, interval_ms;
@@ -34,7 +34,7 @@ struct public_limits *public_limits_create(const struct env *env)
     limits->env = env;
     limits->started_ms = env->mono_ms(env->ctx);
     env->random(env->ctx, limits->secret, sizeof limits->secret);
-    pthread_mutex_init(&limits->lock, NULL);
+    pthread_mutex_init(&limits->lock, nullptr);
     return limits;
 }
 
@@ -47,7 +47,7 @@ void public_limits_destroy(struct public_limits *limits)
 static uint64_t make_tag(const struct public_limits *limits, const char *key)
 {
     unsigned char hash[HASH_SIZE];
-    struct buf text = {0};
+    struct buf text = {};
     uint64_t tag = 0;
     buf_reserve(&text, sizeof limits->secret + strlen(key));
     buf_append(&text, limits->secret, sizeof limits->secret);
@@ -61,13 +61,13 @@ static uint64_t make_tag(const struct public_limits *limits, const char *key)
 static int weigh(struct public_limits *limits, const struct public_use *uses, size_t n,
                  bool is_counted)
 {
-    struct rate_use keyed[RATE_USES_MAX] = {0};
+    struct rate_use keyed[RATE_USES_MAX] = {};
     size_t count = 0;
     int64_t now_ms = limits->env->mono_ms(limits->env->ctx) - limits->started_ms;
     assert(n <= RATE_USES_MAX);
     for (size_t i = 0; i < n; i++) {
         enum public_limit kind = uses[i].kind;
-        if (uses[i].key != NULL && uses[i].key[0] != '\0') {
+        if (uses[i].key != nullptr && uses[i].key[0] != '\0') {
             keyed[count++] = (struct rate_use){&limits->rates[kind], make_tag(limits, uses[i].key),
                                                1, rules[kind].burst, rules[kind].interval_ms};
         }

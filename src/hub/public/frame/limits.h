@@ -3,7 +3,6 @@
 #ifndef HUB_PUBLIC_FRAME_LIMITS_H
 #define HUB_PUBLIC_FRAME_LIMITS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/env.h"

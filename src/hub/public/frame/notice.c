@@ -7,9 +7,9 @@
 #include "hub/form/form.h"
 #include "hub/public/frame/page.h"
 
-enum { TOO_LARGE = 413, TOO_OFTEN = 429, UNAVAILABLE = 503 };
+constexpr int TOO_LARGE = 413, TOO_OFTEN = 429, UNAVAILABLE = 503;
 /* A form that has reached no reader is read on the listener's thread, which must stay quick. */
-enum { UNREAD_FORM_MAX = 2 * 1024 * 1024 };
+constexpr int UNREAD_FORM_MAX = 2 * 1024 * 1024;
 
 static const struct {
     int status;
@@ -54,7 +54,7 @@ static bool has_photos(const struct public_visit *visit)
 static bool can_resend(const struct public_visit *visit)
 {
     return visit->form.nonce[0] != '\0' &&
-           (!has_photos(visit) || strstr(visit->form.fields, "&f.") != NULL);
+           (!has_photos(visit) || strstr(visit->form.fields, "&f.") != nullptr);
 }
 
 /* The form keeps its nonce, so sending it again cannot make a second op. A page cannot hold the
@@ -113,7 +113,7 @@ enum route_next public_notice_too_large(struct public_visit *visit)
 {
     struct html *html = &visit->html;
     const char *type = visit->origin.content_type;
-    if (type != NULL && str_starts(type, "application/x-www-form-urlencoded")) {
+    if (type != nullptr && str_starts(type, "application/x-www-form-urlencoded")) {
         return public_notice_with(visit, TOO_LARGE, MSG_PHONES_TOO_LARGE, MSG_TURNED_AWAY_TOO_LONG);
     }
     return write_notice(visit, TOO_LARGE, MSG_PHONES_TOO_LARGE,

@@ -26,16 +26,16 @@
 /* A browser drops its copy of a page when it posts to the page's address, so a form adds this. */
 #define SENT "sent"
 
-enum { SEE_OTHER = 303 };
+constexpr int SEE_OTHER = 303;
 
 /* ---- addresses ---- */
 
 static const char *link_in(const struct public_visit *visit, const char *path, enum lang lang)
 {
     size_t len = strcspn(path, "#");
-    const char *choice = lang == LANG_ZH                  ? ""
-                         : memchr(path, '?', len) != NULL ? "&lang=en"
-                                                          : "?lang=en";
+    const char *choice = lang == LANG_ZH                     ? ""
+                         : memchr(path, '?', len) != nullptr ? "&lang=en"
+                                                             : "?lang=en";
     return arena_printf(visit->html.arena, "%s%.*s%s%s", visit->root, (int)len - 1, path + 1,
                         choice, path + len);
 }
@@ -47,8 +47,8 @@ const char *public_link(const struct public_visit *visit, const char *path)
 
 const char *public_picture_link(const struct public_visit *visit, const struct photo *photo)
 {
-    if (photo == NULL) {
-        return NULL;
+    if (photo == nullptr) {
+        return nullptr;
     }
     const char *path =
         arena_printf(visit->html.arena, STATION_PAGES_PATH "%s/" PUBLIC_PICTURE_WORD "/%s",
@@ -61,8 +61,8 @@ const char *public_own_path(const struct public_visit *visit)
     struct arena *arena = visit->html.arena;
     const char *path = url_encode(arena, visit->path, "/");
     char separator = '?';
-    struct buf query = {0};
-    for (const struct route_value *one = visit->call->query; one != NULL; one = one->next) {
+    struct buf query = {};
+    for (const struct route_value *one = visit->call->query; one != nullptr; one = one->next) {
         if (!str_equal(one->name, "lang") && !str_equal(one->name, SENT)) {
             buf_printf(&query, "%c%s=%s", separator, url_encode(arena, one->name, ""),
                        url_encode(arena, one->value, ""));
@@ -115,14 +115,14 @@ static void put_form(struct public_visit *visit, const char *path, const char *c
     make_nonce(visit, made);
     html_write(html, "<form method=\"post\" action=\"%s\"%a%a>", public_link(visit, path),
                html_attribute(html, "class", classes),
-               html_attribute(html, "enctype", has_photos ? "multipart/form-data" : NULL));
-    html_hidden(html, PUBLIC_NONCE_FIELD, nonce != NULL ? nonce : made);
+               html_attribute(html, "enctype", has_photos ? "multipart/form-data" : nullptr));
+    html_hidden(html, PUBLIC_NONCE_FIELD, nonce != nullptr ? nonce : made);
 }
 
 void public_put_form(struct public_visit *visit, const char *path, const char *classes,
                      bool has_photos)
 {
-    put_form(visit, path, classes, has_photos, NULL);
+    put_form(visit, path, classes, has_photos, nullptr);
 }
 
 void public_put_entry_form(struct public_visit *visit, const char *classes, bool has_photos)
@@ -131,22 +131,22 @@ void public_put_entry_form(struct public_visit *visit, const char *classes, bool
     visit->is_kept_for_back = !visit->is_post; /* An empty form holds nothing personal. */
     put_form(visit,
              arena_printf(visit->html.arena, "%s%c" SENT "=1", path,
-                          strchr(path, '?') != NULL ? '&' : '?'),
-             classes, has_photos, visit->is_post ? visit->form.nonce : NULL);
+                          strchr(path, '?') != nullptr ? '&' : '?'),
+             classes, has_photos, visit->is_post ? visit->form.nonce : nullptr);
 }
 
 const char *public_find_home(const struct public_visit *visit)
 {
-    return visit->is_on && visit->station != NULL
+    return visit->is_on && visit->station != nullptr
                ? arena_printf(visit->html.arena, STATION_PAGES_PATH "%s", visit->station->id)
-               : NULL;
+               : nullptr;
 }
 
 void public_put_home(struct public_visit *visit)
 {
     struct html *html = &visit->html;
     const char *home = public_find_home(visit);
-    if (home != NULL) {
+    if (home != nullptr) {
         html_write(html,
                    "<div class=\"card\"><ul class=\"rows\">"
                    "<li>%s<a class=\"open grow\" href=\"%s\">%s</a>%s</li></ul></div>\n",
@@ -175,7 +175,7 @@ void public_put_contact(struct public_visit *visit)
 {
     struct html *html = &visit->html;
     const struct station *station = visit->station;
-    if (station == NULL) {
+    if (station == nullptr) {
         return;
     }
     const struct catalogue *catalogue = store_catalogue(html->store);
@@ -200,15 +200,15 @@ void public_put_contact(struct public_visit *visit)
     html_write(html, "<li>%s<span class=\"grow\">%s%s%s</span></li></ul>",
                markup_icon(html, markup_is_empty(call) ? "pin" : "phone"), call,
                html_some(html, "<small>%s</small>",
-                         phone.is_unanswered ? html_say(html, MSG_PHONES_IN_DANGER) : NULL),
+                         phone.is_unanswered ? html_say(html, MSG_PHONES_IN_DANGER) : nullptr),
                html_some(html, "<small>%s</small>", station->address));
     html_card_end(html);
 }
 
 void public_add_script(struct public_visit *visit, const char *script)
 {
-    visit->script =
-        arena_printf(visit->html.arena, "%s%s", visit->script != NULL ? visit->script : "", script);
+    visit->script = arena_printf(visit->html.arena, "%s%s",
+                                 visit->script != nullptr ? visit->script : "", script);
 }
 
 static const char *format_moment(const struct html *html, instant at)
@@ -242,7 +242,7 @@ void public_frame_begin(struct html *html, const struct public_head *head,
 {
     enum lang other = html->lang == LANG_ZH ? LANG_EN : LANG_ZH;
     struct markup name =
-        banner->home != NULL
+        banner->home != nullptr
             ? html_format(html, "<a class=\"home\" href=\"%s\">%s</a>", banner->home, banner->name)
             : html_format(html, "%s", banner->name);
     html_write(html,
@@ -254,14 +254,14 @@ void public_frame_begin(struct html *html, const struct public_head *head,
                banner->is_sealed ? MARKUP("") : MARKUP("<link rel=\"icon\" href=\"data:,\">"),
                head->title, banner->name, markup_trust(public_frame_css), markup_trust(head->css),
                markup_trust(banner->colours), banner->first_script,
-               html_attribute(html, "class", head->is_docked ? "docked" : NULL));
+               html_attribute(html, "class", head->is_docked ? "docked" : nullptr));
     html_write(html, "<div class=\"old-browser\">%s</div>", html_say(html, MSG_PHONES_OLD_BROWSER));
     html_write(html,
                "<header%a><div class=\"line\">%s<b class=\"grow\">%s</b>"
                "%s</div><h1>%s</h1>%s%s</header>\n"
                "<main class=\"stack\">\n",
                html_attribute(html, "class", banner->classes),
-               banner->logo != NULL
+               banner->logo != nullptr
                    ? html_format(html, "<img class=\"logo\" src=\"%s\" alt=\"\">", banner->logo)
                    : markup_icon(html, banner->icon),
                name,
@@ -290,21 +290,21 @@ void public_page_begin(struct public_visit *visit, const struct public_head *hea
     struct html *html = &visit->html;
     enum lang other = html->lang == LANG_ZH ? LANG_EN : LANG_ZH;
     struct public_banner banner = {
-        .name = visit->station != NULL ? text_in(visit->station->name, html->lang)
-                                       : html_say(html, MSG_PHONES_STATION),
+        .name = visit->station != nullptr ? text_in(visit->station->name, html->lang)
+                                          : html_say(html, MSG_PHONES_STATION),
         .icon = "home",
-        .home = head->home != NULL ? public_link(visit, head->home) : NULL,
+        .home = head->home != nullptr ? public_link(visit, head->home) : nullptr,
         .other_language =
-            visit->holds_answers ? NULL : link_in(visit, public_own_path(visit), other)};
-    if (visit->station != NULL && html->store != NULL) {
+            visit->holds_answers ? nullptr : link_in(visit, public_own_path(visit), other)};
+    if (visit->station != nullptr && html->store != nullptr) {
         add_look(visit, &banner);
     }
-    visit->is_stamped = head->is_personal || head->home != NULL;
+    visit->is_stamped = head->is_personal || head->home != nullptr;
     if (visit->is_stamped) {
         const char *home = public_find_home(visit);
         banner.first_script = html_format(
             html, "<script%a>%s</script>",
-            html_attribute(html, "data-home", home != NULL ? public_link(visit, home) : NULL),
+            html_attribute(html, "data-home", home != nullptr ? public_link(visit, home) : nullptr),
             markup_trust(public_history_js));
     }
     visit->script = head->script;
@@ -320,7 +320,7 @@ enum route_next public_page_end(struct public_visit *visit, int status)
                               ? arena_printf(html->arena, " 'sha256-%s'", public_history_js_sha256)
                               : "";
     const char *policy = POLICY;
-    if (visit->script != NULL || visit->has_photo_field) {
+    if (visit->script != nullptr || visit->has_photo_field) {
         char nonce[PUBLIC_NONCE_SIZE];
         make_nonce(visit, nonce);
         if (visit->has_photo_field) {
@@ -328,7 +328,7 @@ enum route_next public_page_end(struct public_visit *visit, int status)
             html_write(html, "<script nonce=\"%s\">new DataTransfer();%s%s</script>", nonce,
                        markup_trust(public_photos_js), markup_trust(public_photo_form_js));
         }
-        if (visit->script != NULL) {
+        if (visit->script != nullptr) {
             html_write(html, "<script nonce=\"%s\">%s</script>", nonce,
                        markup_trust(visit->script));
         }

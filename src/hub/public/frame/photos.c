@@ -25,7 +25,7 @@ bool public_photos_encode(struct public_visit *visit, struct public_photos *phot
     if (visit->form.files_n > 0 && public_limits_take(visit->call->ctx, &use, 1) > 0) {
         photos->error = text_get(lang, MSG_PHONES_PHOTOS_TOO_OFTEN);
     }
-    for (size_t i = 0; i < visit->form.files_n && photos->error == NULL; i++) {
+    for (size_t i = 0; i < visit->form.files_n && photos->error == nullptr; i++) {
         const struct upload *file = &visit->form.files[i];
         enum status status = photo_encode(file->data, file->len, &photos->jpegs[i]);
         if (status != OK) {
@@ -33,8 +33,8 @@ bool public_photos_encode(struct public_visit *visit, struct public_photos *phot
                                                                : MSG_PHONES_PHOTO_BROKEN);
         }
     }
-    photos->n = photos->error == NULL ? visit->form.files_n : 0;
-    return photos->error == NULL;
+    photos->n = photos->error == nullptr ? visit->form.files_n : 0;
+    return photos->error == nullptr;
 }
 
 enum status public_photos_seal(struct public_visit *visit, struct public_photos *photos,
@@ -50,7 +50,7 @@ enum status public_photos_seal(struct public_visit *visit, struct public_photos 
         stead_make_ids(source.store, source.env, OP_VISITOR_PHOTO,
                        arena_printf(visit->html.arena, "yizhan visitor photo 1 %s %s %s",
                                     source.seed, ticket, name),
-                       &jot->op, NULL);
+                       &jot->op, nullptr);
         photos->ops[i].kind = OP_VISITOR_PHOTO;
         buf_printf(&jot->body, "{\"ticket\":\"%s\",\"via\":\"%s\"}", ticket, source.via);
         status = envelope_seal(source.store, source.env, source.cost, &photos->jpegs[i], "",

@@ -7,12 +7,13 @@
 #include "hub/form/form.h"
 #include "hub/form/multipart.h"
 
-enum { FIELDS_MAX = 256 };
+constexpr int FIELDS_MAX = 256;
 
 static bool is_type(const char *type, const char *wanted)
 {
     size_t len = strlen(wanted);
-    return type != NULL && strncasecmp(type, wanted, len) == 0 && strchr("; ", type[len]) != NULL;
+    return type != nullptr && strncasecmp(type, wanted, len) == 0 &&
+           strchr("; ", type[len]) != nullptr;
 }
 
 static bool split(const char *body, size_t len, struct arena *arena, struct public_posted *out)
@@ -55,7 +56,7 @@ const char *public_posted_text(const struct public_posted *form, const char *nam
 static const char *skip_scheme(const char *url)
 {
     const char *mark = strstr(url, "://");
-    return mark != NULL ? mark + strlen("://") : "";
+    return mark != nullptr ? mark + strlen("://") : "";
 }
 
 static bool is_same_host(const char *host, const char *other)
@@ -68,14 +69,14 @@ static bool is_same_host(const char *host, const char *other)
  * there are no cookies, it can do only what its sender could do anyway. */
 bool public_origin_is_own(const struct public_origin *headers, const char *public_url)
 {
-    if (headers->fetch_site != NULL) {
+    if (headers->fetch_site != nullptr) {
         return str_equal(headers->fetch_site, "same-origin") ||
                str_equal(headers->fetch_site, "none");
     }
-    if (headers->origin == NULL) {
+    if (headers->origin == nullptr) {
         return true;
     }
     const char *host = skip_scheme(headers->origin);
-    return (headers->host != NULL && is_same_host(host, headers->host)) ||
+    return (headers->host != nullptr && is_same_host(host, headers->host)) ||
            is_same_host(host, skip_scheme(public_url));
 }

@@ -2,7 +2,6 @@
 #ifndef HUB_PUBLIC_FRAME_POSTED_H
 #define HUB_PUBLIC_FRAME_POSTED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/arena.h"

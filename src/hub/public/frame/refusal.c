@@ -11,26 +11,27 @@
 #include "hub/http/http_sieve.h"
 #include "hub/public/frame/page.h"
 
-enum { NOT_FOUND = 404, WRONG_METHOD = 405, TOO_LARGE = 413, TOO_OFTEN = 429, UNAVAILABLE = 503 };
+constexpr int NOT_FOUND = 404, WRONG_METHOD = 405, TOO_LARGE = 413, TOO_OFTEN = 429,
+              UNAVAILABLE = 503;
 
 static bool starts_with_one(const char *path, const char *const *starts)
 {
-    while (*starts != NULL && strncasecmp(path, *starts, strlen(*starts)) != 0) {
+    while (*starts != nullptr && strncasecmp(path, *starts, strlen(*starts)) != 0) {
         starts++;
     }
-    return *starts != NULL;
+    return *starts != nullptr;
 }
 
 /* These pages have their language in their address. */
 static bool is_for_phones(const char *path)
 {
-    return starts_with_one(path, (const char *const[]){"/T/", "/S/", "/R/", "/J/", "/A/", NULL});
+    return starts_with_one(path, (const char *const[]){"/T/", "/S/", "/R/", "/J/", "/A/", nullptr});
 }
 
 static bool is_for_people(struct http_request *request)
 {
     static const char *const for_programs[] = {"/v1/",     "/api/",    "/sensors/",
-                                               "/healthz", "/metrics", NULL};
+                                               "/healthz", "/metrics", nullptr};
     return is_for_phones(request->path) || str_starts(request->path, COUNTER_ROOT) ||
            (http_is_browser(request) && !starts_with_one(request->path, for_programs));
 }
@@ -62,7 +63,7 @@ static bool has_secret(const char *form)
         const char *name_end = at + strcspn(at, "=&");
         for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
             const char *found = strstr(at, words[i]);
-            if (found != NULL && found < name_end) {
+            if (found != nullptr && found < name_end) {
                 return true;
             }
         }
@@ -73,7 +74,8 @@ static bool has_secret(const char *form)
 static bool can_send_again(const struct public_visit *visit, const char *form)
 {
     const char *type = visit->origin.content_type;
-    return form[0] != '\0' && type != NULL && str_starts(type, "application/x-www-form-urlenc") &&
+    return form[0] != '\0' && type != nullptr &&
+           str_starts(type, "application/x-www-form-urlenc") &&
            public_origin_is_own(&visit->origin, "") && !has_secret(form);
 }
 
@@ -134,7 +136,7 @@ bool public_explain_refusal(struct http_request *request, int status, struct are
     }
     const struct http_sieve *remains = http_remains(request);
     const char *form = remains->is_overfull ? "" : remains->text;
-    struct route_call call = {0};
+    struct route_call call = {};
     struct public_visit visit;
     public_begin_refusal(&visit, &call, request);
     visit.lacks_photos = remains->lacks_files;
@@ -152,7 +154,7 @@ bool public_explain_refusal(struct http_request *request, int status, struct are
 
 void public_refuse_large(struct http_request *request)
 {
-    struct arena arena = {0};
+    struct arena arena = {};
     struct http_answer page = {.status = TOO_LARGE};
     (void)public_explain_refusal(request, TOO_LARGE, &arena, &page);
     http_answer(request, &page);

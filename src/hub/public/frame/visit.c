@@ -50,7 +50,7 @@ static const char *make_root(struct arena *arena, const char *path)
 static void begin_visit(struct public_visit *visit, struct route_call *call, const char *path,
                         const struct public_origin *origin)
 {
-    for (struct route_value *one = call->query; one != NULL; one = one->next) {
+    for (struct route_value *one = call->query; one != nullptr; one = one->next) {
         passed_link_repair_parameter(&call->arena, &one->name, &one->value);
     }
     bool is_english = str_equal(route_query(call, "lang"), "en");
@@ -75,7 +75,7 @@ enum route_next public_begin(const struct route *route, struct route_call *call,
                     str_equal(call->rest + strcspn(call->rest, "/"), "/" PUBLIC_CHECK_WORD);
     /* The rows of a phone's list are counted apart, so that they never cost her a page. */
     if (!visit->is_post && (str_starts(path, "/T/") || str_starts(path, "/t/")) &&
-        route_query(call, "row")[0] != '\0' && address != NULL && address[0] != '\0') {
+        route_query(call, "row")[0] != '\0' && address != nullptr && address[0] != '\0') {
         address = arena_printf(&call->arena, "rows %s", address);
     }
     enum public_limit posts = is_check ? LIMIT_ADDRESS_CHECKS : LIMIT_ADDRESS_POSTS;
@@ -126,7 +126,7 @@ static struct public_visit *begin_step(struct route_call *call, struct store *re
     struct public_visit *visit = call->work;
     visit->html.store = reader;
     visit->html.now = call->now;
-    visit->station = NULL;
+    visit->station = nullptr;
     return visit;
 }
 
@@ -162,7 +162,7 @@ enum route_next public_read(struct route_call *call, struct store *reader)
 
 void public_change(struct route_call *call, struct store *store)
 {
-    struct public_visit *visit = begin_step(call, NULL);
+    struct public_visit *visit = begin_step(call, nullptr);
     assert(visit->is_post);
     visit->steps->change(visit, store);
 }
@@ -181,7 +181,7 @@ void public_finish(struct route_call *call, struct store *reader)
 void public_end(struct route_call *call)
 {
     struct public_visit *visit = call->work;
-    if (visit->steps->end != NULL) {
+    if (visit->steps->end != nullptr) {
         visit->steps->end(visit);
     }
     buf_wipe(&visit->html.out);

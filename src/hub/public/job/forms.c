@@ -6,7 +6,7 @@
 #include "hub/public/files.h"
 #include "hub/public/job/parts.h"
 
-enum { FIRST_TIMES = 4 };
+constexpr int FIRST_TIMES = 4;
 
 /* What came back with a mistake. */
 static const char *find_typed(const struct job_work *work, const char *name)
@@ -49,7 +49,7 @@ static void put_times(struct job_work *work, size_t usual, bool is_required)
                "<div class=\"card\"><fieldset><legend>%s%s</legend><div class=\"choices two\">",
                html_say(html, MSG_JOB_PAGE_WHEN),
                html_some(html, "<small>%s</small>",
-                         is_required ? NULL : html_say(html, MSG_JOB_PAGE_MAY_SKIP)));
+                         is_required ? nullptr : html_say(html, MSG_JOB_PAGE_MAY_SKIP)));
     for (size_t i = 0; i < n; i++) {
         html_choose(html, (struct web_choice){times[i].label, "until",
                                               text_number(html->arena, times[i].until),
@@ -99,7 +99,7 @@ void job_page_put_finish(struct job_work *work)
     html_write(html, "<div class=\"card stack\">");
     public_put_photo_field(&work->visit, MSG_JOB_PAGE_PHOTO, PUBLIC_FILES_MAX,
                            work->visit.form.files_n > 0 ? html_say(html, MSG_JOB_PAGE_PHOTOS_AGAIN)
-                                                        : NULL);
+                                                        : nullptr);
     put_note(work, MSG_JOB_PAGE_HOW);
     html_write(html, "<p class=\"small\">%s</p></div><div class=\"choices two\">%s%s</div>",
                html_say(html, MSG_JOB_PAGE_FINISH_HINT),
@@ -116,7 +116,7 @@ void job_page_put_time(struct job_work *work)
     put_times(work, JOB_TIMES_USUAL, true);
     end_form(&work->visit.html,
              format_link(work, job_page_path(work, ""), MSG_JOB_PAGE_BACK, "large"),
-             MSG_JOB_PAGE_RETIME_DO, NULL);
+             MSG_JOB_PAGE_RETIME_DO, nullptr);
 }
 
 void job_page_put_decline(struct job_work *work)
@@ -137,7 +137,7 @@ void job_page_put_decline(struct job_work *work)
     html_write(html, "</div>");
     html_notice(html, "", html_say(html, MSG_JOB_PAGE_DECLINE_HINT));
     end_form(html, format_link(work, job_page_path(work, ""), MSG_JOB_PAGE_BACK, "large"),
-             MSG_JOB_PAGE_DECLINE_DO, NULL);
+             MSG_JOB_PAGE_DECLINE_DO, nullptr);
 }
 
 enum msg job_page_reason(int64_t number)

@@ -10,7 +10,7 @@
 #include "hub/public/files.h"
 #include "hub/public/job/parts.h"
 
-enum { GONE = 410, LOCKED = 423 };
+constexpr int GONE = 410, LOCKED = 423;
 
 const char *job_page_path(const struct job_work *work, const char *query)
 {
@@ -38,7 +38,7 @@ static struct markup format_words(struct job_work *work, const char *stored)
 static struct markup format_photos(struct job_work *work, bool are_own)
 {
     struct html *html = &work->visit.html;
-    struct request_photo *photos = NULL;
+    struct request_photo *photos = nullptr;
     size_t n = request_photos_list(html->store, work->job.ticket, html->arena, &photos), shown = 0;
     size_t mark = html_mark(html);
     for (size_t i = 0; i < n; i++) {
@@ -59,7 +59,7 @@ static void put_time(struct job_work *work, enum msg label, instant at)
     const char *moment = text_moment(html->arena, html->lang, at, html->now);
     bool is_late = at < html->now && work->job.state != JOB_FINISHED;
     struct markup late = html_some(html, " <span class=\"tag red\">%s</span>",
-                                   is_late ? html_say(html, MSG_JOB_PAGE_LATE) : NULL);
+                                   is_late ? html_say(html, MSG_JOB_PAGE_LATE) : nullptr);
     if (at != 0) {
         html_fact_markup(html, html_say(html, label),
                          html_format(html, "%s%s", html_say(html, MSG_JOB_PAGE_BY, moment), late));
@@ -122,12 +122,12 @@ static void put_visit(struct job_work *work, const struct job_visit *visit)
     html_write(html, "<div class=\"body stack close\"><p><b>%s</b>%s</p><dl class=\"facts\">",
                job_say_visit(visit, html->lang, html->arena),
                html_some(html, " <span class=\"tag red\">%s</span>",
-                         visit->until < html->now ? html_say(html, MSG_JOB_PAGE_LATE) : NULL));
+                         visit->until < html->now ? html_say(html, MSG_JOB_PAGE_LATE) : nullptr));
     html_fact(html, html_say(html, MSG_JOB_PAGE_WORD), word);
     html_write(
         html, "</dl><p class=\"small\">%s%s</p></div>",
         html_some(html, "%s ",
-                  visit->is_neighbours ? html_say(html, MSG_JOB_PAGE_VISIT_OTHER_HINT) : NULL),
+                  visit->is_neighbours ? html_say(html, MSG_JOB_PAGE_VISIT_OTHER_HINT) : nullptr),
         html_say(html, MSG_JOB_PAGE_VISIT_HINT));
     html_card_end(html);
 }
@@ -213,7 +213,7 @@ static void put_main(struct job_work *work, const struct job_sheet *sheet)
                      text_moment(html->arena, html->lang, work->job.changed_at, html->now)));
     }
     for (const struct job_visit *visit = job_list_visits(html->store, &work->job, html->arena);
-         visit != NULL; visit = visit->next) {
+         visit != nullptr; visit = visit->next) {
         put_visit(work, visit);
     }
     put_task(work, sheet);
@@ -244,7 +244,7 @@ enum route_next job_page_write(struct job_work *work, int status)
                    sheet.kind, arena_printf(html->arena, "%s · %s", party, tail),
                    .css = arena_printf(html->arena, "%s%s", public_ticket_css, public_job_css),
                    .is_docked = visit->is_on && work->job.state != JOB_FINISHED});
-    html_outcome(html, "bad", work->error != NULL ? work->error : work->photos.error);
+    html_outcome(html, "bad", work->error != nullptr ? work->error : work->photos.error);
     if (asks_for(work, OP_JOB_DECLINE)) {
         job_page_put_decline(work);
     } else if (asks_for(work, OP_JOB_TIME) && job_may_name_time(&work->job, html->now)) {

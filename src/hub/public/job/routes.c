@@ -11,7 +11,7 @@
 #include "hub/public/frame/allow.h"
 #include "hub/public/job/parts.h"
 
-enum { SHOWN = 200, BAD_FORM = 400, FORBIDDEN = 403, REFUSED = 409 };
+constexpr int SHOWN = 200, BAD_FORM = 400, FORBIDDEN = 403, REFUSED = 409;
 
 static struct job_work *find_job(struct public_visit *visit)
 {
@@ -40,7 +40,7 @@ static enum route_next send_photo(struct job_work *work, const char *id)
 {
     struct public_visit *visit = &work->visit;
     struct request_photo photo;
-    char *jpeg = NULL;
+    char *jpeg = nullptr;
     size_t len = 0;
     if (!request_photo_find(visit->html.store, id, &photo) ||
         !job_page_shows_photo(work, photo.id, photo.op) ||
@@ -67,7 +67,7 @@ static const char *take_time(struct job_work *work, struct job_body *body)
     bool is_left_out = text[0] == '\0' && work->op.kind == OP_JOB_ACCEPT;
     return is_left_out || (str_to_int(text, 1, INT64_MAX, &body->until) &&
                            job_may_promise(body->until, work->visit.html.now))
-               ? NULL
+               ? nullptr
                : html_say(&work->visit.html, MSG_JOB_PAGE_NEEDS_TIME);
 }
 
@@ -82,7 +82,7 @@ static const char *take_note(struct job_work *work, struct job_body *body)
     if (work->op.kind == OP_JOB_FINISH) {
         return body->note[0] == '\0' && work->visit.form.files_n == 0
                    ? html_say(html, MSG_JOB_PAGE_NEEDS_PROOF)
-                   : NULL;
+                   : nullptr;
     }
     if (str_to_int(take_field(work, "why"), 1, JOB_PAGE_REASONS, &why)) {
         const char *reason = phrase_get(LANG_ZH, job_page_reason(why));
@@ -90,7 +90,7 @@ static const char *take_note(struct job_work *work, struct job_body *body)
                          ? reason
                          : text_fmt(html->arena, LANG_ZH, MSG_REQUESTS_PAIR, reason, body->note);
     }
-    return body->note[0] == '\0' ? html_say(html, MSG_JOB_PAGE_NEEDS_REASON) : NULL;
+    return body->note[0] == '\0' ? html_say(html, MSG_JOB_PAGE_NEEDS_REASON) : nullptr;
 }
 
 /* The id follows from the form and all that it carries, so that a form counts once. */
@@ -103,7 +103,7 @@ static void make_op(struct job_work *work, struct outside_op *op, const struct j
     stead_make_ids(source.store, source.env, op->kind,
                    arena_printf(work->visit.html.arena, "yizhan job 1 %s %s %s %s",
                                 op_kind_word(op->kind), source.seed, op->jot.body.data, more),
-                   &op->jot.op, NULL);
+                   &op->jot.op, nullptr);
 }
 
 static enum route_next prepare_finish(struct job_work *work, const struct job_body *body)
@@ -156,8 +156,8 @@ static enum route_next prepare_step(struct job_work *work)
         return public_notice(visit, NOTICE_BAD_FORM);
     }
     work->op.kind = (enum op_kind)kind;
-    work->error = has_time ? take_time(work, &body) : has_note ? take_note(work, &body) : NULL;
-    if (work->error != NULL) {
+    work->error = has_time ? take_time(work, &body) : has_note ? take_note(work, &body) : nullptr;
+    if (work->error != nullptr) {
         return job_page_write(work, BAD_FORM);
     }
     /* Looks are counted apart, so that many of them do not keep the party from finishing. */
@@ -226,7 +226,7 @@ static void finish_job(struct public_visit *visit)
         (void)public_redirect(visit, job_page_path(work, ""));
     } else {
         work->has_looked = is_done;
-        work->error = is_done ? NULL : html_say(&visit->html, MSG_JOB_PAGE_CHANGED);
+        work->error = is_done ? nullptr : html_say(&visit->html, MSG_JOB_PAGE_CHANGED);
         (void)job_page_write(work, is_done ? SHOWN : REFUSED);
     }
 }

@@ -7,7 +7,7 @@
 #include "core/i18n/msg/phone.h"
 #include "hub/public/files.h"
 
-enum { KEPT_DAYS = 90, SHOWN = 200 };
+constexpr int KEPT_DAYS = 90, SHOWN = 200;
 
 static struct markup make_button(struct html *html, const char *classes, enum msg label)
 {
@@ -17,7 +17,7 @@ static struct markup make_button(struct html *html, const char *classes, enum ms
 
 static void add_storage_script(struct public_visit *visit)
 {
-    if (visit->script == NULL || strstr(visit->script, public_kept_js) == NULL) {
+    if (visit->script == nullptr || strstr(visit->script, public_kept_js) == nullptr) {
         public_add_script(visit, public_kept_js);
     }
 }
@@ -67,15 +67,15 @@ void kept_put_removal(struct public_visit *visit, const char *number, struct mar
 enum route_next kept_send_row(struct public_visit *visit, const struct kept_ticket *ticket,
                               const char *date, const char *state)
 {
-    json_t *row = ticket == NULL
+    json_t *row = ticket == nullptr
                       ? json_object()
                       : json_pack("{s:s, s:I, s:s, s:s}", "title", ticket->title, "rank",
                                   (json_int_t)ticket->rank, "date", date, "state", state);
-    if (ticket != NULL && !markup_is_empty(ticket->code)) {
+    if (ticket != nullptr && !markup_is_empty(ticket->code)) {
         json_object_set_new(row, "code", json_string(ticket->code.html));
     }
     char *text = json_dumps(row, JSON_COMPACT);
-    const char *body = arena_printf(visit->html.arena, "%s", text != NULL ? text : "{}");
+    const char *body = arena_printf(visit->html.arena, "%s", text != nullptr ? text : "{}");
     free(text);
     json_decref(row);
     (void)route_answer(visit->call, SHOWN, "application/json", body);
@@ -85,7 +85,7 @@ enum route_next kept_send_row(struct public_visit *visit, const struct kept_tick
 void kept_put_some(struct public_visit *visit, int most, const char *all)
 {
     struct html *html = &visit->html;
-    struct markup more = all == NULL
+    struct markup more = all == nullptr
                              ? MARKUP("")
                              : html_format(html, "<a href=\"%s\" hidden>%s</a>",
                                            public_link(visit, all), html_say(html, MSG_KEPT_ALL));
@@ -117,7 +117,7 @@ static void put_question(struct html *html)
 void kept_put_all(struct public_visit *visit)
 {
     struct html *html = &visit->html;
-    kept_put_some(visit, 0, NULL);
+    kept_put_some(visit, 0, nullptr);
     html_write(html, "<p id=\"kept-none\">%s</p>", html_say(html, MSG_KEPT_NONE));
     html_write(html,
                "<div class=\"card\" id=\"kept-all\" hidden><ul class=\"rows\" aria-live=\"polite\">"

@@ -51,14 +51,14 @@ static void put_group(struct report *report, const struct category *category)
     for (size_t i = 0; i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
         bool belongs = poster_is_report(kind)
-                           ? category == NULL
-                           : category != NULL && str_equal(kind->category, category->id);
+                           ? category == nullptr
+                           : category != nullptr && str_equal(kind->category, category->id);
         if (!belongs || !poster_offers(catalogue, kind, report->origin.station)) {
             continue;
         }
         const char *link =
             public_link(&report->visit, arena_printf(html->arena, "%s/%s", report->home, kind->id));
-        if (category == NULL) {
+        if (category == nullptr) {
             html_write(html, "<a class=\"choice tall\" href=\"%s\">%s%s</a>", link,
                        markup_icon(html, kind->icon), kind->name);
         } else {
@@ -71,7 +71,7 @@ static void put_group(struct report *report, const struct category *category)
     if (markup_is_empty(forms)) {
         return;
     }
-    if (category == NULL) {
+    if (category == nullptr) {
         html_write(html, "<h2>%s</h2><div class=\"choices three kinds\">%s</div>\n",
                    html_say(html, MSG_REPORT_WHICH), forms);
     } else {
@@ -85,12 +85,12 @@ static void put_own_report(struct html *html, const json_t *row)
 {
     const struct request_kind *kind =
         catalogue_find_request(store_catalogue(html->store), row_text(row, "programme"));
-    if (kind == NULL) {
+    if (kind == nullptr) {
         return;
     }
     const struct field *field = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
     const struct option *what =
-        field != NULL ? field_find_option(field, row_text(row, "what")) : NULL;
+        field != nullptr ? field_find_option(field, row_text(row, "what")) : nullptr;
     const json_t *told = json_object_get(row, "told");
     const char *lang = html->lang == LANG_EN ? "en" : "zh";
     const char *state = row_text(json_object_get(told, "state"), lang),
@@ -100,7 +100,7 @@ static void put_own_report(struct html *html, const json_t *row)
     }
     html_write(html, "<li>%s<span class=\"grow\"><b>%s</b><small>%s%s</small></span>%s</li>",
                markup_icon(html, kind->icon), kind->name,
-               what != NULL ? html_some(html, "%s · ", what->name) : MARKUP(""),
+               what != nullptr ? html_some(html, "%s · ", what->name) : MARKUP(""),
                when[0] != '\0' ? when
                                : text_fmt(html->arena, html->lang, MSG_REPORTS_FILED,
                                           text_date(html->arena, html->lang, row_int(row, "at"))),
@@ -111,13 +111,13 @@ static void put_own_report(struct html *html, const json_t *row)
 static void put_own_reports(struct report *report)
 {
     struct html *html = &report->visit.html;
-    struct buf text = {0};
+    struct buf text = {};
     if (!report->origin.is_card) {
         return;
     }
     rider_put_reports(html->store, report->visit.call->host->keys, report->origin.code.id,
                       RIDER_ALL_OPEN, html->now, &text);
-    json_t *answer = json_loads(text.data, 0, NULL);
+    json_t *answer = json_loads(text.data, 0, nullptr);
     const json_t *rows = json_object_get(answer, "reports");
     html_card_begin(html, (struct web_card){html_say(html, MSG_REPORTS_TITLE), .id = "own"});
     html_write(html, "<ul class=\"rows\">");
@@ -145,7 +145,7 @@ static void put_kinds(struct report *report)
         put_own_reports(report);
         return;
     }
-    put_group(report, NULL);
+    put_group(report, nullptr);
     put_own_reports(report);
     html_write(html, "<div class=\"stack\" id=\"" REPORT_OTHERS_ID "\">");
     for (size_t i = 0; i < catalogue->categories_len; i++) {
@@ -167,7 +167,7 @@ enum route_next report_show_kinds(struct report *report, int status, const char 
                                             .subtitle_html = make_danger_line(html),
                                             .css = public_report_css});
     html_outcome(html, status == 200 ? "" : "bad", notice);
-    if (status == 200 && notice != NULL) { /* She has joined another report. */
+    if (status == 200 && notice != nullptr) { /* She has joined another report. */
         kept_note_arrival(visit);
     }
     if (report->place.way != PLACE_WAY_NONE) {
@@ -195,7 +195,7 @@ static void put_alike(struct report *report)
     for (size_t i = 0; i < report->alike_n; i++) {
         const struct sighting *other = report->alike[i];
         const char *state = request_say(html->lang, &other->status, TOLD_LIST);
-        struct draft_place place = {0};
+        struct draft_place place = {};
         (void)place_from_spot(other->spot, &place); /* sighting_is_alike has read it. */
         const char *when = text_moment(html->arena, html->lang, other->at, html->now);
         struct web_button join = {html_say(html, MSG_SIGHTING_ME_TOO), .classes = "little",
@@ -235,7 +235,7 @@ static void put_promise(struct report *report, const struct service *service)
     const struct catalogue *catalogue = store_catalogue(html->store);
     const char *station = report->origin.station;
     struct text line = report->form.kind->line;
-    if (service != NULL) {
+    if (service != nullptr) {
         const char *cost =
             text_in(services_read_facts(catalogue, service, station).cost, html->lang);
         line = services_read_line(catalogue, service, station);
@@ -244,7 +244,7 @@ static void put_promise(struct report *report, const struct service *service)
                    html_some(html, "<p>%s</p>",
                              cost[0] != '\0' ? html_say(html, MSG_REQUESTS_PAIR,
                                                         html_say(html, MSG_FIELD_COST), cost)
-                                             : NULL));
+                                             : nullptr));
     }
     if (can_keep_promises(report)) {
         html_write(html, "%s",
@@ -271,9 +271,9 @@ static struct markup make_send_button(struct report *report, bool is_hidden)
                   html_say(html, report->alike_n > 0                   ? MSG_REPORT_SEND_OWN
                                  : poster_is_report(report->form.kind) ? MSG_REPORT_SEND
                                                                        : MSG_REPORT_SEND_OTHER),
-                  "send", .classes = is_hidden ? NULL : "primary large full",
-                  .name = is_own ? REPORT_JOIN_FIELD : NULL, .value = is_own ? REPORT_OWN : NULL,
-                  .more = html_flag(is_hidden, "hidden")});
+                  "send", .classes = is_hidden ? nullptr : "primary large full",
+                  .name = is_own ? REPORT_JOIN_FIELD : nullptr,
+                  .value = is_own ? REPORT_OWN : nullptr, .more = html_flag(is_hidden, "hidden")});
 }
 
 enum route_next report_show_form(struct report *report, int status)
@@ -287,7 +287,7 @@ enum route_next report_show_form(struct report *report, int status)
     bool has_draft = !poster_is_too_private(store_catalogue(html->store), kind);
     public_page_begin(
         visit, &(struct public_head){
-                   .title = text_in(service != NULL ? service->name : kind->name, html->lang),
+                   .title = text_in(service != nullptr ? service->name : kind->name, html->lang),
                    .subtitle_html = make_danger_line(html),
                    .home = report->home,
                    .css = arena_printf(html->arena, "%s%s%s", public_form_css, public_crisis_css,
@@ -303,7 +303,8 @@ enum route_next report_show_form(struct report *report, int status)
         put_alike(report);
     }
     put_promise(report, service);
-    html_notice(html, "warn", kind->answer_hours > 0 ? html_say(html, MSG_REPORT_IS_PUBLIC) : NULL);
+    html_notice(html, "warn",
+                kind->answer_hours > 0 ? html_say(html, MSG_REPORT_IS_PUBLIC) : nullptr);
     html_notice(
         html, "warn",
         complaint_say_readers(html->store, kind, report->origin.station, html->lang, html->arena));

@@ -16,7 +16,7 @@ static struct upload decode(struct upload text, struct arena *arena)
     unsigned value = 0, bits = 0;
     for (size_t i = 0; i < text.len; i++) {
         const char *digit = memchr(digits, text.data[i], sizeof digits - 1);
-        if (digit == NULL) {
+        if (digit == nullptr) {
             break;
         }
         value = (value << 6 | (unsigned)(digit - digits)) & 0xffff;
@@ -45,7 +45,7 @@ void report_put_photos(struct report *report)
     struct html *html = &report->visit.html;
     const struct public_photos *photos = &report->photos;
     for (size_t i = 0; i < photos->n; i++) {
-        struct buf text = {0};
+        struct buf text = {};
         base64_put(photos->jpegs[i].data, photos->jpegs[i].len, &text);
         html_write(html,
                    "<label class=\"check kept\">"

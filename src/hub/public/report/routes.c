@@ -9,7 +9,7 @@
 #include "hub/public/report/report.h"
 #include "service/public/attempt.h"
 
-enum { SHOWN = 200, NOT_FOUND = 404, GONE = 410, HAS_MISTAKES = 422, TOO_OFTEN = 429 };
+constexpr int SHOWN = 200, NOT_FOUND = 404, GONE = 410, HAS_MISTAKES = 422, TOO_OFTEN = 429;
 
 /* ---- the address ---- */
 
@@ -28,7 +28,7 @@ static const struct station *find_station(struct public_visit *visit)
     return report_code_check(store, visit->call->host->keys, code, visit->html.now, &origin) !=
                    REPORT_CODE_UNKNOWN
                ? catalogue_find_station(store_catalogue(store), origin.station)
-               : NULL;
+               : nullptr;
 }
 
 /* False: the answer is set. */
@@ -47,7 +47,7 @@ static bool check_code(struct report *report, const char *code)
         return false;
     }
     visit->station = catalogue_find_station(store_catalogue(store), report->origin.station);
-    if (state == REPORT_CODE_ENDED || visit->station == NULL) {
+    if (state == REPORT_CODE_ENDED || visit->station == nullptr) {
         (void)public_notice_with(visit, GONE, MSG_REPORT_ENDED_TITLE,
                                  report->origin.is_card ? MSG_REPORT_CARD_ENDED
                                                         : MSG_REPORT_POSTER_ENDED);
@@ -71,18 +71,18 @@ static bool begin(struct report *report)
     }
     report->home = arena_printf(html->arena, REPORT_PATH "%s", code);
     report->kind_id = rest + len + (rest[len] == '/');
-    bool has_place =
-        poster_name_place(catalogue, origin->station, origin->spot, LANG_ZH, html->arena) != NULL &&
-        place_from_spot(origin->spot, &report->place);
+    bool has_place = poster_name_place(catalogue, origin->station, origin->spot, LANG_ZH,
+                                       html->arena) != nullptr &&
+                     place_from_spot(origin->spot, &report->place);
     char kiosk[KIOSK_ID_SIZE];
     report->has_kiosk = jot_find_kiosk(html->store, origin->station, kiosk);
     if (!report->has_kiosk && !visit->is_post) {
-        (void)report_show_kinds(report, SHOWN, NULL);
+        (void)report_show_kinds(report, SHOWN, nullptr);
         return false;
     }
     const struct request_kind *kind =
         catalogue_find_offered(catalogue, report->kind_id, origin->station);
-    if (kind != NULL && poster_accepts(kind, origin->station)) {
+    if (kind != nullptr && poster_accepts(kind, origin->station)) {
         const char *words = route_query(visit->call, "q"); /* of a search without an answer */
         bool has_words = kind == catalogue_find_message(catalogue, origin->station) &&
                          utf8_is_valid(words, strlen(words));
@@ -90,11 +90,11 @@ static bool begin(struct report *report)
             (struct phone_form){.html = html,
                                 .station = origin->station,
                                 .kind = kind,
-                                .get = visit->is_post ? get_posted : NULL,
+                                .get = visit->is_post ? get_posted : nullptr,
                                 .ctx = visit,
-                                .place = has_place ? &report->place : NULL,
+                                .place = has_place ? &report->place : nullptr,
                                 .settled = route_query(visit->call, REPORT_SETTLED_QUERY),
-                                .words = has_words ? words : NULL};
+                                .words = has_words ? words : nullptr};
         phone_form_begin(&report->form);
         return true;
     }
@@ -103,7 +103,7 @@ static bool begin(struct report *report)
     } else {
         bool has_joined = route_query(visit->call, "joined")[0] != '\0';
         (void)report_show_kinds(report, SHOWN,
-                                has_joined ? text_get(html->lang, MSG_REPORT_JOINED) : NULL);
+                                has_joined ? text_get(html->lang, MSG_REPORT_JOINED) : nullptr);
     }
     return false;
 }
@@ -126,7 +126,7 @@ static void find_alike(struct report *report, const struct intent *intent)
     }
     const struct field *field = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
     struct draft_sighting seen = {field_find_option(field, intent->file.what), &place};
-    const struct sighting *all = NULL;
+    const struct sighting *all = nullptr;
     size_t n = sighting_read(html->store, report->origin.station, html->arena, &all);
     for (size_t i = 0; i < n && report->alike_n < ALIKE_MAX; i++) {
         if (sighting_is_alike(store_catalogue(html->store), kind, &seen, &all[i])) {
@@ -161,10 +161,10 @@ static bool tells_of_danger(const struct report *report, const struct intent *in
     const struct request_kind *kind =
         intent->kind == OP_FILE
             ? catalogue_find_request(store_catalogue(html->store), intent->file.request)
-            : NULL;
+            : nullptr;
     const struct urgency *urgency =
-        kind != NULL ? request_find_urgency(kind, intent->file.urgency) : NULL;
-    return urgency != NULL && urgency->is_danger;
+        kind != nullptr ? request_find_urgency(kind, intent->file.urgency) : nullptr;
+    return urgency != nullptr && urgency->is_danger;
 }
 
 /* Ordinary reports cannot use up the limits of dangers, and none holds back the first danger. */
@@ -307,9 +307,9 @@ static void finish_report(struct public_visit *visit)
     } else if (begin(report)) {
         const char *reason = op->status == OK
                                  ? text_word(html->lang, "reason", reason_word(op->verdict.reason))
-                                 : NULL;
+                                 : nullptr;
         (void)refuse(report, HAS_MISTAKES,
-                     reason == NULL ? text_get(html->lang, MSG_REPORT_TRY_AGAIN)
+                     reason == nullptr ? text_get(html->lang, MSG_REPORT_TRY_AGAIN)
                      : is_join ? text_get(html->lang, MSG_REPORT_JOIN_GONE)
                                : text_fmt(html->arena, html->lang, MSG_REPORT_REFUSED, reason));
     }

@@ -16,7 +16,7 @@
 #define LATER "later"
 
 /* Booking usually opens 14 days ahead, so the list has today and those days. */
-enum { DAY_TABS = 4, DAYS_LISTED = 15, DATES_SHOWN = 12 };
+constexpr int DAY_TABS = 4, DAYS_LISTED = 15, DATES_SHOWN = 12;
 
 struct agenda_source station_make_source(const struct station_visit *page)
 {
@@ -101,7 +101,7 @@ static void put_session(struct station_visit *page, const struct session_info *i
     enum msg action = !can_book(info)                 ? MSG_SESSION_LOOK
                       : info->mark == SESSION_WAITING ? MSG_STATION_PAGE_WAIT
                                                       : MSG_SESSION_BOOK;
-    const char *clock = is_by_day ? text_clock(html->arena, info->starts_at) : NULL;
+    const char *clock = is_by_day ? text_clock(html->arena, info->starts_at) : nullptr;
     struct web_button open = {
         SAY(page, action), .classes = can_book(info) ? "little" : "little plain",
         .href = public_link(&page->visit, STATION_PATH(page, "activities/%s", info->id)),
@@ -170,7 +170,8 @@ static int put_tabs(struct station_visit *page)
                          : SAY(page, MSG_STATION_PAGE_TWO_WEEKS);
         html_write(html, "<a href=\"%s\"%a>%s<small>%s</small></a>",
                    public_link(&page->visit, STATION_PATH(page, "activities?day=%s", day)),
-                   html_attribute(html, "aria-current", i == chosen ? "true" : NULL), name, date);
+                   html_attribute(html, "aria-current", i == chosen ? "true" : nullptr), name,
+                   date);
     }
     html_write(html, "</nav>\n");
     return chosen;
@@ -232,7 +233,7 @@ static bool meets(const struct station_visit *page, const char *series, day_numb
 /* The list goes on to the end of a short course, which would otherwise seem shorter than it is. */
 static day_number find_last_day(const struct station_visit *page, day_number last)
 {
-    enum { WEEK = 7 };
+    constexpr int WEEK = 7;
     struct agenda agenda = load_day(page, last);
     day_number end = last;
     for (size_t i = 0; i < agenda.n; i++) {
@@ -250,7 +251,7 @@ static enum route_next show_days(struct station_visit *page)
 {
     struct html *html = &page->visit.html;
     size_t listed = 0;
-    station_begin(page, SAY(page, MSG_STATION_PAGE_ACTIVITIES), NULL);
+    station_begin(page, SAY(page, MSG_STATION_PAGE_ACTIVITIES), nullptr);
     html_write(html, "<div class=\"card\">");
     int tab = put_tabs(page);
     day_number today = day_of_instant(html->now);
@@ -261,11 +262,11 @@ static enum route_next show_days(struct station_visit *page)
     bool has_events = on_offer_has_events(page->catalogue, page->visit.station->id, html->now);
     const char *none =
         listed == 0 ? SAY(page, has_events ? MSG_ACTIVITIES_NONE : MSG_ACTIVITIES_NONE_AT_ALL)
-                    : NULL;
+                    : nullptr;
     html_write(html, "%s</div>\n", html_some(html, "<p class=\"body\">%s</p>", none));
     (void)station_put_moves(page, today + tab, last);
     if (station_has_mine(page)) {
-        station_begin_rows(page, NULL);
+        station_begin_rows(page, nullptr);
         station_put_mine_row(page);
         station_end_rows(page);
     } else {
@@ -348,7 +349,7 @@ static enum route_next show_session(struct station_visit *page, const struct ses
         return next;
     }
     struct facts facts = series->facts;
-    facts.when = (struct text){0};
+    facts.when = (struct text){};
     facts.where = info->where;
     facts.deadline = rhythm_say_deadline(page->visit.html.arena, &series->bookable,
                                          second_of_instant(info->starts_at));
@@ -363,7 +364,7 @@ static enum route_next show_session(struct station_visit *page, const struct ses
     } else if (page->visit.is_post && !page->is_shown_again) {
         html_notice(&page->visit.html, "bad", SAY(page, MSG_STATION_PAGE_NOT_BOOKED));
     }
-    station_begin_rows(page, NULL);
+    station_begin_rows(page, nullptr);
     station_put_row(page, (struct station_row){STATION_PATH(page, "activities/%s", series->id),
                                                "calendar", SAY(page, MSG_STATION_PAGE_OTHER_DATES),
                                                SAY_TEXT(page, series->facts.when)});
@@ -381,10 +382,10 @@ enum route_next station_show_activities(struct station_visit *page)
     }
     const struct series *series = catalogue_find_series(
         page->catalogue, arena_strndup(page->visit.html.arena, id, strcspn(id, ".")));
-    if (series == NULL || !station_has(page, series->station) || page->args[1][0] != '\0') {
+    if (series == nullptr || !station_has(page, series->station) || page->args[1][0] != '\0') {
         return station_show_gone(page);
     }
-    if (strchr(id, '.') == NULL) {
+    if (strchr(id, '.') == nullptr) {
         return show_series(page, series);
     }
     return agenda_find(&source, id, &info) ? show_session(page, &info) : station_show_gone(page);

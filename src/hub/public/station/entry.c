@@ -21,7 +21,7 @@ void entry_begin(struct station_visit *page, struct phone_form *form)
 {
     form->html = &page->visit.html;
     form->station = page->visit.station->id;
-    form->get = page->visit.is_post ? get_posted : NULL;
+    form->get = page->visit.is_post ? get_posted : nullptr;
     form->ctx = &page->visit;
     phone_form_begin(form);
 }
@@ -37,8 +37,8 @@ static const char *find_place(const struct station_visit *page, const struct pho
 static bool take_shown_session(const struct station_visit *page, const struct phone_form *form,
                                struct intent *intent)
 {
-    instant starts_at = strtoll(get_posted(&page->visit, "starts"), NULL, 10);
-    instant ends_at = strtoll(get_posted(&page->visit, "ends"), NULL, 10);
+    instant starts_at = strtoll(get_posted(&page->visit, "starts"), nullptr, 10);
+    instant ends_at = strtoll(get_posted(&page->visit, "ends"), nullptr, 10);
     if (intent->kind != OP_BOOK || starts_at == 0) {
         return false;
     }
@@ -85,8 +85,8 @@ static bool prepare(struct station_visit *page, struct phone_form *form, struct 
             *next = ROUTE_CHANGES;
             return step == CONFIRM_SENDS;
         }
-        struct public_entry entry = {form->kind != NULL,
-                                     form->kind != NULL ? form->kind->id : form->series->id,
+        struct public_entry entry = {form->kind != nullptr,
+                                     form->kind != nullptr ? form->kind->id : form->series->id,
                                      intent->person.phone};
         if (!public_allow_entry(visit, visit->station->id, (struct public_use){.key = ""}, entry)) {
             *next = ROUTE_ANSWERS;
@@ -115,7 +115,7 @@ static const char *explain(const struct station_visit *page)
     const struct html *html = &page->visit.html;
     const struct verdict *verdict = &page->op.verdict;
     const char *text = losses_say_refusal(html, verdict->reason, verdict->limit);
-    if (page->op.status != OK || text == NULL) {
+    if (page->op.status != OK || text == nullptr) {
         return SAY(page, MSG_STATION_PAGE_TRY_AGAIN);
     }
     return verdict->reason == REASON_FULL && verdict->left > 0
@@ -143,14 +143,14 @@ void entry_put_refusal(struct station_visit *page)
     enum msg failure =
         page->op.kind == OP_BOOK ? MSG_STATION_PAGE_NOT_BOOKED : MSG_STATION_PAGE_NOT_CLAIMED;
     const char *other =
-        holds && page->op.verdict.limit == 1 ? SAY(page, MSG_LIMIT_SHARER_HOW) : NULL;
+        holds && page->op.verdict.limit == 1 ? SAY(page, MSG_LIMIT_SHARER_HOW) : nullptr;
     struct markup words =
         html_format(html, "<span><b>%s</b> %s%s</span>", holds ? explain(page) : SAY(page, failure),
                     html_some(html, "%s ", other),
                     holds ? SAY(page, MSG_STATION_PAGE_BOOKING_HOLDS) : explain(page));
     html_notice_box(html, (struct web_notice){holds ? "warn" : "bad", words, .is_outcome = true});
     if (holds && station_has_mine(page)) {
-        station_begin_rows(page, NULL);
+        station_begin_rows(page, nullptr);
         station_put_mine_row(page);
         station_end_rows(page);
     }
@@ -171,13 +171,13 @@ void entry_put(struct station_visit *page, struct phone_form *form, const char *
                    text_number(html->arena, page->starts_at),
                    text_number(html->arena, page->ends_at), find_place(page, form, LANG_ZH));
         const char *agreement = waiting_put_answer(page, form);
-        button = agreement != NULL ? agreement : button;
+        button = agreement != nullptr ? agreement : button;
     }
     phone_form_put_errors(form);
     phone_form_put_questions(form);
     public_crisis_put_in_form(&page->visit, form);
     phone_form_put_contact(form);
-    if ((form->kind != NULL ? form->kind->contact : form->series->contact).phone != PHONE_NONE) {
+    if ((form->kind != nullptr ? form->kind->contact : form->series->contact).phone != PHONE_NONE) {
         confirm_put(&page->confirm, &page->visit, CONFIRM_FOR_ENTRY);
     }
     html_write(

@@ -20,9 +20,9 @@ bool station_can_take_forms(const struct station_visit *page)
 const char *station_path_of_form(const struct station_visit *page, const struct request_kind *kind)
 {
     const char *station = page->visit.station->id;
-    return page->takes_forms && kind != NULL && poster_offers(page->catalogue, kind, station)
+    return page->takes_forms && kind != nullptr && poster_offers(page->catalogue, kind, station)
                ? arena_printf(page->visit.html.arena, REPORT_PATH "%s/%s", station, kind->id)
-               : NULL;
+               : nullptr;
 }
 
 void station_put_way_to_file(struct station_visit *page, const struct request_kind *kind,
@@ -30,11 +30,11 @@ void station_put_way_to_file(struct station_visit *page, const struct request_ki
 {
     struct html *html = &page->visit.html;
     const char *path = station_path_of_form(page, kind);
-    if (path == NULL) {
+    if (path == nullptr) {
         html_notice(html, "", SAY(page, MSG_STATION_PAGE_ASK_THERE));
         return;
     }
-    if (service != NULL) {
+    if (service != nullptr) {
         bool is_settled = service->settles[0] != '\0';
         path = arena_printf(html->arena, "%s?%s%s%s" BY_SERVICE_FIELD "=%s", path,
                             is_settled ? REPORT_SETTLED_QUERY "=" : "",
@@ -70,8 +70,8 @@ void station_put_form_rows(struct station_visit *page)
     }
     const struct request_kind *message = catalogue_find_message(page->catalogue, station);
     const char *path = station_path_of_form(page, message);
-    if (message != NULL && path != NULL) {
-        station_put_row(
-            page, (struct station_row){path, message->icon, SAY_TEXT(page, message->name), NULL});
+    if (message != nullptr && path != nullptr) {
+        station_put_row(page, (struct station_row){path, message->icon,
+                                                   SAY_TEXT(page, message->name), nullptr});
     }
 }

@@ -18,7 +18,8 @@
 
 #define DIGITS "0123456789"
 
-enum { LANDLINE_DIGITS_LEAST = 7, PHONE_DIGITS_MOST = 12, MOBILE_DIGITS = 11, HOTLINE_DIGITS = 5 };
+constexpr int LANDLINE_DIGITS_LEAST = 7, PHONE_DIGITS_MOST = 12, MOBILE_DIGITS = 11,
+              HOTLINE_DIGITS = 5;
 
 /* ---- phone numbers in text ---- */
 
@@ -44,7 +45,7 @@ static void put_paragraph(struct html *html, const char *text)
     }
     html_write(html, "<p class=\"lines\">");
     for (const char *at = text; *at != '\0';) {
-        bool is_numeric = strchr(DIGITS, *at) != NULL;
+        bool is_numeric = strchr(DIGITS, *at) != nullptr;
         size_t len = is_numeric ? strspn(at, DIGITS "-") : strcspn(at, DIGITS);
         const char *part = arena_strndup(html->arena, at, len);
         if (is_numeric && len >= HOTLINE_DIGITS && is_phone_number(part, len)) {
@@ -101,7 +102,7 @@ static void put_grids(struct station_visit *page)
     size_t n = 0;
     const struct grid_worker *workers =
         grid_worker_list(catalogue, page->visit.station, html->lang, html->arena, &n);
-    html_notice(html, "", n > 0 ? NULL : SAY(page, MSG_STEWARD_UNNAMED));
+    html_notice(html, "", n > 0 ? nullptr : SAY(page, MSG_STEWARD_UNNAMED));
     for (size_t i = 0; i < n; i++) {
         put_worker(html, &workers[i]);
     }
@@ -124,7 +125,7 @@ static struct markup make_fault_tag(struct html *html, const struct amenity *ame
                          : html_some(html, "<span class=\"tag yellow\">%s</span>",
                                      amenity_is_doubted(&amenity->use, state)
                                          ? html_say(html, MSG_AMENITY_REPORTED)
-                                         : NULL);
+                                         : nullptr);
 }
 
 static void put_amenities(struct station_visit *page)
@@ -140,7 +141,7 @@ static void put_amenities(struct station_visit *page)
             continue;
         }
         if (listed++ == 0) {
-            station_begin_rows(page, NULL);
+            station_begin_rows(page, nullptr);
         }
         html_write(html, "<li>%s<span class=\"grow\"><b>%s</b>%s</span>%s</li>\n",
                    markup_icon(html, amenity->icon), amenity->name,
@@ -151,11 +152,11 @@ static void put_amenities(struct station_visit *page)
     size_t n = essentials_list_lacking(page->catalogue, station, lacking);
     for (const struct lacking_amenity *one = lacking; one < lacking + n; one++) {
         if (listed++ == 0) {
-            station_begin_rows(page, NULL);
+            station_begin_rows(page, nullptr);
         }
         const char *nearest =
             text_is_empty(one->nearest)
-                ? NULL
+                ? nullptr
                 : html_say(html, MSG_AMENITY_NEAREST, text_in(one->nearest, html->lang));
         html_write(
             html,
@@ -173,9 +174,9 @@ static void put_section(struct station_visit *page, const struct page_section *s
     struct html *html = &page->visit.html;
     const struct page *to = errands_resolve(catalogue_find_page(page->catalogue, section->ref),
                                             page->visit.station->id);
-    const char *path = to != NULL && station_has(page, to->station)
+    const char *path = to != nullptr && station_has(page, to->station)
                            ? station_path_of(page, CONTENT_PAGE, to->id)
-                           : NULL;
+                           : nullptr;
     const struct request_kind *kind =
         catalogue_find_offered(page->catalogue, section->request, page->visit.station->id);
     const char *form = station_path_of_form(page, kind);
@@ -185,13 +186,13 @@ static void put_section(struct station_visit *page, const struct page_section *s
     }
     put_paragraph(html, SAY_TEXT(page, section->body));
     html_write(html, "</div>");
-    if (kind != NULL && form != NULL) {
+    if (kind != nullptr && form != nullptr) {
         html_write(html, "<ul class=\"rows\">");
-        station_put_row(page,
-                        (struct station_row){form, kind->icon, SAY_TEXT(page, kind->name), NULL});
+        station_put_row(
+            page, (struct station_row){form, kind->icon, SAY_TEXT(page, kind->name), nullptr});
         html_write(html, "</ul>");
     }
-    if (path != NULL) {
+    if (path != nullptr) {
         html_write(html, "<ul class=\"rows\">");
         station_put_row(page, (struct station_row){path, to->icon, SAY_TEXT(page, to->name),
                                                    SAY_TEXT(page, to->line)});
@@ -239,18 +240,18 @@ enum route_next station_show_errands(struct station_visit *page)
     }
     station_begin(page, SAY(page, MSG_ERRANDS_TITLE), SAY(page, MSG_ERRANDS_LINE));
     station_put_search_form(page, "");
-    station_begin_rows(page, chosen != NULL && n > 1 ? SAY_TEXT(page, chosen->name) : NULL);
-    for (size_t i = 0; chosen == NULL && i < n; i++) {
+    station_begin_rows(page, chosen != nullptr && n > 1 ? SAY_TEXT(page, chosen->name) : nullptr);
+    for (size_t i = 0; chosen == nullptr && i < n; i++) {
         const struct page *lead = topics[i].lead;
         station_put_row(
             page, (struct station_row){STATION_PATH(page, "services/errands/%s", lead->id),
                                        lead->icon, SAY_TEXT(page, topics[i].name),
                                        errands_summarise(&topics[i], html->lang, html->arena)});
     }
-    for (size_t i = 0; chosen != NULL && i < chosen->n; i++) {
+    for (size_t i = 0; chosen != nullptr && i < chosen->n; i++) {
         const struct page *errand = chosen->errands[i];
         station_put_row(page, (struct station_row){station_path_of(page, CONTENT_PAGE, errand->id),
-                                                   NULL, SAY_TEXT(page, errand->name),
+                                                   nullptr, SAY_TEXT(page, errand->name),
                                                    SAY_TEXT(page, errand->line)});
     }
     station_end_rows(page);
@@ -262,7 +263,7 @@ void station_put_guide(struct station_visit *page, const struct page *guide)
     const struct catalogue *catalogue = page->catalogue;
     const struct emergency *emergency =
         catalogue_find_emergency(catalogue, page->visit.station->id);
-    bool is_emergency = emergency != NULL && str_equal(emergency->page, guide->id);
+    bool is_emergency = emergency != nullptr && str_equal(emergency->page, guide->id);
     if (is_emergency) {
         station_put_emergency_calls(page);
     }

@@ -10,7 +10,7 @@
 #include "hub/public/kept/kept.h"
 #include "hub/public/station/station.h"
 
-enum { FINE = 200, TICKETS_AT_HOME = 3 };
+constexpr int FINE = 200, TICKETS_AT_HOME = 3;
 
 static const struct notice *find_notice(const struct station_visit *page, size_t position)
 {
@@ -27,7 +27,7 @@ static const char *title_of(const struct station_visit *page, const struct notic
 static struct markup make_poster(struct station_visit *page, const struct notice *notice)
 {
     const struct photo *photo = look_find_poster(page->catalogue, notice);
-    if (photo == NULL) {
+    if (photo == nullptr) {
         return MARKUP("");
     }
     return html_format(
@@ -39,26 +39,26 @@ static struct markup make_poster(struct station_visit *page, const struct notice
 enum route_next station_show_notices(struct station_visit *page)
 {
     struct html *html = &page->visit.html;
-    const struct notice *notice = NULL;
+    const struct notice *notice = nullptr;
     if (page->args[0][0] != '\0') {
         return station_show_gone(page);
     }
-    station_begin(page, SAY(page, MSG_STATION_PAGE_NOTICES), NULL);
+    station_begin(page, SAY(page, MSG_STATION_PAGE_NOTICES), nullptr);
     bool has_moves =
         station_offers(page, STATION_PAGE_ACTIVITIES) && station_put_moves(page, 0, INT32_MAX) > 0;
-    if (!has_moves && find_notice(page, 0) == NULL) {
+    if (!has_moves && find_notice(page, 0) == nullptr) {
         html_notice(&page->visit.html, "", SAY(page, MSG_NOTICES_NONE));
     }
-    for (size_t i = 0; (notice = find_notice(page, i)) != NULL; i++) {
+    for (size_t i = 0; (notice = find_notice(page, i)) != nullptr; i++) {
         const char *body =
-            notice->closure != NULL
+            notice->closure != nullptr
                 ? presence_say_closure(page->catalogue, notice, html->lang, html->arena)
                 : notices_say_body(notice, html->lang, html->arena);
         html_write(html,
                    "<article class=\"card\" id=\"notice-%s\"><div class=\"body stack close\">"
                    "<h2%a>%s</h2>%s%s%s</div></article>\n",
                    notice->id,
-                   html_attribute(html, "class", notices_is_caution(notice) ? "yellow" : NULL),
+                   html_attribute(html, "class", notices_is_caution(notice) ? "yellow" : nullptr),
                    notice->is_sudden ? title_of(page, notice) : SAY_TEXT(page, notice->title),
                    html_some(html, "<p class=\"muted\">%s</p>",
                              notices_say_posted(notice, html->lang, html->arena)),
@@ -71,16 +71,16 @@ static void put_latest_notices(struct station_visit *page)
 {
     struct home_notices home = notices_choose_for_home(page->catalogue, page->visit.station->id,
                                                        day_of_instant(page->visit.html.now));
-    if (home.lead == NULL) {
+    if (home.lead == nullptr) {
         return;
     }
-    station_begin_rows(page, NULL);
-    for (const struct notice *notice = home.lead; notice != NULL;
-         notice = notice == home.lead ? home.second : NULL) {
+    station_begin_rows(page, nullptr);
+    for (const struct notice *notice = home.lead; notice != nullptr;
+         notice = notice == home.lead ? home.second : nullptr) {
         station_put_row(page,
                         (struct station_row){STATION_PATH(page, "notices#notice-%s", notice->id),
                                              notices_is_caution(notice) ? "alert" : "bell",
-                                             title_of(page, notice), NULL});
+                                             title_of(page, notice), nullptr});
     }
     station_end_rows(page);
 }
@@ -90,7 +90,7 @@ static void put_walls(struct station_visit *page)
     for (size_t i = 0; i < catalogue_len(page->catalogue, CONTENT_WALL); i++) {
         const struct wall *wall = &catalogue_walls(page->catalogue)[i];
         const struct page *about = catalogue_find_page(page->catalogue, wall->page);
-        if (about != NULL && station_has(page, wall->station)) {
+        if (about != nullptr && station_has(page, wall->station)) {
             station_put_row(page, (struct station_row){STATION_PATH(page, "walls/%s", wall->id),
                                                        about->icon, SAY_TEXT(page, about->name),
                                                        SAY_TEXT(page, about->line)});
@@ -118,7 +118,7 @@ enum route_next station_show_home(struct station_visit *page)
         put_latest_notices(page);
     }
     kept_put_some(&page->visit, TICKETS_AT_HOME, STATION_PATH(page, "%s", STATION_MINE_WORD));
-    station_begin_rows(page, NULL);
+    station_begin_rows(page, nullptr);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if (station_offers(page, rows[i].which) &&
             (rows[i].which != STATION_PAGE_ACTIVITIES ||

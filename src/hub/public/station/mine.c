@@ -59,11 +59,11 @@ static enum route_next show_list(struct station_visit *page)
     }
     const struct own_booking *all = own_bookings_find(html->store, contact, html->now, html->arena);
     station_begin(page, SAY(page, MSG_MINE_TITLE), text_phone(html->arena, page->confirm.phone));
-    if (all == NULL) {
+    if (all == nullptr) {
         html_notice(html, "", SAY(page, MSG_MINE_NONE));
     } else {
-        station_begin_rows(page, NULL);
-        for (const struct own_booking *one = all; one != NULL; one = one->next) {
+        station_begin_rows(page, nullptr);
+        for (const struct own_booking *one = all; one != nullptr; one = one->next) {
             put_booking(page, one);
         }
         station_end_rows(page);
@@ -77,7 +77,7 @@ static enum route_next show_list(struct station_visit *page)
 static enum route_next show_form(struct station_visit *page, const char *typed, const char *error)
 {
     struct html *html = &page->visit.html;
-    station_begin_form(page, SAY(page, MSG_MINE_TITLE), NULL);
+    station_begin_form(page, SAY(page, MSG_MINE_TITLE), nullptr);
     if (!page->visit.is_post) {
         kept_put_all(&page->visit);
     }
@@ -105,7 +105,7 @@ enum route_next station_show_mine(struct station_visit *page)
         return station_show_gone(page);
     }
     if (!station_has_mine(page)) {
-        station_begin(page, SAY(page, MSG_MINE_TITLE), NULL);
+        station_begin(page, SAY(page, MSG_MINE_TITLE), nullptr);
         kept_put_all(visit);
         html_notice(&visit->html, "", SAY(page, MSG_STATION_PAGE_MY_BOOKINGS));
         return station_end(page);
@@ -113,7 +113,7 @@ enum route_next station_show_mine(struct station_visit *page)
     const char *typed = public_posted_text(&visit->form, FIELD_PHONE, visit->html.arena);
     char *phone = arena_alloc(visit->html.arena, PHONE_SIZE);
     if (!visit->is_post || page->is_shown_again) {
-        return show_form(page, typed, NULL);
+        return show_form(page, typed, nullptr);
     }
     if (!phone_dial(typed, phone) || !phone_is_mobile(phone)) {
         return show_form(page, typed, SAY(page, MSG_MINE_NOT_MOBILE));
@@ -121,5 +121,5 @@ enum route_next station_show_mine(struct station_visit *page)
     enum confirm_next next = confirm_check(&page->confirm, visit, phone, CONFIRM_FOR_LOOKUP);
     return next == CONFIRM_PASSED  ? show_list(page)
            : next == CONFIRM_SENDS ? ROUTE_CHANGES
-                                   : show_form(page, typed, NULL);
+                                   : show_form(page, typed, nullptr);
 }

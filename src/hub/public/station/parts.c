@@ -5,7 +5,7 @@
 #include "hub/public/files.h"
 #include "hub/public/station/station.h"
 
-enum { FINE = 200, NOT_FOUND = 404 };
+constexpr int FINE = 200, NOT_FOUND = 404;
 
 bool station_has(const struct station_visit *page, const char *station)
 {
@@ -30,11 +30,12 @@ static void begin(struct station_visit *page, const char *title, const char *sub
     const char *script =
         arena_printf(page->visit.html.arena, "%s%s%s%s%s", public_conditions_js, public_kept_js,
                      public_form_js, public_crisis_js, public_confirm_js);
-    public_page_begin(&page->visit, &(struct public_head){.title = title,
-                                                          .subtitle = subtitle,
-                                                          .home = home_path(page),
-                                                          .css = css,
-                                                          .script = may_have_form ? script : NULL});
+    public_page_begin(&page->visit,
+                      &(struct public_head){.title = title,
+                                            .subtitle = subtitle,
+                                            .home = home_path(page),
+                                            .css = css,
+                                            .script = may_have_form ? script : nullptr});
 }
 
 void station_begin(struct station_visit *page, const char *title, const char *subtitle)
@@ -49,9 +50,9 @@ void station_begin_form(struct station_visit *page, const char *title, const cha
 
 static enum route_next end_with(struct station_visit *page, int status)
 {
-    station_begin_rows(page, NULL);
+    station_begin_rows(page, nullptr);
     station_put_row(page, (struct station_row){home_path(page), "home",
-                                               SAY(page, MSG_STATION_PAGE_HOME), NULL});
+                                               SAY(page, MSG_STATION_PAGE_HOME), nullptr});
     station_end_rows(page);
     public_put_contact(&page->visit);
     return public_page_end(&page->visit, status);
@@ -64,7 +65,7 @@ enum route_next station_end(struct station_visit *page)
 
 enum route_next station_show_gone(struct station_visit *page)
 {
-    station_begin(page, SAY(page, MSG_STATION_PAGE_GONE), NULL);
+    station_begin(page, SAY(page, MSG_STATION_PAGE_GONE), nullptr);
     html_notice(
         &page->visit.html, "warn",
         SAY(page, page->visit.is_post ? MSG_STATION_PAGE_GONE_UNSENT : MSG_STATION_PAGE_GONE_HINT));

@@ -10,7 +10,7 @@
 
 static bool has_hash(const struct photo *photo, const char *hash)
 {
-    return photo != NULL && str_equal(photo->picture, hash);
+    return photo != nullptr && str_equal(photo->picture, hash);
 }
 
 static bool is_public(struct station_visit *page, const char *hash)
@@ -18,9 +18,9 @@ static bool is_public(struct station_visit *page, const char *hash)
     const char *station = page->visit.station->id;
     day_number today = day_of_instant(page->visit.html.now);
     bool has_notices = page->visit.is_on && station_offers(page, STATION_PAGE_NOTICES);
-    const struct notice *notice = NULL;
-    for (size_t i = 0;
-         has_notices && (notice = notices_find_shown(page->catalogue, station, today, i)) != NULL;
+    const struct notice *notice = nullptr;
+    for (size_t i = 0; has_notices &&
+                       (notice = notices_find_shown(page->catalogue, station, today, i)) != nullptr;
          i++) {
         if (has_hash(look_find_poster(page->catalogue, notice), hash)) {
             return true;
@@ -32,7 +32,7 @@ static bool is_public(struct station_visit *page, const char *hash)
 enum route_next station_show_picture(struct station_visit *page)
 {
     struct public_visit *visit = &page->visit;
-    struct buf bytes = {0};
+    struct buf bytes = {};
     int64_t size = 0;
     if (is_public(page, page->args[0]) &&
         picture_get(visit->html.store, page->args[0], 0, PICTURE_PACKED_MAX, &bytes, &size) &&

@@ -4,7 +4,7 @@
 #include "base/str.h"
 #include "hub/public/station/station.h"
 
-enum { PARTS = 4 };
+constexpr int PARTS = 4;
 
 static enum route_next (*const pages[STATION_PAGE_COUNT])(struct station_visit *page) = {
     [STATION_PAGE_NOTICES] = station_show_notices,
@@ -41,13 +41,13 @@ static enum route_next show(struct public_visit *visit)
     page->args[0] = parts[2];
     page->args[1] = parts[3];
     /* A ticket's page has the logo even while these pages are switched off. */
-    if (visit->station != NULL && is_whole && str_equal(parts[1], PUBLIC_PICTURE_WORD)) {
+    if (visit->station != nullptr && is_whole && str_equal(parts[1], PUBLIC_PICTURE_WORD)) {
         return station_show_picture(page);
     }
     if (!visit->is_on) {
         return public_notice(visit, NOTICE_OFF);
     }
-    if (visit->station == NULL || !is_whole) {
+    if (visit->station == nullptr || !is_whole) {
         return public_notice(visit, NOTICE_NOT_FOUND);
     }
     page->takes_forms = station_can_take_forms(page);
@@ -91,7 +91,7 @@ static void finish(struct public_visit *visit)
         const char *path = public_ticket_path(visit, op->jot.ticket,
                                               op->kind == OP_BOOK ? TICKET_BOOKING : TICKET_REQUEST,
                                               op->verdict.code);
-        struct buf losses = {0};
+        struct buf losses = {};
         outside_put_losses(op, &losses);
         (void)public_redirect(visit,
                               arena_printf(visit->html.arena, "%s?new=1%s", path, losses.data));

@@ -23,7 +23,7 @@
 #include "hub/public/station/station.h"
 #include "service/search/related.h"
 
-enum { HITS_MAX = 12, DATES_SHOWN = 3, TYPED_BYTES_MAX = 4 * SEARCH_TYPED_MAX };
+constexpr int HITS_MAX = 12, DATES_SHOWN = 3, TYPED_BYTES_MAX = 4 * SEARCH_TYPED_MAX;
 
 /* ---- finding a listed item, its page's path and its summary line ---- */
 
@@ -32,20 +32,20 @@ const char *station_path_of(const struct station_visit *page, enum content_kind 
 {
     const struct wall *wall =
         kind == CONTENT_PAGE ? catalogue_wall_of_page(page->catalogue, page->visit.station->id, id)
-                             : NULL;
-    if (wall != NULL) {
+                             : nullptr;
+    if (wall != nullptr) {
         return station_offers(page, STATION_PAGE_WALLS) ? STATION_PATH(page, "walls/%s", wall->id)
-                                                        : NULL;
+                                                        : nullptr;
     }
     if (kind == CONTENT_SERIES) {
         return station_offers(page, STATION_PAGE_ACTIVITIES)
                    ? STATION_PATH(page, "activities/%s", id)
-                   : NULL;
+                   : nullptr;
     }
     if (kind == CONTENT_NOTICE) {
         return station_offers(page, STATION_PAGE_NOTICES)
                    ? STATION_PATH(page, "notices#notice-%s", id)
-                   : NULL;
+                   : nullptr;
     }
     return STATION_PATH(page, "services/%s/%s", content_kind_word(kind), id);
 }
@@ -60,7 +60,7 @@ static const struct search_item *find_item(const struct search_item *items, size
             return &items[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const struct search_item *list_items(const struct station_visit *page, size_t *n)
@@ -114,7 +114,8 @@ static void put_group(struct station_visit *page, struct text name,
     for (size_t i = 0; i < n; i++) {
         const struct groupable *thing = things[i];
         const char *path = station_path_of(page, thing->kind, thing->id);
-        if (path == NULL || (is_paired != NULL && is_paired[i] && thing->kind != CONTENT_SERVICE)) {
+        if (path == nullptr ||
+            (is_paired != nullptr && is_paired[i] && thing->kind != CONTENT_SERVICE)) {
             continue;
         }
         struct text line =
@@ -127,7 +128,7 @@ static void put_group(struct station_visit *page, struct text name,
         if (listed++ == 0) {
             station_begin_rows(page, SAY_TEXT(page, name));
         }
-        station_put_row(page, (struct station_row){path, NULL, SAY_TEXT(page, thing->name),
+        station_put_row(page, (struct station_row){path, nullptr, SAY_TEXT(page, thing->name),
                                                    say_line(page, &item)});
     }
     if (listed > 0) {
@@ -140,9 +141,10 @@ static void put_group(struct station_visit *page, struct text name,
 static bool is_under(const struct station_visit *page, const struct groupable *thing,
                      const struct category *category)
 {
-    return category != NULL && groups_is_in(thing, category->id) &&
+    return category != nullptr && groups_is_in(thing, category->id) &&
            (thing->kind != CONTENT_REQUEST || !str_equal(thing->category, category->id) ||
-            station_path_of_form(page, catalogue_find_request(page->catalogue, thing->id)) != NULL);
+            station_path_of_form(page, catalogue_find_request(page->catalogue, thing->id)) !=
+                nullptr);
 }
 
 static void put_category(struct station_visit *page, const struct category *category)
@@ -150,7 +152,7 @@ static void put_category(struct station_visit *page, const struct category *cate
     const struct catalogue *catalogue = page->catalogue;
     const struct category *namesake = groups_find_namesake(catalogue, category);
     if (category->of == CATEGORY_OF_ACTIVITIES ||
-        (category->of == CATEGORY_OF_REQUESTS && namesake != NULL)) {
+        (category->of == CATEGORY_OF_REQUESTS && namesake != nullptr)) {
         return;
     }
     const struct groupable **things = arena_array(page->visit.html.arena, catalogue->groupables_len,
@@ -173,7 +175,7 @@ static void put_category(struct station_visit *page, const struct category *cate
  * visitor has its own home screen, so a tile name that was already listed is skipped. */
 static void put_tile_groups(struct station_visit *page)
 {
-    enum { TILES_MAX = VISITOR_COUNT * 12 };
+    constexpr int TILES_MAX = VISITOR_COUNT * 12;
     const char *station = page->visit.station->id;
     instant now = page->visit.html.now;
     const struct menu_item *shown[TILES_MAX];
@@ -181,9 +183,9 @@ static void put_tile_groups(struct station_visit *page)
     for (int visitor = 0; visitor < VISITOR_COUNT; visitor++) {
         const struct menu *menu = catalogue_menu_of_day(page->catalogue, station,
                                                         (enum visitor)visitor, day_of_instant(now));
-        for (size_t i = 0; menu != NULL && i < menu->items_len && n < TILES_MAX; i++) {
+        for (size_t i = 0; menu != nullptr && i < menu->items_len && n < TILES_MAX; i++) {
             const struct menu_item *tile = &menu->items[i];
-            bool is_new = tile->holds != NULL && menu_item_is_shown(tile, now);
+            bool is_new = tile->holds != nullptr && menu_item_is_shown(tile, now);
             for (size_t k = 0; is_new && k < n; k++) {
                 is_new = !str_equal(shown[k]->name.zh, tile->name.zh);
             }
@@ -191,7 +193,7 @@ static void put_tile_groups(struct station_visit *page)
                 const struct groupable *held[GROUP_HOLDS_MAX];
                 shown[n++] = tile;
                 put_group(page, tile->name, held,
-                          groups_list_held(page->catalogue, tile, station, now, held), NULL);
+                          groups_list_held(page->catalogue, tile, station, now, held), nullptr);
             }
         }
     }
@@ -225,8 +227,8 @@ static struct station_row make_item_row(const struct station_visit *page,
 {
     const struct html *html = &page->visit.html;
     const struct catalogue *catalogue = page->catalogue;
-    if (item == NULL) {
-        return (struct station_row){0};
+    if (item == nullptr) {
+        return (struct station_row){};
     }
     const char *path = station_path_of(page, item->kind, item->id);
     for (size_t i = 0; item->kind == CONTENT_NOTICE && i < catalogue->notices_len; i++) {
@@ -236,7 +238,7 @@ static struct station_row make_item_row(const struct station_visit *page,
                                                  html->lang, html->arena)};
         }
     }
-    return (struct station_row){path, NULL, first_line(page, item->title), say_line(page, item)};
+    return (struct station_row){path, nullptr, first_line(page, item->title), say_line(page, item)};
 }
 
 static struct station_row make_function_row(const struct station_visit *page,
@@ -253,8 +255,8 @@ static struct station_row make_function_row(const struct station_visit *page,
         [FUNCTION_TICKETS] = {STATION_MINE_WORD, STATION_PAGE_SERVICES, MSG_MINE_TITLE},
         [FUNCTION_ERRANDS] = {"services/errands", STATION_PAGE_SERVICES, MSG_ERRANDS_TITLE},
     };
-    if (pages[function].word == NULL || !station_offers(page, pages[function].needs)) {
-        return (struct station_row){0};
+    if (pages[function].word == nullptr || !station_offers(page, pages[function].needs)) {
+        return (struct station_row){};
     }
     return (struct station_row){.path = STATION_PATH(page, "%s", pages[function].word),
                                 .title = SAY(page, pages[function].title)};
@@ -273,7 +275,7 @@ static void put_nothing(struct station_visit *page, const char *typed)
                     (struct web_notice){"warn", html_format(html, "%s", SAY(page, MSG_SEARCH_NONE)),
                                         .more = html_attribute(html, "id", "nothing")});
     html_button(html,
-                form != NULL
+                form != nullptr
                     ? (struct web_button){SAY(page, MSG_SEARCH_SEND), "pencil", "large full",
                                           .href = public_link(
                                               &page->visit,
@@ -288,8 +290,8 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     struct html *html = &page->visit.html;
     struct search_question question = {page->catalogue, page->visit.station->id, html->lang, typed,
                                        html->now};
-    struct search *search = NULL;
-    struct listed_hit shown[HITS_MAX] = {0};
+    struct search *search = nullptr;
+    struct listed_hit shown[HITS_MAX] = {};
     size_t hits_n = 0, items_n = 0, listed = 0;
     search_create(&search);
     const struct search_hit *hits = search_ask(search, &question, html->arena, &hits_n);
@@ -304,7 +306,7 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     html_notice(html, "good",
                 has_hours ? on_offer_add_duties(page->catalogue, page->visit.station, html->now,
                                                 hours, html->lang, html->arena)
-                          : NULL);
+                          : nullptr);
     if (has_hours) {
         station_put_night_phone(page);
     }
@@ -316,7 +318,7 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
                 ? make_function_row(page, hits[i].function)
                 : make_item_row(page, find_item(items, items_n, (int)hits[i].kind, hits[i].id));
         shown[listed] = (struct listed_hit){&hits[i], row.title};
-        if (row.path == NULL || is_listed(page, shown, listed, shown[listed])) {
+        if (row.path == nullptr || is_listed(page, shown, listed, shown[listed])) {
             continue;
         }
         if (listed == 0 && is_related) {
@@ -339,9 +341,9 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
         html_write(html, "<h2>%s</h2>", SAY(page, MSG_SOS_TITLE));
         station_put_emergency_calls(page);
     }
-    station_begin_rows(page, NULL);
+    station_begin_rows(page, nullptr);
     station_put_row(page, (struct station_row){STATION_PATH(page, "%s", "services"), "list",
-                                               SAY(page, MSG_SEARCH_ALL), NULL});
+                                               SAY(page, MSG_SEARCH_ALL), nullptr});
     station_end_rows(page);
 }
 
@@ -354,7 +356,7 @@ static enum route_next show_crisis(struct station_visit *page, const char *typed
     const struct public_use uses[] = {{LIMIT_ADDRESS_SEARCHES, public_address(visit)},
                                       {LIMIT_SEARCHES, "hub"}};
     visit->holds_answers = visit->is_post;
-    station_begin(page, SAY(page, MSG_STATION_PAGE_SERVICES), NULL);
+    station_begin(page, SAY(page, MSG_STATION_PAGE_SERVICES), nullptr);
     if (visit->is_post) {
         /* The script replaces the tab's history entry, so that Back or Reload cannot reveal the
          * words that the visitor posted. */
@@ -371,7 +373,7 @@ static enum route_next show_crisis(struct station_visit *page, const char *typed
 static void put_errands(struct station_visit *page)
 {
     if (errands_exist(page->catalogue, page->visit.station->id)) {
-        station_begin_rows(page, NULL);
+        station_begin_rows(page, nullptr);
         station_put_errands_row(page);
         station_end_rows(page);
     }
@@ -403,7 +405,7 @@ static enum route_next show_list(struct station_visit *page)
                               public_allow(visit, LIMIT_SEARCHES, "hub"))) {
         return ROUTE_ANSWERS;
     }
-    station_begin(page, SAY(page, MSG_STATION_PAGE_SERVICES), NULL);
+    station_begin(page, SAY(page, MSG_STATION_PAGE_SERVICES), nullptr);
     station_put_search_form(page, typed);
     if (typed[0] != '\0') {
         put_hits(page, typed, false);
@@ -422,8 +424,8 @@ static enum route_next show_list(struct station_visit *page)
 static void put_link(struct station_visit *page, const char *path, const char *icon,
                      const char *title, const char *line)
 {
-    if (path != NULL) {
-        station_begin_rows(page, NULL);
+    if (path != nullptr) {
+        station_begin_rows(page, nullptr);
         station_put_row(page, (struct station_row){path, icon, title, line});
         station_end_rows(page);
     }
@@ -432,7 +434,7 @@ static void put_link(struct station_visit *page, const char *path, const char *i
 static void put_series(struct station_visit *page, const char *id)
 {
     const struct series *series = catalogue_find_series(page->catalogue, id);
-    if (series != NULL && station_has(page, series->station) &&
+    if (series != nullptr && station_has(page, series->station) &&
         station_offers(page, STATION_PAGE_ACTIVITIES)) {
         station_put_dates(page, series, SAY_TEXT(page, series->name), DATES_SHOWN);
     }
@@ -447,7 +449,8 @@ static void put_ways(struct station_visit *page, const struct service *service)
         for (size_t i = 0; i < way->series_len; i++) {
             put_series(page, way->series[i]);
         }
-        if (other != NULL && services_is_offered(page->catalogue, other, page->visit.station->id)) {
+        if (other != nullptr &&
+            services_is_offered(page->catalogue, other, page->visit.station->id)) {
             put_link(page, station_path_of(page, CONTENT_SERVICE, other->id), other->icon,
                      SAY_TEXT(page, other->name), SAY_TEXT(page, other->line));
         }
@@ -458,7 +461,7 @@ static enum route_next show_service(struct station_visit *page, const struct ser
 {
     const struct page *guide = service->action == SERVICE_ACTION_PAGE
                                    ? catalogue_find_page(page->catalogue, service->action_ref)
-                                   : NULL;
+                                   : nullptr;
     station_begin(
         page, SAY_TEXT(page, service->name),
         SAY_TEXT(page, services_read_line(page->catalogue, service, page->visit.station->id)));
@@ -472,12 +475,12 @@ static enum route_next show_service(struct station_visit *page, const struct ser
     const struct request_kind *kind =
         service->action == SERVICE_ACTION_REQUEST
             ? catalogue_find_offered(page->catalogue, service->action_ref, page->visit.station->id)
-            : NULL;
+            : nullptr;
     if (service->ways_len > 0) {
         put_ways(page, service);
     } else if (service->action == SERVICE_ACTION_SERIES) {
         put_series(page, service->action_ref);
-    } else if (guide != NULL) {
+    } else if (guide != nullptr) {
         put_link(page, station_path_of(page, CONTENT_PAGE, guide->id), guide->icon,
                  SAY_TEXT(page, guide->name), SAY_TEXT(page, guide->line));
     } else {
@@ -490,33 +493,34 @@ static enum route_next show_item(struct station_visit *page, int kind, const cha
 {
     size_t n = 0;
     const struct service *service =
-        kind == CONTENT_SERVICE ? catalogue_find_service(page->catalogue, id) : NULL;
-    if (service != NULL && services_is_offered(page->catalogue, service, page->visit.station->id)) {
+        kind == CONTENT_SERVICE ? catalogue_find_service(page->catalogue, id) : nullptr;
+    if (service != nullptr &&
+        services_is_offered(page->catalogue, service, page->visit.station->id)) {
         return show_service(page, service);
     }
     const struct search_item *items = list_items(page, &n);
     const struct search_item *item = find_item(items, n, kind, id);
     /* Events (CONTENT_SERIES) and notices are not served here. They have their own pages, which a
      * station can switch off, and this URL must not bypass that setting. */
-    if (item == NULL || kind == CONTENT_SERIES || kind == CONTENT_NOTICE) {
+    if (item == nullptr || kind == CONTENT_SERIES || kind == CONTENT_NOTICE) {
         return station_show_gone(page);
     }
     const struct request_kind *request =
-        kind == CONTENT_REQUEST ? catalogue_find_request(page->catalogue, id) : NULL;
+        kind == CONTENT_REQUEST ? catalogue_find_request(page->catalogue, id) : nullptr;
     const struct series *room =
-        kind == CONTENT_ROOM ? catalogue_find_room(page->catalogue, id) : NULL;
+        kind == CONTENT_ROOM ? catalogue_find_room(page->catalogue, id) : nullptr;
     const struct page *guide =
-        kind == CONTENT_PAGE ? catalogue_find_page(page->catalogue, id) : NULL;
+        kind == CONTENT_PAGE ? catalogue_find_page(page->catalogue, id) : nullptr;
     station_begin(page, first_line(page, item->title), say_line(page, item));
-    if (request != NULL) {
+    if (request != nullptr) {
         station_put_form_facts(page, &request->facts);
-    } else if (room != NULL) {
+    } else if (room != nullptr) {
         station_put_facts(page, &room->facts);
     }
-    if (guide != NULL) {
+    if (guide != nullptr) {
         station_put_guide(page, guide);
     } else {
-        station_put_way_to_file(page, request, NULL);
+        station_put_way_to_file(page, request, nullptr);
     }
     return station_end(page);
 }
@@ -534,5 +538,5 @@ enum route_next station_show_services(struct station_visit *page)
     return page->args[0][0] == '\0'
                ? show_list(page)
                : show_item(page, kind,
-                           kind == CONTENT_PAGE && guide != NULL ? guide->id : page->args[1]);
+                           kind == CONTENT_PAGE && guide != nullptr ? guide->id : page->args[1]);
 }

@@ -24,7 +24,7 @@ static const char *say_shortage(const struct station_visit *page, const char *se
     struct session_info info;
     if (!agenda_find(&source, session, &info) ||
         session_mark_for(&info, seats, html->now) != SESSION_WAITING) {
-        return NULL;
+        return nullptr;
     }
     int32_t room = booking_count_room(&info.facts);
     return html_say(html, MSG_SESSION_DAY_PLACES, text_day(html->arena, html->lang, info.starts_at),
@@ -44,13 +44,13 @@ bool waiting_ask(struct station_visit *page, struct phone_form *form, const stru
     /* A party that has chosen a time is refused, and never waits. */
     if (extras->turn_at == 0) {
         shortages[n] = say_shortage(page, intent->book.session, intent->book.seats);
-        n += shortages[n] != NULL;
+        n += shortages[n] != nullptr;
     }
     for (int32_t i = 0; i < extras->dates_n; i++) {
         char session[CONTENT_ID_SIZE];
         session_id_make(form->series->id, extras->dates[i].day, -1, session);
         shortages[n] = say_shortage(page, session, intent->book.seats);
-        n += shortages[n] != NULL;
+        n += shortages[n] != nullptr;
     }
     if (n > 0) {
         const char *days = text_join(html->arena, html->lang, shortages, n);
@@ -65,5 +65,5 @@ const char *waiting_put_answer(struct station_visit *page, const struct phone_fo
     bool has_agreed = page->asks_to_wait || has_posted(page, AGREED);
     html_hidden(&page->visit.html, FIELD_WAITING,
                 has_agreed || form->is_waiting ? AGREED : UNASKED);
-    return has_agreed && !form->is_waiting ? SAY(page, MSG_SESSION_BOOK_OR_WAIT) : NULL;
+    return has_agreed && !form->is_waiting ? SAY(page, MSG_SESSION_BOOK_OR_WAIT) : nullptr;
 }

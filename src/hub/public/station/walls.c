@@ -30,7 +30,7 @@ static const char *describe(const struct station_visit *page, const struct wall 
 static const char *find_heading(const struct station_visit *page, const struct posting *posting)
 {
     return posting->ended_at == 0
-               ? NULL
+               ? nullptr
                : SAY(page, posting->is_removed ? MSG_WALL_DROPPED : MSG_WALL_ENDED);
 }
 
@@ -51,7 +51,7 @@ static enum route_next show_wall(struct station_visit *page, const struct wall *
             station_begin_rows(page, heading);
         }
         station_put_row(page, (struct station_row){
-                                  STATION_PATH(page, "walls/%s/%s", wall->id, all[i].id), NULL,
+                                  STATION_PATH(page, "walls/%s/%s", wall->id, all[i].id), nullptr,
                                   SAY_TEXT(page, all[i].words), describe(page, wall, &all[i])});
         if (i + 1 == n || heading != find_heading(page, &all[i + 1])) {
             station_end_rows(page);
@@ -59,8 +59,8 @@ static enum route_next show_wall(struct station_visit *page, const struct wall *
     }
     const struct request_kind *kind =
         catalogue_find_offered(page->catalogue, wall->request, page->visit.station->id);
-    if (kind != NULL) {
-        station_put_way_to_file(page, kind, NULL);
+    if (kind != nullptr) {
+        station_put_way_to_file(page, kind, nullptr);
     }
     return station_end(page);
 }
@@ -105,12 +105,12 @@ static enum route_next show_posting(struct station_visit *page, const struct wal
     bool has_kiosk = jot_find_kiosk(page->visit.html.store, page->visit.station->id, kiosk);
     const struct request_kind *kind = has_kiosk && wall->manner == WALL_CLAIM && wall->is_by_phone
                                           ? catalogue_find_request(page->catalogue, wall->answers)
-                                          : NULL;
+                                          : nullptr;
     struct answered_posting answered =
         answered_make(page->catalogue, wall, posting, page->visit.html.lang);
     struct phone_form form = {.kind = kind};
     enum route_next next = ROUTE_ANSWERS;
-    if (kind != NULL) {
+    if (kind != nullptr) {
         entry_begin(page, &form);
         form.intake.call.posting = &answered;
         if (entry_take(page, &form, &next)) {
@@ -119,10 +119,10 @@ static enum route_next show_posting(struct station_visit *page, const struct wal
     }
     station_begin(page, SAY_TEXT(page, posting->words), SAY_TEXT(page, about->name));
     entry_put_refusal(page);
-    if (kind == NULL && page->visit.is_post && !page->is_shown_again) {
+    if (kind == nullptr && page->visit.is_post && !page->is_shown_again) {
         html_notice(&page->visit.html, "bad", SAY(page, MSG_STATION_PAGE_NOT_CLAIMED));
     }
-    if (kind != NULL && is_free(wall, posting)) {
+    if (kind != nullptr && is_free(wall, posting)) {
         html_notice(&page->visit.html, "", SAY(page, MSG_STATION_PAGE_CLAIM_HOW));
         station_put_form_facts(page, &kind->facts);
         entry_put(page, &form, SAY(page, MSG_WALL_CLAIM));
@@ -138,9 +138,9 @@ static enum route_next show_posting(struct station_visit *page, const struct wal
     }
     put_support(page, wall, posting);
     put_steps(page, wall, posting);
-    station_begin_rows(page, NULL);
+    station_begin_rows(page, nullptr);
     station_put_row(page, (struct station_row){STATION_PATH(page, "walls/%s", wall->id),
-                                               about->icon, SAY_TEXT(page, about->name), NULL});
+                                               about->icon, SAY_TEXT(page, about->name), nullptr});
     station_end_rows(page);
     return station_end(page);
 }
@@ -149,14 +149,14 @@ enum route_next station_show_walls(struct station_visit *page)
 {
     const struct html *html = &page->visit.html;
     const struct wall *wall = catalogue_find_wall(page->catalogue, page->args[0]);
-    const struct page *about = wall != NULL && station_has(page, wall->station)
+    const struct page *about = wall != nullptr && station_has(page, wall->station)
                                    ? catalogue_find_page(page->catalogue, wall->page)
-                                   : NULL;
+                                   : nullptr;
     struct posting posting;
-    if (about != NULL && page->args[1][0] == '\0') {
+    if (about != nullptr && page->args[1][0] == '\0') {
         return show_wall(page, wall, about);
     }
-    bool is_shown = about != NULL &&
+    bool is_shown = about != nullptr &&
                     posting_find(html->store, page->args[1], html->arena, &posting) &&
                     posting_is_public(&posting) && str_equal(posting.wall, wall->id) &&
                     (posting.ended_at == 0 ||

@@ -62,21 +62,21 @@ void station_put_week(struct station_visit *page)
     struct html *html = &page->visit.html;
     const struct station *station = page->visit.station;
     const struct opening_week *week = station_find_hours(station, html->now).week;
-    const char *usual = week != NULL
+    const char *usual = week != nullptr
                             ? SAY(page, MSG_STATION_PAGE_USUAL_WEEK)
                             : station_say_usual(station, html->now, html->lang, html->arena);
     const char *all =
         on_offer_add_duties(page->catalogue, station, html->now, usual, html->lang, html->arena);
     html_card_begin(html, (struct web_card){SAY(page, MSG_HOURS_TITLE), .id = "hours"});
     html_write(html, "<div class=\"body stack close\">");
-    if (week != NULL) {
+    if (week != nullptr) {
         put_table(html, week);
     }
     station_put_night_phone(page);
-    html_write(
-        html, "%s%s</div>",
-        html_some(html, "<p class=\"small\">%s</p>", week == NULL || all != usual ? all : NULL),
-        html_some(html, "<p class=\"small\">%s</p>",
-                  station_say_planned(station, html->now, html->lang, html->arena)));
+    html_write(html, "%s%s</div>",
+               html_some(html, "<p class=\"small\">%s</p>",
+                         week == nullptr || all != usual ? all : nullptr),
+               html_some(html, "<p class=\"small\">%s</p>",
+                         station_say_planned(station, html->now, html->lang, html->arena)));
     html_card_end(html);
 }

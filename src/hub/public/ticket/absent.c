@@ -7,7 +7,7 @@
 #include "hub/public/ticket/parts.h"
 #include "service/public/station_pages.h"
 
-enum { SHOWN = 200, NOT_FOUND = 404, REFUSED = 409, GONE = 410 };
+constexpr int SHOWN = 200, NOT_FOUND = 404, REFUSED = 409, GONE = 410;
 
 static void begin_page(struct public_visit *visit, enum msg title, const char *hint)
 {
@@ -30,7 +30,7 @@ static enum route_next write_of_kiosk(struct ticket_work *work, int64_t enrolmen
     enum reason refusal = ticket_find_refusal(visit->html.store, work->ticket.number);
     const struct catalogue *catalogue = store_catalogue(visit->html.store);
     struct kiosk_row kiosk;
-    if (catalogue != NULL && query_kiosk_by_number(visit->html.store, enrolment, &kiosk)) {
+    if (catalogue != nullptr && query_kiosk_by_number(visit->html.store, enrolment, &kiosk)) {
         visit->station = catalogue_find_station(catalogue, kiosk.station);
     }
     if (refusal != REASON_NONE) {
@@ -58,7 +58,7 @@ static void put_station(struct public_visit *visit, const struct station *statio
                    html_say(html, MSG_PHONES_STATION_PAGES),
                    markup_icon_as(html, "next", "i caret"));
     }
-    if (phone != NULL && phone[0] != '\0') {
+    if (phone != nullptr && phone[0] != '\0') {
         html_write(html,
                    "<li>%s<a class=\"open grow\" href=\"tel:%s\">%s "
                    "<span class=\"whole\">%s</span></a></li>",
@@ -75,7 +75,7 @@ static enum route_next write_lost(struct public_visit *visit, enum ticket_kind k
     begin_page(visit, MSG_PAGE_LOST,
                text_get(visit->html.lang,
                         kind == TICKET_BOOKING ? MSG_PAGE_LOST_BOOKING : MSG_PAGE_LOST_REQUEST));
-    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->stations_len; i++) {
         put_station(visit, &catalogue->stations[i]);
     }
     return public_page_end(visit, GONE);
@@ -88,7 +88,7 @@ enum route_next ticket_write_absent(struct ticket_work *work)
     int64_t enrolment = number_enrolment(ticket->number);
     struct ticket said;
     return enrolment != NUMBER_OF_HUB ||
-                   ticket_verify(ticket->number, ticket->token, NULL, &said) == PROOF_FORGED
+                   ticket_verify(ticket->number, ticket->token, nullptr, &said) == PROOF_FORGED
                ? write_of_kiosk(work, enrolment)
                : write_lost(&work->visit, said.kind);
 }

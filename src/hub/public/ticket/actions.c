@@ -48,7 +48,7 @@ static void put_reopening(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     ticket_begin_ask(html, op_kind_word(OP_REOPEN), "redo", MSG_TICKET_REOPEN,
-                     work->error != NULL && (work->kind == OP_REOPEN || work->words != NULL));
+                     work->error != nullptr && (work->kind == OP_REOPEN || work->words != nullptr));
     html_write(html, "<div class=\"card stack\"><fieldset><legend>%s</legend>",
                html_say(html, MSG_REOPEN_ASK));
     for (int i = 0; i < TICKET_REOPEN_REASONS; i++) {
@@ -72,7 +72,7 @@ static void put_verdict_form(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     bool may_confirm = offers(work, OP_CONFIRM), may_rate = offers(work, OP_RATE);
-    ticket_begin_form(work, NULL, "stack", false);
+    ticket_begin_form(work, nullptr, "stack", false);
     if (may_confirm || may_rate) {
         html_write(html, "<div class=\"card stack rating\">");
         if (may_rate) { /* A visitor may have rated at a kiosk without confirming. */
@@ -102,7 +102,7 @@ static void put_photo_form(struct ticket_work *work)
     ticket_begin_ask(html, op_kind_word(OP_VISITOR_PHOTO), "camera", MSG_PHONES_ADD_PHOTOS,
                      work->visit.is_post && work->kind == OP_VISITOR_PHOTO);
     ticket_begin_form(work, op_kind_word(OP_VISITOR_PHOTO), "card stack", true);
-    public_put_photo_field(&work->visit, MSG_PHOTOS_TITLE, room, NULL);
+    public_put_photo_field(&work->visit, MSG_PHOTOS_TITLE, room, nullptr);
     html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_PHONES_PHOTOS_HINT));
     html_submit(html, html_say(html, MSG_PHONES_SEND_PHOTOS), "full primary");
     html_write(html, "</details>\n");
@@ -111,7 +111,7 @@ static void put_photo_form(struct ticket_work *work)
 static void put_photo_removal(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
-    struct request_photo *photos = NULL;
+    struct request_photo *photos = nullptr;
     const char *move = op_kind_word(OP_PHOTO_REMOVE);
     size_t n = work->has_photos
                    ? request_photos_list(html->store, work->ticket.number, html->arena, &photos)
@@ -151,7 +151,7 @@ static void put_cancel_some(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     ticket_begin_ask(html, TICKET_CANCEL_SOME, "calendar", MSG_COURSE_DROP,
-                     work->is_for_some && work->error != NULL);
+                     work->is_for_some && work->error != nullptr);
     ticket_begin_form(work, TICKET_CANCEL_SOME, "card stack", false);
     html_write(html, "<fieldset><legend>%s</legend>", html_say(html, MSG_COURSE_DROP_WHICH));
     for (size_t i = 0; i < work->ticket.dates_n; i++) {
@@ -214,7 +214,7 @@ void ticket_put_actions(struct ticket_work *work)
     ticket_put_words(work);
     put_photo_form(work);
     put_photo_removal(work);
-    put_ending(work, OP_WITHDRAW, "undo", NULL);
+    put_ending(work, OP_WITHDRAW, "undo", nullptr);
     put_ending(work, OP_CANCEL, "close", html_say(html, MSG_TICKET_CANCEL_CONFIRM));
     put_cancel_all(work);
 }

@@ -6,7 +6,8 @@
 
 bool ticket_is_in_wechat(const struct public_visit *visit)
 {
-    return visit->origin.agent != NULL && strstr(visit->origin.agent, "MicroMessenger") != NULL;
+    return visit->origin.agent != nullptr &&
+           strstr(visit->origin.agent, "MicroMessenger") != nullptr;
 }
 
 bool ticket_send_calendar(struct ticket_work *work)

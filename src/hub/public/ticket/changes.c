@@ -8,7 +8,7 @@
 
 /* A button sends one value, so a time on another date is SESSION@TURN_AT, and a time for a larger
  * party is SEATS@TURN_AT. */
-enum { TURN_MARK = '@' };
+constexpr int TURN_MARK = '@';
 
 static const char *get_posted(const struct ticket_work *work, const char *name)
 {
@@ -24,11 +24,11 @@ bool ticket_take_change(struct ticket_work *work, struct intent *intent)
     int said = (session[0] != '\0') + (seats[0] != '\0') + (turn[0] != '\0');
     const char **value = session[0] != '\0' ? &session : &seats;
     const char *mark = strchr(*value, TURN_MARK);
-    if (mark != NULL) {
+    if (mark != nullptr) {
         turn = mark + 1;
         *value = arena_strndup(work->visit.html.arena, *value, (size_t)(mark - *value));
     }
-    if (work->reading.series == NULL || work->reading.series->is_room || said != 1 ||
+    if (work->reading.series == nullptr || work->reading.series->is_room || said != 1 ||
         (seats[0] != '\0' && !str_to_int(seats, 1, INT16_MAX, &count)) ||
         (turn[0] != '\0' && !str_to_int(turn, 1, INT64_MAX, &work->wanted.turn_at)) ||
         !str_copy(work->wanted.session, sizeof work->wanted.session,
@@ -70,7 +70,7 @@ static void put_turns(struct html *html, const struct held_choices *choices)
     for (size_t i = 0; i < choices->turns_n; i++) {
         html_write(html, "%s",
                    make_button(html, text_clock(html->arena, choices->turns[i]), "turn",
-                               text_number(html->arena, choices->turns[i]), NULL));
+                               text_number(html->arena, choices->turns[i]), nullptr));
     }
     html_write(html, "</div>");
 }
@@ -99,7 +99,7 @@ static void put_dates(struct ticket_work *work, const struct held_choices *choic
     struct html *html = &work->visit.html;
     html_write(
         html, "<p><b>%s</b></p><ul class=\"rows\">",
-        html_say(html, choices->turns != NULL ? MSG_TURN_OTHER_DAYS : MSG_REBOOK_WHICH_DATE));
+        html_say(html, choices->turns != nullptr ? MSG_TURN_OTHER_DAYS : MSG_REBOOK_WHICH_DATE));
     for (const struct held_date *date = choices->dates; date < choices->dates + choices->dates_n;
          date++) {
         const struct session_info *info = date->info;
@@ -111,7 +111,7 @@ static void put_dates(struct ticket_work *work, const struct held_choices *choic
         html_write(
             html, "<li><span class=\"grow\">%s<small>%s%s</small></span>%s</li>", day,
             text_span(html->arena, info->starts_at, info->ends_at),
-            html_some(html, " · %s", is_other ? text_in(info->series->shown, html->lang) : NULL),
+            html_some(html, " · %s", is_other ? text_in(info->series->shown, html->lang) : nullptr),
             date->turns_n > 0 ? times
             : date->is_free
                 ? make_button(html, html_say(html, MSG_REBOOK_TO_DATE), "session", info->id, day)
@@ -141,7 +141,7 @@ static void put_parties(struct ticket_work *work, const struct held_choices *cho
                    : reason != REASON_NONE
                        ? make_tag(html, held_say_refusal(reason))
                        : make_button(html, html_say(html, MSG_REBOOK_TO_PARTY, number), "seats",
-                                     number, NULL));
+                                     number, nullptr));
     }
     html_write(html, "</ul>");
 }
@@ -150,14 +150,14 @@ void ticket_put_changes(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     const struct held_choices choices = held_list_choices(html->store, &work->reading);
-    const char *only = work->ticket.dates_n > 1 ? html_say(html, MSG_DATES_ONLY_THIS) : NULL;
-    bool was_refused = work->error != NULL && work->kind == OP_REBOOK;
+    const char *only = work->ticket.dates_n > 1 ? html_say(html, MSG_DATES_ONLY_THIS) : nullptr;
+    bool was_refused = work->error != nullptr && work->kind == OP_REBOOK;
     bool was_party = was_refused && get_posted(work, "seats")[0] != '\0';
     if (choices.offers_time) {
         ticket_begin_ask(html, "change_time", "calendar", MSG_REBOOK_DATE,
                          work->has_lost_turn || (was_refused && !was_party));
         ticket_begin_form(work, op_kind_word(OP_REBOOK), "card stack change", false);
-        if (choices.turns != NULL) {
+        if (choices.turns != nullptr) {
             put_turns(html, &choices);
         }
         if (choices.dates_n > 0) {

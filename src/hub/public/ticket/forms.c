@@ -21,7 +21,7 @@ void ticket_begin_form(struct ticket_work *work, const char *move, const char *c
                     ticket_path(work, ticket_date_query(work, work->ticket.view.ticket)), classes,
                     has_photos);
     html_hidden(html, "seen_at", text_number(html->arena, html->now));
-    if (move != NULL) {
+    if (move != nullptr) {
         html_hidden(html, "move", move);
     }
 }

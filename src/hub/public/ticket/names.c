@@ -84,11 +84,11 @@ bool ticket_take_names(struct ticket_work *work, struct intent *intent)
             error = read_draft(work, form, draft);
         }
     }
-    if (error == MSG_COUNT && !intent_compose(draft, work->reading.catalogue, 0, NULL, intent)) {
+    if (error == MSG_COUNT && !intent_compose(draft, work->reading.catalogue, 0, nullptr, intent)) {
         error = MSG_PHONE_FORM_TOO_MUCH;
     }
     draft_wipe(draft);
-    work->error = error != MSG_COUNT ? html_say(html, error) : NULL;
+    work->error = error != MSG_COUNT ? html_say(html, error) : nullptr;
     return error == MSG_COUNT;
 }
 
@@ -102,7 +102,7 @@ static void put_form(struct ticket_work *work, const struct name_form *form)
     ticket_begin_form(work, op_kind_word(form->kind), "card stack", false);
     html_hidden(html, "who", form->who);
     html_write(html, "%s",
-               html_some(html, "<p>%s</p>", n > 1 ? html_say(html, MSG_RENAME_ALL) : NULL));
+               html_some(html, "<p>%s</p>", n > 1 ? html_say(html, MSG_RENAME_ALL) : nullptr));
     for (int32_t i = 0; i < n; i++) {
         const char *label =
             n > 1 ? html_say(html, MSG_CHILDREN_NTH, (int64_t)i + 1)

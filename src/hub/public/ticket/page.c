@@ -60,7 +60,7 @@ static bool is_new(const struct ticket_work *work)
 static enum msg find_change(const struct ticket_work *work, const char *did)
 {
     const struct html *html = &work->visit.html;
-    struct phone_change *changes = NULL;
+    struct phone_change *changes = nullptr;
     enum msg words = str_equal(did, op_kind_word(OP_REBOOK))    ? MSG_REBOOK_DONE
                      : str_equal(did, op_kind_word(OP_RENAME))  ? MSG_RENAME_DONE
                      : str_equal(did, op_kind_word(OP_ENTRUST)) ? MSG_NAMED_DONE
@@ -92,7 +92,7 @@ static const char *find_news(const struct ticket_work *work)
     }
     const char *last = n > 0 ? view->events[n - 1].kind : "";
     bool has_rated = n > 1 && op_kind_parse(view->events[n - 2].kind) == OP_RATE;
-    struct request_photo *photos = NULL;
+    struct request_photo *photos = nullptr;
     int kind = str_equal(last, JOB_EVENT_NOT_MENDED) ? OP_REOPEN : op_kind_parse(last);
     enum msg done = kind >= 0 && kind == op_kind_parse(did)
                         ? ticket_describe_move(&work->reading, (enum op_kind)kind).done
@@ -111,7 +111,7 @@ static const char *find_news(const struct ticket_work *work)
         request_photos_were_removed(html->store, view->ticket)) {
         return text_get(html->lang, MSG_PHOTO_REMOVE_DONE);
     }
-    return is_new(work) ? text_get(html->lang, MSG_PHONES_KEEP_PAGE) : NULL;
+    return is_new(work) ? text_get(html->lang, MSG_PHONES_KEEP_PAGE) : nullptr;
 }
 
 const char *ticket_explain_left_out(const struct html *html, int64_t count)
@@ -124,13 +124,13 @@ const char *ticket_explain_left_out(const struct html *html, int64_t count)
 static void put_news(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
-    const char *error = work->error != NULL ? work->error : work->photos.error;
+    const char *error = work->error != nullptr ? work->error : work->photos.error;
     int64_t left_out = 0;
-    if (error == NULL && work->ticket.access == ACCESS_CODE &&
+    if (error == nullptr && work->ticket.access == ACCESS_CODE &&
         str_to_int(route_query(work->visit.call, "left_out"), 1, PUBLIC_FILES_MAX, &left_out)) {
         error = ticket_explain_left_out(html, left_out);
     }
-    if (error != NULL) {
+    if (error != nullptr) {
         html_outcome(html, "bad", error);
     } else if (work->ticket.access == ACCESS_CODE) {
         html_outcome(html, "", find_news(work));
@@ -170,11 +170,11 @@ static bool is_held(const char *state)
  * the first that has not ended, or else the last, or NULL. */
 static const struct slip_date *find_held(const struct ticket_work *work)
 {
-    const struct slip_date *next = NULL;
+    const struct slip_date *next = nullptr;
     for (size_t i = 0; i < work->ticket.dates_n; i++) {
         const struct slip_date *date = &work->ticket.dates[i];
         if (is_held(date->state)) {
-            next = next != NULL && next->ends_at > work->visit.html.now ? next : date;
+            next = next != nullptr && next->ends_at > work->visit.html.now ? next : date;
         }
     }
     return next;
@@ -185,7 +185,7 @@ static const struct slip_date *find_held(const struct ticket_work *work)
 static const struct slip_date *find_other_date(const struct ticket_work *work)
 {
     const struct slip_date *next = find_held(work);
-    return next != NULL && !str_equal(next->ticket, work->ticket.view.ticket) ? next : NULL;
+    return next != nullptr && !str_equal(next->ticket, work->ticket.view.ticket) ? next : nullptr;
 }
 
 static struct date_tally count_dates(const struct ticket_work *work)
@@ -213,9 +213,9 @@ static const char *say_date(const struct ticket_work *work, bool is_alone)
     }
     struct date_tally tally = count_dates(work);
     const struct slip_date *next = find_other_date(work);
-    bool is_other = next != NULL;
+    bool is_other = next != nullptr;
     enum booking_status status = booking_status_of(is_other ? next->state : view->state);
-    const char *more = NULL;
+    const char *more = nullptr;
     if (tally.held > 1) {
         more = date_tally_say_count(tally, html->lang, html->arena);
     } else if (is_alone && !booking_has_place(status)) {
@@ -225,7 +225,7 @@ static const char *say_date(const struct ticket_work *work, bool is_alone)
                           : own_time_find(work->reading.catalogue, BOOKED_TIME(view)).comes_at;
     const char *date =
         at != 0 ? ticket_moment(html, at) : text_day(html->arena, html->lang, view->starts_at);
-    return more != NULL ? arena_printf(html->arena, "%s · %s", date, more) : date;
+    return more != nullptr ? arena_printf(html->arena, "%s · %s", date, more) : date;
 }
 
 /* Returns whether the ticket is a valid booking that is still open. The page then shows the QR code
@@ -325,9 +325,9 @@ static int64_t rank_ticket(const struct ticket_work *work)
                    : (public_ticket_is_open(&work->ticket, now) ? 2 : 3) * band - view->created_at;
     }
     const struct slip_date *next = find_held(work);
-    instant at = next != NULL ? next->starts_at : view->starts_at;
+    instant at = next != nullptr ? next->starts_at : view->starts_at;
     bool is_coming =
-        next != NULL ? next->ends_at > now : is_held(view->state) && view->ends_at > now;
+        next != nullptr ? next->ends_at > now : is_held(view->state) && view->ends_at > now;
     return is_coming ? at : 3 * band - at;
 }
 
@@ -380,17 +380,17 @@ void ticket_put_seen(struct ticket_work *work, unsigned news)
 enum route_next ticket_send_row(struct ticket_work *work)
 {
     if (!may_keep(work)) {
-        return kept_send_row(&work->visit, NULL, NULL, NULL);
+        return kept_send_row(&work->visit, nullptr, nullptr, nullptr);
     }
     const struct html *html = &work->visit.html;
     struct kept_ticket kept = describe_kept(work);
     const struct slip_date *other = find_other_date(work);
     bool is_open = public_ticket_is_open(&work->ticket, html->now) || needs_holder(work) ||
-                   (other != NULL && other->ends_at > html->now);
+                   (other != nullptr && other->ends_at > html->now);
     if (is_open && str_equal(route_query(work->visit.call, "row"), "code")) {
         kept.code = make_code(work);
     }
-    const char *state = other != NULL
+    const char *state = other != nullptr
                             ? booking_say(html->lang, booking_status_at(other->state, false,
                                                                         other->ends_at, html->now))
                             : ticket_describe(&work->reading)->state;
@@ -401,11 +401,11 @@ enum route_next ticket_send_row(struct ticket_work *work)
     }
     const char *date = say_date(work, false);
     if (!work->ticket.view.is_request &&
-        !(work->reading.series != NULL && work->reading.series->is_room)) {
+        !(work->reading.series != nullptr && work->reading.series->is_room)) {
         date = arena_printf(
             html->arena, "%s · %s", date,
             html_say(html, MSG_PAGE_SEATS_N,
-                     (int64_t)(other != NULL ? other->seats : work->ticket.view.seats)));
+                     (int64_t)(other != nullptr ? other->seats : work->ticket.view.seats)));
     }
     if (!text_is_empty(work->ticket.posting_words)) {
         date = arena_printf(html->arena, "%s · %s", text_in(work->ticket.posting_words, html->lang),
@@ -418,7 +418,7 @@ static bool follows_form(const struct ticket_work *work)
 {
     const struct public_visit *visit = &work->visit;
     return route_query(visit->call, "new")[0] != '\0' ||
-           route_query(visit->call, "left_out")[0] != '\0' || work->words != NULL ||
+           route_query(visit->call, "left_out")[0] != '\0' || work->words != nullptr ||
            str_equal(route_query(visit->call, "did"), op_kind_word(OP_ADD_WORDS));
 }
 
@@ -432,7 +432,7 @@ static const char *choose_heading(const struct ticket_work *work,
     const struct ticket_view *view = &work->ticket.view;
     bool has_refused = route_query(work->visit.call, "missed")[0] != '\0';
     const char *partial = date_tally_say_result(count_dates(work), has_refused, html->lang);
-    if (work->is_confirmation && partial != NULL) {
+    if (work->is_confirmation && partial != nullptr) {
         return partial;
     }
     bool is_plain = view->is_request && view->status.state == REQUEST_FILED &&
@@ -454,7 +454,7 @@ static const char *choose_script(struct ticket_work *work)
     if (!words.is_offered) {
         return ticket_describe_move(&work->reading, OP_REOPEN).is_offered && work->has_photos
                    ? public_crisis_js
-                   : NULL;
+                   : nullptr;
     }
     return public_crisis_js;
 }
@@ -463,7 +463,7 @@ static void put_small_print(struct html *html, bool has_code)
 {
     html_write(
         html, "<div class=\"small\">%s<p>%s</p><p>%s</p></div>\n",
-        html_some(html, "<p>%s</p>", has_code ? NULL : html_say(html, MSG_PHONES_NUMBER_ONLY)),
+        html_some(html, "<p>%s</p>", has_code ? nullptr : html_say(html, MSG_PHONES_NUMBER_ONLY)),
         html_say(html, MSG_PAGE_PRIVATE),
         html_say(html, MSG_PAGE_AS_OF, ticket_moment(html, html->now)));
 }
@@ -489,8 +489,9 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
                              ? public_crisis_format_sent(visit, work->ticket.number, work->words)
                              : html_format(html, "%s", "");
     const char *script = choose_script(work);
-    const char *css = arena_printf(html->arena, "%s%s", public_ticket_css,
-                                   help.html[0] != '\0' || script != NULL ? public_crisis_css : "");
+    const char *css =
+        arena_printf(html->arena, "%s%s", public_ticket_css,
+                     help.html[0] != '\0' || script != nullptr ? public_crisis_css : "");
     public_page_begin(visit, &(struct public_head){.title = choose_heading(work, told),
                                                    .subtitle_html = make_subtitle(work),
                                                    .home = public_find_home(visit),
@@ -505,7 +506,7 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
     /* The QR code goes at the top of the page when the ticket was just created, and on the day of a
      * booking, when the visitor needs the code to check in. */
     bool is_code_first = work->is_confirmation ||
-                         (has_code && needs_code(work, told) && work->error == NULL &&
+                         (has_code && needs_code(work, told) && work->error == nullptr &&
                           day_of_instant(work->ticket.view.starts_at) == day_of_instant(html->now));
     if (is_code_first) {
         put_receipt(work);

@@ -34,12 +34,13 @@ static void put_steps(struct html *html, const struct ticket_description *told)
                                    : ATTRIBUTES(" class=\"ahead\""),
                 told->progress[i].name,
                 html_some(html, "<small>%s</small>",
-                          told->progress[i].is_own ? html_say(html, MSG_WALL_NOT_YET) : NULL));
+                          told->progress[i].is_own ? html_say(html, MSG_WALL_NOT_YET) : nullptr));
             continue;
         }
         bool is_same_day = i > 0 && day_of_instant(at) == day_of_instant(told->progress[i - 1].at);
-        const char *date = at != 0 && !is_same_day ? text_date(html->arena, html->lang, at) : NULL;
-        const char *clock = at != 0 ? text_clock(html->arena, at) : NULL;
+        const char *date =
+            at != 0 && !is_same_day ? text_date(html->arena, html->lang, at) : nullptr;
+        const char *clock = at != 0 ? text_clock(html->arena, at) : nullptr;
         html_write(html, "<li>%s%s%s%s</li>", markup_icon(html, "check"), told->progress[i].name,
                    html_some(html, "<small>%s</small>", date),
                    html_some(html, "<small>%s</small>", clock));
@@ -70,7 +71,7 @@ static void put_handler(struct ticket_work *work, const struct ticket_descriptio
     }
     html_fact(html, html_say(html, MSG_VISITS_WHEN),
               has_date || view->status.state == REQUEST_WORKING
-                  ? NULL
+                  ? nullptr
                   : html_say(html, MSG_VISITS_NO_DATE));
 }
 
@@ -112,20 +113,20 @@ void ticket_put_warnings(struct ticket_work *work)
     const struct public_ticket *ticket = &work->ticket;
     bool has_code = ticket->access == ACCESS_CODE;
     const char *warning = told_read_warning(html->store, &work->reading);
-    const char *station = ticket->station != NULL ? ticket->station->id : "";
+    const char *station = ticket->station != nullptr ? ticket->station->id : "";
     const char *danger =
         text_in(warning_word_danger(html->arena, work->reading.catalogue, station), html->lang);
-    html_notice(html, "bad", str_equal(warning, danger) ? NULL : warning);
-    struct alarm *alarms = NULL;
+    html_notice(html, "bad", str_equal(warning, danger) ? nullptr : warning);
+    struct alarm *alarms = nullptr;
     if (has_code && life_list(html->store, ticket->number, html->arena, &alarms) > 0 &&
         alarms[0].closed_at == 0 && !alarms[0].is_discreet) {
         html_notice(html, "bad", danger);
     }
-    if (ticket->phone_to_call != NULL && ticket->station != NULL &&
+    if (ticket->phone_to_call != nullptr && ticket->station != nullptr &&
         presence_find(store_catalogue(html->store), ticket->station, html->now)
             .phone.is_unanswered) {
         html_notice(html, "warn", html_say(html, MSG_HOURS_UNANSWERED));
-    } else if (ticket->phone_to_call != NULL) {
+    } else if (ticket->phone_to_call != nullptr) {
         const char *phone = ticket->phone_to_call;
         struct markup words =
             html_format(html, "<span>%s %s</span>", html_say(html, MSG_RESULT_UNREACHED),
@@ -197,12 +198,12 @@ void ticket_put_description(struct ticket_work *work, const struct ticket_descri
     if (is_request && !is_brief && !work->is_confirmation) {
         ticket_put_warnings(work);
     }
-    html_write(html, "%s", html_some(html, "<p>%s</p>", is_brief ? NULL : told->next));
+    html_write(html, "%s", html_some(html, "<p>%s</p>", is_brief ? nullptr : told->next));
     struct markup lines = html_cut(html, mark);
     html_write(html, "%s", html_some(html, "<div class=\"body stack close\">%s</div>\n", lines));
     put_news(html, told, false);
     if (work->has_photos) {
-        struct request_photo *photos = NULL;
+        struct request_photo *photos = nullptr;
         size_t n = request_photos_list(html->store, ticket->number, html->arena, &photos);
         put_photos(work, photos, n, false);
         put_photos(work, photos, n, true);
@@ -216,7 +217,7 @@ void ticket_put_description(struct ticket_work *work, const struct ticket_descri
 /* A note may be 2 kB long, and the page must stay small, so the oldest steps may be left out. */
 void ticket_put_history(struct ticket_work *work, const struct ticket_description *told)
 {
-    enum { HISTORY_BYTES_MAX = 6000, STEP_MARKUP_BYTES = 150 };
+    constexpr int HISTORY_BYTES_MAX = 6000, STEP_MARKUP_BYTES = 150;
     struct html *html = &work->visit.html;
     size_t first = told->history_n, more = work->ticket.view.events_more;
     if (!work->ticket.view.is_request || told->history_n < 2) {
@@ -259,7 +260,7 @@ void ticket_put_dates(struct ticket_work *work)
     html_write(html, "<ul class=\"rows\">\n");
     for (size_t i = 0; i < ticket->dates_n; i++) {
         const struct slip_date *date = &ticket->dates[i];
-        const char *current = str_equal(date->ticket, ticket->view.ticket) ? "date" : NULL;
+        const char *current = str_equal(date->ticket, ticket->view.ticket) ? "date" : nullptr;
         const char *path = ticket_path(work, arena_printf(html->arena, "?date=%s", date->ticket));
         enum booking_status status =
             booking_status_at(date->state, false, date->ends_at, html->now);

@@ -9,7 +9,7 @@
 #include "hub/public/ticket/parts.h"
 #include "service/intent/compose.h"
 
-enum { SHOWN = 200, BAD_FORM = 400 };
+constexpr int SHOWN = 200, BAD_FORM = 400;
 
 static const char *get_posted(const struct ticket_work *work, const char *name)
 {
@@ -24,8 +24,8 @@ bool ticket_is_renumbering(const struct ticket_work *work)
 
 static bool is_offered(const struct ticket_work *work)
 {
-    return !work->ticket.view.is_request && work->visit.station != NULL &&
-           rename_may_correct_phone(work->visit.html.store, work->ticket.number, NULL,
+    return !work->ticket.view.is_request && work->visit.station != nullptr &&
+           rename_may_correct_phone(work->visit.html.store, work->ticket.number, nullptr,
                                     work->visit.html.now);
 }
 
@@ -37,7 +37,7 @@ bool ticket_take_number(struct ticket_work *work, struct intent *intent, enum ro
     draft->contact.choice = PHONE_CHOICE_GIVEN;
     enum msg error = !is_offered(work) ? MSG_RENUMBER_TOO_LATE
                      : !phone_dial(get_posted(work, "phone"), draft->contact.phone) ||
-                             !intent_compose(draft, work->reading.catalogue, 0, NULL, intent)
+                             !intent_compose(draft, work->reading.catalogue, 0, nullptr, intent)
                          ? MSG_PHONE_FORM_BAD_PHONE
                          : MSG_COUNT;
     draft_wipe(draft);

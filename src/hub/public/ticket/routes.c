@@ -17,7 +17,7 @@
 #include "hub/public/ticket/calendar.h"
 #include "hub/public/ticket/parts.h"
 
-enum { SHOWN = 200, BAD_FORM = 400, FORBIDDEN = 403, REFUSED = 409 };
+constexpr int SHOWN = 200, BAD_FORM = 400, FORBIDDEN = 403, REFUSED = 409;
 
 static struct ticket_work *find_ticket(struct public_visit *visit)
 {
@@ -37,7 +37,7 @@ static struct ticket_work *find_ticket(struct public_visit *visit)
     reading->dates = work->ticket.dates;
     reading->dates_n = work->ticket.dates_n;
     reading->has_dates = work->ticket.dates_n > 1;
-    reading->is_unheard = work->ticket.phone_to_call != NULL;
+    reading->is_unheard = work->ticket.phone_to_call != nullptr;
     work->has_photos = reading->view.is_request && ticket_shows_programme(reading);
     return work;
 }
@@ -46,14 +46,14 @@ static struct ticket_work *find_ticket(struct public_visit *visit)
 static const struct station *find_station(struct public_visit *visit)
 {
     const struct public_ticket *ticket = &find_ticket(visit)->ticket;
-    return ticket->access == ACCESS_CODE ? ticket->station : NULL;
+    return ticket->access == ACCESS_CODE ? ticket->station : nullptr;
 }
 
 static enum route_next send_photo(struct ticket_work *work, const char *id)
 {
     struct public_visit *visit = &work->visit;
     struct request_photo photo;
-    char *jpeg = NULL;
+    char *jpeg = nullptr;
     size_t len = 0;
     if (!work->has_photos || !request_photo_find(visit->html.store, id, &photo) ||
         !photo.is_shown || !str_equal(photo.ticket, work->ticket.number) ||
@@ -110,7 +110,7 @@ static enum route_next prepare_removal(struct ticket_work *work)
     stead_make_ids(source.store, source.env, op->kind,
                    arena_printf(visit->html.arena, "yizhan photo remove 1 %s %s %s", source.seed,
                                 work->about, id),
-                   &op->jot.op, NULL);
+                   &op->jot.op, nullptr);
     buf_printf(&op->jot.body, "{\"ticket\":\"%s\",\"via\":\"%s\",\"op\":", work->about, source.via);
     buf_put_json_hex(&op->jot.body, photo.bytes, sizeof photo.bytes);
     buf_putc(&op->jot.body, '}');
@@ -154,7 +154,7 @@ static bool take_verdict(struct ticket_work *work, struct intent *intent)
     } else if (work->kind == OP_RATE || rated == 0 || rated == work->rating) {
         intent->move.rating = work->rating; /* A request is rated once. */
     }
-    return work->error == NULL;
+    return work->error == nullptr;
 }
 
 /* Words that come with a reopening are added after it. False: `work->error` says what is wrong. */
@@ -170,7 +170,7 @@ static bool take_reopening_words(struct ticket_work *work, struct intent *words)
     if (work->kind != OP_REOPEN) {
         work->error = text_get(visit->html.lang, MSG_PHONES_CONFIRM_OR_REOPEN);
     }
-    return work->error == NULL;
+    return work->error == nullptr;
 }
 
 /* The rating is an op of its own, because it is for the work that is now done again. A party's
@@ -325,7 +325,7 @@ static enum route_next read_ticket(struct public_visit *visit)
         return ticket_write_absent(work);
     }
     /* The refusal must look the same whether or not the number exists. */
-    visit->station = NULL;
+    visit->station = nullptr;
     if (access != ACCESS_CODE && !public_allow_guess(visit)) {
         return ROUTE_ANSWERS;
     }
@@ -372,7 +372,7 @@ static bool is_as_wanted(const struct ticket_work *work)
     if (work->kind == OP_REBOOK) {
         return ticket_is_as_changed(work);
     }
-    return !is_verdict(work->kind) && !work->is_for_some && work->words == NULL &&
+    return !is_verdict(work->kind) && !work->is_for_some && work->words == nullptr &&
            work->ops_n == 1 && view->events_len > 0 &&
            str_equal(view->events[view->events_len - 1].kind, op_kind_word(work->kind));
 }
@@ -381,7 +381,7 @@ static bool is_as_wanted(const struct ticket_work *work)
  * changed since, and neither the earlier success nor the earlier refusal is true any more. */
 static bool is_outdated(const struct ticket_work *work)
 {
-    if (work->words != NULL || work->ops_n == 0 || !work->ops[work->ops_n - 1].is_repeat ||
+    if (work->words != nullptr || work->ops_n == 0 || !work->ops[work->ops_n - 1].is_repeat ||
         work->is_for_some) {
         return false;
     }
@@ -405,7 +405,7 @@ static const char *find_refusal(const struct ticket_work *work)
         }
         if (verdict->code != VERDICT_ACCEPTED && !is_as_wanted(work)) {
             const char *why = text_word(html->lang, "reason", reason_word(verdict->reason));
-            if (verdict->reason == REASON_NOT_ALLOWED_NOW || why == NULL) {
+            if (verdict->reason == REASON_NOT_ALLOWED_NOW || why == nullptr) {
                 return text_get(html->lang, MSG_PHONES_CHANGED_SINCE);
             }
             return work->kind == OP_REBOOK
@@ -413,7 +413,7 @@ static const char *find_refusal(const struct ticket_work *work)
                        : why;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void finish_ticket(struct public_visit *visit)
@@ -439,11 +439,12 @@ static void finish_ticket(struct public_visit *visit)
         return;
     }
     work->error = find_refusal(work);
-    if (work->error != NULL) {
+    if (work->error != nullptr) {
         (void)ticket_write_page(work, REFUSED);
         return;
     }
-    enum op_kind last = work->kind == OP_REOPEN && work->words != NULL ? OP_ADD_WORDS : work->kind;
+    enum op_kind last =
+        work->kind == OP_REOPEN && work->words != nullptr ? OP_ADD_WORDS : work->kind;
     (void)public_redirect(
         visit,
         ticket_path(

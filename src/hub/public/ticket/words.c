@@ -21,20 +21,20 @@ bool ticket_take_words(struct ticket_work *work, struct intent *intent)
                (work->kind == OP_REOPEN || request_is_open(work->ticket.view.status.state))) {
         work->error = html_say(html, MSG_ADDITION_NEEDS_CONSENT);
     }
-    return work->error == NULL;
+    return work->error == nullptr;
 }
 
 static void put_box(struct ticket_work *work, enum msg label, bool is_required)
 {
     struct html *html = &work->visit.html;
-    html_textarea(
-        html,
-        (struct web_field){
-            html_say(html, label), "words", work->words != NULL ? work->words : "", .id = "words",
-            .help = html_say(html, MSG_ADDITION_LIMIT, (int64_t)ADDITION_POINTS_MAX,
-                             (int64_t)ADDITIONS_MAX),
-            .more = html_attributes(html, " rows=\"3\" maxlength=\"%d\"%a", ADDITION_POINTS_MAX,
-                                    html_flag(is_required, "required"))});
+    html_textarea(html, (struct web_field){
+                            html_say(html, label), "words",
+                            work->words != nullptr ? work->words : "", .id = "words",
+                            .help = html_say(html, MSG_ADDITION_LIMIT, (int64_t)ADDITION_POINTS_MAX,
+                                             (int64_t)ADDITIONS_MAX),
+                            .more = html_attributes(html, " rows=\"3\" maxlength=\"%d\"%a",
+                                                    ADDITION_POINTS_MAX,
+                                                    html_flag(is_required, "required"))});
     public_crisis_put_for_field(&work->visit, "words");
     if (!work->ticket.view.has_consent) {
         struct consent_words terms = ticket_word_consent(&work->reading);
@@ -70,11 +70,11 @@ void ticket_put_words(struct ticket_work *work)
         html_write(
             html,
             "<details class=\"ask\" id=\"add_words\"%a><summary class=\"btn full%s\">%s%s</summary>",
-            html_flag(work->words != NULL, "open"), move.is_main ? " primary large" : "",
+            html_flag(work->words != nullptr, "open"), move.is_main ? " primary large" : "",
             markup_icon(html, "pencil"), html_say(html, move.label));
         put_form(work);
         html_write(html, "</details>\n");
-    } else if (work->words != NULL) {
+    } else if (work->words != nullptr) {
         html_write(html,
                    "<div class=\"card\"><div class=\"body\"><h2 class=\"small\">%s</h2>"
                    "<p class=\"lines\">%s</p></div></div>\n",

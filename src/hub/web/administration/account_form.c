@@ -43,7 +43,7 @@ static bool take_grids(const struct turn *turn, const char *fields, struct membe
     const struct catalogue *catalogue = store_catalogue(turn->store);
     size_t len = 0, ignored = 0;
     wanted->grids[0] = '\0';
-    for (size_t i = 0; catalogue != NULL && i < catalogue->grids_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->grids_len; i++) {
         const char *id = catalogue->grids[i].id;
         if (form_find(fields, arena_printf(turn->arena, "grid.%s", id), &ignored)) {
             if (len + strlen(id) + 2 > sizeof wanted->grids) {
@@ -63,7 +63,7 @@ static void take_editing(const struct turn *turn, const char *fields, struct mem
     size_t ignored = 0;
     if (form_find(fields, "has_edits", &ignored)) {
         const char *name = arena_printf(turn->arena, "edits.%s", member_role_word(wanted->role));
-        (void)account_set_editing(wanted, form_find(fields, name, &ignored) != NULL);
+        (void)account_set_editing(wanted, form_find(fields, name, &ignored) != nullptr);
     }
 }
 
@@ -92,7 +92,7 @@ static void restore(const struct turn *turn, struct account_form *form)
 {
     char typed[ADMIN_VERSION_SIZE], stored[ADMIN_VERSION_SIZE];
     const char *fields = admin_find_kept_form(turn);
-    if (fields == NULL) {
+    if (fields == nullptr) {
         return;
     }
     form_take(fields, "version", typed, sizeof typed);
@@ -111,7 +111,7 @@ static void put_roles(const struct turn *turn, struct html *html, const struct a
     for (enum member_role role = 0; role < MEMBER_COUNT; role++) {
         const char *word = member_role_word(role);
         bool is_chosen = form->has_role && role == form->wanted.role;
-        bool is_possible = form->stored == NULL || member_may_become(form->stored->role, role);
+        bool is_possible = form->stored == nullptr || member_may_become(form->stored->role, role);
         if (is_possible && (is_chosen || !is_own(turn, form))) {
             struct markup label = html_format(html, "<span>%s</span> <small>%s</small>",
                                               html_say_word(html, "counter_role", word),
@@ -124,10 +124,11 @@ static void put_roles(const struct turn *turn, struct html *html, const struct a
         }
     }
     enum msg hint = is_own(turn, form) ? MSG_ADMIN_REFUSAL_OWN_ACCOUNT : MSG_ADMIN_ROLE_HINT;
-    bool has_hint = form->stored != NULL && form->stored->role != MEMBER_GREETER &&
+    bool has_hint = form->stored != nullptr && form->stored->role != MEMBER_GREETER &&
                     member_role_is_staff(form->stored->role);
-    html_write(html, "</div>%s</fieldset>\n",
-               html_some(html, "<p class=\"hint\">%s</p>", has_hint ? html_say(html, hint) : NULL));
+    html_write(
+        html, "</div>%s</fieldset>\n",
+        html_some(html, "<p class=\"hint\">%s</p>", has_hint ? html_say(html, hint) : nullptr));
 }
 
 /* The stylesheet shows the tick of the chosen role. */
@@ -152,7 +153,7 @@ static void put_editing(struct html *html, const struct account_form *form)
 
 static void put_station(const struct turn *turn, struct html *html, const struct account_form *form)
 {
-    const char **stations = NULL;
+    const char **stations = nullptr;
     size_t n = admin_list_stations(turn->store, turn->arena, &stations);
     const struct web_field field = {html_say(html, MSG_ADMIN_WORKS_AT), .name = "works_at"};
     html_select_begin(html, &field);
@@ -171,7 +172,7 @@ static void put_grids(const struct turn *turn, struct html *html, const struct a
     const char *station =
         form->wanted.station[0] != '\0' ? form->wanted.station : admin_station(turn);
     size_t mark = html_mark(html);
-    for (size_t i = 0; catalogue != NULL && i < catalogue->grids_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->grids_len; i++) {
         const struct grid *grid = &catalogue->grids[i];
         bool is_chosen = member_has_grid(&form->wanted, grid->id);
         if (is_chosen || catalogue_is_for(grid->station, station)) {
@@ -198,23 +199,24 @@ static void put_form(const struct turn *turn, struct html *html, const struct ac
     admin_put_nonce(turn, html);
     admin_put_version(turn, html, ACCOUNT_CHANGE, form->stored);
     html_outcome(html, "bad",
-                 form->refusal != ADMIN_ALLOWED && !is_of_name ? error_text(html, form) : NULL);
-    admin_put_name_field(html,
-                         &(struct name_field){MSG_ADMIN_NAME, MSG_ADMIN_NAME_HINT, form->typed_name,
-                                              NULL, is_of_name ? error_text(html, form) : NULL});
+                 form->refusal != ADMIN_ALLOWED && !is_of_name ? error_text(html, form) : nullptr);
+    admin_put_name_field(html, &(struct name_field){MSG_ADMIN_NAME, MSG_ADMIN_NAME_HINT,
+                                                    form->typed_name, nullptr,
+                                                    is_of_name ? error_text(html, form) : nullptr});
     if (turn->member.station[0] == '\0' && !is_own(turn, form)) {
         put_station(turn, html, form);
     }
     put_roles(turn, html, form);
-    if (form->stored == NULL || member_role_is_staff(form->stored->role)) {
+    if (form->stored == nullptr || member_role_is_staff(form->stored->role)) {
         if (!is_own(turn, form)) {
             put_editing(html, form);
         }
         put_grids(turn, html, form);
     }
-    admin_end_form(turn, html,
-                   text_get(html->lang, form->stored != NULL ? MSG_ADMIN_SAVE : MSG_ADMIN_ADD_DO),
-                   form->wanted.station);
+    admin_end_form(
+        turn, html,
+        text_get(html->lang, form->stored != nullptr ? MSG_ADMIN_SAVE : MSG_ADMIN_ADD_DO),
+        form->wanted.station);
 }
 
 static void put_access(const struct turn *turn, struct html *html, const struct member *account)
@@ -241,15 +243,15 @@ static enum counter_next show(struct turn *turn, const struct account_form *form
     struct html html;
     const struct member *stored = form->stored;
     admin_begin_page(turn, &html,
-                     stored != NULL ? stored->name : text_get(turn->lang, MSG_ADMIN_ADD),
-                     stored != NULL ? stored->station : admin_station(turn), "column");
+                     stored != nullptr ? stored->name : text_get(turn->lang, MSG_ADMIN_ADD),
+                     stored != nullptr ? stored->station : admin_station(turn), "column");
     html_write(&html, "<div class=\"stack\">");
     if (turn->session->phone[0] == '\0') {
         put_form(turn, &html, form);
     } else {
         html_notice(&html, "", html_say(&html, MSG_ADMIN_NOT_ON_LINKED_PHONE));
     }
-    if (stored != NULL) {
+    if (stored != nullptr) {
         steward_offer_put(&html, stored);
         mention_card_put(&html, stored, false);
         put_access(turn, &html, stored);
@@ -312,7 +314,7 @@ static enum counter_next take(struct turn *turn, enum account_action action,
 /* The id follows from the form, so the same form never makes a second account. */
 static void make_id(const struct turn *turn, char out[CONTENT_ID_SIZE])
 {
-    enum { ID_BYTES = 4 };
+    constexpr int ID_BYTES = 4;
     unsigned char hash[HASH_SIZE];
     char nonce[ADMIN_NONCE_SIZE];
     const struct env *env = turn->counter->env;
@@ -325,7 +327,7 @@ static void make_id(const struct turn *turn, char out[CONTENT_ID_SIZE])
 
 enum counter_next admin_take_add(struct turn *turn)
 {
-    struct account_form form = {0};
+    struct account_form form = {};
     struct member known;
     if (!admin_require_manager(turn) || !admin_require_badge_login(turn)) {
         return COUNTER_ANSWERS;

@@ -15,9 +15,9 @@ void admin_make_version(const struct env *env, enum account_action action,
                         const struct member *account, char out[ADMIN_VERSION_SIZE])
 {
     unsigned char hash[HASH_SIZE];
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     out[0] = '\0';
-    if (account == NULL || action == ACCOUNT_END) {
+    if (account == nullptr || action == ACCOUNT_END) {
         return;
     }
     if (action == ACCOUNT_CHANGE) {
@@ -71,7 +71,7 @@ static void store_account(struct counter_job *job, struct store *store)
     struct member now;
     char version[ADMIN_VERSION_SIZE], wanted[ADMIN_VERSION_SIZE];
     bool is_known = member_find_any(store, job->member.id, &now);
-    admin_make_version(job->counter->env, admin->action, is_known ? &now : NULL, version);
+    admin_make_version(job->counter->env, admin->action, is_known ? &now : nullptr, version);
     admin_make_version(job->counter->env, admin->action, &job->member, wanted);
     if (admin->action == ACCOUNT_CHANGE && str_equal(version, wanted)) {
         return; /* Nothing was changed, or the form was sent twice. */
@@ -97,7 +97,7 @@ static void finish_plainly(struct counter_job *job, bool is_stored, struct arena
 static void finish_badge(struct counter_job *job, bool is_stored, struct arena *arena,
                          struct counter_answer *answer)
 {
-    struct session *session = NULL;
+    struct session *session = nullptr;
     if (job->admin.refusal == ADMIN_CHANGED_MEANWHILE) {
         /* The form was sent twice. The badge's page shows the first one, or says that it is gone.
          */
@@ -118,21 +118,21 @@ static const char *find_review(const struct turn *turn, const struct member *wan
 {
     const struct env *env = turn->counter->env;
     struct member before;
-    if (store_catalogue(turn->store) == NULL ||
+    if (store_catalogue(turn->store) == nullptr ||
         !member_find_any(turn->store, wanted->id, &before) ||
         !former_post_differs(&before, wanted)) {
-        return NULL;
+        return nullptr;
     }
     struct mention_search search = {turn->store, turn->arena, turn->lang, env->wall(env->ctx),
                                     before.station};
-    return mentions_list(&search, before.id) != NULL ? admin_review_link(turn, &before, "/saved")
-                                                     : NULL;
+    return mentions_list(&search, before.id) != nullptr ? admin_review_link(turn, &before, "/saved")
+                                                        : nullptr;
 }
 
 enum counter_next admin_start_account_job(struct turn *turn, enum account_action action,
                                           const struct member *wanted)
 {
-    static const struct job_steps plain = {NULL, store_account, finish_plainly};
+    static const struct job_steps plain = {nullptr, store_account, finish_plainly};
     static const struct job_steps with_badge = {make_badge, store_account, finish_badge};
     struct counter_job *job = turn->job;
     job->member = *wanted;
@@ -146,9 +146,9 @@ enum counter_next admin_start_account_job(struct turn *turn, enum account_action
     }
     const char *overview =
         action == ACCOUNT_END ? ADMIN_ROOT "?done=ended" : ADMIN_ROOT "?done=saved";
-    const char *review = action == ACCOUNT_CHANGE ? find_review(turn, wanted) : NULL;
+    const char *review = action == ACCOUNT_CHANGE ? find_review(turn, wanted) : nullptr;
     admin_prepare_job(turn, &plain,
-                      review != NULL ? review : admin_link(turn, overview, wanted->station));
+                      review != nullptr ? review : admin_link(turn, overview, wanted->station));
     return COUNTER_CHANGES;
 }
 

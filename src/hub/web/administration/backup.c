@@ -15,7 +15,7 @@
 #include "hub/form/form.h"
 #include "hub/web/administration/parts.h"
 
-enum { FORBIDDEN = 403, UNAVAILABLE = 503, TYPED_SIZE = 256 };
+constexpr int FORBIDDEN = 403, UNAVAILABLE = 503, TYPED_SIZE = 256;
 
 /* Returns whether the member may download the backup. It holds the records of every station, so the
  * member must administer all of them. */
@@ -23,7 +23,7 @@ bool admin_may_download(struct store *store, const struct member *member)
 {
     const struct catalogue *catalogue = store_catalogue(store);
     return admin_may(member, member->station) &&
-           (member->station[0] == '\0' || (catalogue != NULL && catalogue->stations_len == 1));
+           (member->station[0] == '\0' || (catalogue != nullptr && catalogue->stations_len == 1));
 }
 
 static bool require_right(struct turn *turn)
@@ -55,7 +55,7 @@ static void put_places(const struct turn *turn, struct html *html)
          one++) {
         if (one->check == HEALTH_OFFSITE) {
             html_notice(html, one->level == HEALTH_GOOD ? "good" : "warn",
-                        (one->reason != NULL ? one->what : one->says).in[html->lang]);
+                        (one->reason != nullptr ? one->what : one->says).in[html->lang]);
         }
     }
 }
@@ -94,7 +94,7 @@ static enum counter_next show(struct turn *turn, const char *error)
 
 enum counter_next admin_show_backup(struct turn *turn)
 {
-    return require_right(turn) ? show(turn, NULL) : COUNTER_ANSWERS;
+    return require_right(turn) ? show(turn, nullptr) : COUNTER_ANSWERS;
 }
 
 /* ---- confirming the recovery code; job->said carries an id derived from the code ---- */

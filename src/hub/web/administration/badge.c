@@ -82,7 +82,7 @@ enum counter_next admin_take_renew(struct turn *turn)
 static void put_work_left(struct turn *turn, struct html *html, const struct member *account)
 {
     struct account_work work = account_count_work(turn->store, account->id);
-    struct concerned_row *rows = NULL;
+    struct concerned_row *rows = nullptr;
     size_t calls = guest_list_own_calls(turn->store, account->id, html->now, &rows);
     size_t untold = member_role_is_staff(account->role)
                         ? guest_count_untold(turn->store, account, html->now)
@@ -118,7 +118,7 @@ enum counter_next admin_show_end(struct turn *turn)
                      "column");
     if (!account.is_active || is_own(turn, &account)) {
         enum msg why = account.is_active ? MSG_ADMIN_REFUSAL_OWN_ACCOUNT : MSG_ADMIN_REFUSAL_ENDED;
-        html_notice(&html, "", turn_query(turn, "why") == NULL ? html_say(&html, why) : NULL);
+        html_notice(&html, "", turn_query(turn, "why") == nullptr ? html_say(&html, why) : nullptr);
         return frame_end(turn, &html);
     }
     html_write(&html, "<div class=\"stack\">");

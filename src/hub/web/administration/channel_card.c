@@ -38,7 +38,7 @@ static void put_channel(const struct turn *turn, struct html *html, const char *
 
 void admin_put_channels(const struct turn *turn, struct html *html, const char *station)
 {
-    struct channel *channels = NULL;
+    struct channel *channels = nullptr;
     size_t n = channel_list(turn->store, station, turn->arena, &channels);
     const char *path = admin_link(turn, COUNTER_LEDGER "/" MESSAGES_CHANNELS, station);
     struct markup change = admin_markup_link(html, path, MSG_ADMIN_CHANNELS_CHANGE);
@@ -48,7 +48,7 @@ void admin_put_channels(const struct turn *turn, struct html *html, const char *
     for (size_t i = 0; i < n; i++) {
         put_channel(turn, html, station, &channels[i]);
     }
-    const char *none = n == 0 ? html_say(html, MSG_ADMIN_CHANNELS_NONE) : NULL;
+    const char *none = n == 0 ? html_say(html, MSG_ADMIN_CHANNELS_NONE) : nullptr;
     html_write(html, "%s</ul>", html_some(html, "<li class=\"muted\">%s</li>", none));
     html_card_end(html);
 }

@@ -65,7 +65,7 @@ static void put_enrolled(const struct turn *turn, struct html *html, const char 
  * needs another station. The wizard's last page leads back here. */
 static void put_places(const struct turn *turn, struct html *html)
 {
-    const char *station = admin_station(turn), **all = NULL;
+    const char *station = admin_station(turn), **all = nullptr;
     size_t n = setup_may(&turn->member) ? admin_list_stations(turn->store, turn->arena, &all) : 0;
     html_card_begin(html, (struct web_card){.title = html_say(html, MSG_ADMIN_ENROL_WHERE)});
     html_write(html, "<div class=\"body cols\"><div class=\"stack close\"><h3>%s</h3><p>%s</p>",
@@ -91,8 +91,8 @@ static void put_places(const struct turn *turn, struct html *html)
 /* The link "Add one" has `where`. A station's first kiosk needs no question. */
 static bool asks_place(const struct turn *turn, const struct html *html)
 {
-    struct kiosk_health *kiosks = NULL;
-    return turn_query(turn, "where") != NULL && turn->session->phone[0] == '\0' &&
+    struct kiosk_health *kiosks = nullptr;
+    return turn_query(turn, "where") != nullptr && turn->session->phone[0] == '\0' &&
            kiosk_list(turn->store, admin_station(turn), html->now, turn->arena, &kiosks) > 0;
 }
 
@@ -157,7 +157,7 @@ static void end_tokens(struct counter_job *job, struct store *store)
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer)
 {
-    struct session *session = NULL;
+    struct session *session = nullptr;
     if (admin_answer_job(job, is_stored, arena, answer) &&
         session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
         session->enrolment = job->admin.token;
@@ -170,7 +170,7 @@ static void make_secret(const struct turn *turn, struct enrol_token *token)
     unsigned char hash[HASH_SIZE];
     SCOPED_WIPE(hash);
     char nonce[ADMIN_NONCE_SIZE];
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     form_take(turn->request->form, "turn", nonce, sizeof nonce);
     buf_printf(&text, "yizhan enrolment 1 %s %s %s", turn->cookie, token->station, nonce);
     turn->counter->env->hash(turn->counter->env->ctx, text.data, text.len, hash);
@@ -181,8 +181,8 @@ static void make_secret(const struct turn *turn, struct enrol_token *token)
 
 enum counter_next admin_take_enrol(struct turn *turn)
 {
-    static const struct job_steps make = {NULL, store_token, finish};
-    static const struct job_steps end = {NULL, end_tokens, finish};
+    static const struct job_steps make = {nullptr, store_token, finish};
+    static const struct job_steps end = {nullptr, end_tokens, finish};
     struct enrol_token *token = &turn->job->admin.token;
     char move[8];
     bool ends = form_take(turn->request->form, "move", move, sizeof move) && str_equal(move, "end");

@@ -80,11 +80,11 @@ void admin_put_kiosk_facts(struct html *html, const struct kiosk_health *kiosk)
         const char *advice = str_equal(trouble->word, "silent")
                                  ? address_change_advise(html->store, kiosk->status.last_contact,
                                                          html->lang, html->arena)
-                                 : NULL;
+                                 : nullptr;
         struct markup content = html_format(
             html, "<span><b>%s</b> %s</span>", html_say(html, MSG_TROUBLE_LINE, name, what),
             html_some(html, "<small>%s</small>",
-                      advice != NULL ? advice : trouble_help(html->lang, trouble->word)));
+                      advice != nullptr ? advice : trouble_help(html->lang, trouble->word)));
         html_notice_box(html, (struct web_notice){"warn", .content = content});
     }
     put_facts(html, kiosk);
@@ -93,7 +93,7 @@ void admin_put_kiosk_facts(struct html *html, const struct kiosk_health *kiosk)
 static struct markup markup_screen(struct html *html, const char *id)
 {
     struct remote_command screenshot;
-    if (!remote_find_result(html->store, id, REMOTE_SCREENSHOT, &screenshot, NULL)) {
+    if (!remote_find_result(html->store, id, REMOTE_SCREENSHOT, &screenshot, nullptr)) {
         return html_format(html, "<span class=\"device\">%s</span>", markup_icon(html, "touch"));
     }
     return html_format(
@@ -118,7 +118,8 @@ static void put_actions(struct html *html, const struct kiosk_health *kiosk)
 {
     const char *id = kiosk->status.kiosk.id;
     bool takes_commands = kiosk->has_vitals && kiosk->vitals.takes_commands;
-    const char *why_not = takes_commands ? NULL : html_say(html, MSG_ADMIN_REFUSAL_KIOSK_TOO_OLD);
+    const char *why_not =
+        takes_commands ? nullptr : html_say(html, MSG_ADMIN_REFUSAL_KIOSK_TOO_OLD);
     html_write(html, "%s<div class=\"line commands\">",
                html_some(html, "<p class=\"muted\"><small>%s</small></p>", why_not));
     if (takes_commands) {
@@ -170,7 +171,7 @@ void admin_put_kiosks(const struct turn *turn, struct html *html, const char *st
     for (; active < n && kiosks[active].status.kiosk.is_active; active++) {
         put_kiosk(html, &kiosks[active]);
     }
-    const char *none = active == 0 ? html_say(html, MSG_ADMIN_KIOSKS_NONE) : NULL;
+    const char *none = active == 0 ? html_say(html, MSG_ADMIN_KIOSKS_NONE) : nullptr;
     html_write(html, "%s</ul>", html_some(html, "<li class=\"muted\">%s</li>", none));
     if (active < n) {
         put_retired(html, kiosks + active, n - active);
@@ -178,5 +179,5 @@ void admin_put_kiosks(const struct turn *turn, struct html *html, const char *st
     const char *note =
         arena_printf(html->arena, "%s%s%s", html_say(html, MSG_REMOTE_RULE),
                      html->lang == LANG_EN ? " " : "", html_say(html, MSG_REMOTE_VOLUME));
-    admin_end_card(html, active > 0 ? note : NULL);
+    admin_end_card(html, active > 0 ? note : nullptr);
 }

@@ -50,7 +50,8 @@ enum counter_next admin_show_name(struct turn *turn)
     }
     kiosk_name_read(turn->store, kiosk.id, given);
     const char *kept = admin_find_kept_form(turn);
-    return show_name(turn, &kiosk, kept != NULL ? admin_take_typed_name(turn, kept) : given, NULL);
+    return show_name(turn, &kiosk, kept != nullptr ? admin_take_typed_name(turn, kept) : given,
+                     nullptr);
 }
 
 /* The name is in job->said. */
@@ -62,7 +63,7 @@ static void store_name(struct counter_job *job, struct store *store)
 
 enum counter_next admin_take_name(struct turn *turn)
 {
-    static const struct job_steps steps = {NULL, store_name, finish};
+    static const struct job_steps steps = {nullptr, store_name, finish};
     struct kiosk_row kiosk;
     if (!admin_require_kiosk(turn, &kiosk)) {
         return COUNTER_ANSWERS;
@@ -85,7 +86,7 @@ enum counter_next admin_take_name(struct turn *turn)
 
 static void put_warnings(const struct turn *turn, struct html *html, const struct kiosk_row *kiosk)
 {
-    struct kiosk_health *all = NULL;
+    struct kiosk_health *all = nullptr;
     size_t n = kiosk_list(turn->store, kiosk->station, html->now, turn->arena, &all), active = 0;
     for (size_t i = 0; i < n; i++) {
         active += all[i].status.kiosk.is_active;
@@ -94,7 +95,7 @@ static void put_warnings(const struct turn *turn, struct html *html, const struc
             html_notice(html, "warn", html_say(html, MSG_ADMIN_RETIRE_QUEUE, all[i].vitals.queue));
         }
     }
-    html_notice(html, "warn", active == 1 ? html_say(html, MSG_ADMIN_RETIRE_LAST) : NULL);
+    html_notice(html, "warn", active == 1 ? html_say(html, MSG_ADMIN_RETIRE_LAST) : nullptr);
 }
 
 enum counter_next admin_show_retire(struct turn *turn)
@@ -120,7 +121,7 @@ static void store_retirement(struct counter_job *job, struct store *store)
 
 enum counter_next admin_take_retire(struct turn *turn)
 {
-    static const struct job_steps steps = {NULL, store_retirement, finish};
+    static const struct job_steps steps = {nullptr, store_retirement, finish};
     struct kiosk_row kiosk;
     return admin_require_kiosk(turn, &kiosk)
                ? start_job(turn, &steps, &kiosk, ADMIN_ROOT "?done=retired")

@@ -29,7 +29,7 @@
 #include "service/public/job_sheet.h"
 #include "service/staff_api/resident_history.h"
 
-enum { LOG_PAGE_ROWS = 50, LOG_USUAL_DAYS = 30, RECORD_ID_LEN = 2 * OP_ID_SIZE };
+constexpr int LOG_PAGE_ROWS = 50, LOG_USUAL_DAYS = 30, RECORD_ID_LEN = 2 * OP_ID_SIZE;
 
 struct log_view {
     const char *day_problem; /* why a typed day was not read, or NULL */
@@ -63,7 +63,7 @@ void admin_put_log_item(const struct turn *turn, struct html *html, const char *
 static const char *query_or(const struct turn *turn, const char *name, const char *otherwise)
 {
     const char *value = turn_query(turn, name);
-    return value != NULL ? value : otherwise;
+    return value != nullptr ? value : otherwise;
 }
 
 static day_number take_day(const struct turn *turn, const char *name, day_number otherwise,
@@ -74,8 +74,8 @@ static day_number take_day(const struct turn *turn, const char *name, day_number
     day_number day = otherwise, today = day_of_instant(env->wall(env->ctx));
     const char *problem = text[0] != '\0' ? moment_read_day(text, moment_look_back(today),
                                                             turn->lang, turn->arena, &day)
-                                          : NULL;
-    if (problem != NULL) {
+                                          : nullptr;
+    if (problem != nullptr) {
         view->is_bad = true;
         view->day_problem = problem;
     }
@@ -107,7 +107,7 @@ static void take_resident(struct turn *turn, struct log_view *view)
     view->lacks_tickets =
         resident_history_read(&resident, turn->counter->costs->phone, &history) != OK;
     struct former_entries former =
-        merged_list(turn->store, NULL, view->filter.subject, turn->arena);
+        merged_list(turn->store, nullptr, view->filter.subject, turn->arena);
     const char **tickets = arena_array(turn->arena, history.n + former.n + 1, sizeof *tickets);
     for (size_t i = 0; i < former.n; i++) {
         tickets[view->filter.tickets_len++] = former.all[i].duplicate;
@@ -173,13 +173,13 @@ static struct log_view take_view(struct turn *turn, instant now)
 
 static void put_who(const struct turn *turn, struct html *html, const struct audit_filter *filter)
 {
-    size_t room = member_list(turn->store, filter->station, NULL, 0);
+    size_t room = member_list(turn->store, filter->station, nullptr, 0);
     struct member *members = arena_array(turn->arena, room + 1, sizeof *members);
     size_t n = member_list(turn->store, filter->station, members, room);
     bool is_listed = filter->member[0] == '\0';
     const struct web_field field = {html_say(html, MSG_ADMIN_LOG_WHO), "who",
                                     .more =
-                                        html_attribute(html, "class", is_listed ? NULL : "set")};
+                                        html_attribute(html, "class", is_listed ? nullptr : "set")};
     html_select_begin(html, &field);
     html_option(html, "", html_say(html, MSG_ADMIN_LOG_ANYBODY), false);
     for (size_t i = 0; i < n && i < room; i++) {
@@ -197,7 +197,7 @@ static void put_outcome(struct html *html, bool is_refused_only)
 {
     const struct web_field field = {
         html_say(html, MSG_LOOKS_OUTCOME), "outcome",
-        .more = html_attribute(html, "class", is_refused_only ? "set" : NULL)};
+        .more = html_attribute(html, "class", is_refused_only ? "set" : nullptr)};
     html_select_begin(html, &field);
     html_option(html, "", html_say(html, MSG_LOOKS_ANY_OUTCOME), false);
     html_option(html, "refused", html_say(html, MSG_LOOKS_ONLY_REFUSED), is_refused_only);
@@ -206,13 +206,13 @@ static void put_outcome(struct html *html, bool is_refused_only)
 
 static void put_record(const struct turn *turn, struct html *html, const struct log_view *view)
 {
-    const char *only = view->resident != NULL
+    const char *only = view->resident != nullptr
                            ? html_say(html, MSG_LOOKS_ONLY_RESIDENT, view->resident)
                            : html_say(html, MSG_LOOKS_ONLY_RECORD);
     html_write(html, "<p class=\"body line\"><b>%s</b> %s</p>", only,
                admin_markup_link(html, admin_link(turn, ADMIN_ROOT "/log", view->filter.station),
                                  MSG_LOOKS_EVERYBODY));
-    html_notice(html, "warn", view->lacks_tickets ? html_say(html, MSG_LOOKS_NO_TICKETS) : NULL);
+    html_notice(html, "warn", view->lacks_tickets ? html_say(html, MSG_LOOKS_NO_TICKETS) : nullptr);
 }
 
 static void put_filters(const struct turn *turn, struct html *html, const struct log_view *view)
@@ -225,7 +225,7 @@ static void put_filters(const struct turn *turn, struct html *html, const struct
     struct attributes date = html_moment(html, MOMENT_DAY);
     struct attributes about = html_attributes(
         html, " maxlength=\"40\" autocomplete=\"off\"%a",
-        html_attribute(html, "class", view->typed_subject[0] != '\0' ? "set" : NULL));
+        html_attribute(html, "class", view->typed_subject[0] != '\0' ? "set" : nullptr));
     html_input(html, (struct web_field){html_say(html, MSG_ADMIN_LOG_FROM), "from", view->from,
                                         .more = date});
     html_input(html, (struct web_field){html_say(html, MSG_ADMIN_LOG_UNTIL), "until", view->until,
@@ -281,8 +281,8 @@ static const char *name_page(struct html *html, const char *path)
         }
     }
     const char *title = text_word(html->lang, "admin_page", step);
-    title = title != NULL ? title : text_word(html->lang, step, "title");
-    return title != NULL ? title : html_say(html, MSG_COUNTER_TITLE);
+    title = title != nullptr ? title : text_word(html->lang, step, "title");
+    return title != nullptr ? title : html_say(html, MSG_COUNTER_TITLE);
 }
 
 static void put_page(struct html *html, const struct audit_entry *entry)
@@ -303,13 +303,13 @@ static void put_page(struct html *html, const struct audit_entry *entry)
     } else {
         html_write(html, "%s", label);
     }
-    if (!entry->is_of_all && last != NULL && number_parse(last + 1, ticket)) {
+    if (!entry->is_of_all && last != nullptr && number_parse(last + 1, ticket)) {
         html_write(html, " %s",
                    markup_ticket(html, ticket,
                                  str_equal(first, "matter") || str_equal(first, "job_slip")));
     }
-    if (entry->shown > (last != NULL ? 1 : 0)) { /* The page of one record needs no count. */
-        enum { EARLIER_SHOWN_MAX = 48 };         /* Older records were cut off there. */
+    if (entry->shown > (last != nullptr ? 1 : 0)) { /* The page of one record needs no count. */
+        constexpr int EARLIER_SHOWN_MAX = 48;       /* Older records were cut off there. */
         bool may_be_cut = entry->shown >= ACCESS_SHOWN_MAX || entry->shown == EARLIER_SHOWN_MAX;
         enum msg count = may_be_cut ? MSG_ADMIN_LOG_SHOWN_MANY : MSG_ADMIN_LOG_SHOWN;
         html_write(html, " <small>%s</small>", html_say(html, count, entry->shown));
@@ -322,7 +322,7 @@ static void put_subject(const struct turn *turn, struct html *html, const struct
     const char *note = entry->note[0] != '\0'
                            ? typed_say(html->lang, typed_read_op(turn->store, turn->counter->keys,
                                                                  entry->op, "note", turn->arena))
-                           : NULL;
+                           : nullptr;
     if (entry->about == AUDIT_PAGE) {
         put_page(html, entry);
     } else if (entry->about == AUDIT_TICKET && number_parse(entry->subject, ticket)) {
@@ -370,8 +370,9 @@ static void put_entry(const struct turn *turn, struct html *html, const struct a
     } else {
         did = html_say_word(html, "admin_did", entry->kind);
     }
-    struct markup refused = html_some(html, "<span class=\"tag red\">%s</span> ",
-                                      entry->is_refused ? html_say(html, MSG_LOOKS_REFUSED) : NULL);
+    struct markup refused =
+        html_some(html, "<span class=\"tag red\">%s</span> ",
+                  entry->is_refused ? html_say(html, MSG_LOOKS_REFUSED) : nullptr);
     struct markup state = is_command ? admin_markup_command_state(html, &command) : MARKUP("");
     size_t mark = html_mark(html);
     put_subject(turn, html, entry);
@@ -403,7 +404,7 @@ static void put_entries(const struct turn *turn, struct html *html, const struct
         put_entry(turn, html, &entries[i]);
     }
     html_table_end(html);
-    struct markup older = {0};
+    struct markup older = {};
     if (n > LOG_PAGE_ROWS) {
         const struct audit_entry *last = &entries[LOG_PAGE_ROWS - 1];
         const char *path = html_address(turn->arena, ADMIN_ROOT "/log%s&at=%d&op=%d",
@@ -431,8 +432,8 @@ enum counter_next admin_show_log(struct turn *turn)
     }
     if (view.is_bad) {
         html_write(&html, "<p class=\"body error\" role=\"alert\">%s</p>",
-                   view.day_problem != NULL ? view.day_problem
-                                            : html_say(&html, MSG_ADMIN_LOG_BAD));
+                   view.day_problem != nullptr ? view.day_problem
+                                               : html_say(&html, MSG_ADMIN_LOG_BAD));
     } else {
         put_entries(turn, &html, &view);
     }

@@ -12,8 +12,8 @@ static void put_mention(struct html *html, const struct mention *mention, bool h
         html, "<li><span class=\"grow\"><b>%s</b> %s%s</span>", mention->label,
         html_some(html, "<span class=\"tag yellow\">%s</span>", has_name ? mention->name : ""),
         html_some(html, "<small>%s</small>",
-                  is_ending || mention->is_stale ? mention->line : NULL));
-    if (mention->path != NULL) {
+                  is_ending || mention->is_stale ? mention->line : nullptr));
+    if (mention->path != nullptr) {
         html_button(
             html,
             (struct web_button){
@@ -28,12 +28,12 @@ static void put_mention(struct html *html, const struct mention *mention, bool h
 static void put_card(struct html *html, const char *title, const struct mention *first,
                      bool has_names, bool is_ending)
 {
-    if (first == NULL) {
+    if (first == nullptr) {
         return;
     }
     html_card_begin(html, (struct web_card){.title = title, .id = "mentions"});
     html_write(html, "<ul class=\"rows\">");
-    for (const struct mention *one = first; one != NULL; one = one->next) {
+    for (const struct mention *one = first; one != nullptr; one = one->next) {
         put_mention(html, one, has_names, is_ending);
     }
     html_write(html, "</ul>");

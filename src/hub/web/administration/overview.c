@@ -59,7 +59,7 @@ static void put_actions(const struct turn *turn, struct html *html, const struct
 static const char *name_grid(const struct turn *turn, const char *id)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    for (size_t i = 0; catalogue != NULL && i < catalogue->grids_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->grids_len; i++) {
         if (str_equal(catalogue->grids[i].id, id)) {
             return text_in(catalogue->grids[i].name, turn->lang);
         }
@@ -188,9 +188,9 @@ static void put_head(const struct turn *turn, struct html *html, int64_t colleag
     html_write(html, "<p class=\"muted\" id=\"totals\" data-live>%s</p>",
                html_say(html, MSG_ADMIN_TOTALS, colleagues, kiosks));
     /* The switch in the frame lacks the stations that have left the content. */
-    const char **all = NULL;
+    const char **all = nullptr;
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    if (turn->member.station[0] == '\0' && catalogue != NULL &&
+    if (turn->member.station[0] == '\0' && catalogue != nullptr &&
         admin_list_stations(turn->store, turn->arena, &all) > catalogue->stations_len) {
         html_write(html,
                    "<form class=\"line station-choice\" action=\"" COUNTER_ROOT ADMIN_ROOT "\">");
@@ -214,19 +214,19 @@ static void put_head(const struct turn *turn, struct html *html, int64_t colleag
 enum counter_next admin_show_overview(struct turn *turn)
 {
     struct html html;
-    struct kiosk_health *kiosks = NULL;
+    struct kiosk_health *kiosks = nullptr;
     int64_t active_accounts = 0, active_kiosks = 0;
     if (!admin_require_manager(turn)) {
         return COUNTER_ANSWERS;
     }
     const char *station = admin_station(turn);
-    struct member *accounts = NULL;
+    struct member *accounts = nullptr;
     size_t n = member_list_all(turn->store, station, turn->arena, &accounts);
     while (n > 0 && accounts[n - 1].role == MEMBER_WARDEN) {
         n--; /* Wardens have a card of their own. */
     }
     turn->query = admin_link(turn, "", station);
-    frame_begin(turn, &html, NULL, "admin");
+    frame_begin(turn, &html, nullptr, "admin");
     size_t kiosks_len = kiosk_list(turn->store, station, html.now, turn->arena, &kiosks);
     for (size_t i = 0; i < n; i++) {
         active_accounts += accounts[i].is_active;

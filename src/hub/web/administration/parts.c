@@ -26,8 +26,8 @@ const char *admin_station_name(const struct turn *turn, const char *id)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const struct station *station =
-        catalogue != NULL ? catalogue_find_station(catalogue, id) : NULL;
-    if (station != NULL) {
+        catalogue != nullptr ? catalogue_find_station(catalogue, id) : nullptr;
+    if (station != nullptr) {
         return text_in(station->name, turn->lang);
     }
     if (id[0] != '\0') {
@@ -161,15 +161,18 @@ void admin_end_card(struct html *html, const char *note)
 void admin_put_outcome(const struct turn *turn, struct html *html)
 {
     const char *done = turn_query(turn, "done"), *why = turn_query(turn, "why");
-    html_outcome(html, "good", done != NULL ? text_word(html->lang, "admin_done", done) : NULL);
-    html_outcome(html, "bad", why != NULL ? text_word(html->lang, "admin_refusal", why) : NULL);
+    html_outcome(html, "good",
+                 done != nullptr ? text_word(html->lang, "admin_done", done) : nullptr);
+    html_outcome(html, "bad",
+                 why != nullptr ? text_word(html->lang, "admin_refusal", why) : nullptr);
 }
 
 void admin_begin_page(struct turn *turn, struct html *html, const char *heading,
                       const char *station, const char *classes)
 {
-    frame_begin(turn, html, NULL, arena_printf(turn->arena, "admin %s", classes));
-    const char *where = turn->member.station[0] == '\0' ? admin_station_name(turn, station) : NULL;
+    frame_begin(turn, html, nullptr, arena_printf(turn->arena, "admin %s", classes));
+    const char *where =
+        turn->member.station[0] == '\0' ? admin_station_name(turn, station) : nullptr;
     html_write(html,
                "<div class=\"head\"><a class=\"crumb\" href=\"" COUNTER_ROOT "%s\">%s</a>"
                "<h1>%s</h1>%s</div>\n",
@@ -206,8 +209,8 @@ void admin_put_name_field(struct html *html, const struct name_field *field)
 {
     struct attributes more =
         html_attributes(html, "%a%a%a", html_attribute(html, "placeholder", field->placeholder),
-                        html_flag(field->placeholder == NULL, "required"),
-                        html_flag(field->error != NULL, "autofocus"));
+                        html_flag(field->placeholder == nullptr, "required"),
+                        html_flag(field->error != nullptr, "autofocus"));
     html_input(html, (struct web_field){html_say(html, field->label), "name", field->value,
                                         .id = "name", .error = field->error,
                                         .help = html_say(html, field->hint), .more = more});
@@ -238,7 +241,7 @@ void admin_put_point(struct html *html, const char *icon, const char *text)
 
 void admin_put_stations(const struct turn *turn, struct html *html, const char *chosen)
 {
-    const char **stations = NULL;
+    const char **stations = nullptr;
     size_t n = admin_list_stations(turn->store, turn->arena, &stations);
     html_write(html, "<select name=\"station\" aria-label=\"%s\">",
                html_say(html, MSG_ADMIN_STATION));
@@ -280,7 +283,7 @@ void admin_keep_form(struct turn *turn)
 const char *admin_find_kept_form(const struct turn *turn)
 {
     const char *fields = drafts_find(&turn->author, name_draft(turn)).fields;
-    return fields[0] != '\0' ? fields : NULL;
+    return fields[0] != '\0' ? fields : nullptr;
 }
 
 /* Returns the word for why the job failed, or NULL. */
@@ -295,7 +298,7 @@ static const char *find_failure(const struct counter_job *job, bool is_stored)
     if (job->admin.refusal != ADMIN_ALLOWED) {
         return admin_refusal_word(job->admin.refusal);
     }
-    return NULL;
+    return nullptr;
 }
 
 bool admin_answer_job(const struct counter_job *job, bool is_stored, struct arena *arena,
@@ -303,8 +306,8 @@ bool admin_answer_job(const struct counter_job *job, bool is_stored, struct aren
 {
     const char *why = find_failure(job, is_stored);
     const char *link =
-        why == NULL ? job->onward
-                    : counter_add_query(arena, job->link, arena_printf(arena, "why=%s", why));
+        why == nullptr ? job->onward
+                       : counter_add_query(arena, job->link, arena_printf(arena, "why=%s", why));
     counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s", link));
-    return why == NULL;
+    return why == nullptr;
 }

@@ -8,7 +8,7 @@
 #include "core/i18n/msg/devices.h"
 #include "hub/web/administration/parts.h"
 
-enum { COMMANDS_SHOWN = 8, FIELD_SIZE = 24 };
+constexpr int COMMANDS_SHOWN = 8, FIELD_SIZE = 24;
 
 static void put_empty_card(struct html *html, struct web_card card, enum msg note)
 {
@@ -74,7 +74,7 @@ static void put_screenshot(struct html *html, const char *id)
 {
     struct remote_command command;
     struct web_card card = {html_say(html, MSG_REMOTE_SCREEN), "screenshot", .is_live = true};
-    if (remote_find_result(html->store, id, REMOTE_SCREENSHOT, &command, NULL)) {
+    if (remote_find_result(html->store, id, REMOTE_SCREENSHOT, &command, nullptr)) {
         begin_result(html, card, command.ended_at);
         html_write(html, "<div class=\"body\">%s</div>", admin_markup_screenshot(html, &command));
         html_card_end(html);
@@ -85,7 +85,7 @@ static void put_screenshot(struct html *html, const char *id)
 
 static void put_lines_backwards(struct html *html, char *text)
 {
-    for (char *end = strrchr(text, '\n'); end != NULL; end = strrchr(text, '\n')) {
+    for (char *end = strrchr(text, '\n'); end != nullptr; end = strrchr(text, '\n')) {
         if (end[1] != '\0') {
             html_write(html, "%s\n", end + 1);
         }
@@ -97,7 +97,7 @@ static void put_lines_backwards(struct html *html, char *text)
 static void put_log(struct html *html, const char *id)
 {
     struct remote_command command;
-    SCOPED_BUF log = {0};
+    SCOPED_BUF log = {};
     struct web_card card = {html_say(html, MSG_REMOTE_LOG), "kiosk-log", .is_live = true};
     if (remote_find_result(html->store, id, REMOTE_LOG, &command, &log) && log.len > 0) {
         begin_result(html, card, command.ended_at);
@@ -114,7 +114,7 @@ enum counter_next admin_show_kiosk(struct turn *turn)
 {
     struct html html;
     struct kiosk_row kiosk;
-    struct kiosk_health *all = NULL;
+    struct kiosk_health *all = nullptr;
     if (!admin_require_kiosk(turn, &kiosk)) {
         return COUNTER_ANSWERS;
     }
@@ -140,7 +140,7 @@ enum counter_next admin_send_screenshot(struct turn *turn)
 {
     struct kiosk_row kiosk;
     struct remote_command command;
-    SCOPED_BUF jpeg = {0};
+    SCOPED_BUF jpeg = {};
     if (!admin_require_kiosk(turn, &kiosk)) {
         return COUNTER_ANSWERS;
     }
@@ -181,7 +181,7 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
 
 enum counter_next admin_take_command(struct turn *turn)
 {
-    static const struct job_steps steps = {NULL, store_command, finish};
+    static const struct job_steps steps = {nullptr, store_command, finish};
     struct admin_job *job = &turn->job->admin;
     struct kiosk_row kiosk;
     char name[FIELD_SIZE], seen[FIELD_SIZE];

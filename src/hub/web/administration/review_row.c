@@ -12,13 +12,13 @@ void review_put_rows(struct html *html, const struct member *manager)
     }
     const struct catalogue *catalogue = store_catalogue(html->store);
     struct mention_accounts accounts = mentions_read_accounts(html->store, html->arena);
-    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->stations_len; i++) {
         const struct station *station = &catalogue->stations[i];
         struct mention_search search = {html->store, html->arena, html->lang, html->now,
                                         station->id};
         struct review_counts counts = admin_may(manager, station->id)
                                           ? review_count(&search, accounts)
-                                          : (struct review_counts){0};
+                                          : (struct review_counts){};
         if (review_sum(counts) == 0) {
             continue;
         }

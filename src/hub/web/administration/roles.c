@@ -40,7 +40,7 @@ static const char *choose_tone(enum msg extent)
     if (extent == MSG_ADMIN_EXTENT_NONE) {
         return "muted";
     }
-    return NULL;
+    return nullptr;
 }
 
 enum counter_next admin_show_roles(struct turn *turn)
@@ -55,9 +55,9 @@ enum counter_next admin_show_roles(struct turn *turn)
     size_t mark = html_mark(&html);
     for (enum member_role role = 0; (int)role < MEMBER_STAFF_ROLES; role++) {
         const char *name = html_say_word(&html, "counter_role", member_role_word(role));
-        html_write(&html, "%s", markup_column(&html, NULL, name));
+        html_write(&html, "%s", markup_column(&html, nullptr, name));
     }
-    html_table_begin(&html, (struct web_table){"rights", NULL, &(enum msg){MSG_ADMIN_RIGHT}, 1,
+    html_table_begin(&html, (struct web_table){"rights", nullptr, &(enum msg){MSG_ADMIN_RIGHT}, 1,
                                                html_cut(&html, mark)});
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         html_write(&html, "<tr><th scope=\"row\">%s</th>", html_say(&html, rows[i].label));

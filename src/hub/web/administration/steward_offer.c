@@ -19,7 +19,7 @@ static bool is_offered(const struct member *account, const struct grid *grid)
 void steward_offer_put(struct html *html, const struct member *account)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
-    for (size_t i = 0; catalogue != NULL && i < catalogue->grids_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->grids_len; i++) {
         const struct grid *grid = &catalogue->grids[i];
         if (is_offered(account, grid)) {
             html_form(html, STEWARD_OFFER, "card");
@@ -45,8 +45,8 @@ static bool name_steward(const struct editor_place *place, const struct grid *gr
     json_t *after = json_copy((json_t *)objects_content(studio)), *text = json_string(name);
     (void)copy_set(after, &(struct thing){"grid", grid->id, "", "steward"}, text);
     if (!text_is_empty(grid->written.steward)) {
-        (void)copy_set(after, &(struct thing){"grid", grid->id, "", "steward_phone"}, NULL);
-        (void)copy_set(after, &(struct thing){"grid", grid->id, "", "steward_hours"}, NULL);
+        (void)copy_set(after, &(struct thing){"grid", grid->id, "", "steward_phone"}, nullptr);
+        (void)copy_set(after, &(struct thing){"grid", grid->id, "", "steward_hours"}, nullptr);
     }
     bool is_named = json_equal(after, objects_content(studio)) ||
                     objects_put_batch(studio, after, place->turn->lang, place->turn->arena);

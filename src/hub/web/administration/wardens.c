@@ -36,7 +36,7 @@ static void put_warden(const struct turn *turn, struct html *html, const struct 
     warden_find_charge(turn->store, account, &charge);
     bool has_phone = linked_phone_list(turn->store, account->id, phones) > 0;
     const char *post;
-    if (charge.estate != NULL) {
+    if (charge.estate != nullptr) {
         post = name_building(turn, charge.estate->id, charge.building);
     } else if (warden_has_left(turn->store, account->id)) {
         post = html_say(html, MSG_POSTS_LEFT);
@@ -48,7 +48,7 @@ static void put_warden(const struct turn *turn, struct html *html, const struct 
         "<li data-warden=\"%s\"><span class=\"grow\"><b>%s</b><small>%s · %s%s</small></span>%s",
         account->id, account->name, post,
         html_say(html, MSG_WARDEN_ELDERS_COUNT, charge.elders_len),
-        html_some(html, " · %s", has_phone ? NULL : html_say(html, MSG_WARDEN_ADMIN_NO_PHONE)),
+        html_some(html, " · %s", has_phone ? nullptr : html_say(html, MSG_WARDEN_ADMIN_NO_PHONE)),
         admin_markup_button(html, "little", link_to(turn, "warden", account),
                             MSG_WARDEN_ADMIN_ASSIGN));
     admin_begin_menu(html, account->name);
@@ -66,7 +66,7 @@ static void put_warden(const struct turn *turn, struct html *html, const struct 
 
 void admin_put_wardens(const struct turn *turn, struct html *html, const char *station)
 {
-    size_t room = member_list_wardens(turn->store, station, NULL, 0), shown = 0;
+    size_t room = member_list_wardens(turn->store, station, nullptr, 0), shown = 0;
     struct member *all = arena_array(turn->arena, room + 1, sizeof *all);
     size_t n = member_list_wardens(turn->store, station, all, room);
     html_card_begin(html, (struct web_card){html_say(html, MSG_WARDEN_ADMIN_TITLE), "wardens",
@@ -86,7 +86,7 @@ void admin_put_wardens(const struct turn *turn, struct html *html, const char *s
     }
     html_write(html, "%s</ul>",
                html_some(html, "<li class=\"muted\">%s</li>",
-                         shown == 0 ? html_say(html, MSG_WARDEN_ADMIN_NONE) : NULL));
+                         shown == 0 ? html_say(html, MSG_WARDEN_ADMIN_NONE) : nullptr));
     html_card_end(html);
 }
 
@@ -97,7 +97,8 @@ void admin_put_warden_link(struct turn *turn, struct html *html, const struct me
 {
     const char *address = login_offer_to_warden(turn, account->id, badge->code);
     html_notice(html, "warn",
-                turn->request->has_own_certificate ? html_say(html, MSG_LINK_CERTIFICATE) : NULL);
+                turn->request->has_own_certificate ? html_say(html, MSG_LINK_CERTIFICATE)
+                                                   : nullptr);
     html_write(html, "<div class=\"cols shown-once\">");
     html_card_begin(html, (struct web_card){.title = html_say(html, MSG_WARDEN_ADMIN_SCAN)});
     html_write(
@@ -141,7 +142,7 @@ static void put_buildings(const struct turn *turn, struct html *html, const char
     html_select_begin(html, &field);
     html_option(html, "", "", false);
     bool has_any = false;
-    for (size_t i = 0; catalogue != NULL && i < catalogue->estates_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->estates_len; i++) {
         const struct estate *estate = &catalogue->estates[i];
         for (size_t k = 0; catalogue_is_for(estate->station, station) && k < estate->buildings_len;
              k++) {
@@ -154,7 +155,7 @@ static void put_buildings(const struct turn *turn, struct html *html, const char
         }
     }
     html_select_end(html, &field);
-    html_notice(html, "warn", has_any ? NULL : html_say(html, MSG_CARE_NO_ESTATE_DO));
+    html_notice(html, "warn", has_any ? nullptr : html_say(html, MSG_CARE_NO_ESTATE_DO));
 }
 
 /* It offers the estate's open care files, and the warden's present elders wherever they live. */
@@ -168,7 +169,7 @@ static void put_elders(struct turn *turn, struct html *html, const struct member
     html_write(html, "<fieldset><legend>%s</legend><div class=\"choices\">",
                html_say(html, MSG_WARDEN_ADMIN_ELDERS));
     for (const struct care_file *file = files.all; file < files.all + files.n; file++) {
-        bool is_chosen = warden_find_elder(charge, file->person.id) != NULL;
+        bool is_chosen = warden_find_elder(charge, file->person.id) != nullptr;
         if (is_chosen || str_equal(file->person.estate, estate)) {
             struct warden_elder elder = warden_open_elder(&reader, file, &shown);
             html_choose(html,
@@ -198,7 +199,7 @@ enum counter_next admin_show_warden(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     warden_find_charge(turn->store, &account, &charge);
-    const char *estate = charge.estate != NULL ? charge.estate->id : "";
+    const char *estate = charge.estate != nullptr ? charge.estate->id : "";
     admin_begin_page(turn, &html, account.name, account.station, "column");
     if (!warden_can_report(turn->store, account.station)) {
         html_notice(&html, "warn", html_say(&html, MSG_WARDEN_ADMIN_NO_REPORTS));
@@ -207,12 +208,13 @@ enum counter_next admin_show_warden(struct turn *turn)
     html_hidden(&html, "station", account.station);
     put_buildings(turn, &html, account.station,
                   arena_printf(turn->arena, "%s/%d", estate, (int)charge.building));
-    if (charge.estate != NULL || charge.elders_len > 0) {
+    if (charge.estate != nullptr || charge.elders_len > 0) {
         put_elders(turn, &html, &account, &charge, estate);
     }
-    admin_end_form(turn, &html,
-                   html_say(&html, charge.estate != NULL ? MSG_ADMIN_SAVE : MSG_WARDEN_ADMIN_LIST),
-                   account.station);
+    admin_end_form(
+        turn, &html,
+        html_say(&html, charge.estate != nullptr ? MSG_ADMIN_SAVE : MSG_WARDEN_ADMIN_LIST),
+        account.station);
     return frame_end(turn, &html);
 }
 
@@ -230,7 +232,7 @@ static void finish_charge(struct counter_job *job, bool is_stored, struct arena 
 
 enum counter_next admin_take_warden(struct turn *turn)
 {
-    static const struct job_steps steps = {NULL, store_charge, finish_charge};
+    static const struct job_steps steps = {nullptr, store_charge, finish_charge};
     struct member account;
     struct warden_charge before;
     int64_t building = 0;
@@ -241,7 +243,7 @@ enum counter_next admin_take_warden(struct turn *turn)
     const char *form = turn->request->form;
     char *estate = form_take_pasted(form, "place", false, turn->arena),
          *slash = strchr(estate, '/');
-    if (slash != NULL && str_to_int(slash + 1, 1, INT16_MAX, &building)) {
+    if (slash != nullptr && str_to_int(slash + 1, 1, INT16_MAX, &building)) {
         *slash = '\0';
     }
     struct buf *wanted = &turn->job->said;
@@ -251,13 +253,13 @@ enum counter_next admin_take_warden(struct turn *turn)
     buf_printf(wanted, ",\"building\":%d,\"people\":[", (int)building);
     for (size_t i = 0, n = 0; i < files.n; i++) {
         if (form_find(form, arena_printf(turn->arena, "elder.%s", files.all[i].person.id),
-                      &ignored) != NULL) {
+                      &ignored) != nullptr) {
             buf_printf(wanted, "%s\"%s\"", n++ > 0 ? "," : "", files.all[i].person.id);
         }
     }
     buf_puts(wanted, "]}");
     warden_find_charge(turn->store, &account, &before);
-    bool has_new_estate = before.estate == NULL || !str_equal(before.estate->id, estate);
+    bool has_new_estate = before.estate == nullptr || !str_equal(before.estate->id, estate);
     turn->job->member = account;
     admin_prepare_job(turn, &steps,
                       has_new_estate ? link_to(turn, "warden", &account)

@@ -8,9 +8,9 @@
 #include "hub/html/moment_field.h"
 #include "hub/web/alarm_chain/parts.h"
 
-enum { DRILLS_SHOWN = 6, NONCE_BYTES = 12, FIELD_SIZE = 40 };
+constexpr int DRILLS_SHOWN = 6, NONCE_BYTES = 12, FIELD_SIZE = 40;
 
-enum { USUAL_TIME_S = 22 * HOUR_S + 30 * MINUTE_S };
+constexpr int USUAL_TIME_S = 22 * HOUR_S + 30 * MINUTE_S;
 
 /* ---- showing ---- */
 
@@ -126,7 +126,7 @@ static void store_move(struct counter_job *job, struct store *store)
     } else {
         refusal = drill_call_off(store, move->id, by, now);
     }
-    move->refusal = refusal != DRILL_ALLOWED ? drill_refusal_word(refusal) : NULL;
+    move->refusal = refusal != DRILL_ALLOWED ? drill_refusal_word(refusal) : nullptr;
 }
 
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
@@ -136,14 +136,14 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     const char *link = arena_strdup(arena, job->link);
     counter_redirect(
         answer,
-        why != NULL ? counter_add_query(arena, link, arena_printf(arena, "why=%s", why)) : link);
+        why != nullptr ? counter_add_query(arena, link, arena_printf(arena, "why=%s", why)) : link);
 }
 
 /* Returns the next moment at which the clock shows this time, or -1 if the text is no time. */
 static instant parse_time(const struct turn *turn, const char *text, instant now)
 {
     int32_t second = 0;
-    if (moment_read_time(text, turn->lang, turn->arena, &second) != NULL) {
+    if (moment_read_time(text, turn->lang, turn->arena, &second) != nullptr) {
         return -1;
     }
     instant at = instant_of_day(day_of_instant(now), second);
@@ -152,7 +152,7 @@ static instant parse_time(const struct turn *turn, const char *text, instant now
 
 enum counter_next alarm_chain_take_form(struct turn *turn)
 {
-    static const struct job_steps steps = {NULL, store_move, finish};
+    static const struct job_steps steps = {nullptr, store_move, finish};
     struct counter_job *job = turn->job;
     struct drill_job *move = &job->drill;
     struct chain_question question;

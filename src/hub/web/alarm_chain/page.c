@@ -12,7 +12,7 @@
 
 static const struct look {
     const char *name, *colour, *icon;
-} looks[] = {[CHAIN_UNUSED] = {"unused", "muted", NULL},
+} looks[] = {[CHAIN_UNUSED] = {"unused", "muted", nullptr},
              [CHAIN_GOOD] = {"good", "green", "check"},
              [CHAIN_UNCONFIRMED] = {"unconfirmed", "yellow", "mark-yellow"},
              [CHAIN_UNTRIED] = {"untried", "yellow", "mark-yellow"},
@@ -37,7 +37,7 @@ static const char *find_remedy(const struct turn *turn, const struct chain_link 
                                const char *station)
 {
     struct arena *arena = turn->arena;
-    const char *path = NULL;
+    const char *path = nullptr;
     bool may = drill_may_plan(&turn->member, station);
     switch (link->remedy) {
     case REMEDY_WEEK:
@@ -66,13 +66,13 @@ static const char *find_remedy(const struct turn *turn, const struct chain_link 
         may = may && link->state != CHAIN_UNUSED;
         break;
     case REMEDY_HUB:
-        return may && link->state > CHAIN_GOOD ? COUNTER_ROOT "?desk#health" : NULL;
+        return may && link->state > CHAIN_GOOD ? COUNTER_ROOT "?desk#health" : nullptr;
     case REMEDY_DRILL:
-        return may ? "#drill" : NULL;
+        return may ? "#drill" : nullptr;
     case REMEDY_DRILL_LOG:
         return "#drills";
     }
-    return may ? chain_page_address(turn, path, station) : NULL;
+    return may ? chain_page_address(turn, path, station) : nullptr;
 }
 
 static const char *choose_remedy_classes(const struct chain_link *link, bool is_primary)
@@ -109,7 +109,7 @@ static void put_links(const struct turn *turn, struct html *html, const struct a
                    format_state(html, link->state,
                                 html_say_word(html, "chain_state", looks[link->state].name)),
                    link->finding, html_some(html, "<small>%s</small>", link->detail));
-        if (href != NULL) {
+        if (href != nullptr) {
             html_button(html,
                         (struct web_button){link->action, .href = href,
                                             .classes = choose_remedy_classes(link, is_primary)});
@@ -154,12 +154,12 @@ static void put_assumed(struct html *html, const struct chain_question *question
 {
     const struct assumption *one =
         assumed_list(question->catalogue, question->station, html->lang, html->arena);
-    if (one == NULL) {
+    if (one == nullptr) {
         return;
     }
     html_card_begin(html, (struct web_card){html_say(html, MSG_ASSUMED_TITLE), .id = "assumed"});
     html_write(html, "<ul class=\"rows\">\n");
-    for (; one != NULL; one = one->next) {
+    for (; one != nullptr; one = one->next) {
         html_write(html, "<li><span class=\"grow\">%s</span></li>\n", one->text);
     }
     html_write(html, "</ul><footer class=\"small\">%s</footer>", html_say(html, MSG_ASSUMED_HINT));
@@ -176,7 +176,8 @@ static void put_head(const struct turn *turn, struct html *html)
                html_say(html, MSG_CHAIN_CHECKED, text_clock(html->arena, html->now),
                         text_clock(html->arena, tell_at)),
                html->related);
-    html_outcome(html, "bad", why != NULL ? text_word(html->lang, "drill_refusal", why) : NULL);
+    html_outcome(html, "bad",
+                 why != nullptr ? text_word(html->lang, "drill_refusal", why) : nullptr);
 }
 
 enum counter_next alarm_chain_show(struct turn *turn)
@@ -229,7 +230,7 @@ static const char *put_broken(const struct turn *turn, struct html *html,
 const char *alarm_chain_put_banners(const struct turn *turn, struct html *html)
 {
     struct chain_question question;
-    struct channel *channels = NULL;
+    struct channel *channels = nullptr;
     struct drill drill;
     /* The start page has a warning of its own for a station without channels. */
     if (!chain_page_ask(turn, &question) ||

@@ -7,17 +7,17 @@ bool chain_page_ask(const struct turn *turn, struct chain_question *out)
 {
     const struct env *env = turn->counter->env;
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    if (catalogue == NULL || catalogue->stations_len == 0) {
+    if (catalogue == nullptr || catalogue->stations_len == 0) {
         return false;
     }
     const struct station *station = catalogue_find_station(catalogue, turn_station(turn));
     *out = (struct chain_question){.store = turn->store,
                                    .arena = turn->arena,
                                    .catalogue = catalogue,
-                                   .station = station != NULL ? station->id : "",
+                                   .station = station != nullptr ? station->id : "",
                                    .lang = turn->lang,
                                    .now = env->wall(env->ctx)};
-    return station != NULL;
+    return station != nullptr;
 }
 
 const char *chain_page_address(const struct turn *turn, const char *path, const char *station)

@@ -31,7 +31,7 @@ static void put_records(struct rights_page *page, struct html *html)
         if (!record->is_chosen) {
             continue;
         }
-        struct rights_line *lines = NULL;
+        struct rights_line *lines = nullptr;
         size_t n = rights_copy_record(&page->call, record, &lines);
         html_write(html, "<h2>%s</h2><dl>", rights_record_label(&page->call, record));
         for (size_t k = 0; k < n; k++) {

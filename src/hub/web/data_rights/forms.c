@@ -17,7 +17,7 @@
 #include "hub/web/residents/parts.h"
 #include "hub/web/station.h"
 
-enum { FORBIDDEN = 403, NOT_FOUND = 404, UNAVAILABLE = 503, WORD_SIZE = 16 };
+constexpr int FORBIDDEN = 403, NOT_FOUND = 404, UNAVAILABLE = 503, WORD_SIZE = 16;
 
 /* False: the answer is a refusal. */
 static bool open_page(struct turn *turn, const char *encrypted, struct rights_page *page)
@@ -38,17 +38,17 @@ static bool open_page(struct turn *turn, const char *encrypted, struct rights_pa
         .turn = turn,
         .call = resident_begin_call(residents_make_desk(turn), station, turn->lang, turn->arena),
         .path = is_resident ? arena_printf(turn->arena, "/rights/%s", person.id) : "/rights",
-        .encrypted = is_resident || encrypted == NULL ? "" : encrypted};
+        .encrypted = is_resident || encrypted == nullptr ? "" : encrypted};
     if (is_resident) {
         page->typed = "";
-    } else if (encrypted != NULL) {
+    } else if (encrypted != nullptr) {
         page->typed = typed_decrypt(turn, encrypted);
     } else {
-        page->typed = NULL;
+        page->typed = nullptr;
     }
     /* A page that refreshes itself needs only its frame, and the search takes long. */
-    if (page->typed == NULL || (turn->request->is_by_itself && turn->request->form == NULL)) {
-        page->typed = NULL;
+    if (page->typed == nullptr || (turn->request->is_by_itself && turn->request->form == nullptr)) {
+        page->typed = nullptr;
         return true;
     }
     page->subject = rights_subject_parse(page->typed, turn->arena);
@@ -84,7 +84,7 @@ static void send_copy(struct counter_job *job, bool is_stored, struct arena *are
         return;
     }
     counter_answer_page(answer, 200, arena_strndup(arena, job->heard.data, job->heard.len));
-    answer->disposition = job->form != 0 ? "attachment; filename=\"personal-data.html\"" : NULL;
+    answer->disposition = job->form != 0 ? "attachment; filename=\"personal-data.html\"" : nullptr;
 }
 
 static enum counter_next begin_copy(struct rights_page *page, bool is_file)
@@ -136,7 +136,7 @@ static enum counter_next begin_erasure(struct rights_page *page)
     } else {
         buf_puts(&job->draft, job->personal.data);
     }
-    const char *separator = strchr(job->draft.data, '?') != NULL ? "&detached=" : "?detached=";
+    const char *separator = strchr(job->draft.data, '?') != nullptr ? "&detached=" : "?detached=";
     for (size_t i = 0; first->is_chosen && i < first->devices_len; i++) {
         if (!first->devices[i].is_kept) {
             buf_printf(&job->draft, "%s%s", separator, first->devices[i].id);
@@ -155,7 +155,7 @@ static enum counter_next begin_erasure(struct rights_page *page)
 static size_t count_ticks(const char *form)
 {
     size_t n = str_starts(form, "r.");
-    for (const char *at = strstr(form, "&r."); at != NULL; at = strstr(at + 1, "&r.")) {
+    for (const char *at = strstr(form, "&r."); at != nullptr; at = strstr(at + 1, "&r.")) {
         n++;
     }
     return n;
@@ -210,7 +210,7 @@ static const char *take_ticks(struct rights_page *page, bool is_erasure)
     if (is_erasure && !is_sure) {
         return "unsure";
     }
-    return NULL;
+    return nullptr;
 }
 
 static enum counter_next take_search(struct turn *turn)
@@ -239,7 +239,7 @@ enum counter_next rights_take(struct turn *turn)
     }
     bool is_erasure = str_equal(deed, "erase");
     const char *why = take_ticks(&page, is_erasure);
-    if (why != NULL) {
+    if (why != nullptr) {
         return rights_put_page(&page, why);
     }
     if (is_erasure) {

@@ -69,7 +69,7 @@ static const char *say_doubt(const struct html *html, const struct rights_record
 {
     switch (record->whose) {
     case WHOSE_THEIRS:
-        return NULL;
+        return nullptr;
     case WHOSE_UNSURE:
         return html_say(html, MSG_RIGHTS_UNSURE);
     default:
@@ -92,9 +92,10 @@ static void put_record(struct rights_page *page, struct html *html,
         rights_name_tick(page, record), word, html_flag(record->is_chosen, "checked"),
         rights_record_label(&page->call, record),
         html_some(html, " <span class=\"tag yellow\">%s</span>", doubt), format_facts(html, record),
-        fate != NULL ? html_format(html, "<small class=\"%s\">%s</small>", tone, fate) : MARKUP(""),
+        fate != nullptr ? html_format(html, "<small class=\"%s\">%s</small>", tone, fate)
+                        : MARKUP(""),
         html_some(html, "<small class=\"yellow\">%s</small>",
-                  record->is_posted ? html_say(html, MSG_RIGHTS_POSTED) : NULL));
+                  record->is_posted ? html_say(html, MSG_RIGHTS_POSTED) : nullptr));
 }
 
 static void put_group(struct rights_page *page, struct html *html, enum group group)
@@ -150,7 +151,7 @@ static void put_device_choice(struct rights_page *page, struct html *html,
     const char *name = rights_name_device(page, device), *value = keeps ? "keep" : "detach";
     const char *form = page->turn->request->form;
     bool is_chosen =
-        form != NULL && str_equal(form_take_pasted(form, name, false, html->arena), value);
+        form != nullptr && str_equal(form_take_pasted(form, name, false, html->arena), value);
     html_write(html,
                "<label class=\"check\"><input type=\"radio\" name=\"%s\" value=\"%s\"%a>"
                "<span class=\"grow\"><b>%s</b> <small>%s</small></span></label>",
@@ -183,7 +184,7 @@ static void put_devices(struct rights_page *page, struct html *html)
 /* The erasure lists the devices' ids in the query, with dots between them. */
 static void put_detached(struct rights_page *page, struct html *html)
 {
-    for (const char *at = turn_query(page->turn, "detached"); at != NULL && *at != '\0';) {
+    for (const char *at = turn_query(page->turn, "detached"); at != nullptr && *at != '\0';) {
         size_t len = strcspn(at, ".");
         html_notice(html, "warn",
                     rights_tell_detached(&page->call, arena_strndup(html->arena, at, len)));
@@ -270,18 +271,18 @@ static void put_outcome(struct rights_page *page, struct html *html, const char 
 {
     const char *done = turn_query(page->turn, "done"), *unended = turn_query(page->turn, "unended");
     int64_t n = 0;
-    html_outcome(html, "bad", why != NULL ? text_word(html->lang, "rights_why", why) : NULL);
-    if (done != NULL && str_to_int(done, 1, INT32_MAX, &n)) {
+    html_outcome(html, "bad", why != nullptr ? text_word(html->lang, "rights_why", why) : nullptr);
+    if (done != nullptr && str_to_int(done, 1, INT32_MAX, &n)) {
         html_outcome(html, "good", html_say(html, MSG_RIGHTS_DONE, n));
         for (size_t i = 0; i < page->found.n; i++) {
             page->found.records[i].is_chosen = false;
         }
     }
-    if (unended != NULL && str_to_int(unended, 1, INT32_MAX, &n)) {
+    if (unended != nullptr && str_to_int(unended, 1, INT32_MAX, &n)) {
         html_notice(html, "warn", html_say(html, MSG_RIGHTS_UNENDED, n));
     }
     put_detached(page, html);
-    if (page->subject.person != NULL && erasure_bars_person(html->store, page->subject.person)) {
+    if (page->subject.person != nullptr && erasure_bars_person(html->store, page->subject.person)) {
         html_notice(html, "", html_say(html, MSG_RIGHTS_WAS_ERASED));
     }
 }
@@ -307,7 +308,7 @@ static void describe_reading(const struct rights_page *page)
 static void put_found(struct rights_page *page, struct html *html)
 {
     const struct rights_found *found = &page->found;
-    html_notice(html, "warn", found->is_shared ? html_say(html, MSG_RIGHTS_SHARED) : NULL);
+    html_notice(html, "warn", found->is_shared ? html_say(html, MSG_RIGHTS_SHARED) : nullptr);
     if (page->subject.name[0] != '\0') {
         html_notice(html, "warn", html_say(html, MSG_RIGHTS_BY_NAME));
     }
@@ -326,7 +327,7 @@ static void put_found(struct rights_page *page, struct html *html)
 
 static const char *name_subject(const struct rights_page *page)
 {
-    if (page->typed == NULL) {
+    if (page->typed == nullptr) {
         return "";
     }
     if (page->subject.phone[0] != '\0') {
@@ -343,7 +344,7 @@ enum counter_next rights_put_page(struct rights_page *page, const char *why)
     struct html html;
     struct turn *turn = page->turn;
     const char *who = name_subject(page);
-    if (page->typed != NULL && page->encrypted[0] != '\0') {
+    if (page->typed != nullptr && page->encrypted[0] != '\0') {
         turn->query = arena_printf(turn->arena, "?q=%s", page->encrypted);
     }
     frame_begin(turn, &html, text_get(turn->lang, MSG_RIGHTS_TITLE), "column rights");
@@ -351,11 +352,11 @@ enum counter_next rights_put_page(struct rights_page *page, const char *why)
                who[0] != '\0' ? html_say(&html, MSG_RIGHTS_OF, who)
                               : html_say(&html, MSG_RIGHTS_TITLE));
     put_outcome(page, &html, why);
-    if (page->typed != NULL) {
+    if (page->typed != nullptr) {
         put_found(page, &html);
     } else {
         html_notice(&html, "warn",
-                    page->encrypted[0] != '\0' ? html_say(&html, MSG_FIND_EXPIRED) : NULL);
+                    page->encrypted[0] != '\0' ? html_say(&html, MSG_FIND_EXPIRED) : nullptr);
         put_search(&html);
     }
     html_write(&html, "</div>\n");

@@ -16,10 +16,10 @@ struct search *content_index_find(struct turn *turn)
     struct counter *counter = turn->counter;
     pthread_mutex_lock(&counter->mutex);
     struct content_index *index = counter->content_indexes;
-    while (index != NULL && index->store != turn->store) {
+    while (index != nullptr && index->store != turn->store) {
         index = index->next;
     }
-    if (index == NULL) {
+    if (index == nullptr) {
         index = xalloc(sizeof *index);
         *index = (struct content_index){.store = turn->store, .next = counter->content_indexes};
         search_create(&index->search);
@@ -31,7 +31,7 @@ struct search *content_index_find(struct turn *turn)
 
 void content_index_destroy_all(struct content_index *first)
 {
-    while (first != NULL) {
+    while (first != nullptr) {
         struct content_index *next = first->next;
         search_destroy(first->search);
         free(first);

@@ -12,7 +12,7 @@
 bool identity_take_cookie(const char *cookies, const char *name, char out[COOKIE_SIZE])
 {
     size_t len = strlen(name);
-    for (const char *at = cookies; at != NULL && *at != '\0'; at += strspn(at, "; ")) {
+    for (const char *at = cookies; at != nullptr && *at != '\0'; at += strspn(at, "; ")) {
         size_t whole = strcspn(at, ";");
         if (strncmp(at, name, len) == 0 && at[len] == '=' &&
             whole == len + COOKIE_SIZE) { /* the sign, and the value without its NUL */
@@ -49,15 +49,15 @@ bool identity_find_offer(struct counter *counter, const char *path, char member[
     pthread_mutex_lock(&counter->mutex);
     const struct session *session =
         session_find_offer(&counter->sessions, path + strlen(COUNTER_LINK "/"));
-    bool is_for_warden = session != NULL && session->offer.warden[0] != '\0';
-    if (session != NULL) {
+    bool is_for_warden = session != nullptr && session->offer.warden[0] != '\0';
+    if (session != nullptr) {
         memcpy(member, is_for_warden ? session->offer.warden : session->member, CONTENT_ID_SIZE);
     }
-    if (session != NULL && badge != NULL) {
+    if (session != nullptr && badge != nullptr) {
         memcpy(badge, is_for_warden ? session->offer.badge : session->badge, BADGE_CODE_SIZE);
     }
     pthread_mutex_unlock(&counter->mutex);
-    return session != NULL;
+    return session != nullptr;
 }
 
 /* ---- before a request is queued ---- */
@@ -66,7 +66,7 @@ bool counter_find_member(struct counter *counter, const char *cookies, char out[
 {
     char cookie[COOKIE_SIZE];
     SCOPED_WIPE(cookie);
-    struct session *session = NULL;
+    struct session *session = nullptr;
     pthread_mutex_lock(&counter->mutex);
     bool is_in = identity_take_cookie(cookies, SESSION_COOKIE, cookie) &&
                  session_find(&counter->sessions, cookie, &session) == SESSION_IN;
@@ -81,7 +81,7 @@ static bool find_by_badge(struct store *store, const struct counter_request *req
     char typed[128], code[BADGE_CODE_SIZE], hash[BADGE_HASH_SIZE];
     SCOPED_WIPE(typed);
     SCOPED_WIPE(code);
-    bool is_badge = request->form != NULL && str_equal(request->path, "/in") &&
+    bool is_badge = request->form != nullptr && str_equal(request->path, "/in") &&
                     form_take(request->form, "badge", typed, sizeof typed);
     if (is_badge) {
         utf8_tidy_typed(typed);
@@ -96,8 +96,8 @@ static bool find_by_badge(struct store *store, const struct counter_request *req
 static bool find_by_watch_cookie(const struct counter *counter, struct store *store,
                                  const char *cookies, struct member *out)
 {
-    SCOPED_ARENA arena = {0};
-    const char *station = NULL;
+    SCOPED_ARENA arena = {};
+    const char *station = nullptr;
     struct html page = {
         .arena = &arena, .store = store, .now = counter->env->wall(counter->env->ctx)};
     return watch_cookie_read(&page, counter->keys, cookies, out, &station);
@@ -111,7 +111,7 @@ bool counter_find_colleague(struct counter *counter, struct store *store,
     if (find_by_badge(store, request, &member)) {
         return str_copy(out, CONTENT_ID_SIZE, member.id);
     }
-    if (identity_find_offer(counter, request->path, out, NULL)) {
+    if (identity_find_offer(counter, request->path, out, nullptr)) {
         return true;
     }
     if (identity_find_phone(counter, store, request->cookies, &phone)) {
@@ -130,7 +130,7 @@ static bool is_guests_form(struct turn *turn)
     const struct counter_request *request = turn->request;
     char token[COUNTER_TOKEN_SIZE], expected[COUNTER_TOKEN_SIZE];
     bool signs_in = str_equal(request->path, "/in") || str_starts(request->path, COUNTER_LINK "/");
-    if (request->form == NULL || !signs_in ||
+    if (request->form == nullptr || !signs_in ||
         !identity_take_cookie(request->cookies, GUEST_COOKIE, turn->cookie)) {
         return false;
     }
@@ -176,11 +176,11 @@ void identity_find(struct turn *turn)
         if (store_failures(turn->store) == failures) { /* A failed read revokes nothing. */
             session_end(sessions, turn->session);
         }
-        turn->session = NULL;
+        turn->session = nullptr;
         turn->found = SESSION_OVER;
     }
     turn->lang = turn->found == SESSION_IN ? turn->session->lang : LANG_ZH;
-    if (turn_query(turn, "lang") != NULL) {
+    if (turn_query(turn, "lang") != nullptr) {
         turn->lang = str_equal(turn_query(turn, "lang"), "en") ? LANG_EN : LANG_ZH;
     }
     if (turn->found == SESSION_IN && !request->is_by_itself) {

@@ -8,7 +8,7 @@
 #include "base/log.h"
 #include "core/i18n/msg/counter.h"
 
-enum { BAD_REQUEST = 400, ADDRESS_TOO_LONG = 414, TOO_LARGE = 422 };
+constexpr int BAD_REQUEST = 400, ADDRESS_TOO_LONG = 414, TOO_LARGE = 422;
 
 static int judge_part(const char *part)
 {
@@ -42,10 +42,10 @@ static void refuse_too_large(struct turn *turn)
     *turn->answer = (struct counter_answer){.status = 0};
     arena_fini(&turn->job->paper_arena);
     counter_job_wipe(turn->job);
-    if (turn->session != NULL && turn->found == SESSION_IN) {
-        sitting_close(&turn->session->sittings, NULL); /* the studio keeps what it has read */
+    if (turn->session != nullptr && turn->found == SESSION_IN) {
+        sitting_close(&turn->session->sittings, nullptr); /* the studio keeps what it has read */
     }
-    turn->query = turn->path = NULL; /* they were in the arena */
+    turn->query = turn->path = nullptr; /* they were in the arena */
     counter_refuse(turn, TOO_LARGE, MSG_COUNTER_TOO_LARGE);
 }
 

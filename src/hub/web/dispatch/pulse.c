@@ -36,7 +36,7 @@ static enum pulse_word read_pulse(const struct turn *turn, struct pulse *out)
     memcpy(out->station, turn->member.station, sizeof out->station);
     memcpy(out->login, turn->session->id, sizeof out->login);
     memcpy(out->phone, turn->session->phone, sizeof out->phone);
-    bool is_new = typed == NULL || !str_to_int(typed, 0, last, &after) ||
+    bool is_new = typed == nullptr || !str_to_int(typed, 0, last, &after) ||
                   (after < last && news_since(turn->store, out->station, after));
     return is_new ? PULSE_NEWS : PULSE_SAME;
 }
@@ -52,6 +52,6 @@ enum counter_next counter_answer_pulse(struct turn *turn)
         .type = "text/plain",
         .body = said,
         .body_len = strlen(said),
-        .waits = word == PULSE_SAME && turn_query(turn, "wait") != NULL ? pulse : NULL};
+        .waits = word == PULSE_SAME && turn_query(turn, "wait") != nullptr ? pulse : nullptr};
     return COUNTER_ANSWERS;
 }

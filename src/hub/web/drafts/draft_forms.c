@@ -15,7 +15,7 @@
 /* A permit is its signature and these texts, with a | before each. Only the title can contain one.
  */
 enum { PERMIT_MADE_AT, PERMIT_MEMBER, PERMIT_KEY, PERMIT_LINK, PERMIT_TITLE, PERMIT_TEXTS };
-enum { PERMIT_SIZE = 2048, SIGNATURE_LEN = 2 * SIGNATURE_SIZE };
+constexpr int PERMIT_SIZE = 2048, SIGNATURE_LEN = 2 * SIGNATURE_SIZE;
 
 /* The fields that a draft keeps. A draft is only listed once it has some text. */
 static const struct kept_field {
@@ -36,7 +36,7 @@ static instant now_of(const struct draft_author *author)
 const char *draft_tab_id(const struct draft_author *author, const char *given)
 {
     unsigned char bytes[(DRAFT_TAB_SIZE - 1) / 2];
-    if (given != NULL && strlen(given) == DRAFT_TAB_SIZE - 1 &&
+    if (given != nullptr && strlen(given) == DRAFT_TAB_SIZE - 1 &&
         strspn(given, "0123456789abcdef") == DRAFT_TAB_SIZE - 1) {
         return arena_strdup(author->arena, given);
     }
@@ -50,7 +50,7 @@ bool draft_link_is_good(const char *link)
 {
     static const char letters[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./?=&";
-    return link[0] == '/' && strlen(link) < DRAFT_LINK_SIZE && strstr(link, "/..") == NULL &&
+    return link[0] == '/' && strlen(link) < DRAFT_LINK_SIZE && strstr(link, "/..") == nullptr &&
            link[strspn(link, letters)] == '\0';
 }
 
@@ -73,7 +73,7 @@ static const char *pack_title(struct arena *arena, struct text title)
 static const char *unpack_title(const struct html *html, const char *packed)
 {
     const char *at = strstr(packed, TITLE_BREAK);
-    if (at == NULL) {
+    if (at == nullptr) {
         return packed;
     }
     return html->lang == LANG_EN ? at + strlen(TITLE_BREAK)
@@ -125,7 +125,7 @@ const char *draft_field(const struct web_draft *draft, const char *name, struct 
 static bool has_text(const struct web_draft *draft)
 {
     bool is_there = draft->typed[0] != '\0' || str_starts(draft->fields, KEPT_PREFIX) ||
-                    strstr(draft->fields, "&" KEPT_PREFIX) != NULL;
+                    strstr(draft->fields, "&" KEPT_PREFIX) != nullptr;
     for (size_t i = 0; i < KEPT_FIELDS; i++) {
         size_t len = 0;
         (void)form_find(draft->fields, kept_fields[i].name, &len);
@@ -156,7 +156,7 @@ void draft_put_notice(struct html *html, const struct web_draft *draft)
 
 void draft_put_list(struct html *html)
 {
-    struct web_draft *all = NULL;
+    struct web_draft *all = nullptr;
     size_t n = drafts_list(html->author, &all);
     for (size_t i = 0; i < n; i++) {
         if (all[i].title[0] != '\0' && has_text(&all[i])) {
@@ -202,18 +202,18 @@ static bool read_permit(const struct draft_author *author, const char *form,
 /* NULL: the form has none of the kept fields, as when it is only a button. */
 static const char *pick_fields(const char *form, struct arena *arena)
 {
-    const char *fields = NULL;
+    const char *fields = nullptr;
     bool is_worth_keeping = false;
     for (size_t i = 0; i < KEPT_FIELDS; i++) {
         size_t len = 0;
         const char *value = form_find(form, kept_fields[i].name, &len);
-        if (value != NULL) {
-            fields = arena_printf(arena, "%s%s=%.*s&", fields != NULL ? fields : "",
+        if (value != nullptr) {
+            fields = arena_printf(arena, "%s%s=%.*s&", fields != nullptr ? fields : "",
                                   kept_fields[i].name, (int)len, value);
             is_worth_keeping = is_worth_keeping || len > 0;
         }
     }
-    SCOPED_SECRET_BUF more = {0};
+    SCOPED_SECRET_BUF more = {};
     for (const char *at = form; *at != '\0'; at += *at == '&') {
         size_t len = strcspn(at, "&");
         if (str_starts(at, KEPT_PREFIX) && at[len - 1] != '=') {
@@ -222,10 +222,10 @@ static const char *pick_fields(const char *form, struct arena *arena)
         at += len;
     }
     if (more.len > 0) {
-        fields = arena_printf(arena, "%s%s", fields != NULL ? fields : "", more.data);
+        fields = arena_printf(arena, "%s%s", fields != nullptr ? fields : "", more.data);
         is_worth_keeping = true;
     }
-    return fields == NULL || is_worth_keeping ? fields : "";
+    return fields == nullptr || is_worth_keeping ? fields : "";
 }
 
 bool draft_take(struct draft_author *author, const char *form, struct web_draft *out)
@@ -237,6 +237,6 @@ bool draft_take(struct draft_author *author, const char *form, struct web_draft 
     author->member = texts[PERMIT_MEMBER];
     *out = find_for_page(author, texts[PERMIT_KEY], texts[PERMIT_LINK], texts[PERMIT_TITLE]);
     const char *fields = pick_fields(form, author->arena);
-    out->fields = fields != NULL ? fields : out->fields;
+    out->fields = fields != nullptr ? fields : out->fields;
     return true;
 }

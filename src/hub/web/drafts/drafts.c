@@ -26,7 +26,7 @@ void drafts_init(struct drafts *drafts, const struct env *env, const struct hub_
 {
     drafts->env = env;
     drafts->keys = keys;
-    pthread_mutex_init(&drafts->mutex, NULL);
+    pthread_mutex_init(&drafts->mutex, nullptr);
 }
 
 void drafts_fini(struct drafts *drafts)
@@ -64,7 +64,7 @@ static struct form_draft row_of(const struct draft_change *change)
 static bool decrypt(const struct draft_author *author, struct form_draft row, struct web_draft *out)
 {
     const char *texts[TEXTS];
-    char *plain = NULL;
+    char *plain = nullptr;
     size_t len = 0;
     size_t n = 0;
     if (row.box_len == 0) {
@@ -97,29 +97,30 @@ static struct draft_change *find_unstored(struct drafts *drafts, const char *mem
             return one;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* key NULL: all drafts. A change in memory is newer than the row in the database. */
 static size_t gather(const struct draft_author *author, const char *key, struct web_draft **out)
 {
     struct drafts *drafts = author->drafts;
-    struct form_draft *rows = NULL;
+    struct form_draft *rows = nullptr;
     size_t n = 0;
     drafts_tidy(drafts);
     size_t rows_n =
         form_draft_list(author->store, author->member, key, now_of(drafts), author->arena, &rows);
-    *out = arena_array(author->arena, key != NULL ? 1 : rows_n + DRAFTS_UNSTORED_MAX, sizeof **out);
+    *out =
+        arena_array(author->arena, key != nullptr ? 1 : rows_n + DRAFTS_UNSTORED_MAX, sizeof **out);
     pthread_mutex_lock(&drafts->mutex);
     for (size_t i = 0; i < DRAFTS_UNSTORED_MAX; i++) {
         const struct draft_change *one = &drafts->unstored[i];
         if (one->serial != 0 && str_equal(one->member, author->member) &&
-            (key == NULL || str_equal(one->key, key))) {
+            (key == nullptr || str_equal(one->key, key))) {
             n += decrypt(author, row_of(one), &(*out)[n]);
         }
     }
     for (size_t i = 0; i < rows_n; i++) {
-        if (find_unstored(drafts, author->member, rows[i].form) == NULL) {
+        if (find_unstored(drafts, author->member, rows[i].form) == nullptr) {
             n += decrypt(author, rows[i], &(*out)[n]);
         }
     }
@@ -129,13 +130,13 @@ static size_t gather(const struct draft_author *author, const char *key, struct 
 
 struct web_draft drafts_find(const struct draft_author *author, const char *key)
 {
-    struct web_draft *found = NULL;
+    struct web_draft *found = nullptr;
     return gather(author, key, &found) > 0 ? *found : (struct web_draft){key, "", "", "", "", 0};
 }
 
 size_t drafts_list(const struct draft_author *author, struct web_draft **out)
 {
-    return gather(author, NULL, out);
+    return gather(author, nullptr, out);
 }
 
 /* ---- changing ---- */
@@ -172,7 +173,7 @@ void drafts_put(const struct draft_author *author, const struct web_draft *draft
     pthread_mutex_lock(&drafts->mutex);
     change->serial = ++drafts->serial;
     struct draft_change *slot = find_unstored(drafts, change->member, change->key);
-    if (slot == NULL) {
+    if (slot == nullptr) {
         slot = &drafts->unstored[0];
         for (size_t i = 1; i < DRAFTS_UNSTORED_MAX; i++) {
             slot = drafts->unstored[i].serial < slot->serial ? &drafts->unstored[i] : slot;
@@ -180,7 +181,7 @@ void drafts_put(const struct draft_author *author, const struct web_draft *draft
     }
     forget(slot);
     *slot = *change;
-    slot->box = (struct buf){0};
+    slot->box = (struct buf){};
     if (change->box.len > 0) {
         buf_append(&slot->box, change->box.data, change->box.len);
     }
@@ -200,7 +201,7 @@ void drafts_finish(struct drafts *drafts, struct draft_change *change, bool is_s
 {
     pthread_mutex_lock(&drafts->mutex);
     struct draft_change *slot = find_unstored(drafts, change->member, change->key);
-    if (is_stored && slot != NULL && slot->serial == change->serial) {
+    if (is_stored && slot != nullptr && slot->serial == change->serial) {
         forget(slot);
     }
     pthread_mutex_unlock(&drafts->mutex);

@@ -12,7 +12,7 @@
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
 
-enum { FORBIDDEN = 403, NOT_FOUND = 404 };
+constexpr int FORBIDDEN = 403, NOT_FOUND = 404;
 
 static const char *next_step(const char **at, struct arena *arena)
 {
@@ -63,7 +63,7 @@ static bool is_allowed(const struct editor_place *place)
 static void aim_at_look(struct editor_place *place)
 {
     struct turn *turn = place->turn;
-    const struct object_entry *all = NULL;
+    const struct object_entry *all = nullptr;
     bool has_one =
         objects_list(place->sitting->studio, CONTENT_LOOK, turn->lang, turn->arena, &all) > 0;
     place->page = has_one ? EDITOR_EDIT : EDITOR_NEW;
@@ -78,16 +78,16 @@ static void open_draft(const struct editor_place *place)
     const char *address = arena_printf(turn->arena, COUNTER_CONTENT "/%s", turn->rest);
     bool is_new = place->page == EDITOR_NEW ||
                   (place->page == EDITOR_COPY &&
-                   copy_object(objects_published_content(studio), kind, place->id) != NULL);
+                   copy_object(objects_published_content(studio), kind, place->id) != nullptr);
     if (place->kind == CONTENT_LOOK) {
         studio_open_draft(studio, kind, &(struct thing){"", "", "", ""});
     } else if (place->page == EDITOR_LIST) {
         studio_show_drafts(studio);
-    } else if (is_new && form != NULL && hash_text(HASH_BEGIN, form) == place->sitting->form) {
+    } else if (is_new && form != nullptr && hash_text(HASH_BEGIN, form) == place->sitting->form) {
         studio_open_last_draft(studio); /* A double click has sent the form twice. */
     } else {
         studio_open_draft(studio, address,
-                          is_new ? NULL : &(struct thing){kind, place->id, "", ""});
+                          is_new ? nullptr : &(struct thing){kind, place->id, "", ""});
     }
 }
 

@@ -13,7 +13,7 @@
 #include "features/studio/object_batch.h"
 #include "hub/web/editor/service_form.h"
 
-enum { CHOICES_LEAST = 16 };
+constexpr int CHOICES_LEAST = 16;
 
 static void add(const struct sheet *sheet, struct choices *choices, struct choice choice)
 {
@@ -42,7 +42,7 @@ static void add_objects(const struct sheet *sheet, struct choices *choices, uint
             lists->is_listed[kind] = true;
         }
         const struct object_entry *all = lists->all[kind];
-        const char *group = kinds != UINT64_C(1) << kind ? content_kind_word(kind) : NULL;
+        const char *group = kinds != UINT64_C(1) << kind ? content_kind_word(kind) : nullptr;
         for (size_t i = 0; i < lists->n[kind]; i++) {
             add(sheet, choices, (struct choice){all[i].id, all[i].name, group});
         }
@@ -51,7 +51,7 @@ static void add_objects(const struct sheet *sheet, struct choices *choices, uint
 
 static void add_categories(const struct sheet *sheet, struct level level, struct choices *choices)
 {
-    struct choices all = {0};
+    struct choices all = {};
     add_objects(sheet, &all, KIND(CATEGORY));
     for (size_t i = 0; i < all.n; i++) {
         json_auto_t *category = objects_get(sheet->studio, CONTENT_CATEGORY, all.all[i].value);
@@ -75,7 +75,7 @@ static bool names_category(const struct sheet *sheet, const char *id)
 static void add_further_categories(const struct sheet *sheet, struct level level,
                                    struct choices *choices)
 {
-    struct choices all = {0};
+    struct choices all = {};
     json_auto_t *labels = json_object();
     add_objects(sheet, &all, KIND(CATEGORY));
     for (size_t i = 0; i < all.n; i++) {
@@ -90,7 +90,7 @@ static void add_further_categories(const struct sheet *sheet, struct level level
             choice.label = text_fmt(sheet->arena, sheet->lang, MSG_GROUP_OF_EVENTS, choice.label);
         }
         const json_t *first = json_object_get(labels, choice.label);
-        if (first == NULL) {
+        if (first == nullptr) {
             json_object_set_new(labels, choice.label, json_integer((json_int_t)choices->n));
             add(sheet, choices, choice);
         } else if (names_category(sheet, choice.value)) {
@@ -109,15 +109,15 @@ static void add_further_categories(const struct sheet *sheet, struct level level
 static bool is_public_form(const struct sheet *sheet, const char *id)
 {
     const json_t *content = objects_content(sheet->studio);
-    return copy_object(content, "request", id) != NULL &&
-           (shared_find(content, id) == NULL ||
+    return copy_object(content, "request", id) != nullptr &&
+           (shared_find(content, id) == nullptr ||
             (!shared_is_declined(content, sheet->station, id) &&
-             shared_find_own(content, sheet->station, id) == NULL));
+             shared_find_own(content, sheet->station, id) == nullptr));
 }
 
 static void add_targets(const struct sheet *sheet, struct level level, struct choices *choices)
 {
-    struct choices forms = {0};
+    struct choices forms = {};
     add_objects(sheet, &forms, KIND(REQUEST));
     if (sheet->kind == CONTENT_SERVICE && objects_may_create(sheet->studio, CONTENT_REQUEST)) {
         add(sheet, choices,
@@ -134,12 +134,12 @@ static void add_targets(const struct sheet *sheet, struct level level, struct ch
     add_objects(sheet, choices, KIND(SERIES) | KIND(PAGE));
 }
 
-static void add_members(const struct sheet *sheet, struct level level, struct choices *choices)
+static void add_members(const struct sheet *sheet, [[maybe_unused]] struct level level,
+                        struct choices *choices)
 {
-    size_t most = member_list(sheet->store, sheet->station, NULL, 0);
+    size_t most = member_list(sheet->store, sheet->station, nullptr, 0);
     struct member *all = arena_array(sheet->arena, most + 1, sizeof *all);
     size_t n = member_list(sheet->store, sheet->station, all, most);
-    (void)level;
     for (size_t i = 0; i < n && i < most; i++) {
         if (all[i].is_active) {
             add(sheet, choices, (struct choice){.value = all[i].id, .label = all[i].name});
@@ -206,7 +206,7 @@ static void add_answers_of(const struct sheet *sheet, const char *id, struct cho
 static void add_settled_answers(const struct sheet *sheet, struct level level,
                                 struct choices *choices)
 {
-    const char *key = rule_find(level.shape, "ref") != NULL ? "ref" : "request";
+    const char *key = rule_find(level.shape, "ref") != nullptr ? "ref" : "request";
     add_answers_of(sheet, sheet_value(sheet, level, key), choices);
 }
 
@@ -224,13 +224,13 @@ static bool has_value(const struct choices *choices, const char *value)
 static void add_matched_answers(const struct sheet *sheet, struct level level,
                                 struct choices *choices)
 {
-    if (rule_find(level.shape, "request") != NULL) {
+    if (rule_find(level.shape, "request") != nullptr) {
         add_settled_answers(sheet, level, choices);
         return;
     }
-    json_t *requests = json_object(), *unused = NULL;
-    struct choices helps = {0}, all = {0};
-    const char *id = NULL;
+    json_t *requests = json_object(), *unused = nullptr;
+    struct choices helps = {}, all = {};
+    const char *id = nullptr;
     for (size_t i = 0, n = values_count(sheet->values, "forms", MANY, sheet->arena); i < n; i++) {
         id = get(sheet, sheet->values, values_entry(sheet->arena, "forms", i), "request");
         json_object_set_new(requests, id, json_true());
@@ -262,7 +262,7 @@ static void add_entries(const struct sheet *sheet, const char *list, const char 
 {
     for (size_t i = 0, n = values_count(sheet->values, list, MANY, sheet->arena); i < n; i++) {
         const char *entry = values_entry(sheet->arena, list, i);
-        if (kind == NULL || str_equal(get(sheet, sheet->values, entry, "kind"), kind)) {
+        if (kind == nullptr || str_equal(get(sheet, sheet->values, entry, "kind"), kind)) {
             add(sheet, choices,
                 (struct choice){get(sheet, sheet->values, entry, "id"),
                                 .label = name_of(sheet, sheet->values, list, i, "name")});
@@ -270,21 +270,21 @@ static void add_entries(const struct sheet *sheet, const char *list, const char 
     }
 }
 
-static void add_urgencies(const struct sheet *sheet, struct level level, struct choices *choices)
+static void add_urgencies(const struct sheet *sheet, [[maybe_unused]] struct level level,
+                          struct choices *choices)
 {
-    (void)level;
-    add_entries(sheet, "urgencies", NULL, choices);
+    add_entries(sheet, "urgencies", nullptr, choices);
 }
 
-static void add_courses(const struct sheet *sheet, struct level level, struct choices *choices)
+static void add_courses(const struct sheet *sheet, [[maybe_unused]] struct level level,
+                        struct choices *choices)
 {
-    (void)level;
-    add_entries(sheet, "courses", NULL, choices);
+    add_entries(sheet, "courses", nullptr, choices);
 }
 
-static void add_gates(const struct sheet *sheet, struct level level, struct choices *choices)
+static void add_gates(const struct sheet *sheet, [[maybe_unused]] struct level level,
+                      struct choices *choices)
 {
-    (void)level;
     add_entries(sheet, "points", "gate", choices);
 }
 
@@ -300,11 +300,10 @@ static void add_counted(const struct sheet *sheet, struct level level, struct ch
 }
 
 /* The draft has only its own station. */
-static void add_other_stations(const struct sheet *sheet, struct level level,
+static void add_other_stations(const struct sheet *sheet, [[maybe_unused]] struct level level,
                                struct choices *choices)
 {
     const struct catalogue *catalogue = store_catalogue(sheet->store);
-    (void)level;
     for (size_t i = 0; i < catalogue->stations_len; i++) {
         const struct station *station = &catalogue->stations[i];
         if (!str_equal(station->id, sheet->station)) {
@@ -315,10 +314,10 @@ static void add_other_stations(const struct sheet *sheet, struct level level,
 }
 
 /* The kiosk looks these texts up by their ids. */
-static void add_text_uses(const struct sheet *sheet, struct level level, struct choices *choices)
+static void add_text_uses(const struct sheet *sheet, [[maybe_unused]] struct level level,
+                          struct choices *choices)
 {
     static const char *const ids[] = {"emergency", "search"};
-    (void)level;
     for (size_t i = 0; i < LEN(ids); i++) {
         add(sheet, choices,
             (struct choice){ids[i], .label = text_word(sheet->lang, "editor_text", ids[i])});
@@ -347,7 +346,7 @@ static const struct {
 
 bool sheet_choices_follow(const struct rule *rule)
 {
-    const struct rule *one = rule->item != NULL ? rule->item : rule;
+    const struct rule *one = rule->item != nullptr ? rule->item : rule;
     return (one->type == VALUE_ID || one->type == VALUE_NAME) &&
            key_list_has("settles answers courses gate instead of", rule->key);
 }
@@ -363,9 +362,9 @@ const char *sheet_fit_words(const struct sheet *sheet, struct level level, const
 
 struct choices sheet_choices(const struct sheet *sheet, struct level level, const struct rule *rule)
 {
-    struct choices choices = {0};
+    struct choices choices = {};
     struct content_key key = content_key_of(level.shape, rule->key);
-    const struct rule *one = rule->item != NULL ? rule->item : rule;
+    const struct rule *one = rule->item != nullptr ? rule->item : rule;
     for (size_t i = 0; i < one->words.len; i++) {
         const char *word = one->words.list[i];
         /* A notice that only says “closed” cancels nothing, so a new one is not offered that. */
@@ -382,9 +381,9 @@ struct choices sheet_choices(const struct sheet *sheet, struct level level, cons
         const char *word = text_number(sheet->arena, number);
         add(sheet, &choices, (struct choice){word, .label = word});
     }
-    for (size_t i = 0; one->type == VALUE_ICON && content_icons[i] != NULL; i++) {
+    for (size_t i = 0; one->type == VALUE_ICON && content_icons[i] != nullptr; i++) {
         const char *name = text_word(sheet->lang, "icon", content_icons[i]);
-        if (name != NULL) {
+        if (name != nullptr) {
             add(sheet, &choices, (struct choice){content_icons[i], .label = name});
         }
     }

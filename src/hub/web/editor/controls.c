@@ -14,7 +14,7 @@
 #include "hub/web/shell/html.h"
 
 /* A longer string gets a text area, and more words than CHIPS_MOST get a list. */
-enum { LINE_MOST = 200, CHIPS_MOST = 8 };
+constexpr int LINE_MOST = 200, CHIPS_MOST = 8;
 
 struct box {
     struct sheet *sheet;
@@ -29,7 +29,7 @@ const char *sheet_label(const struct sheet *sheet, struct level level, const str
 {
     struct content_key key = content_key_of(level.shape, rule->key);
     const char *label = content_key_label(&key, sheet->lang);
-    return label != NULL ? sheet_fit_words(sheet, level, label) : rule->key;
+    return label != nullptr ? sheet_fit_words(sheet, level, label) : rule->key;
 }
 
 const char *sheet_mark_chinese(const struct sheet *sheet, const char *label)
@@ -80,8 +80,9 @@ void sheet_put_tick(const struct sheet *sheet, struct html *html, const char *pa
 
 struct attributes sheet_take_focus(struct sheet *sheet, const char *path)
 {
-    if (sheet->focus != NULL && (sheet->focus[0] == '\0' || values_is_within(path, sheet->focus))) {
-        sheet->focus = NULL;
+    if (sheet->focus != nullptr &&
+        (sheet->focus[0] == '\0' || values_is_within(path, sheet->focus))) {
+        sheet->focus = nullptr;
         sheet->marks++;
         return ATTRIBUTES(" autofocus");
     }
@@ -94,7 +95,7 @@ static struct attributes describe(const struct box *box)
     if (box->is_wrong) {
         about = html_attributes(box->html, " aria-invalid=\"true\" aria-describedby=\"error-%s\"",
                                 box->path);
-    } else if (box->hint != NULL) {
+    } else if (box->hint != nullptr) {
         about = html_attributes(box->html, " aria-describedby=\"hint-%s\"", box->path);
     }
     return html_attributes(box->html, "%a%a", about, sheet_take_focus(box->sheet, box->path));
@@ -127,9 +128,9 @@ static void put_typed(const struct box *box, struct attributes more)
     struct web_field field = make_field(box);
     field.value = values_get(box->sheet->values, box->path);
     field.more = html_attributes(
-        box->html, "%a%a%a%a%a", html_attribute(box->html, "rows", has_lines ? "4" : NULL),
+        box->html, "%a%a%a%a%a", html_attribute(box->html, "rows", has_lines ? "4" : nullptr),
         field.more, html_moment(box->html, typed_key_find_moment(rule)), more,
-        html_attribute(box->html, "aria-required", box->is_required ? "true" : NULL));
+        html_attribute(box->html, "aria-required", box->is_required ? "true" : nullptr));
     (has_lines ? html_textarea : html_input)(box->html, field);
 }
 
@@ -142,7 +143,7 @@ static const char *say_empty(const struct box *box)
     if (box->is_required) {
         return text_get(lang, MSG_EDITOR_CHOOSE);
     }
-    if (usual != NULL) {
+    if (usual != nullptr) {
         return usual;
     }
     return text_get(lang, has_default ? MSG_EDITOR_AS_USUAL : MSG_EDITOR_NONE);
@@ -151,7 +152,7 @@ static const char *say_empty(const struct box *box)
 static void put_options(const struct box *box, struct choices choices, const char *value)
 {
     struct html *html = box->html;
-    const char *group = NULL, *target = sheet_value(box->sheet, box->level, "target");
+    const char *group = nullptr, *target = sheet_value(box->sheet, box->level, "target");
     bool is_found = value[0] == '\0';
     if (!box->is_required || value[0] == '\0') {
         html_option(html, "", say_empty(box), false);
@@ -160,17 +161,17 @@ static void put_options(const struct box *box, struct choices choices, const cha
         const struct choice *choice = &choices.all[i];
         if (choice->group != group) {
             html_write(html, "%s<optgroup data-kind=\"%s\" label=\"%s\">",
-                       group != NULL ? MARKUP("</optgroup>") : MARKUP(""), choice->group,
+                       group != nullptr ? MARKUP("</optgroup>") : MARKUP(""), choice->group,
                        html_say_word(html, "file_kind", choice->group));
             group = choice->group;
         }
         /* Objects of two kinds may have the same id. */
         bool is_chosen = str_equal(choice->value, value) &&
-                         (!is_found || (group != NULL && str_equal(group, target)));
+                         (!is_found || (group != nullptr && str_equal(group, target)));
         is_found = is_found || is_chosen;
         html_option(html, choice->value, choice->label, is_chosen);
     }
-    html_write(html, "%s", group != NULL ? MARKUP("</optgroup>") : MARKUP(""));
+    html_write(html, "%s", group != nullptr ? MARKUP("</optgroup>") : MARKUP(""));
     if (!is_found) {
         html_option(html, value, html_say(html, MSG_EDITOR_GONE), true);
     }
@@ -190,8 +191,8 @@ static void put_selects(const struct box *box, struct choices choices)
     const json_t *values = box->sheet->values;
     size_t most = (size_t)box->rule->max, n = 1;
     for (size_t i = 0; i < most; i++) {
-        n = json_object_get(values, values_entry(box->html->arena, box->path, i)) != NULL ? i + 2
-                                                                                          : n;
+        n = json_object_get(values, values_entry(box->html->arena, box->path, i)) != nullptr ? i + 2
+                                                                                             : n;
     }
     html_write(box->html,
                "<fieldset class=\"stack close\" data-selects=\"%d\"><legend>%s%s</legend>", most,
@@ -210,7 +211,7 @@ static void put_selects(const struct box *box, struct choices choices)
 static struct markup make_sample(const struct box *box, const char *value)
 {
     if (box->sheet->kind != CONTENT_LOOK) {
-        return markup_icon(box->html, box->rule->type == VALUE_ICON ? value : NULL);
+        return markup_icon(box->html, box->rule->type == VALUE_ICON ? value : nullptr);
     }
     uint32_t deep = look_get_shades(look_parse_colour(value)).deep;
     return html_format(box->html,
@@ -256,7 +257,7 @@ static void put_icons(const struct box *box, struct choices choices)
         "<div class=\"choices\">",
         box->label, make_note(box), html_flag(box->is_wrong, "open"), markup_icon(html, value),
         html_some(html, "<span>%s</span>", now.label), html_say(html, MSG_EDITOR_OTHER_ICON));
-    if (now.label == NULL && value[0] != '\0') {
+    if (now.label == nullptr && value[0] != '\0') {
         now.label = text_get(html->lang, MSG_EDITOR_AS_BEFORE);
         put_chip(box, &now);
     }
@@ -272,7 +273,8 @@ static void put_flag(const struct box *box)
         box->html,
         "<label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a%a>%s</label>",
         name_field(box, box->path), describe(box),
-        html_flag(json_object_get(box->sheet->values, box->path) != NULL, "checked"), box->label);
+        html_flag(json_object_get(box->sheet->values, box->path) != nullptr, "checked"),
+        box->label);
 }
 
 void sheet_put_locked(struct html *html, const char *label, const char *value, const char *why)
@@ -290,7 +292,7 @@ static void put_locked(const struct box *box)
     const char *value = sheet_find_lock(box->sheet, box->level, box->rule);
     html_hidden(html, name_field(box, box->path), value);
     sheet_put_locked(html, box->label,
-                     key.type == VALUE_WORD ? content_key_word(&key, html->lang, value) : NULL,
+                     key.type == VALUE_WORD ? content_key_word(&key, html->lang, value) : nullptr,
                      html_say(html, MSG_EDITOR_LOCKED));
 }
 
@@ -299,7 +301,7 @@ static void put_choice(const struct box *box)
     struct choices choices = sheet_choices(box->sheet, box->level, box->rule);
     enum control control = sheet_control(box->rule);
     /* The entries of a list have less room. */
-    bool is_in_list = strpbrk(box->level.path, "0123456789") != NULL;
+    bool is_in_list = strpbrk(box->level.path, "0123456789") != nullptr;
     /* This key is optional only because released content lacks it. */
     bool is_asked =
         box->is_required || (box->sheet->is_new && str_equal(box->rule->key, "essential"));
@@ -314,10 +316,10 @@ static void put_choice(const struct box *box)
         put_select(box, choices);
     }
     if (sheet_choices_follow(box->rule)) {
-        html_button(box->html,
-                    (struct web_button){
-                        html_say(box->html, MSG_EDITOR_REFRESH), NULL, "plain little", .name = "do",
-                        .value = arena_printf(box->html->arena, "show:%s", box->path)});
+        html_button(box->html, (struct web_button){
+                                   html_say(box->html, MSG_EDITOR_REFRESH), nullptr, "plain little",
+                                   .name = "do",
+                                   .value = arena_printf(box->html->arena, "show:%s", box->path)});
     }
 }
 
@@ -325,7 +327,7 @@ static void put_picture(const struct box *box)
 {
     struct sheet *sheet = box->sheet;
     struct picture_field field = sheet_picture_field(sheet, box->level, box->rule);
-    const char *text = NULL;
+    const char *text = nullptr;
     for (size_t i = sheet->problems_len; i-- > 0;) {
         if (concerns(&sheet->problems[i], box->path, true)) {
             text = sheet->problems[i].text;
@@ -347,7 +349,7 @@ static bool needs_hint(struct level level, const struct rule *rule)
 {
     enum control control = sheet_control(rule);
     return (key_form_of(level.shape).explains &&
-            key_words(LANG_ZH, "key_hint", level.shape->word, rule->key) != NULL) ||
+            key_words(LANG_ZH, "key_hint", level.shape->word, rule->key) != nullptr) ||
            (control == CONTROL_FLAG && level.path[0] == '\0') || rule->type == VALUE_INT ||
            rule->type == VALUE_TENTHS || (control == CONTROL_STRING && rule->type != VALUE_ID) ||
            rule->type == VALUE_PHONE || (rule->type == VALUE_LIST && control == CONTROL_TYPED);
@@ -357,14 +359,14 @@ static bool needs_hint(struct level level, const struct rule *rule)
 static bool is_later_entry(struct level level)
 {
     const char *last = strrchr(level.path, '.');
-    return last != NULL && last[1] >= '1' && last[1] <= '9';
+    return last != nullptr && last[1] >= '1' && last[1] <= '9';
 }
 
 static void choose_hint(struct box *box, const struct content_key *key, bool is_front)
 {
     struct sheet *sheet = box->sheet;
     /* A file may lack this key, but a new question must have it (read.c). */
-    if (str_equal(box->rule->key, "class") && box->level.seen == NULL) {
+    if (str_equal(box->rule->key, "class") && box->level.seen == nullptr) {
         box->is_required = true;
         box->hint = text_get(sheet->lang, MSG_ANSWER_CLASS_CHOOSE);
     } else if (!is_front || (needs_hint(box->level, box->rule) && !is_later_entry(box->level))) {
@@ -375,7 +377,7 @@ static void choose_hint(struct box *box, const struct content_key *key, bool is_
 static const char *choose_text_note(const struct box *box, bool is_front)
 {
     if (box->is_required && box->sheet->kind == CONTENT_NOTICE) {
-        return NULL; /* The end of a notice's long title goes into its body. */
+        return nullptr; /* The end of a notice's long title goes into its body. */
     }
     if (box->is_required || !is_front) {
         return say_most(box->sheet, box->rule, LANG_ZH);
@@ -390,9 +392,9 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
     enum control control = sheet_control(rule);
     const char *usual = control == CONTROL_TEXT
                             ? key_words(LANG_ZH, "editor_usual", level.shape->word, rule->key)
-                            : NULL;
+                            : nullptr;
     bool is_automatic =
-        usual != NULL || key_list_has(key_form_of(level.shape).automatic, rule->key);
+        usual != nullptr || key_list_has(key_form_of(level.shape).automatic, rule->key);
     struct box box = {sheet,
                       html,
                       level,
@@ -406,13 +408,13 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
     }
     choose_hint(&box, &key, is_front);
     const char *fresh = key_words(sheet->lang, "editor_fresh", level.shape->word, rule->key);
-    box.hint = fresh != NULL && sheet_is_fresh(sheet) ? fresh : box.hint;
+    box.hint = fresh != nullptr && sheet_is_fresh(sheet) ? fresh : box.hint;
     const char *day = text_get(sheet->lang, MSG_HOURS_WORKING_DAY);
     if (str_equal(rule->key, "promise") && !str_equal(sheet_fit_words(sheet, level, day), day)) {
         box.hint = text_get(sheet->lang, MSG_HOURS_PROMISE_FITTED);
     }
     box.is_required =
-        box.is_required || (sheet->asked != NULL && key_list_has(sheet->asked, box.path));
+        box.is_required || (sheet->asked != nullptr && key_list_has(sheet->asked, box.path));
     if (control == CONTROL_TEXTS || control == CONTROL_LINES) {
         box.note = text_get(sheet->lang, MSG_EDITOR_ONE_A_LINE);
     }
@@ -425,7 +427,7 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
     for (size_t i = 0; i < sheet->problems_len; i++) {
         box.is_wrong = box.is_wrong || concerns(&sheet->problems[i], box.path, true);
     }
-    if (sheet_find_lock(sheet, level, rule) != NULL) {
+    if (sheet_find_lock(sheet, level, rule) != nullptr) {
         put_locked(&box);
     } else if (control == CONTROL_FLAG) {
         put_flag(&box);
@@ -433,13 +435,13 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
                control == CONTROL_CHOICES ||
                (sheet->kind == CONTENT_TEXT && rule->type == VALUE_ID)) {
         put_choice(&box);
-    } else if (usual != NULL) {
+    } else if (usual != nullptr) {
         put_typed(&box, html_attribute(html, "placeholder", usual));
     } else {
-        put_typed(&box, html_attribute(html, "type", rule->type == VALUE_PHONE ? "tel" : NULL));
+        put_typed(&box, html_attribute(html, "type", rule->type == VALUE_PHONE ? "tel" : nullptr));
     }
     sheet_put_problems(sheet, html, box.path, true);
-    if (box.hint != NULL && !box.is_wrong) {
+    if (box.hint != nullptr && !box.is_wrong) {
         html_write(html, "<small id=\"hint-%s\">%s</small>", box.path, box.hint);
     }
 }
@@ -474,9 +476,9 @@ void sheet_put_english(struct sheet *sheet, struct html *html, struct level leve
               html_attributes(
                   html, " lang=\"en\"%a",
                   html_attribute(html, "placeholder",
-                                 is_first ? html_say(html, MSG_EDITOR_ENGLISH_FIRST) : NULL)));
+                                 is_first ? html_say(html, MSG_EDITOR_ENGLISH_FIRST) : nullptr)));
     /* A text's problem does not say which language it is about, so the English is unfolded too. */
-    if (json_object_get(sheet->values, values_path(sheet->arena, path, "en")) == NULL) {
+    if (json_object_get(sheet->values, values_path(sheet->arena, path, "en")) == nullptr) {
         return;
     }
     for (size_t i = 0; i < sheet->problems_len; i++) {

@@ -20,7 +20,7 @@ static const char *find_key(const struct shape *shape)
     if (str_equal(shape->word, "urgency")) {
         return KEY_DANGER_TO_LIFE;
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool is_in_force(const struct sheet *sheet, const struct shape *shape, const json_t *object)
@@ -35,7 +35,7 @@ static bool is_in_force(const struct sheet *sheet, const struct shape *shape, co
 void sheet_fill_danger(const struct sheet *sheet, json_t *values, const char *path,
                        const struct shape *shape, const json_t *object)
 {
-    if (find_key(shape) != NULL && is_in_force(sheet, shape, object)) {
+    if (find_key(shape) != nullptr && is_in_force(sheet, shape, object)) {
         values_set(values, values_path(sheet->arena, path, find_key(shape)), "1");
     }
 }
@@ -43,12 +43,12 @@ void sheet_fill_danger(const struct sheet *sheet, json_t *values, const char *pa
 void sheet_read_danger(const struct sheet *sheet, struct level entry, json_t *object)
 {
     const char *key = find_key(entry.shape);
-    if (key == NULL) {
+    if (key == nullptr) {
         return;
     }
     bool is_ticked = json_is_true(json_object_get(object, key));
     bool was_ticked = is_in_force(sheet, entry.shape, entry.seen);
-    if (is_ticked && was_ticked && json_object_get(entry.seen, key) == NULL) {
+    if (is_ticked && was_ticked && json_object_get(entry.seen, key) == nullptr) {
         json_object_del(object, key);
         if (json_equal(object, entry.seen)) {
             return;

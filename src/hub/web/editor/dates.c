@@ -9,7 +9,7 @@
 #include "core/i18n/msg/timetable.h"
 #include "hub/web/editor/sheet.h"
 
-enum { DATES_SHOWN = 3, DAYS_AHEAD = 2 * 366, WHY_SIZE = 200 };
+constexpr int DATES_SHOWN = 3, DAYS_AHEAD = 2 * 366, WHY_SIZE = 200;
 
 /* Returns false while the rhythm is incomplete. *ends_s stays as it is without an hour of ending.
  */
@@ -18,12 +18,12 @@ static bool read_rhythm(const struct sheet *sheet, struct recurrence *out, int32
     struct sheet copy = *sheet;
     char why[WHY_SIZE];
     struct reader reader = {sheet->arena, "", "", why, sizeof why, false};
-    struct queue queue = {0};
+    struct queue queue = {};
     json_auto_t *object = sheet_read(&copy);
     const json_t *repeat = json_object_get(object, "repeat");
     struct content_key key = content_key_of(sheet->shape, "repeat");
     bool is_whole =
-        repeat != NULL && content_key_check(&key, repeat, sheet->lang, sheet->arena) == NULL;
+        repeat != nullptr && content_key_check(&key, repeat, sheet->lang, sheet->arena) == nullptr;
     for (size_t i = 0; i < copy.problems_len; i++) {
         is_whole = is_whole && !values_is_within(copy.problems[i].path, "repeat");
     }
@@ -43,7 +43,7 @@ const char *sheet_say_session(const struct html *html, const json_t *object, day
     const struct series *series = catalogue_find_bookable(catalogue, json_word(object, "id"));
     struct session_plan plan;
     char id[CONTENT_ID_SIZE];
-    if (series == NULL || !json_is_object(json_object_get(object, "repeat"))) {
+    if (series == nullptr || !json_is_object(json_object_get(object, "repeat"))) {
         return date;
     }
     session_id_make(series->id, day, -1, id);

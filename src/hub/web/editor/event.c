@@ -23,8 +23,8 @@
 #define TURN_SHOWN TURN ".shown" /* the people that the page showed */
 #define LISTED "@"               /* in the field of the room, before the Chinese name of a place */
 
-enum { PLACES_MOST = 30 };
-enum { DAY_MINUTES = DAY_S / MINUTE_S, DAYS_OFFERED = 7, DAYS_MOST = 366, PEOPLE_MOST = 500 };
+constexpr int PLACES_MOST = 30;
+constexpr int DAY_MINUTES = DAY_S / MINUTE_S, DAYS_OFFERED = 7, DAYS_MOST = 366, PEOPLE_MOST = 500;
 
 bool sheet_is_fresh(const struct sheet *sheet)
 {
@@ -39,8 +39,9 @@ static const char *get(const struct sheet *sheet, const char *path)
 static bool read_minute(const struct sheet *sheet, const char *path, int32_t *minute)
 {
     int32_t second = 0;
-    bool is_time = get(sheet, path)[0] != '\0' &&
-                   moment_read_time(get(sheet, path), sheet->lang, sheet->arena, &second) == NULL;
+    bool is_time =
+        get(sheet, path)[0] != '\0' &&
+        moment_read_time(get(sheet, path), sheet->lang, sheet->arena, &second) == nullptr;
     *minute = second / MINUTE_S;
     return is_time;
 }
@@ -49,9 +50,9 @@ static bool read_minute(const struct sheet *sheet, const char *path, int32_t *mi
 static int32_t read_number(const struct sheet *sheet, const char *path, int32_t most)
 {
     const struct rule rule = {.key = path, .type = VALUE_INT, .max = most};
-    const char *problem = NULL;
+    const char *problem = nullptr;
     json_auto_t *value = get(sheet, path)[0] == '\0'
-                             ? NULL
+                             ? nullptr
                              : content_key_read(&rule, get(sheet, path), sheet->today, sheet->lang,
                                                 sheet->arena, &problem);
     return (int32_t)json_integer_value(value);
@@ -68,18 +69,18 @@ static int32_t compute_deadline(const struct sheet *sheet, const char **problem)
     *problem = str_to_int(get(sheet, CLOSES_DAY), 0, DAYS_MOST, &days) && time[0] != '\0'
                    ? moment_read_time(time, sheet->lang, sheet->arena, &closes_s)
                    : text_get(sheet->lang, MSG_EVENT_FORM_DEADLINE_TIME);
-    if (*problem != NULL || !read_minute(sheet, "starts", &starts)) {
+    if (*problem != nullptr || !read_minute(sheet, "starts", &starts)) {
         return -1;
     }
     int32_t minutes = (int32_t)days * DAY_MINUTES + starts - closes_s / MINUTE_S;
-    *problem = minutes < 0 ? text_get(sheet->lang, MSG_EVENT_FORM_DEADLINE_LATE) : NULL;
+    *problem = minutes < 0 ? text_get(sheet->lang, MSG_EVENT_FORM_DEADLINE_LATE) : nullptr;
     return minutes < 0 ? -1 : minutes;
 }
 
 static void settle_deadline(struct sheet *sheet)
 {
     const json_t *seen = json_object_get(sheet->seen, CLOSES);
-    const char *was = sheet_spell(sheet, rule_find(sheet->shape, CLOSES), seen), *problem = NULL;
+    const char *was = sheet_spell(sheet, rule_find(sheet->shape, CLOSES), seen), *problem = nullptr;
     if (get(sheet, CLOSES_DAY)[0] != '\0') {
         int32_t minutes = compute_deadline(sheet, &problem);
         values_set(sheet->values, CLOSES, minutes < 0 ? "" : text_number(sheet->arena, minutes));
@@ -157,7 +158,7 @@ static bool spell_deadline(const struct sheet *sheet, const char **day, const ch
 
 void sheet_spell_eve(struct sheet *sheet)
 {
-    const char *day = NULL, *time = NULL;
+    const char *day = nullptr, *time = nullptr;
     if (spell_deadline(sheet, &day, &time) && !str_equal(day, "0")) {
         values_set(sheet->values, CLOSES, "");
         values_set(sheet->values, CLOSES_DAY, day);
@@ -267,7 +268,7 @@ static void add_place(const struct sheet *sheet, struct places *places, struct t
     for (size_t i = 0; is_new && i < catalogue->rooms_len; i++) {
         const struct series *room = &catalogue->rooms[i];
         is_new = !catalogue_is_for(room->station, sheet->station) ||
-                 strstr(zh, text_in(room->name, LANG_ZH)) == NULL;
+                 strstr(zh, text_in(room->name, LANG_ZH)) == nullptr;
     }
     for (size_t i = 0; is_new && i < places->n; i++) {
         is_new = !str_equal(zh, places->all[i].zh) && !str_equal(en, places->all[i].en);
@@ -285,7 +286,7 @@ static struct places list_places(const struct sheet *sheet)
                                      MSG_EVENT_FORM_PLACE_READING_ROOM,
                                      MSG_EVENT_FORM_PLACE_COURTYARD, MSG_EVENT_FORM_PLACE_ENTRANCE};
     const struct catalogue *catalogue = store_catalogue(sheet->store);
-    struct places places = {0};
+    struct places places = {};
     for (size_t i = 0; i < catalogue->series_len; i++) {
         const struct series *event = &catalogue->series[i];
         if (catalogue_is_for(event->station, sheet->station) && event->room[0] == '\0') {
@@ -347,7 +348,7 @@ static void put_rooms(struct sheet *sheet, struct html *html)
 static void put_other_place(struct sheet *sheet, struct html *html)
 {
     const char *room = get(sheet, "room"), *where = get(sheet, "where");
-    json_t *object = room[0] != '\0' ? objects_get(sheet->studio, CONTENT_ROOM, room) : NULL;
+    json_t *object = room[0] != '\0' ? objects_get(sheet->studio, CONTENT_ROOM, room) : nullptr;
     bool is_own =
         where[0] != '\0' && !str_equal(where, json_text(json_object_get(object, "name"), LANG_ZH));
     json_decref(object);
@@ -371,7 +372,7 @@ static void put_other_place(struct sheet *sheet, struct html *html)
 /* The list of services leaves out a service that only leads to this event, so its form is here. */
 static void put_service(struct sheet *sheet, struct html *html)
 {
-    const struct object_entry *all = NULL;
+    const struct object_entry *all = nullptr;
     size_t n = sheet->is_new
                    ? 0
                    : objects_list(sheet->studio, CONTENT_SERVICE, sheet->lang, sheet->arena, &all);
@@ -429,11 +430,11 @@ static bool is_newly_set(const struct sheet *sheet, const json_t *event, const c
 /* Staff must be able to ring whoever collects a child. */
 static void require_phone(json_t *event)
 {
-    if (json_object_get(event, "contact") == NULL) {
+    if (json_object_get(event, "contact") == nullptr) {
         json_object_set_new(event, "contact", json_pack("{s:s}", "name", "full"));
     }
     json_t *contact = json_object_get(event, "contact");
-    if (json_object_get(contact, "phone") == NULL) {
+    if (json_object_get(contact, "phone") == nullptr) {
         json_object_set_new(contact, "phone", json_string("required"));
     }
 }
@@ -441,7 +442,7 @@ static void require_phone(json_t *event)
 /* Whoever looks after children must know of allergies. Staff can reword or clear the question. */
 static void ask_about_child(json_t *event)
 {
-    if (json_object_get(event, "question") == NULL) {
+    if (json_object_get(event, "question") == nullptr) {
         json_object_set_new(event, "question",
                             json_pack("{s:s, s:s}", "zh",
                                       text_get(LANG_ZH, MSG_EVENT_FORM_CHILD_QUESTION), "en",
@@ -451,10 +452,10 @@ static void ask_about_child(json_t *event)
 
 void sheet_read_event(struct sheet *sheet, json_t *event)
 {
-    const char *problem = NULL;
+    const char *problem = nullptr;
     bool is_booked = !str_equal(get(sheet, "capacity"), "0");
     if (is_booked && get(sheet, CLOSES_DAY)[0] != '\0' && compute_deadline(sheet, &problem) < 0 &&
-        problem != NULL) {
+        problem != nullptr) {
         sheet_add_problem(sheet, CLOSES, problem);
     }
     if (is_booked && get(sheet, TURN)[0] != '\0' && get(sheet, TURN_PEOPLE)[0] != '\0' &&

@@ -8,7 +8,7 @@
 #include "features/studio/object_batch.h"
 #include "hub/web/editor/sheet.h"
 
-enum { YEARS_AHEAD = 50 };
+constexpr int YEARS_AHEAD = 50;
 
 static void fill_object(const struct sheet *sheet, json_t *values, const char *path,
                         const struct shape *shape, const json_t *object)
@@ -27,7 +27,7 @@ static void fill_list(const struct sheet *sheet, json_t *values, const char *pat
 {
     enum control control = sheet_control(rule);
     const char *between = control == CONTROL_LINES ? "\n" : ", ";
-    SCOPED_BUF joined = {0};
+    SCOPED_BUF joined = {};
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *item = json_array_get(list, i);
         const char *entry = values_entry(sheet->arena, path, i);
@@ -83,7 +83,7 @@ static const char *add_entry(struct sheet *sheet, struct level level, const stru
 static void fill_defaults(struct sheet *sheet, struct level level)
 {
     const char *list = key_form_of(level.shape).defaults;
-    for (const char *word; (word = key_list_next(&list, sheet->arena)) != NULL;) {
+    for (const char *word; (word = key_list_next(&list, sheet->arena)) != nullptr;) {
         const char *key = arena_strndup(sheet->arena, word, strcspn(word, "="));
         const char *value = word + strlen(key) + 1;
         char today[DATE_TEXT_SIZE];
@@ -240,15 +240,15 @@ static bool prune(struct sheet *sheet, struct level level)
                    control == CONTROL_TEXTS ||
                    (control == CONTROL_STRING && !str_equal(rule->key, "id"))) {
             is_typed =
-                is_typed || json_object_get(sheet->values, path) != NULL ||
-                json_object_get(sheet->values, values_path(sheet->arena, path, "en")) != NULL;
+                is_typed || json_object_get(sheet->values, path) != nullptr ||
+                json_object_get(sheet->values, values_path(sheet->arena, path, "en")) != nullptr;
         } else if (choices_count && control != CONTROL_ENTRIES && control != CONTROL_STRING) {
             is_typed = is_typed || values_has_any(sheet->values, path);
         }
         size_t n = control == CONTROL_ENTRIES ? sheet_count(sheet, level, rule) : 0;
         for (size_t k = n; k-- > 0;) {
             struct level entry = sheet_entry(sheet, level, rule, k);
-            if (prune(sheet, entry) || entry.seen != NULL) {
+            if (prune(sheet, entry) || entry.seen != nullptr) {
                 is_typed = true;
             } else if (n > 1 || rule->presence == OPTIONAL) {
                 values_remove(sheet->values, path, k, sheet->arena);

@@ -36,7 +36,7 @@ void sheet_read_homes(const struct sheet *sheet, struct object_change *change)
         const char *dot = strchr(place, '.');
         change->homes |= is_ticked(sheet, visitor) ? 1U << visitor : 0;
         change->places[visitor] =
-            (struct object_place){dot != NULL ? dot + 1 : NULL, str_starts(place, INSTEAD)};
+            (struct object_place){dot != nullptr ? dot + 1 : nullptr, str_starts(place, INSTEAD)};
     }
 }
 
@@ -76,7 +76,7 @@ void sheet_put_homes(struct sheet *sheet, struct html *html, unsigned has)
 {
     struct object_home homes[VISITOR_COUNT];
     bool exists[VISITOR_COUNT];
-    struct attributes focus = sheet->focus != NULL && str_equal(sheet->focus, OBJECT_PATH_HOMES)
+    struct attributes focus = sheet->focus != nullptr && str_equal(sheet->focus, OBJECT_PATH_HOMES)
                                   ? html_attributes(html, " tabindex=\"-1\"%a",
                                                     sheet_take_focus(sheet, OBJECT_PATH_HOMES))
                                   : ATTRIBUTES("");

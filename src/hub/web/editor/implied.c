@@ -32,13 +32,13 @@ static const char *find_implied_flag(const struct shape *shape, const json_t *ob
             return flags[i].key;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Takes over the value. */
 static void add_if_missing(json_t *object, const char *key, json_t *value)
 {
-    if (json_object_get(object, key) == NULL) {
+    if (json_object_get(object, key) == nullptr) {
         json_object_set(object, key, value);
     }
     json_decref(value);
@@ -47,7 +47,8 @@ static void add_if_missing(json_t *object, const char *key, json_t *value)
 /* Takes over `implied`, which is what the key means when it is missing. */
 static void keep_missing(json_t *object, const json_t *seen, const char *key, json_t *implied)
 {
-    if (json_object_get(seen, key) == NULL && json_equal(json_object_get(object, key), implied)) {
+    if (json_object_get(seen, key) == nullptr &&
+        json_equal(json_object_get(object, key), implied)) {
         json_object_del(object, key);
     }
     json_decref(implied);
@@ -57,7 +58,7 @@ void sheet_fill_implied_flag(const struct sheet *sheet, json_t *values, const ch
                              const struct shape *shape, const json_t *object)
 {
     const char *key = find_implied_flag(shape, object);
-    if (key != NULL) {
+    if (key != nullptr) {
         values_set(values, values_path(sheet->arena, path, key), "1");
     }
 }
@@ -65,7 +66,7 @@ void sheet_fill_implied_flag(const struct sheet *sheet, json_t *values, const ch
 void sheet_read_implied_flag(struct level level, json_t *object)
 {
     const char *key = find_implied_flag(level.shape, object);
-    if (key != NULL && find_implied_flag(level.shape, level.seen) != NULL) {
+    if (key != nullptr && find_implied_flag(level.shape, level.seen) != nullptr) {
         keep_missing(object, level.seen, key, json_true());
     }
 }

@@ -38,7 +38,7 @@ static bool is_listed(const struct sheet *sheet, struct level level, const struc
 {
     return key_list_has(key_form_of(level.shape).front, rule->key) ||
            (is_foldable(sheet, level, rule) &&
-            (json_object_get(level.seen, rule->key) != NULL ||
+            (json_object_get(level.seen, rule->key) != nullptr ||
              (str_equal(rule->key, "grid") && may_choose_grid(sheet))));
 }
 
@@ -86,7 +86,7 @@ static void begin_cell(const struct sheet *sheet, struct html *html, struct leve
     for (size_t i = 0; !is_opposite && i < sheet->problems_len; i++) {
         is_shown = is_shown || values_is_within(sheet->problems[i].path, path);
     }
-    if (condition == NULL) {
+    if (condition == nullptr) {
         html_write(html, "<div class=\"%s\">", classes);
         return;
     }
@@ -109,7 +109,7 @@ static void put_tool(struct html *html, const char *verb, const char *path, cons
 static const char *noun_of(const struct sheet *sheet, const struct shape *shape)
 {
     const char *noun = text_word(sheet->lang, "editor_entry", shape->word);
-    return noun != NULL ? noun : text_get(sheet->lang, MSG_EDITOR_ENTRY);
+    return noun != nullptr ? noun : text_get(sheet->lang, MSG_EDITOR_ENTRY);
 }
 
 static void put_entry(struct sheet *sheet, struct html *html, struct level entry, size_t place,
@@ -166,14 +166,14 @@ static void put_compound(struct sheet *sheet, struct html *html, struct level le
     /* A group's heading already says what the fields in it are about. */
     bool is_named = !in_front || (!is_object && level.path[0] != '\0') ||
                     is_foldable(sheet, level, rule) ||
-                    strchr(key_form_of(sheet->shape).front, '#') == NULL;
+                    strchr(key_form_of(sheet->shape).front, '#') == nullptr;
     bool has_hint =
         !in_front || (!is_object && level.path[0] == '\0') || key_form_of(level.shape).explains;
     html_write(html, "<fieldset><legend%a>%s</legend>%s",
-               html_attribute(html, "class", is_named ? NULL : "unseen"),
+               html_attribute(html, "class", is_named ? nullptr : "unseen"),
                sheet_label(sheet, level, rule),
                html_some(html, "<p class=\"small\">%s</p>",
-                         has_hint ? content_key_hint(&key, sheet->lang) : NULL));
+                         has_hint ? content_key_hint(&key, sheet->lang) : nullptr));
     sheet_put_problems(sheet, html, sheet_path(sheet, level, rule->key), false);
     if (!is_object) {
         put_entries(sheet, html, level, rule);
@@ -212,9 +212,9 @@ static void put_key(struct sheet *sheet, struct html *html, struct level level,
         sheet_put_control(sheet, html, level, rule, in_front);
     }
     html_write(html, "</div>\n");
-    if (instead != NULL) {
+    if (instead != nullptr) {
         begin_cell(sheet, html, level, rule, "key-cell", true);
-        sheet_put_locked(html, sheet_label(sheet, level, rule), NULL, instead);
+        sheet_put_locked(html, sheet_label(sheet, level, rule), nullptr, instead);
         html_write(html, "</div>\n");
     }
     if (in_front && str_equal(rule->key, "repeat")) {
@@ -252,7 +252,8 @@ static void put_rows(struct sheet *sheet, struct html *html, struct level level)
 {
     const char *list = key_form_of(level.shape).front;
     bool is_first = true;
-    for (const char *word; (word = key_list_next(&list, sheet->arena)) != NULL; is_first = false) {
+    for (const char *word; (word = key_list_next(&list, sheet->arena)) != nullptr;
+         is_first = false) {
         if (word[0] == '#') {
             html_write(html, "%s<h2>%s</h2><div class=\"key-row\">",
                        is_first ? MARKUP("") : MARKUP("</div></div><div class=\"body\">"),
@@ -263,9 +264,9 @@ static void put_rows(struct sheet *sheet, struct html *html, struct level level)
                    word[0] == '|' ? MARKUP("</div><div class=\"key-row\">") : MARKUP(""));
         const struct rule *rule =
             rule_find(level.shape, arena_strndup(sheet->arena, word, strcspn(word, "?.")));
-        if (rule != NULL && strchr(word, '.') != NULL) {
+        if (rule != nullptr && strchr(word, '.') != nullptr) {
             put_english_beside(sheet, html, level, rule);
-        } else if (rule != NULL && is_listed(sheet, level, rule)) {
+        } else if (rule != nullptr && is_listed(sheet, level, rule)) {
             put_key(sheet, html, level, rule, true);
         }
     }
@@ -292,11 +293,11 @@ static void put_folded_key(struct sheet *sheet, struct html *html, struct level 
 static void put_rest(struct sheet *sheet, struct html *html, struct level level)
 {
     const char *grouped = key_form_of(level.shape).rest, *list = grouped;
-    for (const char *word; (word = key_list_next(&list, sheet->arena)) != NULL;) {
+    for (const char *word; (word = key_list_next(&list, sheet->arena)) != nullptr;) {
         const struct rule *rule = rule_find(level.shape, word);
         if (word[0] == '#') {
             html_write(html, "<h2>%s</h2>", html_say_word(html, "editor_group", word + 1));
-        } else if (rule != NULL) {
+        } else if (rule != nullptr) {
             put_folded_key(sheet, html, level, rule);
         }
     }

@@ -43,7 +43,8 @@ static bool merge_key(struct sheet *sheet, const char *path, const struct rule *
     json_auto_t *merged =
         edit_merge_value(&merge, &(struct edit){{"", "", "", path}, of.base, of.mine}, of.current);
     /* After a clash the form no longer knows which Chinese its English was written for. */
-    json_auto_t *shown = objects_drop_old_english(NULL, merge.has_clash ? of.base : NULL, merged);
+    json_auto_t *shown =
+        objects_drop_old_english(nullptr, merge.has_clash ? of.base : nullptr, merged);
     refill(sheet, path, rule, shown);
     return !merge.has_clash && !merge.has_stale_english;
 }

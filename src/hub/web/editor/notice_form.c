@@ -26,7 +26,7 @@ size_t sheet_measure_word(const char *text, enum lang lang, enum msg words)
 /* The title keeps its first clauses. If it has to be cut within one, the body repeats all of it. */
 static void shorten_title(struct sheet *sheet, enum lang lang)
 {
-    enum { CLAUSE_LEAST = 6 };
+    constexpr int CLAUSE_LEAST = 6;
     const char *path = path_in(sheet, "title", lang), *body_path = path_in(sheet, "body", lang);
     const char *typed = arena_strdup(sheet->arena, values_get(sheet->values, path));
     size_t most = (size_t)rule_most(rule_find(sheet->shape, "title"), lang), len = strlen(typed);

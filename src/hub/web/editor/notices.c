@@ -76,9 +76,9 @@ static void put_notice(const struct editor_place *place, struct html *html,
                         text_date(html->arena, html->lang, instant_of_day(from, 0)),
                         text_date(html->arena, html->lang, instant_of_day(until, 0))),
                html_some(html, "<span class=\"btn little edits\" aria-hidden=\"true\">%s</span>",
-                         entry->may_edit ? html_say(html, MSG_PROGRAMMES_CHANGE) : NULL));
+                         entry->may_edit ? html_say(html, MSG_PROGRAMMES_CHANGE) : nullptr));
     /* A closure is ended on its own page. */
-    if (entry->may_retire && json_object_get(notice, "closure") == NULL) {
+    if (entry->may_retire && json_object_get(notice, "closure") == nullptr) {
         put_take_down(place, html, entry->id, title);
     }
     html_write(html, "</li>\n");
@@ -87,20 +87,20 @@ static void put_notice(const struct editor_place *place, struct html *html,
 /* The form is below the list, so only the newest notices are in view. */
 void editor_put_notices(const struct editor_place *place, struct html *html)
 {
-    enum { IN_VIEW_MOST = 4 };
+    constexpr int IN_VIEW_MOST = 4;
     enum { IN_VIEW, OLDER, OVER, GROUPS, ELSEWHERE };
     bool lists_posters = str_equal(place->turn->request->path, EDITOR_POSTERS);
-    const struct object_entry *all = NULL;
+    const struct object_entry *all = nullptr;
     studio_show_drafts(place->sitting->studio);
     size_t n = objects_list(place->sitting->studio, CONTENT_NOTICE, html->lang, html->arena, &all);
     int *groups = arena_array(html->arena, n, sizeof *groups);
-    int64_t counts[GROUPS] = {0};
+    int64_t counts[GROUPS] = {};
     for (size_t i = n; i-- > 0;) {
         const json_t *notice =
             copy_object(objects_content(place->sitting->studio), "notice", all[i].id);
-        if (lists_posters ? json_object_get(notice, "photo") == NULL
+        if (lists_posters ? json_object_get(notice, "photo") == nullptr
                           : json_is_true(json_object_get(notice, "poster")) &&
-                                json_object_get(notice, "photo") != NULL) {
+                                json_object_get(notice, "photo") != nullptr) {
             groups[i] = ELSEWHERE;
             continue;
         }

@@ -31,7 +31,7 @@ bool object_form_has_tab(const struct editor_place *place)
 struct web_draft object_form_find_draft(const struct editor_place *place)
 {
     struct turn *turn = place->turn;
-    const char *link = place->ready_made != NULL
+    const char *link = place->ready_made != nullptr
                            ? arena_printf(turn->arena, "%s?station=%s", place->ready_made->path,
                                           place->sitting->station)
                            : place_link(place, place->page, place->id);
@@ -54,7 +54,7 @@ const struct editor_place *object_form_find_target(const struct editor_place *pl
 {
     struct arena *arena = place->turn->arena;
     const char *own = editor_find_replacement(place, place->id);
-    if (own == NULL || place->page != EDITOR_EDIT || place->ready_made != NULL ||
+    if (own == nullptr || place->page != EDITOR_EDIT || place->ready_made != nullptr ||
         form_take_pasted(sent, VALUES_PREFIX SHARED, false, arena)[0] != '\0') {
         return place;
     }
@@ -67,21 +67,21 @@ const struct editor_place *object_form_find_target(const struct editor_place *pl
 
 static const struct studio *find_studio(const struct editor_place *place)
 {
-    return place->ready_made != NULL ? place->ready_made->trial : place->sitting->studio;
+    return place->ready_made != nullptr ? place->ready_made->trial : place->sitting->studio;
 }
 
 static json_t *get_original(const struct editor_place *place, const struct shape *shape)
 {
     json_t *object =
-        place->is_found ? objects_get(find_studio(place), place->kind, place->id) : NULL;
+        place->is_found ? objects_get(find_studio(place), place->kind, place->id) : nullptr;
     const char *own = place->page == EDITOR_COPY ? key_form_of(shape).automatic : "";
-    for (const char *key; (key = key_list_next(&own, place->turn->arena)) != NULL;) {
+    for (const char *key; (key = key_list_next(&own, place->turn->arena)) != nullptr;) {
         json_object_del(object, key);
     }
     if (place->page == EDITOR_COPY) {
         json_object_del(object, "id");
         own = SHEET_ERRAND_KEYS;
-        for (const char *key; (key = key_list_next(&own, place->turn->arena)) != NULL;) {
+        for (const char *key; (key = key_list_next(&own, place->turn->arena)) != nullptr;) {
             json_object_del(json_object_get(object, "card"), key);
         }
     }
@@ -91,7 +91,7 @@ static json_t *get_original(const struct editor_place *place, const struct shape
         return json_pack("{s:s, s:{s:o}}", "icon", "stamp", "card", "checked",
                          json_make_day(day_of_instant(env->wall(env->ctx))));
     }
-    return object != NULL ? object : json_object();
+    return object != nullptr ? object : json_object();
 }
 
 struct sheet *object_form_open(const struct editor_place *place, const char *sent)
@@ -114,7 +114,7 @@ struct sheet *object_form_open(const struct editor_place *place, const char *sen
                             .is_new = place->page != EDITOR_EDIT || !place->is_found,
                             .values = values_parse(sent, turn->arena),
                             .sent = sent};
-    sheet->seen = json_loads(values_get(sheet->values, VALUES_SEEN), 0, NULL);
+    sheet->seen = json_loads(values_get(sheet->values, VALUES_SEEN), 0, nullptr);
     if (!json_is_object(sheet->seen)) {
         json_decref(sheet->seen);
         sheet->seen = get_original(place, sheet->shape);
@@ -127,7 +127,7 @@ struct sheet *object_form_open(const struct editor_place *place, const char *sen
         service_form_fill(place, sheet);
         json_object_update(sheet->values, typed);
     }
-    if (sheet->kind == CONTENT_PAGE && json_object_get(sheet->seen, "card") != NULL) {
+    if (sheet->kind == CONTENT_PAGE && json_object_get(sheet->seen, "card") != nullptr) {
         struct shape *errand = arena_alloc(turn->arena, sizeof *errand);
         *errand = *sheet->shape;
         errand->form = KEY_FORM_ERRAND;
@@ -166,11 +166,11 @@ static struct object_change read_change(const struct editor_place *place, struct
     if (sheet->kind == CONTENT_NOTICE) {
         sheet_store_outage(sheet, *object);
     }
-    if (sheet->kind == CONTENT_SERIES && place->ready_made != NULL) {
+    if (sheet->kind == CONTENT_SERIES && place->ready_made != nullptr) {
         event_defaults_complete(*object, sheet->today);
     }
     struct object_change change = {.kind = place->kind,
-                                   .id = sheet->is_new ? NULL : place->id,
+                                   .id = sheet->is_new ? nullptr : place->id,
                                    .object = *object,
                                    .seen = sheet->seen,
                                    .is_shared = values_get(sheet->values, SHARED)[0] != '\0'};
@@ -193,7 +193,7 @@ static bool lacks_words(const struct sheet *sheet, const json_t *object)
     static const char *const keys[] = {"zh", "en", "offered_as", "hints", "pairs"};
     bool lacks = sheet->kind == CONTENT_SUBJECT;
     for (size_t i = 0; lacks && i < sizeof keys / sizeof keys[0]; i++) {
-        lacks = json_object_get(object, keys[i]) == NULL;
+        lacks = json_object_get(object, keys[i]) == nullptr;
     }
     return lacks;
 }
@@ -201,7 +201,7 @@ static bool lacks_words(const struct sheet *sheet, const json_t *object)
 struct preview_subject object_form_try(const struct editor_place *place, struct sheet *sheet,
                                        json_t **content)
 {
-    json_auto_t *object = NULL;
+    json_auto_t *object = nullptr;
     size_t conflicts = sheet->problems_len;
     struct object_change change = read_change(place, sheet, &object);
     struct object_result result =
@@ -211,7 +211,7 @@ struct preview_subject object_form_try(const struct editor_place *place, struct 
         const char *text = sheet_reword(sheet, path, result.problems[i].text);
         if (i < result.errors) {
             const char *plain = sheet_say_plainly(sheet, path);
-            sheet_add_problem(sheet, path, plain != NULL ? plain : text);
+            sheet_add_problem(sheet, path, plain != nullptr ? plain : text);
         } else if (sheet->warnings_len < SHEET_WARNINGS_MAX) {
             sheet->warnings[sheet->warnings_len++] = (struct sheet_problem){path, text, false};
         }
@@ -228,7 +228,7 @@ struct preview_subject object_form_try(const struct editor_place *place, struct 
         .content = *content,
         .is_incomplete = result.errors > 0 || sheet->problems_len > conflicts,
         .form = FORM_ID,
-        .follow = place->ready_made != NULL
+        .follow = place->ready_made != nullptr
                       ? place->ready_made->follow
                       : arena_printf(sheet->arena, EDITOR_FOLLOW "/%s", place->turn->rest)};
 }
@@ -244,10 +244,10 @@ const char *object_form_find_closure_page(const struct editor_place *place)
     const struct catalogue *catalogue = store_catalogue(place->turn->store);
     for (size_t i = 0; place->kind == CONTENT_NOTICE && i < catalogue->notices_len; i++) {
         const struct notice *notice = &catalogue->notices[i];
-        if (notice->closure != NULL && str_equal(notice->id, place->id)) {
+        if (notice->closure != nullptr && str_equal(notice->id, place->id)) {
             return arena_printf(place->turn->arena, COUNTER_LEDGER "/closures/other/%s?station=%s",
                                 notice->id, notice->station);
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -53,7 +53,7 @@ static const char *take_buildings(const char **text, struct arena *arena)
         numbers = arena_printf(arena, "%s%s", numbers, to > 0 ? DASH : ", ");
         at += between;
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *take_estate(const char **text, const struct catalogue *catalogue)
@@ -65,7 +65,7 @@ static const char *take_estate(const char **text, const struct catalogue *catalo
             return text_in(name, LANG_EN);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the outage's location, which staff typed in Chinese, for the English notice. Names of
@@ -75,13 +75,13 @@ static const char *translate_place(const struct sheet *sheet, const char *place)
     const char *english = "", *space = "";
     for (const char *at = place; *at != '\0';) {
         const char *known = take_estate(&at, store_catalogue(sheet->store));
-        known = known != NULL ? known : take_buildings(&at, sheet->arena);
+        known = known != nullptr ? known : take_buildings(&at, sheet->arena);
         size_t len = ascii_count_digits(at);
         size_t comma = sheet_measure_word(at, LANG_ZH, MSG_OUTAGE_TEXT_COMMAS);
-        if (known == NULL && comma > 0) {
+        if (known == nullptr && comma > 0) {
             english = arena_printf(sheet->arena, "%s, ", english);
             at += comma;
-        } else if (known != NULL) {
+        } else if (known != nullptr) {
             bool is_apart = english[0] == '\0' || english[strlen(english) - 1] == ' ';
             english = arena_printf(sheet->arena, "%s%s%s", english, is_apart ? "" : " ", known);
         } else {
@@ -90,7 +90,7 @@ static const char *translate_place(const struct sheet *sheet, const char *place)
                                    (int)len, at);
             at += len;
         }
-        space = known != NULL ? " " : "";
+        space = known != nullptr ? " " : "";
     }
     return english;
 }
@@ -170,15 +170,15 @@ void sheet_fill_outage(struct sheet *sheet)
  * parse the start time before the end time, which is checked against it. */
 static const char *read_field(const struct sheet *sheet, const char *path, struct outage *outage)
 {
-    const char *typed = values_get(sheet->values, path), *problem = NULL;
+    const char *typed = values_get(sheet->values, path), *problem = nullptr;
     if (typed[0] == '\0') {
         return text_get(sheet->lang, MSG_LEDGER_MISSING);
     }
     if (str_equal(path, DAY)) {
         const char *dated = notices_write_dates(typed, sheet->today, sheet->lang, sheet->arena);
-        problem = moment_read_day(dated != NULL ? dated : typed, moment_look_ahead(sheet->today),
+        problem = moment_read_day(dated != nullptr ? dated : typed, moment_look_ahead(sheet->today),
                                   sheet->lang, sheet->arena, &outage->day);
-        return problem == NULL && outage->day < sheet->today
+        return problem == nullptr && outage->day < sheet->today
                    ? text_get(sheet->lang, MSG_OUTAGE_FORM_IS_PAST)
                    : problem;
     }
@@ -187,12 +187,12 @@ static const char *read_field(const struct sheet *sheet, const char *path, struc
     }
     if (str_equal(path, ENDS)) {
         problem = moment_read_time(typed, sheet->lang, sheet->arena, &outage->ends_s);
-        return problem == NULL && outage->ends_s <= outage->starts_s
+        return problem == nullptr && outage->ends_s <= outage->starts_s
                    ? text_get(sheet->lang, MSG_OUTAGE_FORM_ENDS_EARLY)
                    : problem;
     }
     outage->place = typed;
-    return NULL;
+    return nullptr;
 }
 
 /* Parses the form's outage fields into *out. Returns true if a type of outage is chosen and all
@@ -201,15 +201,15 @@ static bool read_outage(struct sheet *sheet, bool adds_problems, struct outage *
 {
     static const char *const paths[] = {DAY, STARTS, ENDS, PLACE};
     *out = (struct outage){values_get(sheet->values, SHEET_OUTAGE), .place = ""};
-    if (text_word(LANG_ZH, "outage", out->supply) == NULL) {
+    if (text_word(LANG_ZH, "outage", out->supply) == nullptr) {
         values_set(sheet->values, SHEET_OUTAGE, "");
         return false;
     }
     bool is_whole = true;
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
         const char *problem = read_field(sheet, paths[i], out);
-        is_whole = is_whole && problem == NULL;
-        if (problem != NULL && adds_problems) {
+        is_whole = is_whole && problem == nullptr;
+        if (problem != nullptr && adds_problems) {
             sheet_add_problem(sheet, paths[i], problem);
         }
     }

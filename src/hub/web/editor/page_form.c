@@ -27,7 +27,7 @@
 #include "hub/web/pictures/pictures.h"
 #include "hub/web/shell/poster_button.h"
 
-enum { NOT_FOUND = 404 };
+constexpr int NOT_FOUND = 404;
 
 static void put_reach(const struct editor_place *place, struct sheet *sheet, struct html *html)
 {
@@ -85,7 +85,7 @@ static struct markup make_buttons(const struct editor_place *place, const struct
                                     .more = form};
     const struct web_button publish = {html_say(html, MSG_EDITOR_PUBLISH),
                                        "send",
-                                       is_main ? "primary" : NULL,
+                                       is_main ? "primary" : nullptr,
                                        .name = "do",
                                        .value = "publish",
                                        .more = form};
@@ -132,7 +132,7 @@ static void put_estates(const struct sheet *sheet, struct html *html)
                sheet->station, html_say(html, MSG_NEARBY_TITLE),
                html_some(html,
                          " · <a href=\"" COUNTER_ROOT COUNTER_CONTENT "/estate?station=%s\">%s</a>",
-                         n > 0 ? sheet->station : NULL,
+                         n > 0 ? sheet->station : nullptr,
                          html_say(html, MSG_EDITOR_STATION_CHANGE_ESTATES)));
 }
 
@@ -143,7 +143,7 @@ static void put_scope(const struct editor_place *place, const struct sheet *shee
     const json_t *name = json_object_get(copy_object(content, "station", sheet->station), "name");
     bool is_shared = values_get(sheet->values, SHARED)[0] != '\0';
     enum msg line = MSG_SHARED_HERE_LINE;
-    if (shared_find_own(content, sheet->station, place->id) != NULL) {
+    if (shared_find_own(content, sheet->station, place->id) != nullptr) {
         line = MSG_SHARED_OWN_STAYS;
     } else if (shared_is_declined(content, sheet->station, place->id)) {
         line = MSG_SHARED_DECLINED_LINE;
@@ -174,15 +174,15 @@ static void put_fields(const struct editor_place *place, struct sheet *sheet, st
 static void put_form(const struct editor_place *place, struct sheet *sheet, struct html *html,
                      struct web_draft draft)
 {
-    html_write(
-        html,
-        "<form method=\"post\" id=\"" FORM_ID "\" class=\"card editor\" autocomplete=\"off\""
-        " action=\"" COUNTER_ROOT "%s\"%a>",
-        ENCODED(place->ready_made != NULL
-                    ? place->ready_made->path
-                    : arena_printf(html->arena, COUNTER_CONTENT "/%s", place->turn->rest)),
-        html_attribute(html, "data-point-at",
-                       place->kind == CONTENT_PLAN ? html_say(html, MSG_EDITOR_POINT_AT) : NULL));
+    html_write(html,
+               "<form method=\"post\" id=\"" FORM_ID "\" class=\"card editor\" autocomplete=\"off\""
+               " action=\"" COUNTER_ROOT "%s\"%a>",
+               ENCODED(place->ready_made != nullptr
+                           ? place->ready_made->path
+                           : arena_printf(html->arena, COUNTER_CONTENT "/%s", place->turn->rest)),
+               html_attribute(html, "data-point-at",
+                              place->kind == CONTENT_PLAN ? html_say(html, MSG_EDITOR_POINT_AT)
+                                                          : nullptr));
     html_hidden(html, "token", html->token);
     html_hidden(html, "station", sheet->station);
     /* The hub derives an operation's id from the form and ignores a repeated id. This field changes
@@ -249,23 +249,23 @@ static void put_summary(const struct sheet *sheet, struct html *html)
 static void put_notices(const struct sheet *sheet, struct html *html, const struct web_draft *draft)
 {
     const char *checked = turn_query(sheet->turn, CHECKED);
-    bool is_warned = checked != NULL && str_equal(checked, WARNED) && sheet->warnings_len > 0;
+    bool is_warned = checked != nullptr && str_equal(checked, WARNED) && sheet->warnings_len > 0;
     if (sheet->problems_len > 0) {
         put_summary(sheet, html);
-    } else if (turn_query(sheet->turn, UNSTORED) != NULL) {
+    } else if (turn_query(sheet->turn, UNSTORED) != nullptr) {
         html_outcome(html, "bad", html_say(html, MSG_EDITOR_UNSTORED));
     } else if (is_warned) {
         html_outcome(html, "warn", html_say(html, MSG_EDITOR_WARNED));
-    } else if (checked == NULL && turn_query(sheet->turn, "focus") == NULL) {
+    } else if (checked == nullptr && turn_query(sheet->turn, "focus") == nullptr) {
         draft_put_notice(html, draft);
-    } else if (checked != NULL && sheet->kind == CONTENT_NOTICE) {
+    } else if (checked != nullptr && sheet->kind == CONTENT_NOTICE) {
         /* Pressing Enter validates the form without publishing it. Staff may think that the notice
          * is published, so the page says that it is not. */
         html_outcome(html, "warn", html_say(html, MSG_LIVE_HOME_WAITS));
     }
     for (size_t i = 0; i < sheet->warnings_len; i++) {
         html_notice(html, "warn",
-                    sheet->warnings[i].is_shown && !is_warned ? NULL : sheet->warnings[i].text);
+                    sheet->warnings[i].is_shown && !is_warned ? nullptr : sheet->warnings[i].text);
     }
 }
 
@@ -277,12 +277,12 @@ static bool lists_notices(const struct editor_place *place)
 static const char *find_way_back(const struct editor_place *place, const struct sheet *sheet,
                                  struct html *html)
 {
-    bool is_errand = sheet->shape->form != NULL;
+    bool is_errand = sheet->shape->form != nullptr;
     if (is_errand) {
         return arena_printf(html->arena, "/errands?station=%s", sheet->station);
     }
     if (place->kind == CONTENT_LOOK || lists_notices(place)) {
-        return NULL;
+        return nullptr;
     }
     return place_link(place, EDITOR_LIST, "");
 }
@@ -290,7 +290,7 @@ static const char *find_way_back(const struct editor_place *place, const struct 
 static const char *say_heading(const struct editor_place *place, const struct sheet *sheet,
                                struct html *html)
 {
-    bool is_errand = sheet->shape->form != NULL;
+    bool is_errand = sheet->shape->form != nullptr;
     if (place->kind == CONTENT_LOOK) {
         return place_kind_title(place);
     }
@@ -309,8 +309,8 @@ static const char *say_heading(const struct editor_place *place, const struct sh
 static void begin_head(const struct editor_place *place, const struct sheet *sheet,
                        struct html *html)
 {
-    bool is_errand = sheet->shape->form != NULL;
-    if (place->ready_made != NULL) {
+    bool is_errand = sheet->shape->form != nullptr;
+    if (place->ready_made != nullptr) {
         place_begin_head(place, html, place_start(place), html_say(html, MSG_EDITOR_TITLE),
                          place->ready_made->title);
         return;
@@ -322,9 +322,9 @@ static void begin_head(const struct editor_place *place, const struct sheet *she
 
 static void put_head(const struct editor_place *place, const struct sheet *sheet, struct html *html)
 {
-    const char *event = place->kind == CONTENT_SERIES && !sheet->is_new && place->ready_made == NULL
-                            ? place->id
-                            : "";
+    const char *event =
+        place->kind == CONTENT_SERIES && !sheet->is_new && place->ready_made == nullptr ? place->id
+                                                                                        : "";
     begin_head(place, sheet, html);
     /* Pressing Enter in a field triggers the form's first button. This hidden button comes first,
      * so that Enter only validates the form and never saves or publishes it. */
@@ -332,7 +332,7 @@ static void put_head(const struct editor_place *place, const struct sheet *sheet
                "<div class=\"line\"><button form=\"" FORM_ID
                "\" name=\"do\" value=\"check\" hidden></button>"
                "%s%s</div></div>\n",
-               poster_markup_button(html, sheet->station, event, NULL),
+               poster_markup_button(html, sheet->station, event, nullptr),
                make_buttons(place, sheet, html, true));
     bool is_for_all =
         sheet->is_new
@@ -374,11 +374,11 @@ static enum counter_next put_page(const struct editor_place *place, struct sheet
         struct markup notices = html_cut(&html, mark);
         form = html_format(&html, "<div class=\"stack\">%s%s</div>", notices, form);
     }
-    html_write(&html, "%s", place->ready_made != NULL ? place->ready_made->notices : MARKUP(""));
+    html_write(&html, "%s", place->ready_made != nullptr ? place->ready_made->notices : MARKUP(""));
     put_notices(sheet, &html, draft);
     html_write(
         &html, "<div%a>%s",
-        html_attribute(&html, "class", preview_can_show(subject->kind) ? "split narrow" : NULL),
+        html_attribute(&html, "class", preview_can_show(subject->kind) ? "split narrow" : nullptr),
         form);
     preview_put_card(turn, &html, subject);
     html_write(&html, "</div>\n");
@@ -388,7 +388,7 @@ static enum counter_next put_page(const struct editor_place *place, struct sheet
 enum counter_next editor_show_form(const struct editor_place *place)
 {
     struct turn *turn = place->turn;
-    if (object_form_find_closure_page(place) != NULL) {
+    if (object_form_find_closure_page(place) != nullptr) {
         return turn_go(turn, object_form_find_closure_page(place));
     }
     struct web_draft draft = object_form_find_draft(place);
@@ -399,30 +399,30 @@ enum counter_next editor_show_form(const struct editor_place *place)
         return COUNTER_ANSWERS;
     }
     const char *own = editor_find_replacement(place, place->id);
-    if (own != NULL && !is_typed) {
+    if (own != nullptr && !is_typed) {
         return turn_go(turn, place_link(place, place->page, own));
     }
-    if (object_form_has_tab(place) && (tab == NULL || !str_equal(tab, turn->tab))) {
+    if (object_form_has_tab(place) && (tab == nullptr || !str_equal(tab, turn->tab))) {
         return turn_go(turn, draft.link);
     }
     place = object_form_find_target(place, draft.fields);
     struct sheet *sheet = object_form_open(place, draft.fields);
-    json_auto_t *content = NULL;
+    json_auto_t *content = nullptr;
     /* This URL parameter means that staff chose a picture file that was not uploaded. The form's
      * saved draft omits the file field, so the field is added again for validation to report it. */
-    if (checked != NULL && str_equal(checked, PICTURES_FILE_FIELD)) {
+    if (checked != nullptr && str_equal(checked, PICTURES_FILE_FIELD)) {
         sheet->sent = arena_printf(turn->arena, "%s" PICTURES_FILE_FIELD "=1", draft.fields);
     }
     object_form_catch_up(place, sheet);
     sheet_name_entries(sheet);
     size_t conflicts = sheet->problems_len;
     struct preview_subject subject = object_form_try(place, sheet, &content);
-    subject.is_pending = checked == NULL || !str_equal(checked, PREVIEW_FIELD);
-    sheet->problems_len = checked != NULL && is_typed ? sheet->problems_len : conflicts;
+    subject.is_pending = checked == nullptr || !str_equal(checked, PREVIEW_FIELD);
+    sheet->problems_len = checked != nullptr && is_typed ? sheet->problems_len : conflicts;
     /* The form for a new object shows no warnings until staff have submitted it once, because it is
      * still incomplete. */
-    sheet->warnings_len = sheet->is_new && checked == NULL ? 0 : sheet->warnings_len;
-    if (checked == NULL) {
+    sheet->warnings_len = sheet->is_new && checked == nullptr ? 0 : sheet->warnings_len;
+    if (checked == nullptr) {
         ready_made_check(place, sheet, false);
     }
     if (sheet->problems_len > 0) {
@@ -444,11 +444,11 @@ enum counter_next editor_follow_form(const struct editor_place *place)
     place = object_form_find_target(place, turn->request->form);
     struct sheet *sheet = object_form_open(place, turn->request->form);
     struct html html = {turn->arena, turn->store, turn->lang, .now = env->wall(env->ctx)};
-    json_auto_t *content = NULL;
+    json_auto_t *content = nullptr;
     object_form_catch_up(place, sheet);
     sheet_prune(sheet);
     struct preview_subject subject = object_form_try(place, sheet, &content);
-    if (rule_find(sheet->shape, "repeat") != NULL) {
+    if (rule_find(sheet->shape, "repeat") != nullptr) {
         sheet_put_dates(sheet, &html);
     }
     preview_put_card(turn, &html, &subject);

@@ -23,7 +23,7 @@ static bool has_new_warning(const struct editor_place *place, const struct sheet
 {
     const char *shown = form_take_pasted(place->turn->request->form, WARNED, false, sheet->arena);
     for (size_t i = 0; i < sheet->warnings_len; i++) {
-        if (strstr(shown, object_form_name_warning(sheet, i)) == NULL) {
+        if (strstr(shown, object_form_name_warning(sheet, i)) == nullptr) {
             return true;
         }
     }
@@ -59,7 +59,7 @@ static enum saving put_content(const struct editor_place *place, struct sheet *s
                                json_t *content)
 {
     struct studio *studio = place->sitting->studio;
-    if (sheet->problems_len > 0 || content == NULL) {
+    if (sheet->problems_len > 0 || content == nullptr) {
         return SAVING_REFUSED;
     }
     if (has_new_warning(place, sheet)) {
@@ -79,9 +79,9 @@ static enum saving put_content(const struct editor_place *place, struct sheet *s
 static enum saving put_object(const struct editor_place *place, struct sheet *sheet,
                               const char **id)
 {
-    json_auto_t *content = NULL;
+    json_auto_t *content = nullptr;
     *id = arena_strdup(sheet->arena, object_form_try(place, sheet, &content).id);
-    if (content != NULL && sheet->kind == CONTENT_NOTICE) {
+    if (content != nullptr && sheet->kind == CONTENT_NOTICE) {
         sheet_keep_outage_english(sheet, content, place->id);
     }
     return put_content(place, sheet, content);
@@ -95,7 +95,8 @@ static enum saving save(const struct editor_place *place, struct sheet *sheet,
     if (hash_text(HASH_BEGIN, form) == place->sitting->form) {
         return SAVING_UNCHANGED; /* A double click has sent the same form twice. */
     }
-    if (place->page == EDITOR_EDIT && !place->is_found && form_find(form, AS_NEW, &len) == NULL) {
+    if (place->page == EDITOR_EDIT && !place->is_found &&
+        form_find(form, AS_NEW, &len) == nullptr) {
         return SAVING_REFUSED;
     }
     /* object_form_catch_up merges in changes made to the object since the form was opened. It works
@@ -114,7 +115,7 @@ static enum saving save(const struct editor_place *place, struct sheet *sheet,
 enum counter_next editor_take_form(const struct editor_place *place)
 {
     struct turn *turn = place->turn;
-    if (object_form_find_closure_page(place) != NULL) {
+    if (object_form_find_closure_page(place) != nullptr) {
         return turn_go(turn, object_form_find_closure_page(place));
     }
     const char *form = turn->request->form;
@@ -122,19 +123,19 @@ enum counter_next editor_take_form(const struct editor_place *place)
     struct web_draft draft = object_form_find_draft(place);
     place = object_form_find_target(place, form);
     struct sheet *sheet = object_form_open(place, form);
-    struct object_sentences known = {0};
+    struct object_sentences known = {};
     bool is_to_review = str_equal(command, "publish") || is_to_post(place);
     enum saving saving = SAVING_REFUSED;
-    const char *id = NULL;
+    const char *id = nullptr;
     bool wants_form = service_form_is_wanted(sheet);
     size_t file_len = 0;
     (void)form_find(form, PICTURES_FILE_FIELD, &file_len);
     const char *query = file_len > 0 ? CHECKED "=" PICTURES_FILE_FIELD : CHECKED "=1";
-    if (is_to_review || str_equal(command, "save") || place_find_onward(place) != NULL) {
+    if (is_to_review || str_equal(command, "save") || place_find_onward(place) != nullptr) {
         sheet_prune(sheet);
         saving = save(place, sheet, &known, &id);
         query = saving == SAVING_WARNED ? CHECKED "=" WARNED : query;
-    } else if (strchr(command, ':') != NULL) {
+    } else if (strchr(command, ':') != nullptr) {
         query = arena_printf(turn->arena, "focus=%s", sheet_rearrange(sheet, command));
     } else if (file_len == 0 &&
                form_take_pasted(form, PREVIEW_FIELD, false, turn->arena)[0] != '\0') {
@@ -145,7 +146,7 @@ enum counter_next editor_take_form(const struct editor_place *place)
     object_form_close(sheet);
     if (saving == SAVING_UNCHANGED) {
         counter_discard_draft(turn, draft.key);
-        if (wants_form && id != NULL) {
+        if (wants_form && id != nullptr) {
             return service_form_go_on(place, id);
         }
         if (is_to_post(place) && (!place->is_found || place->entry.state == OBJECT_PUBLISHED)) {

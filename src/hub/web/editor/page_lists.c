@@ -21,7 +21,7 @@
 #include "hub/web/page_studio.h"
 
 /* A longer list gets a search field. */
-enum { SHORT_LIST_MOST = 20, SUMMARY_MOST = 8 };
+constexpr int SHORT_LIST_MOST = 20, SUMMARY_MOST = 8;
 
 static const char *const kind_icons[CONTENT_KIND_COUNT] = {
     [CONTENT_SERIES] = "calendar",  [CONTENT_SERVICE] = "hand",
@@ -54,7 +54,7 @@ const char *editor_find_icon(enum content_kind kind, const json_t *object)
     if (own[0] != '\0') {
         return own;
     }
-    return kind_icons[kind] != NULL ? kind_icons[kind] : "list";
+    return kind_icons[kind] != nullptr ? kind_icons[kind] : "list";
 }
 
 void editor_put_unpublished(const struct editor_place *place, struct html *html)
@@ -62,7 +62,7 @@ void editor_put_unpublished(const struct editor_place *place, struct html *html)
     const struct turn *turn = place->turn;
     const char *reminder = studio_reminder(turn->store, &turn->member, place->sitting->station,
                                            turn->lang, turn->arena);
-    if (turn_query(turn, "saved") != NULL) {
+    if (turn_query(turn, "saved") != nullptr) {
         /* The review page has the news if the hub could not store the draft. */
         struct studio_page review =
             studio_page(place->sitting->studio, STUDIO_REVIEW, turn->lang, turn->arena);
@@ -73,9 +73,9 @@ void editor_put_unpublished(const struct editor_place *place, struct html *html)
                 is_well = false;
             }
         }
-        html_outcome(html, "good", is_well ? html_say(html, MSG_EDITOR_SAVED) : NULL);
+        html_outcome(html, "good", is_well ? html_say(html, MSG_EDITOR_SAVED) : nullptr);
     }
-    if (reminder != NULL) {
+    if (reminder != nullptr) {
         const struct web_button review = {
             html_say(html, MSG_EDITOR_TO_REVIEW), .classes = "little",
             .href = studio_link(turn->arena, place->sitting->station, STUDIO_REVIEW)};
@@ -102,7 +102,7 @@ static struct markup make_add(const struct editor_place *place, struct html *htm
         is_main ? "primary" : "little",
         is_main ? place_address(place, EDITOR_NEW, "") : find_short_form(place),
         .after = html_some(html, "<span class=\"unseen\"> %s</span>",
-                           is_main ? NULL : place_kind_title(place))};
+                           is_main ? nullptr : place_kind_title(place))};
     return objects_may_create(place->sitting->studio, place->kind) ? markup_button(html, add)
                                                                    : MARKUP("");
 }
@@ -110,16 +110,16 @@ static struct markup make_add(const struct editor_place *place, struct html *htm
 const char *editor_find_replacement(const struct editor_place *place, const char *id)
 {
     const json_t *content = objects_content(place->sitting->studio);
-    return place->kind == CONTENT_REQUEST && shared_find(content, id) != NULL
+    return place->kind == CONTENT_REQUEST && shared_find(content, id) != nullptr
                ? shared_find_own(content, place->sitting->station, id)
-               : NULL;
+               : nullptr;
 }
 
 /* ---- all kinds ---- */
 
 static void put_kind(const struct editor_place *place, struct html *html)
 {
-    const struct object_entry *all = NULL;
+    const struct object_entry *all = nullptr;
     const struct studio *studio = place->sitting->studio;
     size_t n = objects_count(studio, place->kind);
     bool is_only = n == 1 && !objects_may_create(studio, place->kind) &&
@@ -128,7 +128,7 @@ static void put_kind(const struct editor_place *place, struct html *html)
     html_write(
         html,
         "<li class=\"card\">%s<span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a>%s</span>%s</li>\n",
-        markup_icon(html, editor_find_icon(place->kind, NULL)),
+        markup_icon(html, editor_find_icon(place->kind, nullptr)),
         is_only && all[0].may_edit ? place_address(place, EDITOR_EDIT, all[0].id)
                                    : place_address(place, EDITOR_LIST, ""),
         place_kind_title(place), html_some(html, "<small>%s</small>", about),
@@ -168,7 +168,7 @@ static void put_shelf(struct editor_place place, struct html *html, enum editabl
                    html_some(html, "<h2>%s</h2>",
                              shelf < EDITABLE_SHELVES
                                  ? html_say_word(html, "editor_shelf", words[shelf])
-                                 : NULL),
+                                 : nullptr),
                    cards);
     }
 }
@@ -177,7 +177,8 @@ void editor_put_station(const struct editor_place *place, struct html *html)
 {
     const char *id = place->sitting->station;
     const struct station *station = catalogue_find_station(store_catalogue(html->store), id);
-    if (station != NULL && objects_may_edit_key(place->sitting->studio, CONTENT_STATION, "name")) {
+    if (station != nullptr &&
+        objects_may_edit_key(place->sitting->studio, CONTENT_STATION, "name")) {
         const struct web_button change = {
             html_say(html, MSG_EDITOR_CHANGE_STATION), "pencil", "little",
             .href = place_edit_address(html->arena, id, CONTENT_STATION, id)};
@@ -197,8 +198,9 @@ enum counter_next editor_show_kinds(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     turn->query = strchr(place_start(&place), '?');
-    frame_begin(turn, &html, NULL, "editing");
-    place_begin_head(&place, &html, NULL, NULL, text_get(turn->lang, MSG_PROGRAMMES_SETTINGS));
+    frame_begin(turn, &html, nullptr, "editing");
+    place_begin_head(&place, &html, nullptr, nullptr,
+                     text_get(turn->lang, MSG_PROGRAMMES_SETTINGS));
     const char *records = studio_link(turn->arena, place.sitting->station, STUDIO_RECORDS);
     html_button(&html, (struct web_button){html_say(&html, MSG_STUDIO_RECORDS), .href = records});
     html_write(&html, "%s</div>\n", html.related);
@@ -227,22 +229,22 @@ static const char *say_rhythm(const struct html *html, const json_t *repeat)
         period = "quarter";
     }
     const char *word = text_word(html->lang, "key_word.every", period);
-    return word != NULL ? word : "";
+    return word != nullptr ? word : "";
 }
 
 /* Says enough to tell two objects of the same name apart, such as two duties. */
 const char *editor_summarise(const struct html *html, const json_t *object)
 {
     const json_t *repeat = json_object_get(object, "repeat");
-    const json_t *weekdays = json_object_get(repeat != NULL ? repeat : object, "weekdays");
+    const json_t *weekdays = json_object_get(repeat != nullptr ? repeat : object, "weekdays");
     const char *days[SUMMARY_MOST], *summary = "";
     size_t n = 0, moved = 0;
     for (size_t i = 0; i < json_array_size(weekdays) && n < SUMMARY_MOST; i++) {
         days[n] = text_word(html->lang, "key_word.weekdays",
                             json_text_only(json_array_get(weekdays, i), LANG_ZH));
-        n += days[n] != NULL;
+        n += days[n] != nullptr;
     }
-    const json_t *dates = json_object_get(repeat != NULL ? repeat : object, "dates");
+    const json_t *dates = json_object_get(repeat != nullptr ? repeat : object, "dates");
     for (size_t i = 0; i < json_array_size(dates) && n < SUMMARY_MOST; i++) {
         day_number day = json_day(json_array_get(dates, i));
         days[n++] = sheet_say_session(
@@ -295,7 +297,7 @@ static void put_row(const struct editor_place *place, struct html *html,
     /* The name's link covers the whole row, including this word. */
     struct markup edit =
         html_some(html, "<span class=\"btn little edits\" aria-hidden=\"true\">%s</span>",
-                  entry->may_edit ? html_say(html, MSG_PROGRAMMES_CHANGE) : NULL);
+                  entry->may_edit ? html_say(html, MSG_PROGRAMMES_CHANGE) : nullptr);
     enum msg sharing = name_sharing(place, entry);
     bool tells_sharing =
         sharing != MSG_EDITOR_IS_SHARED || store_catalogue(html->store)->stations_len > 1;
@@ -303,7 +305,7 @@ static void put_row(const struct editor_place *place, struct html *html,
     bool may_copy = objects_may_create(place->sitting->studio, place->kind) &&
                     !editable_has_chosen_id(place->kind);
     html_write(html, "<li>%s<span class=\"grow\">%s%s%s%s%s%s</span>%s%s</li>\n",
-               markup_icon(html, icon[0] != '\0' ? icon : editor_find_icon(place->kind, NULL)),
+               markup_icon(html, icon[0] != '\0' ? icon : editor_find_icon(place->kind, nullptr)),
                name, make_tag(html, entry->state == OBJECT_NEW, "yellow", MSG_EDITOR_IS_NEW),
                make_tag(html, entry->state == OBJECT_CHANGED, "yellow", MSG_EDITOR_IS_CHANGED),
                make_tag(html, entry->homes != 0, "green", MSG_EDITOR_IS_ON_HOME),
@@ -322,13 +324,13 @@ static void put_filter(const struct editor_place *place, struct html *html, cons
         html,
         "<input class=\"grow\" type=\"search\" name=\"words\" aria-label=\"%s\" placeholder=\"%s\"%a>",
         label, label, html_attribute(html, "value", words));
-    html_submit(html, html_say(html, MSG_WEB_SEARCH), NULL);
+    html_submit(html, html_say(html, MSG_WEB_SEARCH), nullptr);
 }
 
 static void put_rows(const struct editor_place *place, struct html *html, const char *words)
 {
     const struct studio *studio = place->sitting->studio;
-    const struct object_entry *all = NULL;
+    const struct object_entry *all = nullptr;
     size_t n = objects_list(studio, place->kind, html->lang, html->arena, &all);
     bool has_foreign = false;
     if (n > SHORT_LIST_MOST || words[0] != '\0') {
@@ -339,7 +341,7 @@ static void put_rows(const struct editor_place *place, struct html *html, const 
     for (size_t i = 0; i < 2 * n; i++) {
         const struct object_entry *entry = &all[i < n ? i : i - n];
         if ((entry->state == OBJECT_PUBLISHED) == (i < n) ||
-            editor_find_replacement(place, entry->id) != NULL ||
+            editor_find_replacement(place, entry->id) != nullptr ||
             (place->kind == CONTENT_SERVICE &&
              follow_is_part_of_event(objects_content(studio), entry->id))) {
             continue;
@@ -351,7 +353,7 @@ static void put_rows(const struct editor_place *place, struct html *html, const 
                 catalogue_find_station(store_catalogue(html->store), place->sitting->station),
                 summary, html->now, html->arena);
         }
-        if (strstr(entry->name, words) != NULL || strstr(summary, words) != NULL) {
+        if (strstr(entry->name, words) != nullptr || strstr(summary, words) != nullptr) {
             put_row(place, html, entry, json_word(object, "icon"), summary);
             has_foreign = has_foreign || (entry->is_shared && !entry->may_edit);
         }
@@ -363,7 +365,7 @@ static void put_rows(const struct editor_place *place, struct html *html, const 
     } else {
         html_write(html, "<ul class=\"rows\">\n%s</ul>%s", rows,
                    html_some(html, "<footer class=\"small\">%s</footer>",
-                             has_foreign ? html_say(html, MSG_EDITOR_SHARED_NOT_YOURS) : NULL));
+                             has_foreign ? html_say(html, MSG_EDITOR_SHARED_NOT_YOURS) : nullptr));
     }
 }
 
@@ -387,7 +389,7 @@ static void put_event_faults(const struct editor_place *place, struct html *html
             event_faults_find_named_room(catalogue, station, event, html->now);
         instant at = event_faults_find_shut_window(catalogue, station, event, html->now);
         const char *name = text_in(event->name, html->lang);
-        if (room != NULL) {
+        if (room != nullptr) {
             put_fault(html,
                       html_say(html, MSG_EVENT_FAULT_UNHELD, name, text_in(room->name, html->lang)),
                       studio_link(html->arena, station, STUDIO_REVIEW));
@@ -439,7 +441,7 @@ enum counter_next editor_show_list(const struct editor_place *place)
         put_event_faults(place, &html);
     }
     html_write(&html, "<div class=\"card content-list\">");
-    put_rows(place, &html, words != NULL ? words : "");
+    put_rows(place, &html, words != nullptr ? words : "");
     html_write(&html, "</div>\n");
     return frame_end(turn, &html);
 }

@@ -7,7 +7,7 @@
 
 #define EVERYWHERE "everywhere" /* A shared form goes at every station. */
 
-enum { NOT_FOUND = 404 };
+constexpr int NOT_FOUND = 404;
 
 static void put_sentences(struct html *html, enum msg heading, struct object_sentences sentences)
 {
@@ -43,7 +43,7 @@ enum counter_next editor_show_retire(const struct editor_place *place)
         return COUNTER_ANSWERS;
     }
     const struct studio *studio = place->sitting->studio;
-    bool is_everywhere = turn_query(turn, EVERYWHERE) != NULL;
+    bool is_everywhere = turn_query(turn, EVERYWHERE) != nullptr;
     struct object_retirement retirement =
         (is_everywhere ? objects_try_retire_everywhere : objects_try_retire)(
             studio, place->kind, place->id, turn->lang, turn->arena);

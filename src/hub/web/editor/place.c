@@ -31,7 +31,7 @@ const char *place_find_station(const struct turn *turn)
 bool place_enter_station(struct turn *turn, struct editor_place *out)
 {
     *out = (struct editor_place){turn, editing_enter(turn, place_find_station(turn)), .id = ""};
-    return out->sitting != NULL;
+    return out->sitting != nullptr;
 }
 
 bool place_enter(struct turn *turn, struct editor_place *out)
@@ -93,13 +93,13 @@ const char *place_kind_title(const struct editor_place *place)
 {
     const char *word = content_kind_word(place->kind);
     const char *title = text_word(place->turn->lang, "editor_kind", word);
-    return title != NULL ? title : text_word(place->turn->lang, "file_kind", word);
+    return title != nullptr ? title : text_word(place->turn->lang, "file_kind", word);
 }
 
 const char *place_say_new(const struct editor_place *place, enum lang lang)
 {
     const char *own = text_word(lang, "editor_new", content_kind_word(place->kind));
-    return own != NULL ? own : text_get(lang, MSG_EDITOR_ADD_ONE);
+    return own != nullptr ? own : text_get(lang, MSG_EDITOR_ADD_ONE);
 }
 
 void place_begin_head(const struct editor_place *place, struct html *html, const char *up,
@@ -108,7 +108,7 @@ void place_begin_head(const struct editor_place *place, struct html *html, const
     const struct catalogue *catalogue = store_catalogue(html->store);
     const struct station *station = catalogue_find_station(catalogue, place->sitting->station);
     bool names_station =
-        html->station != NULL && !str_equal(title, text_in(station->name, html->lang));
+        html->station != nullptr && !str_equal(title, text_in(station->name, html->lang));
     html_write(html, "<div class=\"head\"><div class=\"grow text\">%s<h1>%s%s</h1></div>",
                html_some(html, "<a class=\"crumb\" href=\"" COUNTER_ROOT "%s\">%s %s</a>",
                          ENCODED(up), markup_icon_as(html, "back", "i caret"), up_label),
@@ -123,7 +123,7 @@ const char *place_find_onward(const struct editor_place *place)
     return str_starts(link, COUNTER_ROOT "/") &&
                    link[strspn(link, "abcdefghijklmnopqrstuvwxyz0123456789-_/?=")] == '\0'
                ? link + strlen(COUNTER_ROOT)
-               : NULL;
+               : nullptr;
 }
 
 static enum counter_next leave(const struct editor_place *place, const char *link)
@@ -147,7 +147,7 @@ enum counter_next place_continue_at(const struct editor_place *place, const char
 enum counter_next place_go_on(const struct editor_place *place, bool is_to_review)
 {
     const char *onward = place_find_onward(place);
-    if (onward != NULL) {
+    if (onward != nullptr) {
         return place_continue_at(place, onward);
     }
     return leave(place, is_to_review
@@ -160,7 +160,7 @@ enum counter_next place_publish(const struct editor_place *place, struct object_
 {
     struct turn *turn = place->turn;
     const char *body = studio_publish_unless_warned(place->sitting->studio, known, turn->lang);
-    if (body == NULL) {
+    if (body == nullptr) {
         return place_go_on(place, true);
     }
     signed_whole(turn, OP_EDIT, body);

@@ -17,7 +17,7 @@
 #include "hub/web/frame.h"
 #include "hub/web/pictures/pictures.h"
 
-enum { POSTERS_MAX = 9, USUAL_DAYS = 30 };
+constexpr int POSTERS_MAX = 9, USUAL_DAYS = 30;
 
 struct poster_day {
     const char *field, *typed, *problem;
@@ -55,13 +55,13 @@ static void read_form(const struct turn *turn, struct poster_form *form)
             form->problem = text_get(turn->lang, MSG_PICTURES_GONE);
         }
     }
-    if (form->n == 0 && form->problem == NULL) {
+    if (form->n == 0 && form->problem == nullptr) {
         form->problem = text_get(turn->lang, MSG_NOTICE_FORM_POSTERS_NONE);
     }
     read_day(turn, form->today, &form->from);
     read_day(turn, form->today, &form->until);
     day_number start = form->from.day > form->today ? form->from.day : form->today;
-    if (form->until.problem == NULL && form->until.day < start) {
+    if (form->until.problem == nullptr && form->until.day < start) {
         form->until.problem = text_fmt(turn->arena, turn->lang, MSG_CHECK_UNTIL,
                                        text_day(turn->arena, turn->lang, instant_of_day(start, 0)));
     }
@@ -86,7 +86,7 @@ static json_t *add_posters(const struct editor_place *place, const struct poster
                       "news", "title", name, "poster", true, "from", json_make_day(form->from.day),
                       "until", json_make_day(form->until.day), "photo", "name", name, "picture",
                       one->hash, "width", one->width_px, "height", one->height_px);
-        if (copy_object(before, "notice", id) == NULL) {
+        if (copy_object(before, "notice", id) == nullptr) {
             (void)copy_set(after, &(struct thing){"notice", id, "", ""}, notice);
         }
         (void)copy_set(after, &(struct thing){"notice", id, "", "from"},
@@ -110,15 +110,15 @@ static void put_pictures(struct html *html, const struct poster_form *form)
                html_say(html, MSG_PICTURES_NOT_STORED), html_say(html, MSG_PICTURES_SENDING),
                html_say(html, MSG_NOTICE_FORM_POSTERS_FULL));
     for (size_t i = 0; i < POSTERS_MAX; i++) {
-        const char *hash = i < form->n ? form->pictures[i].hash : NULL;
-        const char *link = hash != NULL
+        const char *hash = i < form->n ? form->pictures[i].hash : nullptr;
+        const char *link = hash != nullptr
                                ? html_address(html->arena, COUNTER_ROOT PICTURES_UPLOAD "/%s", hash)
-                               : NULL;
+                               : nullptr;
         html_write(html,
                    "<label%a><input type=\"checkbox\" name=\"%s\" value=\"%s\"%a>"
                    "<img%a alt=\"%s %d\"></label>",
-                   html_flag(hash == NULL, "hidden"), name_field(html->arena, i), hash,
-                   html_flag(hash != NULL, "checked"), html_attribute(html, "src", link),
+                   html_flag(hash == nullptr, "hidden"), name_field(html->arena, i), hash,
+                   html_flag(hash != nullptr, "checked"), html_attribute(html, "src", link),
                    html_say(html, MSG_KEY_NOTICE_PHOTO), (int)i + 1);
     }
     html_write(html,
@@ -145,7 +145,7 @@ static enum counter_next put_page(const struct editor_place *place, const struct
     const char *title = text_get(turn->lang, MSG_NOTICE_FORM_POSTERS_TITLE);
     const char *post = text_get(turn->lang, MSG_NOTICE_FORM_POST);
     frame_begin(turn, &html, title, "editing column");
-    place_begin_head(place, &html, NULL, "", title);
+    place_begin_head(place, &html, nullptr, "", title);
     html_write(&html, "</div>\n<div class=\"stack\">");
     html_form(&html, EDITOR_POSTERS, "card");
     html_hidden(&html, "station", place->sitting->station);
@@ -178,13 +178,13 @@ enum counter_next editor_handle_posters(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     place.kind = CONTENT_NOTICE;
-    if (turn->request->form == NULL) {
+    if (turn->request->form == nullptr) {
         form.from.typed = moment_write_day(form.today, turn->arena);
         form.until.typed = moment_write_day(form.today + USUAL_DAYS, turn->arena);
         return put_page(&place, &form);
     }
     read_form(turn, &form);
-    if (form.problem != NULL || form.from.problem != NULL || form.until.problem != NULL) {
+    if (form.problem != nullptr || form.from.problem != nullptr || form.until.problem != nullptr) {
         return put_page(&place, &form);
     }
     struct studio *studio = place.sitting->studio;
@@ -193,9 +193,9 @@ enum counter_next editor_handle_posters(struct turn *turn)
     struct object_sentences obstacles = objects_try_batch(studio, after, turn->lang, turn->arena);
     bool is_put = !is_same && objects_put_batch(studio, after, turn->lang, turn->arena);
     if (is_put) {
-        return place_publish(&place, (struct object_sentences){0});
+        return place_publish(&place, (struct object_sentences){});
     }
-    form.problem = obstacles.n > 0 ? obstacles.all[0] : NULL;
+    form.problem = obstacles.n > 0 ? obstacles.all[0] : nullptr;
     form.n = is_same ? 0 : form.n;
     return put_page(&place, &form);
 }

@@ -24,7 +24,7 @@ static const char *find_english(const struct sheet *sheet, struct level level, c
 {
     const char *list = key_form_of(level.shape).defaults;
     const char *begin = arena_printf(sheet->arena, "%s=@", key);
-    for (const char *word; (word = key_list_next(&list, sheet->arena)) != NULL;) {
+    for (const char *word; (word = key_list_next(&list, sheet->arena)) != nullptr;) {
         if (str_starts(word, begin) &&
             str_equal(text_word(LANG_ZH, "editor_default", word + strlen(begin)), chinese)) {
             return text_word(LANG_EN, "editor_default", word + strlen(begin));
@@ -40,13 +40,13 @@ static json_t *read_text(const struct sheet *sheet, const json_t *values, struct
     bool has_lines = rule->type == VALUE_BODY;
     const char *zh = get_text(sheet, values, path, has_lines);
     const char *en = get_text(sheet, values, values_path(sheet->arena, path, "en"), has_lines);
-    if (en[0] == '\0' && json_object_get(level.seen, rule->key) == NULL) {
+    if (en[0] == '\0' && json_object_get(level.seen, rule->key) == nullptr) {
         en = find_english(sheet, level, rule->key, zh);
     }
     /* Clearing the Chinese clears the English that came with it. */
     bool has_new_english =
         en[0] != '\0' && !str_equal(en, json_word(json_object_get(level.seen, rule->key), "en"));
-    return zh[0] != '\0' || has_new_english ? json_make_text(zh, en) : NULL;
+    return zh[0] != '\0' || has_new_english ? json_make_text(zh, en) : nullptr;
 }
 
 /* A date without a year is read as in a file: an end follows its beginning, and the dates of a
@@ -54,19 +54,19 @@ static json_t *read_text(const struct sheet *sheet, const json_t *values, struct
 static day_number find_earliest(const struct sheet *sheet, struct level level, const char *key)
 {
     day_number earliest = sheet->today - CONTENT_BEHIND_DAYS;
-    const struct rule *from = str_equal(key, "until") ? rule_find(level.shape, "from") : NULL;
+    const struct rule *from = str_equal(key, "until") ? rule_find(level.shape, "from") : nullptr;
     const char *id = sheet->is_new ? values_get(sheet->values, "id") : json_word(sheet->seen, "id");
     struct date first;
     if (sheet->kind == CONTENT_CALENDAR &&
         date_parse(arena_printf(sheet->arena, "%s-01-01", id), &first)) {
         earliest = day_of_date(first);
     }
-    if (from != NULL) {
-        const char *problem = NULL;
+    if (from != nullptr) {
+        const char *problem = nullptr;
         json_auto_t *day = typed_key_read(from, sheet_value(sheet, level, "from"),
                                           (struct moment_window){sheet->today, earliest},
                                           sheet->lang, sheet->arena, &problem);
-        earliest = day != NULL ? json_day(day) : earliest;
+        earliest = day != nullptr ? json_day(day) : earliest;
     }
     return earliest;
 }
@@ -75,8 +75,8 @@ static const char *get_text_or_fallback(struct sheet *sheet, const json_t *value
                                         struct level level, const struct rule *rule)
 {
     const char *text = get_text(sheet, values, sheet_path(sheet, level, rule->key), false);
-    for (const struct key_condition *row = NULL;
-         text[0] == '\0' && (row = key_fallback_next(level.shape, rule->key, row)) != NULL;) {
+    for (const struct key_condition *row = nullptr;
+         text[0] == '\0' && (row = key_fallback_next(level.shape, rule->key, row)) != nullptr;) {
         text = key_condition_holds(row, sheet_value(sheet, level, row->on)) ? row->fallback : "";
     }
     return text;
@@ -85,15 +85,15 @@ static const char *get_text_or_fallback(struct sheet *sheet, const json_t *value
 static json_t *read_typed(struct sheet *sheet, const json_t *values, struct level level,
                           const struct rule *rule)
 {
-    const char *path = sheet_path(sheet, level, rule->key), *problem = NULL;
+    const char *path = sheet_path(sheet, level, rule->key), *problem = nullptr;
     const char *text = get_text_or_fallback(sheet, values, level, rule);
     if (text[0] == '\0') {
-        return NULL;
+        return nullptr;
     }
     json_t *value = typed_key_read(
         rule, text, (struct moment_window){sheet->today, find_earliest(sheet, level, rule->key)},
         sheet->lang, sheet->arena, &problem);
-    if (problem != NULL && values == sheet->values) {
+    if (problem != nullptr && values == sheet->values) {
         sheet_add_problem(sheet, path, problem);
     }
     return value;
@@ -118,7 +118,7 @@ static json_t *read_words(const struct sheet *sheet, const json_t *values, struc
         struct choices choices = sheet_choices(sheet, level, rule);
         for (size_t i = 0; i < choices.n; i++) {
             const char *word = choices.all[i].value;
-            if (json_object_get(values, values_path(sheet->arena, path, word)) != NULL) {
+            if (json_object_get(values, values_path(sheet->arena, path, word)) != nullptr) {
                 add_word(list, rule->item, word);
             }
         }
@@ -133,7 +133,7 @@ static json_t *read_words(const struct sheet *sheet, const json_t *values, struc
     }
     if (json_array_size(list) == 0) {
         json_decref(list);
-        return NULL;
+        return nullptr;
     }
     return list;
 }
@@ -151,10 +151,11 @@ static json_t *read_field(struct sheet *sheet, const json_t *values, struct leve
     case CONTROL_TYPED:
         return read_typed(sheet, values, level, rule);
     case CONTROL_FLAG:
-        return text[0] != '\0' || rule->presence == REQUIRED ? json_boolean(text[0] != '\0') : NULL;
+        return text[0] != '\0' || rule->presence == REQUIRED ? json_boolean(text[0] != '\0')
+                                                             : nullptr;
     case CONTROL_STRING:
     case CONTROL_CHOICE:
-        return text[0] != '\0' ? json_string(text) : NULL;
+        return text[0] != '\0' ? json_string(text) : nullptr;
     default:
         return read_words(sheet, values, level, rule);
     }
@@ -167,7 +168,7 @@ static json_t *read_changed(struct sheet *sheet, struct level level, const struc
     sheet_fill_key(sheet, untouched, sheet_path(sheet, level, rule->key), rule, seen);
     json_auto_t *was = read_field(sheet, untouched, level, rule);
     json_t *now = read_field(sheet, sheet->values, level, rule);
-    if (seen != NULL && (was == now || json_equal(was, now))) {
+    if (seen != nullptr && (was == now || json_equal(was, now))) {
         json_decref(now);
         now = json_deep_copy(seen);
     }
@@ -183,7 +184,7 @@ static json_t *read_entries(struct sheet *sheet, struct level level, const struc
         struct level entry = sheet_entry(sheet, level, rule, i);
         json_t *object = read_level(sheet, entry);
         const char *id = sheet_value(sheet, entry, "id");
-        if (entry.seen == NULL && id[0] != '\0') {
+        if (entry.seen == nullptr && id[0] != '\0') {
             json_object_set_new(object, "id", json_string(id));
         }
         sheet_read_danger(sheet, entry, object);
@@ -195,9 +196,9 @@ static json_t *read_entries(struct sheet *sheet, struct level level, const struc
 static json_t *read_picture(struct sheet *sheet, struct level level, const struct rule *rule)
 {
     struct picture_field field = sheet_picture_field(sheet, level, rule);
-    const char *problem = NULL;
+    const char *problem = nullptr;
     json_t *value = picture_field_take(sheet->turn, &field, &problem);
-    if (problem != NULL) {
+    if (problem != nullptr) {
         sheet_add_problem(sheet, sheet_path(sheet, level, rule->key), problem);
     }
     return value;
@@ -218,7 +219,7 @@ static json_t *read_key(struct sheet *sheet, struct level level, const struct ru
         json_object_size(value) + json_array_size(value) == 0 &&
         !json_equal(value, json_object_get(level.seen, rule->key))) {
         json_decref(value);
-        return NULL;
+        return nullptr;
     }
     return value;
 }
@@ -235,8 +236,8 @@ static bool was_hidden(const struct sheet *sheet, struct level level, const stru
 static void demand_class(struct sheet *sheet, struct level level, const json_t *object)
 {
     const struct rule *rule = rule_find(level.shape, "class");
-    if (rule != NULL && level.seen == NULL && sheet_applies(sheet, level, rule) &&
-        json_object_get(object, rule->key) == NULL) {
+    if (rule != nullptr && level.seen == nullptr && sheet_applies(sheet, level, rule) &&
+        json_object_get(object, rule->key) == nullptr) {
         sheet_add_problem(sheet, sheet_path(sheet, level, rule->key),
                           text_get(sheet->lang, MSG_ANSWER_CLASS_CHOOSE));
     }
@@ -246,8 +247,8 @@ static void demand_class(struct sheet *sheet, struct level level, const json_t *
 static void keep_class(const struct sheet *sheet, struct level level, json_t *object)
 {
     const struct rule *rule = rule_find(level.shape, "class");
-    const char *lock = rule != NULL ? sheet_find_lock(sheet, level, rule) : NULL;
-    if (lock != NULL && !str_equal(privacy_class_of(object), lock)) {
+    const char *lock = rule != nullptr ? sheet_find_lock(sheet, level, rule) : nullptr;
+    if (lock != nullptr && !str_equal(privacy_class_of(object), lock)) {
         json_object_set_new(object, rule->key, json_string(lock));
     }
 }
@@ -258,14 +259,14 @@ static json_t *read_level(struct sheet *sheet, struct level level)
     for (size_t i = 0; i < level.shape->len; i++) {
         const struct rule *rule = &level.shape->rules[i];
         bool applies = sheet_applies(sheet, level, rule);
-        if (!sheet_offers(sheet, level, rule) || sheet_find_lock(sheet, level, rule) != NULL ||
+        if (!sheet_offers(sheet, level, rule) || sheet_find_lock(sheet, level, rule) != nullptr ||
             (!applies && was_hidden(sheet, level, rule))) {
             continue;
         }
-        json_t *value = applies ? read_key(sheet, level, rule) : NULL;
+        json_t *value = applies ? read_key(sheet, level, rule) : nullptr;
         if (rule->type == VALUE_STRING && json_is_object(value)) { /* a picture with its size */
             json_object_update_new(object, value);
-        } else if (value != NULL) {
+        } else if (value != nullptr) {
             json_object_set_new(object, rule->key, value);
         } else {
             json_object_del(object, rule->key);
@@ -289,8 +290,8 @@ json_t *sheet_read(struct sheet *sheet)
 
 static void take_ids(struct sheet *sheet, const char *path, json_t *value)
 {
-    const char *key = NULL;
-    json_t *inner = NULL;
+    const char *key = nullptr;
+    json_t *inner = nullptr;
     json_object_foreach(value, key, inner)
     {
         take_ids(sheet, values_path(sheet->arena, path, key), inner);

@@ -10,11 +10,11 @@
 static const char *find_field(const struct sheet *sheet, const char *key)
 {
     if (key_list_has("where repeat repeat.dates starts", key)) {
-        return sheet->kind == CONTENT_SERVICE && str_equal(key, "starts") ? "when" : NULL;
+        return sheet->kind == CONTENT_SERVICE && str_equal(key, "starts") ? "when" : nullptr;
     }
     if (!str_starts(key, "fields.")) {
         bool is_dated = str_equal(values_get(sheet->values, "repeat.every"), "date");
-        return is_dated && str_starts(key, "repeat.") ? NULL : key;
+        return is_dated && str_starts(key, "repeat.") ? nullptr : key;
     }
     const struct rule *fields = rule_find(sheet->shape, "fields");
     const char *last = strrchr(key, '.') + 1;
@@ -26,7 +26,7 @@ static const char *find_field(const struct sheet *sheet, const char *key)
             return sheet_path(sheet, entry, last);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* The booking rules that depend on the days and hours are derived as for a new event. */
@@ -36,7 +36,7 @@ static void clear_times(struct sheet *sheet)
     bool is_dated = str_equal(values_get(sheet->values, "repeat.every"), "date");
     sheet_spell_eve(sheet);
     for (const char *keys = "repeat starts ends kiosk_places opens_days", *key;
-         (key = key_list_next(&keys, sheet->arena)) != NULL;) {
+         (key = key_list_next(&keys, sheet->arena)) != nullptr;) {
         values_clear(sheet->values, key);
     }
     date_write(sheet->today, today);
@@ -47,16 +47,16 @@ static void clear_times(struct sheet *sheet)
 
 void ready_made_clear(const struct editor_place *place, struct sheet *sheet)
 {
-    if (place->ready_made == NULL) {
+    if (place->ready_made == nullptr) {
         return;
     }
     if (sheet->kind == CONTENT_SERIES) {
         clear_times(sheet);
     }
     for (const char *keys = place->ready_made->asked, *key;
-         (key = key_list_next(&keys, sheet->arena)) != NULL;) {
+         (key = key_list_next(&keys, sheet->arena)) != nullptr;) {
         const char *path = find_field(sheet, key);
-        if (path != NULL) {
+        if (path != nullptr) {
             values_clear(sheet->values, path);
         }
     }
@@ -66,10 +66,10 @@ void ready_made_check(const struct editor_place *place, struct sheet *sheet, boo
 {
     const char *missing = text_get(sheet->lang, MSG_LEDGER_MISSING);
     sheet->asked = "";
-    for (const char *keys = place->ready_made != NULL ? place->ready_made->asked : "", *key;
-         (key = key_list_next(&keys, sheet->arena)) != NULL;) {
+    for (const char *keys = place->ready_made != nullptr ? place->ready_made->asked : "", *key;
+         (key = key_list_next(&keys, sheet->arena)) != nullptr;) {
         const char *path = find_field(sheet, key);
-        if (path == NULL) {
+        if (path == nullptr) {
             continue;
         }
         sheet->asked = arena_printf(sheet->arena, "%s%s ", sheet->asked, path);

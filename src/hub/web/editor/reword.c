@@ -10,8 +10,8 @@ static const char *const quotes[][2] = {{"\u201c", "\u201d"}, {"\"", "\""}};
 
 static const struct shape *find_inner(const struct rule *rule)
 {
-    const struct rule *one = rule != NULL && rule->item != NULL ? rule->item : rule;
-    return one != NULL && one->type == VALUE_OBJECT ? one->shape : NULL;
+    const struct rule *one = rule != nullptr && rule->item != nullptr ? rule->item : rule;
+    return one != nullptr && one->type == VALUE_OBJECT ? one->shape : nullptr;
 }
 
 /* Returns the innermost shape along the path that has the key, or else one just inside it. */
@@ -21,13 +21,14 @@ static const struct shape *find_owner(const struct shape *shape, const char *pat
     path += strspn(path, ".0123456789");
     size_t len = strcspn(path, ".");
     const struct shape *inner = find_inner(rule_find(shape, arena_strndup(arena, path, len)));
-    const struct shape *owner = inner != NULL ? find_owner(inner, path + len, key, arena) : NULL;
-    if (owner != NULL || rule_find(shape, key) != NULL) {
-        return owner != NULL ? owner : shape;
+    const struct shape *owner =
+        inner != nullptr ? find_owner(inner, path + len, key, arena) : nullptr;
+    if (owner != nullptr || rule_find(shape, key) != nullptr) {
+        return owner != nullptr ? owner : shape;
     }
-    for (size_t i = 0; owner == NULL && i < shape->len; i++) {
+    for (size_t i = 0; owner == nullptr && i < shape->len; i++) {
         inner = find_inner(&shape->rules[i]);
-        owner = inner != NULL && rule_find(inner, key) != NULL ? inner : NULL;
+        owner = inner != nullptr && rule_find(inner, key) != nullptr ? inner : nullptr;
     }
     return owner;
 }
@@ -39,7 +40,7 @@ static const char *reword_quoted(const struct sheet *sheet, const char *path, co
     const char *name = arena_strndup(sheet->arena, quoted, len);
     const char *value = quoted + len + strspn(quoted + len, ": ");
     const struct shape *owner = find_owner(sheet->shape, path, name, sheet->arena);
-    if (owner == NULL) {
+    if (owner == nullptr) {
         return quoted;
     }
     const struct rule *rule = rule_find(owner, name);
@@ -60,7 +61,7 @@ static const char *reword_quoted(const struct sheet *sheet, const char *path, co
 /* An end before the start may well be meant for the next day. */
 static const char *offer_overnight(const struct sheet *sheet, const char *path, const char *text)
 {
-    bool can_be = str_equal(path, "ends") && rule_find(sheet->shape, "overnight") != NULL &&
+    bool can_be = str_equal(path, "ends") && rule_find(sheet->shape, "overnight") != nullptr &&
                   sheet->kind != CONTENT_ROOM && values_get(sheet->values, "ends")[0] != '\0' &&
                   values_get(sheet->values, "overnight")[0] == '\0';
     bool is_front = key_list_has(key_form_of(sheet->shape).front, "overnight");
@@ -72,7 +73,7 @@ static const char *offer_overnight(const struct sheet *sheet, const char *path, 
 static const struct shape *find_holder(const struct shape *shape, const char *path,
                                        struct arena *arena)
 {
-    for (const char *dot; shape != NULL && (dot = strchr(path, '.')) != NULL;) {
+    for (const char *dot; shape != nullptr && (dot = strchr(path, '.')) != nullptr;) {
         shape = find_inner(rule_find(shape, arena_strndup(arena, path, (size_t)(dot - path))));
         path = dot + strspn(dot, ".0123456789");
     }
@@ -84,7 +85,7 @@ static const char *say_excess(const struct sheet *sheet, const struct rule *rule
 {
     int64_t excess = (int64_t)utf8_count(text) - rule_most(rule, of);
     if (excess <= 0) {
-        return NULL;
+        return nullptr;
     }
     return text_fmt(sheet->arena, sheet->lang,
                     of == LANG_ZH ? MSG_EDITOR_TOO_LONG : MSG_EDITOR_ENGLISH_TOO_LONG,
@@ -112,10 +113,10 @@ const char *sheet_say_plainly(const struct sheet *sheet, const char *path)
 {
     const struct shape *shape = find_holder(sheet->shape, path, sheet->arena);
     const char *last = strrchr(path, '.');
-    const char *key = last != NULL ? last + 1 : path;
-    const struct rule *rule = shape != NULL ? rule_find(shape, key) : NULL;
-    if (rule == NULL) {
-        return NULL;
+    const char *key = last != nullptr ? last + 1 : path;
+    const struct rule *rule = shape != nullptr ? rule_find(shape, key) : nullptr;
+    if (rule == nullptr) {
+        return nullptr;
     }
     enum control control = sheet_control(rule);
     const char *label = sheet_label(sheet, (struct level){.shape = shape}, rule);
@@ -132,22 +133,22 @@ const char *sheet_say_plainly(const struct sheet *sheet, const char *path)
                         is_chosen ? MSG_EDITOR_PLEASE_CHOOSE : MSG_EDITOR_PLEASE_FILL, label);
     }
     if (control != CONTROL_TEXT) {
-        return NULL;
+        return nullptr;
     }
     /* Latin letters that stand alone are measured as English. */
     bool is_latin = english[0] == '\0' && utf8_count(typed) == strlen(typed);
     const char *excess = say_excess(sheet, rule, typed, is_latin ? LANG_EN : LANG_ZH);
-    return excess != NULL ? excess : say_excess(sheet, rule, english, LANG_EN);
+    return excess != nullptr ? excess : say_excess(sheet, rule, english, LANG_EN);
 }
 
 const char *sheet_reword(const struct sheet *sheet, const char *path, const char *text)
 {
     text = offer_overnight(sheet, path, text);
     for (size_t i = 0; i < sizeof quotes / sizeof quotes[0]; i++) {
-        const char *done = "", *begin = NULL, *end = NULL;
+        const char *done = "", *begin = nullptr, *end = nullptr;
         size_t mark = strlen(quotes[i][0]);
-        while ((begin = strstr(text, quotes[i][0])) != NULL &&
-               (end = strstr(begin + mark, quotes[i][1])) != NULL) {
+        while ((begin = strstr(text, quotes[i][0])) != nullptr &&
+               (end = strstr(begin + mark, quotes[i][1])) != nullptr) {
             begin += mark;
             const char *quoted = arena_strndup(sheet->arena, begin, (size_t)(end - begin));
             done = arena_printf(sheet->arena, "%s%.*s%s%s", done, (int)(begin - text), text,

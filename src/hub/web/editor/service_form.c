@@ -38,24 +38,24 @@ static const json_t *find_service(const struct editor_place *place)
 {
     const struct studio *studio = place->sitting->studio;
     if (!str_starts(place->id, EDITOR_NEW_FOR_SERVICE)) {
-        return NULL;
+        return nullptr;
     }
     const char *id = place->id + strlen(EDITOR_NEW_FOR_SERVICE);
     return objects_may_edit_one(studio, CONTENT_SERVICE, id)
                ? copy_object(objects_content(studio), "service", id)
-               : NULL;
+               : nullptr;
 }
 
 void service_form_fill(const struct editor_place *place, struct sheet *sheet)
 {
     const json_t *service = find_service(place);
-    const char *keys = service != NULL ? "name line icon whom cost" : "";
-    for (const char *key; (key = key_list_next(&keys, sheet->arena)) != NULL;) {
+    const char *keys = service != nullptr ? "name line icon whom cost" : "";
+    for (const char *key; (key = key_list_next(&keys, sheet->arena)) != nullptr;) {
         sheet_fill_key(sheet, sheet->values, key, rule_find(sheet->shape, key),
                        json_object_get(service, key));
     }
     struct object_entry entry;
-    if (service != NULL &&
+    if (service != nullptr &&
         objects_find(sheet->studio, CONTENT_SERVICE, json_word(service, "id"), sheet->lang,
                      sheet->arena, &entry) &&
         entry.is_shared) {
@@ -67,7 +67,7 @@ void service_form_fill(const struct editor_place *place, struct sheet *sheet)
 void service_form_put_note(const struct editor_place *place, struct html *html)
 {
     const json_t *service = find_service(place);
-    if (service != NULL) {
+    if (service != nullptr) {
         html_write(html, "<p class=\"form-note\">%s</p>",
                    html_say(html, MSG_EDITOR_FORM_OF_SERVICE,
                             json_text(json_object_get(service, "name"), html->lang)));
@@ -76,8 +76,8 @@ void service_form_put_note(const struct editor_place *place, struct html *html)
 
 void service_form_attach(const struct editor_place *place, json_t *content, const char *form)
 {
-    const json_t *service = content != NULL ? find_service(place) : NULL;
-    if (service != NULL) {
+    const json_t *service = content != nullptr ? find_service(place) : nullptr;
+    if (service != nullptr) {
         const char *id = json_word(service, "id");
         json_t *target = json_string("request"), *ref = json_string(form);
         (void)copy_set(content, &(struct thing){"service", id, "", "target"}, target);

@@ -13,7 +13,7 @@
 /* Returns "" if no entry has this language. */
 static const char *join_lines(const json_t *list, enum lang lang, struct arena *arena)
 {
-    SCOPED_BUF lines = {0};
+    SCOPED_BUF lines = {};
     bool has_any = false;
     for (size_t i = 0; i < json_array_size(list); i++) {
         const char *line = json_text_only(json_array_get(list, i), lang);
@@ -66,7 +66,7 @@ json_t *sheet_read_texts(struct sheet *sheet, const json_t *values, struct level
     json_auto_t *old = split_lines(join_lines(seen, LANG_EN, arena), rule->max, arena);
     bool is_untouched = json_equal(en, old);
     size_t n = json_array_size(zh), english_n = json_array_size(en);
-    json_t *list = n > 0 ? json_array() : NULL;
+    json_t *list = n > 0 ? json_array() : nullptr;
     if (!is_untouched && english_n > 0 && english_n != n && values == sheet->values) {
         sheet_add_problem(sheet, path,
                           text_fmt(arena, sheet->lang, MSG_EDITOR_ENGLISH_LINES_DIFFER,

@@ -9,7 +9,7 @@
 #include "base/url.h"
 #include "hub/form/form.h"
 
-enum { NAME_MOST = 100, DECIMAL = 10 };
+constexpr int NAME_MOST = 100, DECIMAL = 10;
 
 static const char plain[] = "abcdefghijklmnopqrstuvwxyz0123456789-_.";
 
@@ -21,7 +21,7 @@ json_t *values_parse(const char *form, struct arena *arena)
         if (str_starts(at, VALUES_PREFIX) && at[name_len] == '=' && name_len < NAME_MOST) {
             const char *name = arena_strndup(arena, at, name_len);
             const char *path = name + strlen(VALUES_PREFIX);
-            char *text = NULL;
+            char *text = nullptr;
             if (str_equal(path, VALUES_SEEN)) {
                 text = arena_alloc(arena, len + 1);
                 (void)form_take(at, name, text, len + 1);
@@ -37,9 +37,9 @@ json_t *values_parse(const char *form, struct arena *arena)
 
 const char *values_encode(const json_t *values, struct arena *arena)
 {
-    SCOPED_BUF form = {0};
-    const char *path = NULL;
-    const json_t *value = NULL;
+    SCOPED_BUF form = {};
+    const char *path = nullptr;
+    const json_t *value = nullptr;
     json_object_foreach((json_t *)values, path, value)
     {
         buf_printf(&form, VALUES_PREFIX "%s=", path);
@@ -52,7 +52,7 @@ const char *values_encode(const json_t *values, struct arena *arena)
 const char *values_get(const json_t *values, const char *path)
 {
     const char *text = json_string_value(json_object_get(values, path));
-    return text != NULL ? text : "";
+    return text != nullptr ? text : "";
 }
 
 void values_set(json_t *values, const char *path, const char *text)
@@ -82,7 +82,7 @@ bool values_is_within(const char *path, const char *top)
 size_t values_count(const json_t *values, const char *list, size_t most, struct arena *arena)
 {
     size_t n = 0;
-    while (n < most && json_object_get(values, values_entry(arena, list, n)) != NULL) {
+    while (n < most && json_object_get(values, values_entry(arena, list, n)) != nullptr) {
         n++;
     }
     return n;
@@ -91,15 +91,15 @@ size_t values_count(const json_t *values, const char *list, size_t most, struct 
 static void renumber(json_t *values, const char *list, size_t place, bool is_removed,
                      struct arena *arena)
 {
-    json_t *moved = json_object(), *value = NULL;
-    const char *path = NULL;
-    void *next = NULL;
+    json_t *moved = json_object(), *value = nullptr;
+    const char *path = nullptr;
+    void *next = nullptr;
     json_object_foreach_safe(values, next, path, value)
     {
         if (!values_is_within(path, list) || str_equal(path, list)) {
             continue;
         }
-        char *rest = NULL;
+        char *rest = nullptr;
         size_t from = strtoul(path + strlen(list) + 1, &rest, DECIMAL);
         if (from < place || (!is_removed && from > place + 1)) {
             continue;
@@ -126,8 +126,8 @@ void values_remove(json_t *values, const char *list, size_t place, struct arena 
 
 bool values_has_any(json_t *values, const char *path)
 {
-    const char *name = NULL;
-    json_t *value = NULL;
+    const char *name = nullptr;
+    json_t *value = nullptr;
     json_object_foreach(values, name, value)
     {
         if (values_is_within(name, path)) {
@@ -139,9 +139,9 @@ bool values_has_any(json_t *values, const char *path)
 
 void values_clear(json_t *values, const char *path)
 {
-    const char *name = NULL;
-    json_t *value = NULL;
-    void *next = NULL;
+    const char *name = nullptr;
+    json_t *value = nullptr;
+    void *next = nullptr;
     json_object_foreach_safe(values, next, name, value)
     {
         if (values_is_within(name, path)) {

@@ -7,7 +7,7 @@
 #include "core/content/diff/privacy.h"
 #include "hub/web/editor/sheet.h"
 
-enum { TICKS_MOST = 12, TENTHS = 10 };
+constexpr int TICKS_MOST = 12, TENTHS = 10;
 
 static enum control list_control(const struct rule *item)
 {
@@ -90,7 +90,7 @@ struct level sheet_inner(const struct sheet *sheet, struct level level, const st
 {
     return (struct level){
         rule->shape, sheet_path(sheet, level, rule->key), json_object_get(level.seen, rule->key),
-        rule->presence == OPTIONAL && key_condition_of(level.shape, rule->key) == NULL};
+        rule->presence == OPTIONAL && key_condition_of(level.shape, rule->key) == nullptr};
 }
 
 struct level sheet_entry(const struct sheet *sheet, struct level level, const struct rule *rule,
@@ -129,7 +129,7 @@ bool sheet_offers(const struct sheet *sheet, struct level level, const struct ru
     }
     if (sheet->kind == CONTENT_PAGE &&
         (key_list_has(SHEET_ERRAND_KEYS, rule->key) ||
-         (str_equal(rule->key, "card") && sheet->shape->form == NULL))) {
+         (str_equal(rule->key, "card") && sheet->shape->form == nullptr))) {
         return false; /* hub/web/errands confirms an errand, and begins a new one. */
     }
     if (sheet->kind == CONTENT_NOTICE && key_list_has(SHEET_OUTAGE " phone open", rule->key)) {
@@ -143,26 +143,26 @@ bool sheet_offers(const struct sheet *sheet, struct level level, const struct ru
 bool sheet_applies(const struct sheet *sheet, struct level level, const struct rule *rule)
 {
     const struct key_condition *condition = key_condition_of(level.shape, rule->key);
-    if (condition == NULL) {
+    if (condition == nullptr) {
         return true;
     }
     const char *lock = sheet_find_lock(sheet, level, rule_find(level.shape, condition->on));
     return key_condition_holds(condition,
-                               lock != NULL ? lock : sheet_value(sheet, level, condition->on));
+                               lock != nullptr ? lock : sheet_value(sheet, level, condition->on));
 }
 
 const char *sheet_find_lock(const struct sheet *sheet, struct level level, const struct rule *rule)
 {
     const char *locked = key_form_of(level.shape).locked;
     if (locked[0] == '\0') {
-        return NULL;
+        return nullptr;
     }
     /* Some kinds of question are personal without saying so. */
     const char *value = str_equal(rule->key, "class")
                             ? privacy_class_of(level.seen)
                             : sheet_spell(sheet, rule, json_object_get(level.seen, rule->key));
     return key_list_has(locked, arena_printf(sheet->arena, "%s=%s", rule->key, value)) ? value
-                                                                                       : NULL;
+                                                                                       : nullptr;
 }
 
 struct picture_field sheet_picture_field(const struct sheet *sheet, struct level level,
@@ -171,16 +171,16 @@ struct picture_field sheet_picture_field(const struct sheet *sheet, struct level
     struct content_key key = content_key_of(level.shape, rule->key);
     bool is_own = rule->type == VALUE_STRING;
     /* A logo needs no description, and a poster has its title. */
-    struct text name = {NULL, NULL};
+    struct text name = {nullptr, nullptr};
     if (sheet->kind == CONTENT_LOOK || sheet->kind == CONTENT_NOTICE) {
         name = (struct text){content_key_label(&key, LANG_ZH), content_key_label(&key, LANG_EN)};
     }
     return (struct picture_field){.studio = sheet->studio,
                                   .name = name,
                                   .is_logo = sheet->kind == CONTENT_LOOK,
-                                  .photo = is_own ? NULL : json_word(level.seen, rule->key),
+                                  .photo = is_own ? nullptr : json_word(level.seen, rule->key),
                                   .fields = sheet->sent,
-                                  .holder = is_own ? level.seen : NULL,
+                                  .holder = is_own ? level.seen : nullptr,
                                   .label = content_key_label(&key, sheet->lang),
                                   .hint = content_key_hint(&key, sheet->lang)};
 }

@@ -27,7 +27,7 @@
 #include "hub/web/requests/sheet.h"
 #include "service/staff_api/desk.h"
 
-enum { FORBIDDEN = 403, ROWS_SHOWN = 100, YEAR_DAYS = 365 };
+constexpr int FORBIDDEN = 403, ROWS_SHOWN = 100, YEAR_DAYS = 365;
 
 static day_number find_today(const struct turn *turn)
 {
@@ -39,11 +39,11 @@ const struct station *errands_enter(struct turn *turn)
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const char *id = place_find_station(turn);
     const struct station *station =
-        catalogue != NULL ? catalogue_find_station(catalogue, id) : NULL;
-    if (station == NULL || !publication_may(turn->store, &turn->member, id)) {
+        catalogue != nullptr ? catalogue_find_station(catalogue, id) : nullptr;
+    if (station == nullptr || !publication_may(turn->store, &turn->member, id)) {
         bool may = publication_may(turn->store, &turn->member, turn->member.station);
         counter_refuse(turn, FORBIDDEN, may ? MSG_COUNTER_STUDIO_NOT_YOURS : MSG_STUDIO_WHO_MAY);
-        return NULL;
+        return nullptr;
     }
     (void)str_copy(turn->station, sizeof turn->station, station->id);
     turn->query = arena_printf(turn->arena, "?station=%s", station->id);
@@ -70,8 +70,8 @@ enum counter_next errands_return(struct turn *turn, const char *word)
 
 static void submit(struct counter_job *job, struct store *store)
 {
-    job->status = desk_submit(store, job->counter->env, job->kind, &job->op, job->said.data, NULL,
-                              &job->verdict);
+    job->status = desk_submit(store, job->counter->env, job->kind, &job->op, job->said.data,
+                              nullptr, &job->verdict);
 }
 
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
@@ -130,21 +130,21 @@ enum counter_next errands_take_form(struct turn *turn)
     const char *form = turn->request->form;
     const char *undone = form_take_pasted(form, "undo", false, turn->arena);
     const char *id = form_take_pasted(form, "confirm", false, turn->arena);
-    if (errands_enter(turn) == NULL) {
+    if (errands_enter(turn) == nullptr) {
         return COUNTER_ANSWERS;
     }
     if (strlen(undone) == PUBLICATION_ID_SIZE - 1) {
         return send_op(turn, OP_EDIT_BACK, json_pack("{s:s}", "op", undone), "undone");
     }
     const struct page *errand = catalogue_find_page(store_catalogue(turn->store), id);
-    if (id[0] != '\0' && (errand == NULL || !errands_is_shown(errand, turn->station) ||
+    if (id[0] != '\0' && (errand == nullptr || !errands_is_shown(errand, turn->station) ||
                           !str_equal(form_take_pasted(form, "seen", false, turn->arena),
                                      make_stamp(errand, turn->arena)))) {
         return errands_return(turn, "refused");
     }
     json_t *before = publication_read_content(turn->store, turn->station),
            *after = json_copy(before);
-    if (errand != NULL) {
+    if (errand != nullptr) {
         const struct thing thing = {"page", id, "", "card"};
         json_t *card = json_deep_copy(json_object_get(copy_holder(before, &thing), "card"));
         json_object_set_new(card, "checked", json_make_day(find_today(turn)));
@@ -155,9 +155,9 @@ enum counter_next errands_take_form(struct turn *turn)
     }
     json_t *edits = edits_between(store_mechanisms(turn->store), before, after);
     enum counter_next next =
-        errand == NULL && json_array_size(edits) == 0
+        errand == nullptr && json_array_size(edits) == 0
             ? errands_return(turn, "home_full")
-            : errands_publish(turn, edits, errand != NULL ? "confirmed" : "tile");
+            : errands_publish(turn, edits, errand != nullptr ? "confirmed" : "tile");
     json_decref(edits);
     json_decref(after);
     json_decref(before);
@@ -170,7 +170,7 @@ static struct markup make_action(const struct turn *turn, struct html *html,
                                  struct web_button button, const char *stamp)
 {
     size_t mark = html_mark(html);
-    html_form(html, ERRANDS_ROOT, NULL);
+    html_form(html, ERRANDS_ROOT, nullptr);
     html_hidden(html, "station", turn->station);
     html_hidden(html, "seen", stamp);
     button.classes = "little";
@@ -181,9 +181,9 @@ static struct markup make_action(const struct turn *turn, struct html *html,
 static void put_outcome(const struct turn *turn, struct html *html)
 {
     const char *word = turn_query(turn, "said"), *done = turn_query(turn, "done");
-    const char *text = word != NULL ? text_word(html->lang, "errand_said", word) : NULL;
-    const struct publication *unfinished = NULL;
-    if (text == NULL) {
+    const char *text = word != nullptr ? text_word(html->lang, "errand_said", word) : nullptr;
+    const struct publication *unfinished = nullptr;
+    if (text == nullptr) {
         return;
     }
     bool is_undo = str_equal(word, "undone");
@@ -191,7 +191,7 @@ static void put_outcome(const struct turn *turn, struct html *html)
         publication_list_unfinished(turn->store, turn->station, html->arena, &unfinished) > 0) {
         text = html_say(html, MSG_ERRAND_PAGE_UNDONE_IN_PART);
     }
-    struct markup undo = done != NULL && !is_undo
+    struct markup undo = done != nullptr && !is_undo
                              ? make_action(turn, html,
                                            (struct web_button){html_say(html, MSG_ERRAND_PAGE_UNDO),
                                                                .name = "undo", .value = done},
@@ -199,7 +199,7 @@ static void put_outcome(const struct turn *turn, struct html *html)
                              : MARKUP("");
     html_notice_box(
         html,
-        (struct web_notice){done != NULL ? "good to-publish" : "warn",
+        (struct web_notice){done != nullptr ? "good to-publish" : "warn",
                             html_format(html, "<span class=\"grow text\">%s</span>%s", text, undo),
                             .is_outcome = true, .has_blocks = true});
 }
@@ -249,7 +249,7 @@ static void put_errand(const struct turn *turn, struct html *html, const struct 
                    html_some(html, "<small class=\"typed\">%s</small>",
                              text[0] != '\0' ? html_say(html, MSG_ERRAND_LIST_LABELLED,
                                                         errands_label_fact(fact, html->lang), text)
-                                             : NULL));
+                                             : nullptr));
     }
     html_write(html, "</div>");
     if (may_change) {
@@ -276,8 +276,8 @@ static void put_errands(const struct turn *turn, struct html *html, const struct
     const char *label = html_say(html, MSG_EDITOR_FILTER);
     bool may_change_shared = publication_may(turn->store, &turn->member, "");
     int64_t first = 0, found = 0;
-    words = words != NULL ? words : "";
-    (void)str_to_int(from != NULL ? from : "", 0, INT32_MAX, &first);
+    words = words != nullptr ? words : "";
+    (void)str_to_int(from != nullptr ? from : "", 0, INT32_MAX, &first);
     html_write(
         html,
         "<div class=\"card content-list\"><form class=\"filters\" action=\"" COUNTER_ROOT ERRANDS_ROOT
@@ -287,12 +287,12 @@ static void put_errands(const struct turn *turn, struct html *html, const struct
         html,
         "<input class=\"grow\" type=\"search\" name=\"words\" aria-label=\"%s\" placeholder=\"%s\"%a>",
         label, label, html_attribute(html, "value", words));
-    html_submit(html, html_say(html, MSG_WEB_SEARCH), NULL);
+    html_submit(html, html_say(html, MSG_WEB_SEARCH), nullptr);
     size_t mark = html_mark(html);
     for (size_t i = 0; i < n; i++) {
-        bool is_found = strstr(text_in(all[i]->name, html->lang), words) != NULL ||
-                        strstr(text_in(all[i]->found_by, html->lang), words) != NULL ||
-                        strstr(text_in(all[i]->card.topic, html->lang), words) != NULL;
+        bool is_found = strstr(text_in(all[i]->name, html->lang), words) != nullptr ||
+                        strstr(text_in(all[i]->found_by, html->lang), words) != nullptr ||
+                        strstr(text_in(all[i]->card.topic, html->lang), words) != nullptr;
         if (is_found && found >= first && found < first + ROWS_SHOWN) {
             put_errand(turn, html, all[i], all[i]->station[0] != '\0' || may_change_shared);
         }
@@ -317,7 +317,7 @@ enum counter_next errands_show_list(struct turn *turn)
 {
     struct html html;
     size_t n = 0;
-    if (errands_enter(turn) == NULL) {
+    if (errands_enter(turn) == nullptr) {
         return COUNTER_ANSWERS;
     }
     const struct page **all =
@@ -372,7 +372,7 @@ enum counter_next errands_export(struct turn *turn)
     enum { COLUMNS = sizeof columns / sizeof columns[0], FIRST_FACT = 2 };
     const struct station *station = errands_enter(turn);
     size_t n = 0;
-    if (station == NULL) {
+    if (station == nullptr) {
         return COUNTER_ANSWERS;
     }
     const struct env *env = turn->counter->env;

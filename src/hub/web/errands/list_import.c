@@ -20,7 +20,7 @@
 
 #define ANSWER "a."
 
-enum { OPEN_ROWS_MOST = 20, NOTES_MOST = 300 };
+constexpr int OPEN_ROWS_MOST = 20, NOTES_MOST = 300;
 
 struct list_preview {
     struct turn *turn;
@@ -40,7 +40,7 @@ static const char *take_word(const struct turn *turn, const char *name)
 static json_t *take_answers(const struct turn *turn)
 {
     json_t *answers = json_object();
-    struct upload_part part = {0};
+    struct upload_part part = {};
     while (upload_next(turn->request->form, turn->request->form_len, &part)) {
         if (str_starts(part.name, ANSWER) && part.value.len < CONTENT_ID_SIZE) {
             json_object_set_new(answers, part.name + strlen(ANSWER),
@@ -67,7 +67,7 @@ static void check_plan(struct list_preview *preview, const json_t *content, day_
         json_t *whole = release_complete(features, content, after, today);
         struct content_problems problems =
             edits_check(features, after, whole, today, turn->lang, turn->arena);
-        preview->list.failure = problems.errors > 0 ? problems.all[0].text : NULL;
+        preview->list.failure = problems.errors > 0 ? problems.all[0].text : nullptr;
         json_decref(whole);
         json_decref(after);
     }
@@ -91,7 +91,7 @@ static void make_plan(struct list_preview *preview)
         return;
     }
     errand_list_read(&preview->list, &book);
-    if (preview->list.failure == NULL) {
+    if (preview->list.failure == nullptr) {
         const char *station = preview->is_for_all ? "" : turn->station;
         day_number today = day_of_instant(env->wall(env->ctx));
         json_t *content = publication_read_content(turn->store, station);
@@ -144,8 +144,8 @@ void errands_put_file_form(const struct turn *turn, struct html *html)
 static void put_questions(const struct list_preview *preview, struct html *html)
 {
     size_t n = 0;
-    for (const struct errand_note *note = preview->list.notes; note != NULL; note = note->next) {
-        if (note->id == NULL) {
+    for (const struct errand_note *note = preview->list.notes; note != nullptr; note = note->next) {
+        if (note->id == nullptr) {
             continue;
         }
         if (n++ == 0) {
@@ -155,7 +155,7 @@ static void put_questions(const struct list_preview *preview, struct html *html)
             html_write(html, "<div class=\"body stack\">");
         }
         const struct web_field field = {
-            note->text, arena_printf(html->arena, ANSWER "%s", note->id), .value = NULL};
+            note->text, arena_printf(html->arena, ANSWER "%s", note->id), .value = nullptr};
         html_select_begin(html, &field);
         for (const struct errand_option *one = note->options;
              one < note->options + note->options_len; one++) {
@@ -179,17 +179,17 @@ static void put_remarks(const struct list_preview *preview, struct html *html)
 {
     int64_t n = 0;
     for (int is_bad = 1; is_bad >= 0; is_bad--) {
-        for (const struct errand_note *note = preview->list.notes; note != NULL;
+        for (const struct errand_note *note = preview->list.notes; note != nullptr;
              note = note->next) {
-            if (note->id == NULL && note->is_bad == is_bad && n++ < NOTES_MOST) {
+            if (note->id == nullptr && note->is_bad == is_bad && n++ < NOTES_MOST) {
                 html_notice(html, is_bad ? "warn" : "", note->text);
             }
         }
     }
     html_notice(html, "warn",
                 n > NOTES_MOST ? html_say(html, MSG_ERRAND_PAGE_MORE_REMARKS, n - NOTES_MOST)
-                               : NULL);
-    html_notice(html, "", preview->adds_tile ? html_say(html, MSG_ERRAND_PAGE_ADDS_TILE) : NULL);
+                               : nullptr);
+    html_notice(html, "", preview->adds_tile ? html_say(html, MSG_ERRAND_PAGE_ADDS_TILE) : nullptr);
     html_write(html, "%s",
                html_some(html, "<p class=\"small typed\">%s</p>", preview->list.columns));
 }
@@ -222,7 +222,8 @@ static void put_changes(const struct list_preview *preview, struct html *html,
     for (size_t i = 0; i < preview->list.n; i++) {
         if (preview->plan.changes[i].outcome == outcome) {
             put_change(html, &preview->plan.changes[i]);
-            is_open = is_open || (outcome != ERRAND_NEW && preview->plan.changes[i].lines != NULL);
+            is_open =
+                is_open || (outcome != ERRAND_NEW && preview->plan.changes[i].lines != nullptr);
         }
     }
     struct markup rows = html_cut(html, mark);
@@ -241,8 +242,8 @@ static void put_summary(const struct list_preview *preview, struct html *html)
     const struct station *station =
         catalogue_find_station(store_catalogue(html->store), preview->turn->station);
     size_t questions = 0, bad = 0;
-    for (const struct errand_note *note = preview->list.notes; note != NULL; note = note->next) {
-        questions += note->id != NULL;
+    for (const struct errand_note *note = preview->list.notes; note != nullptr; note = note->next) {
+        questions += note->id != nullptr;
         bad += note->is_bad;
     }
     html_write(
@@ -254,11 +255,12 @@ static void put_summary(const struct list_preview *preview, struct html *html)
                  plan->counts[ERRAND_NEW], plan->counts[ERRAND_CHANGED], plan->counts[ERRAND_SAME]),
         html_some(html, "<p>%s</p>",
                   plan->removed > 0 ? html_say(html, MSG_ERRAND_PAGE_REMOVED, plan->removed)
-                                    : NULL),
+                                    : nullptr),
         html_some(html, "<p>%s</p>",
-                  bad > 0 ? html_say(html, MSG_ERRAND_PAGE_LEFT_OUT, bad) : NULL),
+                  bad > 0 ? html_say(html, MSG_ERRAND_PAGE_LEFT_OUT, bad) : nullptr),
         html_some(html, "<p>%s</p>",
-                  questions > 0 ? html_say(html, MSG_ERRAND_PAGE_HAS_QUESTIONS, questions) : NULL),
+                  questions > 0 ? html_say(html, MSG_ERRAND_PAGE_HAS_QUESTIONS, questions)
+                                : nullptr),
         html_say(html, MSG_ERRAND_PAGE_CONFIRMS));
     html_button(html, (struct web_button){html_say(html, MSG_IMPORT_CONFIRM), "send", "primary",
                                           .name = "plan", .value = preview->digest});
@@ -277,17 +279,18 @@ static enum counter_next show_preview(const struct list_preview *preview, bool i
     html_begin_head(&html, html_say(&html, MSG_ERRAND_PAGE_LOAD));
     html_write(&html, "</div>\n");
     html_outcome(&html, "bad", preview->list.failure);
-    html_outcome(&html, "warn", is_outdated ? html_say(&html, MSG_ERRAND_PAGE_LOOK_AGAIN) : NULL);
+    html_outcome(&html, "warn",
+                 is_outdated ? html_say(&html, MSG_ERRAND_PAGE_LOOK_AGAIN) : nullptr);
     html_write(&html, "<div class=\"stack\">");
     errands_begin_upload(&html, turn->station);
     html_hidden(&html, "for", preview->is_for_all ? "all" : "here");
-    if (preview->list.failure == NULL) {
+    if (preview->list.failure == nullptr) {
         put_summary(preview, &html);
     }
     put_questions(preview, &html);
     html_write(&html, "</form>\n");
     put_remarks(preview, &html);
-    if (preview->list.failure == NULL) {
+    if (preview->list.failure == nullptr) {
         put_changes(preview, &html, ERRAND_CHANGED, MSG_ERRAND_PAGE_CHANGED);
         put_changes(preview, &html, ERRAND_NEW, MSG_ERRAND_PAGE_NEW);
         put_changes(preview, &html, ERRAND_SAME, MSG_ERRAND_PAGE_SAME);
@@ -303,10 +306,10 @@ enum counter_next errands_take_import(struct turn *turn)
     struct upload file = upload_field(turn->request->form, turn->request->form_len, "table");
     struct buf *table = &turn->session->table;
     (void)str_copy(turn->station, sizeof turn->station, take_word(turn, "station"));
-    if (errands_enter(turn) == NULL) {
+    if (errands_enter(turn) == nullptr) {
         return COUNTER_ANSWERS;
     }
-    if (file.data != NULL) {
+    if (file.data != nullptr) {
         buf_wipe(table);
         buf_append(table, file.data, file.len);
     } else if (table->len == 0) {
@@ -319,7 +322,7 @@ enum counter_next errands_take_import(struct turn *turn)
         .list = {.arena = turn->arena, .lang = turn->lang, .answers = answers}};
     make_plan(&preview);
     const char *seen = take_word(turn, "plan");
-    bool is_sent = preview.list.failure == NULL && seen[0] != '\0';
+    bool is_sent = preview.list.failure == nullptr && seen[0] != '\0';
     /* The import is confirmed if the submitted hash matches the edits computed now. After a double
      * click, the first request has already published them, so a request with no edits left counts
      * as confirmed too. */
@@ -329,7 +332,7 @@ enum counter_next errands_take_import(struct turn *turn)
                                           : show_preview(&preview, is_sent);
     /* No known column headings were found, so staff probably uploaded the wrong file. It may hold
      * personal data, so it is wiped from the login session's memory. */
-    if (preview.list.columns == NULL) {
+    if (preview.list.columns == nullptr) {
         buf_wipe(table);
     }
     json_decref(preview.edits);

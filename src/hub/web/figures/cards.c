@@ -3,7 +3,7 @@
 #include "hub/web/figures/view.h"
 
 /* A smaller fall of a rate is not pointed out. */
-enum { NOTABLE_FALL_PERMILLE = 10 };
+constexpr int NOTABLE_FALL_PERMILLE = 10;
 
 static const struct card {
     enum key_figure key;
@@ -20,11 +20,11 @@ static struct markup markup_before(const struct figures_page *page, enum key_fig
 {
     struct html *html = page->html;
     const struct key_summary *summary = page->summary;
-    struct amount now = key_amount(NULL, &summary->sums, key);
-    struct amount before = key_amount(NULL, &summary->before, key);
+    struct amount now = key_amount(nullptr, &summary->sums, key);
+    struct amount before = key_amount(nullptr, &summary->before, key);
     bool has_fallen = key >= KEY_SUMS && now.is_known && before.is_known &&
                       before.n - now.n >= NOTABLE_FALL_PERMILLE;
-    const char *fell = has_fallen ? html_say(html, MSG_TREND_FELL) : NULL;
+    const char *fell = has_fallen ? html_say(html, MSG_TREND_FELL) : nullptr;
     return html_format(html, "<span class=\"small before\">%s%s %s</span>",
                        html_some(html, "<b class=\"red\">%s</b> ", fell), figures_before_word(page),
                        figures_number(page, &summary->before, key));
@@ -42,8 +42,8 @@ static const char *describe_base(const struct figures_page *page, const struct c
     const char *apart = card->key == KEY_SATISFACTION
                             ? ratings_say_apart(sums->of[KEY_RATED], sums->of[KEY_SATISFIED],
                                                 html->lang, html->arena)
-                            : NULL;
-    if (apart != NULL) {
+                            : nullptr;
+    if (apart != nullptr) {
         return apart;
     }
     return text_fill(html->arena, html->lang, card->base, numbers, card->key < KEY_SUMS ? 1 : 2);
@@ -56,8 +56,8 @@ static void put_card(const struct figures_page *page, const struct card *card)
     const char *name = figures_name(page, card->key);
     const char *link = figures_detail_link(page, card->key);
     struct markup title =
-        link != NULL ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", link, name)
-                     : html_format(html, "%s", name);
+        link != nullptr ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", link, name)
+                        : html_format(html, "%s", name);
     html_card_begin(html, (struct web_card){.classes = "figure"});
     html_write(
         html, "<h2>%s</h2><p><span class=\"number\">%s</span> %s</p><p class=\"small base\">%s</p>",

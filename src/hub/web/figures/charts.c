@@ -3,9 +3,9 @@
 #include "core/i18n/msg/figures.h"
 #include "hub/web/figures/view.h"
 
-enum { LAST = KEY_TREND_MONTHS - 1 };
-enum { TREND_TOP = 6, TREND_BASE = 52, TREND_TEXT = 69, TREND_HEIGHT = 73 };
-enum { WHOLE_PERMILLE = 1000, RATE_STEP_PERMILLE = 100 };
+constexpr int LAST = KEY_TREND_MONTHS - 1;
+constexpr int TREND_TOP = 6, TREND_BASE = 52, TREND_TEXT = 69, TREND_HEIGHT = 73;
+constexpr int WHOLE_PERMILLE = 1000, RATE_STEP_PERMILLE = 100;
 
 /* A chart's vertical scale: the value `low` is drawn at the pixel row `base`, and `high` at
  * `top`. */
@@ -46,7 +46,7 @@ static struct scale scale_trend(const struct amount *amounts, enum key_figure ke
 
 static const char *trend_x(struct html *html, int month)
 {
-    enum { MARGIN = 16, STEP = 88 };
+    constexpr int MARGIN = 16, STEP = 88;
     return percent(html, MARGIN + month * STEP);
 }
 
@@ -73,7 +73,7 @@ static const char *describe_month(const struct figures_page *page, int index, en
 {
     const struct key_month *month = &page->summary->trend[index];
     const char *word = months_words(month->month, page->html->lang, page->html->arena);
-    return key_amount(NULL, &month->sums, key).is_known
+    return key_amount(nullptr, &month->sums, key).is_known
                ? text_fmt(page->html->arena, page->html->lang, MSG_TREND_POINT, word,
                           figures_number(page, &month->sums, key))
                : word;
@@ -85,7 +85,7 @@ void figures_put_trend(const struct figures_page *page, enum key_figure key, con
     struct amount amounts[KEY_TREND_MONTHS];
     int known = 0;
     for (int i = 0; i < KEY_TREND_MONTHS; i++) {
-        amounts[i] = key_amount(NULL, &page->summary->trend[i].sums, key);
+        amounts[i] = key_amount(nullptr, &page->summary->trend[i].sums, key);
         known += amounts[i].is_known;
     }
     if (known < 2) {

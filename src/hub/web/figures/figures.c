@@ -22,7 +22,7 @@ static void put_head(const struct figures_page *page, const char *query)
 {
     struct html *html = page->html;
     struct arena *arena = html->arena;
-    const char *station = page->station != NULL ? page->station->id : "";
+    const char *station = page->station != nullptr ? page->station->id : "";
     html_begin_head(html, html_say(html, MSG_WEB_NAV_FIGURES));
     html_write(html, "<div class=\"line\">");
     period_menu_put(html, page->months,
@@ -51,7 +51,7 @@ static void put_overdue(struct turn *turn, const struct figures_page *page)
     struct html *html = page->html;
     struct request_reader reader = request_rows_begin(turn);
     struct request_filter filter = {
-        .station = page->names_station && page->station != NULL ? page->station->id : NULL};
+        .station = page->names_station && page->station != nullptr ? page->station->id : nullptr};
     struct request_overdue overdue = request_list_find_overdue(&reader, &filter);
     if (overdue.n == 0) {
         return;
@@ -62,25 +62,26 @@ static void put_overdue(struct turn *turn, const struct figures_page *page)
         html, "%s<span class=\"grow\"><b class=\"red\">%s</b>%s</span><a href=\"%s\">%s</a>",
         markup_icon(html, "mark-red"), html_say(html, MSG_TREND_OVERDUE, overdue.n),
         html_say(html, MSG_TREND_OVERDUE_OLDEST, oldest),
-        filter.station != NULL ? arena_printf(html->arena, "%s&station=%s", link, filter.station)
-                               : link,
+        filter.station != nullptr ? arena_printf(html->arena, "%s&station=%s", link, filter.station)
+                                  : link,
         html_say(html, MSG_TREND_OVERDUE_SHOW));
     html_notice_box(html, (struct web_notice){"bad", .content = content});
 }
 
 static struct markup markup_edit(struct turn *turn, const struct figures_page *page)
 {
-    const char *station = page->station != NULL ? page->station->id : NULL;
-    if (station == NULL || !page->has_links ||
+    const char *station = page->station != nullptr ? page->station->id : nullptr;
+    if (station == nullptr || !page->has_links ||
         !publication_may(turn->store, &turn->member, station)) {
         return MARKUP("");
     }
     const struct report *report = key_report_find(store_catalogue(turn->store), station);
-    const char *path = report != NULL ? arena_printf(turn->arena, "edit/%s", report->id) : "new";
-    return html_format(page->html, "<a href=\"%s\">%s</a>",
-                       arena_printf(turn->arena, COUNTER_ROOT COUNTER_CONTENT "/report/%s%s", path,
-                                    turn_query_station(turn, station)),
-                       html_say(page->html, report != NULL ? MSG_TREND_EDIT : MSG_TREND_OWN_FORM));
+    const char *path = report != nullptr ? arena_printf(turn->arena, "edit/%s", report->id) : "new";
+    return html_format(
+        page->html, "<a href=\"%s\">%s</a>",
+        arena_printf(turn->arena, COUNTER_ROOT COUNTER_CONTENT "/report/%s%s", path,
+                     turn_query_station(turn, station)),
+        html_say(page->html, report != nullptr ? MSG_TREND_EDIT : MSG_TREND_OWN_FORM));
 }
 
 /* Writes a card with links to the statistics pages that have no tab in the menu. It lists only the
@@ -137,7 +138,7 @@ static void put_body(struct turn *turn, const struct figures_page *page,
     }
     figures_put_services(page);
     html_write(html, "<div class=\"%s\"><div class=\"stack\">",
-               page->has_links && page->station != NULL ? "split narrow" : "stack");
+               page->has_links && page->station != nullptr ? "split narrow" : "stack");
     for (size_t i = 0; i < sheets; i++, sheet = sheet->next) {
         figures_put_sheet(page, sheet, markup_edit(turn, page));
     }
@@ -161,7 +162,7 @@ static bool read_order(const struct turn *turn, struct paper_order *out, bool *i
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const struct env *env = turn->counter->env;
-    enum { LAST_DAYS = 7 };
+    constexpr int LAST_DAYS = 7;
     const char *period = turn_query(turn, "period");
     *out = (struct paper_order){.store = turn->store,
                                 .keys = turn->counter->keys,
@@ -169,14 +170,14 @@ static bool read_order(const struct turn *turn, struct paper_order *out, bool *i
                                 .lang = turn->lang};
     day_number today = day_of_instant(out->now);
     bool has_period =
-        period != NULL &&
+        period != nullptr &&
         (months_parse(period, &out->months) || months_parse_week(period, &out->months)) &&
         out->months.first <= today;
     *is_usual_period = !has_period;
     if (!has_period) {
         out->months = months_move(months_around(today + LAST_DAYS, A_MONTH), -1);
     }
-    bool has_station = catalogue_find_station(catalogue, turn->station) != NULL;
+    bool has_station = catalogue_find_station(catalogue, turn->station) != nullptr;
     if (turn->member.station[0] != '\0') {
         out->station = turn->member.station;
     } else if (catalogue->stations_len == 1) {
@@ -186,7 +187,7 @@ static bool read_order(const struct turn *turn, struct paper_order *out, bool *i
     } else {
         out->station = "";
     }
-    return (period == NULL || has_period) &&
+    return (period == nullptr || has_period) &&
            (turn->station[0] == '\0' || str_equal(turn->station, out->station));
 }
 
@@ -216,8 +217,8 @@ static bool refuses(struct turn *turn)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const char *own = turn->member.station;
-    if (key_figures_may(&turn->member) && catalogue != NULL && catalogue->stations_len > 0 &&
-        (own[0] == '\0' || catalogue_find_station(catalogue, own) != NULL)) {
+    if (key_figures_may(&turn->member) && catalogue != nullptr && catalogue->stations_len > 0 &&
+        (own[0] == '\0' || catalogue_find_station(catalogue, own) != nullptr)) {
         return false;
     }
     counter_refuse(turn, 403, MSG_TREND_NO_RIGHT);
@@ -275,22 +276,22 @@ enum counter_next figures_show(struct turn *turn)
         counter_refuse(turn, 503, MSG_FIGURES_FAILED);
         return COUNTER_ANSWERS;
     }
-    struct figures_page page = {.html = &html,
-                                .summary = summary,
-                                .station = order.station[0] != '\0' ? &summary->rows[0].key : NULL,
-                                .months = order.months,
-                                .names_station = turn->member.station[0] == '\0' &&
-                                                 making.catalogue->stations_len > 1,
-                                .has_links = member_role_is_staff(turn->member.role)};
+    struct figures_page page = {
+        .html = &html,
+        .summary = summary,
+        .station = order.station[0] != '\0' ? &summary->rows[0].key : nullptr,
+        .months = order.months,
+        .names_station = turn->member.station[0] == '\0' && making.catalogue->stations_len > 1,
+        .has_links = member_role_is_staff(turn->member.role)};
     /* The download links and the language link keep the chosen period and station. */
     turn->query = arena_printf(turn->arena, "?period=%s", months_word(order.months, turn->arena));
-    if (page.names_station && page.station != NULL) {
+    if (page.names_station && page.station != nullptr) {
         turn->query = arena_printf(turn->arena, "%s&station=%s", turn->query, order.station);
     }
-    frame_begin(turn, &html, NULL, "figures");
+    frame_begin(turn, &html, nullptr, "figures");
     put_head(&page, turn->query);
     html_write(&html, "<div class=\"stack\">\n");
-    html_notice(&html, "warn", is_understood ? NULL : html_say(&html, MSG_TREND_UNKNOWN));
+    html_notice(&html, "warn", is_understood ? nullptr : html_say(&html, MSG_TREND_UNKNOWN));
     html_notice(&html, "warn",
                 silence_say((struct silence_question){turn->store, order.station, order.months,
                                                       order.now, turn->lang},

@@ -21,7 +21,7 @@ static void begin_menu(struct html *html, const char *id, enum msg label, const 
 static void put_choice(struct html *html, const char *link, const char *label, bool is_chosen)
 {
     html_write(html, "<li><a href=\"%s\"%a>%s</a></li>", link,
-               html_attribute(html, "aria-current", is_chosen ? "true" : NULL), label);
+               html_attribute(html, "aria-current", is_chosen ? "true" : nullptr), label);
 }
 
 static const char *name_period(struct html *html, struct months months)
@@ -66,8 +66,8 @@ void period_menu_put_stations(struct html *html, const char *chosen, const char 
     const struct station *station = catalogue_find_station(catalogue, chosen);
     const char *all = html_say(html, MSG_TREND_STREET);
     begin_menu(html, "place", MSG_TREND_STATION,
-               station != NULL ? text_in(station->name, html->lang) : all);
-    put_choice(html, arena_printf(html->arena, "%sstation=", address), all, station == NULL);
+               station != nullptr ? text_in(station->name, html->lang) : all);
+    put_choice(html, arena_printf(html->arena, "%sstation=", address), all, station == nullptr);
     for (size_t i = 0; i < catalogue->stations_len; i++) {
         const struct station *one = &catalogue->stations[i];
         put_choice(html, arena_printf(html->arena, "%sstation=%s", address, one->id),

@@ -5,9 +5,9 @@
 static void put_cell(const struct figures_page *page, const struct paper_cell *cell)
 {
     struct html *html = page->html;
-    struct markup number = html_format(html, "%s%s", cell->text != NULL ? cell->text : "",
+    struct markup number = html_format(html, "%s%s", cell->text != nullptr ? cell->text : "",
                                        cell->is_supplemented ? "*" : "");
-    if (cell->opens != NULL && page->has_links && !months_is_week(page->months)) {
+    if (cell->opens != nullptr && page->has_links && !months_is_week(page->months)) {
         number = html_format(html, "<a href=\"%s\">%s</a>",
                              figures_ledger_link(page, page->station->id, cell->opens), number);
     }
@@ -24,11 +24,11 @@ static size_t put_heading(struct html *html, const struct paper_table *table,
     while (column + span < table->columns_len && row->cells[column + span].is_joined) {
         span++;
     }
-    if (text == NULL || text[0] == '\0') {
+    if (text == nullptr || text[0] == '\0') {
         html_write(html, "<td colspan=\"%d\"></td>", span);
     } else {
         html_write(html, "<th scope=\"row\" colspan=\"%d\"%a>%s</th>", span,
-                   html_attribute(html, "class", span > 1 ? "part" : NULL), text);
+                   html_attribute(html, "class", span > 1 ? "part" : nullptr), text);
     }
     return span;
 }
@@ -55,7 +55,7 @@ static void begin_table(struct html *html, const struct paper_sheet *sheet,
     for (size_t i = 0; i < table->columns_len; i++) {
         html_write(
             html, "%s",
-            markup_column(html, i < table->head_columns ? NULL : "right", head->cells[i].text));
+            markup_column(html, i < table->head_columns ? nullptr : "right", head->cells[i].text));
     }
     html_table_begin(html,
                      (struct web_table){.caption = sheet->right, .cells = html_cut(html, mark)});
@@ -70,7 +70,7 @@ void figures_put_sheet(const struct figures_page *page, const struct paper_sheet
     html_card_begin(html, (struct web_card){sheet->title, .classes = "report", .beside = beside});
     html_write(html, "<div class=\"wide\" role=\"group\" tabindex=\"0\" aria-label=\"%s\">",
                sheet->title);
-    for (const struct paper_row *row = table->first; row != NULL; row = row->next) {
+    for (const struct paper_row *row = table->first; row != nullptr; row = row->next) {
         if (++n == table->head_rows) {
             begin_table(html, sheet, row);
         } else if (n > table->head_rows) {
@@ -80,7 +80,7 @@ void figures_put_sheet(const struct figures_page *page, const struct paper_sheet
     html_table_end(html);
     html_write(html, "</div>");
     size_t mark = html_mark(html);
-    for (const struct paper_block *block = sheet->first; block != NULL; block = block->next) {
+    for (const struct paper_block *block = sheet->first; block != nullptr; block = block->next) {
         if (block->kind == BLOCK_NOTE) {
             html_write(html, "<p class=\"small\">%s</p>", block->words[0]);
         }

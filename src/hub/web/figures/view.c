@@ -8,16 +8,17 @@ const char *figures_name(const struct figures_page *page, enum key_figure key)
 {
     const struct key_station *station = page->station;
     bool is_part_of_rate = key == KEY_DUE || key == KEY_LATE || key == KEY_DELAYED;
-    const struct figure *own = station != NULL && !is_part_of_rate ? station->figures[key] : NULL;
-    return own != NULL ? text_in(own->name, page->html->lang)
-                       : text_get(page->html->lang, key_name(key));
+    const struct figure *own =
+        station != nullptr && !is_part_of_rate ? station->figures[key] : nullptr;
+    return own != nullptr ? text_in(own->name, page->html->lang)
+                          : text_get(page->html->lang, key_name(key));
 }
 
 const char *figures_number(const struct figures_page *page, const struct key_sums *sums,
                            enum key_figure key)
 {
     struct arena *arena = page->html->arena;
-    struct amount amount = key_amount(NULL, sums, key);
+    struct amount amount = key_amount(nullptr, sums, key);
     return arena_printf(arena, "%s%s", key_number(key, amount, arena),
                         amount.is_supplemented ? "*" : "");
 }
@@ -56,9 +57,9 @@ const char *figures_ledger_link(const struct figures_page *page, const char *sta
 const char *figures_detail_link(const struct figures_page *page, enum key_figure key)
 {
     struct arena *arena = page->html->arena;
-    if (!page->has_links || page->station == NULL || page->station->figures[key] == NULL ||
+    if (!page->has_links || page->station == nullptr || page->station->figures[key] == nullptr ||
         months_is_week(page->months)) {
-        return NULL;
+        return nullptr;
     }
     return figures_ledger_link(page, page->station->id,
                                arena_printf(arena, "figures/%s/one/%s/" STEP_ALL,

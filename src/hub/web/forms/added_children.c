@@ -18,7 +18,8 @@
 
 #define FIELD "child.%d"
 
-enum { PARTY_MOST = 50 /* the largest party_max */, CHILD_NAME_SIZE = 4 * PHONE_IN_NAME_MOST + 1 };
+constexpr int PARTY_MOST = 50 /* the largest party_max */,
+              CHILD_NAME_SIZE = 4 * PHONE_IN_NAME_MOST + 1;
 
 struct added_children {
     struct job_addition addition; /* first, so that one leads to the other */
@@ -58,14 +59,14 @@ static void store_name(struct counter_job *job, struct store *store, size_t inde
 {
     const struct added_children *added = (const struct added_children *)job->addition;
     const struct env *env = job->counter->env;
-    SCOPED_SECRET_BUF personal = {0};
+    SCOPED_SECRET_BUF personal = {};
     struct envelope envelope;
     struct verdict verdict = {.code = VERDICT_REFUSED};
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     buf_puts(&personal, "{\"name\":");
     buf_put_json(&personal, added->names[index]);
     buf_putc(&personal, '}');
-    enum status status = envelope_seal(store, env, NULL, &personal, "", &box, &envelope);
+    enum status status = envelope_seal(store, env, nullptr, &personal, "", &box, &envelope);
     envelope.erase_days = NAMED_KEPT_DAYS;
     envelope.has_contact = collect_find_contact(store, job->ticket, envelope.contact);
     if (status == OK) {
@@ -120,14 +121,14 @@ static bool read_names(struct turn *turn, const json_t *guest, int64_t seats,
         utf8_tidy_typed(name);
         is_good = name[0] != '\0' && utf8_count(name) <= PHONE_IN_NAME_MOST &&
                   str_copy(added->names[added->n], CHILD_NAME_SIZE, name);
-        if (is_good && json_object_get(known, name) != NULL) {
+        if (is_good && json_object_get(known, name) != nullptr) {
             is_good = json_object_size(known) >= (size_t)nth;
         } else if (is_good) {
             char change[2 * OP_ID_SIZE + 1];
             hex_encode(turn->job->op.bytes, OP_ID_SIZE, change);
             stead_make_ids(turn->store, turn->counter->env, OP_ENTRUST,
                            arena_printf(turn->arena, "yizhan counter child 1 %s %d", change, nth),
-                           &added->ops[added->n++], NULL);
+                           &added->ops[added->n++], nullptr);
             json_object_set_new(known, name, json_true());
         }
     }

@@ -18,7 +18,7 @@ bool changed_merge(const char *form, json_t *sent, const json_t *current, struct
     size_t size = strlen(form) + 1;
     char *text = arena_alloc(arena, size);
     (void)form_take(form, CHANGED_SEEN, text, size);
-    json_auto_t *seen = json_loads(text, 0, NULL);
+    json_auto_t *seen = json_loads(text, 0, nullptr);
     struct merge merge = {
         .rule = MERGE_PREVAIL, .is_for_editor = true, .has_clash = !json_is_object(seen)};
     if (!merge.has_clash) {

@@ -5,8 +5,6 @@
 #ifndef HUB_WEB_FORMS_CHANGED_H
 #define HUB_WEB_FORMS_CHANGED_H
 
-#include <stdbool.h>
-
 #include <jansson.h>
 
 #include "base/arena.h"

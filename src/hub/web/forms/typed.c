@@ -6,7 +6,7 @@
 #include "core/crypto/cookie.h"
 
 /* The text is padded to a multiple of this, so a name and a phone number look alike. */
-enum { PADDED_TO = 32 };
+constexpr int PADDED_TO = 32;
 
 /* It differs from the cookie itself, so that a stored login cannot be passed off as a search. */
 static const char *make_secret(const struct turn *turn)
@@ -18,7 +18,7 @@ const char *typed_encrypt(const struct turn *turn, const char *typed)
 {
     size_t len = strlen(typed), padded = (len / PADDED_TO + 1) * PADDED_TO;
     if (len > TYPED_BYTES_MAX) {
-        return NULL;
+        return nullptr;
     }
     char *plain = arena_alloc(turn->arena, padded);
     unsigned char *box = arena_alloc(turn->arena, padded + COOKIE_BOX_EXTRA);
@@ -37,5 +37,5 @@ const char *typed_decrypt(const struct turn *turn, const char *hex)
     bool is_open =
         len > COOKIE_BOX_EXTRA && hex_decode(hex, box, len) &&
         cookie_decrypt(turn->counter->keys, make_secret(turn), box, plain, len - COOKIE_BOX_EXTRA);
-    return is_open ? plain : NULL;
+    return is_open ? plain : nullptr;
 }

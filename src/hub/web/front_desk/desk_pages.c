@@ -34,8 +34,8 @@ enum counter_next counter_show_guests(struct turn *turn)
         (void)str_copy(at_desk.member.station, sizeof at_desk.member.station, turn_station(turn));
     }
     json_auto_t *guests = counter_ask_desk(&at_desk, "guests", "", find);
-    json_auto_t *there = find[0] == '\0' ? counter_ask_desk(&at_desk, "there", "", "") : NULL;
-    frame_begin(turn, &html, NULL, "front");
+    json_auto_t *there = find[0] == '\0' ? counter_ask_desk(&at_desk, "there", "", "") : nullptr;
+    frame_begin(turn, &html, nullptr, "front");
     page_guests(&html, turn->session, guests, find, there, at_desk.member.station,
                 turn_query(turn, "added"));
     return frame_end(turn, &html);
@@ -50,12 +50,12 @@ enum counter_next counter_show_slip(struct turn *turn)
     }
     json_auto_t *guest = counter_ask_desk(turn, "guest", ticket, "");
     bool is_withheld = row_int(json_object_get(guest, "guest"), "is_withheld") != 0;
-    json_auto_t *slip = is_withheld ? NULL : counter_ask_desk(turn, "slip", ticket, "");
+    json_auto_t *slip = is_withheld ? nullptr : counter_ask_desk(turn, "slip", ticket, "");
     json_auto_t *held = counter_ask_desk(turn, "held", ticket, "");
     struct slip_answers answers = {.guest = json_object_get(guest, "guest"),
                                    .slip = json_object_get(slip, "slip"),
                                    .held = json_object_get(held, "held")};
-    frame_begin(turn, &html, NULL, "front column at-slip");
+    frame_begin(turn, &html, nullptr, "front column at-slip");
     page_slip(&html, turn->session, &turn->member, &answers, ticket);
     return frame_end(turn, &html);
 }
@@ -78,11 +78,11 @@ enum counter_next counter_show_scan(struct turn *turn)
         return turn_go(turn, "/guests/found");
     }
     const char *lang = turn_query(turn, "lang");
-    turn->answer->cookie = NULL;
+    turn->answer->cookie = nullptr;
     counter_redirect(turn->answer,
                      arena_printf(turn->arena, "/T/%s?own=1%s",
                                   url_encode(turn->arena, turn->rest, "."),
-                                  lang != NULL && str_equal(lang, "en") ? "&lang=en" : ""));
+                                  lang != nullptr && str_equal(lang, "en") ? "&lang=en" : ""));
     return COUNTER_ANSWERS;
 }
 
@@ -93,7 +93,7 @@ static enum counter_next show_answer(struct turn *turn, const char *question,
 {
     struct html html;
     json_auto_t *answer = counter_ask_desk(turn, question, "", "all");
-    frame_begin(turn, &html, NULL, "front column");
+    frame_begin(turn, &html, nullptr, "front column");
     put(&html, turn->session, answer);
     return frame_end(turn, &html);
 }
@@ -107,7 +107,7 @@ enum counter_next counter_show_receipts(struct turn *turn)
 {
     struct html html;
     json_auto_t *answer = counter_ask_desk(turn, "receipts", "", turn->rest);
-    frame_begin(turn, &html, NULL, "front column");
+    frame_begin(turn, &html, nullptr, "front column");
     if (!page_receipts(&html, answer)) {
         html_begin_head(&html, text_get(turn->lang, MSG_COUNTER_BAD_ADDRESS));
         html_write(&html, "</div>\n");

@@ -32,7 +32,7 @@ static const char *describe(const struct html *html, const struct phone_change *
 
 void page_put_phone_changes(struct html *html, const char *ticket)
 {
-    struct phone_change *changes = NULL;
+    struct phone_change *changes = nullptr;
     size_t n = by_phone_list_changes(html->store, ticket, html->arena, &changes);
     if (n == 0) {
         return;

@@ -9,12 +9,12 @@
 /* Returns the index for an empty name, and NULL for an unknown one. */
 static const struct counter_guide_page *find_page(const char *name)
 {
-    for (const struct counter_guide_page *page = counter_guide + 1; page->name != NULL; page++) {
+    for (const struct counter_guide_page *page = counter_guide + 1; page->name != nullptr; page++) {
         if (str_equal(page->name, name)) {
             return page;
         }
     }
-    return name[0] == '\0' ? counter_guide : NULL;
+    return name[0] == '\0' ? counter_guide : nullptr;
 }
 
 static void put_head(const struct turn *turn, struct html *html, const char *title)
@@ -44,7 +44,7 @@ enum counter_next guide_show(struct turn *turn)
 {
     bool is_whole = str_equal(turn->rest, "all");
     const struct counter_guide_page *page = find_page(is_whole ? "" : turn->rest);
-    if (page == NULL) {
+    if (page == nullptr) {
         counter_refuse(turn, 404, MSG_COUNTER_BAD_ADDRESS);
         return COUNTER_ANSWERS;
     }
@@ -54,11 +54,11 @@ enum counter_next guide_show(struct turn *turn)
     put_head(turn, &html, title);
     html_write(&html, "<div class=\"stack\" lang=\"zh-CN\">");
     if (is_whole) {
-        for (page = counter_guide + 1; page->name != NULL; page++) {
+        for (page = counter_guide + 1; page->name != nullptr; page++) {
             put_page(&html, page, page->title);
         }
     } else {
-        put_page(&html, page, NULL);
+        put_page(&html, page, nullptr);
     }
     html_write(&html, "</div>\n");
     return frame_end(turn, &html);

@@ -8,7 +8,7 @@
 #include "hub/form/form.h"
 #include "hub/web/health/findings.h"
 
-enum { FORBIDDEN = 403, CONFLICT = 409, UNAVAILABLE = 503 };
+constexpr int FORBIDDEN = 403, CONFLICT = 409, UNAVAILABLE = 503;
 
 /* job->said has the op's body as admin_submit takes it. */
 static void submit(struct counter_job *job, struct store *store)
@@ -18,7 +18,7 @@ static void submit(struct counter_job *job, struct store *store)
         job->status = ERR_AUTH;
         return;
     }
-    struct buf body = {0};
+    struct buf body = {};
     buf_puts(&body, job->said.data);
     job->status = admin_submit(store, by, job->kind, &body);
 }
@@ -42,11 +42,11 @@ static const struct health_finding *find_warning(const struct turn *turn, const 
     struct health health = findings_judge(turn, &html, HEALTH_OF_ALL);
     for (size_t i = 0; i < health.n; i++) {
         const char *present = dismissal_make_key(&health.findings[i], turn->arena);
-        if (present != NULL && str_equal(present, key)) {
+        if (present != nullptr && str_equal(present, key)) {
             return &health.findings[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 enum counter_next findings_take_dismissal(struct turn *turn)
@@ -59,7 +59,7 @@ enum counter_next findings_take_dismissal(struct turn *turn)
     const char *key = form_take_pasted(turn->request->form, "warning", false, turn->arena);
     const char *move = form_take_pasted(turn->request->form, "move", false, turn->arena);
     const struct health_finding *warning = find_warning(turn, key);
-    if (warning == NULL || !(str_equal(move, "dismiss") || str_equal(move, "restore"))) {
+    if (warning == nullptr || !(str_equal(move, "dismiss") || str_equal(move, "restore"))) {
         counter_refuse(turn, CONFLICT, MSG_WARNING_CHANGED);
         return COUNTER_ANSWERS;
     }

@@ -13,12 +13,12 @@
 #include "hub/web/administration/administration.h"
 
 /* More warnings than this are folded away. */
-enum { WARNINGS_OPEN_MAX = 2 };
+constexpr int WARNINGS_OPEN_MAX = 2;
 
 /* A hub may have no such manager, and only the technician can then appoint one. */
 static const char *name_who_may_download(const struct turn *turn, const struct html *html)
 {
-    struct member *all = NULL;
+    struct member *all = nullptr;
     size_t accounts = member_list_all(turn->store, "", html->arena, &all), n = 0;
     const char **names = arena_array(html->arena, accounts, sizeof *names);
     for (size_t i = 0; i < accounts; i++) {
@@ -46,11 +46,11 @@ struct health findings_judge(const struct turn *turn, const struct html *html, u
     bool may_download = admin_may_download(turn->store, &turn->member);
     for (size_t i = 0; i < health.n; i++) {
         struct health_finding *one = &health.findings[i];
-        if (one->page != NULL && !may_download) {
+        if (one->page != nullptr && !may_download) {
             one->remedy.in[html->lang] = name_who_may_download(turn, html);
         }
         if (!may_download || turn->session->phone[0] != '\0') {
-            one->page = NULL;
+            one->page = nullptr;
         }
     }
     return health;
@@ -60,8 +60,8 @@ static bool needs_command(const struct health_finding *finding)
 {
     static const char *const commands[] = {"ctl ", "apt ", " --", ".md", "postgresql-client"};
     const char *english = finding->remedy.in[LANG_EN];
-    for (size_t i = 0; english != NULL && i < sizeof commands / sizeof commands[0]; i++) {
-        if (strstr(english, commands[i]) != NULL) {
+    for (size_t i = 0; english != nullptr && i < sizeof commands / sizeof commands[0]; i++) {
+        if (strstr(english, commands[i]) != nullptr) {
             return true;
         }
     }
@@ -79,9 +79,10 @@ const char *findings_remedy(const struct html *html, const struct health_finding
 
 static struct markup format_reason(struct html *html, const struct health_finding *one)
 {
-    return one->reason == NULL ? MARKUP("")
-                               : html_format(html, "<small>%s <span lang=\"en\">%s</span></small>",
-                                             html_say(html, MSG_HEALTH_REASON), one->reason);
+    return one->reason == nullptr
+               ? MARKUP("")
+               : html_format(html, "<small>%s <span lang=\"en\">%s</span></small>",
+                             html_say(html, MSG_HEALTH_REASON), one->reason);
 }
 
 void findings_put_banners(struct html *html, const struct health *health)
@@ -94,9 +95,9 @@ void findings_put_banners(struct html *html, const struct health *health)
             struct markup words = html_format(
                 html, "<span data-check=\"%s\"><b>%s</b> %s%s%s</span>",
                 health_check_id(one->check),
-                (one->reason != NULL ? one->what : one->says).in[html->lang],
+                (one->reason != nullptr ? one->what : one->says).in[html->lang],
                 one->stops_service ? html_say(html, MSG_HEALTH_CALL_TECHNICIAN) : remedy,
-                html_some(html, " <small>%s</small>", has_details ? remedy : NULL),
+                html_some(html, " <small>%s</small>", has_details ? remedy : nullptr),
                 html_some(html, " %s", format_reason(html, one)));
             html_notice_box(html, (struct web_notice){one->level == HEALTH_PROBLEM ? "bad" : "warn",
                                                       .content = words});
@@ -148,7 +149,7 @@ static struct markup format_row(struct html *html, const struct health_finding *
 {
     const char *remedy = findings_remedy(html, one);
     if (is_passed_on && one->check != HEALTH_CHANNEL && needs_command(one)) {
-        remedy = NULL;
+        remedy = nullptr;
     }
     bool is_problem = one->level == HEALTH_PROBLEM;
     return html_format(html,
@@ -157,7 +158,7 @@ static struct markup format_row(struct html *html, const struct health_finding *
                        health_check_id(one->check),
                        markup_icon_as(html, is_problem ? "mark-red" : "mark-yellow",
                                       is_problem ? "i red" : "i yellow"),
-                       (one->reason != NULL ? one->what : one->says).in[html->lang], remedy,
+                       (one->reason != nullptr ? one->what : one->says).in[html->lang], remedy,
                        format_reason(html, one), button);
 }
 
@@ -185,7 +186,7 @@ static bool lists_problem(const struct health *health, bool is_today)
 static struct piles sort_findings(struct html *html, const struct health *health, bool is_today)
 {
     struct piles piles = {.has_problem_above = false};
-    json_auto_t *dismissals = NULL;
+    json_auto_t *dismissals = nullptr;
     bool is_passed_on = lists_problem(health, is_today);
     for (size_t i = 0; i < health->n; i++) {
         const struct health_finding *one = &health->findings[i];
@@ -195,18 +196,18 @@ static struct piles sort_findings(struct html *html, const struct health *health
         if (one->level == HEALTH_GOOD || one->check == HEALTH_KIOSK || is_above) {
             continue;
         }
-        const char *key = is_today ? dismissal_make_key(one, html->arena) : NULL;
+        const char *key = is_today ? dismissal_make_key(one, html->arena) : nullptr;
         enum pile pile = is_problem ? PILE_PROBLEMS : PILE_WARNINGS;
         struct markup button =
-            one->page == NULL
+            one->page == nullptr
                 ? MARKUP("")
                 : markup_button(
                       html, (struct web_button){
                                 html_say(html, MSG_BACKUP_OPEN), .classes = "little",
                                 .href = arena_printf(html->arena, COUNTER_ROOT "%s", one->page)});
-        if (key != NULL) {
-            dismissals = dismissals != NULL ? dismissals : dismissal_read_all(html->store);
-            if (json_object_get(json_object_get(dismissals, key), health->station) != NULL) {
+        if (key != nullptr) {
+            dismissals = dismissals != nullptr ? dismissals : dismissal_read_all(html->store);
+            if (json_object_get(json_object_get(dismissals, key), health->station) != nullptr) {
                 pile = PILE_DISMISSED;
             }
             button = format_button(html, key, pile == PILE_DISMISSED);
@@ -247,15 +248,15 @@ void findings_put_card(const struct turn *turn, struct html *html, const struct 
     }
     bool has_verdict = verdict != MSG_HEALTH_NO_PROBLEM || piles.n[PILE_WARNINGS] == 0;
     struct markup beside = html_some(html, "<span class=\"small end\">%s</span>",
-                                     has_verdict ? html_say(html, verdict) : NULL);
+                                     has_verdict ? html_say(html, verdict) : nullptr);
     html_card_begin(html, (struct web_card){html_say(html, MSG_HEALTH_TITLE), "health",
                                             .beside = beside, .is_live = is_live});
     struct markup open = html_format(html, "%s%s", piles.rows[PILE_PROBLEMS],
                                      are_open ? piles.rows[PILE_WARNINGS] : MARKUP(""));
     html_write(html, "%s", html_some(html, "<ul class=\"rows\">\n%s</ul>", open));
     if (!are_open) {
-        put_folded(html, "fold", html_say(html, MSG_HEALTH_WARNINGS, piles.n[PILE_WARNINGS]), NULL,
-                   piles.rows[PILE_WARNINGS]);
+        put_folded(html, "fold", html_say(html, MSG_HEALTH_WARNINGS, piles.n[PILE_WARNINGS]),
+                   nullptr, piles.rows[PILE_WARNINGS]);
     }
     put_folded(html, "fold dismissed",
                html_say(html, MSG_WARNING_DISMISSED_N, piles.n[PILE_DISMISSED]),

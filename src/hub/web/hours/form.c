@@ -17,7 +17,7 @@
 #define NIGHT "f.night"
 #define PHONE "f.night_phone"
 
-enum { BAR_WIDTH = 240 };
+constexpr int BAR_WIDTH = 240;
 
 static const char *name_field(struct arena *arena, int row, enum opening_kind kind)
 {
@@ -67,7 +67,7 @@ bool hours_form_read(struct hours_form *form, const char *fields, enum lang lang
             struct hours_field *field = &form->days[row][kind];
             field->typed = form_take_pasted(fields, name_field(arena, row, kind), false, arena);
             field->problem = spans_read(field->typed, lang, &form->week.days[row][kind]);
-            form->is_week_read = form->is_week_read && field->problem == NULL;
+            form->is_week_read = form->is_week_read && field->problem == nullptr;
         }
     }
     if (form->is_week_read && !opening_has_any(&form->week, OPENING_OPEN)) {
@@ -75,7 +75,7 @@ bool hours_form_read(struct hours_form *form, const char *fields, enum lang lang
         form->is_week_read = false;
     }
     read_phone(form, fields, lang, arena);
-    return form->is_week_read && form->phone.problem == NULL;
+    return form->is_week_read && form->phone.problem == nullptr;
 }
 
 /* ---- drawing ---- */
@@ -103,7 +103,7 @@ static void put_field(struct html *html, const struct hours_form *form, int row,
                " aria-describedby=\"%s.error\"%a%a>",
                name, field->typed, opening_say_row(html->lang, row), say_kind(html, kind),
                html_say(html, if_empty), name,
-               html_attribute(html, "aria-invalid", field->problem != NULL ? "true" : NULL),
+               html_attribute(html, "aria-invalid", field->problem != nullptr ? "true" : nullptr),
                html_flag(takes_focus, "autofocus"));
     html_write(html, "<p class=\"error\" id=\"%s.error\">%s</p></td>", name, field->problem);
 }
@@ -129,7 +129,7 @@ static void put_bar(struct html *html, const struct opening_week *week, int row)
 
 static void put_table(struct html *html, const struct hours_form *form)
 {
-    enum { DAY_HOURS = 24, MARK_HOURS = 6 };
+    constexpr int DAY_HOURS = 24, MARK_HOURS = 6;
     bool has_focus = false;
     size_t mark = html_mark(html);
     for (enum opening_kind kind = 0; kind < OPENING_KINDS; kind++) {
@@ -150,7 +150,7 @@ static void put_table(struct html *html, const struct hours_form *form)
     for (int row = 0; row < OPENING_ROWS; row++) {
         html_write(html, "<tr><th scope=\"row\">%s</th>", opening_say_row(html->lang, row));
         for (enum opening_kind kind = 0; kind < OPENING_KINDS; kind++) {
-            bool has_problem = form->days[row][kind].problem != NULL;
+            bool has_problem = form->days[row][kind].problem != nullptr;
             put_field(html, form, row, kind, has_problem && !has_focus);
             has_focus = has_focus || has_problem;
         }
@@ -167,7 +167,7 @@ static void put_table(struct html *html, const struct hours_form *form)
 
 static void put_night(struct html *html, const struct hours_form *form)
 {
-    bool takes_focus = form->is_week_read && form->phone.problem != NULL;
+    bool takes_focus = form->is_week_read && form->phone.problem != nullptr;
     html_write(
         html,
         "<div class=\"body night-phone\"><fieldset><legend><b>%s</b></legend><div class=\"choices\">",

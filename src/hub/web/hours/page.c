@@ -15,7 +15,7 @@
 #include "hub/web/forms/changed.h"
 #include "hub/web/frame.h"
 
-enum { FORBIDDEN = 403 };
+constexpr int FORBIDDEN = 403;
 
 struct visit {
     struct editor_place place;
@@ -30,7 +30,7 @@ static struct opening_week read_desk(const json_t *station)
 {
     const json_t *desk = json_object_get(station, "desk");
     struct opening_week week = {.has_shifted_as_monday = true};
-    struct opening_day day = {0};
+    struct opening_day day = {};
     day.n = clock_parse(json_word(desk, "opens"), &day.spans[0].from_s) &&
             clock_parse(json_word(desk, "closes"), &day.spans[0].until_s);
     for (int row = MONDAY; row <= FRIDAY; row++) {
@@ -70,9 +70,9 @@ static bool read_form(const struct visit *visit, const char *fields, struct hour
     (void)hours_form_read(form, fields, turn->lang, turn->arena);
     if (form->has_night_phone && known[0] != '\0' && str_equal(form->phone.typed, known)) {
         form->night_phone = form->phone.typed;
-        form->phone.problem = NULL;
+        form->phone.problem = nullptr;
     }
-    return form->is_week_read && form->phone.problem == NULL;
+    return form->is_week_read && form->phone.problem == nullptr;
 }
 
 /* Returns the fields of a form that is opened now. The caller owns them. */
@@ -113,7 +113,7 @@ static json_t *make_content(const struct visit *visit, const struct hours_form *
     const struct sitting *sitting = visit->place.sitting;
     json_t *content = json_copy((json_t *)objects_content(sitting->studio));
     json_auto_t *week = week_make_json(&form->week);
-    json_auto_t *phone = form->has_night_phone ? json_string(form->night_phone) : NULL;
+    json_auto_t *phone = form->has_night_phone ? json_string(form->night_phone) : nullptr;
     (void)copy_set(content, &(struct thing){"station", sitting->station, "", "week"}, week);
     (void)copy_set(content, &(struct thing){"station", sitting->station, "", "night_phone"}, phone);
     return content;

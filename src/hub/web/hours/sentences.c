@@ -9,7 +9,7 @@
 #include "core/i18n/opening_words.h"
 #include "hub/html/components.h"
 
-enum { WEEK_S = 7 * DAY_S, STEP_S = 30 * MINUTE_S, FIRST_S = 11 * HOUR_S };
+constexpr int WEEK_S = 7 * DAY_S, STEP_S = 30 * MINUTE_S, FIRST_S = 11 * HOUR_S;
 
 /* A week without holidays and without a rota. */
 struct example {
@@ -53,7 +53,7 @@ static void put_quote(struct html *html, const char *when, const char *title, co
 /* This is only a warning, because a night watch may sit behind a locked door. */
 static void warn_of_shut_door(struct html *html, const struct opening_week *week)
 {
-    const char *days[OPENING_ROWS] = {0};
+    const char *days[OPENING_ROWS] = {};
     size_t n = 0;
     for (int row = 0; row < OPENING_ROWS; row++) {
         const struct opening_day *staffed = &week->days[row][OPENING_STAFFED];
@@ -93,7 +93,7 @@ void hours_put_sentences(struct html *html, const struct opening_week *week,
         put_quote(html,
                   html_say(html, MSG_HOURS_ON_PRESS, say_time(html, staffed),
                            html_say(html, MSG_NAV_CALL)),
-                  html_say(html, MSG_CALL_STAFFED), NULL);
+                  html_say(html, MSG_CALL_STAFFED), nullptr);
     }
     if (empty != 0) {
         instant back =
@@ -102,7 +102,8 @@ void hours_put_sentences(struct html *html, const struct opening_week *week,
             html,
             html_say(html, MSG_HOURS_ON_PRESS, say_time(html, empty), html_say(html, MSG_NAV_CALL)),
             html_say(html, MSG_CALL_EMPTY),
-            back != 0 ? html_say(html, MSG_CALL_EMPTY_UNTIL, say_later(html, back, empty)) : NULL);
+            back != 0 ? html_say(html, MSG_CALL_EMPTY_UNTIL, say_later(html, back, empty))
+                      : nullptr);
     }
     instant left = empty != 0 ? empty : example.start;
     instant due_at = catalogue_due(&example.catalogue, &example.station, &one_day, left);
@@ -111,7 +112,7 @@ void hours_put_sentences(struct html *html, const struct opening_week *week,
                                 html_say(html, MSG_HOURS_ON_MESSAGE, say_time(html, left)), left,
                                 html->arena),
               html_say(html, MSG_HOURS_REPLY_BY, say_later(html, due_at, left)),
-              opening_has_any(week, OPENING_STAFFED) ? NULL
+              opening_has_any(week, OPENING_STAFFED) ? nullptr
                                                      : html_say(html, MSG_HOURS_NEEDS_CHANNEL));
     if (empty != 0) {
         bool has_phone = night_phone[0] != '\0';

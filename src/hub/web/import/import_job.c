@@ -18,7 +18,7 @@ struct import_job {
 /* Only what was previewed is imported. */
 enum counter_next import_job_read(struct counter_job *job, struct store *reader)
 {
-    if (job->import == NULL) {
+    if (job->import == nullptr) {
         struct import_job *import = job->import = xalloc(sizeof *import);
         struct import_request request = {reader,           job->counter->keys, &job->member,
                                          job->origin,      job->lang,          job->personal.data,
@@ -63,10 +63,10 @@ static struct ledger_outcome outcome_of(const struct counter_job *job, bool is_s
 void import_job_finish(struct counter_job *job, bool is_stored, struct arena *arena,
                        struct counter_answer *answer)
 {
-    struct import_job *import = job->import != NULL ? job->import : xalloc(sizeof *import);
+    struct import_job *import = job->import != nullptr ? job->import : xalloc(sizeof *import);
     const struct import_writer *writer = &import->writer;
     bool has_ended = is_stored && job->status == OK && writer->is_finished;
-    struct session *session = NULL;
+    struct session *session = nullptr;
     if (has_ended ? writer->skipped > 0 : writer->slices > 1) {
         counter_redirect(answer,
                          ledger_link(arena, arena_printf(arena, IMPORTS_PATH "/%s", writer->id)));
@@ -80,5 +80,5 @@ void import_job_finish(struct counter_job *job, bool is_stored, struct arena *ar
     arena_wipe(&import->arena);
     arena_fini(&import->arena);
     free(import);
-    job->import = NULL;
+    job->import = nullptr;
 }

@@ -14,7 +14,7 @@
 #include "hub/web/import/import_job.h"
 #include "hub/web/page_studio.h"
 
-enum { IMPORT_ROWS_SHOWN = 100 };
+constexpr int IMPORT_ROWS_SHOWN = 100;
 
 static const char *take_word(const struct turn *turn, const char *name)
 {
@@ -50,19 +50,19 @@ static void show_import(struct turn *turn, const struct ledger_page *page,
     struct studio_view view = {.root = COUNTER_LEDGER, .path = PEOPLE_IMPORT_PATH};
     const char *name = text_in(
         catalogue_find_station(store_catalogue(turn->store), page->station)->name, turn->lang);
-    bool is_due = plan != NULL && import_is_due(plan);
+    bool is_due = plan != nullptr && import_is_due(plan);
     counter_begin_page(turn, &html);
     html_write(&html, "<main id=\"main\" class=\"studio ledger\">\n");
     page_put_top(&html, ledger_link(turn->arena, page->up), text_get(turn->lang, MSG_IMPORT_TITLE),
                  name);
     html_write(&html, "</div>\n");
-    if (plan != NULL) {
+    if (plan != nullptr) {
         view.outline = import_outline(plan, turn->lang, most, turn->arena);
     } else {
         view.outline = import_help(turn->store, turn->lang, turn->arena);
     }
     parts_put(&html, &view, 1U << OUTLINE_NOTE);
-    if (plan == NULL) {
+    if (plan == nullptr) {
         html_write(&html, "<p class=\"hint\">%s</p>", html_say(&html, MSG_IMPORT_RULES));
     }
     if (is_due) { /* The clerk comes to the doubtful rows before the button that imports them. */
@@ -78,11 +78,11 @@ static void show_import(struct turn *turn, const struct ledger_page *page,
                    SPREADSHEET_FILE_MAX, html_say(&html, MSG_IMPORT_TOO_LARGE),
                    html_say(&html, MSG_IMPORT_FILE), html_say(&html, MSG_IMPORT_FILE));
     }
-    part_end_form(&html, NULL, is_due ? MSG_IMPORT_CONFIRM : MSG_IMPORT_PREVIEW);
+    part_end_form(&html, nullptr, is_due ? MSG_IMPORT_CONFIRM : MSG_IMPORT_PREVIEW);
     if (!is_due) {
         parts_put(&html, &view, ~(1U << OUTLINE_NOTE));
     }
-    if (plan != NULL && import_hides_rows(plan, most)) {
+    if (plan != nullptr && import_hides_rows(plan, most)) {
         begin_upload(&html, page);
         html_hidden(&html, "rows", "all");
         html_write(&html, "<button class=\"chip\">%s</button></form>\n",
@@ -96,7 +96,7 @@ void counter_import_show(struct turn *turn)
 {
     struct ledger_page page;
     if (find_page(turn, turn->request->path + strlen(COUNTER_LEDGER "/"), &page)) {
-        show_import(turn, &page, NULL, 0);
+        show_import(turn, &page, nullptr, 0);
     } else {
         ledger_show(turn);
     }
@@ -106,7 +106,7 @@ void counter_import_show(struct turn *turn)
 static void preview(struct turn *turn, const struct ledger_page *page, size_t most)
 {
     struct buf *table = &turn->session->table;
-    struct arena arena = {0};
+    struct arena arena = {};
     struct import_plan plan =
         import_plan(&(struct import_request){turn->store, turn->counter->keys, &turn->member,
                                              page->station, turn->lang, table->data, table->len},
@@ -126,11 +126,11 @@ static void preview(struct turn *turn, const struct ledger_page *page, size_t mo
 enum counter_next counter_import_take(struct turn *turn)
 {
     struct counter_job *job = turn->job;
-    struct ledger_page page = {0};
+    struct ledger_page page = {};
     (void)str_copy(turn->station, sizeof turn->station, take_word(turn, "station"));
     bool may = find_page(turn, take_word(turn, "at"), &page);
     struct upload file = upload_field(turn->request->form, turn->request->form_len, "table");
-    if (may && file.data != NULL) {
+    if (may && file.data != nullptr) {
         buf_wipe(&turn->session->table);
         buf_append(&turn->session->table, file.data, file.len);
         preview(turn, &page, IMPORT_ROWS_SHOWN);
@@ -148,7 +148,7 @@ enum counter_next counter_import_take(struct turn *turn)
     job->is_import = true;
     job->member = turn->member;
     job->personal = turn->session->table;
-    turn->session->table = (struct buf){0};
+    turn->session->table = (struct buf){};
     buf_puts(&job->said, take_word(turn, "plan"));
     (void)str_copy(job->origin, sizeof job->origin, page.station);
     job->read = import_job_read;

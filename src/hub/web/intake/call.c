@@ -26,16 +26,16 @@ static const char *get_place(const struct turn *turn, const char *name)
 {
     const char *form = turn->request->form;
     const char *value =
-        form != NULL ? form_take_pasted(form, name, false, turn->arena) : turn_query(turn, name);
-    return value != NULL ? value : "";
+        form != nullptr ? form_take_pasted(form, name, false, turn->arena) : turn_query(turn, name);
+    return value != nullptr ? value : "";
 }
 
 static const struct station *find_station(const struct turn *turn, const struct person *caller)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const struct station *callers =
-        turn_chooses_station(turn) ? catalogue_find_station(catalogue, caller->station) : NULL;
-    return callers != NULL ? callers : catalogue_find_station(catalogue, turn_station(turn));
+        turn_chooses_station(turn) ? catalogue_find_station(catalogue, caller->station) : nullptr;
+    return callers != nullptr ? callers : catalogue_find_station(catalogue, turn_station(turn));
 }
 
 bool intake_begin(struct turn *turn, struct intake *out)
@@ -43,11 +43,11 @@ bool intake_begin(struct turn *turn, struct intake *out)
     const struct env *env = turn->counter->env;
     const struct catalogue *catalogue = store_catalogue(turn->store);
     struct person caller;
-    if (catalogue == NULL || !people_find(turn->store, get_place(turn, "resident"), &caller)) {
+    if (catalogue == nullptr || !people_find(turn->store, get_place(turn, "resident"), &caller)) {
         caller = (struct person){.number = 0};
     }
-    const struct station *station = catalogue != NULL ? find_station(turn, &caller) : NULL;
-    if (station == NULL) {
+    const struct station *station = catalogue != nullptr ? find_station(turn, &caller) : nullptr;
+    if (station == nullptr) {
         counter_refuse(turn, 404, MSG_INTAKE_NOT_OFFERED);
         return false;
     }
@@ -88,7 +88,7 @@ static void suggest(struct phone_in *call, const char *name, const char *value)
 static void suggest_home(struct phone_in *call, const struct care_case *caller)
 {
     const struct request_kind *kind = call->kind;
-    for (size_t i = 0; kind != NULL && i < kind->fields_len; i++) {
+    for (size_t i = 0; kind != nullptr && i < kind->fields_len; i++) {
         const struct field *field = &kind->fields[i];
         if (field->kind != FIELD_PLACE || (field->place == PLACE_SPOT && kind->visitors != 0)) {
             continue;
@@ -120,7 +120,7 @@ static void suggest_caller(struct intake *intake)
                         .member = turn->member,
                         .access = &turn->job->access};
     if (resident_open(&desk, intake->staff->resident, turn->lang, turn->arena, &caller) == OK &&
-        caller.care.details != NULL) {
+        caller.care.details != nullptr) {
         suggest(&intake->call, PHONE_IN_NAME, caller.care.details->name);
         suggest(&intake->call, PHONE_IN_PHONE, caller.care.details->phone);
         suggest_home(&intake->call, &caller.care);
@@ -150,9 +150,9 @@ static void carry_note(struct intake *intake)
     struct phone_in *call = &intake->call, note = *call;
     const char *typed = drafts_find(&turn->author, name_draft(turn, INTAKE_NOTE_PATH)).fields;
     const char *line = PHONE_IN_ADDITION;
-    const struct field *from = NULL, *to = NULL;
+    const struct field *from = nullptr, *to = nullptr;
     note.kind = catalogue_find_jot(intake->catalogue, call->station);
-    if (note.kind == NULL || typed == NULL) {
+    if (note.kind == nullptr || typed == nullptr) {
         return;
     }
     for (size_t i = call->kind->fields_len; i-- > 0;) {
@@ -169,7 +169,8 @@ static void carry_note(struct intake *intake)
     for (size_t i = 0; i < sizeof same / sizeof same[0]; i++) {
         carry(call, typed, same[i], same[i]);
     }
-    for (size_t i = 0; from != NULL && to != NULL && i < sizeof parts / sizeof parts[0]; i++) {
+    for (size_t i = 0; from != nullptr && to != nullptr && i < sizeof parts / sizeof parts[0];
+         i++) {
         carry(call, typed, phone_in_name(&note, from, parts[i]), phone_in_name(call, to, parts[i]));
     }
 }
@@ -179,9 +180,9 @@ bool intake_find_stranded(struct intake *intake, const char *path)
     struct turn *turn = intake->staff->turn;
     intake->staff->stranded = drafts_find(&turn->author, name_draft(turn, path));
     if (intake->staff->stranded.saved_at == 0) {
-        intake->staff->stranded.fields = NULL;
+        intake->staff->stranded.fields = nullptr;
     }
-    return intake->staff->stranded.fields != NULL;
+    return intake->staff->stranded.fields != nullptr;
 }
 
 void intake_find_values(struct intake *intake, const char *path)
@@ -191,15 +192,16 @@ void intake_find_values(struct intake *intake, const char *path)
     intake->staff->path = path;
     turn->query = counter_add_query(turn->arena, intake->staff->carried,
                                     arena_printf(turn->arena, "tab=%s", turn->tab));
-    intake->staff->follows_note = call->kind != NULL && get_place(turn, "noted")[0] != '\0';
+    intake->staff->follows_note = call->kind != nullptr && get_place(turn, "noted")[0] != '\0';
     if (intake->staff->follows_note) {
         turn->query = counter_add_query(turn->arena, turn->query, "noted=1");
     }
     intake->staff->draft = draft_for_page(
         &turn->author, name_draft(turn, intake->staff->follows_note ? INTAKE_NOTE_PATH : path),
         arena_printf(turn->arena, "%s%s", path, turn->query),
-        call->kind != NULL ? call->kind->shown : call->series->shown);
-    call->typed = turn->request->form != NULL ? turn->request->form : intake->staff->draft.fields;
+        call->kind != nullptr ? call->kind->shown : call->series->shown);
+    call->typed =
+        turn->request->form != nullptr ? turn->request->form : intake->staff->draft.fields;
     if (call->typed[0] == '\0') {
         suggest(call, PHONE_IN_SESSION, get_place(turn, "session"));
         if (intake->staff->follows_note) {
@@ -219,13 +221,13 @@ static void submit(struct counter_job *job, struct store *store)
     if (job->status == OK) {
         job->status =
             stead_submit(store, job->counter->env, job->kind, &jot->op, jot->ticket, jot->body.data,
-                         jot->box != NULL ? &jot->envelope : NULL, &job->verdict);
+                         jot->box != nullptr ? &jot->envelope : nullptr, &job->verdict);
     }
     /* The request stays filed if the taking is refused, and its page then shows it as waiting. */
     if (job->status == OK && job->verdict.code == VERDICT_ACCEPTED && job->said.len > 0) {
         struct verdict taking;
-        job->status =
-            desk_submit(store, job->counter->env, OP_TAKE, &job->op, job->said.data, NULL, &taking);
+        job->status = desk_submit(store, job->counter->env, OP_TAKE, &job->op, job->said.data,
+                                  nullptr, &taking);
     }
 }
 
@@ -233,7 +235,7 @@ static void submit(struct counter_job *job, struct store *store)
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer)
 {
-    struct session *session = NULL;
+    struct session *session = nullptr;
     enum verdict_code code = job->verdict.code;
     bool has_verdict = is_stored && job->status == OK;
     if (!has_verdict || (code != VERDICT_ACCEPTED && code != VERDICT_WAITING)) {
@@ -255,7 +257,7 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
 bool intake_may_take(const struct intake *intake)
 {
     const struct phone_in *call = &intake->call;
-    return call->kind != NULL && !call->is_finding && call->member != NULL &&
+    return call->kind != nullptr && !call->is_finding && call->member != nullptr &&
            member_may(call->member->role, RIGHT_TAKE,
                       &(struct right_matter){.is_of_station = true,
                                              .is_waiting = true,
@@ -264,7 +266,7 @@ bool intake_may_take(const struct intake *intake)
 
 static void sign_taking(struct turn *turn)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     buf_printf(&body, "{\"ticket\":\"%s\"", turn->job->jot.ticket);
     put_text(&body, "by", turn->member.id);
     buf_putc(&body, '}');
@@ -280,7 +282,7 @@ bool intake_send(struct intake *intake)
         arena_printf(turn->arena, "%s %s", turn->cookie, intake_value(intake, "turn"));
     job->status = phone_in_make(&intake->call, turn->counter->env, turn->counter->costs->phone,
                                 seed, &job->jot);
-    if (intake->call.errors != NULL) {
+    if (intake->call.errors != nullptr) {
         job->status = OK;
         jot_fini(&job->jot);
         return false;

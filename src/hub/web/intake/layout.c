@@ -27,11 +27,11 @@ void intake_begin_page(struct intake *intake, bool is_booking)
         "<div class=\"head\"><h1>%s</h1><nav class=\"tabs\" aria-label=\"%s\">"
         "<a href=\"%s\"%a>%s</a><a href=\"%s\"%a>%s</a><a href=\"%s\"%a>%s</a></nav></div>\n",
         title, title, intake_link(intake, "/new"),
-        html_attribute(html, "aria-current", is_booking || is_finding ? NULL : "true"),
+        html_attribute(html, "aria-current", is_booking || is_finding ? nullptr : "true"),
         html_say(html, MSG_INTAKE_TAB_REQUEST), intake_link(intake, "/new/book"),
-        html_attribute(html, "aria-current", is_booking ? "true" : NULL),
+        html_attribute(html, "aria-current", is_booking ? "true" : nullptr),
         html_say(html, MSG_INTAKE_TAB_BOOKING), intake_link(intake, INTAKE_FOUND_PATH),
-        html_attribute(html, "aria-current", is_finding ? "true" : NULL),
+        html_attribute(html, "aria-current", is_finding ? "true" : nullptr),
         html_say(html, MSG_FINDING_TITLE));
     intake_put_stranded(intake);
 }
@@ -53,9 +53,9 @@ static const char *say_shorter(struct intake *intake)
     struct session_ref ref;
     const char *free_s = turn_query(intake->staff->turn, "free_s");
     int64_t until_s = 0;
-    if (free_s == NULL || !session_id_parse(intake_value(intake, PHONE_IN_SESSION), &ref) ||
+    if (free_s == nullptr || !session_id_parse(intake_value(intake, PHONE_IN_SESSION), &ref) ||
         !str_to_int(free_s, ref.start_s + 1, DAY_S - 1, &until_s)) {
-        return NULL;
+        return nullptr;
     }
     int64_t minutes = (until_s - ref.start_s) / MINUTE_S;
     return html_say(html, MSG_OWN_TIME_ROOM_SHORTER,
@@ -74,23 +74,23 @@ static void take_refusal(struct intake *intake)
                                            {"already_booked", PHONE_IN_PHONE}};
     struct phone_in *call = &intake->call;
     const char *word = turn_query(intake->staff->turn, "refused"), *name = PHONE_IN_WHOLE;
-    if (word == NULL) {
+    if (word == nullptr) {
         return;
     }
-    for (size_t i = 0; call->series != NULL && i < sizeof names / sizeof names[0]; i++) {
+    for (size_t i = 0; call->series != nullptr && i < sizeof names / sizeof names[0]; i++) {
         name = str_equal(word, names[i][0]) ? names[i][1] : name;
     }
     const char *text = say_shorter(intake);
-    text = text != NULL ? text : text_word(call->lang, "intake_refused", word);
+    text = text != nullptr ? text : text_word(call->lang, "intake_refused", word);
     const char *most = turn_query(intake->staff->turn, "limit");
     int64_t limit = 0;
-    if (text == NULL && reason_parse(word) >= 0) {
-        (void)str_to_int(most != NULL ? most : "", 0, INT16_MAX, &limit);
+    if (text == nullptr && reason_parse(word) >= 0) {
+        (void)str_to_int(most != nullptr ? most : "", 0, INT16_MAX, &limit);
         text = losses_say_refusal(&intake->html, (enum reason)reason_parse(word), limit);
     }
     intake->has_booked = reason_parse(word) == REASON_ALREADY_BOOKED && limit <= 1;
     phone_in_complain(call, name,
-                      text != NULL ? text : text_get(call->lang, MSG_COUNTER_NOT_STORED));
+                      text != nullptr ? text : text_get(call->lang, MSG_COUNTER_NOT_STORED));
 }
 
 void intake_begin_form(struct intake *intake, struct text name, struct text line)
@@ -113,9 +113,9 @@ void intake_begin_form(struct intake *intake, struct text name, struct text line
     }
     html_write(html, "<header><h2>%s</h2>%s</header><div class=\"body stack\">\n", name,
                html_some(html, "<span class=\"small\">%s</span>", line));
-    if (intake->call.errors != NULL) {
+    if (intake->call.errors != nullptr) {
         const char *whole = phone_in_find_error(&intake->call, PHONE_IN_WHOLE);
-        html_outcome(html, "bad", whole != NULL ? whole : html_say(html, MSG_INTAKE_NOT_YET));
+        html_outcome(html, "bad", whole != nullptr ? whole : html_say(html, MSG_INTAKE_NOT_YET));
     }
 }
 
@@ -147,7 +147,7 @@ void intake_end_form(struct intake *intake, const struct contact_policy *policy,
         intake_put_name(intake, policy);
     }
     html_write(html, "</div>");
-    if (intake->call.series != NULL) {
+    if (intake->call.series != nullptr) {
         intake_put_sharer(intake);
     }
     intake_put_readers(intake);

@@ -21,14 +21,14 @@ static const char *say_value(const struct intake *intake, const char *name)
     const struct estate *estate =
         str_starts(value, "estate/")
             ? catalogue_find_estate(intake->catalogue, value + strlen("estate/"))
-            : NULL;
-    if (strstr(name, ".h.") != NULL) {
+            : nullptr;
+    if (strstr(name, ".h.") != nullptr) {
         return "";
     }
-    if (estate != NULL) {
+    if (estate != nullptr) {
         return text_in(estate->name, call->lang);
     }
-    if (option != NULL) {
+    if (option != nullptr) {
         return option + strlen(".o.");
     }
     return value;
@@ -38,7 +38,7 @@ void intake_put_stranded(struct intake *intake)
 {
     struct html *html = &intake->html;
     const char *separator = "";
-    if (intake->staff->stranded.fields == NULL) {
+    if (intake->staff->stranded.fields == nullptr) {
         return;
     }
     size_t mark = html_mark(html);
@@ -86,7 +86,7 @@ void intake_put_danger_advice(struct intake *intake)
     }
     size_t mark = html_mark(html);
     html_write(html, "<p>%s</p><p class=\"line\">", html_say(html, MSG_INTAKE_NEVER_URGENT));
-    if (catalogue_find_emergency(catalogue, call->station) != NULL) {
+    if (catalogue_find_emergency(catalogue, call->station) != nullptr) {
         put_link(intake, COUNTER_LEDGER "/alarm", text_get(html->lang, MSG_ALARM_TITLE));
     }
     for (size_t i = 0; i < catalogue->requests_len; i++) {

@@ -28,7 +28,7 @@
 static const char *describe(struct intake *intake, const struct series *series)
 {
     struct html *html = &intake->html;
-    struct session_offer *all = NULL;
+    struct session_offer *all = nullptr;
     if (series->is_room) {
         return text_in(series->line, html->lang);
     }
@@ -77,7 +77,7 @@ enum counter_next intake_show_bookables(struct turn *turn)
     size_t n =
         put_bookables(&intake, MSG_INTAKE_ACTIVITIES, catalogue->series, catalogue->series_len);
     n += put_bookables(&intake, MSG_ROOMS_TITLE, catalogue->rooms, catalogue->rooms_len);
-    html_notice(&intake.html, "", n == 0 ? text_get(turn->lang, MSG_INTAKE_NO_SESSION) : NULL);
+    html_notice(&intake.html, "", n == 0 ? text_get(turn->lang, MSG_INTAKE_NO_SESSION) : nullptr);
     html_write(&intake.html, "</div>");
     return frame_end(turn, &intake.html);
 }
@@ -92,12 +92,12 @@ enum counter_next intake_answer_booking(struct turn *turn)
     }
     const char *path = arena_printf(turn->arena, "/new/book/%s", turn->rest);
     const struct series *series = catalogue_find_bookable(intake.catalogue, turn->rest);
-    if (series == NULL || !phone_in_may_book(&intake.call, series)) {
+    if (series == nullptr || !phone_in_may_book(&intake.call, series)) {
         return intake_answer_withdrawn(&intake, path);
     }
     intake.call.series = series;
     intake_find_values(&intake, path);
-    if (turn->request->form != NULL && intake_send_booking(&intake)) {
+    if (turn->request->form != nullptr && intake_send_booking(&intake)) {
         return COUNTER_CHANGES;
     }
     intake_begin_page(&intake, true);
@@ -116,11 +116,11 @@ static bool find_booking(struct turn *turn, struct ticket_view *out)
 {
     char ticket[TICKET_SIZE];
     struct right_matter matter;
-    SCOPED_BUF json = {0};
+    SCOPED_BUF json = {};
     return number_parse(turn->rest, ticket) &&
            member_matter(turn->store, &turn->member, ticket, &matter) && matter.is_booking &&
            member_may(turn->member.role, RIGHT_JOT, &matter) &&
-           query_ticket_json(turn->store, ticket, &json, NULL) &&
+           query_ticket_json(turn->store, ticket, &json, nullptr) &&
            ticket_view_parse(json.data, turn->arena, out) == OK;
 }
 
@@ -130,12 +130,12 @@ static void put_heading(struct turn *turn, struct html *html, const struct ticke
     size_t n = query_dates(turn->store, view->ticket, dates);
     const char *missed = turn_query(turn, "missed");
     const char *partial = date_tally_say_result(date_tally_count(dates, n, html->now),
-                                                missed != NULL && missed[0] != '\0', html->lang);
+                                                missed != nullptr && missed[0] != '\0', html->lang);
     enum booking_status status =
         booking_status_at(view->state, view->is_offered, view->ends_at, html->now);
     html_write(html, "<h2 class=\"%s\">%s</h2>",
-               partial == NULL && booking_has_place(status) ? "notice good" : "notice warn",
-               partial != NULL ? partial : booking_say_to_staff(html->lang, status));
+               partial == nullptr && booking_has_place(status) ? "notice good" : "notice warn",
+               partial != nullptr ? partial : booking_say_to_staff(html->lang, status));
 }
 
 /* Returns whether the slip has several dates. */
@@ -150,8 +150,9 @@ static bool put_dates(struct html *html, const struct ticket_view *view)
     }
     size_t mark = html_mark(html);
     for (const struct desk_date *date = dates; date < dates + n; date++) {
-        const char *status =
-            booking_has_place(date->status) ? NULL : booking_say_to_staff(html->lang, date->status);
+        const char *status = booking_has_place(date->status)
+                                 ? nullptr
+                                 : booking_say_to_staff(html->lang, date->status);
         html_write(html, "%s%s<br>", intake_say_time(html, date->starts_at, date->ends_at),
                    html_some(html, " · <b>%s</b>", status));
     }
@@ -188,7 +189,8 @@ enum counter_next intake_show_booked(struct turn *turn)
     html_card_begin(html, (struct web_card){.classes = "booked"});
     html_write(html, "<div class=\"body stack\">");
     put_heading(turn, html, &view);
-    if (series != NULL && series->is_confidential && participants_may_read(&turn->member, series) &&
+    if (series != nullptr && series->is_confidential &&
+        participants_may_read(&turn->member, series) &&
         booking_is_double(turn->store, view.ticket)) {
         html_notice(html, "warn", html_say(html, MSG_LIMIT_DOUBLE));
     }
@@ -196,13 +198,13 @@ enum counter_next intake_show_booked(struct turn *turn)
                                     turn_query(turn, "missed"), MSG_TURN_GONE_STAFF);
     html_write(html, "<dl class=\"facts\">");
     html_fact(html, html_say(html, MSG_INTAKE_WHAT),
-              series != NULL ? text_in(series->shown, turn->lang) : NULL);
+              series != nullptr ? text_in(series->shown, turn->lang) : nullptr);
     bool has_dates = put_dates(html, &view);
     html_fact(html, html_say(html, MSG_INTAKE_TURN),
-              view.turn_at != 0 ? text_clock(turn->arena, view.turn_at) : NULL);
+              view.turn_at != 0 ? text_clock(turn->arena, view.turn_at) : nullptr);
     html_fact(html, html_say(html, MSG_INTAKE_RANK),
-              view.rank > 0 ? text_number(turn->arena, view.rank) : NULL);
-    bool is_whole_room = series != NULL && series->is_room && series->bookable.capacity == 1;
+              view.rank > 0 ? text_number(turn->arena, view.rank) : nullptr);
+    bool is_whole_room = series != nullptr && series->is_room && series->bookable.capacity == 1;
     if (view.guests > 0 || !is_whole_room) {
         html_fact(html, html_say(html, MSG_SESSION_PARTY_SHORT),
                   text_number(turn->arena, view.guests > 0 ? view.guests : view.seats));

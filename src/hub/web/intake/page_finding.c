@@ -12,7 +12,7 @@
 
 static bool is_offered(const struct intake *intake, const struct request_kind *kind)
 {
-    return kind != NULL && phone_in_may_file(intake->call.member, intake->call.station, kind) &&
+    return kind != nullptr && phone_in_may_file(intake->call.member, intake->call.station, kind) &&
            finding_fits(intake->catalogue, kind) &&
            (kind->visitors == 0 ||
             !request_kind_has_own_course(intake->catalogue, kind, intake->call.station));
@@ -32,7 +32,7 @@ static void put_kind(struct intake *intake, const struct request_kind *kind)
                           .href = intake_link(
                               intake, arena_printf(html->arena, INTAKE_FOUND_PATH "/%s", kind->id)),
                           .more = html_attribute(html, "aria-current",
-                                                 kind == intake->call.kind ? "true" : NULL)});
+                                                 kind == intake->call.kind ? "true" : nullptr)});
 }
 
 static void put_kinds(struct intake *intake)
@@ -95,14 +95,14 @@ enum counter_next intake_answer_finding(struct turn *turn)
         }
         intake.call.kind = kind;
         intake_find_values(&intake, path);
-        if (turn->request->form != NULL && intake_send(&intake)) {
+        if (turn->request->form != nullptr && intake_send(&intake)) {
             return COUNTER_CHANGES;
         }
     }
     intake_begin_page(&intake, false);
     html_write(&intake.html, "<div class=\"finding\">");
     put_kinds(&intake);
-    if (intake.call.kind != NULL) {
+    if (intake.call.kind != nullptr) {
         put_form(&intake);
     }
     html_write(&intake.html, "</div>");

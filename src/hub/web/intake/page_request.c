@@ -20,7 +20,7 @@ static bool is_listed(const struct intake *intake, const struct request_kind *ki
 {
     return phone_in_may_file(intake->call.member, intake->call.station, kind) &&
            kind != catalogue_find_jot(intake->catalogue, intake->call.station) &&
-           catalogue_wall_answered_by(intake->catalogue, intake->call.station, kind->id) == NULL;
+           catalogue_wall_answered_by(intake->catalogue, intake->call.station, kind->id) == nullptr;
 }
 
 /* Sets the posting that a caller claims. The hub refuses a following without one, but a claim
@@ -31,13 +31,13 @@ static bool choose_posting(struct intake *intake, const struct request_kind *kin
     struct posting posting;
     const struct wall *wall =
         catalogue_wall_answered_by(intake->catalogue, call->station, kind->id);
-    if (id == NULL) {
-        return wall == NULL || !str_equal(wall->follows, kind->id);
+    if (id == nullptr) {
+        return wall == nullptr || !str_equal(wall->follows, kind->id);
     }
     wall = posting_find(call->store, id, call->arena, &posting)
                ? catalogue_find_wall(intake->catalogue, posting.wall)
-               : NULL;
-    if (wall == NULL || !str_equal(wall->answers, kind->id) ||
+               : nullptr;
+    if (wall == nullptr || !str_equal(wall->answers, kind->id) ||
         !str_equal(posting.station, call->station)) {
         return false;
     }
@@ -52,7 +52,7 @@ static void put_kind(struct intake *intake, const struct request_kind *kind)
 {
     struct html *html = &intake->html;
     const char *href = intake_link(intake, arena_printf(html->arena, "/new/request/%s", kind->id));
-    if (intake->call.kind != NULL) {
+    if (intake->call.kind != nullptr) {
         href = counter_add_query(
             html->arena, href,
             arena_printf(html->arena, "tab=%s&noted=1", intake->staff->turn->tab));
@@ -74,10 +74,10 @@ static void put_kinds(struct intake *intake)
         const struct request_kind *kind = &catalogue->requests[i];
         const struct wall *wall =
             catalogue_wall_answered_by(catalogue, intake->call.station, kind->id);
-        if (wall != NULL && wall_is_claimed_by(catalogue, kind->id)) {
+        if (wall != nullptr && wall_is_claimed_by(catalogue, kind->id)) {
             intake_put_row(intake, kind->icon,
                            arena_printf(html->arena, COUNTER_LEDGER "/walls/%s", wall->id),
-                           text_in(kind->name, html->lang), NULL);
+                           text_in(kind->name, html->lang), nullptr);
         } else if (is_listed(intake, kind)) {
             put_kind(intake, kind);
         }
@@ -90,7 +90,7 @@ static void put_kinds(struct intake *intake)
 static void put_kiosk_warning(struct intake *intake)
 {
     char kiosk[KIOSK_ID_SIZE];
-    if (intake->call.errors == NULL &&
+    if (intake->call.errors == nullptr &&
         !jot_find_kiosk(intake->call.store, intake->call.station, kiosk)) {
         html_notice(&intake->html, "warn", html_say(&intake->html, MSG_INTAKE_NO_KIOSK));
     }
@@ -121,11 +121,11 @@ static enum counter_next show(struct intake *intake)
     struct html *html = &intake->html;
     const struct request_kind *kind = intake->call.kind;
     intake_begin_page(intake, false);
-    if (kind == NULL) {
+    if (kind == nullptr) {
         put_kinds(intake);
         return frame_end(intake->staff->turn, html);
     }
-    bool is_note = !is_listed(intake, kind) && intake->call.posting == NULL;
+    bool is_note = !is_listed(intake, kind) && intake->call.posting == nullptr;
     html_write(html, "<div class=\"split %s\">", is_note ? "kinds-first" : "wide");
     if (is_note) {
         put_kinds(intake);
@@ -137,7 +137,7 @@ static enum counter_next show(struct intake *intake)
     if (kind->answer_hours > 0) {
         html_notice(html, "", html_say(html, MSG_STAFF_IS_PUBLIC));
     }
-    if (intake->call.posting != NULL) {
+    if (intake->call.posting != nullptr) {
         html_notice(html, "",
                     html_say(html, MSG_MATCHING_PAIR, html_say(html, MSG_WALL_ABOUT),
                              intake->call.posting->shown));
@@ -160,7 +160,7 @@ static enum counter_next show(struct intake *intake)
 
 static enum counter_next answer(struct intake *intake)
 {
-    if (intake->staff->turn->request->form != NULL && intake_send(intake)) {
+    if (intake->staff->turn->request->form != nullptr && intake_send(intake)) {
         return COUNTER_CHANGES;
     }
     return show(intake);
@@ -171,7 +171,7 @@ static const struct request_kind *find_note(const struct intake *intake)
 {
     const struct phone_in *call = &intake->call;
     const struct request_kind *kind = catalogue_find_jot(intake->catalogue, call->station);
-    return kind != NULL && phone_in_may_file(call->member, call->station, kind) ? kind : NULL;
+    return kind != nullptr && phone_in_may_file(call->member, call->station, kind) ? kind : nullptr;
 }
 
 enum counter_next intake_answer_withdrawn(struct intake *intake, const char *path)
@@ -181,7 +181,7 @@ enum counter_next intake_answer_withdrawn(struct intake *intake, const char *pat
         return COUNTER_ANSWERS;
     }
     intake->call.kind = find_note(intake);
-    if (intake->call.kind != NULL) {
+    if (intake->call.kind != nullptr) {
         intake_find_values(intake, INTAKE_NOTE_PATH);
         intake->call.typed = intake->staff->draft.fields[0] != '\0'
                                  ? intake->staff->draft.fields
@@ -197,7 +197,7 @@ enum counter_next intake_answer_note(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     intake.call.kind = find_note(&intake);
-    if (intake.call.kind == NULL) {
+    if (intake.call.kind == nullptr) {
         (void)intake_find_stranded(&intake, INTAKE_NOTE_PATH);
         return show(&intake);
     }
@@ -215,8 +215,8 @@ enum counter_next intake_answer_request(struct turn *turn)
     size_t len = strcspn(turn->rest, "/");
     const struct request_kind *kind = catalogue_find_offered(
         intake.catalogue, arena_strndup(turn->arena, turn->rest, len), intake.call.station);
-    if (kind == NULL || !phone_in_may_file(&turn->member, intake.call.station, kind) ||
-        !choose_posting(&intake, kind, turn->rest[len] != '\0' ? turn->rest + len + 1 : NULL)) {
+    if (kind == nullptr || !phone_in_may_file(&turn->member, intake.call.station, kind) ||
+        !choose_posting(&intake, kind, turn->rest[len] != '\0' ? turn->rest + len + 1 : nullptr)) {
         return intake_answer_withdrawn(&intake, path);
     }
     intake.call.kind = kind;

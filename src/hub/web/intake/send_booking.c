@@ -75,7 +75,7 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     const struct outside_op *op = op_of(job->addition);
     const char *page =
         arena_printf(arena, COUNTER_ROOT "/new/booked/%s%s", find_ticket(op), job->then_query);
-    SCOPED_BUF losses = {0};
+    SCOPED_BUF losses = {};
     outside_put_losses(op, &losses);
     counter_redirect(answer,
                      losses.len > 0 ? counter_add_query(arena, page, losses.data + 1) : page);

@@ -35,14 +35,14 @@ static void put_siren(const struct alarm_view *view, const char *up)
     const struct alarm *alarm = &view->alarm;
     int64_t minutes = (html->now - alarm->raised_at) / MINUTE_S;
     struct text what = {alarm->what[LANG_ZH], alarm->what[LANG_EN]};
-    bool has_door = view->door.place != NULL; /* The place then follows at once. */
-    const char *icon = NULL;
+    bool has_door = view->door.place != nullptr; /* The place then follows at once. */
+    const char *icon = nullptr;
     if (!has_door) {
         icon = is_untaken(alarm) ? "bell" : "check";
     }
     const char *title = has_door ? text_in(what, html->lang) : view->ledger.outline.title;
     const char *waits =
-        is_untaken(alarm) && minutes > 0 ? html_say(html, MSG_PHONE_ALARM_WAITS, minutes) : NULL;
+        is_untaken(alarm) && minutes > 0 ? html_say(html, MSG_PHONE_ALARM_WAITS, minutes) : nullptr;
     html_write(html,
                "<div class=\"siren stack close%s\"><a class=\"back\" href=\"%s\">%s %s</a>"
                "%s%s%s%s</div>\n",
@@ -67,11 +67,11 @@ static struct studio_view select_parts(const struct alarm_view *view, enum place
         bool is_button = part->kind == OUTLINE_MAIN || part->kind == OUTLINE_TOOL;
         bool heads_tools = part->kind == OUTLINE_HEADING && part + 1 < all->parts + all->n &&
                            part[1].kind == OUTLINE_TOOL;
-        if (is_button || (part->kind == OUTLINE_FACT && view->door.place != NULL)) {
+        if (is_button || (part->kind == OUTLINE_FACT && view->door.place != nullptr)) {
             section = AT_END;
         }
         enum place place = section;
-        if (is_button && part->deed != NULL) {
+        if (is_button && part->deed != nullptr) {
             place = AT_BUTTONS;
         } else if (is_button || heads_tools) {
             place = AT_CLOSING;
@@ -126,14 +126,14 @@ static void put_buttons(const struct alarm_view *view)
     html_write(html, "<div class=\"line even\">");
     const char *duty = on_duty_phone(store_catalogue(html->store), view->alarm.station, html->now);
     phone_put_call(html, duty, text_get(html->lang, MSG_PHONE_CALL_DESK), false);
-    if (view->door.place == NULL) {
+    if (view->door.place == nullptr) {
         put_emergency_call(html, view->is_fire ? "119" : "120");
     }
     put_emergency_call(html, view->is_fire ? "120" : "119");
     /* A PC cannot dial. */
     html_write(html, "</div>%s",
                html_some(html, "<p class=\"centre\">%s</p>",
-                         duty[0] != '\0' ? html_say(html, MSG_ESCALATION_PHONE, duty) : NULL));
+                         duty[0] != '\0' ? html_say(html, MSG_ESCALATION_PHONE, duty) : nullptr));
     html_write(html, "<section class=\"closing\">");
     parts_put(html, &closing, ~0U);
     html_write(html, "</section>\n");
@@ -144,7 +144,7 @@ static void put_buttons(const struct alarm_view *view)
 static void find_danger(struct turn *turn, const struct ledger_page *page, struct alarm_view *view)
 {
     struct ledger_asker asker = {.store = turn->store,
-                                 .keys = page->has_opened ? turn->counter->keys : NULL,
+                                 .keys = page->has_opened ? turn->counter->keys : nullptr,
                                  .lang = turn->lang};
     view->is_fire = sensor_alarm_needs_119(store_catalogue(turn->store), &view->alarm);
     if (view->alarm.closed_at == 0) {
@@ -167,10 +167,10 @@ bool ledger_put_alarm(struct turn *turn, struct html *html, const struct studio_
     put_siren(&view, ledger->ledger->up);
     /* The note goes with the next change, after which "It has stopped ringing" may be untrue. */
     html_write(html, "</div><div class=\"stack loose\" id=\"live\" data-live>");
-    if (news != NULL) {
+    if (news != nullptr) {
         part_put_note(html, ledger, news);
     }
-    if (view.door.place != NULL) {
+    if (view.door.place != nullptr) {
         put_door(&view);
     }
     put_cards(&view, AT_DOOR, "whose");

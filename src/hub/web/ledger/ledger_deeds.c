@@ -26,10 +26,9 @@ struct more_ops {
 };
 
 /* ledger_change stores them, whether or not the first op is accepted. */
-static void store_nothing(struct counter_job *job, struct store *store)
+static void store_nothing([[maybe_unused]] struct counter_job *job,
+                          [[maybe_unused]] struct store *store)
 {
-    (void)job;
-    (void)store;
 }
 
 static void destroy_more(struct job_addition *addition)
@@ -44,14 +43,14 @@ static void destroy_more(struct job_addition *addition)
 
 static struct more_ops *find_more(const struct counter_job *job)
 {
-    return job->is_deed ? (struct more_ops *)job->addition : NULL;
+    return job->is_deed ? (struct more_ops *)job->addition : nullptr;
 }
 
 static void sign(struct turn *turn, const struct ledger_deed *deed)
 {
     struct counter_job *job = turn->job;
     job->erase_days = deed->erase_days;
-    buf_puts(&job->personal, deed->personal != NULL ? deed->personal : "");
+    buf_puts(&job->personal, deed->personal != nullptr ? deed->personal : "");
     signed_whole(turn, deed->kind, deed->body);
 }
 
@@ -61,17 +60,17 @@ static void sign_more(struct turn *turn, const struct ledger_deed *first)
     struct counter_job *job = turn->job;
     struct more_ops *more = xalloc(sizeof *more);
     size_t n = 0;
-    for (const struct ledger_deed *deed = first; deed != NULL; deed = deed->next) {
+    for (const struct ledger_deed *deed = first; deed != nullptr; deed = deed->next) {
         n++;
     }
     more->addition = (struct job_addition){.store = store_nothing, .destroy = destroy_more};
     more->ops = xalloc(n * sizeof *more->ops);
     job->addition = &more->addition;
-    for (const struct ledger_deed *deed = first; deed != NULL; deed = deed->next) {
+    for (const struct ledger_deed *deed = first; deed != nullptr; deed = deed->next) {
         sign(turn, deed);
         more->ops[more->n++] =
             (struct signed_op){job->kind, job->op, job->said, job->personal, job->erase_days};
-        job->said = job->personal = (struct buf){0};
+        job->said = job->personal = (struct buf){};
     }
 }
 
@@ -84,7 +83,7 @@ static void set_then(struct turn *turn, const struct ledger_sent *sent, const ch
     const char *query = ledger_query(turn, page, is_amid);
     if (sent->is_inner || str_equal(then, page->path)) {
         struct ledger_address list = ledger_address_closed(&sent->address);
-        if (sent->is_inner && is_amid && strstr(then, LEDGER_OP) == NULL) {
+        if (sent->is_inner && is_amid && strstr(then, LEDGER_OP) == nullptr) {
             list.open = sent->address.open;
             list.inner = then + strlen(LEDGER_AMID);
         }
@@ -100,21 +99,21 @@ void ledger_begin_deed(struct turn *turn, const struct ledger_sent *sent,
 {
     struct counter_job *job = turn->job;
     const struct ledger_page *page = &sent->page;
-    const char *then = deed->then != NULL ? deed->then : page->path;
+    const char *then = deed->then != nullptr ? deed->then : page->path;
     /* A button beside a form does not send its answers, so their draft stays. */
     bool is_beside =
-        answers_are_asked(&page->outline) && strstr(turn->request->form, "-was=") == NULL;
+        answers_are_asked(&page->outline) && strstr(turn->request->form, "-was=") == nullptr;
     if (page->keeps_typed && !answers_have_secret(&page->outline) && !is_beside) {
         struct web_draft draft = ledger_draft(turn, page);
         counter_keep_draft(turn, &draft);
     }
     /* A form with a subject of its own is finished even in the middle of another. */
-    job->uses_kept = !str_starts(then, LEDGER_AMID) || page->form_subject != NULL;
+    job->uses_kept = !str_starts(then, LEDGER_AMID) || page->form_subject != nullptr;
     job->is_deed = true;
     set_then(turn, sent, then);
     (void)str_copy(job->onward, sizeof job->onward, ledger_lead_on(turn, sent, page->path, ""));
     (void)str_copy(turn->session->deed.said, sizeof turn->session->deed.said, deed->said);
-    if (deed->next != NULL) {
+    if (deed->next != nullptr) {
         sign_more(turn, deed->next);
     }
     sign(turn, deed);
@@ -124,7 +123,7 @@ static enum status submit_op(const struct counter *counter, struct store *store,
                              const struct signed_op *op, struct verdict *verdict)
 {
     struct envelope envelope;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     enum status status = OK;
     bool has_envelope = op->personal.len > 0;
     if (has_envelope) {
@@ -137,7 +136,7 @@ static enum status submit_op(const struct counter *counter, struct store *store,
     }
     if (status == OK) {
         status = desk_submit(store, counter->env, op->kind, &op->id, op->said.data,
-                             has_envelope ? &envelope : NULL, verdict);
+                             has_envelope ? &envelope : nullptr, verdict);
     }
     return status;
 }
@@ -148,7 +147,7 @@ void ledger_change(struct counter_job *job, struct store *store)
     struct more_ops *more = find_more(job);
     struct signed_op first = {job->kind, job->op, job->said, job->personal, job->erase_days};
     job->status = submit_op(job->counter, store, &first, &job->verdict);
-    if (more == NULL || job->status != OK) {
+    if (more == nullptr || job->status != OK) {
         return;
     }
     more->done = job->verdict.code == VERDICT_ACCEPTED;
@@ -167,7 +166,7 @@ void ledger_finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer)
 {
     const struct more_ops *more = find_more(job);
-    struct session *session = NULL;
+    struct session *session = nullptr;
     if (session_find(&job->counter->sessions, job->cookie, &session) != SESSION_IN) {
         counter_go_to(arena, answer, "", "");
         return;
@@ -175,7 +174,7 @@ void ledger_finish(struct counter_job *job, bool is_stored, struct arena *arena,
     session->deed.is_there = true;
     session->deed.status = is_stored ? job->status : ERR_BUSY;
     session->deed.verdict = job->verdict;
-    session->deed.is_partial = more != NULL && more->refused > 0;
+    session->deed.is_partial = more != nullptr && more->refused > 0;
     if (session->deed.is_partial) {
         (void)str_copy(session->deed.said, sizeof session->deed.said,
                        text_fmt(arena, job->lang, MSG_TABLE_SOME_REFUSED,

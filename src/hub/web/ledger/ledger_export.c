@@ -13,16 +13,16 @@
 #include "hub/web/ledger/ledger_private.h"
 #include "hub/web/outline/outline_drawing.h"
 
-enum { UNAVAILABLE = 503, EM_LEAST = 4, EM_MOST = 30, NUMBER_DIGITS = 9 };
+constexpr int UNAVAILABLE = 503, EM_LEAST = 4, EM_MOST = 30, NUMBER_DIGITS = 9;
 
 /* The texts are copied, because the file is written on another thread. */
 static const char *say_cell(struct arena *arena, const struct outline_part *part)
 {
-    const char *texts[] = {part->label, part->kind == OUTLINE_VALUE ? part->line : NULL,
-                           part->kind == OUTLINE_VALUE ? part->tag : NULL};
+    const char *texts[] = {part->label, part->kind == OUTLINE_VALUE ? part->line : nullptr,
+                           part->kind == OUTLINE_VALUE ? part->tag : nullptr};
     const char *all = "";
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        if (texts[i] != NULL && texts[i][0] != '\0') {
+        if (texts[i] != nullptr && texts[i][0] != '\0') {
             all = arena_printf(arena, "%s%s%s", all, all[0] != '\0' ? " " : "", texts[i]);
         }
     }
@@ -33,7 +33,7 @@ static void add_row(struct arena *arena, struct paper_table *table)
 {
     struct paper_row *row = arena_alloc(arena, sizeof *row);
     row->cells = arena_array(arena, table->columns_len, sizeof *row->cells);
-    *(table->last != NULL ? &table->last->next : &table->first) = row;
+    *(table->last != nullptr ? &table->last->next : &table->first) = row;
     table->last = row;
     table->rows_len++;
 }
@@ -93,7 +93,7 @@ static struct paper_block *add_block(struct arena *arena, struct paper_sheet *sh
 {
     struct paper_block *block = arena_alloc(arena, sizeof *block);
     block->kind = kind;
-    *(sheet->last != NULL ? &sheet->last->next : &sheet->first) = block;
+    *(sheet->last != nullptr ? &sheet->last->next : &sheet->first) = block;
     sheet->last = block;
     return block;
 }
@@ -101,17 +101,18 @@ static struct paper_block *add_block(struct arena *arena, struct paper_sheet *sh
 /* The file says which tab and which filters it is of, but not what was searched for. */
 static const char *say_choices(struct arena *arena, const struct outline *page)
 {
-    const char *all = NULL;
+    const char *all = nullptr;
     for (size_t i = 0; i < page->n; i++) {
         const struct outline_part *part = &page->parts[i];
         const char *one =
-            part->kind == OUTLINE_TAB && part->state == OUTLINE_CHOSEN ? part->label : NULL;
+            part->kind == OUTLINE_TAB && part->state == OUTLINE_CHOSEN ? part->label : nullptr;
         for (size_t k = 0; part->kind == OUTLINE_FILTER && k < part->field->options_len; k++) {
             const struct ledger_option *option = &part->field->options[k];
             one = str_equal(option->id, part->field->value) ? option->label : one;
         }
-        if (one != NULL) {
-            all = all != NULL ? arena_printf(arena, "%s · %s", all, one) : arena_strdup(arena, one);
+        if (one != nullptr) {
+            all = all != nullptr ? arena_printf(arena, "%s · %s", all, one)
+                                 : arena_strdup(arena, one);
         }
     }
     return all;
@@ -193,16 +194,16 @@ enum counter_next ledger_export(struct turn *turn)
     address.ticks = asked.ticks;
     struct ledger_page page = ledger_page_for(turn, &address, LEDGER_FOR_EXPORT);
     /* Without its words, which end with the login, the file would hold more than was asked for. */
-    if (address.find[0] != '\0' && typed_decrypt(turn, address.find) == NULL) {
+    if (address.find[0] != '\0' && typed_decrypt(turn, address.find) == nullptr) {
         counter_refuse(turn, 400, MSG_COUNTER_OLD_PAGE);
         return COUNTER_ANSWERS;
     }
-    if (page.export_label == NULL || !str_equal(page.path, path)) {
+    if (page.export_label == nullptr || !str_equal(page.path, path)) {
         counter_refuse(turn, 403, MSG_PAPER_NONE);
         return COUNTER_ANSWERS;
     }
     /* The record keeps only enough of the encrypted words to tell two searches apart. */
-    struct access access = {0};
+    struct access access = {};
     struct ledger_page recorded = page;
     recorded.has_opened = true;
     recorded.path = arena_printf(turn->arena, LEDGER_EXPORTED "%s%s%.8s", page.path,

@@ -17,36 +17,37 @@
 
 static const char *key_of(const struct turn *turn, const char *subject)
 {
-    return subject != NULL ? arena_printf(turn->arena, "ledger/%s", subject)
-                           : arena_printf(turn->arena, "ledger/new/%s", turn->tab);
+    return subject != nullptr ? arena_printf(turn->arena, "ledger/%s", subject)
+                              : arena_printf(turn->arena, "ledger/new/%s", turn->tab);
 }
 
 /* A form without a subject is told from others in its tab by its path. */
 static const char *form_key_of(const struct turn *turn, const char *subject, const char *path)
 {
     const char *steps = strstr(path, "/_");
-    int len = (int)(steps != NULL ? (size_t)(steps - path) : strlen(path));
-    return subject != NULL ? arena_printf(turn->arena, "ledger/form/%s", subject)
-                           : arena_printf(turn->arena, "ledger/form/%.*s/%s", len, path, turn->tab);
+    int len = (int)(steps != nullptr ? (size_t)(steps - path) : strlen(path));
+    return subject != nullptr
+               ? arena_printf(turn->arena, "ledger/form/%s", subject)
+               : arena_printf(turn->arena, "ledger/form/%.*s/%s", len, path, turn->tab);
 }
 
 static const char *find_typed(struct turn *turn, const char *key, const char *name)
 {
-    json_auto_t *typed = json_loads(drafts_find(&turn->author, key).typed, 0, NULL);
+    json_auto_t *typed = json_loads(drafts_find(&turn->author, key).typed, 0, nullptr);
     return arena_strdup(turn->arena, row_text(typed, name));
 }
 
 static const char *read_posted(const struct turn *turn, const char *name)
 {
     const char *form = turn->request->form;
-    return form != NULL ? form_take_pasted(form, name, false, turn->arena) : "";
+    return form != nullptr ? form_take_pasted(form, name, false, turn->arena) : "";
 }
 
 /* The request's own form comes before the draft, if it is the form of fields at this path. */
 static const char *find_answers(struct turn *turn, const char *subject, const char *path)
 {
-    bool is_posted = turn->request->form != NULL && str_equal(read_posted(turn, "at"), path) &&
-                     strstr(turn->request->form, "-was=") != NULL;
+    bool is_posted = turn->request->form != nullptr && str_equal(read_posted(turn, "at"), path) &&
+                     strstr(turn->request->form, "-was=") != nullptr;
     return is_posted ? turn->request->form
                      : drafts_find(&turn->author, form_key_of(turn, subject, path)).fields;
 }
@@ -82,8 +83,8 @@ static const char *answer(void *ctx, const char *subject, const struct ledger_fi
         buf_wipe(&recollection->answers);
         buf_printf(&recollection->answers, "&%s", find_answers(turn, subject, recollection->path));
     }
-    bool is_sent = turn->request->form != NULL ? read_posted(turn, "part")[0] != '-'
-                                               : turn_query(turn, "check") != NULL;
+    bool is_sent = turn->request->form != nullptr ? read_posted(turn, "part")[0] != '-'
+                                                  : turn_query(turn, "check") != nullptr;
     return answers_find(turn->arena, recollection->answers.data, field, is_sent);
 }
 
@@ -97,7 +98,7 @@ const char *ledger_find_ticks(struct turn *turn, const struct ledger_address *ad
 
 const char *ledger_keep_ticks(struct turn *turn, const char *ids)
 {
-    const char *name = draft_tab_id(&turn->author, NULL);
+    const char *name = draft_tab_id(&turn->author, nullptr);
     counter_keep_draft(
         turn, &(struct web_draft){.key = arena_printf(turn->arena, "ledger/ticks/%s", name),
                                   .link = "/",
@@ -130,7 +131,8 @@ struct ledger_page ledger_page_for(struct turn *turn, const struct ledger_addres
     struct ledger_memory memory = {.recall = recall,
                                    .ctx = &recollection,
                                    .answer = answer,
-                                   .words = has_words ? typed_decrypt(turn, address->find) : NULL,
+                                   .words =
+                                       has_words ? typed_decrypt(turn, address->find) : nullptr,
                                    .ticks = ledger_find_ticks(turn, address),
                                    .is_export = purpose == LEDGER_FOR_EXPORT};
     struct ledger_page page = ledger_make_with(&asker, place, &memory, turn->arena);
@@ -141,7 +143,7 @@ struct ledger_page ledger_page_for(struct turn *turn, const struct ledger_addres
 
 bool ledger_needs_tab(const struct ledger_page *page)
 {
-    return page->keeps_typed && page->form_subject == NULL;
+    return page->keeps_typed && page->form_subject == nullptr;
 }
 
 const char *ledger_query(const struct turn *turn, const struct ledger_page *page, bool with_tab)
@@ -184,14 +186,14 @@ struct web_draft ledger_draft(struct turn *turn, const struct ledger_page *page)
 void ledger_remember(struct turn *turn, const struct ledger_page *page, const char *text)
 {
     struct web_draft draft = ledger_draft(turn, page);
-    json_auto_t *typed = json_loads(draft.typed, 0, NULL);
-    typed = typed != NULL ? typed : json_object();
+    json_auto_t *typed = json_loads(draft.typed, 0, nullptr);
+    typed = typed != nullptr ? typed : json_object();
     if (text[0] != '\0') {
         json_object_set_new(typed, page->input.name, json_string(text));
     } else {
         json_object_del(typed, page->input.name);
     }
-    size_t len = json_object_size(typed) > 0 ? json_dumpb(typed, NULL, 0, JSON_COMPACT) : 0;
+    size_t len = json_object_size(typed) > 0 ? json_dumpb(typed, nullptr, 0, JSON_COMPACT) : 0;
     char *all = arena_alloc(turn->arena, len + 1);
     (void)json_dumpb(typed, all, len, JSON_COMPACT);
     draft.typed = all;
@@ -205,8 +207,8 @@ bool ledger_go_to_kept(struct turn *turn, const char *path)
 {
     struct person kept;
     struct care_file file;
-    const char *id = str_starts(path, "care/") ? strchr(path + strlen("care/"), '/') : NULL;
-    if (id == NULL ||
+    const char *id = str_starts(path, "care/") ? strchr(path + strlen("care/"), '/') : nullptr;
+    if (id == nullptr ||
         !merged_find_kept(turn->store, arena_strndup(turn->arena, id + 1, strcspn(id + 1, "/")),
                           &kept)) {
         return false;

@@ -28,7 +28,7 @@ static void return_to_form(struct turn *turn, const struct ledger_sent *sent, bo
                          ledger_lead_on(turn, sent, sent->page.path,
                                         shows_errors ? CHECK_QUERY : REFRESHED_QUERY));
     } else {
-        ledger_show_again(turn, sent, OUTLINE_INFO, NULL, shows_errors);
+        ledger_show_again(turn, sent, OUTLINE_INFO, nullptr, shows_errors);
     }
 }
 
@@ -54,7 +54,7 @@ static bool has_mistake(const struct outline *page)
 {
     for (size_t i = 0; i < page->n; i++) {
         const struct ledger_field *field = page->parts[i].field;
-        if (page->parts[i].kind == OUTLINE_FIELD && field->error != NULL &&
+        if (page->parts[i].kind == OUTLINE_FIELD && field->error != nullptr &&
             (field->is_answered || field->is_optional || !field->is_prompted ||
              !field->is_default)) {
             return true;
@@ -68,13 +68,13 @@ static enum counter_next submit(struct turn *turn, struct ledger_sent *sent,
 {
     if (!answers_check(turn->arena, turn->lang, turn->request->form, &sent->page.outline)) {
         return_to_form(turn, sent, has_mistake(&sent->page.outline));
-    } else if (part->go != NULL) {
+    } else if (part->go != nullptr) {
         /* Without a subject the next page cannot share the answers, so the form is finished. */
-        if (sent->page.form_subject == NULL) {
+        if (sent->page.form_subject == nullptr) {
             discard_answers(turn);
         }
         counter_redirect(turn->answer, ledger_lead_on(turn, sent, part->go, ""));
-    } else if (part->deed == NULL) {
+    } else if (part->deed == nullptr) {
         refuse(turn, sent, MSG_LEDGER_OUTDATED);
     } else {
         ledger_begin_deed(turn, sent, part->deed);
@@ -101,7 +101,7 @@ static void take_filters(struct turn *turn, struct ledger_sent *sent)
         if (field->kind == LEDGER_FIELD_ONE) {
             const char *longer = arena_printf(turn->arena, "%s/_%s.%s", path, field->name, value);
             bool is_good =
-                value[0] != '\0' && strchr(value, '/') == NULL && ledger_path_is_good(longer);
+                value[0] != '\0' && strchr(value, '/') == nullptr && ledger_path_is_good(longer);
             path = is_good ? longer : path;
             continue;
         }
@@ -132,7 +132,7 @@ static const char *read_ticks(const struct turn *turn)
             const char *id = arena_strndup(turn->arena, at + strlen(TICK), name - strlen(TICK));
             if (ledger_path_is_good(id) && !ledger_value_has(ids, id)) {
                 if (++n > LEDGER_TICKS_MAX) {
-                    return NULL;
+                    return nullptr;
                 }
                 ids = arena_printf(turn->arena, "%s%s%s", ids, n > 1 ? "," : "", id);
             }
@@ -146,8 +146,8 @@ static void take_ticks(struct turn *turn, const struct ledger_sent *sent,
                        const struct outline_part *tool)
 {
     const char *ids = read_ticks(turn);
-    if (ids == NULL || ids[0] == '\0') {
-        refuse(turn, sent, ids == NULL ? MSG_COUNTER_TOO_LARGE : MSG_TABLE_NO_TICKS);
+    if (ids == nullptr || ids[0] == '\0') {
+        refuse(turn, sent, ids == nullptr ? MSG_COUNTER_TOO_LARGE : MSG_TABLE_NO_TICKS);
         return;
     }
     struct ledger_address next = sent->address;
@@ -165,11 +165,11 @@ static void take_ticks(struct turn *turn, const struct ledger_sent *sent,
 bool ledger_take_several(struct turn *turn, struct ledger_sent *sent, const char *id,
                          enum counter_next *next)
 {
-    const struct outline_part *part = NULL;
+    const struct outline_part *part = nullptr;
     for (size_t i = 0; i < sent->page.outline.n; i++) {
         const struct outline_part *one = &sent->page.outline.parts[i];
-        if ((one->submits || (one->takes_ticks && one->go != NULL)) &&
-            one->state != OUTLINE_DISABLED && one->id != NULL && str_equal(one->id, id)) {
+        if ((one->submits || (one->takes_ticks && one->go != nullptr)) &&
+            one->state != OUTLINE_DISABLED && one->id != nullptr && str_equal(one->id, id)) {
             part = one;
         }
     }
@@ -180,9 +180,9 @@ bool ledger_take_several(struct turn *turn, struct ledger_sent *sent, const char
         cancel(turn, sent);
     } else if (str_equal(id, PART_REFRESH)) {
         return_to_form(turn, sent, false);
-    } else if (part != NULL && part->takes_ticks) {
+    } else if (part != nullptr && part->takes_ticks) {
         take_ticks(turn, sent, part);
-    } else if (part != NULL && answers_are_asked(&sent->page.outline)) {
+    } else if (part != nullptr && answers_are_asked(&sent->page.outline)) {
         *next = submit(turn, sent, part);
     } else {
         return false;

@@ -8,7 +8,7 @@
 const char *lending_name_station(const struct lending_place *place, const char *id)
 {
     const struct station *station = catalogue_find_station(place->catalogue, id);
-    return station != NULL ? text_in(station->name, place->turn->lang) : id;
+    return station != nullptr ? text_in(station->name, place->turn->lang) : id;
 }
 
 static void put_away(struct lending_place *place, const struct away_item *item)
@@ -39,13 +39,13 @@ void lending_put_away(struct lending_place *place)
     struct html *html = &place->html;
     const char *station = place->station->id;
     const struct away_item *items = away_list(html->store, station, html->arena);
-    const struct stock_row *groups = NULL;
+    const struct stock_row *groups = nullptr;
     size_t n = stock_list_returnable(html->store, place->catalogue, station, html->arena, &groups);
     html_write(html, "<div id=\"away\" data-live>");
-    if (items != NULL || n > 0) {
+    if (items != nullptr || n > 0) {
         html_card_begin(html, (struct web_card){.title = html_say(html, MSG_LOAN_DESK_AWAY)});
         html_write(html, "<ul class=\"rows\">");
-        for (; items != NULL; items = items->next) {
+        for (; items != nullptr; items = items->next) {
             put_away(place, items);
         }
         for (size_t i = 0; i < n; i++) {

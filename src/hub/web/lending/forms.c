@@ -20,7 +20,7 @@
 #include "hub/web/lending/parts.h"
 #include "service/staff_api/desk.h"
 
-enum { NAME_MOST = 20, COUNT_MOST = 100000 };
+constexpr int NAME_MOST = 20, COUNT_MOST = 100000;
 
 static const char *take(const struct lending_place *place, const char *name)
 {
@@ -51,10 +51,10 @@ static void submit(struct counter_job *job, struct store *store)
     }
     if (job->kind == OP_LEND || job->kind == OP_RETURN || job->kind == OP_HAND_OUT) {
         job->status = stead_submit(store, env, job->kind, &job->op, jot->ticket, job->said.data,
-                                   jot->box != NULL ? &jot->envelope : NULL, &job->verdict);
+                                   jot->box != nullptr ? &jot->envelope : nullptr, &job->verdict);
     } else {
         job->status =
-            desk_submit(store, env, job->kind, &job->op, job->said.data, NULL, &job->verdict);
+            desk_submit(store, env, job->kind, &job->op, job->said.data, nullptr, &job->verdict);
     }
 }
 
@@ -102,7 +102,7 @@ static enum counter_next send_signed(const struct lending_place *place, enum op_
     json_object_set_new(body, "by", json_string(place->turn->member.id));
     SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     json_decref(body);
-    if (text == NULL) {
+    if (text == nullptr) {
         return refuse(place, "", "failed");
     }
     signed_whole(place->turn, kind, text);
@@ -119,7 +119,7 @@ static struct buf *begin_body(const struct lending_place *place, enum op_kind ki
     stead_make_ids(turn->store, turn->counter->env, kind,
                    arena_printf(turn->arena, "yizhan lending 1 %s %s %s", turn->cookie,
                                 op_kind_word(kind), turn->request->form),
-                   &job->op, kind == OP_LEND ? job->jot.ticket : NULL);
+                   &job->op, kind == OP_LEND ? job->jot.ticket : nullptr);
     buf_printf(&job->said, "{\"station\":\"%s\"", place->station->id);
     put_text(&job->said, "helper", turn->member.id);
     put_text(&job->said, "group", group);
@@ -188,14 +188,14 @@ static enum counter_next take_loan(struct lending_place *place, bool is_look)
     struct lending_item item;
     char phone[PHONE_SIZE];
     if (!lending_find_item(place, take(place, "thing"), take(place, "group"), &item) ||
-        item.lendable == NULL || (item.code[0] == '\0' && item.lendable->lent == LENT_SCANNED)) {
+        item.lendable == nullptr || (item.code[0] == '\0' && item.lendable->lent == LENT_SCANNED)) {
         return refuse(place, "", "changed");
     }
     struct lending_typed typed = take_borrower(place, &item.lendable->contact, phone);
     if (!is_look && typed.name[0] == '\0' && contact_needs_name(&item.lendable->contact, false)) {
         typed.name_error = text_get(place->turn->lang, MSG_INTAKE_MISSING);
     }
-    if (typed.phone_error != NULL || typed.name_error != NULL) {
+    if (typed.phone_error != nullptr || typed.name_error != nullptr) {
         return lending_answer(place, &item, &typed);
     }
     if (is_look) {
@@ -272,7 +272,7 @@ static enum counter_next take_count(const struct lending_place *place)
 {
     const char *group = take(place, "group");
     int64_t n = 0;
-    if (catalogue_find_article(place->catalogue, place->station->id, group) == NULL) {
+    if (catalogue_find_article(place->catalogue, place->station->id, group) == nullptr) {
         return refuse(place, "/count", "changed");
     }
     return str_to_int(take(place, "n"), 0, COUNT_MOST, &n)
@@ -287,7 +287,7 @@ static enum counter_next take_fetch(const struct lending_place *place)
     const char *own = place->station->id;
     int64_t n = 0;
     const struct away_item *item = away_list(place->turn->store, own, place->turn->arena);
-    for (; item != NULL; item = item->next) {
+    for (; item != nullptr; item = item->next) {
         if (item->code[0] == '\0' && str_equal(item->group, take(place, "group")) &&
             str_equal(item->lies_at, take(place, "from")) &&
             str_to_int(take(place, "n"), 1, item->n, &n)) {
@@ -316,7 +316,7 @@ static enum counter_next take_hand_out(struct lending_place *place)
 {
     char phone[PHONE_SIZE] = "";
     const struct supply *supply = lending_find_supply(place, take(place, "group"));
-    if (supply == NULL) {
+    if (supply == nullptr) {
         return refuse(place, "", "changed");
     }
     if (supply->terms.times > 0 && !phone_dial(take(place, "phone"), phone)) {
@@ -337,7 +337,7 @@ static enum counter_next take_naming(const struct lending_place *place)
     struct turn *turn = place->turn;
     const struct lendable *lendable =
         catalogue_find_group(place->catalogue, place->station->id, take(place, "group"));
-    if (lendable == NULL || lendable->lent != LENT_COUNTED) {
+    if (lendable == nullptr || lendable->lent != LENT_COUNTED) {
         return refuse(place, "", "changed");
     }
     struct ledger_call call = {.store = turn->store,

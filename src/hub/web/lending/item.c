@@ -10,7 +10,7 @@
 #include "core/i18n/msg/lending.h"
 #include "hub/web/lending/parts.h"
 
-enum { NUMBERS_SHOWN = 60, DAYS_OFFERED = 14, NAME_MOST = 20 };
+constexpr int NUMBERS_SHOWN = 60, DAYS_OFFERED = 14, NAME_MOST = 20;
 
 static bool is_body(const char *code)
 {
@@ -22,7 +22,7 @@ static bool is_body(const char *code)
 static void find_counted(const struct lending_place *place, struct lending_item *item)
 {
     struct turn *turn = place->turn;
-    struct loan_row *loans = NULL;
+    struct loan_row *loans = nullptr;
     size_t n = loan_list_open(turn->store, place->station->id, place->now, turn->arena, &loans);
     for (size_t i = 0; i < n; i++) {
         if (loans[i].code[0] != '\0' || !str_equal(loans[i].group, item->group)) {
@@ -45,12 +45,12 @@ bool lending_find_item(const struct lending_place *place, const char *code, cons
     struct store *store = place->turn->store;
     const char *station = place->station->id;
     struct stock_row other;
-    *out = (struct lending_item){.lendable = NULL};
+    *out = (struct lending_item){.lendable = nullptr};
     if (code[0] == '\0') {
         (void)str_copy(out->group, sizeof out->group, group);
         out->lendable = catalogue_find_group(place->catalogue, station, out->group);
         find_counted(place, out);
-        return out->lendable != NULL || out->loan.op != 0;
+        return out->lendable != nullptr || out->loan.op != 0;
     }
     if (!is_body(code)) {
         return false;
@@ -58,7 +58,7 @@ bool lending_find_item(const struct lending_place *place, const char *code, cons
     const struct lendable *own = catalogue_find_scanned(place->catalogue, station, code);
     if (loan_list_find_code(store, code, &out->loan)) {
         group = out->loan.group;
-    } else if (own != NULL) {
+    } else if (own != nullptr) {
         group = own->article.group;
     } else if (stock_find(store, code, &other)) {
         group = other.group;
@@ -95,8 +95,8 @@ static void put_contact(struct html *html, const struct contact_policy *contact,
                        html_say(html, MSG_LOAN_DESK_PHONE), "phone", typed->phone, "loan-phone",
                        typed->phone_error, .classes = "grow",
                        .beside = html_format(html, "<small>%s</small>",
-                                             typed->in_register != NULL ? typed->in_register
-                                                                        : html_say(html, hint)),
+                                             typed->in_register != nullptr ? typed->in_register
+                                                                           : html_say(html, hint)),
                        .more = html_attributes(html, " type=\"tel\" maxlength=\"30\"%a%a",
                                                html_flag(is_needed, "required"),
                                                html_flag(is_needed, "autofocus"))});
@@ -200,7 +200,7 @@ static void put_numbers(struct lending_place *place, const struct article *artic
         struct code code = label_make_code(article->group, mark, number);
         struct loan_item state = loan_item_read(html->store, article->group, code.body);
         const char *lies_at = away_find(html->store, code.body, html->arena).lies_at;
-        const char *remark = NULL;
+        const char *remark = nullptr;
         if (state.is_out) {
             remark = html_say(html, MSG_SHELF_TAG_OUT);
         } else if (state.is_broken) {
@@ -234,7 +234,7 @@ static enum msg choose_state(const struct lending_item *item)
     if (item->lies_elsewhere) {
         return MSG_SHELF_TAG_AWAY;
     }
-    if (item->lendable == NULL) {
+    if (item->lendable == nullptr) {
         return MSG_LOAN_DESK_NOT_OURS;
     }
     return MSG_LOAN_DESK_FREE;
@@ -254,8 +254,8 @@ static const char *choose_tone(enum msg state)
 static struct markup describe_state(struct lending_place *place, const struct lending_item *item)
 {
     struct html *html = &place->html;
-    const struct article *article = item->lendable != NULL ? &item->lendable->article : NULL;
-    if (item->code[0] == '\0' && article != NULL) {
+    const struct article *article = item->lendable != nullptr ? &item->lendable->article : nullptr;
+    if (item->code[0] == '\0' && article != nullptr) {
         int32_t left = stock_left(html->store, article->station, article->group, article->count);
         return html_format(html, "<span class=\"tag\">%s</span>",
                            html_say(html, MSG_LOAN_DESK_HERE_N, left));
@@ -271,14 +271,15 @@ static void put_title(struct lending_place *place, const struct lending_item *it
     struct code code = {.kind = CODE_THING};
     char shown[CODE_SHOWN_SIZE] = "";
     const char *line =
-        item->lendable != NULL ? text_in(item->lendable->article.line, html->lang) : "";
+        item->lendable != nullptr ? text_in(item->lendable->article.line, html->lang) : "";
     if (item->code[0] != '\0' && str_copy(code.body, sizeof code.body, item->code)) {
         code_show(&code, shown);
     }
     html_write(html,
                "<div class=\"line\">%s<div class=\"grow\"><h2>%s %s</h2>"
                "<p class=\"small\">%s%s%s</p></div></div>\n",
-               markup_icon_as(html, item->lendable != NULL ? item->lendable->article.icon : "box",
+               markup_icon_as(html,
+                              item->lendable != nullptr ? item->lendable->article.icon : "box",
                               "i picture"),
                lending_name(place, item->group, item->code), describe_state(place, item), shown,
                shown[0] != '\0' && line[0] != '\0' ? " · " : "", line);
@@ -294,7 +295,7 @@ static void put_loan(struct lending_place *place, const struct loan_row *loan)
     } else if (lender == place->station) {
         html_fact_markup(html, html_say(html, MSG_LOAN_DESK_WHO),
                          lending_describe_borrower(place, loan));
-    } else if (lender != NULL) {
+    } else if (lender != nullptr) {
         html_fact(html, html_say(html, MSG_LOAN_DESK_LENDER), text_in(lender->name, html->lang));
     }
     html_fact_markup(html, html_say(html, MSG_LOAN_DESK_SINCE), markup_time(html, loan->lent_at));
@@ -337,9 +338,9 @@ void lending_put_item(struct lending_place *place, const struct lending_item *it
     bool has_code = item->code[0] != '\0', is_out = item->loan.op != 0;
     html_write(html, "<div class=\"body stack close\" id=\"item\">");
     put_title(place, item);
-    if (lendable != NULL && !has_code && lendable->lent == LENT_SCANNED) {
+    if (lendable != nullptr && !has_code && lendable->lent == LENT_SCANNED) {
         put_numbers(place, &lendable->article);
-    } else if (lendable != NULL &&
+    } else if (lendable != nullptr &&
                (!has_code || (!is_out && !item->is_broken && !item->lies_elsewhere))) {
         put_lending(place, item, typed);
     }

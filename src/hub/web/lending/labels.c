@@ -9,7 +9,7 @@
 #include "hub/web/frame.h"
 #include "hub/web/lending/parts.h"
 
-enum { LABELS_MOST = 480, FEW_ITEMS = 48 };
+constexpr int LABELS_MOST = 480, FEW_ITEMS = 48;
 
 static const struct label_paper {
     const char *id;
@@ -31,7 +31,7 @@ struct order {
 /* Reads a list such as "2, 5-6". Clerks also type Chinese commas, dashes and digits. */
 static bool parse_numbers(const char *text, bool is_wanted[LABEL_NUMBER_MOST + 1])
 {
-    enum { WIDE_FIRST = 0xFF01, WIDE_LAST = 0xFF5E, LIST_COMMA = 0x3001, DASH = 0x2013 };
+    constexpr int WIDE_FIRST = 0xFF01, WIDE_LAST = 0xFF5E, LIST_COMMA = 0x3001, DASH = 0x2013;
     int32_t first = 0, number = 0;
     for (size_t left = strlen(text), bytes = 0;; text += bytes, left -= bytes) {
         uint32_t c = left > 0 ? utf8_next(text, left, &bytes) : ',';
@@ -65,7 +65,7 @@ static const struct article *find_labelled(const struct lending_place *place, si
     return lendable->lent == LENT_SCANNED &&
                    str_equal(lendable->article.station, place->station->id)
                ? &lendable->article
-               : NULL;
+               : nullptr;
 }
 
 static const char *name_tick(const struct lending_place *place, const struct article *article)
@@ -76,13 +76,13 @@ static const char *name_tick(const struct lending_place *place, const struct art
 /* A page without any choice offers the labels of all groups but large ones, such as books. */
 static bool is_ticked(const struct lending_place *place, const struct article *article)
 {
-    bool has_choice = turn_query(place->turn, "paper") != NULL;
+    bool has_choice = turn_query(place->turn, "paper") != nullptr;
     for (size_t i = 0; i < catalogue_len(place->catalogue, CONTENT_LENDABLE); i++) {
         const struct article *other = find_labelled(place, i);
         has_choice =
-            has_choice || (other != NULL && turn_query(place->turn, name_tick(place, other)));
+            has_choice || (other != nullptr && turn_query(place->turn, name_tick(place, other)));
     }
-    return has_choice ? turn_query(place->turn, name_tick(place, article)) != NULL
+    return has_choice ? turn_query(place->turn, name_tick(place, article)) != nullptr
                       : article->count <= FEW_ITEMS;
 }
 
@@ -107,16 +107,16 @@ static const struct order *read_order(const struct lending_place *place)
     struct order *order = memset(arena_alloc(turn->arena, sizeof *order), 0, sizeof *order);
     const char *paper = turn_query(turn, "paper"), *start = turn_query(turn, "start");
     const char *numbers = turn_query(turn, "numbers");
-    order->paper = &papers[paper != NULL && str_equal(paper, papers[1].id)];
-    order->numbers = numbers != NULL ? numbers : "";
+    order->paper = &papers[paper != nullptr && str_equal(paper, papers[1].id)];
+    order->numbers = numbers != nullptr ? numbers : "";
     order->has_bad_numbers = !parse_numbers(order->numbers, order->is_wanted);
-    if (start == NULL ||
+    if (start == nullptr ||
         !str_to_int(start, 1, (int64_t)order->paper->columns * order->paper->rows, &order->start)) {
         order->start = 1;
     }
     for (size_t i = 0; i < catalogue_len(place->catalogue, CONTENT_LENDABLE); i++) {
         const struct article *article = find_labelled(place, i);
-        if (article != NULL && !order->has_bad_numbers && is_ticked(place, article)) {
+        if (article != nullptr && !order->has_bad_numbers && is_ticked(place, article)) {
             add_labels(order, article);
         }
     }
@@ -131,7 +131,7 @@ static void put_fields(struct lending_place *place, const struct order *order)
     struct web_field paper = {html_say(html, MSG_LABELS_PAPER), .name = "paper"};
     html_input(html, (struct web_field){
                          html_say(html, MSG_LABELS_NUMBERS), "numbers", order->numbers, "numbers",
-                         order->has_bad_numbers ? html_say(html, MSG_LABELS_BAD_NUMBERS) : NULL,
+                         order->has_bad_numbers ? html_say(html, MSG_LABELS_BAD_NUMBERS) : nullptr,
                          .beside = html_format(html, "<small>%s</small>",
                                                html_say(html, MSG_LABELS_AGAIN)),
                          .more = html_attributes(html, " maxlength=\"60\" placeholder=\"%s\"",
@@ -171,7 +171,8 @@ static void put_form(struct lending_place *place, const struct order *order, str
         html_write(html, "<span class=\"small\">%s</span>",
                    html_say(html, MSG_LABELS_PAGES, (order->start + order->n - 2) / cells + 1));
     }
-    html_notice(html, "warn", order->is_cut ? html_say(html, MSG_LABELS_CUT, LABELS_MOST) : NULL);
+    html_notice(html, "warn",
+                order->is_cut ? html_say(html, MSG_LABELS_CUT, LABELS_MOST) : nullptr);
     html_write(html, "</footer></form>\n");
 }
 
@@ -181,7 +182,7 @@ static struct markup make_ticks(struct lending_place *place)
     size_t mark = html_mark(html);
     for (size_t i = 0; i < catalogue_len(place->catalogue, CONTENT_LENDABLE); i++) {
         const struct article *article = find_labelled(place, i);
-        if (article != NULL) {
+        if (article != nullptr) {
             html_choose(html, (struct web_choice){
                                   arena_printf(html->arena, "%s %d",
                                                text_in(article->name, html->lang), article->count),

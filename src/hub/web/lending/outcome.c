@@ -118,25 +118,25 @@ void lending_put_outcome(struct lending_place *place)
     struct html *html = &place->html;
     const char *done = turn_query(place->turn, "done");
     const char *refused = turn_query(place->turn, "refused");
-    for (size_t i = 0; refused != NULL && i < sizeof refusals / sizeof refusals[0]; i++) {
+    for (size_t i = 0; refused != nullptr && i < sizeof refusals / sizeof refusals[0]; i++) {
         if (str_equal(refused, refusals[i].word)) {
             html_write(html, "<div class=\"body\" id=\"outcome\">");
             html_outcome(html, "bad", html_say(html, refusals[i].sentence));
             html_write(html, "</div>\n");
         }
     }
-    if (done != NULL && refused == NULL) {
+    if (done != nullptr && refused == nullptr) {
         put_act(place, done);
     }
-    if (turn_query(place->turn, "given") != NULL) {
+    if (turn_query(place->turn, "given") != nullptr) {
         lending_put_hand_out(place, turn_query(place->turn, "given"));
     }
     const char *group = turn_query(place->turn, "group");
     const struct lendable *named =
-        done != NULL && group != NULL
+        done != nullptr && group != nullptr
             ? catalogue_find_group(place->catalogue, place->station->id, group)
-            : NULL;
-    if (named != NULL && named->lent == LENT_SCANNED) {
+            : nullptr;
+    if (named != nullptr && named->lent == LENT_SCANNED) {
         html_write(html, "<div class=\"body\" id=\"outcome\">");
         html_outcome(html, "good", html_say(html, MSG_DESK_SUPPLY_NAMED));
         html_write(html, "</div>\n");

@@ -12,7 +12,7 @@
 #include "hub/web/lending/parts.h"
 #include "lib/db/rehearsal.h"
 
-enum { ROWS_FIRST = 25 };
+constexpr int ROWS_FIRST = 25;
 enum view { VIEW_OUT, VIEW_LATE, VIEW_BACK, VIEW_WRONG, VIEW_COUNT };
 static const char *const view_words[VIEW_COUNT] = {"out", "late", "back", "wrong"};
 static const enum msg view_titles[VIEW_COUNT] = {MSG_LOAN_DESK_TAB_OUT, MSG_SHELF_TAG_LATE,
@@ -31,12 +31,12 @@ struct lists {
 static void read_shelf(const struct lending_place *place, struct shelf *out)
 {
     struct member member = place->turn->member;
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     (void)str_copy(member.station, sizeof member.station, place->station->id);
     shelf_put(
         &(struct ledger_asker){.store = place->turn->store, .member = &member, .now = place->now},
-        NULL, &text);
-    json_auto_t *answer = json_loads(text.data, 0, NULL);
+        nullptr, &text);
+    json_auto_t *answer = json_loads(text.data, 0, nullptr);
     shelf_take(answer, out);
 }
 
@@ -45,8 +45,8 @@ static const struct lists *read_lists(const struct lending_place *place)
     struct turn *turn = place->turn;
     struct lists *lists = arena_alloc(turn->arena, sizeof *lists);
     const char *view = turn_query(turn, "view");
-    *lists = (struct lists){.shows_all = turn_query(turn, "all") != NULL};
-    for (int i = 0; view != NULL && i < VIEW_COUNT; i++) {
+    *lists = (struct lists){.shows_all = turn_query(turn, "all") != nullptr};
+    for (int i = 0; view != nullptr && i < VIEW_COUNT; i++) {
         lists->view = str_equal(view, view_words[i]) ? (enum view)i : lists->view;
     }
     read_shelf(place, &lists->shelf);
@@ -73,7 +73,7 @@ static const struct lists *read_lists(const struct lending_place *place)
 static void put_sheets(struct lending_place *place)
 {
     struct html *html = &place->html;
-    const struct supply *supplies = NULL;
+    const struct supply *supplies = nullptr;
     size_t n =
         receipts_list_supplies(html->store, place->station->id, place->now, html->arena, &supplies);
     if (n == 0) {
@@ -106,14 +106,15 @@ static void put_head(struct lending_place *place, const struct loan_day *today)
 static void put_scan(struct lending_place *place, const struct lending_item *item)
 {
     struct html *html = &place->html;
-    bool asks_recipient = item != NULL && item->supply != NULL && item->supply->terms.times > 0;
-    bool asks_phone = item != NULL && item->code[0] != '\0' && item->lendable != NULL &&
+    bool asks_recipient =
+        item != nullptr && item->supply != nullptr && item->supply->terms.times > 0;
+    bool asks_phone = item != nullptr && item->code[0] != '\0' && item->lendable != nullptr &&
                       item->lendable->contact.phone == PHONE_REQUIRED && item->loan.op == 0 &&
                       !item->is_broken && !item->lies_elsewhere;
     lending_begin_form(place, "body");
     html_hidden(html, "move", "scan");
     const char *doubted = turn_query(place->turn, "doubted");
-    if (doubted != NULL) {
+    if (doubted != nullptr) {
         html_hidden(html, "doubted", doubted);
     }
     html_write(html,
@@ -149,7 +150,7 @@ static void put_tabs(struct lending_place *place, const struct lists *lists)
         const char *classes = choose_count_classes(lists, i);
         html_write(html, "<a href=\"%s\"%a>%s<span class=\"%s\">%d</span></a>",
                    lending_href(place, "", arena_printf(html->arena, "view=%s", view_words[i])),
-                   html_attribute(html, "aria-current", i == (int)lists->view ? "true" : NULL),
+                   html_attribute(html, "aria-current", i == (int)lists->view ? "true" : nullptr),
                    html_say(html, view_titles[i]), classes, lists->items[i]);
     }
     html_write(html, "</nav>\n");
@@ -239,14 +240,14 @@ enum counter_next lending_answer(struct lending_place *place, const struct lendi
     struct turn *turn = place->turn;
     struct html *html = &place->html;
     const struct lists *lists = read_lists(place);
-    frame_begin(turn, html, NULL, "lending");
+    frame_begin(turn, html, nullptr, "lending");
     put_head(place, &lists->today);
     html_write(html, "<div class=\"split wide\"><div class=\"stack\">");
     html_card_begin(html, (struct web_card){.id = "scan"});
     put_scan(place, item);
-    if (item != NULL && item->supply != NULL) {
+    if (item != nullptr && item->supply != nullptr) {
         lending_put_supply(place, item->supply, typed);
-    } else if (item != NULL) {
+    } else if (item != nullptr) {
         lending_put_item(place, item, typed);
     }
     lending_put_outcome(place);
@@ -271,13 +272,13 @@ enum counter_next lending_show(struct turn *turn)
     if (!lending_find_place(turn, &place)) {
         return COUNTER_ANSWERS;
     }
-    if (code == NULL && group == NULL) {
-        return lending_answer(&place, NULL, NULL);
+    if (code == nullptr && group == nullptr) {
+        return lending_answer(&place, nullptr, nullptr);
     }
-    item =
-        (struct lending_item){.supply = code == NULL ? lending_find_supply(&place, group) : NULL};
-    return item.supply != NULL || lending_find_item(&place, code != NULL ? code : "",
-                                                    group != NULL ? group : "", &item)
+    item = (struct lending_item){.supply = code == nullptr ? lending_find_supply(&place, group)
+                                                           : nullptr};
+    return item.supply != nullptr || lending_find_item(&place, code != nullptr ? code : "",
+                                                       group != nullptr ? group : "", &item)
                ? lending_answer(&place, &item, &(struct lending_typed){.until = 0})
                : turn_go(turn, lending_link(&place, "", "refused=unknown"));
 }

@@ -22,10 +22,11 @@ bool lending_find_place(struct turn *turn, struct lending_place *out)
     *out = (struct lending_place){
         .turn = turn,
         .catalogue = catalogue,
-        .station = catalogue != NULL ? catalogue_find_station(catalogue, turn_station(turn)) : NULL,
+        .station =
+            catalogue != nullptr ? catalogue_find_station(catalogue, turn_station(turn)) : nullptr,
         .query = "",
         .now = env->wall(env->ctx)};
-    if (catalogue == NULL || out->station == NULL) {
+    if (catalogue == nullptr || out->station == nullptr) {
         counter_refuse(turn, 404, MSG_COUNTER_BAD_ADDRESS);
         return false;
     }
@@ -99,11 +100,11 @@ struct markup lending_link_item(struct lending_place *place, const char *group, 
 /* The whole number is shown only for an overdue loan (features/lending/overdue.h). */
 struct markup lending_describe_borrower(struct lending_place *place, const struct loan_row *loan)
 {
-    enum { TAIL = 4 };
+    constexpr int TAIL = 4;
     struct html *html = &place->html;
     struct ledger_call call = {
         .store = html->store, .keys = place->turn->counter->keys, .arena = html->arena};
-    json_auto_t *person = loan->code[0] != '\0' ? ledger_open(&call, loan->op) : NULL;
+    json_auto_t *person = loan->code[0] != '\0' ? ledger_open(&call, loan->op) : nullptr;
     const char *phone = row_text(person, "phone"), *name = row_text(person, "name");
     size_t len = strlen(phone);
     if (len > 0 || name[0] != '\0') {
@@ -133,15 +134,15 @@ static struct ledger_call begin_call(const struct lending_place *place)
 bool lending_may_look_up(const struct lending_place *place)
 {
     struct ledger_call call = begin_call(place);
-    return call.keys != NULL && people_may_any(&call);
+    return call.keys != nullptr && people_may_any(&call);
 }
 
 const char *lending_look_up(struct lending_place *place, const char *phone, size_t *n)
 {
-    enum { NAMES_MOST = 6 };
+    constexpr int NAMES_MOST = 6;
     const char *names[NAMES_MOST];
     struct ledger_call call = begin_call(place);
-    struct listing all = lending_may_look_up(place) ? listing_read(&call) : (struct listing){0};
+    struct listing all = lending_may_look_up(place) ? listing_read(&call) : (struct listing){};
     *n = 0;
     for (size_t i = 0; i < all.n && *n < NAMES_MOST; i++) {
         const struct listing_row *row = &all.rows[i];
@@ -199,7 +200,7 @@ void lending_put_moves(struct lending_place *place, const struct loan_row *loan,
     bool is_own = str_equal(loan->station, place->station->id) && !loan->is_lost;
     bool has_borrower = is_own && loan->code[0] != '\0', is_late = loan->due_at < place->now;
     bool may_call = has_borrower && is_late && loan->has_phone;
-    bool may_extend = has_borrower && lendable != NULL;
+    bool may_extend = has_borrower && lendable != nullptr;
     lending_begin_form(place, "line moves");
     html_hidden(html, "ticket", loan->ticket);
     html_hidden(html, "from", text_number(html->arena, loan->due_at));

@@ -6,7 +6,7 @@
 #include "hub/web/lending/parts.h"
 #include "lib/db/rehearsal.h"
 
-enum { PERCENT = 100, LONG_DAYS = 99 };
+constexpr int PERCENT = 100, LONG_DAYS = 99;
 
 static const struct shelf_row *find_shortage(const struct shelf *shelf, const char *group)
 {
@@ -17,7 +17,7 @@ static const struct shelf_row *find_shortage(const struct shelf *shelf, const ch
             return row;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A supply lasts as long as the rest would at the pace of the last week. */
@@ -34,7 +34,7 @@ static const char *say_outlook(struct lending_place *place, const struct supply 
         return html_say(html, MSG_LOAN_DESK_ALL_GIVEN);
     }
     if (given <= 0) {
-        return NULL;
+        return nullptr;
     }
     if (days > LONG_DAYS) {
         return html_say(html, MSG_LOAN_DESK_LASTS_LONG);
@@ -74,11 +74,11 @@ static const char *say_remark(struct lending_place *place, const struct supply *
     if (left < 0) {
         return html_say(html, MSG_SHELF_TAG_COUNT);
     }
-    if (supply != NULL) {
+    if (supply != nullptr) {
         return say_outlook(place, supply, left);
     }
-    if (shortage == NULL) {
-        return NULL;
+    if (shortage == nullptr) {
+        return nullptr;
     }
     if (left == 0) {
         return html_say(html, MSG_LEND_NONE);
@@ -102,22 +102,23 @@ static void put_level(struct lending_place *place, const struct shelf *shelf,
     const char *href =
         lending_href(place, "", arena_printf(html->arena, "group=%s", article->group));
     bool is_given =
-        supply != NULL && supply_is_in_season(&supply->terms, day_of_instant(place->now));
+        supply != nullptr && supply_is_in_season(&supply->terms, day_of_instant(place->now));
     html_write(html,
                "<tr><th scope=\"row\">%s <a class=\"open light\" href=\"%s\">%s%s</a></th><td>"
                "<svg class=\"level%s\" viewBox=\"0 0 100 1\" preserveAspectRatio=\"none\""
                " aria-hidden=\"true\"><rect width=\"%d\" height=\"1\"/></svg></td>",
                markup_icon(html, article->icon), href, article->name,
                html_some(html, " <span class=\"tag blue\">%s</span>",
-                         is_given ? html_say(html, MSG_DESK_SUPPLY_GIVE) : NULL),
-               shortage != NULL ? " low" : "", share);
-    html_write(
-        html,
-        "<td class=\"right whole\"><b>%d</b><small>%s%s</small></td>"
-        "<td class=\"right\">%s</td></tr>\n",
-        left, html_some(html, "/ %s ", supply == NULL ? text_number(html->arena, total) : ""), unit,
-        shortage != NULL ? html_some(html, "<span class=\"tag yellow\">%s</span>", remark)
-                         : html_some(html, "<small class=\"whole\">%s</small>", remark));
+                         is_given ? html_say(html, MSG_DESK_SUPPLY_GIVE) : nullptr),
+               shortage != nullptr ? " low" : "", share);
+    html_write(html,
+               "<td class=\"right whole\"><b>%d</b><small>%s%s</small></td>"
+               "<td class=\"right\">%s</td></tr>\n",
+               left,
+               html_some(html, "/ %s ", supply == nullptr ? text_number(html->arena, total) : ""),
+               unit,
+               shortage != nullptr ? html_some(html, "<span class=\"tag yellow\">%s</span>", remark)
+                                   : html_some(html, "<small class=\"whole\">%s</small>", remark));
 }
 
 static void begin_levels(struct html *html, bool are_supplies)
@@ -139,9 +140,10 @@ static size_t put_levels(struct lending_place *place, const struct shelf *shelf,
     struct html *html = &place->html;
     const struct article *article;
     size_t n = 0;
-    for (size_t i = 0; (article = catalogue_article(place->catalogue, i)) != NULL; i++) {
+    for (size_t i = 0; (article = catalogue_article(place->catalogue, i)) != nullptr; i++) {
         const struct supply *supply = catalogue_supply_of(place->catalogue, article);
-        if (!str_equal(article->station, place->station->id) || (supply != NULL) != are_supplies) {
+        if (!str_equal(article->station, place->station->id) ||
+            (supply != nullptr) != are_supplies) {
             continue;
         }
         if (n++ == 0) {
@@ -172,7 +174,7 @@ void lending_put_stock(struct lending_place *place, const struct shelf *shelf)
     instant counted_at = loan_list_last_count(html->store, place->station->id);
     const char *counted = counted_at != 0 ? html_say(html, MSG_LOAN_DESK_COUNTED_AT,
                                                      text_date(html->arena, html->lang, counted_at))
-                                          : NULL;
+                                          : nullptr;
     html_card_begin(html,
                     (struct web_card){
                         html_say(html, MSG_LOAN_DESK_STOCK), "stock", .is_live = true,
@@ -182,7 +184,7 @@ void lending_put_stock(struct lending_place *place, const struct shelf *shelf)
     for (struct rehearsal r = db_rehearse(store_db(html->store), articles); rehearsal_next(&r);) {
         const struct article *one = catalogue_article(place->catalogue, r.i);
         const struct supply *supply = catalogue_supply_of(place->catalogue, one);
-        if (supply != NULL && str_equal(one->station, place->station->id)) {
+        if (supply != nullptr && str_equal(one->station, place->station->id)) {
             (void)say_outlook(place, supply,
                               stock_left(html->store, one->station, one->group, one->count));
         }
@@ -230,7 +232,7 @@ enum counter_next lending_show_count(struct turn *turn)
                html_say(html, has_stock ? MSG_LOAN_DESK_COUNT_HINT : MSG_LOAN_DESK_NO_STOCK));
     lending_put_outcome(&place);
     html_write(html, "<ul class=\"rows\">");
-    for (size_t i = 0; (article = catalogue_article(place.catalogue, i)) != NULL; i++) {
+    for (size_t i = 0; (article = catalogue_article(place.catalogue, i)) != nullptr; i++) {
         if (str_equal(article->station, place.station->id)) {
             put_count(&place, article);
         }

@@ -12,7 +12,7 @@ const struct supply *lending_find_supply(const struct lending_place *place, cons
 {
     const struct article *article =
         catalogue_find_article(place->catalogue, place->station->id, group);
-    return article != NULL ? catalogue_supply_of(place->catalogue, article) : NULL;
+    return article != nullptr ? catalogue_supply_of(place->catalogue, article) : nullptr;
 }
 
 void lending_put_supply(struct lending_place *place, const struct supply *supply,
@@ -103,7 +103,7 @@ static void put_given(struct lending_place *place, const struct supply *supply,
         html_say(html, MSG_DESK_SUPPLY_GIVEN, text_in(article->name, html->lang)),
         html_some(html, "%s · ",
                   supply->is_signed ? html_say(html, MSG_SUPPLY_NUMBER_IS, supply_number(op))
-                                    : NULL),
+                                    : nullptr),
         html_say(html, MSG_DESK_SUPPLY_LEFT,
                  stock_left(html->store, article->station, article->group, article->count)));
     lending_begin_form(place, "");
@@ -137,11 +137,11 @@ void lending_put_hand_out(struct lending_place *place, const char *id)
     query_end(row);
     if (verdict.code != VERDICT_ACCEPTED) {
         put_refusal(html, &verdict,
-                    supply != NULL ? text_in(supply->article.name, html->lang) : "");
+                    supply != nullptr ? text_in(supply->article.name, html->lang) : "");
     } else if (!stands) {
         html_write(html, "<footer id=\"outcome\"><p role=\"status\">%s %s</p></footer>\n",
                    markup_icon(html, "undo"), html_say(html, MSG_LOAN_DESK_DID_UNDO));
-    } else if (supply != NULL) {
+    } else if (supply != nullptr) {
         put_given(place, supply, &op, id);
     }
 }

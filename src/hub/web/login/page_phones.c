@@ -9,14 +9,14 @@
 #include "hub/web/frame.h"
 #include "hub/web/login/login.h"
 
-enum { HOST_MAX = 200 };
+constexpr int HOST_MAX = 200;
 
 static void put_phone(const struct turn *turn, struct html *html, const struct member *owner,
                       const struct linked_phone *phone, const char *onward)
 {
-    const char *whose = str_equal(owner->id, turn->member.id) ? NULL : owner->name;
+    const char *whose = str_equal(owner->id, turn->member.id) ? nullptr : owner->name;
     const char *tag =
-        str_equal(phone->id, turn->session->phone) ? html_say(html, MSG_LINK_THIS_ONE) : NULL;
+        str_equal(phone->id, turn->session->phone) ? html_say(html, MSG_LINK_THIS_ONE) : nullptr;
     const char *times =
         html_say(html, MSG_LINK_TIMES, text_date_year(html->arena, html->lang, phone->linked_at),
                  text_moment(html->arena, html->lang, phone->used_at, html->now));
@@ -56,14 +56,14 @@ static void put_list(const struct turn *turn, struct html *html, enum msg title,
             n += login_put_phones(turn, html, &owners[i], COUNTER_LINK);
         }
     }
-    const char *none = n == 0 ? html_say(html, MSG_LINK_NONE) : NULL;
+    const char *none = n == 0 ? html_say(html, MSG_LINK_NONE) : nullptr;
     html_write(html, "%s</ul>", html_some(html, "<li class=\"muted\">%s</li>", none));
     html_card_end(html);
 }
 
 static void put_colleagues(const struct turn *turn, struct html *html)
 {
-    size_t most = member_list(turn->store, turn->member.station, NULL, 0);
+    size_t most = member_list(turn->store, turn->member.station, nullptr, 0);
     struct member *members = arena_array(turn->arena, most, sizeof *members);
     size_t n = member_list(turn->store, turn->member.station, members, most);
     put_list(turn, html, MSG_LINK_COLLEAGUES, members, n < most ? n : most);
@@ -75,14 +75,14 @@ static const char *make_address(const struct turn *turn, const char *warden)
 {
     const struct counter_request *request = turn->request;
     const struct env *env = turn->counter->env;
-    const char *address = NULL;
+    const char *address = nullptr;
     pthread_mutex_lock(&turn->counter->mutex);
     const struct link_offer *offer = &turn->session->offer;
     if (offer->code[0] != '\0' && str_equal(offer->warden, warden) &&
         env->mono_ms(env->ctx) < offer->until_ms) {
         address = arena_printf(turn->arena, "%s://%.*s" COUNTER_ROOT COUNTER_LINK "/%s",
                                request->is_secure ? "https" : "http", HOST_MAX,
-                               request->host != NULL ? request->host : "", offer->code);
+                               request->host != nullptr ? request->host : "", offer->code);
     }
     pthread_mutex_unlock(&turn->counter->mutex);
     return address;
@@ -102,7 +102,7 @@ static void put_offer(const struct turn *turn, struct html *html)
     }
     html_write(html, "</div><div id=\"offer\" class=\"centre\" data-live%a>",
                html_attribute(html, "data-address", address));
-    if (address != NULL) {
+    if (address != nullptr) {
         html_write(html, "%s<small>%s</small>",
                    markup_code(html, address, html_say(html, MSG_LINK_CODE)),
                    html_say(html, MSG_LINK_VALID));
@@ -120,7 +120,7 @@ enum counter_next login_show_phones(struct turn *turn)
     const char *title = text_get(turn->lang, MSG_LINK_TITLE), *why = turn_query(turn, "why");
     frame_begin(turn, &html, title, "column");
     html_write(&html, "<div class=\"head\"><h1>%s</h1></div><div class=\"stack\">", title);
-    if (why != NULL && str_equal(why, "busy")) {
+    if (why != nullptr && str_equal(why, "busy")) {
         html_outcome(&html, "bad", html_say(&html, MSG_LINK_NOT_UNLINKED));
     }
     if (turn->session->phone[0] == '\0') {
@@ -190,7 +190,7 @@ static void finish_unlink(struct counter_job *job, bool is_stored, struct arena 
 
 enum counter_next login_take_unlink(struct turn *turn)
 {
-    static const struct job_steps steps = {NULL, store_unlink, finish_unlink};
+    static const struct job_steps steps = {nullptr, store_unlink, finish_unlink};
     struct counter_job *job = turn->job;
     form_take(turn->request->form, "phone", job->login.phone, sizeof job->login.phone);
     if (!form_take(turn->request->form, "onward", job->onward, sizeof job->onward) ||

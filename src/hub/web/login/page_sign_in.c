@@ -15,8 +15,8 @@ static const struct {
 } reasons[] = {
     [WHY_WRONG] = {"wrong", MSG_COUNTER_WRONG, false},
     [WHY_BUSY] = {"busy", MSG_COUNTER_BUSY, false},
-    [WHY_OVER] = {NULL, MSG_COUNTER_OVER, true},
-    [WHY_CHANGED] = {NULL, MSG_COUNTER_CHANGED, false},
+    [WHY_OVER] = {nullptr, MSG_COUNTER_OVER, true},
+    [WHY_CHANGED] = {nullptr, MSG_COUNTER_CHANGED, false},
     [WHY_OUT] = {"out", MSG_COUNTER_SIGNED_OUT, true},
     [WHY_STATION] = {"station", MSG_COUNTER_NOT_HERE, false},
     [WHY_UNLINKED] = {"unlinked", MSG_LINK_UNLINKED, false},
@@ -26,7 +26,7 @@ static const struct {
 static bool query_is(const struct turn *turn, const char *name, const char *value)
 {
     const char *found = turn_query(turn, name);
-    return found != NULL && value != NULL && str_equal(found, value);
+    return found != nullptr && value != nullptr && str_equal(found, value);
 }
 
 static enum sign_in_why find_reason(const struct turn *turn, enum sign_in_why otherwise)
@@ -49,7 +49,7 @@ static void put_reason(struct html *html, enum sign_in_why why)
 static void begin_card(struct turn *turn, struct html *html, const char *icon, const char *title,
                        enum msg subtitle)
 {
-    frame_begin(turn, html, NULL, "login");
+    frame_begin(turn, html, nullptr, "login");
     html_write(html,
                "<div class=\"card\"><div class=\"login-head\">"
                "%s<h1>%s</h1><p class=\"muted\">%s</p></div>\n",
@@ -91,7 +91,7 @@ static const char *onward_of(struct turn *turn)
     if (turn->station[0] != '\0') {
         query = arena_printf(turn->arena, "?station=%s", turn->station);
     }
-    if (turn_query(turn, "tab") != NULL) {
+    if (turn_query(turn, "tab") != nullptr) {
         query =
             counter_add_query(turn->arena, query, arena_printf(turn->arena, "tab=%s", turn->tab));
     }
@@ -178,7 +178,7 @@ enum counter_next login_show_link(struct turn *turn)
 {
     struct html html;
     char member[CONTENT_ID_SIZE];
-    if (!identity_find_offer(turn->counter, turn->request->path, member, NULL)) {
+    if (!identity_find_offer(turn->counter, turn->request->path, member, nullptr)) {
         bool is_staff = turn->found == SESSION_IN && member_role_is_staff(turn->member.role);
         return turn_go(turn, is_staff ? COUNTER_LINK : "?why=link_over");
     }

@@ -11,7 +11,7 @@
 #include "hub/web/login/login.h"
 
 /* Browsers keep no cookie for longer. Each sign-in renews it. */
-enum { PHONE_COOKIE_S = 400 * DAY_S };
+constexpr int PHONE_COOKIE_S = 400 * DAY_S;
 
 /* ---- forms ---- */
 
@@ -72,11 +72,11 @@ enum counter_next login_take_sign_in(struct turn *turn)
 /* A word of the messages `phone_kind`, by which staff tell their phones apart. */
 static const char *kind_of(const char *agent)
 {
-    bool is_wechat = strstr(agent, "MicroMessenger") != NULL;
-    if (strstr(agent, "iPhone") != NULL) {
+    bool is_wechat = strstr(agent, "MicroMessenger") != nullptr;
+    if (strstr(agent, "iPhone") != nullptr) {
         return is_wechat ? "iphone_wechat" : "iphone";
     }
-    if (strstr(agent, "Android") != NULL) {
+    if (strstr(agent, "Android") != nullptr) {
         return is_wechat ? "android_wechat" : "android";
     }
     return is_wechat ? "wechat" : "other";
@@ -93,7 +93,7 @@ enum counter_next login_take_link(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     job->login.way = LOGIN_BY_LINK;
-    job->login.kind = kind_of(request->agent != NULL ? request->agent : "");
+    job->login.kind = kind_of(request->agent != nullptr ? request->agent : "");
     str_copy(job->login.offer, sizeof job->login.offer, request->path + strlen(COUNTER_LINK "/"));
     if (identity_find_phone(turn->counter, turn->store, request->cookies, &former)) {
         memcpy(job->login.phone, former.id, sizeof former.id);
@@ -112,11 +112,11 @@ static bool use_offer(struct counter_job *job)
 {
     pthread_mutex_lock(&job->counter->mutex);
     struct session *session = session_find_offer(&job->counter->sessions, job->login.offer);
-    if (session != NULL) {
+    if (session != nullptr) {
         keys_wipe(&session->offer, sizeof session->offer);
     }
     pthread_mutex_unlock(&job->counter->mutex);
-    return session != NULL;
+    return session != nullptr;
 }
 
 /* A linked phone has its own count of wrong PINs, so that somebody who has found the badge cannot
@@ -188,7 +188,7 @@ static const char *why_not(const struct counter_job *job, bool is_stored)
     if (way == LOGIN_BY_LINK && !job->login.is_linked) {
         return "link_over";
     }
-    return job->has_page ? NULL : "station";
+    return job->has_page ? nullptr : "station";
 }
 
 static void begin_login(struct counter_job *job, struct arena *arena, struct counter_answer *answer)
@@ -228,7 +228,7 @@ static void finish_sign_in(struct counter_job *job, bool is_stored, struct arena
     const char *page = job->ticket[0] != '\0'
                            ? arena_printf(arena, COUNTER_ROOT "/matter/%s", job->ticket)
                            : arena_printf(arena, COUNTER_ROOT "%s", job->onward);
-    if (why == NULL) {
+    if (why == nullptr) {
         begin_login(job, arena, answer);
         page = job->login.way == LOGIN_BY_LINK ? COUNTER_ROOT COUNTER_LINK : page;
         counter_redirect(answer, member_role_is_staff(job->member.role) ? page : COUNTER_ROOT);
@@ -264,14 +264,14 @@ static void finish_sign_out(struct counter_job *job, bool is_stored, struct aren
 /* The answer waits until the stored copy is gone, so that no restart brings the login back. */
 enum counter_next login_take_sign_out(struct turn *turn)
 {
-    static const struct job_steps steps = {NULL, store_sign_out, finish_sign_out};
+    static const struct job_steps steps = {nullptr, store_sign_out, finish_sign_out};
     if (turn->found != SESSION_IN) {
         finish_sign_out(turn->job, true, turn->arena, turn->answer);
         return COUNTER_ANSWERS;
     }
     pthread_mutex_lock(&turn->counter->mutex);
     session_end(&turn->counter->sessions, turn->session);
-    turn->session = NULL;
+    turn->session = nullptr;
     pthread_mutex_unlock(&turn->counter->mutex);
     turn->job->steps = &steps;
     return COUNTER_CHANGES;

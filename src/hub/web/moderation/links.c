@@ -11,7 +11,7 @@
 static bool may_strike(const struct turn *turn, const char *ticket)
 {
     char station[KIOSK_ID_SIZE];
-    struct strike_target *targets = NULL;
+    struct strike_target *targets = nullptr;
     return strike_find_station(turn->store, ticket, station) &&
            member_may(turn->member.role, RIGHT_ADMINISTER,
                       &(struct right_matter){
@@ -35,17 +35,17 @@ static const char *find_wall_form(const struct turn *turn, const char *ticket)
     struct posting posting;
     if (!posting_find_latest(turn->store, ticket, turn->arena, &posting) ||
         !str_equal(posting.task, POSTING_TASK_WORDS)) {
-        return NULL;
+        return nullptr;
     }
     const struct wall *wall = catalogue_recall_wall(store_catalogue(turn->store), posting.wall);
     struct right_matter here = {.is_of_station =
                                     catalogue_is_for(turn->member.station, posting.station)};
-    return wall != NULL && member_may(turn->member.role, RIGHT_EDIT, &here)
+    return wall != nullptr && member_may(turn->member.role, RIGHT_EDIT, &here)
                ? arena_printf(
                      turn->arena, "%s?station=%s",
                      ledger_link(turn->arena, wall_find_last_form(turn->arena, wall, &posting)),
                      posting.station)
-               : NULL;
+               : nullptr;
 }
 
 void moderation_put_links(const struct turn *turn, struct html *html, const char *ticket)
@@ -53,8 +53,8 @@ void moderation_put_links(const struct turn *turn, struct html *html, const char
     bool publishes = concern_words_may_write(turn->store, &turn->member, ticket);
     const char *wall_form = find_wall_form(turn, ticket);
     html_write(html, "<div class=\"line\" id=\"moderation\" data-live%a>",
-               html_flag(!publishes && wall_form == NULL, "hidden"));
-    if (wall_form != NULL) {
+               html_flag(!publishes && wall_form == nullptr, "hidden"));
+    if (wall_form != nullptr) {
         html_button(html, (struct web_button){html_say(html, MSG_WALL_DESK_OUTCOME), "megaphone",
                                               "primary", .href = wall_form});
     }

@@ -29,7 +29,7 @@ static bool is_needed(const struct publishing_step *step, const json_t *edits)
     for (size_t i = 0; !is && i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         is =
-            edit_is_whole(&edit) && edit.now != NULL && thing_kind(&edit.thing) == step->kind &&
+            edit_is_whole(&edit) && edit.now != nullptr && thing_kind(&edit.thing) == step->kind &&
             (step->kind != CONTENT_LENDABLE || str_equal(json_word(edit.now, "lent"), "scanned")) &&
             (step->kind != CONTENT_SERIES ||
              json_integer_value(json_object_get(edit.now, "capacity")) > 0);
@@ -40,7 +40,7 @@ static bool is_needed(const struct publishing_step *step, const json_t *edits)
 /* Offers the poster of each event that is new or has changed, unless there are many. */
 static void put_posters(struct html *html, const char *station, const json_t *edits)
 {
-    enum { POSTERS_MAX = 3 };
+    constexpr int POSTERS_MAX = 3;
     const struct catalogue *catalogue = store_catalogue(html->store);
     size_t mark = html_mark(html), n = 0;
     for (size_t i = 0; i < catalogue->series_len; i++) {
@@ -67,7 +67,7 @@ static void put_posters(struct html *html, const char *station, const json_t *ed
 
 static void put_steps(struct html *html, const struct publication *publication)
 {
-    json_auto_t *edits = json_loads(publication->edits, 0, NULL);
+    json_auto_t *edits = json_loads(publication->edits, 0, nullptr);
     put_posters(html, publication->station, edits);
     for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
         if (is_needed(&steps[i], edits)) {
@@ -85,8 +85,8 @@ static void put_steps(struct html *html, const struct publication *publication)
 
 void after_publishing_put(struct html *html, const struct studio_view *view)
 {
-    enum { RECENT = 3 };
-    const struct publication *all = NULL;
+    constexpr int RECENT = 3;
+    const struct publication *all = nullptr;
     size_t n = str_starts(view->path, RECORD_PATH)
                    ? publication_list(html->store, view->station, RECENT, html->arena, &all)
                    : 0;

@@ -15,11 +15,11 @@
 #define PREFIX "f."
 /* The JSON key under which the page's text is stored beside the choices. No part has this id. */
 #define TEXT "_text"
-enum { CHOSEN_MAX = 1000 };
+constexpr int CHOSEN_MAX = 1000;
 
 const struct outline_part *input_choices_find_button(const struct outline *page)
 {
-    return page->n > 0 && page->parts[page->n - 1].submits ? &page->parts[page->n - 1] : NULL;
+    return page->n > 0 && page->parts[page->n - 1].submits ? &page->parts[page->n - 1] : nullptr;
 }
 
 /* Returns {FIELD: id}, without the fields' prefix. The caller owns it. */
@@ -56,10 +56,10 @@ static json_t *list_current(const struct studio_page *page)
 {
     const char *const *text = page->input.text;
     json_t *values = json_pack("{s:o}", TEXT,
-                               json_make_text(text[LANG_ZH] != NULL ? text[LANG_ZH] : "",
-                                              text[LANG_EN] != NULL ? text[LANG_EN] : ""));
+                               json_make_text(text[LANG_ZH] != nullptr ? text[LANG_ZH] : "",
+                                              text[LANG_EN] != nullptr ? text[LANG_EN] : ""));
     for (const struct outline_part *part = page->parts; part < page->parts + page->n; part++) {
-        if (part->tick != NULL && part->state == OUTLINE_CHOSEN) {
+        if (part->tick != nullptr && part->state == OUTLINE_CHOSEN) {
             json_object_set_new(values, part->id, json_string(part->id));
         }
     }
@@ -83,7 +83,7 @@ bool input_choices_catch_up(const struct studio_page *page, const char **form, s
     bool is_merged = changed_merge(*form, sent, current, arena);
     const json_t *text = json_object_get(sent, TEXT);
     const char *words[] = {json_text(text, LANG_ZH), json_word(text, "en")};
-    SCOPED_BUF fields = {0};
+    SCOPED_BUF fields = {};
     for (size_t i = 0; i < 2; i++) {
         buf_puts(&fields, i == 0 ? "zh=" : "&en=");
         url_put_encoded(&fields, words[i], strlen(words[i]), "");
@@ -101,7 +101,7 @@ bool input_choices_catch_up(const struct studio_page *page, const char **form, s
 
 static void put_choice(struct html *html, const struct outline_part *part, bool is_chosen)
 {
-    bool is_tick = part->tick != NULL;
+    bool is_tick = part->tick != nullptr;
     html_write(html,
                "<label class=\"check\"><input type=\"%s\" name=\"" PREFIX "%s\" value=\"%s\"%a%a>"
                "<span>%s%s</span></label>\n",
@@ -113,7 +113,7 @@ static void put_choice(struct html *html, const struct outline_part *part, bool 
 void input_choices_put(struct html *html, const struct outline *page, const char *kept)
 {
     size_t n = 0;
-    const char *const *ids = input_choices_read(kept != NULL ? kept : "", html->arena, &n);
+    const char *const *ids = input_choices_read(kept != nullptr ? kept : "", html->arena, &n);
     for (size_t i = 0; i < page->n; i++) {
         if (page->parts[i].kind != OUTLINE_HEADING) {
             continue;
@@ -123,7 +123,7 @@ void input_choices_put(struct html *html, const struct outline *page, const char
         html_write(html, "<fieldset class=\"things\"><legend>%s</legend><div>\n",
                    page->parts[i].label);
         for (const struct outline_part *part = first; part < end; part++) {
-            bool is_chosen = kept == NULL && part->state == OUTLINE_CHOSEN;
+            bool is_chosen = kept == nullptr && part->state == OUTLINE_CHOSEN;
             for (size_t k = 0; k < n; k++) {
                 is_chosen = is_chosen || str_equal(ids[k], part->id);
             }

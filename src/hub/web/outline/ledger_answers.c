@@ -36,7 +36,7 @@ static const char *read_ticks(struct arena *arena, const char *form,
     const char *name = answers_name(arena, field), *value = "";
     for (size_t i = 0, len = 0; i < field->options_len; i++) {
         const char *id = field->options[i].id;
-        if (form_find(form, arena_printf(arena, "%s.%s", name, id), &len) != NULL) {
+        if (form_find(form, arena_printf(arena, "%s.%s", name, id), &len) != nullptr) {
             value = value[0] != '\0' ? arena_printf(arena, "%s,%s", value, id) : id;
         }
     }
@@ -48,19 +48,19 @@ const char *answers_find(struct arena *arena, const char *form, const struct led
 {
     const char *was = form_take_pasted(form, answers_mark_name(arena, field), false, arena);
     if (was[0] == '\0') {
-        return NULL;
+        return nullptr;
     }
     const char *value = field->kind == LEDGER_FIELD_SEVERAL
                             ? read_ticks(arena, form, field)
                             : form_take_pasted(form, answers_name(arena, field), false, arena);
     bool is_left_alone = str_equal(was, mark_of(arena, value));
-    return is_left_alone && !(field->is_default && is_sent) ? NULL : value;
+    return is_left_alone && !(field->is_default && is_sent) ? nullptr : value;
 }
 
 const char *answers_say(struct arena *arena, const struct ledger_field *field, const char *value)
 {
-    const char *said = field->options == NULL ? value : "";
-    for (size_t i = 0; field->options != NULL && i < field->options_len; i++) {
+    const char *said = field->options == nullptr ? value : "";
+    for (size_t i = 0; field->options != nullptr && i < field->options_len; i++) {
         const char *label = field->options[i].label;
         if (ledger_value_has(value, field->options[i].id)) {
             said = said[0] != '\0' ? arena_printf(arena, "%s \xc2\xb7 %s", said, label) : label;
@@ -85,7 +85,7 @@ bool answers_check(struct arena *arena, enum lang lang, const char *form, struct
         if (parts[i].kind != OUTLINE_FIELD) {
             continue;
         }
-        if (parts[i].field->error == NULL && has_conflict(arena, form, parts[i].field)) {
+        if (parts[i].field->error == nullptr && has_conflict(arena, form, parts[i].field)) {
             struct ledger_field *field = arena_alloc(arena, sizeof *field);
             *field = *parts[i].field;
             const char *now = answers_say(arena, field, field->stored);
@@ -93,7 +93,7 @@ bool answers_check(struct arena *arena, enum lang lang, const char *form, struct
                                     now[0] != '\0' ? now : text_get(lang, MSG_FIELDS_EMPTY));
             parts[i].field = field;
         }
-        is_good = is_good && parts[i].field->error == NULL;
+        is_good = is_good && parts[i].field->error == nullptr;
     }
     page->parts = parts;
     return is_good;

@@ -8,7 +8,7 @@
 #include "hub/web/outline/ledger_answers.h"
 #include "hub/web/outline/outline_drawing.h"
 
-enum { QUARTERS = 4, BUTTONS_MOST = 10, SHORT_TEXT = 20, QUARTER_EM = 12 };
+constexpr int QUARTERS = 4, BUTTONS_MOST = 10, SHORT_TEXT = 20, QUARTER_EM = 12;
 
 struct form {
     struct html *html;
@@ -39,7 +39,7 @@ static int width_of(const struct ledger_field *field)
         for (size_t i = 0; i < field->options_len; i++) {
             const char *label = field->options[i].label;
             em += 2 + (strlen(label) + utf8_count(label)) / 4; /* Latin letters are half as wide. */
-            em += field->options[i].line != NULL ? QUARTER_EM : 0;
+            em += field->options[i].line != nullptr ? QUARTER_EM : 0;
         }
         if (em <= QUARTER_EM) {
             return 1;
@@ -71,12 +71,12 @@ static bool is_changed(const struct form *form, const struct ledger_field *field
 static const char *say_remark(const struct html *html, const struct ledger_field *field)
 {
     if (field->kind == LEDGER_FIELD_SEVERAL) {
-        return field->options_len > 1 ? html_say(html, MSG_FIELDS_SEVERAL) : NULL;
+        return field->options_len > 1 ? html_say(html, MSG_FIELDS_SEVERAL) : nullptr;
     }
     if (field->is_optional) {
         return html_say(html, MSG_FIELDS_OPTIONAL);
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *say_help(const struct form *form, const struct ledger_field *field,
@@ -99,11 +99,11 @@ static struct web_field describe(const struct form *form, const struct ledger_fi
     const char *remark = say_remark(html, field);
     return (struct web_field){.label = field->label,
                               .name = answers_name(html->arena, field),
-                              .value = field->kind != LEDGER_FIELD_SECRET ? field->value : NULL,
+                              .value = field->kind != LEDGER_FIELD_SECRET ? field->value : nullptr,
                               .id = arena_printf(html->arena, "%s-%s",
                                                  form->view->is_inner ? "inner" : "field",
                                                  field->name),
-                              .error = form->view->shows_errors ? field->error : NULL,
+                              .error = form->view->shows_errors ? field->error : nullptr,
                               .help = say_help(form, field, former),
                               .classes = arena_printf(html->arena, "wide-%d%s", width_of(field),
                                                       is_changed(form, field) ? " changed" : ""),
@@ -113,7 +113,7 @@ static struct web_field describe(const struct form *form, const struct ledger_fi
 /* The first wrong field gets the focus. */
 static struct attributes take_focus(struct form *form, const struct web_field *shown)
 {
-    bool takes = !form->has_focus && shown->error != NULL;
+    bool takes = !form->has_focus && shown->error != nullptr;
     form->has_focus = form->has_focus || takes;
     return html_flag(takes, "autofocus");
 }
@@ -130,7 +130,7 @@ static void put_option(struct form *form, const struct ledger_field *field,
                     .name = is_tick ? arena_printf(html->arena, "%s.%s", shown->name, option->id)
                                     : shown->name,
                     .value = is_tick ? "1" : option->id,
-                    .classes = option->line != NULL ? "described" : NULL,
+                    .classes = option->line != nullptr ? "described" : nullptr,
                     .after = html_some(html, " <small>%s</small>", option->line),
                     .is_tick = is_tick,
                     .is_chosen = !is_none && ledger_value_has(field->value, option->id),
@@ -145,8 +145,9 @@ static void put_buttons(struct form *form, const struct ledger_field *field)
 {
     struct html *html = form->html;
     struct web_field shown = describe(form, field);
-    const char *said = shown.error != NULL ? shown.error : shown.help;
-    const char *said_id = said != NULL ? arena_printf(html->arena, "%s-hint", shown.id) : NULL;
+    const char *said = shown.error != nullptr ? shown.error : shown.help;
+    const char *said_id =
+        said != nullptr ? arena_printf(html->arena, "%s-hint", shown.id) : nullptr;
     html_write(html, "<fieldset class=\"%s\"%a%a><legend>%s%s</legend><div class=\"choices\">",
                shown.classes, html_attribute(html, "aria-describedby", said_id),
                html_flag(field->is_optional, "data-optional"), field->label, shown.beside);
@@ -158,11 +159,11 @@ static void put_buttons(struct form *form, const struct ledger_field *field)
         put_option(form, field, &shown,
                    &(struct ledger_option){.id = "", .label = html_say(html, MSG_FIELDS_NONE)});
     }
-    const char *said_class = shown.error != NULL ? "error" : "small";
+    const char *said_class = shown.error != nullptr ? "error" : "small";
     html_write(html, "</div>%s</fieldset>\n",
-               said != NULL ? html_format(html, "<p class=\"%s\" id=\"%s\">%s</p>", said_class,
-                                          said_id, said)
-                            : MARKUP(""));
+               said != nullptr ? html_format(html, "<p class=\"%s\" id=\"%s\">%s</p>", said_class,
+                                             said_id, said)
+                               : MARKUP(""));
 }
 
 static void put_menu(struct html *html, const struct ledger_field *field,
@@ -220,7 +221,7 @@ static void put_field(struct form *form, const struct outline_part *part)
     struct web_field shown = describe(form, field);
     shown.more = html_attributes(
         html, " data-part=\"%s\"%a%a%a%a", part->id, describe_kind(html, field->kind),
-        html_attribute(html, "aria-required", field->is_optional ? NULL : "true"),
+        html_attribute(html, "aria-required", field->is_optional ? nullptr : "true"),
         html_flag(field->refreshes, "data-refreshes"), take_focus(form, &shown));
     if (is_menu(field)) {
         put_menu(html, field, &shown);
@@ -288,12 +289,12 @@ void form_put(struct html *html, const struct studio_view *view, const struct ou
         const struct outline_part *part = &submits->parts[i];
         if (part->state != OUTLINE_DISABLED) {
             put_submit(html, part->id, part->label, part->icon,
-                       part->kind == OUTLINE_MAIN ? "primary" : NULL);
+                       part->kind == OUTLINE_MAIN ? "primary" : nullptr);
         }
     }
     if (form.refreshes) {
-        put_submit(html, PART_REFRESH, html_say(html, MSG_FIELDS_REFRESH), NULL, NULL);
+        put_submit(html, PART_REFRESH, html_say(html, MSG_FIELDS_REFRESH), nullptr, nullptr);
     }
-    put_submit(html, PART_CANCEL, html_say(html, MSG_FIELDS_CANCEL), NULL, "plain");
+    put_submit(html, PART_CANCEL, html_say(html, MSG_FIELDS_CANCEL), nullptr, "plain");
     html_write(html, "</footer></form>\n");
 }

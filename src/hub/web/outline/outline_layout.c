@@ -2,7 +2,7 @@
  * card, fields into one form, and what is aside into the right column. */
 #include "hub/web/outline/outline_drawing.h"
 
-enum { HEAD_TOOLS_MOST = 5 };
+constexpr int HEAD_TOOLS_MOST = 5;
 
 enum place { AT_HEAD, AT_START, AT_FORM, AT_SUBMITS, AT_END, AT_ASIDE, AT_TICKS, AT_LAST, PLACES };
 
@@ -40,7 +40,7 @@ static bool are_page_tools(const struct outline *page, size_t at, size_t len)
 static bool needs_own_form(const struct outline_part *parts, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
-        if ((parts[i].deed != NULL && !parts[i].submits) || parts[i].opens_here ||
+        if ((parts[i].deed != nullptr && !parts[i].submits) || parts[i].opens_here ||
             parts[i].kind == OUTLINE_FILTER) {
             return true;
         }
@@ -84,7 +84,7 @@ static void find_places(const struct studio_view *view, enum place *places)
         section = at == 0 || parts[at].kind == OUTLINE_HEADING ? place_section(page, at) : section;
         enum place place = section == AT_FORM && needs_own_form(parts + at, len) ? AT_END : section;
         if (parts[at].kind == OUTLINE_MAIN) {
-            place = has_head && !is_step && parts[at].deed == NULL ? AT_HEAD : AT_LAST;
+            place = has_head && !is_step && parts[at].deed == nullptr ? AT_HEAD : AT_LAST;
         } else if (parts[at].kind == OUTLINE_TOOL && has_head && !is_step &&
                    are_page_tools(page, at, len)) {
             place = AT_HEAD;
@@ -108,7 +108,7 @@ static struct layout lay_out(struct arena *arena, const struct studio_view *view
     const struct outline *page = &view->outline;
     enum place *places = arena_array(arena, page->n, sizeof *places);
     struct outline_part *sorted = arena_array(arena, page->n, sizeof *sorted);
-    struct layout layout = {0};
+    struct layout layout = {};
     find_places(view, places);
     for (enum place place = 0; place < PLACES; place++) {
         size_t n = 0;
@@ -155,22 +155,22 @@ static void put_cards(struct html *html, const struct studio_view *view, const s
             is_open = false;
         }
         if (part->kind == OUTLINE_HEADING) {
-            bool has_title = part->label != NULL && part->label[0] != '\0';
+            bool has_title = part->label != nullptr && part->label[0] != '\0';
             html_card_begin(html, (struct web_card){
-                                      .title = has_title ? part->label : NULL,
+                                      .title = has_title ? part->label : nullptr,
                                       .beside = html_some(html, "<small>%s</small>", part->line)});
             is_open = true;
             continue;
         }
         if (!is_open && (fills_card(part->kind) || part->kind == OUTLINE_FACT)) {
-            html_card_begin(html, (struct web_card){.title = NULL});
+            html_card_begin(html, (struct web_card){.title = nullptr});
             is_open = true;
         }
         bool is_padded = is_open && !fills_card(part->kind);
         html_write(html, "%s", is_padded ? MARKUP("<div class=\"body\">") : MARKUP(""));
         parts_put_run(html, view, part, len);
         html_write(html, "%s", is_padded ? MARKUP("</div>") : MARKUP(""));
-        if (tools != NULL && at <= last_list && last_list < at + len) {
+        if (tools != nullptr && at <= last_list && last_list < at + len) {
             table_put_footer(html, view, tools);
         }
         html_write(html, "%s", parts_take_opened(view, part, len));
@@ -205,18 +205,18 @@ void outline_put(struct html *html, const struct studio_view *view)
     bool has_end = places[AT_END].n > 0;
     size_t mark = html_mark(html);
     html_write(html, "%s", is_split ? MARKUP("<div class=\"split narrow\"><div>") : MARKUP(""));
-    put_cards(html, view, &places[AT_START], has_end ? NULL : &places[AT_TICKS]);
+    put_cards(html, view, &places[AT_START], has_end ? nullptr : &places[AT_TICKS]);
     if (places[AT_FORM].n > 0) {
         form_put(html, view, &places[AT_FORM], &places[AT_SUBMITS]);
     }
     put_cards(html, view, &places[AT_END], &places[AT_TICKS]);
     html_write(html, "%s", is_split ? MARKUP("</div><div>") : MARKUP(""));
-    put_cards(html, view, &places[AT_ASIDE], NULL);
+    put_cards(html, view, &places[AT_ASIDE], nullptr);
     html_write(html, "%s", is_split ? MARKUP("</div></div>\n") : MARKUP(""));
     for (size_t i = 0; i < places[AT_LAST].n; i++) {
         parts_put_run(html, view, &places[AT_LAST].parts[i], 1);
     }
     /* A page that a tool in the head has opened comes first, and so does one whose row is gone. */
     struct markup cards = html_cut(html, mark);
-    html_write(html, "%s%s", view->opened != NULL ? *view->opened : MARKUP(""), cards);
+    html_write(html, "%s%s", view->opened != nullptr ? *view->opened : MARKUP(""), cards);
 }

@@ -3,7 +3,7 @@
 #include "core/i18n/msg/tables.h"
 #include "hub/web/outline/outline_drawing.h"
 
-enum { METER_WIDTH = 100 };
+constexpr int METER_WIDTH = 100;
 
 struct table {
     struct html *html;
@@ -15,7 +15,7 @@ struct table {
 
 static bool is_given(const char *text)
 {
-    return text != NULL && text[0] != '\0';
+    return text != nullptr && text[0] != '\0';
 }
 
 static const char *name_ticks_form(const struct studio_view *view)
@@ -44,7 +44,7 @@ static struct markup make_label(struct html *html, const struct outline_part *pa
     if (!is_given(part->label)) {
         return MARKUP("");
     }
-    if (colour == NULL) {
+    if (colour == nullptr) {
         return html_format(html, "%s%s", icon, part->label);
     }
     return html_format(html, "<span class=\"%s %s\">%s%s</span>", is_marked ? "mark" : "toned",
@@ -73,8 +73,9 @@ static struct attributes describe_column(const struct table *table, size_t colum
 {
     const struct outline_part *head = &table->heads[column];
     return html_attributes(
-        table->html, "%a%a", html_attribute(table->html, "class", head->is_number ? "right" : NULL),
-        html_attribute(table->html, "data-head", head->is_number ? head->label : NULL));
+        table->html, "%a%a",
+        html_attribute(table->html, "class", head->is_number ? "right" : nullptr),
+        html_attribute(table->html, "data-head", head->is_number ? head->label : nullptr));
 }
 
 static void put_value(const struct table *table, size_t column, const struct outline_part *value)
@@ -83,7 +84,7 @@ static void put_value(const struct table *table, size_t column, const struct out
     struct markup words =
         html_format(html, "%s%s%s%s", make_meter(html, value), make_label(html, value),
                     html_some(html, " <small>%s</small>", value->line), part_make_tag(html, value));
-    if (value->go != NULL && !markup_is_empty(words)) {
+    if (value->go != nullptr && !markup_is_empty(words)) {
         words =
             html_format(html, "<a href=\"%s\"%a>%s</a>", part_link(html->arena, table->view, value),
                         html_attribute(html, "data-part", value->id), words);
@@ -95,10 +96,11 @@ static void put_name(const struct table *table, const struct outline_part *row)
 {
     struct html *html = table->html;
     struct outline_part name = *row;
-    name.icon = name.line = name.tag = NULL;
+    name.icon = name.line = name.tag = nullptr;
     name.mark = OUTLINE_UNMARKED;
     html_write(html, "<th scope=\"row\">");
-    part_put(html, table->view, &name, row->go != NULL || row->deed != NULL ? "open" : "name");
+    part_put(html, table->view, &name,
+             row->go != nullptr || row->deed != nullptr ? "open" : "name");
     html_write(html, "%s</th>", part_make_tag(html, row));
 }
 
@@ -107,13 +109,13 @@ static void put_tick(const struct table *table, const struct outline_part *row)
     struct html *html = table->html;
     const char *ticked = table->view->ticked;
     html_write(html, "<td class=\"tick\">");
-    if (row->tick != NULL) {
+    if (row->tick != nullptr) {
         html_write(html,
                    "<label><input type=\"checkbox\" form=\"%s\" name=\"tick.%s\" value=\"1\""
                    " aria-label=\"%s\"%a></label>",
                    name_ticks_form(table->view), row->tick,
                    html_say(html, MSG_TABLE_TICK, row->label),
-                   html_flag(ticked != NULL && ledger_value_has(ticked, row->tick), "checked"));
+                   html_flag(ticked != nullptr && ledger_value_has(ticked, row->tick), "checked"));
     }
     html_write(html, "</td>");
 }
@@ -232,9 +234,9 @@ static struct markup make_heads(const struct table *table)
     for (size_t i = 0; i < table->columns; i++) {
         const struct outline_part *head = &table->heads[i];
         bool sorts = head->state == OUTLINE_CHOSEN;
-        struct markup words = html_format(html, "%s%s", head->label,
-                                          markup_icon_as(html, sorts ? "down" : NULL, "i caret"));
-        if (head->go != NULL) {
+        struct markup words = html_format(
+            html, "%s%s", head->label, markup_icon_as(html, sorts ? "down" : nullptr, "i caret"));
+        if (head->go != nullptr) {
             words = html_format(html, "<a href=\"%s\"%a>%s</a>",
                                 part_link(html->arena, table->view, head),
                                 html_attribute(html, "data-part", head->id), words);
@@ -243,8 +245,8 @@ static struct markup make_heads(const struct table *table)
         }
         if (is_given(head->label)) {
             html_write(html, "<th scope=\"col\"%a%a>%s</th>",
-                       html_attribute(html, "class", head->is_number ? "right" : NULL),
-                       html_attribute(html, "aria-sort", sorts ? "other" : NULL), words);
+                       html_attribute(html, "class", head->is_number ? "right" : nullptr),
+                       html_attribute(html, "aria-sort", sorts ? "other" : nullptr), words);
         } else {
             html_write(html, "<td></td>");
         }
@@ -278,7 +280,7 @@ void table_put_list(struct html *html, const struct studio_view *view,
         html_write(
             html, "%s",
             html_some(html, "<p class=\"body muted\">%s</p>\n",
-                      is_filtered(&view->outline) ? html_say(html, MSG_TABLE_NO_MATCH) : NULL));
+                      is_filtered(&view->outline) ? html_say(html, MSG_TABLE_NO_MATCH) : nullptr));
         return;
     }
     for (size_t i = 0; i < view->outline.n; i++) {
@@ -286,7 +288,7 @@ void table_put_list(struct html *html, const struct studio_view *view,
     }
     for (size_t i = table.columns; i < n; i++) {
         is_remark = parts[i].kind == OUTLINE_REMARK || (is_remark && parts[i].kind != OUTLINE_ROW);
-        table.has_ticks = table.has_ticks || (has_tool && parts[i].tick != NULL);
+        table.has_ticks = table.has_ticks || (has_tool && parts[i].tick != nullptr);
         table.has_actions = table.has_actions || (parts[i].kind == OUTLINE_BUTTON && !is_remark);
     }
     html_table_begin(html, (struct web_table){.classes = "stacks listed",
@@ -306,7 +308,7 @@ static void put_filter(struct html *html, const struct outline_part *part)
     const struct ledger_field *field = part->field;
     struct attributes own = html_attributes(
         html, " name=\"filter.%s\" data-part=\"%s\" aria-label=\"%s\"%a", field->name, part->id,
-        field->label, html_attribute(html, "class", field->value[0] != '\0' ? "set" : NULL));
+        field->label, html_attribute(html, "class", field->value[0] != '\0' ? "set" : nullptr));
     if (field->kind != LEDGER_FIELD_ONE) {
         html_write(html, "<input type=\"search\"%a placeholder=\"%s\" value=\"%s\">", own,
                    field->label, field->value);
@@ -326,7 +328,7 @@ void table_put_filters(struct html *html, const struct studio_view *view,
                        const struct outline_part *parts, size_t n)
 {
     struct studio_view plain = *view;
-    plain.draft = NULL;
+    plain.draft = nullptr;
     part_begin_form(html, &plain, "filters");
     html_hidden(html, "part", PART_FILTER);
     for (size_t i = 0; i < n; i++) {
@@ -348,7 +350,7 @@ void table_put_filters(struct html *html, const struct studio_view *view,
 static void put_page_link(struct html *html, const struct studio_view *view, const char *id,
                           enum msg label, const char *path)
 {
-    if (path != NULL) { /* Like a tab, it keeps the words of the search. */
+    if (path != nullptr) { /* Like a tab, it keeps the words of the search. */
         part_put(html, view,
                  &(struct outline_part){.kind = OUTLINE_TAB,
                                         .id = id,
@@ -362,18 +364,18 @@ static void put_page_link(struct html *html, const struct studio_view *view, con
 void table_put_footer(struct html *html, const struct studio_view *view,
                       const struct outline *tools)
 {
-    const struct ledger_pager *pager = view->ledger != NULL ? &view->ledger->pager : NULL;
-    bool has_pages = pager != NULL && pager->count > 1, has_ticks = false;
+    const struct ledger_pager *pager = view->ledger != nullptr ? &view->ledger->pager : nullptr;
+    bool has_pages = pager != nullptr && pager->count > 1, has_ticks = false;
     for (size_t i = 0; tools->n > 0 && i < view->outline.n; i++) {
-        has_ticks = has_ticks || view->outline.parts[i].tick != NULL;
+        has_ticks = has_ticks || view->outline.parts[i].tick != nullptr;
     }
     if (!has_ticks && !has_pages) {
         return;
     }
-    html_write(html, "<footer%a>", html_attribute(html, "class", has_ticks ? "picked" : NULL));
+    html_write(html, "<footer%a>", html_attribute(html, "class", has_ticks ? "picked" : nullptr));
     if (has_ticks) {
         struct studio_view plain = *view;
-        plain.draft = NULL;
+        plain.draft = nullptr;
         plain.form_id = name_ticks_form(view);
         part_begin_form(html, &plain, "line");
         html_write(html, "<b>%s<output></output></b>", html_say(html, MSG_TABLE_TICKED));

@@ -13,7 +13,7 @@
 #include "hub/form/form.h"
 #include "hub/web/phone/phone.h"
 
-enum { BAD_REQUEST = 400 };
+constexpr int BAD_REQUEST = 400;
 
 /* ---- the card ---- */
 
@@ -47,7 +47,7 @@ static struct markup format_what(struct html *html, const struct care_stop *stop
             html_say(html, MSG_CARE_SINCE, text_date(html->arena, html->lang, stop->due_at));
         return html_format(
             html, "%s%s", html_some(html, " · %s", stop->what),
-            html_some(html, " · <b class=\"yellow\">%s</b>", is_late ? since : NULL));
+            html_some(html, " · <b class=\"yellow\">%s</b>", is_late ? since : nullptr));
     }
     return html_some(html, " · %s", text_word(html->lang, "care_way", care_way_word(stop->way)));
 }
@@ -93,7 +93,7 @@ static void put_form(struct html *html, const struct care_stop *stop, const char
         struct attributes entry =
             html_attributes(html, " data-entry=\"%s · %s\"", stop->building, offered->label);
         html_button(html,
-                    (struct web_button){offered->label, .classes = i == 0 ? "primary" : NULL,
+                    (struct web_button){offered->label, .classes = i == 0 ? "primary" : nullptr,
                                         .name = "result",
                                         .value = care_result_word(offered->result), .more = entry});
     }
@@ -199,9 +199,10 @@ enum counter_next phone_take_visit(struct turn *turn)
     struct ledger_asker asker = {turn->store, turn->counter->keys, &turn->member,
                                  env->wall(env->ctx), turn->lang};
     struct care_round_entry entry;
-    const struct ledger_deed *deed =
-        read_entry(turn, asker.now, &entry) ? care_round_enter(&asker, &entry, turn->arena) : NULL;
-    if (deed == NULL) {
+    const struct ledger_deed *deed = read_entry(turn, asker.now, &entry)
+                                         ? care_round_enter(&asker, &entry, turn->arena)
+                                         : nullptr;
+    if (deed == nullptr) {
         counter_refuse(turn, BAD_REQUEST, MSG_PHONE_BAD_VISIT);
         return COUNTER_ANSWERS;
     }
@@ -209,7 +210,7 @@ enum counter_next phone_take_visit(struct turn *turn)
     job->is_deed = true;
     job->form = hash_text(HASH_BEGIN, turn->request->form);
     job->erase_days = deed->erase_days;
-    buf_puts(&job->personal, deed->personal != NULL ? deed->personal : "");
+    buf_puts(&job->personal, deed->personal != nullptr ? deed->personal : "");
     (void)str_copy(job->then, sizeof job->then, deed->then);
     (void)str_copy(job->onward, sizeof job->onward, COUNTER_ROOT);
     (void)str_copy(turn->session->deed.said, sizeof turn->session->deed.said, deed->said);

@@ -29,7 +29,7 @@
 #include "service/staff_api/requests/next_step.h"
 
 /* One record of a reading must be able to name everybody on the page. */
-enum { ROUND_MAX = ACCESS_SHOWN_MAX - OFFICER_TO_RING * OFFICER_LIST_MAX, NONCE_BYTES = 8 };
+constexpr int ROUND_MAX = ACCESS_SHOWN_MAX - OFFICER_TO_RING * OFFICER_LIST_MAX, NONCE_BYTES = 8;
 
 struct officer_page {
     struct turn *turn;
@@ -40,7 +40,7 @@ struct officer_page {
 
 bool phone_has_today(const struct turn *turn)
 {
-    return turn->member.grids[0] != '\0' && turn_query(turn, "desk") == NULL;
+    return turn->member.grids[0] != '\0' && turn_query(turn, "desk") == nullptr;
 }
 
 /* ---- what she has taken ---- */
@@ -48,9 +48,9 @@ bool phone_has_today(const struct turn *turn)
 /* With the door, if the member may read that. */
 static const char *say_place(const struct request_view *view)
 {
-    json_auto_t *places = view->person != NULL ? request_view_pick_answers(view, true) : NULL;
+    json_auto_t *places = view->person != nullptr ? request_view_pick_answers(view, true) : nullptr;
     const char *place = json_string_value(json_array_get(json_array_get(places, 0), 1));
-    place = place != NULL ? arena_strdup(view->html->arena, place) : view->summary.where;
+    place = place != nullptr ? arena_strdup(view->html->arena, place) : view->summary.where;
     return place;
 }
 
@@ -96,7 +96,7 @@ static struct web_button choose_button(const struct officer_page *page,
                                    summary->station);
     } else if (summary->status.passed != PASSED_NO || summary->back != JOB_WHY_NONE) {
         button.icon = "building"; /* She first reads what the party has done. */
-    } else if (summary->main_move == OP_DONE && step == NULL) {
+    } else if (summary->main_move == OP_DONE && step == nullptr) {
         enum op_kind move =
             phone_visit_is_unconfirmed(html->store, summary->ticket) ? OP_AGREE : OP_DONE;
         button = (struct web_button){
@@ -132,7 +132,7 @@ static void put_job(struct officer_page *page, const struct request_summary *sum
         phone_put_call(html, row_text(view.person, "phone"), html_say(html, MSG_PHONE_CALL), false);
     }
     struct web_button done = choose_button(page, summary);
-    done.classes = is_first ? "primary" : NULL;
+    done.classes = is_first ? "primary" : nullptr;
     html_write(html, "%s</div></div></article>\n", markup_button(html, done));
     json_decref(view.person);
 }
@@ -245,7 +245,7 @@ static const char *put_head(const struct officer_page *page)
     html_write(html,
                "<div class=\"head\"><h1>%s</h1><p class=\"small end\" id=\"date\" data-live>%s",
                html_say(html, MSG_PHONE_TODAY), text_day(html->arena, html->lang, html->now));
-    for (size_t i = 0; catalogue != NULL && i < catalogue->grids_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->grids_len; i++) {
         const struct grid *grid = &catalogue->grids[i];
         if (member_has_grid(member, grid->id)) {
             station = station[0] == '\0' ? grid->station : station;
@@ -260,7 +260,7 @@ static void put_news(const struct officer_page *page)
 {
     struct session *session = page->turn->session;
     struct ledger_outcome *deed = &session->deed;
-    page_outcome(page->html, session, NULL);
+    page_outcome(page->html, session, nullptr);
     if (deed->is_there && !page->turn->request->is_by_itself) {
         struct outline_part news =
             ledger_news(page->html->lang, deed->status, &deed->verdict, deed->said);
@@ -275,7 +275,7 @@ static bool has_other_work(struct html *html, const json_t *overview)
     struct outline all =
         ledger_page_take(json_object_get(overview, "reminders"), html->arena).outline;
     for (const struct outline_part *part = all.parts; part < all.parts + all.n; part++) {
-        if (part->tone == OUTLINE_WRONG || (part->id != NULL && str_starts(part->id, "care."))) {
+        if (part->tone == OUTLINE_WRONG || (part->id != nullptr && str_starts(part->id, "care."))) {
             return true;
         }
     }
@@ -288,7 +288,7 @@ static void put_care_reminders(struct html *html, const json_t *overview)
     struct outline all =
         ledger_page_take(json_object_get(overview, "reminders"), html->arena).outline;
     for (const struct outline_part *part = all.parts; part < all.parts + all.n; part++) {
-        if (part->tone == OUTLINE_CAUTION && part->go != NULL && part->id != NULL &&
+        if (part->tone == OUTLINE_CAUTION && part->go != nullptr && part->id != nullptr &&
             (str_starts(part->id, "care.") || str_starts(part->id, "sensor."))) {
             struct markup link =
                 html_format(html, "<a href=\"%s\">%s%s</a>", ledger_link(html->arena, part->go),
@@ -335,13 +335,13 @@ static void put_help(const struct turn *turn, struct html *html, const char *sta
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     html_write(html, "<div class=\"help\" id=\"help\" data-live>");
-    if (catalogue != NULL && catalogue_find_emergency(catalogue, station) != NULL) {
+    if (catalogue != nullptr && catalogue_find_emergency(catalogue, station) != nullptr) {
         const char *href =
             html_address(html->arena, COUNTER_ROOT COUNTER_LEDGER "/alarm?station=%s", station);
         html_button(html,
                     (struct web_button){html_say(html, MSG_PHONE_RAISE), "whistle", .href = href});
     }
-    if (catalogue != NULL) {
+    if (catalogue != nullptr) {
         phone_put_call(html, on_duty_phone(catalogue, station, html->now),
                        text_get(html->lang, MSG_PHONE_CALL_DESK), false);
     }
@@ -356,7 +356,7 @@ static void put_own_pages(struct html *html, const char *station)
 {
     struct web_button visit = {html_say(html, MSG_RESIDENT_NOTE_VISIT), "pen",
                                .href = COUNTER_ROOT COUNTER_LEDGER "/care/visit"};
-    bool has_care = catalogue_find_care(store_catalogue(html->store), station) != NULL;
+    bool has_care = catalogue_find_care(store_catalogue(html->store), station) != nullptr;
     html_write(
         html, "<div class=\"line even own-pages\">%s%s%s%s</div>\n",
         markup_button(html, (struct web_button){html_say(html, MSG_FINDING_TITLE), "camera",
@@ -388,7 +388,7 @@ enum counter_next phone_show_today(struct turn *turn,
     env->random(env->ctx, nonce, sizeof nonce);
     hex_encode(nonce, sizeof nonce, page.nonce);
     struct officer_day day = officer_day_read(&page.reader);
-    frame_begin(turn, &html, NULL, "column officer");
+    frame_begin(turn, &html, nullptr, "column officer");
     const char *station = put_head(&page);
     html_write(&html, "<div class=\"stack\">\n");
     put_news(&page);

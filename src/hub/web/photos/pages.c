@@ -12,13 +12,13 @@
 
 #define FILE_ENDING ".jpg"
 
-enum { NOT_FOUND = 404, NOT_READABLE = 500 };
+constexpr int NOT_FOUND = 404, NOT_READABLE = 500;
 
 /* ---- choosing ---- */
 
 static const char *say_refusal(const struct html *html, const char *refusal)
 {
-    if (refusal == NULL) {
+    if (refusal == nullptr) {
         return "";
     }
     if (str_equal(refusal, "large")) {
@@ -36,7 +36,7 @@ static void end_field(const struct turn *turn, struct html *html)
     const char *error = say_refusal(html, refusal);
     html_hidden(html, PHOTOS_PAGE_FIELD,
                 arena_printf(html->arena, "%s%s", turn->request->path,
-                             turn->query != NULL ? turn->query : ""));
+                             turn->query != nullptr ? turn->query : ""));
     html_write(html, "<p class=\"error\" role=\"alert\">%s</p></fieldset>", error);
 }
 
@@ -149,7 +149,7 @@ static void put_thumbnails(struct html *html, const struct request_photo *photos
 
 void photos_put_card(const struct turn *turn, struct html *html, const char *ticket)
 {
-    struct request_photo *photos = NULL;
+    struct request_photo *photos = nullptr;
     size_t n = request_photos_list(turn->store, ticket, turn->arena, &photos);
     if (n == 0) {
         html_write(html, "<section id=\"photos\" data-live hidden></section>\n");
@@ -171,7 +171,7 @@ void photos_put_card(const struct turn *turn, struct html *html, const char *tic
 
 static enum counter_next send_file(struct turn *turn, const struct request_photo *photo)
 {
-    char *jpeg = NULL;
+    char *jpeg = nullptr;
     size_t len = 0;
     struct access_shown shown = {.n = 0};
     const char *station = turn->member.station;

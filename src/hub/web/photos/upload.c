@@ -21,9 +21,9 @@
 #define HAS_PHOTOS_FIELD "photos_sent"
 #include "base/log.h"
 
-_Static_assert(PHOTO_BYTES_MAX + SEAL_OVERHEAD <= ENVELOPE_BOX_MAX, "a photo fits an envelope");
+static_assert(PHOTO_BYTES_MAX + SEAL_OVERHEAD <= ENVELOPE_BOX_MAX, "a photo fits an envelope");
 
-enum { BAD_REQUEST = 400, SEE_OTHER = 303, FIELDS_MAX = 64, WORDS_BYTES_MAX = 8 * 1024 };
+constexpr int BAD_REQUEST = 400, SEE_OTHER = 303, FIELDS_MAX = 64, WORDS_BYTES_MAX = 8 * 1024;
 
 struct photo_batch {
     struct job_addition addition; /* first, so that one leads to the other */
@@ -46,13 +46,13 @@ static void send_back(struct counter_job *job, const char *page, enum status why
     job->later.status = SEE_OTHER;
     job->later.type = "text/plain; charset=utf-8";
     (void)snprintf(job->later.location, sizeof job->later.location, COUNTER_ROOT "%s%cphoto=%s",
-                   page, strchr(page, '?') != NULL ? '&' : '?',
+                   page, strchr(page, '?') != nullptr ? '&' : '?',
                    why == ERR_LIMIT ? "large" : "broken");
 }
 
-static enum counter_next encode_photos(struct counter_job *job, struct store *reader)
+static enum counter_next encode_photos(struct counter_job *job,
+                                       [[maybe_unused]] struct store *reader)
 {
-    (void)reader;
     struct photo_batch *batch = (struct photo_batch *)job->addition;
     for (size_t i = 0; i < batch->n && job->later.status == 0; i++) {
         struct pending_photo *photo = &batch->photos[i];
@@ -69,7 +69,7 @@ static enum status store_photo(const struct counter *counter, struct store *stor
 {
     struct envelope envelope;
     struct verdict verdict;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     enum status status = envelope_seal(store, counter->env, counter->costs->phone, &photo->jpeg, "",
                                        &box, &envelope);
     envelope.erase_days = erase_days;
@@ -107,7 +107,7 @@ static void sign_photo(const struct turn *turn, size_t number, bool is_shown,
     const struct env *env = turn->counter->env;
     const struct counter_job *job = turn->job;
     unsigned char hash[HASH_SIZE];
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     buf_printf(&text, "yizhan photo 1 %zu ", number);
     buf_append(&text, job->op.bytes, sizeof job->op.bytes);
     env->hash(env->ctx, text.data, text.len, hash);
@@ -120,7 +120,7 @@ static void sign_photo(const struct turn *turn, size_t number, bool is_shown,
 static enum counter_next add_photos(struct turn *turn, const struct multipart *form)
 {
     size_t len = 0;
-    bool is_shown = form_find(form->fields.data, PHOTOS_SHOWN_FIELD, &len) != NULL && len > 0;
+    bool is_shown = form_find(form->fields.data, PHOTOS_SHOWN_FIELD, &len) != nullptr && len > 0;
     struct photo_batch *batch = xalloc(sizeof *batch);
     batch->addition = (struct job_addition){store_photos, destroy_batch};
     batch->erase_days = turn->job->kind == OP_FILE
@@ -143,7 +143,7 @@ static enum counter_next add_photos(struct turn *turn, const struct multipart *f
 bool photos_are_sent(const struct turn *turn)
 {
     size_t len = 0;
-    return form_find(turn->request->form, HAS_PHOTOS_FIELD, &len) != NULL;
+    return form_find(turn->request->form, HAS_PHOTOS_FIELD, &len) != nullptr;
 }
 
 enum counter_next photos_take_form(struct turn *turn, turn_handler *dispatch)

@@ -26,20 +26,22 @@ struct picture_state {
 
 static struct picture_state read_state(const struct turn *turn, const struct picture_field *field)
 {
-    struct picture_state state = {.saved = NULL};
+    struct picture_state state = {.saved = nullptr};
     const char *hash = form_take_pasted(field->fields, PICTURES_HASH_FIELD, false, turn->arena);
     size_t len = 0;
-    if (field->holder != NULL && json_word(field->holder, "picture")[0] != '\0') {
+    if (field->holder != nullptr && json_word(field->holder, "picture")[0] != '\0') {
         state.saved = json_deep_copy(field->holder);
-    } else if (field->photo != NULL && field->photo[0] != '\0') {
+    } else if (field->photo != nullptr && field->photo[0] != '\0') {
         state.saved = objects_get(field->studio, CONTENT_PHOTO, field->photo);
     }
     state.has_upload = hash[0] != '\0' && uploads_find(turn->store, hash, &state.upload);
     state.is_upload_gone = hash[0] != '\0' && !state.has_upload;
-    state.is_own = field->holder != NULL;
-    state.is_removed = !state.is_own && form_find(field->fields, PICTURES_OFF_FIELD, &len) != NULL;
-    state.is_named = field->name.zh != NULL;
-    bool is_typed = !state.is_named && form_find(field->fields, PICTURES_SEEN_FIELD, &len) != NULL;
+    state.is_own = field->holder != nullptr;
+    state.is_removed =
+        !state.is_own && form_find(field->fields, PICTURES_OFF_FIELD, &len) != nullptr;
+    state.is_named = field->name.zh != nullptr;
+    bool is_typed =
+        !state.is_named && form_find(field->fields, PICTURES_SEEN_FIELD, &len) != nullptr;
     for (int lang = 0; lang < LANG_COUNT; lang++) {
         const char *saved = json_text_only(json_object_get(state.saved, "name"), (enum lang)lang);
         state.name[lang] =
@@ -62,16 +64,16 @@ static void put_chosen(struct html *html, const struct picture_state *state)
     const char *hash = state->has_upload ? state->upload.hash : json_word(state->saved, "picture");
     const char *link = hash[0] != '\0'
                            ? html_address(html->arena, COUNTER_ROOT PICTURES_UPLOAD "/%s", hash)
-                           : NULL;
+                           : nullptr;
     html_write(html, "<div class=\"chosen\"%a><img%a alt=\"%s\"><div class=\"stack close\">",
-               html_flag(link == NULL, "hidden"), html_attribute(html, "src", link),
+               html_flag(link == nullptr, "hidden"), html_attribute(html, "src", link),
                html_say(html, MSG_PICTURES_CHOSEN));
     if (state->is_own) {
         html_write(html, "</div></div>");
         return;
     }
     for (int lang = 0; !state->is_named && lang < LANG_COUNT; lang++) {
-        const char *hint = lang == LANG_ZH ? html_say(html, MSG_KEY_HINT_PHOTO_NAME) : NULL;
+        const char *hint = lang == LANG_ZH ? html_say(html, MSG_KEY_HINT_PHOTO_NAME) : nullptr;
         html_field(html, &(struct web_field){.label = html_say(html, labels[lang])},
                    html_format(html, "<input name=\"%s\" value=\"%s\" autocomplete=\"off\">%s",
                                name_fields[lang], state->name[lang],
@@ -107,7 +109,7 @@ void picture_field_put(const struct turn *turn, struct html *html,
     const char *refusal = turn_query(turn, PICTURES_REFUSAL);
     int64_t result = 0;
     int least_px = field->is_logo ? PICTURE_LEAST_LOGO_PX : PICTURE_LEAST_SIDE_PX;
-    if (refusal != NULL && str_to_int(refusal, UPLOAD_PACKED, UPLOAD_TOO_SMALL, &result)) {
+    if (refusal != nullptr && str_to_int(refusal, UPLOAD_PACKED, UPLOAD_TOO_SMALL, &result)) {
         problem = pictures_explain((enum upload_result)result, least_px, html->lang, html->arena);
     } else if (state.is_upload_gone) {
         problem = text_get(html->lang, MSG_PICTURES_GONE);
@@ -125,7 +127,7 @@ void picture_field_put(const struct turn *turn, struct html *html,
         html_hidden(html, PICTURES_LOGO_FIELD, "1");
     }
     put_chosen(html, &state);
-    put_chooser(html, state.has_upload || state.saved != NULL, least_px);
+    put_chooser(html, state.has_upload || state.saved != nullptr, least_px);
     html_write(html,
                "<p class=\"error\" role=\"alert\">%s</p>"
                "<p class=\"muted\" role=\"status\"></p></fieldset>\n",
@@ -168,19 +170,19 @@ json_t *picture_field_take(const struct turn *turn, const struct picture_field *
 {
     struct picture_state state = read_state(turn, field);
     size_t file_name_len = 0;
-    json_t *value = NULL;
-    *problem = NULL;
+    json_t *value = nullptr;
+    *problem = nullptr;
     /* Without script, a file that is chosen but not uploaded arrives as its name alone. */
     (void)form_find(field->fields, PICTURES_FILE_FIELD, &file_name_len);
     if (file_name_len > 0) {
         *problem = text_get(turn->lang, MSG_PICTURES_UPLOAD_FIRST);
     } else if (state.is_upload_gone && !state.is_removed) {
         *problem = text_get(turn->lang, MSG_PICTURES_GONE);
-    } else if (state.is_own && (state.has_upload || state.saved != NULL)) {
+    } else if (state.is_own && (state.has_upload || state.saved != nullptr)) {
         value = make_own_value(&state);
     } else if (state.is_own) {
         *problem = text_get(turn->lang, MSG_EDITOR_NEEDS_PICTURE);
-    } else if (!state.is_removed && (state.has_upload || state.saved != NULL)) {
+    } else if (!state.is_removed && (state.has_upload || state.saved != nullptr)) {
         if (state.name[LANG_ZH][0] == '\0') {
             *problem = text_get(turn->lang, MSG_PICTURES_DESCRIBE);
         } else {

@@ -16,8 +16,8 @@
 #include "hub/web/forms/multipart.h"
 #include "hub/web/pictures/pictures.h"
 
-enum { BAD_REQUEST = 400, FORBIDDEN = 403, NOT_FOUND = 404, UNUSABLE = 422, BUSY = 503 };
-enum { FIELDS_MAX = 2000 };
+constexpr int BAD_REQUEST = 400, FORBIDDEN = 403, NOT_FOUND = 404, UNUSABLE = 422, BUSY = 503;
+constexpr int FIELDS_MAX = 2000;
 
 struct picture_job {
     struct job_addition addition; /* first, so that one leads to the other */
@@ -51,8 +51,8 @@ const char *pictures_explain(enum upload_result result, int least_px, enum lang 
 /* The new hash takes the place of the one that the form was sent with. */
 static void note_in_draft(struct counter_job *job, struct store *reader, const char *hash)
 {
-    SCOPED_SECRET_ARENA arena = {0};
-    SCOPED_SECRET_BUF fields = {0};
+    SCOPED_SECRET_ARENA arena = {};
+    SCOPED_SECRET_BUF fields = {};
     struct draft_author author = {&job->counter->drafts, reader, &arena,
                                   arena_strdup(&arena, job->kept.member)};
     struct web_draft draft = drafts_find(&author, arena_strdup(&arena, job->kept.key));
@@ -86,10 +86,9 @@ static enum counter_next pack(struct counter_job *job, struct store *reader)
 }
 
 /* The job has no op, so this only decides whether its addition is stored. */
-static void judge(struct counter_job *job, struct store *store)
+static void judge(struct counter_job *job, [[maybe_unused]] struct store *store)
 {
     const struct picture_job *picture = (const struct picture_job *)job->addition;
-    (void)store;
     job->verdict.code = picture->result == UPLOAD_PACKED ? VERDICT_ACCEPTED : VERDICT_REFUSED;
 }
 
@@ -176,7 +175,7 @@ enum counter_next pictures_take_upload(struct turn *turn, turn_handler *dispatch
         picture->addition = (struct job_addition){store_picture, destroy};
         picture->file = form.files[0];
         size_t len = 0;
-        bool is_logo = form_find(form.fields.data, PICTURES_LOGO_FIELD, &len) != NULL;
+        bool is_logo = form_find(form.fields.data, PICTURES_LOGO_FIELD, &len) != nullptr;
         picture->least_px = is_logo ? PICTURE_LEAST_LOGO_PX : PICTURE_LEAST_SIDE_PX;
         turn->job->addition = &picture->addition;
         turn->job->steps = &steps;
@@ -190,9 +189,9 @@ enum counter_next pictures_take_upload(struct turn *turn, turn_handler *dispatch
 /* Logos are public, and all staff print them on posters. */
 static bool is_logo_hash(const struct catalogue *catalogue, const char *hash)
 {
-    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->stations_len; i++) {
         const struct photo *logo = look_find_logo(catalogue, catalogue->stations[i].id);
-        if (logo != NULL && strcmp(logo->picture, hash) == 0) {
+        if (logo != nullptr && strcmp(logo->picture, hash) == 0) {
             return true;
         }
     }
@@ -201,7 +200,7 @@ static bool is_logo_hash(const struct catalogue *catalogue, const char *hash)
 
 enum counter_next pictures_show(struct turn *turn)
 {
-    SCOPED_BUF bytes = {0};
+    SCOPED_BUF bytes = {};
     int64_t size = 0;
     if (!is_logo_hash(store_catalogue(turn->store), turn->rest) && !may_edit(turn)) {
         return COUNTER_ANSWERS;

@@ -11,7 +11,7 @@
 /* Estimates the lines of a text, if one line holds so many Chinese characters. */
 static int count_lines(const char *text, int width)
 {
-    enum { WIDE = 5, NARROW = 3, FIRST_FOLLOWER = 0x80, FIRST_LEADER = 0xC0 };
+    constexpr int WIDE = 5, NARROW = 3, FIRST_FOLLOWER = 0x80, FIRST_LEADER = 0xC0;
     int lines = 1, used = 0;
     for (const unsigned char *at = (const unsigned char *)text; *at != '\0'; at++) {
         if (*at < FIRST_FOLLOWER) {
@@ -29,7 +29,7 @@ static int count_lines(const char *text, int width)
 
 static const char *choose_density(int lines)
 {
-    enum { FEW = 9, SOME = 13, MANY = 21 };
+    constexpr int FEW = 9, SOME = 13, MANY = 21;
     if (lines <= FEW) {
         return "";
     }
@@ -45,7 +45,7 @@ static const char *choose_density(int lines)
 /* The more there is to say, the smaller the type, so that the poster stays on one page. */
 static const char *choose_sizes(const struct announcement *told, struct arena *arena)
 {
-    enum { NAME_WIDTH = 7, MAIN_WIDTH = 15, OTHER_WIDTH = 19 };
+    constexpr int NAME_WIDTH = 7, MAIN_WIDTH = 15, OTHER_WIDTH = 19;
     int lines = count_lines(told->name, NAME_WIDTH) + count_lines(told->line, OTHER_WIDTH);
     for (size_t i = 0; i < told->n; i++) {
         lines +=
@@ -64,7 +64,7 @@ static struct markup markup_facts(struct html *html, const struct announcement *
         html_fact_markup(
             html, fact->label,
             html_format(html, "<span%a>%s</span>",
-                        html_attribute(html, "class", fact->is_main ? "bill-main" : NULL),
+                        html_attribute(html, "class", fact->is_main ? "bill-main" : nullptr),
                         fact->value));
     }
     html_write(html, "</dl>");
@@ -85,7 +85,7 @@ static void put_message(struct html *html, const struct announcer *by,
                               html_say(html, MSG_ANNOUNCE_COPIED))});
     html_write(html, "</footer>");
     html_card_end(html);
-    if (told->needs_booking && told->link == NULL && announcement_link_events(by) != NULL) {
+    if (told->needs_booking && told->link == nullptr && announcement_link_events(by) != nullptr) {
         html_notice(html, "", html_say(html, MSG_ANNOUNCE_NO_CODE));
     }
     html_button(html, (struct web_button){html_say(html, MSG_ANNOUNCE_PRINT_LIST),
@@ -99,22 +99,22 @@ enum counter_next posters_show_event(struct turn *turn)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const struct series *event =
-        catalogue != NULL ? timetable_find_programme(catalogue, turn->rest) : NULL;
+        catalogue != nullptr ? timetable_find_programme(catalogue, turn->rest) : nullptr;
     struct announcer by;
     struct announcement told;
     struct html html;
-    if (event != NULL && event->station[0] != '\0' && turn->member.station[0] == '\0') {
+    if (event != nullptr && event->station[0] != '\0' && turn->member.station[0] == '\0') {
         (void)str_copy(turn->station, sizeof turn->station, event->station);
     }
     if (!poster_find_announcer(turn, &by)) {
         return COUNTER_ANSWERS;
     }
-    if (event == NULL || event->is_room || !catalogue_is_for(event->station, by.station->id)) {
+    if (event == nullptr || event->is_room || !catalogue_is_for(event->station, by.station->id)) {
         counter_refuse(turn, 404, MSG_COUNTER_BAD_ADDRESS);
         return COUNTER_ANSWERS;
     }
-    bool is_on_offer =
-        catalogue_find_series(catalogue, event->id) != NULL && announcement_make(&by, event, &told);
+    bool is_on_offer = catalogue_find_series(catalogue, event->id) != nullptr &&
+                       announcement_make(&by, event, &told);
     poster_begin_page(turn, &html, MSG_ANNOUNCE_TITLE, is_on_offer);
     if (!is_on_offer) {
         html_notice(&html, "warn", html_say(&html, MSG_ANNOUNCE_NO_DATES));

@@ -12,8 +12,8 @@ bool poster_find_announcer(struct turn *turn, struct announcer *out)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const struct station *station =
-        catalogue != NULL ? catalogue_find_station(catalogue, turn_station(turn)) : NULL;
-    if (station == NULL) {
+        catalogue != nullptr ? catalogue_find_station(catalogue, turn_station(turn)) : nullptr;
+    if (station == nullptr) {
         counter_refuse(turn, 404, MSG_COUNTER_BAD_ADDRESS);
         return false;
     }
@@ -54,14 +54,14 @@ void poster_put_paper(struct html *html, const struct station *station,
     html_write(html, "<article class=\"bill %s\"><p class=\"bill-station\">%s%s</p>",
                paper->classes,
                html_some(html, "<img src=\"" COUNTER_ROOT PICTURES_UPLOAD "/%s\" alt=\"\">",
-                         logo != NULL ? logo->picture : NULL),
+                         logo != nullptr ? logo->picture : nullptr),
                station->name);
     html_write(html, "<div class=\"bill-title\">%s%s<h2>%s</h2><p>%s</p></div>%s",
                markup_ground(html, shades.deep), paper->icon, paper->title, paper->line,
                paper->body);
     html_write(html, "<div class=\"bill-how\">%s<p>%s<small>%s</small></p>",
                markup_ground(html, shades.tint), paper->how, station->address);
-    if (paper->link != NULL) {
+    if (paper->link != nullptr) {
         html_write(html, "<figure>%s<figcaption>%s</figcaption></figure>",
                    markup_code(html, paper->link, html_say(html, MSG_POSTER_CODE)),
                    html_say(html, paper->scan));

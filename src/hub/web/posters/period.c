@@ -14,7 +14,7 @@
 #include "hub/web/posters/posters.h"
 
 enum period { THIS_WEEK, NEXT_WEEK, THIS_MONTH, NEXT_MONTH, PERIODS };
-enum { MONTH_DAYS_MAX = 31, LARGE_ROWS_MAX = 14 };
+constexpr int MONTH_DAYS_MAX = 31, LARGE_ROWS_MAX = 14;
 
 static const struct {
     const char *word;
@@ -74,9 +74,9 @@ static size_t list_rows(const struct announcer *by, day_number first, day_number
                         struct event_row **out)
 {
     const struct catalogue *catalogue = store_catalogue(by->store);
-    const struct series *event = NULL;
-    SCOPED_BUF found = {0};
-    for (size_t i = 0; (event = timetable_programme_at(catalogue, i)) != NULL; i++) {
+    const struct series *event = nullptr;
+    SCOPED_BUF found = {};
+    for (size_t i = 0; (event = timetable_programme_at(catalogue, i)) != nullptr; i++) {
         bool is_listed = !event->is_room && catalogue_is_for(event->station, by->station->id);
         for (day_number day = first; is_listed && day < end; day++) {
             struct session_walk walk = timetable_walk(catalogue, event, day, day);
@@ -154,7 +154,7 @@ static void put_tabs(struct html *html, const char *station, enum period chosen)
     for (enum period one = THIS_WEEK; one < PERIODS; one++) {
         html_write(html, "<a href=\"" COUNTER_ROOT "/poster?station=%s&amp;of=%s\"%a>%s</a>",
                    station, periods[one].word,
-                   html_attribute(html, "aria-current", one == chosen ? "true" : NULL),
+                   html_attribute(html, "aria-current", one == chosen ? "true" : nullptr),
                    html_say(html, periods[one].label));
     }
     html_write(html, "</nav>\n");
@@ -169,14 +169,14 @@ enum counter_next posters_show_period(struct turn *turn)
     }
     const char *word = turn_query(turn, "of");
     enum period period = THIS_WEEK;
-    for (enum period one = THIS_WEEK; word != NULL && one < PERIODS; one++) {
+    for (enum period one = THIS_WEEK; word != nullptr && one < PERIODS; one++) {
         period = str_equal(word, periods[one].word) ? one : period;
     }
     bool is_month = period >= THIS_MONTH;
     day_number first = day_of_instant(by.now);
     first = period == NEXT_WEEK || period == NEXT_MONTH ? find_following(first, is_month) : first;
     day_number end = find_following(first, is_month);
-    struct event_row *rows = NULL;
+    struct event_row *rows = nullptr;
     size_t n = list_rows(&by, first, end, &rows);
     poster_begin_page(turn, &html, MSG_ANNOUNCE_PRINT_LIST, n > 0);
     put_tabs(&html, by.station->id, period);

@@ -9,7 +9,7 @@
 
 static const char *word(struct html *html, enum lang lang, enum msg msg, const char *argument)
 {
-    return argument != NULL ? text_fmt(html->arena, lang, msg, argument) : text_get(lang, msg);
+    return argument != nullptr ? text_fmt(html->arena, lang, msg, argument) : text_get(lang, msg);
 }
 
 /* A poster is read by everybody, so it has Chinese with English below. */
@@ -28,20 +28,20 @@ static void put_sheet(struct html *html, const struct poster *poster, const char
     const char *place =
         poster->spot[0] != '\0'
             ? poster_name_place(catalogue, poster->station, poster->spot, LANG_ZH, html->arena)
-            : NULL;
+            : nullptr;
     struct markup phone = markup_both(html, "poster-line", MSG_POSTER_SHEET_PHONE, station->phone);
     html_write(html,
                "<article class=\"poster\" lang=\"zh-CN\">"
                "<p class=\"poster-station\">%s</p>%s%s%s%s%s%s</article>\n",
                station->name.zh,
                markup_both(html, "poster-title",
-                           is_of_home ? MSG_POSTER_HOME_TITLE : MSG_POSTER_SHEET_TITLE, NULL),
+                           is_of_home ? MSG_POSTER_HOME_TITLE : MSG_POSTER_SHEET_TITLE, nullptr),
                markup_code(html, link, text_get(LANG_ZH, MSG_POSTER_CODE)),
                html_some(html, "<p class=\"poster-place\">%s</p>", place),
                markup_both(html, "poster-line",
-                           is_of_home ? MSG_POSTER_HOME_STEPS : MSG_POSTER_SHEET_STEPS, NULL),
+                           is_of_home ? MSG_POSTER_HOME_STEPS : MSG_POSTER_SHEET_STEPS, nullptr),
                station->phone[0] != '\0' ? phone : MARKUP(""),
-               markup_both(html, "poster-danger", MSG_POSTER_SHEET_DANGER, NULL));
+               markup_both(html, "poster-danger", MSG_POSTER_SHEET_DANGER, nullptr));
 }
 
 enum counter_next posters_show_sheet(struct turn *turn)
@@ -52,12 +52,12 @@ enum counter_next posters_show_sheet(struct turn *turn)
     size_t len = strcspn(turn->rest, "/");
     if (!poster_find(turn->store, arena_strndup(turn->arena, turn->rest, len), &poster) ||
         poster.revoked_at != 0 || !poster_may_manage(&turn->member, poster.station) ||
-        catalogue_find_station(store_catalogue(turn->store), poster.station) == NULL) {
+        catalogue_find_station(store_catalogue(turn->store), poster.station) == nullptr) {
         counter_refuse(turn, 404, MSG_COUNTER_BAD_ADDRESS);
         return COUNTER_ANSWERS;
     }
     report_code_sign(turn->counter->keys, poster.id, &code);
-    bool is_of_home = poster.spot[0] == '\0' && (turn_query(turn, "of") != NULL ||
+    bool is_of_home = poster.spot[0] == '\0' && (turn_query(turn, "of") != nullptr ||
                                                  strcmp(turn->rest + len, "/" POSTER_OF_HOME) == 0);
     const char *link = is_of_home ? station_page_link_home(turn->store, poster.station, turn->arena)
                                   : report_code_make_link(turn->store, &code, turn->arena);
@@ -66,7 +66,7 @@ enum counter_next posters_show_sheet(struct turn *turn)
     html_begin_head(&html, title);
     html_button(&html, (struct web_button){html_say(&html, MSG_POSTER_TITLE),
                                            .href = COUNTER_ROOT COUNTER_LEDGER "/" POSTERS_PATH});
-    if (link == NULL) {
+    if (link == nullptr) {
         html_write(&html, "</div>");
         html_notice(&html, "warn", html_say(&html, MSG_POSTER_NO_ADDRESS));
     } else {

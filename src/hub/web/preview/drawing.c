@@ -5,7 +5,7 @@
 static void draw_picture(const struct preview_order *order, bool has_time, struct arena *arena,
                          struct counter_answer *answer)
 {
-    struct preview_bytes png = {0};
+    struct preview_bytes png = {};
     enum preview_outcome outcome = has_time ? previews_picture(order->previews, order->member,
                                                                order->key, order->page, arena, &png)
                                             : PREVIEW_BUSY;
@@ -21,7 +21,7 @@ static void draw_picture(const struct preview_order *order, bool has_time, struc
 void preview_draw(const struct preview_order *order, bool has_time, struct arena *arena,
                   struct counter_answer *answer)
 {
-    if (order->input == NULL) {
+    if (order->input == nullptr) {
         draw_picture(order, has_time, arena, answer);
     } else {
         counter_answer_page(answer, answer->status,

@@ -29,12 +29,12 @@ void preview_put_card(struct turn *turn, struct html *html, const struct preview
         .order = turn->request->preview,
         .member = turn->member.id,
         .request = {.station = draft.station,
-                    .copy = subject->content != NULL ? subject->content : draft.copy,
+                    .copy = subject->content != nullptr ? subject->content : draft.copy,
                     .kind = subject->kind,
                     .id = subject->id,
                     .at = at,
                     .may_wait = subject->at == 0},
-        .is_incomplete = subject->is_incomplete || subject->id == NULL || subject->id[0] == '\0',
+        .is_incomplete = subject->is_incomplete || subject->id == nullptr || subject->id[0] == '\0',
         .form = subject->form,
         .follow = subject->follow,
         .is_pending = subject->is_pending};
@@ -64,7 +64,7 @@ enum counter_next preview_show_picture(struct turn *turn)
     if (!publication_may(turn->store, &turn->member, turn->member.station) ||
         !parse_address(turn->rest, order.key, &order.page)) {
         counter_refuse(turn, 404, preview_outcome_message(PREVIEW_UNKNOWN));
-    } else if (turn->request->preview != NULL) {
+    } else if (turn->request->preview != nullptr) {
         *turn->request->preview = order;
         *turn->answer = (struct counter_answer){.status = 200, .type = "image/png", .body = ""};
     } else {

@@ -13,15 +13,15 @@ static const char *name_tick(const struct programme_page *page, enum visitor vis
 
 struct programme_tiles programme_add_tiles(const struct programme_page *page, json_t *after)
 {
-    struct programme_tiles tiles = {0};
+    struct programme_tiles tiles = {};
     const struct studio *studio = page->place.sitting->studio;
     const struct example *first =
-        examples_find(&page->examples, page->programme->takes->first->text, NULL);
-    for (enum visitor visitor = 0; first->own != NULL && visitor < VISITOR_COUNT; visitor++) {
+        examples_find(&page->examples, page->programme->takes->first->text, nullptr);
+    for (enum visitor visitor = 0; first->own != nullptr && visitor < VISITOR_COUNT; visitor++) {
         const struct thing thing = {content_kind_word(first->section->kind), first->own, "", ""};
         tiles.room[visitor] = objects_find_tile_room(studio, after, &thing, visitor);
         if (tiles.room[visitor] == TILE_FITS &&
-            programme_take_field(page, name_tick(page, visitor)) != NULL) {
+            programme_take_field(page, name_tick(page, visitor)) != nullptr) {
             objects_append_tile(studio, after, &thing, visitor, page->turn->arena);
         }
     }
@@ -38,7 +38,7 @@ void programme_put_tiles(const struct programme_page *page, struct html *html,
             html_write(
                 html,
                 "<label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a>%s</label>",
-                name, html_flag(programme_take_field(page, name) != NULL, "checked"),
+                name, html_flag(programme_take_field(page, name) != nullptr, "checked"),
                 html_say(html, MSG_PROGRAMMES_TILE, whose));
         } else if (tiles->room[visitor] == TILE_CROWDED_OUT) {
             html_write(html, "<small>%s</small>", html_say(html, MSG_PROGRAMMES_TILE_FULL, whose));

@@ -25,7 +25,7 @@ static const char *lower(struct arena *arena, const char *text)
 
 bool programme_has_words(const char *text, const char *words, struct arena *arena)
 {
-    return strstr(lower(arena, text), lower(arena, words)) != NULL;
+    return strstr(lower(arena, text), lower(arena, words)) != nullptr;
 }
 
 /* Whether the text has one of the words, which have spaces between them. A Chinese word may be a
@@ -37,7 +37,7 @@ static bool has_word_of(const char *text, const char *words)
         len = strcspn(words, " ");
         (void)snprintf(word, sizeof word, "%.*s", (int)len, words);
         if (len > 0 && ((unsigned char)word[0] < 0x80 ? key_list_has(text, word)
-                                                      : strstr(text, word) != NULL)) {
+                                                      : strstr(text, word) != nullptr)) {
             return true;
         }
     }
@@ -53,8 +53,8 @@ struct query_words {
 static struct query_words read_words(const struct examples *examples, const char *typed)
 {
     struct query_words words = {typed, "", ""};
-    const struct example *one = NULL;
-    while (typed[0] != '\0' && (one = examples_find(examples, "vocabulary", one)) != NULL) {
+    const struct example *one = nullptr;
+    while (typed[0] != '\0' && (one = examples_find(examples, "vocabulary", one)) != nullptr) {
         if (has_word_of(typed, node_word(one->node, "zh")) ||
             has_word_of(typed, node_word(one->node, "en"))) {
             words.subjects = arena_printf(examples->arena, "%s %s", words.subjects, one->id);
@@ -68,14 +68,15 @@ static struct query_words read_words(const struct examples *examples, const char
 static bool is_found(const struct examples *examples, const struct programme *programme,
                      struct query_words words)
 {
-    const struct node *first = examples_find(examples, programme->takes->first->text, NULL)->node;
+    const struct node *first =
+        examples_find(examples, programme->takes->first->text, nullptr)->node;
     const struct node *name = yaml_get(first, "name"), *found_by = yaml_get(first, "found_by");
     const char *chinese = examples_text(name, LANG_ZH);
     const char *texts =
         arena_printf(examples->arena, "%s %s %s %s %s %s", programme->name, programme->line,
                      chinese, examples_text(name, LANG_EN), examples_text(found_by, LANG_ZH),
                      examples_text(found_by, LANG_EN));
-    bool is = strstr(lower(examples->arena, texts), words.typed) != NULL ||
+    bool is = strstr(lower(examples->arena, texts), words.typed) != nullptr ||
               has_word_of(words.typed, chinese) || has_word_of(chinese, words.names);
     for (const struct node *one = yaml_first(first, "subjects"); !is && one; one = one->next) {
         is = key_list_has(words.subjects, one->text);
@@ -91,7 +92,7 @@ static const char *link_form(const struct programme_page *page, const char *key)
 
 static enum msg choose_offer_label(const struct installed *row)
 {
-    if (row == NULL) {
+    if (row == nullptr) {
         return MSG_EDITOR_ADD_ONE;
     }
     if (row->is_stopped) {
@@ -106,13 +107,13 @@ static void put_offer(const struct programme_page *page, struct html *html,
     const struct installed *row = installed_find(page->list, programme->key);
     const struct web_button button = {
         html_say(html, choose_offer_label(row)),
-        .classes = row == NULL || row->is_stopped ? "little" : "little plain",
-        .href = row == NULL ? link_form(page, programme->key)
-                            : programme_address(page, programme->key, ""),
+        .classes = row == nullptr || row->is_stopped ? "little" : "little plain",
+        .href = row == nullptr ? link_form(page, programme->key)
+                               : programme_address(page, programme->key, ""),
         .after = html_some(html, "<span class=\"unseen\"> %s</span>", programme->name)};
     html_write(html, "<li><span class=\"grow\"><b>%s</b>%s%s</span>%s</li>\n", programme->name,
                html_some(html, " <span class=\"tag green\">%s</span>",
-                         row && !row->is_stopped ? html_say(html, MSG_PROGRAMMES_HAVE) : NULL),
+                         row && !row->is_stopped ? html_say(html, MSG_PROGRAMMES_HAVE) : nullptr),
                html_some(html, "<small>%s</small>", programme->line), markup_button(html, button));
 }
 
@@ -129,7 +130,7 @@ static void put_groups(const struct programme_page *page, struct html *html,
             const char *parameter = arena_printf(html->arena, "group=%s#offers", all[i].key);
             html_write(html, "<a class=\"choice little\" href=\"%s\"%a>%s</a>",
                        programme_list_address(page, parameter),
-                       html_attribute(html, "aria-current", chosen == &all[i] ? "true" : NULL),
+                       html_attribute(html, "aria-current", chosen == &all[i] ? "true" : nullptr),
                        all[i].group);
         }
     }
@@ -152,16 +153,17 @@ void programme_put_search(const struct programme_page *page, struct html *html, 
 static bool is_stock(const struct examples *examples, const struct programme *programme)
 {
     enum content_kind kind =
-        examples_find(examples, programme->takes->first->text, NULL)->section->kind;
+        examples_find(examples, programme->takes->first->text, nullptr)->section->kind;
     return kind == CONTENT_LENDABLE || kind == CONTENT_SUPPLY;
 }
 
 static bool has_care(const struct examples *examples, const struct programme *programme)
 {
     bool has = false;
-    for (const struct node *one = programme->takes->first; !has && one != NULL; one = one->next) {
-        const struct example *example = examples_find(examples, one->text, NULL);
-        has = example != NULL && example->section->kind == CONTENT_CARE;
+    for (const struct node *one = programme->takes->first; !has && one != nullptr;
+         one = one->next) {
+        const struct example *example = examples_find(examples, one->text, nullptr);
+        has = example != nullptr && example->section->kind == CONTENT_CARE;
     }
     return has;
 }
@@ -177,7 +179,7 @@ static void put_blank(struct html *html, const char *icon, const char *address, 
 
 static void put_blanks(const struct programme_page *page, struct html *html)
 {
-    enum { COMMON = 3 };
+    constexpr int COMMON = 3;
     static const enum content_kind kinds[] = {CONTENT_SERIES,  CONTENT_SERVICE,  CONTENT_REQUEST,
                                               CONTENT_ROOM,    CONTENT_LENDABLE, CONTENT_SUPPLY,
                                               CONTENT_AMENITY, CONTENT_QUEUE,    CONTENT_PAGE};
@@ -187,7 +189,7 @@ static void put_blanks(const struct programme_page *page, struct html *html)
     for (size_t i = 0; i < COMMON; i++) {
         place.kind = kinds[i];
         if (objects_may_create(place.sitting->studio, place.kind)) {
-            put_blank(html, editor_find_icon(place.kind, NULL),
+            put_blank(html, editor_find_icon(place.kind, nullptr),
                       place_address(&place, EDITOR_NEW, ""), place_say_new(&place, html->lang),
                       html_say_word(html, "editor_about", content_kind_word(place.kind)));
         }
@@ -213,12 +215,14 @@ static void put_offers(const struct programme_page *page, struct html *html)
 {
     const struct examples *examples = &page->examples;
     const char *typed = turn_query(page->turn, "words"), *group = turn_query(page->turn, "group");
-    const struct programme *chosen = examples_find_programme(examples, group != NULL ? group : "");
-    struct query_words words = read_words(examples, lower(html->arena, typed != NULL ? typed : ""));
+    const struct programme *chosen =
+        examples_find_programme(examples, group != nullptr ? group : "");
+    struct query_words words =
+        read_words(examples, lower(html->arena, typed != nullptr ? typed : ""));
     html_card_begin(html, (struct web_card){html_say(html, MSG_PROGRAMMES_OPEN), .id = "offers"});
     programme_put_search(page, html, MSG_PROGRAMMES_FIND, "#offers");
-    bool wants_stock = turn_query(page->turn, "stock") != NULL;
-    bool wants_care = turn_query(page->turn, "care") != NULL;
+    bool wants_stock = turn_query(page->turn, "stock") != nullptr;
+    bool wants_care = turn_query(page->turn, "care") != nullptr;
     size_t mark = html_mark(html);
     for (size_t i = 0; i < examples->programmes_len; i++) {
         const struct programme *one = &examples->programmes[i];
@@ -233,7 +237,7 @@ static void put_offers(const struct programme_page *page, struct html *html)
         } else if (wants_care) {
             is_wanted = has_care(examples, one);
         } else {
-            is_wanted = chosen != NULL && str_equal(one->group, chosen->group);
+            is_wanted = chosen != nullptr && str_equal(one->group, chosen->group);
         }
         if (is_wanted) {
             put_offer(page, html, one);
@@ -264,7 +268,7 @@ void programme_put_additions(const struct programme_page *page, struct html *htm
 void programmes_put_found(struct turn *turn, struct html *html, const char *station,
                           const char *typed)
 {
-    enum { ROWS_MAX = 5 };
+    constexpr int ROWS_MAX = 5;
     struct programme_page page = {.turn = turn, .installer.station = station};
     if (shipped_read_examples(turn->counter->shipped, turn->store, turn->lang, turn->arena,
                               &page.examples) != OK) {

@@ -15,7 +15,7 @@
 #include "hub/web/setup/question_fields.h"
 #include "service/updates/shipped.h"
 
-enum { UNAVAILABLE = 503 };
+constexpr int UNAVAILABLE = 503;
 
 bool programme_enter(struct turn *turn, struct programme_page *page)
 {
@@ -61,10 +61,10 @@ const char *programme_name(const struct programme_page *page, const struct insta
 {
     const struct wording wording = {page->examples.features, page->installer.content,
                                     page->turn->lang, page->examples.today, page->turn->arena};
-    if (row->programme != NULL && yaml_get(row->programme->entry, "name") != NULL) {
+    if (row->programme != nullptr && yaml_get(row->programme->entry, "name") != nullptr) {
         return row->programme->name;
     }
-    return row->is_stopped && row->origin != NULL
+    return row->is_stopped && row->origin != nullptr
                ? words_of_object(&wording, content_kind_word(CONTENT_ORIGIN), row->origin)
                : words_of_object(&wording, content_kind_word(row->objects[0].kind),
                                  row->objects[0].json);
@@ -82,7 +82,7 @@ const char *programme_edit_address(const struct programme_page *page,
     place.kind = object->kind == CONTENT_JOT ? CONTENT_REQUEST : object->kind;
     return objects_may_edit_one(place.sitting->studio, place.kind, id)
                ? place_address(&place, EDITOR_EDIT, id)
-               : NULL;
+               : nullptr;
 }
 
 static void put_plan(const struct programme_page *page, struct html *html,
@@ -91,11 +91,11 @@ static void put_plan(const struct programme_page *page, struct html *html,
     bool is_new = edit_is_whole(&edit);
     const json_t *content = page->installer.content;
     const json_t *record = is_new ? edit.now : copy_object(content, edit.thing.kind, edit.thing.id);
-    if (thing_kind(&edit.thing) != CONTENT_ORIGIN || record == NULL ||
-        (page->key != NULL && !str_equal(page->key, json_word(record, "programme")))) {
+    if (thing_kind(&edit.thing) != CONTENT_ORIGIN || record == nullptr ||
+        (page->key != nullptr && !str_equal(page->key, json_word(record, "programme")))) {
         return;
     }
-    bool stops = (is_new ? json_object_get(record, "stopped") : edit.now) != NULL;
+    bool stops = (is_new ? json_object_get(record, "stopped") : edit.now) != nullptr;
     bool is_told = is_new ? stops : str_equal(edit.thing.key, "stopped");
     /* An update may also make a record, but it does not create the programme's first object. */
     for (size_t i = 0; is_new && !is_told && i < json_array_size(row->edits); i++) {
@@ -173,14 +173,15 @@ void programme_put_questions(struct html *html, const struct questions *question
 const char *programme_take_field(const struct programme_page *page, const char *name)
 {
     const char *form = page->turn->request->form;
-    const char *value = form != NULL ? form_take_pasted(form, name, false, page->turn->arena) : "";
-    return value != NULL && value[0] != '\0' ? value : NULL;
+    const char *value =
+        form != nullptr ? form_take_pasted(form, name, false, page->turn->arena) : "";
+    return value != nullptr && value[0] != '\0' ? value : nullptr;
 }
 
 bool programme_is_confirmed(const struct programme_page *page, const char *stamp)
 {
     const char *seen = programme_take_field(page, "seen");
-    return seen != NULL && str_equal(seen, stamp);
+    return seen != nullptr && str_equal(seen, stamp);
 }
 
 const char *programme_stamp_change(const struct programme_page *page, const json_t *after)
@@ -218,7 +219,7 @@ void programme_put_others(const struct programme_page *page, struct html *html, 
         const struct installed *row = &page->list.all[i];
         const json_t *record = origin_find(after, page->installer.station, row->key);
         if (row != page->row && record != row->origin &&
-            (json_object_get(record, "stopped") != NULL) != row->is_stopped) {
+            (json_object_get(record, "stopped") != nullptr) != row->is_stopped) {
             names[n++] = programme_name(page, row);
         }
     }

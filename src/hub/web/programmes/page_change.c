@@ -13,7 +13,7 @@ static json_t *list_answers(const struct questions *questions)
 {
     json_t *answers = json_object();
     for (const struct question *one = questions->all; one < questions->all + questions->n; one++) {
-        values_set(answers, one->name, one->typed != NULL ? one->typed : "");
+        values_set(answers, one->name, one->typed != nullptr ? one->typed : "");
     }
     return answers;
 }
@@ -51,7 +51,7 @@ static void put_facts(const struct programme_page *page, struct html *html,
 static const char *summarise_object(const struct programme_page *page, struct html *html,
                                     const struct installed_object *object)
 {
-    return promise_words_fit(object->kind == CONTENT_REQUEST ? page->station : NULL,
+    return promise_words_fit(object->kind == CONTENT_REQUEST ? page->station : nullptr,
                              editor_summarise(html, object->json), html->now, html->arena);
 }
 
@@ -64,12 +64,12 @@ static void put_object(const struct programme_page *page, struct html *html,
     const char *address = programme_edit_address(page, object);
     html_write(html, "<li>%s<span class=\"grow\">%s%s</span></li>\n",
                markup_icon(html, editor_find_icon(object->kind, object->json)),
-               address != NULL
+               address != nullptr
                    ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", address, name)
                    : html_format(html, "%s", name),
                html_some(html, "<small>%s</small>",
-                         address != NULL ? summarise_object(page, html, object)
-                                         : html_say(html, MSG_EDITOR_NOT_YOURS)));
+                         address != nullptr ? summarise_object(page, html, object)
+                                            : html_say(html, MSG_EDITOR_NOT_YOURS)));
 }
 
 static void put_objects(const struct programme_page *page, struct html *html)
@@ -94,9 +94,9 @@ enum counter_next programme_handle_change(const struct programme_page *page)
 {
     struct turn *turn = page->turn;
     struct html html;
-    struct questions questions = {0};
+    struct questions questions = {};
     const char *summary = "";
-    if (page->programme != NULL) {
+    if (page->programme != nullptr) {
         questions = questions_list(&page->examples, page->programme, turn->lang);
         questions.station = page->station;
         questions_read(&questions, page->installer.content);
@@ -105,14 +105,14 @@ enum counter_next programme_handle_change(const struct programme_page *page)
     json_t *current = list_answers(&questions);
     const char *seen = changed_write_seen(current, turn->arena);
     json_auto_t *after = json_copy((json_t *)page->installer.content);
-    bool is_sent = questions.n > 0 && programme_take_field(page, "change") != NULL &&
+    bool is_sent = questions.n > 0 && programme_take_field(page, "change") != nullptr &&
                    question_fields_take(turn, &questions);
     bool has_conflict = is_sent && !catch_up(turn, &questions, current);
     json_decref(current);
     bool is_filled = is_sent && questions_fill(&questions, after);
     objects_update_tiles(page->place.sitting->studio, after, turn->arena);
     const struct programme_tiles tiles =
-        questions.n > 0 ? programme_add_tiles(page, after) : (struct programme_tiles){0};
+        questions.n > 0 ? programme_add_tiles(page, after) : (struct programme_tiles){};
     if (is_filled && (json_equal(after, page->installer.content) ||
                       (!has_conflict && objects_put_batch(page->place.sitting->studio, after,
                                                           turn->lang, turn->arena)))) {
@@ -121,7 +121,7 @@ enum counter_next programme_handle_change(const struct programme_page *page)
     programme_begin_page(page, &html, programme_name(page, page->row), "column");
     if (has_conflict) {
         html_outcome(&html, "warn", html_say(&html, MSG_PROGRAMMES_OVERTAKEN, summary));
-    } else if (!is_sent && turn->request->form != NULL) {
+    } else if (!is_sent && turn->request->form != nullptr) {
         html_outcome(&html, "good", html_say(&html, MSG_PROGRAMMES_IS_THERE));
     }
     if (!is_filled || !programme_put_obstacles(page, &html, after)) {

@@ -45,7 +45,7 @@ static bool is_unpublished(const struct programme_page *page, const json_t *orig
 static void count_untold(const struct programme_page *page, const struct html *html,
                          struct row *rows, size_t n)
 {
-    SCOPED_FREE struct concerned_row *all = NULL;
+    SCOPED_FREE struct concerned_row *all = nullptr;
     size_t len = guest_changed(html->store, page->installer.station, html->now, &all);
     for (size_t i = 0; i < len; i++) {
         const char *event = arena_printf(html->arena, "series/%s", all[i].programme);
@@ -73,7 +73,8 @@ static void mark_updates(const struct programme_page *page, const json_t *marks,
         }
         struct update_mark mark = updates_find_mark(marks, object->name);
         row->is_in[SHOW_CHANGED] = row->is_in[SHOW_CHANGED] || mark.is_changed_here;
-        if (mark.href != NULL && row->update_address == NULL && turn->member.role == MEMBER_HEAD &&
+        if (mark.href != nullptr && row->update_address == nullptr &&
+            turn->member.role == MEMBER_HEAD &&
             (!object->is_shared || publication_may(turn->store, &turn->member, ""))) {
             row->is_in[SHOW_UPDATED] = true;
             row->update_address = arena_printf(turn->arena, COUNTER_ROOT "%s", mark.href);
@@ -132,7 +133,7 @@ static const char *summarise(struct html *html, const json_t *object)
     const json_t *all = json_object_get(object, "urgencies");
     const json_t *usual = json_array_get(all, json_array_size(all) - 1);
     const char *promise = json_text(json_object_get(usual, "promise"), html->lang);
-    if (promise[0] == '\0' || strpbrk(line, "0123456789") != NULL) {
+    if (promise[0] == '\0' || strpbrk(line, "0123456789") != nullptr) {
         return line;
     }
     return line[0] != '\0' ? arena_printf(html->arena, "%s · %s", line, promise) : promise;
@@ -149,10 +150,10 @@ static const char *say_line(const struct programme_page *page, struct html *html
                                    text_date(html->arena, html->lang, instant_of_day(day, 0)),
                                    json_word(one->origin, "stopped_by"));
     }
-    if (row->update_line != NULL && row->update_line[0] != '\0') {
+    if (row->update_line != nullptr && row->update_line[0] != '\0') {
         return row->update_line;
     }
-    if (one->programme == NULL) {
+    if (one->programme == nullptr) {
         return summarise(html, one->objects[0].json);
     }
     struct questions questions = questions_list(&page->examples, one->programme, html->lang);
@@ -189,12 +190,12 @@ static void put_actions(const struct programme_page *page, struct html *html, co
         put_action(html, MSG_PROGRAMMES_RESTART, "little", address, name);
         put_action(html, MSG_PROGRAMMES_RECORDS, "little plain",
                    studio_link(html->arena, page->installer.station, STUDIO_RECORDS), name);
-    } else if (row->update_address != NULL) {
+    } else if (row->update_address != nullptr) {
         put_action(html, MSG_PROGRAMMES_SEE_UPDATE, "little", row->update_address, name);
     } else {
-        const char *form = one->programme == NULL && one->objects_len == 1
+        const char *form = one->programme == nullptr && one->objects_len == 1
                                ? programme_edit_address(page, &one->objects[0])
-                               : NULL;
+                               : nullptr;
         put_action(html, MSG_PROGRAMMES_CHANGE, "little plain", form ? form : address, name);
     }
     if (row->may_stop) {
@@ -209,7 +210,7 @@ static bool has_timetable(const struct installed *one)
 {
     bool has = false;
     for (size_t i = 0; i < one->objects_len; i++) {
-        has = has || json_object_get(one->objects[i].json, "repeat") != NULL;
+        has = has || json_object_get(one->objects[i].json, "repeat") != nullptr;
     }
     return has;
 }
@@ -217,23 +218,23 @@ static bool has_timetable(const struct installed *one)
 static void put_row(const struct programme_page *page, struct html *html, const struct row *row)
 {
     const struct installed *one = row->installed;
-    const struct installed_object *first = one->is_stopped ? NULL : &one->objects[0];
+    const struct installed_object *first = one->is_stopped ? nullptr : &one->objects[0];
     const char *name = programme_name(page, one);
     html_write(
         html, "<li%a>%s<span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a>",
-        html_attribute(html, "class", one->is_stopped ? "off" : NULL),
-        markup_icon(html, first != NULL ? editor_find_icon(first->kind, first->json) : "minus"),
+        html_attribute(html, "class", one->is_stopped ? "off" : nullptr),
+        markup_icon(html, first != nullptr ? editor_find_icon(first->kind, first->json) : "minus"),
         programme_address(page, one->key, ""), name);
     put_tag(html, one->is_stopped && !row->is_unpublished, "yellow", MSG_PROGRAMMES_IS_STOPPED);
     put_tag(html, row->is_unpublished, "yellow",
             one->is_stopped ? MSG_PROGRAMMES_WILL_STOP : MSG_PROGRAMMES_UNPUBLISHED);
     put_tag(html, row->is_in[SHOW_UPDATED], "blue", MSG_PROGRAMMES_SHOW_UPDATED);
     put_tag(html, row->is_in[SHOW_CHANGED], "", MSG_PROGRAMMES_SHOW_CHANGED);
-    put_tag(html, first != NULL && one->is_own, "", MSG_PROGRAMMES_IS_OWN);
+    put_tag(html, first != nullptr && one->is_own, "", MSG_PROGRAMMES_IS_OWN);
     put_tag(html, first && first->is_shared && store_catalogue(html->store)->stations_len > 1, "",
             MSG_EDITOR_IS_SHARED);
     html_write(html, "<small>%s",
-               promise_words_fit(has_timetable(one) ? NULL : page->station,
+               promise_words_fit(has_timetable(one) ? nullptr : page->station,
                                  say_line(page, html, row), html->now, html->arena));
     if (row->untold > 0) {
         html_write(
@@ -251,7 +252,7 @@ static enum filter put_tabs(const struct programme_page *page, struct html *html
 {
     const char *word = turn_query(page->turn, "show");
     enum filter chosen = FILTERS - 1;
-    while (chosen > SHOW_ALL && (word == NULL || !str_equal(word, filter_words[chosen]))) {
+    while (chosen > SHOW_ALL && (word == nullptr || !str_equal(word, filter_words[chosen]))) {
         chosen--;
     }
     html_write(html, "<nav class=\"tabs\" aria-label=\"%s\">",
@@ -265,7 +266,7 @@ static enum filter put_tabs(const struct programme_page *page, struct html *html
             const char *parameter = arena_printf(html->arena, "show=%s", filter_words[filter]);
             html_write(html, "<a href=\"%s\"%a>%s <span class=\"tag\">%d</span></a>",
                        programme_list_address(page, parameter),
-                       html_attribute(html, "aria-current", filter == chosen ? "true" : NULL),
+                       html_attribute(html, "aria-current", filter == chosen ? "true" : nullptr),
                        html_say_word(html, "programmes_show", filter_words[filter]), count);
         }
     }
@@ -282,7 +283,7 @@ static const char *name_group(const struct html *html, const struct row *row)
     if (row->is_in[SHOW_STOPPED]) {
         return text_get(html->lang, MSG_PROGRAMMES_IS_STOPPED);
     }
-    if (programme != NULL) {
+    if (programme != nullptr) {
         return programme->group;
     }
     return text_get(html->lang, MSG_PROGRAMMES_GROUP_OTHER);
@@ -313,10 +314,10 @@ static bool is_found(const struct programme_page *page, const struct html *html,
                      const struct row *row, const char *words)
 {
     const struct installed *one = row->installed;
-    const json_t *first = one->objects_len > 0 ? one->objects[0].json : NULL;
+    const json_t *first = one->objects_len > 0 ? one->objects[0].json : nullptr;
     const char *text =
         arena_printf(html->arena, "%s %s %s %s", programme_name(page, one),
-                     one->programme != NULL ? one->programme->name : "", name_group(html, row),
+                     one->programme != nullptr ? one->programme->name : "", name_group(html, row),
                      json_text(json_object_get(first, "found_by"), html->lang));
     return programme_has_words(text, words, html->arena);
 }
@@ -325,7 +326,7 @@ static bool is_found(const struct programme_page *page, const struct html *html,
 static bool put_covered(const struct programme_page *page, struct html *html, const char *words,
                         const struct row *shown, size_t n)
 {
-    enum { ROWS_MAX = 6 };
+    constexpr int ROWS_MAX = 6;
     json_auto_t *known = json_object();
     for (size_t i = 0; i < n; i++) {
         if (shown[i].installed->objects_len > 0) {
@@ -355,13 +356,13 @@ static void put_rows(const struct programme_page *page, const json_t *marks, str
     programme_put_search(page, html, MSG_PROGRAMMES_FIND_OWN, "");
     size_t shown = 0;
     for (size_t i = 0; i < n; i++) {
-        if (rows[i].is_in[filter] && (words == NULL || is_found(page, html, &rows[i], words))) {
+        if (rows[i].is_in[filter] && (words == nullptr || is_found(page, html, &rows[i], words))) {
             rows[shown++] = rows[i];
         }
     }
     put_groups(page, html, rows, shown);
     bool is_covered =
-        words != NULL && words[0] != '\0' && put_covered(page, html, words, rows, shown);
+        words != nullptr && words[0] != '\0' && put_covered(page, html, words, rows, shown);
     if (shown == 0 && !is_covered) {
         html_write(html, "<p class=\"empty\">%s</p>", html_say(html, MSG_PROGRAMMES_NONE));
     }
@@ -407,8 +408,8 @@ enum counter_next programmes_show_list(struct turn *turn)
     if (!programme_enter(turn, &page)) {
         return COUNTER_ANSWERS;
     }
-    frame_begin(turn, &html, NULL, "editing programme-list");
-    place_begin_head(&page.place, &html, NULL, NULL, html_say(&html, MSG_EDITOR_TITLE));
+    frame_begin(turn, &html, nullptr, "editing programme-list");
+    place_begin_head(&page.place, &html, nullptr, nullptr, html_say(&html, MSG_EDITOR_TITLE));
     put_tools(&page, &html);
     html_write(&html, "</div>\n");
     editor_put_unpublished(&page.place, &html);

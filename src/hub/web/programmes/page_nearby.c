@@ -20,18 +20,18 @@ static const char *find_grid(const json_t *grids, const char *chosen)
             return id;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void put_grids(struct html *html, const json_t *grids, const char *chosen, bool is_sent)
 {
     const struct web_field field = {
         html_say(html, MSG_NEARBY_WHICH_GRID), "f.grid", .id = "f.grid",
-        .error = is_sent && chosen == NULL ? html_say(html, MSG_QUESTIONS_UNCHOSEN) : NULL};
+        .error = is_sent && chosen == nullptr ? html_say(html, MSG_QUESTIONS_UNCHOSEN) : nullptr};
     html_select_begin(html, &field);
     html_option(html, "", html_say(html, MSG_INTAKE_CHOOSE), false);
     html_option(html, OWN_GRIDS, html_say(html, MSG_NEARBY_OWN_GRIDS),
-                chosen != NULL && str_equal(chosen, OWN_GRIDS));
+                chosen != nullptr && str_equal(chosen, OWN_GRIDS));
     for (size_t i = 0; i < json_array_size(grids); i++) {
         const json_t *grid = json_array_get(grids, i);
         html_option(html, json_word(grid, "id"),
@@ -49,7 +49,7 @@ static void put_form(const struct editor_place *place, struct html *html,
     html_write(html, "<div class=\"body stack\"><p>%s</p>", html_say(html, MSG_NEARBY_LINE));
     nearby_fields_put(html, nearby, true);
     if (json_array_size(grids) > 0) {
-        put_grids(html, grids, grid, place->turn->request->form != NULL);
+        put_grids(html, grids, grid, place->turn->request->form != nullptr);
     }
     html_write(html, "</div><footer>");
     html_button(html,
@@ -67,7 +67,7 @@ enum counter_next programmes_handle_nearby(struct turn *turn)
         return turn_go(turn, place_start(&page.place));
     }
     struct studio *studio = page.place.sitting->studio;
-    const char *form = turn->request->form != NULL ? turn->request->form : "";
+    const char *form = turn->request->form != nullptr ? turn->request->form : "";
     struct nearby nearby = nearby_fields_read(form, turn->arena);
     json_t *after = json_copy((json_t *)objects_content(studio)), *grids = copy_list(after, "grid");
     const char *chosen = form_take_pasted(form, "f.grid", false, turn->arena);
@@ -77,7 +77,7 @@ enum counter_next programmes_handle_nearby(struct turn *turn)
         arena_printf(turn->arena, "-%x",
                      (unsigned)turn->counter->env->wall(turn->counter->env->ctx))};
     bool is_sound = form[0] != '\0' && nearby_add(&nearby, target, turn->lang, turn->arena) &&
-                    (target.grid != NULL || makes_grids || json_array_size(grids) == 0);
+                    (target.grid != nullptr || makes_grids || json_array_size(grids) == 0);
     if (is_sound && json_equal(after, objects_content(studio))) {
         nearby.problems[NEARBY_ESTATES] = text_get(turn->lang, MSG_NEARBY_NO_BUILDINGS);
         is_sound = false;
@@ -89,7 +89,7 @@ enum counter_next programmes_handle_nearby(struct turn *turn)
         struct html html;
         const char *title = text_get(turn->lang, MSG_NEARBY_TITLE);
         frame_begin(turn, &html, title, "editing programme column");
-        place_begin_head(&page.place, &html, NULL, "", title);
+        place_begin_head(&page.place, &html, nullptr, "", title);
         html_write(&html, "</div>\n");
         if (!is_sound || !programme_put_obstacles(&page, &html, after)) {
             editor_put_unpublished(&page.place, &html);

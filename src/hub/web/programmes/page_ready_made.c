@@ -21,9 +21,9 @@ static struct subject find_subject(const struct programme_page *page)
     const struct example *example =
         questions.n > 0 && questions.all[0].type != QUESTION_NAME
             ? questions.all[0].example
-            : examples_find(&page->examples, page->programme->takes->first->text, NULL);
+            : examples_find(&page->examples, page->programme->takes->first->text, nullptr);
     const uint64_t kinds = KIND(SERIES) | KIND(SERVICE) | KIND(REQUEST);
-    bool has_form = (kinds >> example->section->kind & 1U) != 0 && example->own != NULL;
+    bool has_form = (kinds >> example->section->kind & 1U) != 0 && example->own != nullptr;
     const char *asked = "";
     for (const struct question *one = questions.all; one < questions.all + questions.n; one++) {
         if (one->is_required) {
@@ -31,7 +31,7 @@ static struct subject find_subject(const struct programme_page *page)
             asked = arena_printf(page->turn->arena, "%s %s", asked, node_word(one->entry, "key"));
         }
     }
-    return (struct subject){has_form ? example : NULL, asked};
+    return (struct subject){has_form ? example : nullptr, asked};
 }
 
 static struct markup make_notices(const struct programme_page *page,
@@ -70,8 +70,8 @@ static enum counter_next handle_form(const struct programme_page *page,
     place.ready_made = &ready_made;
     const char *own = place.kind == CONTENT_REQUEST
                           ? shared_find_own(after, page->installer.station, subject->own)
-                          : NULL;
-    place.id = own != NULL ? own : subject->own;
+                          : nullptr;
+    place.id = own != nullptr ? own : subject->own;
     place.is_found =
         objects_find(trial, place.kind, place.id, turn->lang, turn->arena, &place.entry);
     place.entry.may_retire = false;
@@ -94,10 +94,10 @@ programme_handle_ready_made(struct turn *turn,
     }
     page.key = turn->rest;
     page.programme = examples_find_programme(&page.examples, page.key);
-    if (page.programme == NULL || page.programme->is_dropped) {
+    if (page.programme == nullptr || page.programme->is_dropped) {
         return turn_go(turn, place_start(&page.place));
     }
-    if (installed_find(page.list, page.key) != NULL) {
+    if (installed_find(page.list, page.key) != nullptr) {
         return go_to_questions(&page);
     }
     if (!programme_add(&page, &added)) {
@@ -107,7 +107,7 @@ programme_handle_ready_made(struct turn *turn,
     const json_t *after = added.addition.content;
     struct subject subject = find_subject(&page);
     bool is_plain =
-        subject.example != NULL &&
+        subject.example != nullptr &&
         objects_try_batch(page.place.sitting->studio, after, turn->lang, turn->arena).n == 0;
     enum counter_next next =
         is_plain ? handle_form(&page, &added.addition, subject, handle) : go_to_questions(&page);

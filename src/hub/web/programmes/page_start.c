@@ -8,7 +8,7 @@
 #include "hub/web/setup/question_fields.h"
 #include "service/setup/handling.h"
 
-enum { UNAVAILABLE = 503 };
+constexpr int UNAVAILABLE = 503;
 
 struct start {
     struct programme_addition added;
@@ -24,14 +24,14 @@ void programme_fit_to_hours(const struct programme_page *page, struct programme_
     json_t *content = added->addition.content;
     const struct station *station =
         catalogue_find_station(store_catalogue(page->turn->store), page->installer.station);
-    if (station->week == NULL) {
+    if (station->week == nullptr) {
         return;
     }
     enum handling usual = handling_is_reachable(station->week, station->night_phone)
                               ? HANDLING_ANY_HOUR
                               : HANDLING_BY_DAY;
     enum handling of_reports = handling_read(&page->installer, kinds, usual);
-    for (const struct example *one = page->examples.all; one != NULL; one = one->next) {
+    for (const struct example *one = page->examples.all; one != nullptr; one = one->next) {
         if (one->is_new && one->section->kind == CONTENT_REQUEST) {
             handling_apply(&page->installer, kinds, one,
                            handling_is_asked(kinds, one, page->turn->arena) ? of_reports : usual,
@@ -42,7 +42,7 @@ void programme_fit_to_hours(const struct programme_page *page, struct programme_
 
 bool programme_add(const struct programme_page *page, struct programme_addition *out)
 {
-    *out = (struct programme_addition){0};
+    *out = (struct programme_addition){};
     if (kinds_read(page->turn->arena, &out->kinds) != OK) {
         counter_refuse(page->turn, UNAVAILABLE, MSG_PROGRAMMES_UNREADABLE);
         return false;
@@ -73,7 +73,7 @@ static struct start make_start(const struct programme_page *page, struct program
      * shown. It is computed before the user's answers are filled in, so that editing an answer does
      * not require a second confirmation. */
     const char *stamp = programme_stamp_change(page, start.added.addition.content);
-    if (page->row == NULL) {
+    if (page->row == nullptr) {
         start.questions = questions_list(&page->examples, page->programme, page->turn->lang);
         start.questions.station = page->station;
         bool is_sent = question_fields_take(page->turn, &start.questions);
@@ -81,7 +81,7 @@ static struct start make_start(const struct programme_page *page, struct program
         programme_fit_to_hours(page, &start.added);
         start.tiles = programme_add_tiles(page, start.added.addition.content);
         for (size_t i = 0; !is_sent && i < start.questions.n; i++) {
-            start.questions.all[i].problem = NULL;
+            start.questions.all[i].problem = nullptr;
         }
     }
     start.stamp = start.is_answered ? stamp : "";
@@ -93,7 +93,7 @@ static enum msg choose_introduction(const struct programme_page *page, const str
     if (!start->is_answered) {
         return MSG_PROGRAMMES_ASK;
     }
-    if (page->row != NULL) {
+    if (page->row != nullptr) {
         return MSG_PROGRAMMES_RESTART_LINE;
     }
     return MSG_PROGRAMMES_READ;
@@ -111,14 +111,14 @@ static void put_form(const struct programme_page *page, struct html *html,
     programme_put_tiles(page, html, &start->tiles);
     html_write(html, "</div><footer>");
     if (can_add) {
-        enum msg label = page->row != NULL ? MSG_PROGRAMMES_RESTART_DO : MSG_PROGRAMMES_ADD;
+        enum msg label = page->row != nullptr ? MSG_PROGRAMMES_RESTART_DO : MSG_PROGRAMMES_ADD;
         html_button(html,
                     (struct web_button){html_say_at_station(html, label), .classes = "primary"});
     }
     if (start->questions.n > 0) {
         enum msg label = start->is_answered ? MSG_PROGRAMMES_REDO : MSG_PROGRAMMES_NEXT;
         html_button(html, (struct web_button){html_say(html, label), .name = "look", .value = "1",
-                                              .classes = can_add ? NULL : "primary"});
+                                              .classes = can_add ? nullptr : "primary"});
     }
     html_write(html, "</footer></div></form>\n");
 }
@@ -139,7 +139,7 @@ static void put_promises(const struct programme_page *page, struct html *html,
         } else if (copy_is_of_kind(name, "request") &&
                    shared_is_declined(page->installer.content, station, id) &&
                    !shared_is_declined(addition->content, station, id) &&
-                   shared_find_own(addition->content, station, id) == NULL) {
+                   shared_find_own(addition->content, station, id) == nullptr) {
             json_object_del(before, name);
         }
     }
@@ -150,8 +150,8 @@ static void put_promises(const struct programme_page *page, struct html *html,
 void programme_put_effects(const struct programme_page *page, struct html *html,
                            const struct addition *addition)
 {
-    if (copy_menu(page->installer.content, "resident") == NULL &&
-        copy_menu(addition->content, "resident") != NULL) {
+    if (copy_menu(page->installer.content, "resident") == nullptr &&
+        copy_menu(addition->content, "resident") != nullptr) {
         html_notice(html, "warn", html_say(html, MSG_PROGRAMMES_NEW_HOME));
     }
     programme_put_others(page, html, addition->content, MSG_PROGRAMMES_RESTART_OTHERS);
@@ -164,7 +164,7 @@ void programme_put_effects(const struct programme_page *page, struct html *html,
 static bool is_lost(const struct programme_page *page, const json_t *after)
 {
     const json_t *record = origin_find(after, page->installer.station, page->key);
-    return json_object_get(record, "stopped") != NULL;
+    return json_object_get(record, "stopped") != nullptr;
 }
 
 static enum counter_next show(const struct programme_page *page, const struct start *start)
@@ -173,8 +173,8 @@ static enum counter_next show(const struct programme_page *page, const struct st
     const json_t *after = start->added.addition.content;
     const char *title =
         text_fmt(page->turn->arena, page->turn->lang,
-                 page->row != NULL ? MSG_ORIGIN_RESTARTS : MSG_PROGRAMMES_ADD_TITLE,
-                 page->row != NULL ? programme_name(page, page->row) : page->programme->name);
+                 page->row != nullptr ? MSG_ORIGIN_RESTARTS : MSG_PROGRAMMES_ADD_TITLE,
+                 page->row != nullptr ? programme_name(page, page->row) : page->programme->name);
     programme_begin_page(page, &html, title, start->is_answered ? "" : "column");
     if (is_lost(page, after)) {
         html_notice(&html, "bad", html_say(&html, MSG_PROGRAMMES_LOST));
@@ -205,7 +205,7 @@ enum counter_next programme_handle_start(const struct programme_page *page)
     }
     struct start start = make_start(page, added);
     bool is_done = programme_is_confirmed(page, start.stamp) &&
-                   programme_take_field(page, "look") == NULL &&
+                   programme_take_field(page, "look") == nullptr &&
                    objects_put_batch(page->place.sitting->studio, start.added.addition.content,
                                      page->turn->lang, page->turn->arena);
     enum counter_next next = is_done ? place_go_on(&page->place, true) : show(page, &start);

@@ -35,7 +35,7 @@ static void put_fates(const struct programme_page *page, struct html *html, cons
                html_some(html, "<li>%s</li>",
                          page->row->objects[0].is_shared
                              ? html_say(html, MSG_PROGRAMMES_FATE_SHARED)
-                             : NULL));
+                             : nullptr));
 }
 
 static void put_edits(const struct programme_page *page, struct html *html, const json_t *edits)
@@ -50,7 +50,7 @@ static void put_edits(const struct programme_page *page, struct html *html, cons
         }
         struct edit_words words = words_of_edit(&wording, &edit);
         html_write(html, "<li>%s</li>",
-                   edit_is_whole(&edit) && edit.now == NULL
+                   edit_is_whole(&edit) && edit.now == nullptr
                        ? words_with_kind(&wording, edit.thing.kind, edit.was)
                        : html_say(html, MSG_OBJECTS_ELSEWHERE, words.where, words.what));
     }
@@ -62,7 +62,7 @@ static void put_question(const struct programme_page *page, struct html *html, c
 {
     struct object_sentences affected = objects_foresee_batch(
         page->place.sitting->studio, html->store, after, html->lang, html->arena);
-    if (page->turn->request->form != NULL) {
+    if (page->turn->request->form != nullptr) {
         html_outcome(html, "warn", html_say(html, MSG_PROGRAMMES_AGAIN));
     }
     programme_put_others(page, html, after, MSG_PROGRAMMES_STOP_OTHERS);
@@ -84,7 +84,7 @@ static void put_question(const struct programme_page *page, struct html *html, c
 static const char *find_hindered(const struct programme_page *page, const json_t *after)
 {
     const char *key = paused_find_hindered(page->turn->store, &page->installer, after);
-    return key != NULL ? programme_name(page, installed_find(page->list, key)) : NULL;
+    return key != nullptr ? programme_name(page, installed_find(page->list, key)) : nullptr;
 }
 
 /* `after` is NULL if the programme cannot be stopped at all. */
@@ -95,7 +95,7 @@ static enum counter_next show(const struct programme_page *page, const json_t *a
     const char *name = programme_name(page, page->row);
     programme_begin_page(
         page, &html, text_fmt(turn->arena, turn->lang, MSG_PROGRAMMES_STOP_ASK, name), "column");
-    if (after == NULL) {
+    if (after == nullptr) {
         html_notice(&html, "bad", html_say(&html, MSG_PROGRAMMES_STAYS));
         return frame_end(turn, &html);
     }
@@ -104,7 +104,7 @@ static enum counter_next show(const struct programme_page *page, const json_t *a
     const char *hindered = find_hindered(page, after);
     if (reason != REASON_NONE) {
         html_notice(&html, "bad", html_say_word(&html, "reason", reason_word(reason)));
-    } else if (hindered != NULL) {
+    } else if (hindered != nullptr) {
         html_notice(&html, "bad", html_say(&html, MSG_PROGRAMMES_NEEDED_BY_PAUSED, hindered));
     } else if (!programme_put_obstacles(page, &html, after)) {
         put_question(page, &html, after, edits);
@@ -122,7 +122,7 @@ static void keep_lasting_values(const struct programme_page *page, json_t *after
     bool has_changed = false;
     for (size_t i = 0; i < json_array_size(ends); i++) {
         struct edit edit = edit_at(ends, i);
-        if (edit.thing.key[0] != '\0' && copy_holder(after, &edit.thing) == NULL) {
+        if (edit.thing.key[0] != '\0' && copy_holder(after, &edit.thing) == nullptr) {
             has_changed |= edit_apply(content, &edit);
         }
     }
@@ -140,13 +140,13 @@ enum counter_next programme_handle_stop(const struct programme_page *page)
 {
     struct turn *turn = page->turn;
     if (!stopping_is_possible(page->installer.content, page->row)) {
-        return show(page, NULL);
+        return show(page, nullptr);
     }
     struct addition change = stopping_stop(&page->installer, page->key, turn->member.name);
     keep_lasting_values(page, change.content);
     bool is_done =
         programme_is_confirmed(page, programme_stamp_change(page, change.content)) &&
-        find_hindered(page, change.content) == NULL &&
+        find_hindered(page, change.content) == nullptr &&
         objects_put_batch(page->place.sitting->studio, change.content, turn->lang, turn->arena);
     enum counter_next next = is_done ? place_go_on(&page->place, true) : show(page, change.content);
     addition_fini(&change);

@@ -5,13 +5,13 @@
 #include "core/i18n/msg/counter.h"
 #include "hub/web/programmes/page.h"
 
-enum { NOT_FOUND = 404 };
+constexpr int NOT_FOUND = 404;
 
 enum counter_next programmes_handle_one(struct turn *turn)
 {
     struct programme_page page;
     const char *path = turn->request->path;
-    bool is_sent = turn->request->form != NULL;
+    bool is_sent = turn->request->form != nullptr;
     if (str_starts(path, PROGRAMMES_FOLLOW) && is_sent) {
         turn->rest = path + strlen(PROGRAMMES_FOLLOW);
         return programme_handle_ready_made(turn, editor_follow_form);
@@ -30,16 +30,17 @@ enum counter_next programmes_handle_one(struct turn *turn)
     bool is_stop = str_equal(tail, "/stop");
     page.key = arena_strndup(turn->arena, turn->rest, (size_t)(tail - turn->rest));
     page.programme = examples_find_programme(&page.examples, page.key);
-    page.row = str_equal(page.key, ORIGIN_ALWAYS) ? NULL : installed_find(page.list, page.key);
+    page.row = str_equal(page.key, ORIGIN_ALWAYS) ? nullptr : installed_find(page.list, page.key);
     if (turn->rest[0] != '\0' &&
-        ((page.programme == NULL && page.row == NULL) || (tail[0] != '\0' && !is_stop))) {
+        ((page.programme == nullptr && page.row == nullptr) || (tail[0] != '\0' && !is_stop))) {
         counter_refuse(turn, NOT_FOUND, MSG_COUNTER_BAD_ADDRESS);
         return COUNTER_ANSWERS;
     }
-    if (page.row != NULL && !page.row->is_stopped) {
+    if (page.row != nullptr && !page.row->is_stopped) {
         return is_stop ? programme_handle_stop(&page) : programme_handle_change(&page);
     }
-    bool can_start = page.row != NULL || (page.programme != NULL && !page.programme->is_dropped);
+    bool can_start =
+        page.row != nullptr || (page.programme != nullptr && !page.programme->is_dropped);
     return can_start && !is_stop ? programme_handle_start(&page)
                                  : turn_go(turn, place_start(&page.place));
 }

@@ -8,7 +8,7 @@
 static bool is_for_heads(enum content_kind kind)
 {
     const struct editable_kind *editable = editable_find(kind);
-    return editable != NULL && editable->is_for_heads;
+    return editable != nullptr && editable->is_for_heads;
 }
 
 /* Adds every word that may be the id of another object to the set `ids`. */
@@ -33,16 +33,16 @@ static void add_mentions(json_t *value, json_t *ids)
 /* An example, or a choice of its form, goes when what it is `with` goes. */
 static void add_companions(const struct examples *examples, const struct node *node, json_t *ids)
 {
-    const struct node *with = node->kind == NODE_MAP ? yaml_get(node, "with") : NULL;
+    const struct node *with = node->kind == NODE_MAP ? yaml_get(node, "with") : nullptr;
     for (const struct node *name = examples_first(with); name; name = examples_next(with, name)) {
-        for (const struct example *one = examples_find(examples, name->text, NULL); one != NULL;
-             one = examples_find(examples, name->text, one)) {
-            if (one->own != NULL) {
+        for (const struct example *one = examples_find(examples, name->text, nullptr);
+             one != nullptr; one = examples_find(examples, name->text, one)) {
+            if (one->own != nullptr) {
                 json_object_set_new(ids, one->own, json_true());
             }
         }
     }
-    for (const struct node *child = node->first; child != NULL; child = child->next) {
+    for (const struct node *child = node->first; child != nullptr; child = child->next) {
         add_companions(examples, child, ids);
     }
 }
@@ -52,19 +52,19 @@ static json_t *gather_guarded(const struct programme_page *page)
 {
     json_t *ids = json_object(), *object;
     const char *name;
-    for (size_t i = 0; editable_at(i) != NULL; i++) {
+    for (size_t i = 0; editable_at(i) != nullptr; i++) {
         const struct editable_kind *editable = editable_at(i);
-        json_object_foreach(editable->is_for_heads ? (json_t *)page->installer.content : NULL, name,
-                            object)
+        json_object_foreach(editable->is_for_heads ? (json_t *)page->installer.content : nullptr,
+                            name, object)
         {
             if (copy_is_of_kind(name, content_kind_word(editable->kind))) {
                 add_mentions(object, ids);
             }
         }
     }
-    for (const struct example *one = page->examples.all; one != NULL; one = one->next) {
+    for (const struct example *one = page->examples.all; one != nullptr; one = one->next) {
         /* A figure stays for the sake of past reports. */
-        if (one->own != NULL && one->section->kind != CONTENT_FIGURE &&
+        if (one->own != nullptr && one->section->kind != CONTENT_FIGURE &&
             is_for_heads(one->section->kind)) {
             add_companions(&page->examples, one->node, ids);
         }
@@ -105,7 +105,7 @@ static bool needs_head(const struct programme_page *page, const json_t *guarded,
         for (size_t k = 0; stops[i] && k < row->objects_len; k++) {
             const struct installed_object *object = &row->objects[k];
             if ((is_for_heads(object->kind) ||
-                 json_object_get(guarded, json_word(object->json, "id")) != NULL) &&
+                 json_object_get(guarded, json_word(object->json, "id")) != nullptr) &&
                 (k == 0 || !is_still_used(page, stops, object->name))) {
                 return true;
             }
@@ -118,7 +118,7 @@ const bool *programme_list_stoppable(const struct programme_page *page)
 {
     bool is_head = page->turn->member.role == MEMBER_HEAD;
     bool *may = arena_array(page->turn->arena, page->list.len, sizeof *may);
-    json_auto_t *guarded = is_head ? NULL : gather_guarded(page);
+    json_auto_t *guarded = is_head ? nullptr : gather_guarded(page);
     for (size_t i = 0; i < page->list.len; i++) {
         may[i] = stopping_is_possible(page->installer.content, &page->list.all[i]) &&
                  (is_head || !needs_head(page, guarded, i));

@@ -17,7 +17,7 @@ static const char *cut_first_line(struct html *html, const char *text)
 void search_put_row(struct html *html, const char *title, const char *address, const char *line)
 {
     html_write(html, "<li><span class=\"grow\">%s%s</span></li>\n",
-               address != NULL
+               address != nullptr
                    ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", address, title)
                    : html_format(html, "<b>%s</b>", title),
                html_some(html, "<small>%s</small>", line));
@@ -29,15 +29,15 @@ static const char *find_mention(struct html *html, const struct search_item *ite
 {
     const char *const texts[] = {item->line, item->choices, item->more};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        const char *at = texts[i] != NULL ? strstr(texts[i], typed) : NULL;
-        if (at != NULL) {
+        const char *at = texts[i] != nullptr ? strstr(texts[i], typed) : nullptr;
+        if (at != nullptr) {
             while (at > texts[i] && at[-1] != '\n') {
                 at--;
             }
             return cut_first_line(html, at);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns false, and writes nothing, for a notice or for an item that is in `known`. */
@@ -45,17 +45,17 @@ static bool put_item(struct html *html, const struct search_wish *wish,
                      const struct search_item *item)
 {
     const char *name = arena_printf(html->arena, "%s/%s", content_kind_word(item->kind), item->id);
-    if (item->kind == CONTENT_NOTICE || json_object_get(wish->known, name) != NULL) {
+    if (item->kind == CONTENT_NOTICE || json_object_get(wish->known, name) != nullptr) {
         return false;
     }
     const char *address = reading_make_address(html, wish->station, item);
-    if (address == NULL && wish->may_edit && item->kind != CONTENT_PLAN) {
+    if (address == nullptr && wish->may_edit && item->kind != CONTENT_PLAN) {
         address = place_edit_address(html->arena, wish->station, item->kind, item->id);
     }
     const char *title = cut_first_line(html, item->title);
     const char *line =
-        strstr(title, wish->typed) == NULL ? find_mention(html, item, wish->typed) : NULL;
-    search_put_row(html, title, address, line != NULL ? line : cut_first_line(html, item->line));
+        strstr(title, wish->typed) == nullptr ? find_mention(html, item, wish->typed) : nullptr;
+    search_put_row(html, title, address, line != nullptr ? line : cut_first_line(html, item->line));
     return true;
 }
 
@@ -63,8 +63,8 @@ void search_put_items(struct turn *turn, struct html *html, const struct search_
 {
     struct search_question question = {store_catalogue(html->store), wish->station, html->lang,
                                        wish->typed, 0};
-    if (question.catalogue == NULL ||
-        catalogue_find_station(question.catalogue, wish->station) == NULL) {
+    if (question.catalogue == nullptr ||
+        catalogue_find_station(question.catalogue, wish->station) == nullptr) {
         return;
     }
     size_t hits_n = 0, items_n = 0, listed = 0;
@@ -82,7 +82,7 @@ void search_put_items(struct turn *turn, struct html *html, const struct search_
         }
     }
     for (size_t k = 0; wish->wants_mentions && k < items_n && listed < wish->most; k++) {
-        if (!is_hit[k] && find_mention(html, &items[k], wish->typed) != NULL) {
+        if (!is_hit[k] && find_mention(html, &items[k], wish->typed) != nullptr) {
             listed += put_item(html, wish, &items[k]);
         }
     }

@@ -20,9 +20,9 @@
 static bool has_text(const struct catalogue *catalogue, const struct search_item *item)
 {
     const struct page *page =
-        item->kind == CONTENT_PAGE ? catalogue_find_page(catalogue, item->id) : NULL;
-    return page != NULL ? page->sections_len > 0 || page->is_errand
-                        : item->kind == CONTENT_SERVICE || item->kind == CONTENT_REQUEST;
+        item->kind == CONTENT_PAGE ? catalogue_find_page(catalogue, item->id) : nullptr;
+    return page != nullptr ? page->sections_len > 0 || page->is_errand
+                           : item->kind == CONTENT_SERVICE || item->kind == CONTENT_REQUEST;
 }
 
 static const char *name_item(struct arena *arena, const struct search_item *item)
@@ -36,7 +36,7 @@ const char *reading_make_address(struct html *html, const char *station,
     return has_text(store_catalogue(html->store), item)
                ? html_address(html->arena, COUNTER_ROOT "/search?read=%s&station=%s",
                               name_item(html->arena, item), station)
-               : NULL;
+               : nullptr;
 }
 
 static void put_fact(struct html *html, enum msg label, struct text value)
@@ -48,7 +48,7 @@ static void put_page(struct html *html, const struct station *station, const str
 {
     const struct errand_words words = page->is_errand
                                           ? errands_describe(page, station, html->lang, html->arena)
-                                          : (struct errand_words){0};
+                                          : (struct errand_words){};
     html_notice(html, "warn", words.caveat);
     for (size_t i = 0; i < words.n; i++) {
         html_write(html, "<div><h2>%s</h2><p class=\"typed\">%s</p></div>", words.lines[i].label,
@@ -66,10 +66,10 @@ static void put_offer(struct html *html, const struct station *station,
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     const struct service *service =
-        item->kind == CONTENT_SERVICE ? catalogue_find_service(catalogue, item->id) : NULL;
-    struct facts facts = service != NULL ? services_read_facts(catalogue, service, station->id)
-                                         : catalogue_find_request(catalogue, item->id)->facts;
-    if (service == NULL || service->action == SERVICE_ACTION_REQUEST) {
+        item->kind == CONTENT_SERVICE ? catalogue_find_service(catalogue, item->id) : nullptr;
+    struct facts facts = service != nullptr ? services_read_facts(catalogue, service, station->id)
+                                            : catalogue_find_request(catalogue, item->id)->facts;
+    if (service == nullptr || service->action == SERVICE_ACTION_REQUEST) {
         facts = services_word_facts(station, facts, html->now, html->arena);
     }
     html_write(html, "<dl class=\"facts\">");
@@ -127,8 +127,8 @@ enum counter_next reading_show(struct turn *turn, const char *name)
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const char *id = turn_station(turn);
     const struct station *station =
-        catalogue != NULL ? catalogue_find_station(catalogue, id) : NULL;
-    if (station == NULL) {
+        catalogue != nullptr ? catalogue_find_station(catalogue, id) : nullptr;
+    if (station == nullptr) {
         return turn_go(turn, "/search");
     }
     size_t n = 0;

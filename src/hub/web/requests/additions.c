@@ -24,17 +24,17 @@ static void put_addition(const struct request_view *view, const struct addition 
     struct html *html = view->html;
     char number[NUMBER_SHOWN_SIZE];
     json_auto_t *envelope = request_reader_open(&view->reader, one->ticket, one->op);
-    if (envelope == NULL) {
+    if (envelope == nullptr) {
         return;
     }
     number_show(one->ticket, number);
     const char *other = str_equal(one->ticket, view->summary.ticket)
-                            ? NULL
+                            ? nullptr
                             : html_say(html, MSG_ADDITION_OF_OTHER, number);
     html_write(html, "<div><p class=\"small\">%s%s%s</p><p class=\"typed\"><b>%s</b></p></div>",
                request_row_say_time(html, one->at), html_some(html, " · %s", other),
                html_some(html, " <span class=\"tag yellow\">%s</span>",
-                         one->is_read ? NULL : html_say(html, MSG_ADDITION_UNREAD)),
+                         one->is_read ? nullptr : html_say(html, MSG_ADDITION_UNREAD)),
                text_said(html->lang, one->text));
     page_put_recording(html, envelope);
     if (crisis_form_find_in_addition(one) != CRISIS_NONE) {
@@ -47,11 +47,11 @@ void request_put_additions(const struct request_view *view)
     struct html *html = view->html;
     const struct addition *list = list_additions(view);
     html_write(html, "<div class=\"stack dangers\" id=\"additions\" data-live>");
-    if (list != NULL) {
+    if (list != nullptr) {
         html_card_begin(
             html, (struct web_card){html_say(html, MSG_ADDITION_CARD), .classes = "additions"});
         html_write(html, "<div class=\"body stack close\">");
-        for (const struct addition *one = list; one != NULL; one = one->next) {
+        for (const struct addition *one = list; one != nullptr; one = one->next) {
             put_addition(view, one);
         }
         if (request_is_open(view->summary.status.state) &&
@@ -63,7 +63,7 @@ void request_put_additions(const struct request_view *view)
         html_write(
             html, "%s</div>",
             html_some(html, "<p class=\"small\">%s</p>",
-                      view->job != NULL ? html_say(html, MSG_ADDITION_NOT_FOR_PARTY) : NULL));
+                      view->job != nullptr ? html_say(html, MSG_ADDITION_NOT_FOR_PARTY) : nullptr));
         html_card_end(html);
     }
     html_write(html, "</div>\n");
@@ -73,7 +73,7 @@ bool request_has_added_phone(const struct request_view *view, const char *stored
 {
     return request_is_open(view->summary.status.state) &&
            additions_find_phone(view->reader.store, list_additions(view), view->summary.ticket,
-                                stored, view->reader.arena) != NULL;
+                                stored, view->reader.arena) != nullptr;
 }
 
 /* A page that refreshes itself may have no reader. */

@@ -50,7 +50,7 @@ static void put_form(const struct request_view *view, enum op_kind kind, enum ms
         put_ratings(html, kind == OP_CONFIRM);
     }
     bool is_main = kind == OP_CONFIRM && view->summary.status.state == REQUEST_DONE;
-    struct web_button button = {html_say(html, label), .classes = is_main ? "primary" : NULL};
+    struct web_button button = {html_say(html, label), .classes = is_main ? "primary" : nullptr};
     html_write(html, "<div class=\"line\">%s</div></form>", markup_button(html, button));
 }
 
@@ -101,7 +101,8 @@ bool request_take_callers_move(struct turn *turn, enum op_kind kind)
     const char *step = request_take_words(turn, "turn");
     const char *note = request_take_words(turn, "note");
     int64_t rating = 0;
-    if (!number_parse(turn->rest, job->ticket) || chosen == NULL || step == NULL || note == NULL ||
+    if (!number_parse(turn->rest, job->ticket) || chosen == nullptr || step == nullptr ||
+        note == nullptr ||
         (chosen[0] != '\0' &&
          !str_to_int(chosen, 0, kind == OP_WITHDRAW ? 0 : TICKET_RATINGS, &rating)) ||
         (kind == OP_RATE && rating == 0)) {
@@ -121,18 +122,19 @@ bool request_take_callers_move(struct turn *turn, enum op_kind kind)
     stead_make_ids(turn->store, turn->counter->env, kind,
                    arena_printf(turn->arena, "yizhan counter caller 1 %s %s %s %s", turn->cookie,
                                 step, op_kind_word(kind), job->said.data),
-                   &job->op, NULL);
+                   &job->op, nullptr);
     return true;
 }
 
 void request_submit_callers_move(struct counter_job *job, struct store *store)
 {
     struct envelope envelope;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     job->status =
         envelope_seal_texts(store, job->counter->env, job->kind, &job->said, &box, &envelope);
     if (job->status == OK) {
-        job->status = stead_submit(store, job->counter->env, job->kind, &job->op, "",
-                                   job->said.data, box != NULL ? &envelope : NULL, &job->verdict);
+        job->status =
+            stead_submit(store, job->counter->env, job->kind, &job->op, "", job->said.data,
+                         box != nullptr ? &envelope : nullptr, &job->verdict);
     }
 }

@@ -11,7 +11,7 @@
 #include "hub/web/requests/parts.h"
 #include "hub/web/requests/rows.h"
 
-enum { NOTIFIED_MAX = 6 };
+constexpr int NOTIFIED_MAX = 6;
 
 static void put_call_back(const struct request_view *view)
 {
@@ -27,7 +27,7 @@ static void put_call_back(const struct request_view *view)
                                 .value = CALL_BACK_UNREACHABLE};
     request_view_begin_form(view, OP_CALL_BACK, "stack close");
     draft_put_permit(html, &draft);
-    request_view_put_note(view, &draft, MSG_REQUESTS_CALL_NOTE, NULL, 2);
+    request_view_put_note(view, &draft, MSG_REQUESTS_CALL_NOTE, nullptr, 2);
     html_write(html, "<div class=\"line\">%s%s</div></form>", markup_button(html, reached),
                markup_button(html, missed));
     if (request_view_allows(view, OP_REDO)) {
@@ -40,12 +40,12 @@ static void put_call_back(const struct request_view *view)
 void request_put_rating(const struct request_view *view)
 {
     struct html *html = view->html;
-    const struct request_step *rated = NULL;
-    for (size_t i = 0; i < view->steps_len && rated == NULL; i++) {
-        rated = view->steps[i].rating != 0 ? &view->steps[i] : NULL;
+    const struct request_step *rated = nullptr;
+    for (size_t i = 0; i < view->steps_len && rated == nullptr; i++) {
+        rated = view->steps[i].rating != 0 ? &view->steps[i] : nullptr;
     }
     int rating = view->summary.rating;
-    if (rating == 0 && rated != NULL) {
+    if (rating == 0 && rated != nullptr) {
         rating = rated->rating;
     }
     const char *number = text_number(html->arena, rating);
@@ -85,7 +85,7 @@ static const char *choose_message_tone(const struct notification_entry *entry)
     if (entry->state == NOTIFICATION_FAILED || entry->is_stalled) {
         return "red";
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *say_message_state(const struct html *html,
@@ -94,7 +94,7 @@ static const char *say_message_state(const struct html *html,
     if (entry->is_stalled) {
         return html_say(html, MSG_REQUESTS_STALLED);
     }
-    if (outcome != NULL) {
+    if (outcome != nullptr) {
         return outcome;
     }
     return html_say_word(html, "alarm_told", notification_state_name(entry->state));
@@ -121,7 +121,7 @@ static void put_message(struct html *html, const struct notification_entry *entr
 void request_put_notified(const struct request_view *view)
 {
     struct html *html = view->html;
-    struct notification_entry *to_staff = NULL, *to_resident = NULL;
+    struct notification_entry *to_staff = nullptr, *to_resident = nullptr;
     const char *ticket = view->summary.ticket;
     size_t staff =
         notification_list(html->store, NOTIFICATION_TOPIC_REQUEST, ticket, html->arena, &to_staff);

@@ -9,10 +9,10 @@
 #include "hub/web/counter_private.h"
 #include "hub/web/forms/typed.h"
 
-enum { WEEK_DAYS = 7, QUARTER_DAYS = 92 };
+constexpr int WEEK_DAYS = 7, QUARTER_DAYS = 92;
 
 const char *const request_choice_dates[] = {"today",   "week", "month", "last_month",
-                                            "quarter", "own",  NULL};
+                                            "quarter", "own",  nullptr};
 
 /* Ids need no escaping in an address, so anything else is no id. */
 static const char *take_word(struct turn *turn, const char *name, struct request_choice *choice)
@@ -20,7 +20,7 @@ static const char *take_word(struct turn *turn, const char *name, struct request
     static const char letters[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
     const char *value = turn_query(turn, name);
-    if (value == NULL) {
+    if (value == nullptr) {
         return "";
     }
     bool is_word = strlen(value) < CONTENT_ID_SIZE && value[strspn(value, letters)] == '\0';
@@ -35,12 +35,12 @@ static instant take_day(struct turn *turn, const char *name, day_number today,
     const char *typed = turn_query(turn, name);
     day_number day = 0;
     *text = "";
-    if (typed == NULL || typed[0] == '\0') {
+    if (typed == nullptr || typed[0] == '\0') {
         return 0;
     }
     const char *problem =
         moment_read_day(typed, moment_look_back(today), turn->lang, turn->arena, &day);
-    if (problem != NULL) {
+    if (problem != nullptr) {
         choice->is_wrong = true;
         choice->day_problem = problem;
         return 0;
@@ -82,11 +82,11 @@ static void take_dates(struct turn *turn, instant now, struct request_choice *ch
 static void take_search(struct turn *turn, instant now, struct request_choice *choice)
 {
     const char *encrypted = turn_query(turn, "q");
-    const char *words = encrypted != NULL ? typed_decrypt(turn, encrypted) : NULL;
-    choice->encrypted = words != NULL ? encrypted : "";
-    choice->words = words != NULL ? words : "";
-    if (words == NULL) {
-        choice->is_wrong = choice->is_wrong || encrypted != NULL;
+    const char *words = encrypted != nullptr ? typed_decrypt(turn, encrypted) : nullptr;
+    choice->encrypted = words != nullptr ? encrypted : "";
+    choice->words = words != nullptr ? words : "";
+    if (words == nullptr) {
+        choice->is_wrong = choice->is_wrong || encrypted != nullptr;
         return;
     }
     struct record_search search = {turn->store,   turn->counter->keys,
@@ -122,7 +122,7 @@ struct request_choice request_choice_read(struct turn *turn, instant now)
     filter->handler = take_word(turn, "who", &choice);
     take_dates(turn, now, &choice);
     take_search(turn, now, &choice);
-    choice.is_filtered = filter->tickets != NULL || filter->grid[0] != '\0' ||
+    choice.is_filtered = filter->tickets != nullptr || filter->grid[0] != '\0' ||
                          filter->kind[0] != '\0' || filter->handler[0] != '\0' ||
                          choice.date[0] != '\0' || filter->station[0] != '\0';
     return choice;

@@ -116,7 +116,7 @@ static void put_person(const struct request_view *view, const json_t *person)
 
 static bool can_text(const struct request_view *view)
 {
-    struct channel *all = NULL;
+    struct channel *all = nullptr;
     size_t n = channel_list(view->html->store, view->summary.station, view->html->arena, &all);
     for (size_t i = 0; i < n; i++) {
         if (messaging_kind_is_provider(all[i].kind)) {
@@ -131,13 +131,13 @@ static bool can_text(const struct request_view *view)
 static json_t *open_for_wishes(const struct request_view *view)
 {
     const struct request_reader *reader = &view->reader;
-    if (view->person != NULL || reader->keys == NULL || view->rights.is_confidential ||
+    if (view->person != nullptr || reader->keys == nullptr || view->rights.is_confidential ||
         !member_may(reader->member->role, RIGHT_OPEN_REQUEST, &view->rights)) {
         return json_incref(view->person);
     }
-    json_auto_t *person = envelope_open(reader->store, reader->keys, view->summary.op, NULL);
+    json_auto_t *person = envelope_open(reader->store, reader->keys, view->summary.op, nullptr);
     bool has_wish = wants_text(person) || reads_english(person);
-    return has_wish ? request_reader_open(reader, view->summary.ticket, view->summary.op) : NULL;
+    return has_wish ? request_reader_open(reader, view->summary.ticket, view->summary.op) : nullptr;
 }
 
 void request_put_wishes(const struct request_view *view)
@@ -162,7 +162,7 @@ void request_put_unread(const struct request_view *view)
         bool may_know = member_may(view->reader.member->role, RIGHT_OPEN_REQUEST, &view->rights);
         bool is_unread =
             may_know && (heard_find_news(store, view->summary.ticket) & TERM_REPLIES) != 0;
-        html_notice(view->html, "", is_unread ? html_say(view->html, MSG_UNTOLD_UNREAD) : NULL);
+        html_notice(view->html, "", is_unread ? html_say(view->html, MSG_UNTOLD_UNREAD) : nullptr);
     }
 }
 
@@ -231,7 +231,7 @@ json_t *request_open_person(const struct request_view *view)
                             (!view->rights.is_confidential && view->rights.is_waiting &&
                              amendment_is_author(view->turn->store, member, ticket)))
                ? request_reader_open(&view->reader, ticket, view->summary.op)
-               : NULL;
+               : nullptr;
 }
 
 /* The search lists the residents who have this phone number, and their other tickets. */
@@ -286,13 +286,13 @@ void request_put_contact(const struct request_view *view)
     size_t mark = html_mark(html);
     put_search(view);
     html_card_begin(html, (struct web_card){html_say(html, MSG_STAFF_WHO), "contact",
-                                            view->person != NULL ? "contact shown" : "contact",
+                                            view->person != nullptr ? "contact shown" : "contact",
                                             .beside = html_cut(html, mark), .is_live = true});
     html_write(html, "<div class=\"body stack close\">");
     if (view->summary.status.role == REQUEST_ROLE_FINDING &&
         row_text(view->person, "name")[0] == '\0') {
         html_write(html, "<p class=\"muted\">%s</p>", html_say(html, MSG_FINDING_NO_CALLER));
-    } else if (view->person != NULL) {
+    } else if (view->person != nullptr) {
         put_person(view, view->person);
     } else if (has_person && may_open) {
         (view->rights.is_own ? put_opening : put_reasons)(view);

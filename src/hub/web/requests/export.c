@@ -22,7 +22,7 @@
 #include "hub/web/requests/sheet.h"
 #include "lib/db/db.h"
 
-enum { EXPORT_ROWS_MAX = 10000, TOO_LARGE = 422, BAD_REQUEST = 400, UNAVAILABLE = 503 };
+constexpr int EXPORT_ROWS_MAX = 10000, TOO_LARGE = 422, BAD_REQUEST = 400, UNAVAILABLE = 503;
 
 static const struct request_column columns[] = {
     {MSG_COUNTER_NUMBER, 8},       {MSG_REQUESTS_WHAT, 16},     {MSG_REQUESTS_KIND, 8},
@@ -64,7 +64,7 @@ static const char *find_result(const struct request_reader *reader, const struct
 static const char *name_station(const struct request_reader *reader, const char *id)
 {
     const struct station *station = catalogue_find_station(store_catalogue(reader->store), id);
-    return station != NULL ? text_in(station->name, reader->lang) : id;
+    return station != nullptr ? text_in(station->name, reader->lang) : id;
 }
 
 static enum msg say_counted(const struct request_summary *summary)
@@ -131,7 +131,7 @@ static void add_request(const struct request_reader *reader, const struct hub_ke
         say_source(reader->lang, summary->rating != 0, summary->status.noted_rating != 0,
                    summary->status.is_rated_by_reprint),
         promise_words_say(catalogue_find_station(store_catalogue(reader->store), summary->station),
-                          has_holder ? summary->promised : NULL, summary->filed_at, reader->lang,
+                          has_holder ? summary->promised : nullptr, summary->filed_at, reader->lang,
                           arena)};
     request_sheet_add_row(job, table, texts);
 }
@@ -153,7 +153,7 @@ static enum status add_counted_rows(const struct request_reader *reader,
                                     const struct request_filter *filter, struct counter_job *job)
 {
     const struct catalogue *catalogue = store_catalogue(reader->store);
-    const char *wanted = reader->member->station[0] != '\0' || filter->station == NULL
+    const char *wanted = reader->member->station[0] != '\0' || filter->station == nullptr
                              ? reader->member->station
                              : filter->station;
     struct paper_order order = {.store = reader->store,
@@ -162,7 +162,7 @@ static enum status add_counted_rows(const struct request_reader *reader,
                                 .kind = PAPER_ROWS,
                                 .id = PAPER_ROWS_OF_REQUESTS,
                                 .format = FORMAT_XLSX};
-    if (catalogue == NULL || !key_figures_may(reader->member) ||
+    if (catalogue == nullptr || !key_figures_may(reader->member) ||
         !find_month(filter, reader->now, &order.months)) {
         return OK;
     }
@@ -225,7 +225,7 @@ enum counter_next requests_export(struct turn *turn)
     if (begin_recording(turn, &reader, &choice)) {
         return COUNTER_CHANGES;
     }
-    reader.keys = NULL;
+    reader.keys = nullptr;
     struct paper_table *table = request_sheet_begin(
         job, &reader, text_get(reader.lang, MSG_WEB_NAV_REQUESTS),
         text_word(reader.lang, "requests_tab", request_tab_word(choice.tab)), columns, COLUMNS);

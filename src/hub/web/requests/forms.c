@@ -28,7 +28,7 @@
 #include "hub/web/requests/regroup.h"
 #include "hub/web/requests/requests.h"
 
-enum { BAD_REQUEST = 400 };
+constexpr int BAD_REQUEST = 400;
 
 static bool is_ours(int kind)
 {
@@ -41,10 +41,10 @@ const char *request_take_words(const struct turn *turn, const char *name)
 {
     char *words = arena_alloc(turn->arena, NOTE_MAX + 1);
     if (!form_take(turn->request->form, name, words, NOTE_MAX + 1)) {
-        return NULL;
+        return nullptr;
     }
     words += strspn(words, " \n");
-    for (size_t len = strlen(words); len > 0 && strchr(" \n", words[len - 1]) != NULL; len--) {
+    for (size_t len = strlen(words); len > 0 && strchr(" \n", words[len - 1]) != nullptr; len--) {
         words[len - 1] = '\0';
     }
     return words;
@@ -64,7 +64,7 @@ static const char *take_sentence(const struct turn *turn, enum op_kind kind)
     }
     /* The usual sentence must also be true of another system. */
     const char *to = request_take_words(turn, "to");
-    bool is_taken_back = to != NULL && str_equal(to, turn->member.id);
+    bool is_taken_back = to != nullptr && str_equal(to, turn->member.id);
     enum msg usual = is_taken_back ? MSG_REQUESTS_ASSIGNED : MSG_REQUESTS_ARRANGING;
     return kind == OP_TRANSFER ? phrase_get(LANG_ZH, usual) : "";
 }
@@ -82,7 +82,7 @@ static void add_internal_note(struct turn *turn, const char *text)
 
 static void sign_call_back(struct turn *turn, const char *result)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     buf_printf(&body, "{\"ticket\":\"%s\"", turn->job->ticket);
     put_text(&body, "by", turn->member.id);
     put_text(&body, "result", result);
@@ -92,7 +92,7 @@ static void sign_call_back(struct turn *turn, const char *result)
 
 static void sign_showing(struct turn *turn, const char *photo, const char *result)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     buf_printf(&body, "{\"ticket\":\"%s\"", turn->job->ticket);
     put_text(&body, "by", turn->member.id);
     put_text(&body, "op", photo);
@@ -105,9 +105,9 @@ static void sign_showing(struct turn *turn, const char *photo, const char *resul
 static enum op_kind find_job_op(const struct turn *turn, const char **party)
 {
     const char *move = request_take_words(turn, "move"), *to = request_take_words(turn, "to");
-    int kind = move != NULL ? op_kind_parse(move) : -1;
+    int kind = move != nullptr ? op_kind_parse(move) : -1;
     *party = "";
-    if (kind == OP_TRANSFER && to != NULL && str_starts(to, REQUEST_TO_PARTY)) {
+    if (kind == OP_TRANSFER && to != nullptr && str_starts(to, REQUEST_TO_PARTY)) {
         *party = to + strlen(REQUEST_TO_PARTY);
         return OP_JOB_PASS;
     }
@@ -136,7 +136,7 @@ static void destroy_reply(struct job_addition *addition)
 static void sign_following_reply(struct turn *turn, const char *words)
 {
     struct counter_job *job = turn->job;
-    SCOPED_SECRET_BUF body = {0};
+    SCOPED_SECRET_BUF body = {};
     buf_printf(&body, "{\"ticket\":\"%s\"", job->ticket);
     put_text(&body, "by", turn->member.id);
     put_text(&body, "note", words);
@@ -146,7 +146,7 @@ static void sign_following_reply(struct turn *turn, const char *words)
     *reply = (struct following_reply){
         {.destroy = destroy_reply}, job->op, job->said, job->personal, job->erase_days};
     job->addition = &reply->addition;
-    job->said = job->personal = (struct buf){0};
+    job->said = job->personal = (struct buf){};
     job->erase_days = 0;
 }
 
@@ -154,7 +154,7 @@ static void sign_following_reply(struct turn *turn, const char *words)
 static void change(struct counter_job *job, struct store *store)
 {
     ledger_change(job, store);
-    if (job->addition == NULL || job->addition->destroy != destroy_reply || job->status != OK ||
+    if (job->addition == nullptr || job->addition->destroy != destroy_reply || job->status != OK ||
         job->verdict.code != VERDICT_ACCEPTED) {
         return;
     }
@@ -176,7 +176,7 @@ static bool sign_job_form(struct turn *turn, enum op_kind kind, const char *part
 {
     const char *text = request_take_words(turn, "text");
     const char *reply = kind == OP_JOB_PASS ? request_take_words(turn, "note") : "";
-    if (!number_parse(turn->rest, turn->job->ticket) || text == NULL || reply == NULL ||
+    if (!number_parse(turn->rest, turn->job->ticket) || text == nullptr || reply == nullptr ||
         (reply[0] != '\0' && photos_are_sent(turn))) {
         return false;
     }
@@ -194,8 +194,8 @@ static bool sign_form(struct turn *turn, struct draft *move)
     const char *form = turn->request->form;
     const char *own = request_take_words(turn, "note"), *text = request_take_words(turn, "text");
     const char *result = request_take_words(turn, "result");
-    if (!number_parse(turn->rest, move->ticket) || own == NULL || text == NULL || result == NULL ||
-        !form_take(form, "move", move->move, sizeof move->move) ||
+    if (!number_parse(turn->rest, move->ticket) || own == nullptr || text == nullptr ||
+        result == nullptr || !form_take(form, "move", move->move, sizeof move->move) ||
         !form_take(form, "to", move->to, sizeof move->to)) {
         return false;
     }
@@ -246,14 +246,14 @@ static bool sign_form(struct turn *turn, struct draft *move)
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer)
 {
-    struct session *session = NULL;
+    struct session *session = nullptr;
     bool is_judged = is_stored && job->status == OK;
     bool is_accepted = is_judged && job->verdict.code == VERDICT_ACCEPTED;
     enum op_kind kind = job->kind == OP_JOB_PASS ? OP_TRANSFER : job->kind;
     bool goes_back = !is_accepted && request_has_move_page(kind);
-    bool has_told = kind == OP_JOB_REMIND && strstr(job->said.data, ",\"told\":1") != NULL;
-    bool is_referral = kind == OP_REFUSE && strstr(job->said.data, ",\"referred\":1") != NULL;
-    bool goes_on = is_accepted && kind == OP_TAKE && job->page != NULL;
+    bool has_told = kind == OP_JOB_REMIND && strstr(job->said.data, ",\"told\":1") != nullptr;
+    bool is_referral = kind == OP_REFUSE && strstr(job->said.data, ",\"referred\":1") != nullptr;
+    bool goes_on = is_accepted && kind == OP_TAKE && job->page != nullptr;
     bool has_page = goes_back || goes_on;
     const char *page;
     if (goes_on) {
@@ -302,7 +302,7 @@ static enum counter_next take_callers_form(struct turn *turn, enum op_kind kind)
 enum counter_next requests_take_form(struct turn *turn)
 {
     const char *word = request_take_words(turn, "move");
-    int kind = word != NULL ? op_kind_parse(word) : -1;
+    int kind = word != nullptr ? op_kind_parse(word) : -1;
     if (kind == OP_PHOTO && !photos_are_sent(turn) && number_parse(turn->rest, turn->job->ticket)) {
         return turn_go(turn, arena_printf(turn->arena, "/matter/%s?photo=none", turn->job->ticket));
     }
@@ -312,7 +312,7 @@ enum counter_next requests_take_form(struct turn *turn)
     /* As for a ledger's op, the personal part is encrypted and submitted with it. */
     static const struct job_steps steps = {.change = change, .finish = finish};
     struct draft *move = arena_array(turn->arena, 1, sizeof *move);
-    const char *party = NULL;
+    const char *party = nullptr;
     enum op_kind of_job = find_job_op(turn, &party);
     if (of_job != OP_KIND_COUNT ? !sign_job_form(turn, of_job, party) : !sign_form(turn, move)) {
         counter_refuse(turn, BAD_REQUEST, MSG_COUNTER_TOO_LONG);

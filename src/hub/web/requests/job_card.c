@@ -20,7 +20,7 @@ bool request_job_allows(const struct request_view *view, enum op_kind kind)
     }
     return kind == OP_JOB_PASS
                ? job_may_pass(store, view->summary.ticket)
-               : job != NULL && job_allows(job->state, kind, true) &&
+               : job != nullptr && job_allows(job->state, kind, true) &&
                      (kind != OP_JOB_TIME || job_may_name_time(job, view->html->now)) &&
                      (kind == OP_JOB_RECALL || job_is_live(store, job));
 }
@@ -31,7 +31,7 @@ const char *request_job_read(const struct request_view *view, const char *stored
     if (stored[0] == '\0' || !member_may(reader->member->role, RIGHT_OPEN_REQUEST, &view->rights)) {
         return "";
     }
-    if (strstr(reader->shown->ids, view->summary.ticket) == NULL) {
+    if (strstr(reader->shown->ids, view->summary.ticket) == nullptr) {
         access_add_shown(reader->shown, view->summary.ticket);
     }
     return typed_say(reader->lang, typed_read(reader->store, reader->keys, stored, reader->arena));
@@ -42,7 +42,7 @@ const char *request_job_read(const struct request_view *view, const char *stored
 static const char *name_party(const struct request_view *view)
 {
     const struct job *job = view->job;
-    const char *desk = job != NULL ? request_job_read(view, job->desk) : "";
+    const char *desk = job != nullptr ? request_job_read(view, job->desk) : "";
     if (desk[0] != '\0') {
         return desk;
     }
@@ -62,7 +62,7 @@ static void put_title(const struct request_view *view)
             ? html_say(html, MSG_PASSED_HAD_IT, party)
             : passed_say(html->arena, html->lang, summary->status.passed, party, 0, html->now)
                   .title;
-    if (view->job != NULL) {
+    if (view->job != nullptr) {
         line = arena_printf(
             html->arena, "%s · %s",
             html_say(html, MSG_PASSED_SINCE, request_row_say_time(html, view->job->passed_at)),
@@ -97,7 +97,7 @@ static void put_clock(const struct request_view *view)
     if (summary->due_at - summary->began_at < 1) {
         return;
     }
-    int ours = view->job != NULL ? measure_percent(summary, view->job->passed_at) : 0;
+    int ours = view->job != nullptr ? measure_percent(summary, view->job->passed_at) : 0;
     html_write(html,
                "<svg class=\"job-clock\" aria-hidden=\"true\">"
                "<rect class=\"theirs\" width=\"%s\" height=\"12\"/>"
@@ -114,7 +114,7 @@ void request_put_job_visits(struct html *html, const struct job *job)
 {
     enum msg words = job_state_is_with_party(job->state) ? MSG_PASSED_VISIT : MSG_PASSED_VISIT_LEFT;
     for (const struct job_visit *visit = job_list_visits(html->store, job, html->arena);
-         visit != NULL; visit = visit->next) {
+         visit != nullptr; visit = visit->next) {
         if (visit->until > html->now) {
             html_write(html, "<p>%s</p>",
                        html_say(html, words, job_name_visit(visit, html->lang, html->arena)));
@@ -122,7 +122,7 @@ void request_put_job_visits(struct html *html, const struct job *job)
             html_notice(html, "warn",
                         request_is_late(job->due_at, visit->until)
                             ? html_say(html, MSG_PASSED_VISIT_LATE)
-                            : NULL);
+                            : nullptr);
         }
     }
 }
@@ -174,17 +174,17 @@ static void put_move(const struct request_view *view, enum op_kind kind, const c
     if (kind != OP_JOB_REMIND && kind != OP_JOB_RECALL) {
         const char *href = html_address(html->arena, COUNTER_ROOT "/matter/%s/%s",
                                         view->summary.ticket, op_kind_word(kind));
-        if (classes != NULL) {
+        if (classes != nullptr) {
             html_button(html, (struct web_button){label, .classes = classes, .href = href});
         } else {
             html_write(html, "<li><a href=\"%s\">%s</a></li>", href, label);
         }
         return;
     }
-    html_write(html, "%s", classes == NULL ? MARKUP("<li>") : MARKUP(""));
+    html_write(html, "%s", classes == nullptr ? MARKUP("<li>") : MARKUP(""));
     request_view_begin_form(view, kind, "");
     html_hidden(html, "job", view->job->id);
-    if (classes != NULL) {
+    if (classes != nullptr) {
         html_submit(html, label, classes);
     } else {
         html_write(html, "<button>%s</button></form></li>", label);
@@ -203,7 +203,7 @@ static const struct {
 
 void request_put_job_step(const struct request_view *view)
 {
-    bool is_accepted = view->job != NULL && view->job->state == JOB_ACCEPTED;
+    bool is_accepted = view->job != nullptr && view->job->state == JOB_ACCEPTED;
     enum op_kind kind = job_moves[is_accepted].kind;
     if (request_job_allows(view, kind)) {
         put_move(view, kind, html_say(view->html, job_moves[is_accepted].label), "primary");
@@ -215,7 +215,7 @@ static void put_job_actions(const struct request_view *view)
     struct html *html = view->html;
     const struct partner *partner =
         catalogue_recall_partner(store_catalogue(html->store), view->job->party);
-    if (partner != NULL && partner->phone[0] != '\0') {
+    if (partner != nullptr && partner->phone[0] != '\0') {
         html_button(
             html, (struct web_button){text_phone_written(html->arena, partner->phone), "phone",
                                       .href = html_address(html->arena, "tel:%s", partner->phone)});
@@ -224,11 +224,11 @@ static void put_job_actions(const struct request_view *view)
     size_t mark = html_mark(html);
     for (size_t i = 0; i < sizeof job_moves / sizeof job_moves[0]; i++) {
         if (request_job_allows(view, job_moves[i].kind)) {
-            put_move(view, job_moves[i].kind, html_say(html, job_moves[i].label), NULL);
+            put_move(view, job_moves[i].kind, html_say(html, job_moves[i].label), nullptr);
         }
     }
     if (request_job_allows(view, OP_JOB_PASS)) {
-        put_move(view, OP_TRANSFER, html_say(html, MSG_PASSED_ELSEWHERE), NULL);
+        put_move(view, OP_TRANSFER, html_say(html, MSG_PASSED_ELSEWHERE), nullptr);
     }
     struct markup items = html_cut(html, mark);
     if (!markup_is_empty(items)) {
@@ -256,11 +256,11 @@ static void put_system_actions(const struct request_view *view)
 void request_put_job(const struct request_view *view)
 {
     struct html *html = view->html;
-    if (view->job == NULL && !view->summary.status.has_system) {
+    if (view->job == nullptr && !view->summary.status.has_system) {
         bool is_lost =
             !view->summary.is_discreet && merged_has_lost_job(html->store, view->summary.ticket);
         html_write(html, "<section id=\"job\" data-live%a>", html_flag(!is_lost, "hidden"));
-        html_notice(html, "warn", is_lost ? html_say(html, MSG_PASSED_LEAD_WITHDREW) : NULL);
+        html_notice(html, "warn", is_lost ? html_say(html, MSG_PASSED_LEAD_WITHDREW) : nullptr);
         html_write(html, "</section>\n");
         return;
     }
@@ -269,12 +269,12 @@ void request_put_job(const struct request_view *view)
     html_write(html, "<div class=\"body stack close\">");
     put_title(view);
     put_clock(view);
-    if (view->job != NULL) {
+    if (view->job != nullptr) {
         put_news(view);
         job_slip_put_reach(view);
     }
     html_write(html, "</div><footer>");
-    (view->job != NULL ? put_job_actions : put_system_actions)(view);
+    (view->job != nullptr ? put_job_actions : put_system_actions)(view);
     html_write(html, "</footer>");
     html_card_end(html);
 }
@@ -282,7 +282,7 @@ void request_put_job(const struct request_view *view)
 void request_put_job_credit(const struct request_view *view)
 {
     const struct job *job = view->job;
-    if (job != NULL && (job->state == JOB_PASSED || job->state == JOB_ACCEPTED)) {
+    if (job != nullptr && (job->state == JOB_PASSED || job->state == JOB_ACCEPTED)) {
         enum msg words =
             job->state == JOB_ACCEPTED ? MSG_PASSED_DONE_THEIRS : MSG_PASSED_DONE_NOT_THEIRS;
         html_notice(view->html, "", html_say(view->html, words, name_party(view)));
@@ -295,18 +295,18 @@ void request_put_job_shown(const struct request_view *view)
 {
     struct html *html = view->html;
     const struct job *job = view->job;
-    if (job == NULL || !job_is_live(html->store, job)) {
+    if (job == nullptr || !job_is_live(html->store, job)) {
         return;
     }
     size_t photos = (strlen(job->photos) + 1) / JOB_ID_SIZE;
     struct markup change = html_some(html, "<a href=\"" COUNTER_ROOT "/matter/%s/job_show\">%s</a>",
-                                     request_job_allows(view, OP_JOB_SHOW) ? job->ticket : NULL,
+                                     request_job_allows(view, OP_JOB_SHOW) ? job->ticket : nullptr,
                                      html_say(html, MSG_PASSED_CHANGE));
     html_card_begin(html, (struct web_card){html_say(html, MSG_PASSED_SHOWN), .beside = change});
     html_write(html, "<div class=\"body stack close\">%s%s<p class=\"small\">%s</p></div>",
                html_some(html, "<p class=\"typed\">%s</p>", request_job_read(view, job->words)),
                html_some(html, "<p>%s</p>",
-                         photos > 0 ? html_say(html, MSG_PASSED_SHOWN_PHOTOS, photos) : NULL),
+                         photos > 0 ? html_say(html, MSG_PASSED_SHOWN_PHOTOS, photos) : nullptr),
                html_say(html, MSG_PASSED_SHOWN_HINT));
     html_card_end(html);
 }

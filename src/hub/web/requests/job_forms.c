@@ -17,7 +17,7 @@
 #include "hub/web/requests/job_slip.h"
 #include "service/public/job_sheet.h"
 
-enum { DESK_CHARACTERS = 40 };
+constexpr int DESK_CHARACTERS = 40;
 
 bool request_job_has_page(enum op_kind kind)
 {
@@ -36,7 +36,7 @@ static const char *name_release(struct arena *arena, size_t i)
 static void put_photos(const struct request_view *view, const struct job *job)
 {
     struct html *html = view->html;
-    struct request_photo *photos = NULL;
+    struct request_photo *photos = nullptr;
     size_t n = member_may(view->turn->member.role, RIGHT_OPEN_REQUEST, &view->rights)
                    ? request_photos_list(html->store, view->summary.ticket, html->arena, &photos)
                    : 0;
@@ -46,13 +46,13 @@ static void put_photos(const struct request_view *view, const struct job *job)
     html_write(html, "<fieldset><legend>%s</legend><div class=\"photos\">",
                html_say(html, MSG_PASSED_PHOTOS));
     for (size_t i = 0; i < n && i < JOB_PHOTOS_MAX; i++) {
-        html_write(html,
-                   "<label class=\"check\"><input type=\"checkbox\" name=\"%s\" value=\"%s\"%a>"
-                   "<img loading=\"lazy\" src=\"" COUNTER_ROOT
-                   "/photo/%s.jpg\" alt=\"%s\"></label>",
-                   name_release(html->arena, i), photos[i].id,
-                   html_flag(job != NULL && job_has_released_photo(job, photos[i].id), "checked"),
-                   photos[i].id, html_say(html, MSG_PHOTOS_NUMBER, i + 1));
+        html_write(
+            html,
+            "<label class=\"check\"><input type=\"checkbox\" name=\"%s\" value=\"%s\"%a>"
+            "<img loading=\"lazy\" src=\"" COUNTER_ROOT "/photo/%s.jpg\" alt=\"%s\"></label>",
+            name_release(html->arena, i), photos[i].id,
+            html_flag(job != nullptr && job_has_released_photo(job, photos[i].id), "checked"),
+            photos[i].id, html_say(html, MSG_PHOTOS_NUMBER, i + 1));
     }
     html_write(html, "</div></fieldset>");
 }
@@ -77,7 +77,7 @@ static void put_sheet(const struct request_view *view, const struct job_sheet *s
                html_say(html, MSG_PASSED_SHEET));
     html_fact(html, html_say(html, MSG_REQUESTS_KIND), view->summary.kind);
     html_fact(html, html_say(html, MSG_JOB_PAGE_PLACE),
-              may_read || view->summary.where[0] != '\0' ? sheet->place : NULL);
+              may_read || view->summary.where[0] != '\0' ? sheet->place : nullptr);
     for (size_t i = 0; i < sheet->answers_len; i++) {
         html_fact(html, sheet->answers[i].question, sheet->answers[i].answer);
     }
@@ -96,7 +96,7 @@ static void put_released(const struct request_view *view, const struct job *job,
     struct job_sheet sheet = job_sheet_read(&reader, &planned);
     put_sheet(view, &sheet);
     put_words(html, "words",
-              words[0] == '\0' && job != NULL ? request_job_read(view, job->words) : words,
+              words[0] == '\0' && job != nullptr ? request_job_read(view, job->words) : words,
               (struct web_field){.label = html_say(html, MSG_PASSED_WORDS)}, false);
     put_photos(view, job);
     html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_PASSED_SHOWN_HINT));
@@ -115,9 +115,9 @@ static void put_partners(const struct request_view *view, const char *present, c
     struct html *html = view->html;
     const struct catalogue *catalogue = store_catalogue(html->store);
     bool may_read = member_may(view->turn->member.role, RIGHT_OPEN_REQUEST, &view->rights);
-    struct route_match *matches = NULL;
-    size_t n = route_suggest(html->store, may_read ? view->reader.keys : NULL, view->summary.ticket,
-                             html->arena, &matches);
+    struct route_match *matches = nullptr;
+    size_t n = route_suggest(html->store, may_read ? view->reader.keys : nullptr,
+                             view->summary.ticket, html->arena, &matches);
     const char *skipped = present;
     for (size_t i = 0; i < n + catalogue_len(catalogue, CONTENT_PARTNER); i++) {
         const struct partner *partner =
@@ -138,11 +138,11 @@ void request_put_parties(const struct request_view *view, const struct web_draft
     struct html *html = view->html;
     const struct job *job = view->job;
     const char *chosen = draft_field(draft, "to", html->arena);
-    const char *present = job != NULL && job_state_is_with_party(job->state) ? job->party : "";
+    const char *present = job != nullptr && job_state_is_with_party(job->state) ? job->party : "";
     if (!request_job_allows(view, OP_JOB_PASS)) {
         return;
     }
-    html_hidden(html, "job", job != NULL ? job->id : "");
+    html_hidden(html, "job", job != nullptr ? job->id : "");
     html_write(html, "<fieldset class=\"parties\"><legend>%s</legend><div class=\"choices\">\n",
                html_say(html, MSG_PASSED_OUTSIDE));
     put_partners(view, present, chosen);
@@ -157,7 +157,7 @@ void request_put_parties(const struct request_view *view, const struct web_draft
                          html_say(html, MSG_PASSED_OTHER_NAME), "desk",
                          draft_field(draft, "desk", html->arena), .classes = "for-desk",
                          .more = html_attributes(html, " maxlength=\"%d\"", DESK_CHARACTERS)});
-    put_released(view, NULL, draft);
+    put_released(view, nullptr, draft);
     html_write(html, "</div>");
 }
 
@@ -169,7 +169,7 @@ static void put_time(struct html *html, instant at, const char *label)
 
 static void put_times(struct html *html, const char *ticket, bool may_be_unknown)
 {
-    struct job_reader reader = {html->store, NULL, html->arena, html->lang, html->now};
+    struct job_reader reader = {html->store, nullptr, html->arena, html->lang, html->now};
     struct job_time times[JOB_TIMES_MAX];
     size_t n = job_sheet_list_times(&reader, ticket, JOB_TIMES_USUAL, times);
     html_write(html, "<fieldset><legend>%s</legend><div class=\"choices\">\n",
@@ -200,7 +200,7 @@ void request_put_job_fields(const struct request_view *view, enum op_kind kind,
             .label = html_say(html, is_finish ? MSG_PASSED_HOW : MSG_PASSED_REASON),
             .beside = html_format(html, " %s", request_view_format_audience(html, is_finish))};
         put_words(html, "note", draft_field(draft, "note", html->arena), field, !is_finish);
-        html_notice(html, "", is_finish ? html_say(html, MSG_PASSED_FINISH_HINT) : NULL);
+        html_notice(html, "", is_finish ? html_say(html, MSG_PASSED_FINISH_HINT) : nullptr);
     }
 }
 
@@ -229,16 +229,17 @@ bool request_sign_job(struct turn *turn, enum op_kind kind, const char *party)
         .job = request_take_words(turn, "job"),
         .by = turn->member.id,
         .party = party,
-        .has_told = kind == OP_JOB_REMIND && told != NULL && told[0] != '\0',
+        .has_told = kind == OP_JOB_REMIND && told != nullptr && told[0] != '\0',
         .desk = kind == OP_JOB_PASS && party[0] == '\0' ? request_take_words(turn, "desk") : "",
         .words = releases ? request_take_words(turn, "words") : "",
         .photos = releases ? take_photos(turn) : "",
         .note = has_note ? request_take_words(turn, "note") : ""};
-    if (until == NULL || body.job == NULL || body.desk == NULL || body.words == NULL ||
-        body.note == NULL || (until[0] != '\0' && !str_to_int(until, 0, INT64_MAX, &body.until))) {
+    if (until == nullptr || body.job == nullptr || body.desk == nullptr || body.words == nullptr ||
+        body.note == nullptr ||
+        (until[0] != '\0' && !str_to_int(until, 0, INT64_MAX, &body.until))) {
         return false;
     }
-    SCOPED_SECRET_BUF text = {0};
+    SCOPED_SECRET_BUF text = {};
     job_put_body(turn->store, &body, &text);
     signed_whole(turn, kind, text.data);
     return true;

@@ -11,7 +11,7 @@
 #include "service/public/job_sheet.h"
 #include "service/public/switch.h"
 
-enum { NOT_FOUND = 404 };
+constexpr int NOT_FOUND = 404;
 
 /* The link can lead to the resident's phone and door, so it is for those who may read them. */
 static bool may_hand_out(const struct turn *turn, const struct job *job)
@@ -105,17 +105,18 @@ static void put_facts(struct html *html, const struct job *job, const struct job
     }
     html_fact(html, html_say(html, MSG_JOB_PAGE_DUE),
               job->due_at != 0 ? html_say(html, MSG_JOB_PAGE_BY, say_moment(html, job->due_at))
-                               : NULL);
+                               : nullptr);
     const struct job_visit *visits = job_list_visits(html->store, job, html->arena);
-    for (const struct job_visit *visit = visits; visit != NULL; visit = visit->next) {
+    for (const struct job_visit *visit = visits; visit != nullptr; visit = visit->next) {
         html_fact(
             html,
             html_say(html, visit->is_neighbours ? MSG_JOB_PAGE_VISIT_OTHER : MSG_JOB_PAGE_VISIT),
             job_say_visit(visit, html->lang, html->arena));
     }
     html_fact(html, html_say(html, MSG_JOB_PAGE_WORD),
-              visits != NULL ? html_say(html, MSG_JOB_PAGE_SLIP_WORD) : NULL);
-    html_fact(html, html_say(html, MSG_JOB_PAGE_STATION), station != NULL ? station->phone : NULL);
+              visits != nullptr ? html_say(html, MSG_JOB_PAGE_SLIP_WORD) : nullptr);
+    html_fact(html, html_say(html, MSG_JOB_PAGE_STATION),
+              station != nullptr ? station->phone : nullptr);
     html_write(html, "</dl><hr>");
 }
 
@@ -127,11 +128,11 @@ static void put_slip(struct html *html, const struct job *job, const struct job_
     const struct station *station =
         catalogue_find_station(store_catalogue(html->store), job->station);
     html_write(html, "<article class=\"job-slip\"><p>%s</p><h2>%s</h2><p>%s</p><hr>",
-               station != NULL ? text_in(station->name, html->lang) : "",
+               station != nullptr ? text_in(station->name, html->lang) : "",
                html_say(html, MSG_JOB_PAGE_TITLE), html_say(html, MSG_JOB_PAGE_TAIL, sheet->tail));
     put_facts(html, job, sheet, station);
     html_write(html, "%s", html_some(html, "<p class=\"typed\"><b>%s</b></p><hr>", words));
-    if (link != NULL) {
+    if (link != nullptr) {
         html_write(html, "%s<p><b>%s</b></p><p>%s</p><hr><p>%s</p>",
                    markup_code(html, link, html_say(html, MSG_JOB_PAGE_SLIP_CODE)),
                    html_say(html, public_switch_is_on(html->store) ? MSG_JOB_PAGE_SLIP_SCAN
@@ -147,7 +148,7 @@ static void put_slip(struct html *html, const struct job *job, const struct job_
 
 static void put_sharing(struct html *html, const char *link)
 {
-    if (link == NULL) {
+    if (link == nullptr) {
         html_notice(html, "warn", html_say(html, MSG_JOB_PAGE_SLIP_NO_ADDRESS));
         return;
     }

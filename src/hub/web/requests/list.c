@@ -16,8 +16,8 @@
 #include "hub/web/requests/requests.h"
 #include "hub/web/requests/rows.h"
 
-enum { PAGE_ROWS = 40 };
-_Static_assert((int)PAGE_ROWS <= (int)ACCESS_SHOWN_MAX, "one reading records a whole page");
+constexpr int PAGE_ROWS = 40;
+static_assert((int)PAGE_ROWS <= (int)ACCESS_SHOWN_MAX, "one reading records a whole page");
 
 struct list_page {
     struct html *html;
@@ -81,9 +81,10 @@ static void put_tabs(const struct list_page *page)
         } else if (tab < REQUEST_TAB_SETTLED || page->choice->is_filtered) {
             badge = html_format(html, " <span class=\"tag\">%s</span>", number);
         }
-        html_write(html, "<a href=\"%s\"%a>%s%s</a>", make_link(page, "/requests", tab, 1),
-                   html_attribute(html, "aria-current", tab == page->choice->tab ? "true" : NULL),
-                   html_say_word(html, "requests_tab", request_tab_word(tab)), badge);
+        html_write(
+            html, "<a href=\"%s\"%a>%s%s</a>", make_link(page, "/requests", tab, 1),
+            html_attribute(html, "aria-current", tab == page->choice->tab ? "true" : nullptr),
+            html_say_word(html, "requests_tab", request_tab_word(tab)), badge);
     }
     html_write(html, "</nav>\n");
 }
@@ -108,7 +109,7 @@ static struct select begin_select(struct html *html, const char *name, enum msg 
 {
     struct select select = {html, chosen, false};
     html_write(html, "<select name=\"%s\"%a aria-label=\"%s\">", name,
-               html_attribute(html, "class", chosen[0] != '\0' ? "set" : NULL),
+               html_attribute(html, "class", chosen[0] != '\0' ? "set" : nullptr),
                html_say(html, label));
     offer(&select, "", text_get(html->lang, any));
     return select;
@@ -127,7 +128,7 @@ static void put_stations(const struct list_page *page)
 {
     const struct catalogue *catalogue = store_catalogue(page->reader->store);
     const char *chosen = page->choice->filter.station;
-    size_t n = catalogue != NULL ? catalogue->stations_len : 0;
+    size_t n = catalogue != nullptr ? catalogue->stations_len : 0;
     if (page->reader->member->station[0] != '\0' || (n < 2 && chosen[0] == '\0')) {
         return;
     }
@@ -146,7 +147,7 @@ static void put_grids(const struct list_page *page)
     const char *station = page->reader->member->station;
     struct select select = begin_select(page->html, "grid", MSG_COUNTER_GRID, MSG_REQUESTS_ANY_GRID,
                                         page->choice->filter.grid);
-    for (size_t i = 0; catalogue != NULL && i < catalogue->grids_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->grids_len; i++) {
         if (station[0] == '\0' || catalogue_is_for(catalogue->grids[i].station, station)) {
             offer(&select, catalogue->grids[i].id,
                   text_in(catalogue->grids[i].name, page->html->lang));
@@ -157,7 +158,7 @@ static void put_grids(const struct list_page *page)
 
 static void put_kinds(const struct list_page *page)
 {
-    const struct request_kind **kinds = NULL;
+    const struct request_kind **kinds = nullptr;
     struct select select = begin_select(page->html, "kind", MSG_REQUESTS_KIND,
                                         MSG_REQUESTS_ANY_KIND, page->choice->filter.kind);
     for (size_t i = 0, n = request_list_kinds(page->reader, &kinds); i < n; i++) {
@@ -171,7 +172,7 @@ static void put_handlers(const struct list_page *page)
 {
     struct html *html = page->html;
     const char *station = page->reader->member->station;
-    size_t room = member_list(html->store, station, NULL, 0);
+    size_t room = member_list(html->store, station, nullptr, 0);
     struct member *all = arena_array(html->arena, room + 1, sizeof *all);
     size_t n = member_list(html->store, station, all, room);
     struct select select = begin_select(html, "who", MSG_REQUESTS_HANDLER, MSG_REQUESTS_ANY_HANDLER,
@@ -189,7 +190,7 @@ static void put_dates(const struct list_page *page)
     const struct request_choice *choice = page->choice;
     struct select select =
         begin_select(html, "date", MSG_REQUESTS_DATE, MSG_REQUESTS_ANY_DATE, choice->date);
-    for (const char *const *date = request_choice_dates; *date != NULL; date++) {
+    for (const char *const *date = request_choice_dates; *date != nullptr; date++) {
         offer(&select, *date, text_word(html->lang, "requests_date", *date));
     }
     end_select(&select);
@@ -276,7 +277,7 @@ static const char *choose_column_classes(enum msg head)
     if (head == MSG_REQUESTS_KIND) {
         return "kind";
     }
-    return NULL;
+    return nullptr;
 }
 
 static void put_table_head(struct html *html, enum request_tab tab)
@@ -415,17 +416,17 @@ enum counter_next requests_show_list(struct turn *turn)
                                                  (choice.page - 1) * PAGE_ROWS, PAGE_ROWS);
     struct list_page page = {&html, &reader, &choice, &list};
     turn->query = request_choice_query(turn->arena, &choice, choice.tab, choice.page);
-    frame_begin(turn, &html, NULL, "requests");
+    frame_begin(turn, &html, nullptr, "requests");
     put_head(&page);
-    page_outcome(&html, turn->session, NULL);
+    page_outcome(&html, turn->session, nullptr);
     html_write(&html, "<div class=\"card\">\n");
     put_tabs(&page);
     put_filters(&page);
     put_results(&page);
     html_write(&html, "</div>\n");
     /* Being found by a name or phone number says something even of a row that shows neither. */
-    for (size_t i = 0; choice.filter.tickets != NULL && i < list.n; i++) {
-        if (strstr(reader.shown->ids, list.tickets[i]) == NULL) {
+    for (size_t i = 0; choice.filter.tickets != nullptr && i < list.n; i++) {
+        if (strstr(reader.shown->ids, list.tickets[i]) == nullptr) {
             access_add_shown(reader.shown, list.tickets[i]);
         }
     }

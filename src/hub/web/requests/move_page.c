@@ -74,7 +74,7 @@ static size_t list_systems(const struct request_view *view, const char ***out)
 
 static void put_systems(const struct request_view *view, const char *chosen)
 {
-    const char **systems = NULL;
+    const char **systems = nullptr;
     for (size_t i = 0, n = list_systems(view, &systems); i < n; i++) {
         put_choice(view->html, "to", systems[i], str_equal(systems[i], chosen), systems[i]);
     }
@@ -84,7 +84,7 @@ static void put_systems(const struct request_view *view, const char *chosen)
 static void put_system_notice(const struct request_view *view)
 {
     struct html *html = view->html;
-    const char **systems = NULL;
+    const char **systems = nullptr;
     size_t n = list_systems(view, &systems);
     if (n == 0) {
         return;
@@ -105,7 +105,7 @@ static void put_colleagues(const struct request_view *view, const struct web_dra
     const char *ticket = view->summary.ticket, *owner = row_text(view->details, "owner");
     const char *grid = view->summary.is_discreet ? "" : row_text(view->details, "grid");
     const char *chosen = draft_field(draft, "to", html->arena);
-    size_t room = member_list(html->store, view->summary.station, NULL, 0);
+    size_t room = member_list(html->store, view->summary.station, nullptr, 0);
     struct member *all = arena_array(html->arena, room + 1, sizeof *all);
     size_t n = member_list(html->store, view->summary.station, all, room);
     begin_choices(html, MSG_COUNTER_TO);
@@ -130,7 +130,7 @@ static void put_delays(const struct request_view *view, const struct web_draft *
     struct html *html = view->html;
     for (const struct job_visit *visit = job_list_visits(
              html->store, &(struct job){.ticket = view->summary.ticket}, html->arena);
-         visit != NULL; visit = visit->next) {
+         visit != nullptr; visit = visit->next) {
         enum msg words =
             visit->is_neighbours ? MSG_PASSED_DELAY_KEEPS_VISIT : MSG_PASSED_DELAY_ENDS_VISIT;
         bool may_read = !view->summary.is_discreet || row_int(view->details, "agreed_at") != 0;
@@ -153,7 +153,7 @@ static void put_delays(const struct request_view *view, const struct web_draft *
                          html_say(html, MSG_FINDING_OTHER_DAY), "until", typed, "until",
                          .error = typed[0] != '\0' ? times_read_due(typed, html->now, html->lang,
                                                                     html->arena, &due_at)
-                                                   : NULL,
+                                                   : nullptr,
                          .classes = "own-day", .more = html_moment(html, MOMENT_DAY)});
 }
 
@@ -178,7 +178,7 @@ static void put_visit(const struct request_view *view, const struct web_draft *d
     for (int i = 0; i < COMING_TIMES; i++) {
         struct coming coming = times_coming(today, i);
         const char *condition =
-            coming.until <= html->now ? arena_printf(html->arena, "!day=%d", (int)today) : NULL;
+            coming.until <= html->now ? arena_printf(html->arena, "!day=%d", (int)today) : nullptr;
         html_write(html, "<span class=\"visit-time\"%a>",
                    html_attribute(html, "data-if", condition));
         put_number(html, draft, "time", i, -1, text_span(html->arena, coming.from, coming.until));
@@ -250,7 +250,7 @@ static void put_sentences(const struct request_view *view, enum op_kind kind,
         html_notice(html, "warn", html_say(html, MSG_WALL_DESK_IF_REFUSED));
     } else if (kind == OP_DONE && view->description->if_done[0] == '\0' &&
                need_find(&reader, view->summary.ticket, &need) &&
-               need_offering(&reader, need.request->id) != NULL) {
+               need_offering(&reader, need.request->id) != nullptr) {
         html_notice(html, "", html_say(html, MSG_MATCHING_IF_DONE, text_in(need.what, html->lang)));
     }
 }
@@ -296,7 +296,7 @@ void request_put_step_button(const struct request_view *view)
     if (all->step_path[0] != '\0') {
         const char *href = arena_printf(arena, "%s?station=%s", ledger_link(arena, all->step_path),
                                         view->summary.station);
-        html_button(view->html, (struct web_button){all->step, NULL, "primary", .href = href});
+        html_button(view->html, (struct web_button){all->step, nullptr, "primary", .href = href});
     }
 }
 

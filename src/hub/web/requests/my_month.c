@@ -15,7 +15,7 @@
 #include "hub/web/requests/sheet.h"
 #include "service/staff_api/requests/own_work.h"
 
-enum { BAD_REQUEST = 400, FORBIDDEN = 403, BACK_MAX = 12, TOTALS = 6 };
+constexpr int BAD_REQUEST = 400, FORBIDDEN = 403, BACK_MAX = 12, TOTALS = 6;
 
 struct month_page {
     struct turn *turn;
@@ -37,12 +37,12 @@ static bool begin(struct turn *turn, struct month_page *page)
     const char *who = turn_query(turn, "who"), *back = turn_query(turn, "back");
     *page = (struct month_page){
         .turn = turn, .reader = request_rows_begin(turn), .worker = turn->member};
-    if (back != NULL && !str_to_int(back, 0, BACK_MAX, &page->back)) {
+    if (back != nullptr && !str_to_int(back, 0, BACK_MAX, &page->back)) {
         counter_refuse(turn, BAD_REQUEST, MSG_COUNTER_BAD_ADDRESS);
         return false;
     }
-    if (who != NULL && !(member_find(turn->store, who, &page->worker) &&
-                         own_work_may_read(&turn->member, &page->worker))) {
+    if (who != nullptr && !(member_find(turn->store, who, &page->worker) &&
+                            own_work_may_read(&turn->member, &page->worker))) {
         counter_refuse(turn, FORBIDDEN, MSG_MY_MONTH_PRIVATE);
         return false;
     }
@@ -86,7 +86,7 @@ static const char *show_number(struct arena *arena, const char *ticket)
 static void put_colleagues(const struct month_page *page, struct html *html)
 {
     const struct member *reader = &page->turn->member;
-    size_t room = member_list(html->store, reader->station, NULL, 0);
+    size_t room = member_list(html->store, reader->station, nullptr, 0);
     struct member *all = arena_array(html->arena, room + 1, sizeof *all);
     size_t n = member_list(html->store, reader->station, all, room);
     html_write(html,
@@ -107,7 +107,7 @@ static void put_link(const struct month_page *page, struct html *html, enum msg 
                      const char *path, int64_t back)
 {
     html_button(html, (struct web_button){html_say(html, label),
-                                          label == MSG_REQUESTS_EXPORT ? "doc" : NULL,
+                                          label == MSG_REQUESTS_EXPORT ? "doc" : nullptr,
                                           label == MSG_REQUESTS_EXPORT ? "primary" : "little",
                                           .href = arena_printf(html->arena, COUNTER_ROOT "%s%s",
                                                                path, make_query(page, back))});
@@ -164,16 +164,16 @@ static void put_rows(const struct month_page *page, struct html *html)
     request_summary_rehearse(&page->reader, tickets, n);
     html_write(html, "<div class=\"card\">%s<ul class=\"rows wraps\">\n",
                html_some(html, "<p class=\"body muted\">%s</p>",
-                         work->handled == 0 ? html_say(html, MSG_MY_MONTH_NONE) : NULL));
+                         work->handled == 0 ? html_say(html, MSG_MY_MONTH_NONE) : nullptr));
     for (size_t i = 0; i < n; i++) {
         put_row(page, html, &work->rows[i]);
     }
     html_write(html, "</ul><footer class=\"small\">%s%s<span>%s</span></footer></div>\n",
                html_some(html, "<span>%s</span>",
-                         n < work->n ? html_say(html, MSG_MY_MONTH_MORE, n) : NULL),
+                         n < work->n ? html_say(html, MSG_MY_MONTH_MORE, n) : nullptr),
                html_some(html, "<span>%s</span>",
                          work->discreet > 0 ? html_say(html, MSG_MY_MONTH_DISCREET, work->discreet)
-                                            : NULL),
+                                            : nullptr),
                html_say(html, MSG_MY_MONTH_PRIVATE));
 }
 
@@ -268,7 +268,7 @@ enum counter_next requests_export_month(struct turn *turn)
                                arena_printf(turn->arena, COUNTER_ROOT "/%s", path))) {
         return COUNTER_CHANGES;
     }
-    page.reader.keys = NULL;
+    page.reader.keys = nullptr;
     page.work = own_work_read(&page.reader, page.worker.id, page.from, page.until);
     export_rows(&page, text_fmt(turn->arena, turn->lang, MSG_MY_MONTH_OF, page.worker.name));
     export_totals(&page);

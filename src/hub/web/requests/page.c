@@ -63,8 +63,8 @@ static void put_move_link(const struct request_view *view, enum op_kind kind, co
     const char *href =
         html_address(html->arena, COUNTER_ROOT "/matter/%s/%s", view->summary.ticket, move);
     const char *label = say_move_label(view, kind);
-    if (classes != NULL) {
-        html_button(html, (struct web_button){label, kind == OP_DONE ? "check" : NULL, classes,
+    if (classes != nullptr) {
+        html_button(html, (struct web_button){label, kind == OP_DONE ? "check" : nullptr, classes,
                                               .href = href});
     } else {
         html_write(html, "<li><a href=\"%s\">%s</a></li>", href, label);
@@ -79,26 +79,26 @@ static void put_menu(const struct request_view *view, enum op_kind main_move)
                html_say(html, MSG_REQUESTS_MORE), markup_icon_as(html, "down", "i caret"));
     if (request_view_allows(view, OP_WORK)) {
         html_write(html, "<li>");
-        request_view_put_button(view, OP_WORK, "", NULL, html_say(html, MSG_STAFF_MOVE_WORK));
+        request_view_put_button(view, OP_WORK, "", nullptr, html_say(html, MSG_STAFF_MOVE_WORK));
         html_write(html, "</li>");
     }
     if (main_move != OP_DONE || view->summary.status.passed == PASSED_FINISHED) {
-        put_move_link(view, OP_DONE, NULL);
+        put_move_link(view, OP_DONE, nullptr);
     }
     if (request_view_allows(view, OP_TAKE) && !request_view_allows(view, OP_DONE) &&
-        view->job == NULL) {
+        view->job == nullptr) {
         html_write(html, "<li>");
         request_view_begin_form(view, OP_KIND_COUNT, "");
         html_hidden(html, "move", REQUEST_SHORTCUT);
         html_write(html, "<button>%s</button></form></li>", html_say(html, MSG_REQUESTS_SHORTCUT));
     }
     if (main_move != OP_AGREE) {
-        put_move_link(view, OP_AGREE, NULL);
+        put_move_link(view, OP_AGREE, nullptr);
     }
-    put_move_link(view, OP_DELAY, NULL);
+    put_move_link(view, OP_DELAY, nullptr);
     if (view->summary.status.passed != PASSED_NO &&
         view->summary.status.passed != PASSED_FINISHED) {
-        put_move_link(view, OP_TRANSFER, NULL);
+        put_move_link(view, OP_TRANSFER, nullptr);
     }
     if (row_int(view->details, "is_need") != 0 && request_view_allows(view, OP_DONE)) {
         html_write(
@@ -114,13 +114,13 @@ static void put_menu(const struct request_view *view, enum op_kind main_move)
                    "%s\">%s</a></li>",
                    ticket, html_say(html, MSG_CARD_LINK_TITLE));
     }
-    put_move_link(view, OP_RECLASSIFY, NULL);
-    put_move_link(view, OP_MERGE, NULL);
+    put_move_link(view, OP_RECLASSIFY, nullptr);
+    put_move_link(view, OP_MERGE, nullptr);
     if (request_view_allows(view, OP_REFUSE)) {
         html_write(html, "<li><a href=\"" COUNTER_ROOT "/matter/%s/" REQUEST_REFER "\">%s</a></li>",
                    ticket, html_say(html, MSG_PASSED_REFER));
     }
-    put_move_link(view, OP_REFUSE, NULL);
+    put_move_link(view, OP_REFUSE, nullptr);
     moderation_put_menu_item(view->turn, html, ticket);
     html_write(html, "</ul></details>");
 }
@@ -178,7 +178,7 @@ static void put_head(const struct request_view *view)
     const struct request_summary *summary = &view->summary;
     char number[NUMBER_SHOWN_SIZE];
     const char *tone = choose_state_tone(summary->status.state);
-    const char *reopened = summary->is_reopened ? html_say(html, MSG_REQUESTS_REOPENED) : NULL;
+    const char *reopened = summary->is_reopened ? html_say(html, MSG_REQUESTS_REOPENED) : nullptr;
     number_show(summary->ticket, number);
     html_write(
         html,
@@ -207,7 +207,7 @@ static void put_care_case(const struct request_view *view, struct ledger_call *c
         bool is_open = care_is_unreached(&one.file, &one.standing);
         struct web_button enter = {
             html_say(html, is_open ? MSG_CARE_CALL_AND_ENTER : MSG_CARE_ENTER),
-            .classes = is_open ? "primary" : NULL,
+            .classes = is_open ? "primary" : nullptr,
             .href = ledger_link(html->arena, care_path(call, "enter", &one))};
         struct markup link = is_alert || one.may || one.task != CARE_TASK_NONE
                                  ? markup_button(html, enter)
@@ -229,7 +229,7 @@ static void put_care_case(const struct request_view *view, struct ledger_call *c
 static void put_dangers(const struct request_view *view)
 {
     struct html *html = view->html;
-    struct alarm *alarms = NULL;
+    struct alarm *alarms = nullptr;
     struct ledger_call call = {.store = html->store,
                                .arena = html->arena,
                                .lang = html->lang,
@@ -254,7 +254,7 @@ static void put_dangers(const struct request_view *view)
             html, "<b>%s</b> %s <a href=\"%s\">%s</a>%s", words, alarm_say_state(&call, one),
             ledger_link(html->arena, arena_printf(html->arena, "alarm/one/%s", one->id)),
             html_say(html, MSG_DANGER_SEE_ALARM),
-            html_some(html, "<br><small>%s</small>", is_open ? hint : NULL));
+            html_some(html, "<br><small>%s</small>", is_open ? hint : nullptr));
         html_notice_box(html, (struct web_notice){is_open ? "bad" : "", .content = content});
     }
     html_write(html, "</div>\n");
@@ -282,7 +282,7 @@ static void put_due(const struct request_view *view)
         return;
     }
     bool says_more = summary->time.deadline == 0 || request_row_is_pressing(summary, html->now);
-    const char *time = summary->due_at != 0 ? request_row_say_time(html, summary->due_at) : NULL;
+    const char *time = summary->due_at != 0 ? request_row_say_time(html, summary->due_at) : nullptr;
     page_put_fact(html, html_say(html, MSG_REQUESTS_LIMIT),
                   html_format(html, "%s%s", html_some(html, "<b class=\"whole\">%s</b> ", time),
                               says_more ? request_row_format_due(html, summary) : MARKUP("")));
@@ -328,12 +328,12 @@ static bool has_urgency_answer(const struct request_view *view)
 {
     const struct request_kind *note =
         catalogue_find_jot(store_catalogue(view->html->store), view->summary.station);
-    json_auto_t *filing = note != NULL ? request_view_read_filing(view) : NULL;
+    json_auto_t *filing = note != nullptr ? request_view_read_filing(view) : nullptr;
     const json_t *answers = json_object_get(filing, "fields");
     bool has = false;
-    for (size_t i = 0; answers != NULL && i < note->fields_len; i++) {
+    for (size_t i = 0; answers != nullptr && i < note->fields_len; i++) {
         has = has || (field_is_only_urgency(note, &note->fields[i]) &&
-                      json_object_get(answers, note->fields[i].id) != NULL);
+                      json_object_get(answers, note->fields[i].id) != nullptr);
     }
     return has;
 }
@@ -371,7 +371,7 @@ static void put_entry_outcome(const struct request_view *view)
 {
     struct ledger_outcome *deed = &view->turn->session->deed;
     if (deed->is_there && !view->turn->request->is_by_itself &&
-        strstr(deed->link, view->summary.ticket) != NULL) {
+        strstr(deed->link, view->summary.ticket) != nullptr) {
         struct outline_part news =
             ledger_news(view->html->lang, deed->status, &deed->verdict, deed->said);
         html_outcome(view->html, news.tone == OUTLINE_GOOD ? "good" : "bad", news.label);
@@ -396,7 +396,7 @@ static void put_read_out(const struct request_view *view)
              row_text(view->details, html->lang == LANG_EN ? "promise_en" : "promise"));
     put_line(html, MSG_REQUESTS_WHAT, view->summary.what);
     html_write(html, "</dl>");
-    if (view->person != NULL && row_text(view->person, "phone")[0] == '\0') {
+    if (view->person != nullptr && row_text(view->person, "phone")[0] == '\0') {
         html_write(html, "<p>%s</p>", html_say(html, MSG_READ_OUT_NO_PHONE));
     }
     html_notice_box(html, (struct web_notice){"good read-out", html_cut(html, mark),
@@ -409,7 +409,7 @@ static void put_page(const struct request_view *view)
     struct html *html = view->html;
     struct session *session = view->turn->session;
     /* A job that is not mended gets no new due time, unlike a request that is reopened. */
-    if (view->job != NULL && view->job->disputes > 0 &&
+    if (view->job != nullptr && view->job->disputes > 0 &&
         str_equal(session->outcome_word, op_kind_word(OP_REDO))) {
         (void)str_copy(session->outcome_word, sizeof session->outcome_word, JOB_EVENT_NOT_MENDED);
     }
@@ -419,7 +419,7 @@ static void put_page(const struct request_view *view)
     /* The script that sends a finding's photos has fetched this page once already. */
     bool is_finding = view->summary.status.role == REQUEST_ROLE_FINDING;
     bool is_found =
-        is_finding && view->summary.events == 1 && turn_query(view->turn, "found") != NULL;
+        is_finding && view->summary.events == 1 && turn_query(view->turn, "found") != nullptr;
     if (is_found || (session->outcome == OUTCOME_DONE &&
                      str_equal(session->outcome_word, op_kind_word(OP_FILE)))) {
         if (is_finding) {
@@ -467,10 +467,10 @@ static enum counter_next show_missing(struct turn *turn, const char *ticket)
         counter_note_refusal(turn); /* It is another station's. */
     }
     number_show(ticket, number);
-    frame_begin(turn, &html, NULL, "column");
+    frame_begin(turn, &html, nullptr, "column");
     html_write(&html, "<div class=\"head\" id=\"matter\"><h1>%s</h1></div>",
                html_say(&html, MSG_COUNTER_NO_MATTER, number));
-    page_outcome(&html, turn->session, NULL);
+    page_outcome(&html, turn->session, nullptr);
     html_write(&html, "<p>%s</p>\n", html_say(&html, MSG_COUNTER_NO_MATTER_HINT));
     return frame_end(turn, &html);
 }
@@ -502,10 +502,10 @@ enum counter_next requests_show_one(struct turn *turn)
     json_auto_t *answer = counter_ask_desk(turn, "matter", ticket, "");
     view.details = json_object_get(answer, "matter");
     struct job job;
-    view.job = job_find_current(turn->store, ticket, turn->arena, &job) ? &job : NULL;
+    view.job = job_find_current(turn->store, ticket, turn->arena, &job) ? &job : nullptr;
     view.description =
         ticket_describe_for_staff(&(struct staff_reading){.answer = answer,
-                                                          .has_job_card = view.job != NULL,
+                                                          .has_job_card = view.job != nullptr,
                                                           .lang = turn->lang,
                                                           .now = view.reader.now,
                                                           .arena = turn->arena});

@@ -23,7 +23,7 @@ static const char *say_source(struct html *html, const struct agreement *agreeme
     if (agreement->answer != CONSENT_NOT_ASKED) {
         return html_say(html, MSG_READERS_WHEN_FILED);
     }
-    return NULL;
+    return nullptr;
 }
 
 static void put_button(const struct request_view *view, const char *result, enum msg label)
@@ -93,7 +93,7 @@ void request_put_readers(const struct request_view *view)
 
 bool request_sign_consent(struct turn *turn, const char *reader, const char *result)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     enum consent_answer answer = consent_answer_parse(result);
     if (answer == CONSENT_NOT_ASKED) {
         return false;

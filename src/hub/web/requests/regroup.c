@@ -16,7 +16,7 @@
 #include "hub/web/requests/rows.h"
 #include "lib/db/db.h"
 
-enum { CANDIDATES_MAX = 40, COMPARED_MAX = 120 };
+constexpr int CANDIDATES_MAX = 40, COMPARED_MAX = 120;
 /* It ends the value of a kind whose choice also confirms the place. */
 #define PICKED " picked"
 
@@ -56,8 +56,9 @@ static void put_choice(struct html *html, const char *value, const char *label)
 static bool opens_place(const struct request_view *view, const struct request_kind *kind)
 {
     const struct field *place = view->summary.place;
-    return place != NULL && place->class == FIELD_CLASS_STAFF && view->summary.where[0] != '\0' &&
-           request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN) != NULL;
+    return place != nullptr && place->class == FIELD_CLASS_STAFF &&
+           view->summary.where[0] != '\0' &&
+           request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN) != nullptr;
 }
 
 static size_t put_kinds(const struct request_view *view, bool is_picked)
@@ -108,7 +109,7 @@ static size_t find_candidates(const struct request_view *view, struct candidate 
         " JOIN kiosk k ON k.id = r.kiosk WHERE s.ticket = ?1 AND k.station = ?2 AND " REQUEST_IS_OPEN
         " ORDER BY r.grid <> s.grid, r.kind <> s.kind, abs(r.filed_at - s.filed_at), r.op LIMIT ?3",
         "ssi", ticket, view->summary.station, (int64_t)COMPARED_MAX);
-    reader.keys = NULL;
+    reader.keys = nullptr;
     while (query_next(row)) {
         struct candidate one = {arena_strdup(html->arena, query_text(row, 0)), 0};
         struct right_matter rights;
@@ -183,8 +184,8 @@ void regroup_put_form(const struct request_view *view, enum op_kind kind)
     struct html *html = view->html;
     const char *ticket = view->summary.ticket, *move = op_kind_word(kind);
     bool is_merge = kind == OP_MERGE;
-    enum reason reason = is_merge ? merged_find_objection(html->store, ticket, NULL, html->now)
-                                  : reclassify_find_objection(html->store, ticket, NULL, false);
+    enum reason reason = is_merge ? merged_find_objection(html->store, ticket, nullptr, html->now)
+                                  : reclassify_find_objection(html->store, ticket, nullptr, false);
     size_t mark = html_mark(html);
     size_t n = reason != REASON_NONE ? 0 : put_choices(view, kind);
     struct markup choices = html_cut(html, mark);
@@ -206,7 +207,7 @@ void regroup_put_form(const struct request_view *view, enum op_kind kind)
 
 void regroup_sign(struct turn *turn, enum op_kind kind, const char *choice)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     size_t len = strcspn(choice, " ");
     char into[TICKET_SIZE];
     buf_printf(&body, "{\"ticket\":\"%s\"", turn->job->ticket);
@@ -219,14 +220,14 @@ void regroup_sign(struct turn *turn, enum op_kind kind, const char *choice)
             store_catalogue(turn->store), arena_strndup(turn->arena, choice, len));
         const char *id = choice + len + (choice[len] == ' '), *rest = id + strcspn(id, " ");
         const struct urgency *urgency =
-            to != NULL
+            to != nullptr
                 ? request_find_urgency(to, arena_strndup(turn->arena, id, (size_t)(rest - id)))
-                : NULL;
+                : nullptr;
         if (str_equal(rest, PICKED)) {
             put_int(&body, "picked", 1);
         }
-        put_text(&body, "request", urgency != NULL ? to->id : "none");
-        put_text(&body, "urgency", urgency != NULL ? urgency->id : "none");
+        put_text(&body, "request", urgency != nullptr ? to->id : "none");
+        put_text(&body, "urgency", urgency != nullptr ? urgency->id : "none");
     }
     buf_putc(&body, '}');
     signed_whole(turn, kind, body.data);
@@ -242,16 +243,17 @@ static void put_other(const struct request_view *view, const char *ticket, bool 
     if (!request_summary_read(&view->reader, ticket, &other)) {
         return;
     }
-    html_write(html,
-               "<li><span class=\"grow\"><a href=\"" COUNTER_ROOT "/matter/%s\">%s</a>"
-               "<small>%s%s%s</small>%s</span>%s</li>",
-               ticket, other.what, show_number(html, ticket), html_some(html, " · %s", other.where),
-               html_some(html, " · %s", photos > 0 ? html_say(html, MSG_REGROUP_HAS_PHOTOS) : NULL),
-               request_row_format_visits(html, &other),
-               is_lead ? html_format(html, "<span class=\"tag blue\">%s</span>",
-                                     html_say(html, MSG_REGROUP_LEAD))
-                       : html_format(html, "<span>%s</span>",
-                                     request_say(html->lang, &other.status, TOLD_STAFF)));
+    html_write(
+        html,
+        "<li><span class=\"grow\"><a href=\"" COUNTER_ROOT "/matter/%s\">%s</a>"
+        "<small>%s%s%s</small>%s</span>%s</li>",
+        ticket, other.what, show_number(html, ticket), html_some(html, " · %s", other.where),
+        html_some(html, " · %s", photos > 0 ? html_say(html, MSG_REGROUP_HAS_PHOTOS) : nullptr),
+        request_row_format_visits(html, &other),
+        is_lead ? html_format(html, "<span class=\"tag blue\">%s</span>",
+                              html_say(html, MSG_REGROUP_LEAD))
+                : html_format(html, "<span>%s</span>",
+                              request_say(html->lang, &other.status, TOLD_STAFF)));
 }
 
 /* Everybody needs to know where a referred request must go, so that is shared by default. */

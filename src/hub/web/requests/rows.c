@@ -12,7 +12,7 @@
 #include "hub/web/counter_private.h"
 #include "service/search/crisis_form.h"
 
-enum { NEAR_S = HOUR_S, HOURS_SAID_MAX = 48, RECENT_DAYS = 180 };
+constexpr int NEAR_S = HOUR_S, HOURS_SAID_MAX = 48, RECENT_DAYS = 180;
 
 struct request_reader request_rows_begin(struct turn *turn)
 {
@@ -84,7 +84,7 @@ const char *request_row_say_rating(struct arena *arena, enum lang lang,
                                    const struct request_summary *summary)
 {
     const char *word = text_word(lang, "rating", text_number(arena, summary->rating));
-    if (word == NULL) {
+    if (word == nullptr) {
         return "";
     }
     if (summary->needs_call_back) {
@@ -123,7 +123,7 @@ struct markup request_row_format_visits(struct html *html, const struct request_
     struct arena *arena = html->arena;
     struct markup all = MARKUP("");
     bool is_held = agreed_visit_is_on_hold(&summary->status);
-    for (const struct job_visit *visit = summary->visits; visit != NULL; visit = visit->next) {
+    for (const struct job_visit *visit = summary->visits; visit != nullptr; visit = visit->next) {
         const char *when =
             arena_printf(arena, "%s %s", text_day_near(arena, html->lang, visit->from, html->now),
                          text_span(arena, visit->from, visit->until));
@@ -139,31 +139,31 @@ struct markup request_row_format_visits(struct html *html, const struct request_
 struct markup request_row_format_link(struct html *html, const struct request_summary *summary)
 {
     bool is_reopened = summary->is_reopened && request_is_open(summary->status.state);
-    const char *reopened = is_reopened ? html_say(html, MSG_REQUESTS_REOPENED) : NULL;
+    const char *reopened = is_reopened ? html_say(html, MSG_REQUESTS_REOPENED) : nullptr;
     const char *back =
         summary->back != JOB_WHY_NONE
             ? html_say(html, MSG_PASSED_WHY_SILENT + (summary->back - JOB_WHY_SILENT))
-            : NULL;
-    const char *photo = summary->has_new_photo ? html_say(html, MSG_REQUESTS_NEW_PHOTO) : NULL;
-    const char *words = summary->has_new_words ? html_say(html, MSG_ADDITION_MARK) : NULL;
+            : nullptr;
+    const char *photo = summary->has_new_photo ? html_say(html, MSG_REQUESTS_NEW_PHOTO) : nullptr;
+    const char *words = summary->has_new_words ? html_say(html, MSG_ADDITION_MARK) : nullptr;
     bool is_crisis =
         request_is_open(summary->status.state) &&
         (summary->has_spoken_crisis || crisis_form_find(summary->typed) != CRISIS_NONE);
     const struct station *station =
-        html->station != NULL && summary->station != NULL
+        html->station != nullptr && summary->station != nullptr
             ? catalogue_find_station(store_catalogue(html->store), summary->station)
-            : NULL;
+            : nullptr;
     return html_format(
         html, "<a class=\"open\" href=\"" COUNTER_ROOT "/matter/%s\">%s</a>%s%s%s%s%s%s%s",
         summary->ticket, summary->what,
         html_some(html, " <span class=\"tag\">%s</span>",
-                  station != NULL ? text_in(station->name, html->lang) : NULL),
+                  station != nullptr ? text_in(station->name, html->lang) : nullptr),
         html_some(html, " <span class=\"tag\">%s</span>",
                   summary->duplicates > 0
                       ? html_say(html, MSG_PHONE_REPORTED_BY, (int64_t)summary->duplicates + 1)
-                      : NULL),
+                      : nullptr),
         html_some(html, " <span class=\"tag red\">%s</span>",
-                  is_crisis ? html_say(html, MSG_CRISIS_MARK) : NULL),
+                  is_crisis ? html_say(html, MSG_CRISIS_MARK) : nullptr),
         html_some(html, " <span class=\"tag yellow\">%s</span>", back),
         html_some(html, " <span class=\"tag red\">%s</span>", reopened),
         html_some(html, " <span class=\"tag yellow\">%s</span>", photo),
@@ -175,7 +175,7 @@ struct markup request_row_format_urgency(struct html *html, const struct request
     const char *tone = "yellow", *icon = "mark-yellow";
     if (summary->urgency == URGENCY_USUAL) {
         tone = "usual";
-        icon = NULL;
+        icon = nullptr;
     } else if (summary->urgency == URGENCY_URGENT) {
         tone = "red";
         icon = "mark-red";
@@ -203,7 +203,7 @@ struct markup request_row_format_note(struct html *html, const struct request_su
 {
     const char *note = summary->hand_over_note;
     return html_some(html, "<small class=\"typed hand-over\">%s</small>",
-                     note[0] != '\0' ? html_say(html, MSG_SHIFT_NOTE_IS, note) : NULL);
+                     note[0] != '\0' ? html_say(html, MSG_SHIFT_NOTE_IS, note) : nullptr);
 }
 
 struct markup request_row_format_handler(struct html *html, const struct request_summary *summary)

@@ -12,7 +12,7 @@ static void add_row(struct arena *arena, struct paper_table *table, const char *
     for (size_t i = 0; i < table->columns_len; i++) {
         row->cells[i] = (struct paper_cell){.text = arena_strdup(arena, texts[i]), .kind = kind};
     }
-    *(table->last != NULL ? &table->last->next : &table->first) = row;
+    *(table->last != nullptr ? &table->last->next : &table->first) = row;
     table->last = row;
     table->rows_len++;
 }
@@ -61,7 +61,7 @@ struct paper_table *request_sheet_begin(struct counter_job *job,
         heads[i] = text_get(reader->lang, columns[i].head);
     }
     add_row(arena, &block->table, heads, PAPER_LABEL);
-    if (job->paper.last != NULL) {
+    if (job->paper.last != nullptr) {
         job->paper.last->next = sheet;
         job->paper.last = sheet;
         return &block->table;

@@ -94,19 +94,19 @@ static const char *choose_step_word(const struct request_step *step)
 static const char *say_step(enum lang lang, const struct request_step *step)
 {
     const char *words = text_word(lang, "requests_step", choose_step_word(step));
-    words = words != NULL ? words : text_word(lang, "counter_event", step->kind);
-    words = words != NULL ? words : text_word(lang, "told_step", step->kind);
-    words = words != NULL ? words : text_word(lang, "event", step->kind);
-    return words != NULL ? words : step->kind;
+    words = words != nullptr ? words : text_word(lang, "counter_event", step->kind);
+    words = words != nullptr ? words : text_word(lang, "told_step", step->kind);
+    words = words != nullptr ? words : text_word(lang, "event", step->kind);
+    return words != nullptr ? words : step->kind;
 }
 
 static struct markup format_partys(struct html *html, const struct request_step *step)
 {
     const char *until =
         step->until != 0 ? html_say(html, MSG_PASSED_UNTIL, request_row_say_time(html, step->until))
-                         : NULL;
+                         : nullptr;
     const char *clerk =
-        step->staff[0] != '\0' ? html_say(html, MSG_PASSED_ENTERED_BY, step->staff) : NULL;
+        step->staff[0] != '\0' ? html_say(html, MSG_PASSED_ENTERED_BY, step->staff) : nullptr;
     struct markup audience =
         request_view_format_audience(html, str_equal(step->kind, "job_finish"));
     return html_format(html, "<b>%s</b> %s%s%s %s", step->to, say_step(html->lang, step),
@@ -120,12 +120,13 @@ static struct markup format_sentence(struct html *html, const struct request_ste
 {
     /* A "jot" step normally says that staff noted the request down. If a sensor or another system
      * filed the request, the sentence names that source instead. */
-    const char *source =
-        str_equal(step->kind, "jot") ? text_word(html->lang, "requests_filed_by", step->via) : NULL;
+    const char *source = str_equal(step->kind, "jot")
+                             ? text_word(html->lang, "requests_filed_by", step->via)
+                             : nullptr;
     if (str_equal(step->kind, "withdraw") && str_equal(step->via, "sensor")) {
         source = html_say(html, MSG_REQUESTS_WITHDRAWN_BY_HUB);
     }
-    if (source != NULL) {
+    if (source != nullptr) {
         return html_format(html, "%s", source);
     }
     if (actor == BY_PARTY) {
@@ -144,7 +145,7 @@ static struct markup format_sentence(struct html *html, const struct request_ste
         html_some(html, " <small>%s</small>", text_word(html->lang, "requests_via", step->via)),
         html_some(html, " <b>%s</b>", rating),
         html_some(html, " <span class=\"tag yellow\">%s</span>",
-                  step->is_by_reprint ? html_say(html, MSG_REQUESTS_BY_REPRINT) : NULL),
+                  step->is_by_reprint ? html_say(html, MSG_REQUESTS_BY_REPRINT) : nullptr),
         is_told ? html_format(html, " %s", request_view_format_audience(html, true)) : MARKUP(""));
 }
 
@@ -214,7 +215,7 @@ static bool has_slip(const struct request_view *view)
 static void put_visit_link(const struct request_view *view)
 {
     struct html *html = view->html;
-    if (view->summary.place == NULL || view->description->main_move == OP_AGREE ||
+    if (view->summary.place == nullptr || view->description->main_move == OP_AGREE ||
         !request_view_allows(view, OP_AGREE)) {
         return;
     }
@@ -263,7 +264,7 @@ void request_put_photo_form(const struct request_view *view)
         return;
     }
     html_write(html, "<details class=\"add-photos\"%a><summary class=\"btn plain\">%s%s</summary>",
-               html_flag(turn_query(view->turn, "photo") != NULL, "open"),
+               html_flag(turn_query(view->turn, "photo") != nullptr, "open"),
                markup_icon(html, "camera"), html_say(html, MSG_PHOTOS_ADD_TO));
     request_view_begin_form(view, OP_PHOTO, "stack close");
     photos_put_plain_field(view->turn, html);
@@ -293,7 +294,7 @@ void request_put_timeline(const struct request_view *view)
         /* The note on a change of contact details contains the resident's former address. It is
          * hidden whenever the page does not show the resident's current details (`person` is
          * NULL). */
-        if (view->person == NULL && str_equal(step.kind, op_kind_word(OP_CONTACT)) &&
+        if (view->person == nullptr && str_equal(step.kind, op_kind_word(OP_CONTACT)) &&
             step.note_state != NOTE_ERASED) {
             step.note_state = NOTE_NONE;
         }

@@ -45,7 +45,7 @@ void request_view_put_button(const struct request_view *view, enum op_kind kind,
     if (note[0] != '\0') {
         html_hidden(view->html, "note", note);
     }
-    if (classes != NULL) {
+    if (classes != nullptr) {
         html_submit(view->html, label, classes);
     } else {
         html_write(view->html, "<button>%s</button></form>", label);
@@ -110,8 +110,9 @@ struct markup request_view_format_audience(struct html *html, bool is_for_reside
 /* A place is the only answer that is an object with one of these fields. */
 static bool is_place(const json_t *answer)
 {
-    return json_object_get(answer, "estate") != NULL || json_object_get(answer, "road") != NULL ||
-           json_object_get(answer, "words") != NULL;
+    return json_object_get(answer, "estate") != nullptr ||
+           json_object_get(answer, "road") != nullptr ||
+           json_object_get(answer, "words") != nullptr;
 }
 
 static json_t *pick_fields(const json_t *from, const json_t *fields, bool wants_places)
@@ -146,7 +147,7 @@ json_t *request_view_pick_answers(const struct request_view *view, bool wants_pl
     const json_t *shown = json_object_get(view->person, "shown");
     return list_without_typed_place(
         view, json_pack("{s:o, s:o*}", "fields", pick_fields(fields, fields, wants_places), "shown",
-                        shown != NULL ? pick_fields(shown, fields, wants_places) : NULL));
+                        shown != nullptr ? pick_fields(shown, fields, wants_places) : nullptr));
 }
 
 json_t *request_view_read_filing(const struct request_view *view)
@@ -155,7 +156,7 @@ json_t *request_view_read_filing(const struct request_view *view)
         db_query(store_db(view->reader.store),
                  "SELECT " REQUEST_BODY " FROM request r JOIN op o ON o.n = r.op WHERE r.op = ?1",
                  "i", view->summary.op);
-    json_t *filing = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    json_t *filing = query_next(row) ? json_loads(query_text(row, 0), 0, nullptr) : nullptr;
     query_end(row);
     return filing;
 }
@@ -169,9 +170,9 @@ json_t *request_view_list_open_answers(const struct request_view *view)
     }
     json_t *filing = request_view_read_filing(view);
     struct answer_reader words = {store_catalogue(reader->store), reader->lang, reader->arena};
-    const char *where = view->person != NULL ? answers_say_place(&words, place, filing,
-                                                                 view->person, PLACE_SHOWS_ALL)
-                                             : view->summary.where;
+    const char *where = view->person != nullptr ? answers_say_place(&words, place, filing,
+                                                                    view->person, PLACE_SHOWS_ALL)
+                                                : view->summary.where;
     json_t *answers = list_without_typed_place(view, filing);
     json_array_insert_new(answers, 0,
                           json_pack("[ss]", text_in(place->label, reader->lang), where));

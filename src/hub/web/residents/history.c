@@ -15,7 +15,7 @@
 #include "service/staff_api/resident_history.h"
 
 /* Few enough that every ticket on a page fits into the record of the reading. */
-enum { PAGE_ROWS = 20 };
+constexpr int PAGE_ROWS = 20;
 
 static const struct {
     const char *word;
@@ -35,10 +35,10 @@ static struct view find_view(const struct turn *turn)
 {
     const char *tab = turn_query(turn, "show"), *page = turn_query(turn, "page");
     struct view view = {.tab = 0, .page = 1};
-    while (view.tab < HISTORY_KINDS && (tab == NULL || !str_equal(tab, tabs[view.tab].word))) {
+    while (view.tab < HISTORY_KINDS && (tab == nullptr || !str_equal(tab, tabs[view.tab].word))) {
         view.tab++;
     }
-    if (page != NULL) {
+    if (page != nullptr) {
         (void)str_to_int(page, 1, INT32_MAX, &view.page);
     }
     return view;
@@ -138,8 +138,8 @@ static void put_assessment(struct resident_page *page)
         }
     }
     put_care_fact(html, html_say(html, MSG_CARE_ABILITY),
-                  known.ability != NULL ? html_format(html, "%s", known.ability->name)
-                                        : MARKUP(""));
+                  known.ability != nullptr ? html_format(html, "%s", known.ability->name)
+                                           : MARKUP(""));
     put_care_fact(html, html_say(html, MSG_CARE_NEEDS),
                   html_format(html, "%s", text_join(html->arena, html->lang, needs, n)));
 }
@@ -198,7 +198,7 @@ static void put_care(struct resident_page *page, const struct resident_history *
     struct html *html = &page->html;
     struct ledger_call *call = &page->resident.call;
     const struct care_case *care = &page->resident.care;
-    const char *steward = care->file.is_over ? NULL : care_steward_words(call, &care->file);
+    const char *steward = care->file.is_over ? nullptr : care_steward_words(call, &care->file);
     struct markup whole = residents_markup_link(html, "", resident_link_ledger(page, "care/file"),
                                                 html_say(html, MSG_RESIDENT_WHOLE_FILE));
     struct markup beside =
@@ -218,7 +218,7 @@ static void put_care(struct resident_page *page, const struct resident_history *
     }
     unsigned follow_ups = care_find_follow_ups(&care->standing, html->now);
     html_notice(html, "warn",
-                follow_ups != 0 ? care_describe_follow_up(call, care, follow_ups).what : NULL);
+                follow_ups != 0 ? care_describe_follow_up(call, care, follow_ups).what : nullptr);
     html_write(html, "<dl class=\"facts across\">");
     put_care_fact(html, html_say(html, MSG_CARE_LAST_CONTACT),
                   html_format(html, "%s", care_say_last_contact(call, care)));
@@ -230,7 +230,7 @@ static void put_care(struct resident_page *page, const struct resident_history *
     put_care_fact(html, html_say(html, MSG_CARE_ESCAPE), html_format(html, "%s", escape));
     html_write(html, "</dl>");
     put_last_visit(page, history);
-    html_notice(html, "warn", page->has_looked ? NULL : html_say(html, MSG_RESIDENT_NOT_LOOKED));
+    html_notice(html, "warn", page->has_looked ? nullptr : html_say(html, MSG_RESIDENT_NOT_LOOKED));
     html_write(html, "</div>");
     html_card_end(html);
 }
@@ -246,7 +246,7 @@ struct history_row {
 
 static void put_row(struct html *html, const struct history_entry *entry, struct history_row row)
 {
-    const char *doubt = entry->is_uncertain ? html_say(html, MSG_RESIDENT_UNCERTAIN) : NULL;
+    const char *doubt = entry->is_uncertain ? html_say(html, MSG_RESIDENT_UNCERTAIN) : nullptr;
     html_write(html,
                "<tr><td class=\"whole\">%s</td><td>%s</td><th scope=\"row\">%s%s</th>"
                "<td><span class=\"tag%s\">%s</span>%s</td></tr>\n",
@@ -302,7 +302,7 @@ static void put_loan(struct resident_page *page, const struct history_entry *ent
     const struct lendable *item =
         catalogue_find_lendable(page->resident.call.catalogue, entry->subject);
     bool is_out = str_equal(entry->state, "out");
-    struct text name = item != NULL
+    struct text name = item != nullptr
                            ? item->article.name
                            : retired_find_name(html->store, CONTENT_LENDABLE, entry->subject,
                                                entry->subject, html->arena);
@@ -313,7 +313,7 @@ static void put_loan(struct resident_page *page, const struct history_entry *ent
         tone = "green";
     }
     const char *due =
-        is_out ? html_say(html, MSG_RESIDENT_BACK_BY, day_words(html, entry->due_at)) : NULL;
+        is_out ? html_say(html, MSG_RESIDENT_BACK_BY, day_words(html, entry->due_at)) : nullptr;
     put_row(html, entry,
             (struct history_row){
                 html_say(html, MSG_RESIDENT_LOANS), html_format(html, "<b>%s</b>", name), tone,
@@ -345,7 +345,7 @@ static void put_tabs(struct resident_page *page, const struct resident_history *
         html_write(html,
                    "<a href=\"" COUNTER_ROOT "%s#history\"%a>%s<span class=\"tag\">%d</span></a>",
                    ENCODED(link_view(page, (struct view){tab, 1})),
-                   html_attribute(html, "aria-current", tab == current ? "true" : NULL),
+                   html_attribute(html, "aria-current", tab == current ? "true" : nullptr),
                    html_say(html, tabs[tab].label),
                    tab == HISTORY_KINDS ? history->n : history->counts[tab]);
     }
@@ -385,7 +385,7 @@ static void put_history(struct resident_page *page, const struct resident_histor
     put_tabs(page, history, view.tab);
     if (n > 0) {
         put_rows(page, history, view);
-    } else if (view.tab == HISTORY_VISIT && page->resident.care.plan == NULL) {
+    } else if (view.tab == HISTORY_VISIT && page->resident.care.plan == nullptr) {
         put_no_plan(page);
     } else {
         html_write(html, "<p class=\"body muted\">%s</p>", html_say(html, MSG_RESIDENT_NOTHING));
@@ -401,9 +401,10 @@ static void put_history(struct resident_page *page, const struct resident_histor
                              link_view(page, (struct view){view.tab, view.page + 1}),
                              html_say(html, MSG_RESIDENT_OLDER, n - view.page * PAGE_ROWS));
     }
-    bool has_phone = details != NULL && phone_is_whole(details->phone);
-    const char *others =
-        history->of_others > 0 ? html_say(html, MSG_RESIDENT_OF_OTHERS, history->of_others) : NULL;
+    bool has_phone = details != nullptr && phone_is_whole(details->phone);
+    const char *others = history->of_others > 0
+                             ? html_say(html, MSG_RESIDENT_OF_OTHERS, history->of_others)
+                             : nullptr;
     html_write(html, "<p class=\"small grow text\">%s%s</p><p class=\"small\">%s %s</p></footer>",
                html_say(html, has_phone ? MSG_RESIDENT_BY_PHONE : MSG_RESIDENT_NO_PHONE),
                html_some(html, " %s", others), markup_icon(html, "eye"),
@@ -417,7 +418,7 @@ void resident_put_records(struct resident_page *page)
     if (resident_history_read(&page->resident, page->turn->counter->costs->phone, &history) != OK) {
         html_notice(&page->html, "bad", html_say(&page->html, MSG_RESIDENT_NOT_SEARCHED));
     }
-    if (page->resident.care.plan != NULL) {
+    if (page->resident.care.plan != nullptr) {
         put_care(page, &history);
     }
     put_history(page, &history);

@@ -12,7 +12,7 @@
 static void submit(struct counter_job *job, struct store *store)
 {
     job->status = desk_submit(store, job->counter->env, OP_CARE_LOOK, &job->op, job->said.data,
-                              NULL, &job->verdict);
+                              nullptr, &job->verdict);
 }
 
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
@@ -40,7 +40,7 @@ enum counter_next resident_record_look(struct resident_page *page)
                    arena_printf(turn->arena, "yizhan care ops 1 %s %s %s %s", turn->cookie,
                                 text_number(turn->arena, page->resident.call.now), word,
                                 job->said.data),
-                   &job->op, NULL);
+                   &job->op, nullptr);
     (void)submit_origin(turn->store, OP_CARE_LOOK, origin);
     member_sign(&turn->session->keys, &job->op, origin, word, &job->said);
     job->kind = OP_CARE_LOOK;

@@ -18,7 +18,7 @@ static const char *take_step(struct turn *turn, const char **rest)
 
 static const char *add_filter(struct turn *turn, const char *path, const char *name, const char *id)
 {
-    bool is_set = id != NULL && id[0] != '\0' && strchr(id, '/') == NULL &&
+    bool is_set = id != nullptr && id[0] != '\0' && strchr(id, '/') == nullptr &&
                   ledger_path_is_good(id) && strcmp(id, "0") != 0;
     return is_set ? arena_printf(turn->arena, "%s/_%s.%s", path, name, id) : path;
 }

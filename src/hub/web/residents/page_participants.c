@@ -38,10 +38,10 @@
 /* The printed list has empty lines for people who come without a booking: SPARE_LINES after the
  * bookings, or OPEN_LINES if there are none. It shows only the last PHONE_END digits of a phone
  * number. */
-enum { SPARE_LINES = 3, OPEN_LINES = 20, PHONE_END = 4 };
+constexpr int SPARE_LINES = 3, OPEN_LINES = 20, PHONE_END = 4;
 /* Each participant's row has collapsed forms to resize or cancel the booking. A list with more rows
  * than this has links instead, because those forms make up most of the page's size. */
-enum { FOLDED_ROWS_MAX = 50 };
+constexpr int FOLDED_ROWS_MAX = 50;
 
 /* The options for drawing the rows, taken from the page's URL and the list's length. */
 struct row_marks {
@@ -75,9 +75,9 @@ static const char *count_words(const struct html *html, const struct listed_sess
 static struct markup markup_phone(struct html *html, const struct participant *one)
 {
     size_t len = strlen(one->phone);
-    const char *end = len > PHONE_END ? one->phone + len - PHONE_END : NULL;
+    const char *end = len > PHONE_END ? one->phone + len - PHONE_END : nullptr;
     bool has_wish = str_equal(one->notify, "text") || str_equal(one->notify, "family");
-    const char *wish = has_wish ? html_say_word(html, "notify_staff", one->notify) : NULL;
+    const char *wish = has_wish ? html_say_word(html, "notify_staff", one->notify) : nullptr;
     return html_format(html, "%s%s%s", residents_markup_phone(html, "whole on-screen", one->phone),
                        html_some(html, "<span class=\"on-paper\">… %s</span>", end),
                        html_some(html, "<br><small>%s</small>", wish));
@@ -87,7 +87,7 @@ static struct markup markup_phone(struct html *html, const struct participant *o
  * numbers into names and answers, so those are shortened in the printout, which others may see. */
 static struct markup markup_typed(struct html *html, const char *typed)
 {
-    if (typed == NULL) {
+    if (typed == nullptr) {
         return MARKUP("");
     }
     char *printed = arena_strdup(html->arena, typed);
@@ -173,7 +173,7 @@ static bool offers(const struct html *html, const struct listed_session *session
 
 static bool is_row(const struct participant *one, const char *ticket)
 {
-    return ticket != NULL && str_equal(one->ticket, ticket);
+    return ticket != nullptr && str_equal(one->ticket, ticket);
 }
 
 /* Returns a link that reloads the list of participants with one form of this ticket's row expanded.
@@ -268,10 +268,10 @@ static void put_attendance(struct html *html, const struct participants *list)
     begin_form(html, "/there", session->id,
                arena_printf(html->arena, "%lld.%zu", (long long)html->now, list->ever_booked));
     html_hidden(html, "seats", "1");
-    html_submit(html, html_say(html, MSG_ATTENDANCE_ADD), NULL);
+    html_submit(html, html_say(html, MSG_ATTENDANCE_ADD), nullptr);
     html_write(html, "<p><b>%s</b>%s</p></div>", html_say(html, MSG_ATTENDANCE_CAME, came),
                html_some(html, " <small>%s</small>",
-                         total >= 0 ? html_say(html, MSG_ATTENDANCE_TOTAL, total) : NULL));
+                         total >= 0 ? html_say(html, MSG_ATTENDANCE_TOTAL, total) : nullptr));
 }
 
 /* If staff have entered a total for this day by hand in the statistics, asks whether that total
@@ -281,7 +281,7 @@ static bool ask_about_typed(struct turn *turn, struct html *html,
                             const struct listed_session *session, const char *query)
 {
     if (session->plan.series->is_room || !attendance_is_open(&session->plan, html->now) ||
-        turn_query(turn, "at") != NULL) {
+        turn_query(turn, "at") != nullptr) {
         return false;
     }
     struct supplement typed;
@@ -290,8 +290,8 @@ static bool ask_about_typed(struct turn *turn, struct html *html,
     /* A hand-entered count of events needs no question if this session has its own attendance
      * total: the session is counted through that total, so the entered count refers to other
      * events. */
-    if (figure == NULL || (figure->measure == MEASURE_EVENTS &&
-                           participants_read_total(turn->store, session->id) >= 0)) {
+    if (figure == nullptr || (figure->measure == MEASURE_EVENTS &&
+                              participants_read_total(turn->store, session->id) >= 0)) {
         return false;
     }
     size_t mark = html_mark(html);
@@ -323,9 +323,9 @@ const char *residents_say_who_came(const struct series *series, const struct par
 {
     const char *children = party_describe(&one->party, lang, arena);
     if (series->is_room) {
-        return NULL;
+        return nullptr;
     }
-    if (children == NULL && one->came > 0 && one->came < one->people) {
+    if (children == nullptr && one->came > 0 && one->came < one->people) {
         return text_fmt(arena, lang, MSG_ATTENDANCE_CAME, text_number(arena, one->came));
     }
     return children;
@@ -340,11 +340,11 @@ static struct markup markup_who(struct html *html, const struct listed_session *
         html, "<b>%s</b>%s%s%s",
         markup_typed(html, name[0] != '\0' ? name : html_say(html, if_nameless)),
         html_some(html, " <small>%s</small>",
-                  markup_typed(html, name != one->children ? one->children : NULL)),
+                  markup_typed(html, name != one->children ? one->children : nullptr)),
         html_some(html, " <small>%s</small>",
                   markup_typed(html, one->former[0] != '\0'
                                          ? html_say(html, MSG_RENAME_FORMER, one->former)
-                                         : NULL)),
+                                         : nullptr)),
         html_some(html, " <small>%s</small>", one->purpose));
     if (one->is_walk_in && name[0] == '\0' && one->phone[0] == '\0' &&
         contact_is_taken(session->plan.series)) {
@@ -356,12 +356,12 @@ static struct markup markup_who(struct html *html, const struct listed_session *
     return html_format(
         html, "%s%s%s%s", who,
         html_some(html, "<br><small class=\"on-screen\"><b>%s</b></small>",
-                  one->is_double ? html_say(html, MSG_LIMIT_DOUBLE) : NULL),
+                  one->is_double ? html_say(html, MSG_LIMIT_DOUBLE) : nullptr),
         html_some(
             html, " <small>%s</small>",
             markup_typed(html, one->collectors[0] != '\0'
                                    ? html_say(html, MSG_PARTICIPANTS_COLLECTORS, one->collectors)
-                                   : NULL)),
+                                   : nullptr)),
         html_some(html, "<span class=\"answer\">%s</span>",
                   markup_typed(html, participants_say_answer(session->plan.series, one, html->lang,
                                                              html->arena))));
@@ -371,16 +371,16 @@ static struct markup markup_who(struct html *html, const struct listed_session *
 static struct markup markup_unaware(struct html *html, const struct guest_unaware *unaware,
                                     const char *ticket)
 {
-    while (unaware != NULL && !str_equal(unaware->ticket, ticket)) {
+    while (unaware != nullptr && !str_equal(unaware->ticket, ticket)) {
         unaware = unaware->next;
     }
-    if (unaware == NULL) {
+    if (unaware == nullptr) {
         return MARKUP("");
     }
     return html_format(
         html, " <span class=\"tag yellow\">%s</span>%s", html_say(html, MSG_UNTOLD_UNAWARE),
         html_some(html, " <small>%s</small>",
-                  unaware->is_given_up ? html_say(html, MSG_UNTOLD_GIVEN_UP) : NULL));
+                  unaware->is_given_up ? html_say(html, MSG_UNTOLD_GIVEN_UP) : nullptr));
 }
 
 static void put_participant(struct html *html, const struct listed_session *session,
@@ -394,7 +394,7 @@ static void put_participant(struct html *html, const struct listed_session *sess
     const char *when =
         one->turn_at != 0 || series->bookable.turn_s > 0 || series->is_room
             ? own_time_say_hours(store_catalogue(html->store), booked, html->lang, html->arena)
-            : NULL;
+            : nullptr;
     /* For a visitor who has not checked in, the status tag gets the class "on-screen", which hides
      * it in print. The printed cell is then empty, so that staff can tick it by hand. */
     const char *tone;
@@ -408,7 +408,7 @@ static void put_participant(struct html *html, const struct listed_session *sess
     number_show(one->slip, number);
     bool is_here =
         is_row(one, marks->ticked) || is_row(one, marks->resized) || is_row(one, marks->cancelled);
-    struct markup tick = marks->ticked != NULL ? markup_tick(html, session, one) : MARKUP("");
+    struct markup tick = marks->ticked != nullptr ? markup_tick(html, session, one) : MARKUP("");
     struct markup tag = one->status == BOOKING_STATUS_OVER && !markup_is_empty(tick)
                             ? MARKUP("")
                             : html_format(html, "<span class=\"tag %s\">%s</span>", tone,
@@ -422,7 +422,7 @@ static void put_participant(struct html *html, const struct listed_session *sess
         "<tr%a><td class=\"nth\">%d</td><th scope=\"row\">%s%s</th><td class=\"whole\">%s%s</td>"
         "<td>%s</td><td><a class=\"whole\" href=\"" COUNTER_ROOT "/slip/%s\">%s</a></td>"
         "<td><div class=\"came\">%s</div>%s</td></tr>\n",
-        html_attribute(html, "id", is_here ? "here" : NULL), nth, markup_who(html, session, one),
+        html_attribute(html, "id", is_here ? "here" : nullptr), nth, markup_who(html, session, one),
         markup_unaware(html, unaware, one->ticket),
         html_say(html, MSG_SESSION_PARTY_COUNT, one->people), html_some(html, " · %s", when),
         markup_phone(html, one), one->ticket, number, moves,
@@ -460,7 +460,7 @@ static void put_table(struct html *html, const struct participants *list,
         }
     }
     html_table_end(html);
-    if (marks->ticked != NULL) {
+    if (marks->ticked != nullptr) {
         put_attendance(html, list);
     }
     const char *now =
@@ -495,7 +495,7 @@ static void put_export(struct html *html, const struct participants *list)
 
 static bool has_row(const struct participants *list, const char *ticket)
 {
-    for (size_t i = 0; ticket != NULL && i < list->n; i++) {
+    for (size_t i = 0; ticket != nullptr && i < list->n; i++) {
         if (str_equal(list->all[i].ticket, ticket)) {
             return true;
         }
@@ -542,9 +542,9 @@ static bool takes_bookings(const struct session_plan *plan, instant now)
 static const char *choose_ticked_mark(const char *ticked, bool is_asking)
 {
     if (is_asking) {
-        return NULL;
+        return nullptr;
     }
-    if (ticked != NULL) {
+    if (ticked != nullptr) {
         return ticked;
     }
     return "";
@@ -555,7 +555,7 @@ enum counter_next residents_show_participants(struct turn *turn)
     struct html html;
     struct participants list;
     enum status status =
-        participants_read(residents_make_desk(turn), turn->rest, NULL, turn->arena, &list);
+        participants_read(residents_make_desk(turn), turn->rest, nullptr, turn->arena, &list);
     if (status != OK) {
         counter_refuse(turn, status == ERR_AUTH ? 403 : 404,
                        status == ERR_AUTH ? MSG_PARTICIPANTS_NOT_YOURS
@@ -566,7 +566,7 @@ enum counter_next residents_show_participants(struct turn *turn)
     const struct series *series = plan->series;
     const char *query = series->station[0] != '\0' ? turn_query_station(turn, series->station) : "";
     frame_begin(turn, &html, text_get(turn->lang, MSG_PARTICIPANTS_LIST), "participants");
-    const char *where = series->is_confidential ? NULL : text_in(plan->where, turn->lang);
+    const char *where = series->is_confidential ? nullptr : text_in(plan->where, turn->lang);
     html_write(&html,
                "<div class=\"head\"><div class=\"who\"><h1>%s</h1><p>%s %s%s</p></div>"
                "<div class=\"line end\">",
@@ -577,7 +577,7 @@ enum counter_next residents_show_participants(struct turn *turn)
                              : plan->ends_at),
                html_some(&html, " · %s", where));
     if (plan->ends_at > html.now) {
-        html_write(&html, "%s", poster_markup_button(&html, series->station, series->id, NULL));
+        html_write(&html, "%s", poster_markup_button(&html, series->station, series->id, nullptr));
     }
     if (takes_bookings(plan, html.now)) {
         residents_put_button(
@@ -592,8 +592,8 @@ enum counter_next residents_show_participants(struct turn *turn)
     const char *ticked = turn_query(turn, "at");
     /* The result of the user's last action is shown as a message only if the action failed or its
      * ticket is no longer listed. Otherwise the ticket's row already shows the result. */
-    if (turn->session->outcome != OUTCOME_DONE || (ticked != NULL && !has_row(&list, ticked))) {
-        page_outcome(&html, turn->session, NULL);
+    if (turn->session->outcome != OUTCOME_DONE || (ticked != nullptr && !has_row(&list, ticked))) {
+        page_outcome(&html, turn->session, nullptr);
     }
     page_put_moved_up(&html, turn->session, turn->member.station, list.session.id);
     if (attendance_is_open(plan, html.now) && plan->ends_at > html.now) {

@@ -42,7 +42,7 @@ static struct markup markup_crumbs(struct resident_page *page)
     struct html *html = &page->html;
     const struct catalogue *catalogue = page->resident.call.catalogue;
     const struct person *person = person_of(page);
-    const char *grid = NULL;
+    const char *grid = nullptr;
     if (!may_use_register(page)) {
         return html_format(html, "%s", page->resident.care.building);
     }
@@ -64,7 +64,7 @@ static void put_menu(struct resident_page *page)
     struct html *html = &page->html;
     const struct care_case *care = &page->resident.care;
     bool is_here = !person_has_ended(person_of(page)),
-         has_file = care->has_file && care->plan != NULL;
+         has_file = care->has_file && care->plan != nullptr;
     const struct {
         bool is_offered;
         const char *link;
@@ -106,7 +106,7 @@ static void put_actions(struct resident_page *page)
                              text_get(html->lang, MSG_RESIDENT_BOOK_FOR));
     }
     put_menu(page);
-    if (care->plan != NULL &&
+    if (care->plan != nullptr &&
         (!care->file.is_over || (care->may && !person_has_ended(person_of(page))))) {
         residents_put_button(html, "primary", resident_link_ledger(page, "care/enter"),
                              text_get(html->lang, MSG_RESIDENT_NOTE_VISIT));
@@ -124,20 +124,20 @@ static void put_head(struct resident_page *page)
     const char *absence = care->may ? care_join(call, care_say_absence(call, &care->standing),
                                                 care_say_trip(call, &care->standing))
                                     : "";
-    const char *state = NULL;
+    const char *state = nullptr;
     if (!is_here) {
         state = people_say_state(html->store, person_of(page), html->lang);
     } else if (absence[0] != '\0') {
         state = absence;
     }
-    const char *file = care->file.is_over ? NULL : html_say(html, MSG_RESIDENT_HAS_FILE);
+    const char *file = care->file.is_over ? nullptr : html_say(html, MSG_RESIDENT_HAS_FILE);
     html_write(html,
                "<div class=\"head\"><div class=\"who\"><p class=\"crumb\">%s</p>"
                "<div class=\"line\"><h1>%s</h1>%s%s%s%s</div></div>",
                markup_crumbs(page), care->label,
                html_some(html, "<span class=\"muted\">%s</span>",
-                         details != NULL ? describe(html, details) : NULL),
-               details != NULL ? residents_markup_classes(html, details) : MARKUP(""),
+                         details != nullptr ? describe(html, details) : nullptr),
+               details != nullptr ? residents_markup_classes(html, details) : MARKUP(""),
                html_some(html, "<span class=\"tag yellow\">%s</span>", state),
                html_some(html, "<span class=\"tag green\">%s</span>", file));
     put_actions(page);
@@ -151,7 +151,7 @@ static void begin_card(struct resident_page *page, enum msg title, const char *p
 {
     struct html *html = &page->html;
     struct web_card card = {.title = html_say(html, title)};
-    if (may_use_register(page) && page->resident.care.details != NULL) {
+    if (may_use_register(page) && page->resident.care.details != nullptr) {
         card.beside = residents_markup_link(html, "", resident_link_ledger(page, path),
                                             html_say(html, action));
     }
@@ -164,26 +164,26 @@ static void put_basics(struct resident_page *page)
     const struct care_case *care = &page->resident.care;
     const struct person *person = person_of(page);
     struct building building;
-    const char *facts = NULL;
+    const char *facts = nullptr;
     if (people_building(html->store, person->estate, person->building, &building)) {
         const char *known = building_facts(&building, html->lang, html->arena);
-        facts = known[0] != '\0' ? html_say(html, MSG_RESIDENT_BUILDING, known) : NULL;
+        facts = known[0] != '\0' ? html_say(html, MSG_RESIDENT_BUILDING, known) : nullptr;
     }
     begin_card(page, MSG_RESIDENT_BASICS, PEOPLE_PERSON, MSG_RESIDENT_CHANGE);
     html_write(html, "<div class=\"body\"><dl class=\"facts\">");
-    if (care->details != NULL && care->details->phone[0] != '\0') {
+    if (care->details != nullptr && care->details->phone[0] != '\0') {
         html_fact_markup(html, html_say(html, MSG_PEOPLE_PHONE),
                          residents_markup_phone(html, "tel", care->details->phone));
     } else {
         enum msg gone = erasure_bars_person(html->store, person->id) ? MSG_RIGHTS_WAS_ERASED
                                                                      : MSG_PEOPLE_ERASED;
         html_fact(html, html_say(html, MSG_PEOPLE_PHONE),
-                  html_say(html, care->details != NULL ? MSG_PEOPLE_UNKNOWN : gone));
+                  html_say(html, care->details != nullptr ? MSG_PEOPLE_UNKNOWN : gone));
     }
     html_fact_markup(
         html, html_say(html, MSG_PEOPLE_ADDRESS),
         html_format(html, "%s%s", care->address, html_some(html, "<br><small>%s</small>", facts)));
-    if (care->details != NULL) {
+    if (care->details != nullptr) {
         html_fact(html, html_say(html, MSG_RESIDENT_BORN),
                   detail_words(care->details, DETAIL_BORN, page->resident.call.catalogue,
                                html->lang, html->arena));
@@ -197,10 +197,10 @@ static void put_housemate(struct resident_page *page, const struct entry *entry)
 {
     struct html *html = &page->html;
     const struct person_details *details = entry->details;
-    const char *name = details != NULL
+    const char *name = details != nullptr
                            ? details->name
                            : people_number_words(entry->person, html->lang, html->arena);
-    const char *about = details != NULL ? describe(html, details) : NULL;
+    const char *about = details != nullptr ? describe(html, details) : nullptr;
     access_add_shown(&page->resident.shown, entry->person->id);
     html_write(html,
                "<li>%s<span class=\"grow\">"
@@ -229,7 +229,7 @@ static void put_household(struct resident_page *page)
         html_write(html, "<li>%s<span class=\"grow\">%s</span></li>", markup_icon(html, "home"),
                    html_say(html, why));
     }
-    if (details != NULL && (details->contact[0] != '\0' || details->contact_phone[0] != '\0')) {
+    if (details != nullptr && (details->contact[0] != '\0' || details->contact_phone[0] != '\0')) {
         html_write(html,
                    "<li>%s<span class=\"grow\">%s%s</span><span class=\"tag blue\">%s</span></li>",
                    markup_icon(html, "phone"), html_some(html, "<b>%s</b><br>", details->contact),
@@ -257,7 +257,7 @@ static void put_outcome(struct resident_page *page)
 static void ask_about_devices(struct resident_page *page)
 {
     struct html *html = &page->html;
-    struct sensor_device *all = NULL;
+    struct sensor_device *all = nullptr;
     size_t n = people_may_any(&page->resident.call)
                    ? sensor_device_list_of(html->store, person_of(page)->id, html->arena, &all)
                    : 0;
@@ -280,7 +280,7 @@ static bool must_record_look(const struct resident_page *page)
 {
     const struct turn *turn = page->turn;
     return page->resident.care.has_file && !page->has_looked && !turn->request->is_by_itself &&
-           turn_query(turn, "failed") == NULL;
+           turn_query(turn, "failed") == nullptr;
 }
 
 enum counter_next residents_show_one(struct turn *turn)
@@ -306,7 +306,7 @@ enum counter_next residents_show_one(struct turn *turn)
     }
     (void)str_copy(turn->station, sizeof turn->station, resident->call.station);
     turn->path = COUNTER_LEDGER "/people";
-    frame_begin(turn, &page.html, NULL, "resident-page");
+    frame_begin(turn, &page.html, nullptr, "resident-page");
     put_head(&page);
     put_outcome(&page);
     ask_about_devices(&page);

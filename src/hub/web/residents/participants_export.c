@@ -23,7 +23,7 @@ static const struct request_column columns[] = {
     {MSG_INTAKE_NUMBER, 8},       {MSG_PARTICIPANTS_CAME, 10}, {MSG_OWN_TIME_CAME_COLUMN, 4},
     {MSG_OWN_QUESTION_ANSWER, 20}};
 
-enum { PEOPLE_COLUMN = 3, CAME_COLUMN = 8 };
+constexpr int PEOPLE_COLUMN = 3, CAME_COLUMN = 8;
 
 static void add_participant(struct turn *turn, const struct participants *list, size_t place,
                             struct paper_table *table)
@@ -46,9 +46,9 @@ static void add_participant(struct turn *turn, const struct participants *list, 
                            turn->lang, turn->arena),
         one->phone,
         number,
-        came != NULL ? arena_printf(turn->arena, "%s · %s", status, came) : status,
+        came != nullptr ? arena_printf(turn->arena, "%s · %s", status, came) : status,
         text_number(turn->arena, one->came),
-        answer != NULL ? answer : ""};
+        answer != nullptr ? answer : ""};
     request_sheet_add_row(turn->job, table, texts);
     table->last->cells[0].kind = table->last->cells[PEOPLE_COLUMN].kind =
         table->last->cells[CAME_COLUMN].kind = PAPER_NUMBER;
@@ -73,10 +73,10 @@ static bool begin_recording(struct turn *turn, const struct participants *list, 
 enum counter_next residents_export_participants(struct turn *turn)
 {
     struct desk desk = *residents_make_desk(turn);
-    struct access unused = {0}; /* The export has a record of its own. */
+    struct access unused = {}; /* The export has a record of its own. */
     struct participants list;
     desk.access = &unused;
-    enum status status = participants_read(&desk, turn->rest, NULL, turn->arena, &list);
+    enum status status = participants_read(&desk, turn->rest, nullptr, turn->arena, &list);
     if (status != OK) {
         counter_refuse(turn, status == ERR_AUTH ? 403 : 404,
                        status == ERR_AUTH ? MSG_PARTICIPANTS_NOT_YOURS
@@ -84,7 +84,7 @@ enum counter_next residents_export_participants(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     const char *tick = turn_query(turn, PARTICIPANTS_ANSWERS);
-    bool has_answers = tick != NULL && str_equal(tick, "1");
+    bool has_answers = tick != nullptr && str_equal(tick, "1");
     if (begin_recording(turn, &list, has_answers ? "?" PARTICIPANTS_ANSWERS "=1" : "")) {
         return COUNTER_CHANGES;
     }
@@ -108,7 +108,7 @@ enum counter_next residents_export_participants(struct turn *turn)
         add_participant(turn, &list, i, table);
     }
     const char *silent = residents_say_silent_kiosks(turn, plan, turn->arena);
-    if (silent != NULL) {
+    if (silent != nullptr) {
         turn->job->paper.first->line = arena_printf(kept, "%s · %s", line, silent);
     }
     turn->job->format = FORMAT_XLSX;

@@ -29,13 +29,13 @@ static void try_kiosk(void *ctx, const struct fleet_status *status)
                  kiosk_name(search->turn->store, search->arena, lang, status->kiosk.id),
                  text_moment(search->arena, lang, status->last_contact, search->now));
     search->found =
-        search->found != NULL ? arena_printf(search->arena, "%s %s", search->found, one) : one;
+        search->found != nullptr ? arena_printf(search->arena, "%s %s", search->found, one) : one;
 }
 
 const char *residents_say_silent_kiosks(struct turn *turn, const struct session_plan *plan,
                                         struct arena *arena)
 {
-    struct search search = {turn, plan, residents_make_desk(turn)->now, arena, NULL};
+    struct search search = {turn, plan, residents_make_desk(turn)->now, arena, nullptr};
     const struct bookable *rules = &plan->series->bookable;
     if (rules->capacity > 0 && search.now >= session_opens_at(rules, plan->starts_at)) {
         fleet_each(turn->store, try_kiosk, &search);

@@ -14,7 +14,7 @@
 #include "service/staff_api/room_hours.h"
 #include "service/web_form/phone_in.h"
 
-enum { WEEK_DAYS = 7 };
+constexpr int WEEK_DAYS = 7;
 
 struct rooms_page {
     struct turn *turn;
@@ -57,7 +57,7 @@ static void load_rooms(struct rooms_page *page)
     struct html *html = &page->html;
     const struct catalogue *catalogue = store_catalogue(html->store);
     size_t n = 0;
-    while (catalogue != NULL && timetable_programme_at(catalogue, n) != NULL) {
+    while (catalogue != nullptr && timetable_programme_at(catalogue, n) != nullptr) {
         n++;
     }
     page->rooms = arena_array(html->arena, n + 1, sizeof *page->rooms);
@@ -115,14 +115,14 @@ static const char *link_stretch(const struct rooms_page *page, const struct seri
                                   .station = page->station,
                                   .now = html->now};
     if (one->use == ROOM_FREE && phone_in_may_book(&call, room) &&
-        catalogue_find_bookable(store_catalogue(html->store), room->id) != NULL) {
+        catalogue_find_bookable(store_catalogue(html->store), room->id) != nullptr) {
         return html_address(html->arena, COUNTER_ROOT "/new/book/%s?session=%s&%s", room->id,
                             one->session, ENCODED(page->carried));
     }
     return (one->use == ROOM_BOOKED || one->use == ROOM_AWAITED) &&
                    participants_may_read(call.member, room)
                ? html_address(html->arena, COUNTER_ROOT "/participants/%s", one->session)
-               : NULL;
+               : nullptr;
 }
 
 static const char *choose_look(enum room_use use)
@@ -146,12 +146,13 @@ static void put_stretch(struct rooms_page *page, const struct series *room,
     const char *link = link_stretch(page, room, one);
     const char *look = choose_look(one->use);
     bool shows_time = one->use == ROOM_BOOKED && one->ends_at - one->starts_at >= 2 * HOUR_S;
-    struct markup words = html_format(html, "%s <small%a>%s</small>", say_use(html, one),
-                                      html_attribute(html, "class", shows_time ? NULL : "implied"),
-                                      text_span(html->arena, one->starts_at, one->ends_at));
+    struct markup words =
+        html_format(html, "%s <small%a>%s</small>", say_use(html, one),
+                    html_attribute(html, "class", shows_time ? nullptr : "implied"),
+                    text_span(html->arena, one->starts_at, one->ends_at));
     html_write(html, "<td colspan=\"%d\" class=\"%s\">%s</td>",
                (one->ends_at - one->starts_at) / page->column_s, look,
-               link != NULL ? html_format(html, "<a href=\"%s\">%s</a>", link, words) : words);
+               link != nullptr ? html_format(html, "<a href=\"%s\">%s</a>", link, words) : words);
 }
 
 static void put_gap(struct rooms_page *page, instant from, instant until)
@@ -217,9 +218,9 @@ static void put_tab(struct rooms_page *page, day_number day, bool is_week)
     html_write(html, "<a href=\"%s\"%a>%s%s</a>",
                html_address(html->arena, COUNTER_ROOT "/rooms?day=%s&%s%s", date,
                             ENCODED(page->carried), ENCODED(is_week ? "&week=1" : "")),
-               html_attribute(html, "aria-current", is_current ? "true" : NULL), name,
+               html_attribute(html, "aria-current", is_current ? "true" : nullptr), name,
                html_some(html, "<small>%s</small>",
-                         is_week ? NULL : text_date(html->arena, html->lang, at)));
+                         is_week ? nullptr : text_date(html->arena, html->lang, at)));
 }
 
 /* The tabs stay in place while staff go through them. */
@@ -245,13 +246,13 @@ static void put_date_form(struct rooms_page *page, const char *typed)
                "<input name=\"day\" value=\"%s\" aria-label=\"%s\"%a>",
                typed, html_say(html, MSG_SESSIONS_DAY), html_moment(html, MOMENT_DAY));
     html_hidden(html, "station", page->station);
-    if (page->resident != NULL) {
+    if (page->resident != nullptr) {
         html_hidden(html, "resident", page->resident);
     }
     if (page->days > 1) {
         html_hidden(html, "week", "1");
     }
-    html_submit(html, html_say(html, MSG_ROOM_HOURS_GO), NULL);
+    html_submit(html, html_say(html, MSG_ROOM_HOURS_GO), nullptr);
 }
 
 enum counter_next rooms_show(struct turn *turn)
@@ -261,27 +262,27 @@ enum counter_next rooms_show(struct turn *turn)
     struct rooms_page page = {.turn = turn,
                               .station = turn_station(turn),
                               .resident = turn_query(turn, "resident"),
-                              .days = turn_query(turn, "week") != NULL ? WEEK_DAYS : 1,
+                              .days = turn_query(turn, "week") != nullptr ? WEEK_DAYS : 1,
                               .from_s = DAY_S,
                               .column_s = HOUR_S};
     struct html *html = &page.html;
     page.carried = arena_printf(
-        turn->arena, "station=%s%s%s", page.station, page.resident != NULL ? "&resident=" : "",
-        page.resident != NULL ? url_encode(turn->arena, page.resident, "") : "");
+        turn->arena, "station=%s%s%s", page.station, page.resident != nullptr ? "&resident=" : "",
+        page.resident != nullptr ? url_encode(turn->arena, page.resident, "") : "");
     turn->query = turn_query_station(turn, page.station);
     frame_begin(turn, html, title, "room-hours");
     day_number today = day_of_instant(html->now), day = today;
     const char *problem =
-        typed != NULL && typed[0] != '\0'
+        typed != nullptr && typed[0] != '\0'
             ? moment_read_day(typed, moment_look_around(today), turn->lang, turn->arena, &day)
-            : NULL;
-    page.first = problem == NULL ? day : today;
+            : nullptr;
+    page.first = problem == nullptr ? day : today;
     load_rooms(&page);
     html_begin_head(html, title);
-    put_date_form(&page, problem == NULL ? moment_write_day(day, turn->arena) : typed);
+    put_date_form(&page, problem == nullptr ? moment_write_day(day, turn->arena) : typed);
     html_write(html, "</div>\n");
     html_outcome(html, "bad", problem);
-    html_card_begin(html, (struct web_card){.title = NULL});
+    html_card_begin(html, (struct web_card){.title = nullptr});
     put_tabs(&page);
     html_write(html, "<div id=\"room-days\" class=\"body\" data-live>");
     for (int i = 0; page.rooms_n > 0 && i < page.days; i++) {

@@ -8,7 +8,7 @@
 #include "hub/web/alerts.h"
 #include "hub/web/frame.h"
 
-enum { CONFLICT = 409, FIELD_SIZE = 40 };
+constexpr int CONFLICT = 409, FIELD_SIZE = 40;
 
 /* A page is the same one in both languages and in every tab. Only some links to it name the
  * station. */
@@ -90,7 +90,7 @@ bool paused_intercept(struct turn *turn, const char *pattern)
         str_equal(pattern, "/here")) {
         return false;
     }
-    if (turn->request->form != NULL) {
+    if (turn->request->form != nullptr) {
         return intercept_form(turn);
     }
     /* The lines are never paused. Their marks make them simpler. */

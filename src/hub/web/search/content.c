@@ -13,7 +13,7 @@
 #include "hub/web/reading/items.h"
 #include "hub/web/station.h"
 
-enum { ROWS_MAX = 3 };
+constexpr int ROWS_MAX = 3;
 
 /* Makes a section of the rows since `mark`. Returns whether there were any. */
 static bool wrap_rows(struct html *html, size_t mark, enum msg title)
@@ -56,7 +56,7 @@ static void put_volunteers(struct turn *turn, struct html *html)
                                     station),
                        html_say(html, MSG_FIND_ALSO_HOURS_BEGIN));
     } else {
-        search_put_row(html, title, NULL, html_say(html, MSG_FIND_ALSO_HOURS_ASK));
+        search_put_row(html, title, nullptr, html_say(html, MSG_FIND_ALSO_HOURS_ASK));
     }
 }
 
@@ -64,14 +64,14 @@ bool search_put_advice(struct turn *turn, struct html *html, const char *typed)
 {
     size_t mark = html_mark(html);
     if (mentions(typed, MSG_FIND_ALSO_VOLUME_WORDS)) {
-        search_put_row(html, html_say(html, MSG_FIND_ALSO_VOLUME), NULL,
+        search_put_row(html, html_say(html, MSG_FIND_ALSO_VOLUME), nullptr,
                        html_say(html, MSG_REMOTE_VOLUME));
     }
     if (mentions(typed, MSG_FIND_ALSO_PIN_WORDS)) {
         const char *own =
             html_address(html->arena, COUNTER_ROOT "/admin/renew/%s", turn->member.id);
         search_put_row(html, html_say(html, MSG_ADMIN_CHANGE_PIN),
-                       turn->member.role == MEMBER_HEAD ? own : NULL,
+                       turn->member.role == MEMBER_HEAD ? own : nullptr,
                        html_say(html, MSG_FIND_ALSO_PIN_LINE));
     }
     if (mentions(typed, MSG_FIND_ALSO_HOURS_WORDS)) {
@@ -84,7 +84,7 @@ bool search_put_content(struct turn *turn, struct html *html, const char *typed)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const char *station = turn_station(turn);
-    if (catalogue == NULL || catalogue_find_station(catalogue, station) == NULL) {
+    if (catalogue == nullptr || catalogue_find_station(catalogue, station) == nullptr) {
         return false;
     }
     bool may_edit = publication_may(turn->store, &turn->member, station);

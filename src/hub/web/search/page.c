@@ -20,10 +20,10 @@
 #include "hub/web/search/search.h"
 
 /* Residents come first, and few of them leave room for requests on the first screen. */
-enum { ROWS_OF_EACH = 6, ROWS_OF_RESIDENTS = 3, ROWS_A_PAGE = 30, PAGES_MAX = 20 };
-_Static_assert(RECORD_KINDS *ROWS_OF_EACH <= ACCESS_SHOWN_MAX &&
-                   (int)ROWS_A_PAGE <= ACCESS_SHOWN_MAX,
-               "every row of a page is recorded");
+constexpr int ROWS_OF_EACH = 6, ROWS_OF_RESIDENTS = 3, ROWS_A_PAGE = 30, PAGES_MAX = 20;
+static_assert(RECORD_KINDS * ROWS_OF_EACH <= ACCESS_SHOWN_MAX &&
+                  (int)ROWS_A_PAGE <= ACCESS_SHOWN_MAX,
+              "every row of a page is recorded");
 
 static const struct {
     const char *word; /* in the address */
@@ -62,8 +62,8 @@ static enum counter_next search_go(struct turn *turn, const char *words)
         }
     }
     const char *encrypted = typed_encrypt(turn, typed);
-    return turn_go(turn, encrypted != NULL ? arena_printf(turn->arena, "/search?q=%s", encrypted)
-                                           : "/search?why=long");
+    return turn_go(turn, encrypted != nullptr ? arena_printf(turn->arena, "/search?q=%s", encrypted)
+                                              : "/search?why=long");
 }
 
 enum counter_next search_take(struct turn *turn)
@@ -78,11 +78,11 @@ static struct asked read_address(const struct turn *turn)
 {
     const char *kind = turn_query(turn, "kind"), *page = turn_query(turn, "page");
     struct asked asked = {.encrypted = turn_query(turn, "q"), .kind = RECORD_KINDS, .page = 1};
-    asked.typed = asked.encrypted != NULL ? typed_decrypt(turn, asked.encrypted) : NULL;
-    for (int i = 0; kind != NULL && i < RECORD_KINDS; i++) {
+    asked.typed = asked.encrypted != nullptr ? typed_decrypt(turn, asked.encrypted) : nullptr;
+    for (int i = 0; kind != nullptr && i < RECORD_KINDS; i++) {
         asked.kind = str_equal(kind, kinds[i].word) ? (enum record_kind)i : asked.kind;
     }
-    if (page != NULL && asked.kind != RECORD_KINDS) {
+    if (page != nullptr && asked.kind != RECORD_KINDS) {
         (void)str_to_int(page, 1, PAGES_MAX, &asked.page);
     }
     return asked;
@@ -105,12 +105,13 @@ static const char *make_link(struct html *html, const struct asked *asked, enum 
 /* At the PC, the results leave this form to the top bar. */
 static void put_form(struct html *html, const char *typed)
 {
-    html_form(html, "/search", typed != NULL ? "line seek again" : "line seek");
+    html_form(html, "/search", typed != nullptr ? "line seek again" : "line seek");
     html_write(html,
                "<input type=\"search\" id=\"sought\" class=\"grow\" name=\"find\" maxlength=\"250\""
                " autocomplete=\"off\" enterkeyhint=\"search\" aria-label=\"%s\"%a%a%a>",
                html_say(html, MSG_FIND_HINT), html_attribute(html, "value", typed),
-               html_attribute(html, "data-sought", typed), html_flag(typed == NULL, "autofocus"));
+               html_attribute(html, "data-sought", typed),
+               html_flag(typed == nullptr, "autofocus"));
     html_submit(html, html_say(html, MSG_FIND_DO), "primary");
 }
 
@@ -132,7 +133,7 @@ static void put_tabs(const struct turn *turn, struct html *html, const struct as
         enum record_kind kind = i == 0 ? RECORD_KINDS : (enum record_kind)(i - 1);
         if (kind != RECORD_RESIDENT || has_register) {
             html_write(html, "<a href=\"%s\"%a>%s</a>", make_link(html, asked, kind, 1),
-                       html_attribute(html, "aria-current", kind == asked->kind ? "page" : NULL),
+                       html_attribute(html, "aria-current", kind == asked->kind ? "page" : nullptr),
                        html_say(html, kinds[kind].name));
         }
     }
@@ -166,7 +167,7 @@ static bool put_kind(const struct results_page *page, const struct asked *asked,
         return false;
     }
     html_write(html, "<section id=\"found-%s\"><header%a><h2>%s</h2>", kinds[kind].word,
-               html_attribute(html, "class", asked->kind == kind ? "unseen" : NULL),
+               html_attribute(html, "class", asked->kind == kind ? "unseen" : nullptr),
                html_say(html, kinds[kind].name));
     if (kind == RECORD_REQUEST && asked->kind != kind) {
         html_write(html, "<a href=\"" COUNTER_ROOT "/requests?view=all&amp;q=%s\">%s</a>",
@@ -223,7 +224,7 @@ static bool has_hits(const struct record_results *results)
 /* Returns the name before a form of address, such as 王 of 王阿姨, or else NULL. */
 static const char *strip_title(const char *typed, struct arena *arena)
 {
-    enum { NAME_CHARACTERS = 3 };
+    constexpr int NAME_CHARACTERS = 3;
     const char *rest = typed;
     for (size_t i = 0, len = 0; i < NAME_CHARACTERS && *rest != '\0' &&
                                 utf8_is_chinese(utf8_next(rest, strlen(rest), &len));
@@ -233,7 +234,7 @@ static const char *strip_title(const char *typed, struct arena *arena)
             return arena_strndup(arena, typed, (size_t)(rest - typed));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Returns the words with a full name at their start cut to its surname, or else NULL. */
@@ -242,7 +243,7 @@ static const char *cut_to_surname(const char *typed, struct arena *arena)
     const char *name = arena_strndup(arena, typed, strcspn(typed, " 0123456789"));
     size_t len = 0;
     if (name[0] == '\0' || !grammar_is_name(name)) {
-        return NULL;
+        return nullptr;
     }
     (void)utf8_next(name, strlen(name), &len);
     return arena_printf(arena, "%.*s %s", (int)len, name, typed + strlen(name));
@@ -252,7 +253,7 @@ static const char *cut_to_surname(const char *typed, struct arena *arena)
 static void add_by_surname(struct html *html, const struct record_search *search, const char *typed,
                            struct record_results *results)
 {
-    const char *words = results->is_by_number ? NULL : cut_to_surname(typed, search->arena);
+    const char *words = results->is_by_number ? nullptr : cut_to_surname(typed, search->arena);
     struct record_search again = *search;
     bool is_wanted = false, has_found = false;
     for (int i = 0; i < RECORD_KINDS; i++) {
@@ -261,7 +262,7 @@ static void add_by_surname(struct html *html, const struct record_search *search
                             : 0;
         is_wanted = is_wanted || again.most[i] > 0;
     }
-    if (words == NULL || !is_wanted) {
+    if (words == nullptr || !is_wanted) {
         return;
     }
     struct record_results more = record_search_run(&again, words);
@@ -274,7 +275,7 @@ static void add_by_surname(struct html *html, const struct record_search *search
     html_notice(html, "",
                 has_found ? html_say(html, MSG_FIND_BY_SURNAME,
                                      arena_strndup(html->arena, words, strcspn(words, " ")))
-                          : NULL);
+                          : nullptr);
 }
 
 static void put_results(struct turn *turn, struct html *html, const struct asked *asked)
@@ -292,14 +293,14 @@ static void put_results(struct turn *turn, struct html *html, const struct asked
         }
     }
     struct record_results results = record_search_run(&search, asked->typed);
-    const char *name = has_hits(&results) ? NULL : strip_title(asked->typed, turn->arena);
-    if (name != NULL) {
+    const char *name = has_hits(&results) ? nullptr : strip_title(asked->typed, turn->arena);
+    if (name != nullptr) {
         results = record_search_run(&search, name);
     }
-    if (name != NULL && has_hits(&results)) {
+    if (name != nullptr && has_hits(&results)) {
         html_notice(html, "", html_say(html, MSG_FIND_ALSO_BY_NAME, asked->typed, name));
     }
-    if (name == NULL) {
+    if (name == nullptr) {
         add_by_surname(html, &search, asked->typed, &results);
     }
     struct results_page page = {turn, html, &search, request_rows_begin(turn)};
@@ -314,13 +315,13 @@ static void put_results(struct turn *turn, struct html *html, const struct asked
         has_rows = put_kind(&page, asked, (enum record_kind)i, &results.of[i]) || has_rows;
     }
     bool has_other = has_advice;
-    if (results.unlent_code != NULL && search.most[RECORD_LOAN] > 0) {
+    if (results.unlent_code != nullptr && search.most[RECORD_LOAN] > 0) {
         html_write(html, "<ul class=\"rows wraps\" id=\"found-item\">");
         results_put_unlent(html, &results);
         html_write(html, "</ul>\n");
     } else if (!has_rows) {
-        bool has_content = asked->kind == RECORD_KINDS && name == NULL && has_words(asked->typed) &&
-                           search_put_content(turn, html, asked->typed);
+        bool has_content = asked->kind == RECORD_KINDS && name == nullptr &&
+                           has_words(asked->typed) && search_put_content(turn, html, asked->typed);
         has_other = has_other || has_content;
         html_write(html, "<p class=\"body none\"><b>%s</b> %s</p>\n",
                    html_say(html, has_other ? MSG_FIND_ALSO_NO_RECORD : MSG_FIND_NONE),
@@ -341,9 +342,9 @@ static void put_results(struct turn *turn, struct html *html, const struct asked
 static void put_help(const struct turn *turn, struct html *html, const struct asked *asked)
 {
     const char *why = turn_query(turn, "why");
-    if (asked->encrypted != NULL) {
+    if (asked->encrypted != nullptr) {
         put_warning(html, MSG_FIND_EXPIRED);
-    } else if (why != NULL && str_equal(why, "long")) {
+    } else if (why != nullptr && str_equal(why, "long")) {
         put_warning(html, MSG_FIND_TOO_LONG);
     }
     html_write(html, "<p class=\"muted\">%s</p>\n<p class=\"muted\">%s</p>\n",
@@ -354,26 +355,26 @@ enum counter_next search_show(struct turn *turn)
 {
     struct html html;
     const char *item = turn_query(turn, "read");
-    if (item != NULL) {
+    if (item != nullptr) {
         return reading_show(turn, item);
     }
     const char *call = turn_query(turn, "call");
     char *phone = arena_alloc(turn->arena, PHONE_SIZE);
-    if (call != NULL &&
+    if (call != nullptr &&
         caller_read_phone(turn->store, turn->counter->keys, call, turn->member.station, phone)) {
         return search_go(turn, phone);
     }
     struct asked asked = read_address(turn);
-    if (asked.typed != NULL) {
+    if (asked.typed != nullptr) {
         turn->query = make_query(turn->arena, &asked, asked.kind, asked.page);
     }
     /* The title of the tab stays in the browser's history, so it does not have the words. */
     frame_begin(turn, &html, text_get(turn->lang, MSG_FIND_TITLE), "searching");
     html_write(&html, "<div class=\"head\"><h1>%s</h1></div>\n<div class=\"stack\">",
-               asked.typed != NULL ? html_say(&html, MSG_FIND_TITLE_OF, asked.typed)
-                                   : html_say(&html, MSG_FIND_TITLE));
+               asked.typed != nullptr ? html_say(&html, MSG_FIND_TITLE_OF, asked.typed)
+                                      : html_say(&html, MSG_FIND_TITLE));
     put_form(&html, asked.typed);
-    if (asked.typed != NULL) {
+    if (asked.typed != nullptr) {
         put_results(turn, &html, &asked);
     } else {
         put_help(turn, &html, &asked);

@@ -19,7 +19,7 @@
 
 static void note_shown(const struct results_page *page, const char *id)
 {
-    if (strstr(page->reader.shown->ids, id) == NULL) {
+    if (strstr(page->reader.shown->ids, id) == nullptr) {
         access_add_shown(page->reader.shown, id);
     }
 }
@@ -47,7 +47,7 @@ static struct markup format_link(struct html *html, const char *link, const char
 
 static struct markup format_phone_end(struct html *html, const char *phone)
 {
-    enum { PHONE_END = 4 };
+    constexpr int PHONE_END = 4;
     size_t len = strlen(phone);
     return len > PHONE_END
                ? html_format(html, " · %s",
@@ -84,7 +84,7 @@ static void put_resident(const struct results_page *page, const char *id)
     }
     const char *href = html_address(html->arena, COUNTER_ROOT "/resident/%s", id);
     const char *state =
-        person.state != PERSON_HERE ? people_say_state(html->store, &person, html->lang) : NULL;
+        person.state != PERSON_HERE ? people_say_state(html->store, &person, html->lang) : nullptr;
     begin_row(html, "user", format_link(html, href, name), line);
     html_write(html, "%s</li>\n", html_some(html, "<span class=\"tag\">%s</span>", state));
 }

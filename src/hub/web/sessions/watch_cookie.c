@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "core/staff/member.h"
 
-enum { WATCH_COOKIE_MAX = 400 };
+constexpr int WATCH_COOKIE_MAX = 400;
 
 /* The badge's key is signed too, so a new badge ends the cookie. */
 static const char *signed_text(struct arena *arena, const struct member *member, const char *claims)
@@ -33,8 +33,8 @@ const char *watch_cookie_make(const struct html *page, const struct hub_keys *ke
 static char *cut(char **rest, char separator)
 {
     char *word = *rest, *end = strchr(word, separator);
-    *rest = end != NULL ? end + 1 : word + strlen(word);
-    if (end != NULL) {
+    *rest = end != nullptr ? end + 1 : word + strlen(word);
+    if (end != nullptr) {
         *end = '\0';
     }
     return word;
@@ -43,8 +43,8 @@ static char *cut(char **rest, char separator)
 bool watch_cookie_read(const struct html *page, const struct hub_keys *keys, const char *cookies,
                        struct member *member, const char **station)
 {
-    const char *found = cookies != NULL ? strstr(cookies, WATCH_COOKIE "=") : NULL;
-    if (found == NULL || strcspn(found, ";") > WATCH_COOKIE_MAX) {
+    const char *found = cookies != nullptr ? strstr(cookies, WATCH_COOKIE "=") : nullptr;
+    if (found == nullptr || strcspn(found, ";") > WATCH_COOKIE_MAX) {
         return false;
     }
     found += strlen(WATCH_COOKIE "=");

@@ -39,7 +39,7 @@ static const char *link_done(struct arena *arena, const char *station)
 static void store_station(struct counter_job *job, struct store *store)
 {
     struct order_job *order_job = (struct order_job *)job->addition;
-    const char *station = NULL;
+    const char *station = nullptr;
     job->status = setup_start_station(store, &order_job->order, &order_job->arena, &station);
     if (job->status == OK) {
         job->verdict.code = VERDICT_ACCEPTED;
@@ -73,18 +73,18 @@ static void keep_texts(struct setup_order *order, struct arena *arena)
     }
     for (int i = 0; i < ESSENTIAL_COUNT; i++) {
         const char **nearest = &order->lacking.nearest[i];
-        *nearest = *nearest != NULL ? arena_strdup(arena, *nearest) : NULL;
+        *nearest = *nearest != nullptr ? arena_strdup(arena, *nearest) : nullptr;
     }
     order->programmes = keys;
     order->kind = arena_strdup(arena, order->kind);
-    order->model = order->model != NULL ? arena_strdup(arena, order->model) : NULL;
+    order->model = order->model != nullptr ? arena_strdup(arena, order->model) : nullptr;
     order->night_phone = arena_strdup(arena, order->night_phone);
 }
 
 /* It reads the form and not the draft, so it starts what was shown, whatever another tab ticks. */
 static enum counter_next start_job(struct wizard *wizard, bool is_first)
 {
-    static const struct job_steps steps = {NULL, store_station, finish};
+    static const struct job_steps steps = {nullptr, store_station, finish};
     struct turn *turn = wizard->turn;
     if (!wizard_read_examples(wizard)) {
         return COUNTER_ANSWERS;
@@ -119,7 +119,7 @@ enum counter_next setup_take_step(struct turn *turn)
     bool is_first = form_take_pasted(form, "first", false, turn->arena)[0] != '\0';
     const char *started = setup_find_started(
         turn->store, form_take_pasted(form, "started", false, turn->arena), is_first && step > 0);
-    if (started != NULL) {
+    if (started != nullptr) {
         counter_discard_draft(turn, link);
         return turn_go(turn, link_done(turn->arena, started));
     }

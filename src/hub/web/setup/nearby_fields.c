@@ -13,7 +13,7 @@ static const struct {
 
 struct nearby nearby_fields_read(const char *form, struct arena *arena)
 {
-    struct nearby nearby = {0};
+    struct nearby nearby = {};
     for (int i = 0; i < NEARBY_LISTS; i++) {
         nearby.lines[i] = form_take_pasted(form, fields[i].name, true, arena);
     }
@@ -23,14 +23,15 @@ struct nearby nearby_fields_read(const char *form, struct arena *arena)
 void nearby_fields_put(struct html *html, const struct nearby *nearby, bool shows_problems)
 {
     for (int i = 0; i < NEARBY_LISTS; i++) {
-        const char *problem = shows_problems ? nearby->problems[i] : NULL;
-        html_textarea(html, (struct web_field){
-                                html_say(html, fields[i].label), fields[i].name, nearby->lines[i],
-                                .id = fields[i].name, .error = problem,
-                                .help = html_say(html, fields[i].example), .classes = "nearby",
-                                .beside = html_format(html, "<small>%s</small>",
-                                                      html_say(html, fields[i].hint)),
-                                .more = html_attributes(html, " rows=\"3\"%a",
-                                                        html_flag(problem != NULL, "autofocus"))});
+        const char *problem = shows_problems ? nearby->problems[i] : nullptr;
+        html_textarea(
+            html,
+            (struct web_field){
+                html_say(html, fields[i].label), fields[i].name, nearby->lines[i],
+                .id = fields[i].name, .error = problem, .help = html_say(html, fields[i].example),
+                .classes = "nearby",
+                .beside = html_format(html, "<small>%s</small>", html_say(html, fields[i].hint)),
+                .more = html_attributes(html, " rows=\"3\"%a",
+                                        html_flag(problem != nullptr, "autofocus"))});
     }
 }

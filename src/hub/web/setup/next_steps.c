@@ -22,17 +22,17 @@
 #include "hub/web/station.h"
 #include "hub/web/usage.h"
 
-enum { REMINDER_DAYS = 14 };
+constexpr int REMINDER_DAYS = 14;
 
 static bool has_kiosk(const struct html *html, const char *station)
 {
-    struct kiosk_health *all = NULL;
+    struct kiosk_health *all = nullptr;
     return kiosk_list(html->store, station, html->now, html->arena, &all) > 0;
 }
 
 static bool has_colleagues(const struct html *html, const char *station)
 {
-    return member_list(html->store, station, NULL, 0) > 1;
+    return member_list(html->store, station, nullptr, 0) > 1;
 }
 
 static bool has_channel(const struct html *html, const char *station)
@@ -44,7 +44,7 @@ static bool has_places(const struct html *html, const char *station)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     bool has = (usage_find(catalogue, station) & USES_ESTATES) != 0;
-    for (size_t i = 0; catalogue != NULL && i < catalogue->roads_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->roads_len; i++) {
         has = has || catalogue_is_for(catalogue->roads[i].station, station);
     }
     return has;
@@ -62,7 +62,7 @@ static bool lacks_workers(const struct html *html, const char *station)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     size_t named = 0;
-    for (size_t i = 0; catalogue != NULL && i < catalogue->pages_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->pages_len; i++) {
         const struct page *page = &catalogue->pages[i];
         if (page->lists == PAGE_LIST_GRIDS && catalogue_is_for(page->station, station)) {
             (void)grid_worker_list(catalogue, catalogue_find_station(catalogue, station),
@@ -86,7 +86,7 @@ static const struct step {
     {has_own_errands, ERRANDS_ROOT, "stamp", MSG_ERRAND_PAGE_LOAD, MSG_ERRAND_PAGE_STEP_LINE},
 };
 
-static const struct step workers_step = {NULL, COUNTER_CONTENT "/grid", "steward",
+static const struct step workers_step = {nullptr, COUNTER_CONTENT "/grid", "steward",
                                          MSG_SETUP_THEN_GRID, MSG_SETUP_THEN_GRID_LINE};
 
 enum { STEPS = sizeof steps / sizeof steps[0] };
@@ -114,7 +114,7 @@ static void put_step(struct html *html, const struct step *step, const char *sta
                "%s?station=%s\">%s</a><small>%s</small></div>",
                markup_icon(html, step->icon), step->path, station, html_say(html, step->name),
                html_say(html, step->line));
-    if (step->is_done != NULL && step->is_done(html, station)) {
+    if (step->is_done != nullptr && step->is_done(html, station)) {
         html_write(html, "<span class=\"tag green\">%s</span>",
                    html_say(html, MSG_SETUP_THEN_DONE));
     } else if (step->is_done == has_channel) {
@@ -157,7 +157,7 @@ void setup_put_next_steps(const struct turn *turn, struct html *html, const char
     }
     if (is_new && linked_phone_list(html->store, turn->member.id, phones) == 0) {
         left[n++] =
-            (struct step){NULL, COUNTER_LINK, "phone", MSG_LINK_TITLE, MSG_SETUP_THEN_LINK_LINE};
+            (struct step){nullptr, COUNTER_LINK, "phone", MSG_LINK_TITLE, MSG_SETUP_THEN_LINK_LINE};
     }
     if (n > 0) {
         put_card(html, is_new ? MSG_SETUP_THEN : MSG_SETUP_LATER, left, n, station);
@@ -173,7 +173,7 @@ static void put_labels(struct html *html, const char *station)
         const struct lendable *one = &catalogue_lendables(catalogue)[i];
         if (one->lent == LENT_SCANNED && catalogue_is_for(one->article.station, station)) {
             put_card(html, MSG_SHELF_TITLE,
-                     &(struct step){NULL, "/shelf", "umbrella", MSG_SETUP_THEN_LABELS,
+                     &(struct step){nullptr, "/shelf", "umbrella", MSG_SETUP_THEN_LABELS,
                                     MSG_SETUP_THEN_LABELS_LINE},
                      1, station);
             return;
@@ -184,13 +184,14 @@ static void put_labels(struct html *html, const char *station)
 enum counter_next setup_show_done(struct turn *turn)
 {
     const struct step later[] = {
-        {NULL, COUNTER_CONTENT, "board", MSG_SETUP_THEN_PROGRAMMES, MSG_SETUP_THEN_PROGRAMMES_LINE},
+        {nullptr, COUNTER_CONTENT, "board", MSG_SETUP_THEN_PROGRAMMES,
+         MSG_SETUP_THEN_PROGRAMMES_LINE},
         workers_step,
     };
     struct html html;
     const struct station *station =
         catalogue_find_station(store_catalogue(turn->store), turn->station);
-    if (station == NULL || !admin_may(&turn->member, station->id)) {
+    if (station == nullptr || !admin_may(&turn->member, station->id)) {
         return turn_go(turn, "");
     }
     frame_begin(turn, &html, text_get(turn->lang, MSG_SETUP_TITLE), "column setup-done");

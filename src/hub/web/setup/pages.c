@@ -48,7 +48,7 @@ static struct markup summarise_step(const struct wizard *wizard, struct html *ht
     }
     return html_format(
         html, "<small>%s<br>%s</small>", wizard->answers.texts[SETUP_NAME],
-        wizard->model != NULL
+        wizard->model != nullptr
             ? html_say(html, MSG_SETUP_COPY_OF, text_in(wizard->model->name, html->lang))
             : examples_text(yaml_get(wizard->kind->entry, "name"), html->lang));
 }
@@ -64,7 +64,7 @@ static void put_side(const struct wizard *wizard, struct html *html, int current
         html_write(html,
                    "<li><a href=\"" COUNTER_ROOT "%s\"%a><b>%s</b><span>%s%s</span></a></li>\n",
                    step_link(html->arena, step),
-                   html_attribute(html, "aria-current", step == current ? "step" : NULL),
+                   html_attribute(html, "aria-current", step == current ? "step" : nullptr),
                    step < current ? markup_icon(html, "check") : html_format(html, "%d", step + 1),
                    html_say_word(html, "setup_step", step_word(step)),
                    step < current ? summarise_step(wizard, html, step) : MARKUP(""));
@@ -98,7 +98,8 @@ static enum counter_next show_page(struct wizard *wizard, int page)
     html_begin_head(&html, html_say_word(&html, "setup_ask", step_word(page)));
     html_write(&html, "<p class=\"muted\">%s</p></div>\n",
                html_say_word(&html, "setup_about", step_word(page)));
-    html_outcome(&html, "bad", why != NULL ? text_word(html.lang, "setup_failure", why) : NULL);
+    html_outcome(&html, "bad",
+                 why != nullptr ? text_word(html.lang, "setup_failure", why) : nullptr);
     if (page == PAGE_PROMISES) {
         step_put_promises(wizard, &html);
         return frame_end(turn, &html);
@@ -131,13 +132,13 @@ static enum counter_next show_if_reached(struct turn *turn, int page, const char
     if (page != STEP_HOURS && !wizard_read_examples(&wizard)) {
         return COUNTER_ANSWERS;
     }
-    wizard.fields = fields != NULL ? fields : wizard.fields;
+    wizard.fields = fields != nullptr ? fields : wizard.fields;
     return show_page(&wizard, page);
 }
 
 enum counter_next setup_show_step(struct turn *turn)
 {
-    return show_if_reached(turn, step_find(turn->rest), NULL);
+    return show_if_reached(turn, step_find(turn->rest), nullptr);
 }
 
 enum counter_next setup_take_typing(struct turn *turn)

@@ -13,13 +13,14 @@ static void put_card(struct html *html, const char *link, enum msg name, enum ms
 {
     html_card_begin(html, (struct web_card){html_say(html, MSG_SETUP_PHONES), .id = "phones",
                                             .classes = "next-steps"});
-    html_write(
-        html, "<ul class=\"rows\"><li>%s<div class=\"grow\">%s<small>%s</small></div>%s</li></ul>",
-        markup_icon(html, "phone"),
-        link != NULL
-            ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", link, html_say(html, name))
-            : html_format(html, "<b>%s</b>", html_say(html, name)),
-        html_say(html, line), link != NULL ? markup_icon_as(html, "next", "i caret") : MARKUP(""));
+    html_write(html,
+               "<ul class=\"rows\"><li>%s<div class=\"grow\">%s<small>%s</small></div>%s</li></ul>",
+               markup_icon(html, "phone"),
+               link != nullptr ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", link,
+                                             html_say(html, name))
+                               : html_format(html, "<b>%s</b>", html_say(html, name)),
+               html_say(html, line),
+               link != nullptr ? markup_icon_as(html, "next", "i caret") : MARKUP(""));
     html_card_end(html);
 }
 
@@ -35,7 +36,7 @@ void setup_put_phones(struct html *html, const char *station)
             html_address(html->arena, POSTERS "/sheet/%s?of=home&station=%s", poster.id, station),
             MSG_POSTER_PRINT_HOME, MSG_SETUP_PHONES_ON);
     } else {
-        put_card(html, NULL, MSG_SETUP_PHONES_OFF, MSG_SETUP_PHONES_OFF_LINE);
+        put_card(html, nullptr, MSG_SETUP_PHONES_OFF, MSG_SETUP_PHONES_OFF_LINE);
     }
 }
 
@@ -43,7 +44,7 @@ void setup_put_phones(struct html *html, const char *station)
 void setup_offer_phones(const struct turn *turn, struct html *html, const char *station)
 {
     if (admin_may(&turn->member, station) && public_switch_is_on(html->store) &&
-        catalogue_find_station(store_catalogue(html->store), station) != NULL &&
+        catalogue_find_station(store_catalogue(html->store), station) != nullptr &&
         !poster_was_ever_made(html->store, station)) {
         put_card(html, html_address(html->arena, POSTERS "/new?station=%s", station),
                  MSG_SETUP_PHONES_OFFER, MSG_SETUP_PHONES_OFFER_LINE);

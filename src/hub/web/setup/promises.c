@@ -46,10 +46,10 @@ static const char *join(struct arena *arena, const char *list, const char *more)
 static const char *name_object(const struct wording *wording, const char *kind,
                                const json_t *object)
 {
-    bool has_name = json_object_get(object, "name") != NULL || str_equal(kind, "menu") ||
+    bool has_name = json_object_get(object, "name") != nullptr || str_equal(kind, "menu") ||
                     str_equal(kind, "season") || str_equal(kind, "notice");
     const char *word = text_word(wording->lang, "file_kind", kind);
-    return has_name || word == NULL ? words_with_kind(wording, kind, object) : word;
+    return has_name || word == nullptr ? words_with_kind(wording, kind, object) : word;
 }
 
 /* Adds every bilingual text nested in `value`, in the language `lang`, as a key of the set `texts`.
@@ -66,7 +66,7 @@ static void collect_texts(const json_t *value, enum lang lang, json_t *texts)
     }
     json_object_foreach((json_t *)value, key, member)
     {
-        collect_texts(str_equal(key, "found_by") ? NULL : member, lang, texts);
+        collect_texts(str_equal(key, "found_by") ? nullptr : member, lang, texts);
     }
 }
 
@@ -80,7 +80,7 @@ static struct markup list_new_texts(const struct listing *listing, const json_t 
     json_t *old = json_object(), *texts = json_object(), *unused;
     const struct station *station =
         json_object_get(now, "urgencies") || json_object_get(now, "target") ? &listing->station
-                                                                            : NULL;
+                                                                            : nullptr;
     const char *text;
     size_t mark = html_mark(html);
     collect_texts(was, html->lang, old);
@@ -88,7 +88,7 @@ static struct markup list_new_texts(const struct listing *listing, const json_t 
     json_object_foreach(texts, text, unused)
     {
         const char *shown = promise_words_fit(station, text, html->now, html->arena);
-        if (json_object_get(old, text) == NULL && strstr(said, shown) == NULL) {
+        if (json_object_get(old, text) == nullptr && strstr(said, shown) == nullptr) {
             html_write(html, "<li>%s</li>", shown);
         }
     }
@@ -102,10 +102,10 @@ static void put_object(const struct listing *listing, const char *kind, const js
 {
     struct html *html = listing->html;
     const struct wording *wording = &listing->wording;
-    const struct edit creation = {{kind, json_word(now, "id"), "", ""}, NULL, now};
+    const struct edit creation = {{kind, json_word(now, "id"), "", ""}, nullptr, now};
     const char *name = name_object(wording, kind, now);
     const char *line = "";
-    if (was == NULL) {
+    if (was == nullptr) {
         line = str_equal(kind, "station")
                    ? describe_week(wording, json_object_get(now, "week"))
                    : new_promises_append(wording, &listing->station, &creation, "");
@@ -113,11 +113,11 @@ static void put_object(const struct listing *listing, const char *kind, const js
     struct markup texts =
         list_new_texts(listing, was, now, arena_printf(html->arena, "%s\n%s", name, line));
     html_write(html, "<li class=\"promise\"><div class=\"grow\"><b>%s</b>%s",
-               was != NULL ? html_say(html, MSG_PROGRAMMES_GROWS, name) : name,
+               was != nullptr ? html_say(html, MSG_PROGRAMMES_GROWS, name) : name,
                html_some(html, "<small>%s</small>", line));
     if (!markup_is_empty(texts)) {
         html_write(html, "<details%a><summary>%s %s</summary><ul>%s</ul></details>",
-                   html_flag(was != NULL, "open"), html_say(html, MSG_PROGRAMMES_ALSO_TOLD),
+                   html_flag(was != nullptr, "open"), html_say(html, MSG_PROGRAMMES_ALSO_TOLD),
                    markup_icon_as(html, "down", "i caret"), texts);
     }
     html_write(html, "</div></li>\n");
@@ -129,7 +129,7 @@ static const char *put_kind(const struct listing *listing, enum content_kind kin
 {
     const struct wording *wording = &listing->wording;
     const char *word = content_kind_word(kind), *names = "";
-    json_auto_t *all = (unnamed_kinds >> kind & 1U) == 0 ? copy_list(wording->copy, word) : NULL;
+    json_auto_t *all = (unnamed_kinds >> kind & 1U) == 0 ? copy_list(wording->copy, word) : nullptr;
     for (size_t i = 0; i < json_array_size(all); i++) {
         const json_t *now = json_array_get(all, i);
         const json_t *was = copy_object(listing->before, word, json_word(now, "id"));
@@ -174,7 +174,7 @@ void promises_put(struct html *html, const json_t *before, const struct addition
     const struct listing listing = {html,
                                     {store_mechanisms(html->store), addition->content, html->lang,
                                      day_of_instant(html->now), html->arena},
-                                    {.week = has_week ? &week : NULL},
+                                    {.week = has_week ? &week : nullptr},
                                     before};
     const char *for_staff = "", *reused = list_reused(&listing.wording, addition->reused);
     uint64_t done = 0;
@@ -192,7 +192,7 @@ void promises_put(struct html *html, const json_t *before, const struct addition
     if (!markup_is_empty(rows)) {
         html_write(html, "<div class=\"card promises\"><ul class=\"rows\">%s</ul></div>\n", rows);
     }
-    if (before != NULL && reused[0] != '\0') {
+    if (before != nullptr && reused[0] != '\0') {
         html_notice(html, "", html_say(html, MSG_PROGRAMMES_REUSED, reused));
     }
     if (for_staff[0] != '\0') {

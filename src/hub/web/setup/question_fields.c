@@ -13,7 +13,7 @@
 
 static const char *get_typed(const struct question *question)
 {
-    return question->typed != NULL ? question->typed : "";
+    return question->typed != nullptr ? question->typed : "";
 }
 
 static const char *name_tick(const struct question *question, int day, struct arena *arena)
@@ -43,7 +43,7 @@ static void put_ticks(struct html *html, const struct question *question)
 static void put_list(struct html *html, const struct question *question,
                      const struct web_field *field, const struct station *station)
 {
-    const struct question_choice *all = NULL;
+    const struct question_choice *all = nullptr;
     size_t n = question_list_choices(question, &all);
     bool is_rhythm = question->type == QUESTION_RHYTHM;
     html_select_begin(html, field);
@@ -58,7 +58,7 @@ static void put_list(struct html *html, const struct question *question,
         }
         html_option(
             html, all[i].value,
-            promise_words_fit(is_rhythm ? NULL : station, all[i].label, html->now, html->arena),
+            promise_words_fit(is_rhythm ? nullptr : station, all[i].label, html->now, html->arena),
             str_equal(all[i].value, field->value));
         if (is_rhythm && (i + 1 == n || !str_equal(all[i].group, all[i + 1].group))) {
             html_write(html, "</optgroup>");
@@ -78,7 +78,7 @@ static void put_question(struct html *html, const struct question *question,
                               get_typed(question),
                               .id = question->name,
                               .error = question->problem,
-                              .classes = question->is_long ? "long" : NULL};
+                              .classes = question->is_long ? "long" : nullptr};
     switch (question->type) {
     case QUESTION_WEEKDAYS:
         html_write(html, "<div class=\"weekday-ticks\"><span>%s</span>", question->label);
@@ -123,7 +123,7 @@ void question_fields_put(struct html *html, const struct questions *questions)
     for (size_t i = 0; i < questions->n; i++) {
         if (questions->all[i].is_folded) {
             folded[n++] = questions->all[i].label;
-            is_open = is_open || questions->all[i].problem != NULL;
+            is_open = is_open || questions->all[i].problem != nullptr;
         }
     }
     html_write(html, "<div class=\"blanks\">");
@@ -142,11 +142,11 @@ static const char *find_field(const struct turn *turn, const char *form, const c
                               bool has_lines, struct arena *arena)
 {
     size_t len = 0;
-    if (form == NULL) {
-        return turn != NULL ? turn_query(turn, name) : NULL;
+    if (form == nullptr) {
+        return turn != nullptr ? turn_query(turn, name) : nullptr;
     }
-    return form_find(form, name, &len) != NULL ? form_take_pasted(form, name, has_lines, arena)
-                                               : NULL;
+    return form_find(form, name, &len) != nullptr ? form_take_pasted(form, name, has_lines, arena)
+                                                  : nullptr;
 }
 
 static bool read_fields(const struct turn *turn, const char *form, struct questions *questions)
@@ -158,24 +158,24 @@ static bool read_fields(const struct turn *turn, const char *form, struct questi
         const char *typed =
             find_field(turn, form, question->name, question->type == QUESTION_LINES, arena);
         bool has_ticks = question->type == QUESTION_RHYTHM || question->type == QUESTION_WEEKDAYS;
-        if (typed != NULL && has_ticks && str_equal(typed, TICKED)) {
+        if (typed != nullptr && has_ticks && str_equal(typed, TICKED)) {
             struct recurrence days = {.kind = RECUR_WEEKLY};
             for (int day = MONDAY; day <= SUNDAY; day++) {
                 const char *tick =
                     find_field(turn, form, name_tick(question, day, arena), false, arena);
-                days.weekday_mask |= (uint8_t)(tick != NULL && tick[0] != '\0' ? 1U << day : 0);
+                days.weekday_mask |= (uint8_t)(tick != nullptr && tick[0] != '\0' ? 1U << day : 0);
             }
             typed = rhythm_encode(&days, arena);
         }
-        question->typed = typed != NULL ? typed : question->typed;
-        has_any = has_any || typed != NULL;
+        question->typed = typed != nullptr ? typed : question->typed;
+        has_any = has_any || typed != nullptr;
     }
     return has_any;
 }
 
 bool question_fields_read(const char *form, struct questions *questions)
 {
-    return read_fields(NULL, form, questions);
+    return read_fields(nullptr, form, questions);
 }
 
 bool question_fields_take(struct turn *turn, struct questions *questions)

@@ -28,7 +28,7 @@ static bool is_ticked(const struct wizard *wizard, const struct setup_rows *rows
 
 static struct setup_row *append_row(struct arena *arena, struct setup_row **list)
 {
-    while (*list != NULL) {
+    while (*list != nullptr) {
         list = &(*list)->next;
     }
     *list = arena_alloc(arena, sizeof **list);
@@ -37,18 +37,18 @@ static struct setup_row *append_row(struct arena *arena, struct setup_row **list
 
 static struct setup_row *find_row(struct setup_row *row, const char *key)
 {
-    for (; row != NULL; row = row->next) {
+    for (; row != nullptr; row = row->next) {
         struct setup_row *found = str_equal(row->key, key) ? row : find_row(row->members, key);
-        if (found != NULL) {
+        if (found != nullptr) {
             return found;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const struct example *find_example(const struct wizard *wizard, const struct programme *one)
 {
-    return examples_find(&wizard->examples, one->takes->first->text, NULL);
+    return examples_find(&wizard->examples, one->takes->first->text, nullptr);
 }
 
 /* An empty answer is no mistake. It only leaves its programme off. */
@@ -59,10 +59,10 @@ static void read_answers(const struct wizard *wizard, struct setup_rows *rows,
     row->is_answered = questions_check(&row->questions);
     for (size_t i = 0; i < row->questions.n; i++) {
         struct question *question = &row->questions.all[i];
-        if (!row->is_ticked || question->typed == NULL || question->typed[0] == '\0') {
-            question->problem = NULL;
+        if (!row->is_ticked || question->typed == nullptr || question->typed[0] == '\0') {
+            question->problem = nullptr;
         }
-        rows->has_mistake = rows->has_mistake || question->problem != NULL;
+        rows->has_mistake = rows->has_mistake || question->problem != nullptr;
     }
 }
 
@@ -78,7 +78,7 @@ static struct setup_row *add_programme(struct wizard *wizard, struct setup_rows 
                            .is_ticked = is_ticked(wizard, rows, one->key),
                            .questions = questions_list(&wizard->examples, one, wizard->turn->lang)};
     const struct node *name = yaml_get(yaml_get(wizard->kinds.root, "names"), one->key);
-    row->name = name != NULL ? examples_text(name, wizard->turn->lang) : row->name;
+    row->name = name != nullptr ? examples_text(name, wizard->turn->lang) : row->name;
     read_answers(wizard, rows, row);
     return row;
 }
@@ -98,7 +98,7 @@ static void read_nearest(const struct wizard *wizard, struct setup_rows *rows,
         if (is_asked) {
             row->nearest.problem =
                 lacking_check(&wizard->examples, row->nearest.typed, wizard->turn->lang);
-            rows->has_mistake = rows->has_mistake || row->nearest.problem != NULL;
+            rows->has_mistake = rows->has_mistake || row->nearest.problem != nullptr;
         }
     }
 }
@@ -107,12 +107,12 @@ static void add_rows(struct wizard *wizard, struct setup_rows *rows, const struc
                      struct setup_row **list)
 {
     enum lang lang = wizard->turn->lang;
-    for (; key != NULL; key = key->next) {
+    for (; key != nullptr; key = key->next) {
         const struct programme *one = examples_find_programme(&wizard->examples, key->text);
         const struct node *bundle = kinds_find_bundle(&wizard->kinds, key->text);
-        if (one != NULL) {
+        if (one != nullptr) {
             (void)add_programme(wizard, rows, one, list);
-        } else if (bundle != NULL) {
+        } else if (bundle != nullptr) {
             struct setup_row *row = append_row(wizard->turn->arena, list);
             *row = (struct setup_row){key->text,
                                       examples_text(yaml_get(bundle, "name"), lang),
@@ -186,7 +186,7 @@ static void add_parts(struct wizard *wizard, struct setup_rows *rows)
                      setup_make_id(&wizard->examples, wizard->answers.texts[SETUP_NAME]))) {
         for (struct second_part *part =
                  second_list_parts(&second, &wizard->answers, wizard->turn->lang);
-             part != NULL; part = part->next) {
+             part != nullptr; part = part->next) {
             add_part(wizard, rows, &second, part);
         }
     }
@@ -197,7 +197,7 @@ struct setup_rows setup_rows_read(struct wizard *wizard)
 {
     struct setup_rows rows = {.is_suggestion =
                                   !str_equal(read_field(wizard, SETUP_SEEN), wizard->kind->id)};
-    if (wizard->model != NULL) {
+    if (wizard->model != nullptr) {
         /* The model's forms keep their promises, unless nobody here can be reached at night. */
         rows.handling = HANDLING_ANY_HOUR;
         add_parts(wizard, &rows);
@@ -208,7 +208,7 @@ struct setup_rows setup_rows_read(struct wizard *wizard)
     for (size_t i = 0; !rows.is_suggestion && i < wizard->examples.programmes_len; i++) {
         const struct programme *one = &wizard->examples.programmes[i];
         if (is_ticked(wizard, &rows, one->key) && setup_rows_can_offer(wizard, one) &&
-            find_row(rows.first, one->key) == NULL) {
+            find_row(rows.first, one->key) == nullptr) {
             (void)add_programme(wizard, &rows, one, &rows.first);
         }
     }
@@ -235,13 +235,13 @@ static bool matches(const struct wizard *wizard, const struct programme *one, co
 
 size_t setup_rows_search(struct wizard *wizard, struct setup_rows *rows, const char *words)
 {
-    struct setup_row *row = NULL;
+    struct setup_row *row = nullptr;
     size_t n = 0;
     for (size_t i = 0; i < wizard->examples.programmes_len; i++) {
         const struct programme *one = &wizard->examples.programmes[i];
         if (setup_rows_can_offer(wizard, one) && matches(wizard, one, words)) {
             row = find_row(rows->first, one->key);
-            row = row != NULL ? row : add_programme(wizard, rows, one, &rows->first);
+            row = row != nullptr ? row : add_programme(wizard, rows, one, &rows->first);
             row->is_found = n++ == 0;
         }
     }
@@ -255,15 +255,15 @@ size_t setup_rows_search(struct wizard *wizard, struct setup_rows *rows, const c
 
 static void add_ticked(const struct setup_row *row, const char **keys, struct setup_order *order)
 {
-    for (; row != NULL; row = row->next) {
-        if (row->is_ticked && row->members != NULL) {
+    for (; row != nullptr; row = row->next) {
+        if (row->is_ticked && row->members != nullptr) {
             add_ticked(row->members, keys, order);
         } else if (row->is_ticked) {
             keys[order->programmes_len++] = row->key;
             json_object_update_new(order->facts, questions_save(&row->questions));
-        } else if (row->nearest.field != NULL) {
+        } else if (row->nearest.field != nullptr) {
             order->lacking.nearest[row->nearest.of] =
-                row->nearest.problem == NULL ? row->nearest.typed : "";
+                row->nearest.problem == nullptr ? row->nearest.typed : "";
         }
     }
 }
@@ -272,12 +272,12 @@ struct setup_order setup_rows_make_order(const struct wizard *wizard, const stru
 {
     const struct turn *turn = wizard->turn;
     size_t most = wizard->examples.programmes_len;
-    for (const struct setup_row *row = rows->first; row != NULL; row = row->next) {
+    for (const struct setup_row *row = rows->first; row != nullptr; row = row->next) {
         most++;
     }
     const char **keys = arena_array(turn->arena, most, sizeof *keys);
     struct setup_order order = {.kind = wizard->kind->id,
-                                .model = wizard->model != NULL ? wizard->model->id : NULL,
+                                .model = wizard->model != nullptr ? wizard->model->id : nullptr,
                                 .answers = wizard->answers,
                                 .nearby = wizard->nearby,
                                 .week = wizard->hours.week,

@@ -27,7 +27,7 @@ static void make_station(struct trial *trial)
 {
     struct setup_order order = setup_rows_make_order(trial->wizard, &trial->rows);
     if (setup_make_station(&trial->wizard->examples, &order, &trial->station, &trial->made) != OK) {
-        trial->station = NULL;
+        trial->station = nullptr;
     }
     json_decref(order.facts);
 }
@@ -40,13 +40,13 @@ static const char *name_tick(struct html *html, const struct setup_row *row)
 static void put_members(struct html *html, const struct setup_row *bundle)
 {
     html_write(html, "<div class=\"choices\">");
-    for (const struct setup_row *row = bundle->members; row != NULL; row = row->next) {
+    for (const struct setup_row *row = bundle->members; row != nullptr; row = row->next) {
         html_choose(html, (struct web_choice){row->name, name_tick(html, row), "1", "little",
                                               .is_tick = true, .is_chosen = row->is_ticked});
     }
     html_write(html, "</div>");
-    for (const struct setup_row *row = bundle->members; row != NULL; row = row->next) {
-        if (row->nearest.field != NULL) {
+    for (const struct setup_row *row = bundle->members; row != nullptr; row = row->next) {
+        if (row->nearest.field != nullptr) {
             html_input(
                 html, (struct web_field){
                           html_say(html, MSG_SETUP_NEAREST, row->name), row->nearest.field,
@@ -54,7 +54,7 @@ static void put_members(struct html *html, const struct setup_row *bundle)
                           .error = row->nearest.problem, .classes = "setup-nearest",
                           .more = html_attributes(
                               html, " placeholder=\"%s\"%a", html_say(html, MSG_SETUP_NEAREST_HINT),
-                              html_flag(row->nearest.problem != NULL, "autofocus")),
+                              html_flag(row->nearest.problem != nullptr, "autofocus")),
                           .box = html_attributes(html, " data-of=\"%s\"", row->key)});
         }
     }
@@ -63,7 +63,7 @@ static void put_members(struct html *html, const struct setup_row *bundle)
 /* The stylesheet shows a member's questions while it is ticked. */
 static void put_member_questions(struct html *html, const struct setup_row *bundle)
 {
-    for (const struct setup_row *row = bundle->members; row != NULL; row = row->next) {
+    for (const struct setup_row *row = bundle->members; row != nullptr; row = row->next) {
         if (row->questions.n > 0) {
             html_write(html, "<div data-with=\"%s\">", row->key);
             question_fields_put(html, &row->questions);
@@ -93,26 +93,27 @@ static void put_handling(const struct trial *trial, struct html *html, const str
 static const char *say_promise(const struct trial *trial, struct html *html,
                                const struct setup_row *row)
 {
-    if (trial->wizard->model != NULL) {
+    if (trial->wizard->model != nullptr) {
         return row->line;
     }
     if (row->asks_handling) {
         return html_say_word(html, "setup_handled", setup_handling_words[trial->rows.handling]);
     }
-    if (!row->is_ticked || !row->is_answered || row->members != NULL || trial->station == NULL) {
+    if (!row->is_ticked || !row->is_answered || row->members != nullptr ||
+        trial->station == nullptr) {
         /* An example's own line may name a time limit that this station would never promise. */
         const struct node *line = str_starts(row->key, "requests.")
                                       ? yaml_get(yaml_get(trial->wizard->kinds.root, "lines"),
                                                  row->key + strlen("requests."))
-                                      : NULL;
-        return line != NULL ? examples_text(line, html->lang) : row->line;
+                                      : nullptr;
+        return line != nullptr ? examples_text(line, html->lang) : row->line;
     }
     /* A shared form that was fitted to the hours no longer promises what its example says. */
     const char *own =
         str_starts(row->key, "requests.")
             ? shared_find_own(trial->made.content, trial->station, row->key + strlen("requests."))
-            : NULL;
-    if (own != NULL) {
+            : nullptr;
+    if (own != nullptr) {
         const json_t *all =
             json_object_get(copy_object(trial->made.content, "request", own), "urgencies");
         return json_text(json_object_get(json_array_get(all, json_array_size(all) - 1), "promise"),
@@ -125,12 +126,12 @@ static const char *say_promise(const struct trial *trial, struct html *html,
 static bool is_outside_hours(const struct trial *trial, struct html *html,
                              const struct setup_row *row)
 {
-    for (size_t i = 0; trial->station != NULL && i < row->questions.n; i++) {
+    for (size_t i = 0; trial->station != nullptr && i < row->questions.n; i++) {
         const json_t *object = questions_find_object(&row->questions.all[i], trial->made.content);
         if (row->questions.all[i].type == QUESTION_HOURS &&
-            json_object_get(object, "repeat") != NULL) {
+            json_object_get(object, "repeat") != nullptr) {
             const struct bookable times = stated_read_times(object, html->arena);
-            return unkept_find_session(&(struct catalogue){0},
+            return unkept_find_session(&(struct catalogue){},
                                        &(struct station){.week = &trial->wizard->hours.week},
                                        &times, html->now) != 0;
         }
@@ -142,7 +143,7 @@ static const char *say_row_warning(const struct trial *trial, struct html *html,
                                    const struct setup_row *row)
 {
     if (!row->is_ticked) {
-        return NULL;
+        return nullptr;
     }
     if (!row->is_answered) {
         return html_say(html, MSG_SETUP_UNANSWERED);
@@ -150,7 +151,7 @@ static const char *say_row_warning(const struct trial *trial, struct html *html,
     if (is_outside_hours(trial, html, row)) {
         return html_say(html, MSG_HOURS_SHUT_TAG);
     }
-    return NULL;
+    return nullptr;
 }
 
 static void put_row(const struct trial *trial, struct html *html, const struct setup_row *row)
@@ -167,12 +168,12 @@ static void put_row(const struct trial *trial, struct html *html, const struct s
                html_some(html, "<span class=\"tag yellow\">%s</span>", warning),
                promise_words_fit(&station, say_promise(trial, html, row), html->now, html->arena),
                row->name);
-    if (row->digest != NULL) {
+    if (row->digest != nullptr) {
         html_hidden(html, arena_printf(html->arena, SETUP_SHOWN "%s", row->key), row->digest);
     }
     if (row->asks_handling) {
         put_handling(trial, html, row);
-    } else if (row->members != NULL) {
+    } else if (row->members != nullptr) {
         put_members(html, row);
         put_member_questions(html, row);
     } else if (row->questions.n > 0) {
@@ -192,7 +193,7 @@ static void put_search(const struct wizard *wizard, struct html *html, const cha
         "<div class=\"filters\"><span class=\"search\">%s<input type=\"search\" name=\"" SETUP_FIND
         "\" list=\"setup-offers\" maxlength=\"60\" aria-label=\"%s\" placeholder=\"%s\"%a>"
         "</span><datalist id=\"setup-offers\">",
-        markup_icon(html, "search"), label, label, html_flag(unfound != NULL, "autofocus"));
+        markup_icon(html, "search"), label, label, html_flag(unfound != nullptr, "autofocus"));
     for (size_t i = 0; i < wizard->examples.programmes_len; i++) {
         const struct programme *one = &wizard->examples.programmes[i];
         if (setup_rows_can_offer(wizard, one)) {
@@ -204,25 +205,25 @@ static void put_search(const struct wizard *wizard, struct html *html, const cha
     html_write(html, "</datalist>%s<small class=\"end\">%s</small>", markup_button(html, find),
                html_say(html, MSG_SETUP_ALWAYS_THERE));
     html_outcome(html, "warn",
-                 unfound != NULL ? html_say(html, MSG_SETUP_FOUND_NONE, unfound) : NULL);
+                 unfound != nullptr ? html_say(html, MSG_SETUP_FOUND_NONE, unfound) : nullptr);
     html_write(html, "</div>\n");
 }
 
 static const char *say_count(const struct trial *trial, struct html *html)
 {
-    const char *waiting = NULL;
+    const char *waiting = nullptr;
     size_t n = 0;
-    for (const struct setup_row *row = trial->rows.first; row != NULL; row = row->next) {
+    for (const struct setup_row *row = trial->rows.first; row != nullptr; row = row->next) {
         n += row->is_ticked && row->is_answered;
         if (row->is_ticked && !row->is_answered) {
-            waiting = waiting != NULL ? arena_printf(html->arena, "%s / %s", waiting, row->name)
-                                      : row->name;
+            waiting = waiting != nullptr ? arena_printf(html->arena, "%s / %s", waiting, row->name)
+                                         : row->name;
         }
     }
-    if (trial->station == NULL) {
+    if (trial->station == nullptr) {
         return html_say(html, MSG_SETUP_FAILURE_UNFIT);
     }
-    if (waiting != NULL) {
+    if (waiting != nullptr) {
         return html_say(html, MSG_SETUP_COUNT_WAITING, n, waiting);
     }
     return html_say(html, MSG_SETUP_COUNT, n);
@@ -253,9 +254,10 @@ static void put_preview(const struct trial *trial, struct html *html)
         .request = {.station = trial->station,
                     .copy = trial->made.content,
                     .kind = CONTENT_MENU,
-                    .id = trial->station != NULL ? setup_rows_find_home(trial->made.content) : "",
+                    .id =
+                        trial->station != nullptr ? setup_rows_find_home(trial->made.content) : "",
                     .at = html->now - html->now % MINUTE_S},
-        .is_incomplete = trial->station == NULL,
+        .is_incomplete = trial->station == nullptr,
         .form = "setup-programmes",
         .follow = SETUP_FOLLOW};
     preview_card_put(html, &card);
@@ -265,12 +267,12 @@ void step_put_programmes(struct wizard *wizard, struct html *html)
 {
     struct trial trial = {.wizard = wizard, .rows = setup_rows_read(wizard)};
     const char *words = form_take_pasted(wizard->fields, SETUP_FIND, false, html->arena);
-    bool searches = wizard->model == NULL && words[0] != '\0' &&
-                    wizard->turn->request->form == NULL && !trial.rows.is_suggestion;
+    bool searches = wizard->model == nullptr && words[0] != '\0' &&
+                    wizard->turn->request->form == nullptr && !trial.rows.is_suggestion;
     bool is_unfound = searches && setup_rows_search(wizard, &trial.rows, words) == 0;
     make_station(&trial);
-    html_card_begin(html, (struct web_card){0});
-    if (wizard->model != NULL) {
+    html_card_begin(html, (struct web_card){});
+    if (wizard->model != nullptr) {
         /* The form's first button takes the Enter key, which must not start the station. */
         html_write(html,
                    "<p class=\"body\">%s</p><button name=\"move\" value=\"find\" hidden></button>",
@@ -280,12 +282,12 @@ void step_put_programmes(struct wizard *wizard, struct html *html)
                "<ul class=\"rows setup-rows\"><li class=\"heads\"><span class=\"grow\">%s</span>"
                "<span class=\"setup-facts\">%s</span></li>\n",
                html_say(html, MSG_SETUP_COLUMN_PROMISE), html_say(html, MSG_SETUP_COLUMN_FACTS));
-    for (const struct setup_row *row = trial.rows.first; row != NULL; row = row->next) {
+    for (const struct setup_row *row = trial.rows.first; row != nullptr; row = row->next) {
         put_row(&trial, html, row);
     }
     html_write(html, "</ul>");
-    if (wizard->model == NULL) {
-        put_search(wizard, html, is_unfound ? words : NULL);
+    if (wizard->model == nullptr) {
+        put_search(wizard, html, is_unfound ? words : nullptr);
     }
     put_footer(&trial, html);
     html_card_end(html);
@@ -300,8 +302,8 @@ static void remove_other_forms(const struct trial *trial)
     for (size_t i = 0; i < json_array_size(forms); i++) {
         const char *id = json_word(json_array_get(forms, i), "id");
         if (shared_is_declined(content, trial->station, id) ||
-            shared_find_own(content, trial->station, id) != NULL) {
-            (void)copy_set(content, &(struct thing){"request", id, "", ""}, NULL);
+            shared_find_own(content, trial->station, id) != nullptr) {
+            (void)copy_set(content, &(struct thing){"request", id, "", ""}, nullptr);
         }
     }
     json_decref(forms);
@@ -311,11 +313,11 @@ void step_put_promises(struct wizard *wizard, struct html *html)
 {
     struct trial trial = {.wizard = wizard, .rows = setup_rows_read(wizard)};
     make_station(&trial);
-    if (trial.station != NULL) {
+    if (trial.station != nullptr) {
         remove_other_forms(&trial);
         json_array_clear(trial.made.reused);
         promises_put_left_out(html, &trial.made);
-        promises_put(html, NULL, &trial.made);
+        promises_put(html, nullptr, &trial.made);
     } else {
         html_notice(html, "bad", html_say(html, MSG_SETUP_FAILURE_UNFIT));
     }

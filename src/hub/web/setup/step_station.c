@@ -6,14 +6,14 @@
 #include "hub/web/setup/nearby_fields.h"
 #include "hub/web/setup/rows.h"
 
-enum { ROWS_SHOWN = 6 };
+constexpr int ROWS_SHOWN = 6;
 
 static void put_kind(const struct wizard *wizard, struct html *html,
                      const struct station_kind *kind)
 {
     struct wizard sample = *wizard;
     sample.kind = kind;
-    sample.model = NULL;
+    sample.model = nullptr;
     sample.fields = "";
     size_t n = 0, mark = html_mark(html);
     for (const struct setup_row *row = setup_rows_read(&sample).first; row; row = row->next) {
@@ -65,24 +65,26 @@ static void put_fields(struct html *html, const struct setup_answers *answers, b
     bool has_focus = false;
     for (int i = 0; i < SETUP_FIELDS; i++) {
         const char *name = arena_printf(html->arena, "f.%s", setup_keys[i]);
-        const char *problem = checks ? answers->problems[i] : NULL;
+        const char *problem = checks ? answers->problems[i] : nullptr;
         const char *hint = text_word(html->lang, "setup_hint", setup_keys[i]);
-        struct attributes more = html_attributes(
-            html, "%a%a maxlength=\"200\"", html_flag(problem != NULL && !has_focus, "autofocus"),
-            html_attribute(html, "type", i >= SETUP_PHONE ? "tel" : NULL));
+        struct attributes more =
+            html_attributes(html, "%a%a maxlength=\"200\"",
+                            html_flag(problem != nullptr && !has_focus, "autofocus"),
+                            html_attribute(html, "type", i >= SETUP_PHONE ? "tel" : nullptr));
         html_input(html, (struct web_field){html_say_word(html, "setup_field", setup_keys[i]), name,
                                             answers->texts[i], .id = name, .error = problem,
                                             .beside = html_some(html, "<small>%s</small>", hint),
                                             .more = more});
-        has_focus = has_focus || problem != NULL;
+        has_focus = has_focus || problem != nullptr;
     }
 }
 
 void step_put_station(struct wizard *wizard, struct html *html)
 {
-    bool checks = turn_query(wizard->turn, "check") != NULL;
+    bool checks = turn_query(wizard->turn, "check") != nullptr;
     html_outcome(html, "bad",
-                 checks && wizard->kind == NULL ? html_say(html, MSG_SETUP_CHOOSE_KIND) : NULL);
+                 checks && wizard->kind == nullptr ? html_say(html, MSG_SETUP_CHOOSE_KIND)
+                                                   : nullptr);
     html_write(html, "<div class=\"cols\" role=\"radiogroup\" aria-label=\"%s\">",
                html_say(html, MSG_SETUP_STEP_STATION));
     for (size_t i = 0; i < wizard->kinds.n; i++) {

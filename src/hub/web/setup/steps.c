@@ -9,7 +9,7 @@
 #include "hub/web/setup/nearby_fields.h"
 #include "service/updates/shipped.h"
 
-enum { UNAVAILABLE = 503 };
+constexpr int UNAVAILABLE = 503;
 
 const char *step_word(int step)
 {
@@ -67,7 +67,7 @@ static void read_kind(struct wizard *wizard, const char *id)
         wizard->model =
             catalogue_find_station(store_catalogue(turn->store), id + strlen(SETUP_LIKE));
     }
-    if (wizard->model != NULL) {
+    if (wizard->model != nullptr) {
         struct station_kind *kind = arena_alloc(turn->arena, sizeof *kind);
         *kind = (struct station_kind){.id = id, .week = wizard->kinds.all[0].week};
         wizard->kind = kind;
@@ -86,7 +86,7 @@ static bool read_station(struct wizard *wizard)
     wizard->nearby = nearby_fields_read(draft.fields, turn->arena);
     bool are_places_sound = nearby_check(&wizard->nearby, turn->lang, turn->arena);
     return setup_check(turn->store, &wizard->answers, turn->lang, turn->arena) &&
-           are_places_sound && wizard->kind != NULL;
+           are_places_sound && wizard->kind != nullptr;
 }
 
 /* The kind's hours are only a suggestion, so the step is not done until its form has been sent. */

@@ -7,17 +7,18 @@
 void phone_put_call(struct html *html, const char *number, const char *label, bool is_icon)
 {
     char dialled[PHONE_SIZE];
-    number = number != NULL ? number : "";
+    number = number != nullptr ? number : "";
     /* An emergency number or an extension is too short to count as whole, but can be dialled. */
     bool is_short = number[0] != '\0' && number[strspn(number, "0123456789-")] == '\0';
     if (!phone_dial(number, dialled) && !is_short) {
         return;
     }
     const char *href = arena_printf(html->arena, "tel:%s", dialled[0] != '\0' ? dialled : number);
-    struct markup words = html_format(
-        html, "<span%a>%s</span>", html_attribute(html, "class", is_icon ? "unseen" : NULL), label);
+    struct markup words =
+        html_format(html, "<span%a>%s</span>",
+                    html_attribute(html, "class", is_icon ? "unseen" : nullptr), label);
     html_button(html, (struct web_button){.icon = "phone",
-                                          .classes = is_icon ? "little" : NULL,
+                                          .classes = is_icon ? "little" : nullptr,
                                           .href = href,
                                           .after = words});
 }

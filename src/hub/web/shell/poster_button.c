@@ -6,7 +6,7 @@
 struct markup poster_markup_button(struct html *html, const char *station, const char *event,
                                    const char *classes)
 {
-    if (catalogue_find_series(store_catalogue(html->store), event) == NULL) {
+    if (catalogue_find_series(store_catalogue(html->store), event) == nullptr) {
         return MARKUP("");
     }
     return markup_button(

@@ -38,7 +38,7 @@ static struct markup markup_seats(struct html *html, const struct listed_session
     int32_t capacity = series->bookable.capacity;
     if (capacity == 0 || session->plan.is_withdrawn) {
         return html_some(html, "<small>%s</small>",
-                         capacity == 0 ? html_say(html, MSG_SESSION_FREE_ENTRY) : NULL);
+                         capacity == 0 ? html_say(html, MSG_SESSION_FREE_ENTRY) : nullptr);
     }
     int32_t share = session->booked < capacity ? 100 * session->booked / capacity : 100;
     return html_format(html,
@@ -106,11 +106,11 @@ static void put_action(struct timetable *page, const struct listed_session *sess
 {
     bool is_open = page->sheet == sheet && str_equal(page->opened, session->id);
     struct html *html = &page->html;
-    html_button(html, (struct web_button){
-                          .label = html_say(html, label),
-                          .classes = is_open ? "little" : "little plain",
-                          .href = link_to_sheet(page, sheet, session->id),
-                          .more = html_attribute(html, "aria-current", is_open ? "true" : NULL)});
+    html_button(html, (struct web_button){.label = html_say(html, label),
+                                          .classes = is_open ? "little" : "little plain",
+                                          .href = link_to_sheet(page, sheet, session->id),
+                                          .more = html_attribute(html, "aria-current",
+                                                                 is_open ? "true" : nullptr)});
 }
 
 static bool may_call_off(const struct timetable *page, const struct listed_session *session)
@@ -126,7 +126,7 @@ static void put_actions(struct timetable *page, const struct listed_session *ses
     const struct notice *notice = catalogue_find_session_notice(page->catalogue, session->id);
     html_write(html, "<td class=\"actions\"><div>");
     if (plan->is_withdrawn) {
-        if (notice != NULL && notice->is_sudden && may_call_off(page, session)) {
+        if (notice != nullptr && notice->is_sudden && may_call_off(page, session)) {
             timetable_put_call_on(html, session->id);
         } else if (timetable_may_move(page->turn, session)) {
             put_action(page, session, SHEET_MOVE, MSG_SESSIONS_MOVE);
@@ -158,8 +158,8 @@ static void put_sheet(struct timetable *page, const struct listed_session *sessi
     struct html *html = &page->html;
     bool is_held = !session->plan.is_withdrawn;
     html_write(html, "<tr class=\"opened\"><td colspan=\"7\">");
-    page_outcome(html, page->turn->session, NULL);
-    if (page->sent != NULL && (page->sheet == SHEET_OFF || page->sheet == SHEET_TELL)) {
+    page_outcome(html, page->turn->session, nullptr);
+    if (page->sent != nullptr && (page->sheet == SHEET_OFF || page->sheet == SHEET_TELL)) {
         html_outcome(html, "bad", page->sent->error);
     }
     if (page->sheet == SHEET_OFF && is_held && may_call_off(page, session)) {
@@ -184,7 +184,7 @@ static void put_row(struct timetable *page, const struct listed_session *session
                "<th scope=\"row\"><a class=\"open\" href=\"" COUNTER_ROOT
                "/participants/%s\">%s</a></th>",
                is_first ? "first" : "further", plan->is_withdrawn ? " off" : "",
-               is_open ? " chosen" : "", html_attribute(html, "id", is_open ? "here" : NULL),
+               is_open ? " chosen" : "", html_attribute(html, "id", is_open ? "here" : nullptr),
                text_day_near(html->arena, html->lang, plan->starts_at, html->now),
                text_span(html->arena, plan->starts_at, find_end(session)), session->id,
                plan->series->name);
@@ -229,7 +229,7 @@ static size_t count_untold_without_session(const struct timetable *page)
         const struct concerned_row *row = &page->changed[i];
         const struct series *series = timetable_find_programme(page->catalogue, row->programme);
         struct session_plan plan;
-        if (!row->is_told && row->person != last && series != NULL &&
+        if (!row->is_told && row->person != last && series != nullptr &&
             participants_may_read(&page->turn->member, series) &&
             !catalogue_find_session(page->catalogue, row->session, &plan)) {
             last = row->person;
@@ -250,20 +250,21 @@ static struct view read_view(struct timetable *page, instant now)
 {
     struct turn *turn = page->turn;
     const char *from = turn_query(turn, "from"), *of = turn_query(turn, "of");
-    struct view view = {now, of != NULL ? timetable_find_programme(page->catalogue, of) : NULL,
-                        turn_query(turn, "untold") != NULL, NULL};
+    struct view view = {now,
+                        of != nullptr ? timetable_find_programme(page->catalogue, of) : nullptr,
+                        turn_query(turn, "untold") != nullptr, nullptr};
     day_number day = day_of_instant(now);
-    bool has_from = from != NULL && from[0] != '\0';
+    bool has_from = from != nullptr && from[0] != '\0';
     if (has_from) {
         view.problem =
             moment_read_day(from, moment_look_around(day), turn->lang, turn->arena, &day);
-        has_from = view.problem == NULL;
+        has_from = view.problem == nullptr;
         from = moment_write_day(day, turn->arena);
     }
     view.from = instant_of_day(has_from ? day : day_of_instant(now), 0);
     const char *filters =
         arena_printf(turn->arena, "%s%s%s%s%s%s%s", has_from ? "&from=" : "", has_from ? from : "",
-                     view.of != NULL ? "&of=" : "", view.of != NULL ? view.of->id : "",
+                     view.of != nullptr ? "&of=" : "", view.of != nullptr ? view.of->id : "",
                      view.is_untold ? "&untold=1" : "", turn->query[0] != '\0' ? "&" : "",
                      turn->query + (turn->query[0] != '\0'));
     page->filters = filters[0] != '\0' ? arena_printf(turn->arena, "?%s", filters + 1) : "";
@@ -277,11 +278,11 @@ static struct session_list list_coming(const struct timetable *page, const struc
     struct arena *arena = page->turn->arena;
     struct listed_session opened;
     struct session_list list = participants_list_sessions(
-        desk, page->station, view->from, view->of != NULL ? view->of->id : NULL, arena);
+        desk, page->station, view->from, view->of != nullptr ? view->of->id : nullptr, arena);
     if (!has_session(&list, page->opened) &&
         participants_find_session(desk, page->opened, arena, &opened)) {
         *view = (struct view){.from = instant_of_day(day_of_instant(opened.plan.starts_at), 0)};
-        list = participants_list_sessions(desk, page->station, view->from, NULL, arena);
+        list = participants_list_sessions(desk, page->station, view->from, nullptr, arena);
     }
     return list;
 }
@@ -297,7 +298,7 @@ static void begin_tabs(struct timetable *page, bool is_yesterday)
                "<div class=\"views\"><nav class=\"tabs\" aria-label=\"%s\">"
                "<a href=\"" COUNTER_ROOT "/sessions?from=%s&amp;station=%s\"%a>%s</a>",
                html_say(html, MSG_SESSIONS_STATE), day, page->station,
-               html_attribute(html, "aria-current", is_yesterday ? "true" : NULL),
+               html_attribute(html, "aria-current", is_yesterday ? "true" : nullptr),
                html_say(html, MSG_PAST_SESSIONS_YESTERDAY));
 }
 
@@ -315,23 +316,23 @@ static void put_bar(struct timetable *page, const struct view *view, size_t unto
     html_write(html,
                "<a href=\"" COUNTER_ROOT "/sessions%s\"%a>%s</a>"
                "<a id=\"untold\" data-live href=\"" COUNTER_ROOT "%s\"%a>%s%s</a></nav>",
-               ENCODED(query), html_attribute(html, "aria-current", is_today ? "true" : NULL),
+               ENCODED(query), html_attribute(html, "aria-current", is_today ? "true" : nullptr),
                html_say(html, MSG_SESSIONS_COMING),
                ENCODED(counter_add_query(
                    html->arena, arena_printf(html->arena, "/sessions%s", query), "untold=1")),
-               html_attribute(html, "aria-current", view->is_untold ? "true" : NULL),
+               html_attribute(html, "aria-current", view->is_untold ? "true" : nullptr),
                html_say(html, MSG_SESSIONS_UNTOLD_TAB),
                html_some(html, "<span class=\"tag yellow\">%s</span>",
-                         untold > 0 ? text_number(html->arena, (int64_t)untold) : NULL));
+                         untold > 0 ? text_number(html->arena, (int64_t)untold) : nullptr));
     html_write(html,
                "<form class=\"filters\" action=\"" COUNTER_ROOT "/sessions\"><label>%s "
                "<input name=\"from\" value=\"%s\"%a></label>"
                "<select name=\"of\" aria-label=\"%s\">",
                html_say(html, MSG_SESSIONS_FROM), from, html_moment(html, MOMENT_DAY),
                html_say(html, MSG_SESSIONS_ACTIVITY));
-    html_option(html, "", html_say(html, MSG_SESSIONS_ALL_ACTIVITIES), view->of == NULL);
-    const struct series *series = NULL;
-    for (size_t i = 0; (series = timetable_programme_at(page->catalogue, i)) != NULL; i++) {
+    html_option(html, "", html_say(html, MSG_SESSIONS_ALL_ACTIVITIES), view->of == nullptr);
+    const struct series *series = nullptr;
+    for (size_t i = 0; (series = timetable_programme_at(page->catalogue, i)) != nullptr; i++) {
         if (!series->is_room && catalogue_is_for(series->station, page->station) &&
             participants_may_read(&page->turn->member, series)) {
             const char *name = text_in(series->name, html->lang);
@@ -370,7 +371,7 @@ static void put_table(struct timetable *page, const struct session_list *list, e
     if (list->n == 0) {
         html_write(html, "%s</div>",
                    html_some(html, "<p class=\"empty\">%s</p>",
-                             unlisted == 0 ? html_say(html, none) : NULL));
+                             unlisted == 0 ? html_say(html, none) : nullptr));
         return;
     }
     /* Most events have no status, and the tags of the others explain themselves. */
@@ -398,7 +399,7 @@ static void put_later(struct timetable *page, const struct view *view, day_numbe
     date_write(next, from);
     const char *link = counter_add_query(
         html->arena, arena_printf(html->arena, "/sessions%s", page->turn->query),
-        arena_printf(html->arena, "from=%s&of=%s", from, view->of != NULL ? view->of->id : ""));
+        arena_printf(html->arena, "from=%s&of=%s", from, view->of != nullptr ? view->of->id : ""));
     html_write(html, "<footer>%s</footer>",
                residents_markup_link(html, "btn little", link, html_say(html, MSG_SESSIONS_LATER)));
 }
@@ -407,16 +408,17 @@ static void put_later(struct timetable *page, const struct view *view, day_numbe
 static void put_withheld(struct timetable *page)
 {
     struct html *html = &page->html;
-    const struct series *series = NULL;
-    const char *names[2] = {NULL, NULL};
-    for (size_t i = 0; (series = timetable_programme_at(page->catalogue, i)) != NULL; i++) {
+    const struct series *series = nullptr;
+    const char *names[2] = {nullptr, nullptr};
+    for (size_t i = 0; (series = timetable_programme_at(page->catalogue, i)) != nullptr; i++) {
         if (series->is_confidential && catalogue_is_for(series->station, page->station) &&
             !participants_may_read(&page->turn->member, series)) {
             names[1] = text_in(series->name, html->lang);
-            names[0] = names[0] != NULL ? text_join(html->arena, html->lang, names, 2) : names[1];
+            names[0] =
+                names[0] != nullptr ? text_join(html->arena, html->lang, names, 2) : names[1];
         }
     }
-    if (names[0] != NULL) {
+    if (names[0] != nullptr) {
         html_write(html, "<p class=\"small\">%s</p>\n",
                    html_say(html, MSG_SESSIONS_WITHHELD, names[0]));
     }
@@ -432,7 +434,7 @@ static void put_list(struct timetable *page, const struct desk *desk)
     struct session_list list = view.is_untold ? untold : list_coming(page, desk, &view);
     if (!has_session(&list, page->opened)) {
         page->opened = "";
-        page_outcome(html, page->turn->session, NULL);
+        page_outcome(html, page->turn->session, nullptr);
     }
     html_card_begin(html, (struct web_card){.classes = "sessions"});
     size_t unlisted = count_untold_without_session(page);
@@ -494,8 +496,8 @@ enum counter_next timetable_show(struct turn *turn)
     }
     for (int sheet = SHEET_MOVE; sheet < SHEETS; sheet++) {
         if (str_equal(word, sheet_words[sheet])) {
-            return timetable_answer(turn, (enum timetable_sheet)sheet, id, NULL);
+            return timetable_answer(turn, (enum timetable_sheet)sheet, id, nullptr);
         }
     }
-    return timetable_answer(turn, SHEET_NONE, "", NULL);
+    return timetable_answer(turn, SHEET_NONE, "", nullptr);
 }

@@ -6,7 +6,7 @@
 #include "hub/html/moment_field.h"
 #include "hub/web/timetable/parts.h"
 
-enum { DAYS_OFFERED = 7, DAYS_BEFORE = 2, STEP_S = 15 * MINUTE_S };
+constexpr int DAYS_OFFERED = 7, DAYS_BEFORE = 2, STEP_S = 15 * MINUTE_S;
 
 bool timetable_may_move(const struct turn *turn, const struct listed_session *session)
 {
@@ -45,7 +45,7 @@ static void put_days(struct html *html, const struct session_plan *plan,
     date_write(chosen, value);
     bool is_offered = chosen >= first && chosen < first + DAYS_OFFERED;
     const char *other_day = value;
-    if (form->unread_day != NULL) {
+    if (form->unread_day != nullptr) {
         other_day = form->unread_day;
     } else if (is_offered) {
         other_day = "";
@@ -106,7 +106,7 @@ static void put_problem(struct html *html, const struct move_form *form)
 {
     html_outcome(html, "bad", form->error);
     html_outcome(html, "warn", form->clash);
-    if (form->clash != NULL) {
+    if (form->clash != nullptr) {
         /* The focus scrolls the warning into view, however far down the list its session is. */
         html_write(html, "<div class=\"line\">");
         html_button(html, (struct web_button){html_say(html, MSG_SESSIONS_ANYWAY), "check",
@@ -131,7 +131,7 @@ void timetable_put_move(struct timetable *page, const struct listed_session *ses
                               .place = plan->is_elsewhere ? PLACE_NOW : PLACE_USUAL,
                               .own_place = draft_field(&draft, "text", html->arena),
                               .why = draft_field(&draft, "note", html->arena)};
-    const struct move_form *form = page->sent != NULL ? page->sent : &fresh;
+    const struct move_form *form = page->sent != nullptr ? page->sent : &fresh;
     html_form(html, "/sessions", "card");
     draft_put_permit(html, &draft);
     html_hidden(html, "session", session->id);
@@ -155,7 +155,7 @@ void timetable_put_move(struct timetable *page, const struct listed_session *ses
     timetable_put_reach(page, session, is_move ? "session_moved" : "session_relocated");
     struct web_button save = {
         html_say(html, is_move ? MSG_SESSIONS_MOVE_DO : MSG_SESSIONS_RELOCATE_DO), "check",
-        .classes = form->clash == NULL ? "primary" : NULL};
+        .classes = form->clash == nullptr ? "primary" : nullptr};
     html_write(html, "</div><footer>%s%s</footer></form>", markup_button(html, save),
                timetable_markup_close(page, MSG_SESSIONS_LEAVE));
 }

@@ -56,7 +56,7 @@ void timetable_put_reach(struct timetable *page, const struct listed_session *se
     bool can_text =
         !session->plan.series->is_confidential &&
         notification_can_send(html->store, page->station, MESSAGING_TEXT, template_name);
-    bool is_read = participants_read(&desk, session->id, NULL, html->arena, &list) == OK;
+    bool is_read = participants_read(&desk, session->id, nullptr, html->arena, &list) == OK;
     int32_t texts = 0, calls = 0, others = 0;
     for (size_t i = 0; is_read && i < list.n; i++) {
         const struct participant *one = &list.all[i];
@@ -110,9 +110,9 @@ static const char *find_clash_on(struct turn *turn, const char *session)
     const struct catalogue *catalogue = store_catalogue(turn->store);
     struct session_plan plan;
     bool is_off = catalogue_find_session(catalogue, session, &plan) && plan.is_withdrawn;
-    const struct series *room = is_off ? catalogue_find_room(catalogue, plan.room) : NULL;
-    if (room == NULL) {
-        return NULL;
+    const struct series *room = is_off ? catalogue_find_room(catalogue, plan.room) : nullptr;
+    if (room == nullptr) {
+        return nullptr;
     }
     int32_t displaced = session_off_count_displaced(turn->store, &plan);
     if (displaced > 0) {
@@ -121,9 +121,10 @@ static const char *find_clash_on(struct turn *turn, const char *session)
     }
     const struct series *user =
         catalogue_room_user(catalogue, room->id, plan.starts_at, plan.ends_at);
-    return user != NULL ? text_fmt(turn->arena, turn->lang, MSG_SESSIONS_ROOM_USED,
-                                   text_in(room->name, turn->lang), text_in(user->name, turn->lang))
-                        : NULL;
+    return user != nullptr
+               ? text_fmt(turn->arena, turn->lang, MSG_SESSIONS_ROOM_USED,
+                          text_in(room->name, turn->lang), text_in(user->name, turn->lang))
+               : nullptr;
 }
 
 /* The answer carries the warning that it was given for. */
@@ -140,7 +141,7 @@ static bool has_changed_since(struct turn *turn, struct listed_session *session)
 
 enum counter_next timetable_take_session(struct turn *turn)
 {
-    struct listed_session changed = {0};
+    struct listed_session changed = {};
     if (has_changed_since(turn, &changed)) {
         return timetable_refuse(turn, SHEET_OFF, &changed, MSG_SESSIONS_STALE_HELD);
     }
@@ -150,9 +151,9 @@ enum counter_next timetable_take_session(struct turn *turn)
                  form_take(form, "move", move, sizeof move) &&
                  str_equal(move, op_kind_word(OP_SESSION_ON)) &&
                  session_off_may(turn->store, &turn->member, session);
-    const char *clash = is_on ? find_clash_on(turn, session) : NULL;
-    return clash == NULL || (form_take(form, "anyway", answered, sizeof answered) &&
-                             str_equal(answered, clash))
+    const char *clash = is_on ? find_clash_on(turn, session) : nullptr;
+    return clash == nullptr || (form_take(form, "anyway", answered, sizeof answered) &&
+                                str_equal(answered, clash))
                ? counter_take_session(turn)
                : turn_go(turn, arena_printf(turn->arena, "/sessions/on/%s#here", session));
 }
@@ -161,7 +162,7 @@ bool timetable_put_question_on(struct timetable *page, const struct listed_sessi
 {
     struct html *html = &page->html;
     const char *clash = find_clash_on(page->turn, session->id);
-    if (clash == NULL) {
+    if (clash == nullptr) {
         return false;
     }
     begin_form(html, session->id, "session_on", "card");
@@ -225,8 +226,8 @@ static void put_results(struct html *html, const struct concerned_row *row, cons
     if (row->answer_hours != 0) { /* An offer of a place has more answers. */
         residents_put_button(html, "little", "/tell", html_say(html, MSG_STAFF_TELL));
     } else {
-        page_put_told(html, row->ticket, "told", NULL, row->session, to);
-        page_put_told(html, row->ticket, "unreached", NULL, row->session, to);
+        page_put_told(html, row->ticket, "told", nullptr, row->session, to);
+        page_put_told(html, row->ticket, "unreached", nullptr, row->session, to);
         if (row->truth.off == TERMS_ON && row->truth.starts_at > html->now) {
             residents_put_button(html, "plain little",
                                  arena_printf(html->arena, "/slip/%s", row->ticket),
@@ -241,7 +242,7 @@ static struct markup format_news(struct timetable *page, const struct concerned_
     struct html *html = &page->html;
     return html_format(
         html, "%s%s", untold_say(residents_make_desk(page->turn), row, html->lang, html->arena),
-        html_some(html, " · %s", row->is_over ? html_say(html, MSG_SESSIONS_TOO_LATE) : NULL));
+        html_some(html, " · %s", row->is_over ? html_say(html, MSG_SESSIONS_TOO_LATE) : nullptr));
 }
 
 static void put_call(struct timetable *page, const struct participants *list,
@@ -257,7 +258,7 @@ static void put_call(struct timetable *page, const struct participants *list,
             ? arena_printf(html->arena, "%s %s",
                            text_moment(html->arena, html->lang, row->tried_at, html->now),
                            html_say_word(html, "staff_told", row->result))
-            : NULL;
+            : nullptr;
     html_write(html,
                "<li><span class=\"grow\"><a href=\"" COUNTER_ROOT "/slip/%s\"><b>%s</b></a> %s%s%s"
                "<small>%s%s</small>",
@@ -267,7 +268,7 @@ static void put_call(struct timetable *page, const struct participants *list,
                                     : html_format(html, "%s", html_say(html, MSG_STAFF_NO_PHONE)),
                html_some(html, " <b>%s</b>", text_word(html->lang, "notify_staff", one.notify)),
                html_some(html, " <span class=\"tag yellow\">%s</span>",
-                         row->is_given_up ? html_say(html, MSG_UNTOLD_GIVEN_UP) : NULL),
+                         row->is_given_up ? html_say(html, MSG_UNTOLD_GIVEN_UP) : nullptr),
                format_news(page, row), html_some(html, " · %s", tried));
     const char *to = "";
     bool has_request = false; /* Its words are only on the list of people to tell. */
@@ -297,7 +298,7 @@ static bool needs_call(const struct concerned_row *row, const char *session)
 /* A long list is cut. People who were tried in vain then give way to those whom nobody has rung. */
 static void put_untold(struct timetable *page, const char *session)
 {
-    enum { CALLS_MAX = 50 };
+    constexpr int CALLS_MAX = 50;
     struct html *html = &page->html;
     struct participants list;
     const char *tickets[CALLS_MAX + 1];
@@ -313,7 +314,7 @@ static void put_untold(struct timetable *page, const char *session)
             tickets[n++] = row->ticket;
         }
     }
-    tickets[n] = NULL;
+    tickets[n] = nullptr;
     if (participants_read(residents_make_desk(page->turn), session, tickets, html->arena, &list) !=
         OK) {
         return;
@@ -324,7 +325,7 @@ static void put_untold(struct timetable *page, const char *session)
     }
     html_write(html, "</ul>%s",
                html_some(html, "<p class=\"body small\">%s</p>",
-                         all > n ? html_say(html, MSG_STAFF_TELL_MORE, all - n) : NULL));
+                         all > n ? html_say(html, MSG_STAFF_TELL_MORE, all - n) : nullptr));
 }
 
 static const char *say_calls_title(const struct html *html, struct told_count count)
@@ -407,7 +408,7 @@ enum counter_next timetable_show_notice(struct turn *turn, const struct listed_s
                html_some(&html, "<p>%s</p>",
                          has_place
                              ? html_say(&html, MSG_SESSIONS_NOW_IN, text_in(plan->where, html.lang))
-                             : NULL),
+                             : nullptr),
                html_some(&html, "<p>%s</p>",
                          text_in(catalogue_session_why(store_catalogue(turn->store), session->id),
                                  html.lang)));

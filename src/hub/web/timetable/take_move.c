@@ -24,7 +24,7 @@
 #include "hub/web/timetable/parts.h"
 #include "hub/web/timetable/timetable.h"
 
-enum { FIELD_SIZE = 1024, AHEAD_DAYS = 366 };
+constexpr int FIELD_SIZE = 1024, AHEAD_DAYS = 366;
 
 struct move {
     struct turn *turn;
@@ -39,7 +39,7 @@ struct move {
 static const char *take(const struct turn *turn, const char *name)
 {
     char *text = form_take_pasted(turn->request->form, name, false, turn->arena);
-    if (text == NULL) {
+    if (text == nullptr) {
         return "";
     }
     utf8_tidy_typed(text);
@@ -63,7 +63,7 @@ static void read_form(struct move *move)
     if (day[0] != '\0') {
         move->form.error = moment_read_day(day, moment_look_ahead(day_of_instant(move->now)),
                                            turn->lang, turn->arena, &move->form.day);
-        move->form.unread_day = move->form.error != NULL ? day : NULL;
+        move->form.unread_day = move->form.error != nullptr ? day : nullptr;
     }
 }
 
@@ -81,7 +81,7 @@ static void make_plan(struct move *move)
         plan->where = (struct text){form->own_place, ""};
         plan->room = "";
         plan->is_elsewhere = true;
-    } else if (room != NULL && catalogue_is_for(room->station, move->station)) {
+    } else if (room != nullptr && catalogue_is_for(room->station, move->station)) {
         plan->where = room->name;
         plan->room = room->id;
         plan->is_elsewhere = true;
@@ -100,8 +100,8 @@ static const struct notice *find_call_off(const struct move *move)
     const struct station *station =
         catalogue_find_station(move->catalogue, move->wanted.series->station);
     struct session_plan plan = move->wanted;
-    plan.change = NULL;
-    return station != NULL ? station_find_call_off(station, &plan) : NULL;
+    plan.change = nullptr;
+    return station != nullptr ? station_find_call_off(station, &plan) : nullptr;
 }
 
 static bool is_same(const struct move *move)
@@ -139,7 +139,7 @@ static const char *find_error(const struct move *move)
         return text_get(lang, MSG_SESSIONS_NO_USUAL_PLACE);
     }
     if (starts_at == move->session.plan.starts_at) {
-        return NULL;
+        return nullptr;
     }
     if (starts_at <= move->now) {
         return text_get(lang, MSG_SESSIONS_PAST);
@@ -147,7 +147,7 @@ static const char *find_error(const struct move *move)
     if (form->day > day_of_instant(move->now) + AHEAD_DAYS) {
         return text_get(lang, MSG_SESSIONS_BAD_DAY);
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Another activity that needs the room then. The session's own present hours are left out. */
@@ -168,16 +168,16 @@ static const char *find_room_clash(const struct move *move)
     enum lang lang = move->turn->lang;
     const struct session_plan *plan = &move->wanted;
     const struct series *room = catalogue_find_room(move->catalogue, plan->room);
-    if (room == NULL) {
-        return NULL;
+    if (room == nullptr) {
+        return nullptr;
     }
     if (session_off_count_displaced(move->turn->store, plan) > 0) {
         return text_fmt(arena, lang, MSG_SESSIONS_ROOM_BOOKED, text_in(room->name, lang));
     }
     const struct series *user = find_user(move);
-    return user != NULL ? text_fmt(arena, lang, MSG_SESSIONS_ROOM_USED, text_in(room->name, lang),
-                                   text_in(user->name, lang))
-                        : NULL;
+    return user != nullptr ? text_fmt(arena, lang, MSG_SESSIONS_ROOM_USED,
+                                      text_in(room->name, lang), text_in(user->name, lang))
+                           : nullptr;
 }
 
 /* One press overrules all warnings, so they are shown together. */
@@ -193,18 +193,19 @@ static const char *find_clash(const struct move *move)
     enum lang lang = move->turn->lang;
     const struct station *station = catalogue_find_station(move->catalogue, move->station);
     const struct notice *closure =
-        station != NULL ? station_find_closure(station, plan->starts_at, plan->ends_at) : NULL;
-    const char *more[] = { const char *shut = NULL;
-    if (closure != NULL) {
+        station != nullptr ? station_find_closure(station, plan->starts_at, plan->ends_at)
+                           : nullptr;
+    const char *more[] = { const char *shut = nullptr;
+    if (closure != nullptr) {
         shut = text_fmt(arena, lang, MSG_CLOSURE_MOVE_INTO, text_in(closure->title, lang));
     } else if (unkept_is_shut(move->catalogue, move->station, plan->starts_at, plan->ends_at)) {
         shut = text_get(lang, MSG_SESSIONS_SHUT);
     }
-    is_twice ? text_get(lang, MSG_SESSIONS_TWICE) : NULL, shut
+    is_twice ? text_get(lang, MSG_SESSIONS_TWICE) : nullptr, shut
 };
 for (size_t i = 0; i < sizeof more / sizeof more[0]; i++) {
-    if (more[i] != NULL) {
-        clash = clash != NULL ? arena_printf(arena, "%s %s", clash, more[i]) : more[i];
+    if (more[i] != nullptr) {
+        clash = clash != nullptr ? arena_printf(arena, "%s %s", clash, more[i]) : more[i];
     }
 }
 return clash;
@@ -238,7 +239,7 @@ static bool relocates_event(const struct move *move)
            session_id_parse(move->session.id, &ref) &&
            instant_of_day(ref.day, series->bookable.starts_s) > move->now &&
            move->session.plan.starts_at > move->now &&
-           catalogue_find_series(move->catalogue, series->id) != NULL;
+           catalogue_find_series(move->catalogue, series->id) != nullptr;
 }
 
 /* Returns the edits that give the event, and a service that repeats it, the wanted place. */
@@ -247,7 +248,7 @@ static json_t *make_event_edits(const struct move *move, const json_t *copy)
     const struct session_plan *plan = &move->wanted;
     json_auto_t *after = json_copy((json_t *)copy);
     json_auto_t *where = json_make_text(plan->where.zh, plan->where.en);
-    json_auto_t *room = plan->room[0] != '\0' ? json_string(plan->room) : NULL;
+    json_auto_t *room = plan->room[0] != '\0' ? json_string(plan->room) : nullptr;
     (void)copy_set(after, &(struct thing){"series", plan->series->id, "", "where"}, where);
     (void)copy_set(after, &(struct thing){"series", plan->series->id, "", "room"}, room);
     follow_changes(copy, after, FOLLOW_OUTSIDE_FORMS, move->turn->arena);
@@ -264,15 +265,15 @@ static json_t *make_change(const struct move *move, const char *id)
     bool is_on_time = session_id_parse(move->session.id, &ref) &&
                       instant_of_day(ref.day, usual_times->starts_s) == plan->starts_at &&
                       instant_of_day(ref.day, usual_times->ends_s) == plan->ends_at;
-    struct closure_ids during = {0};
-    if (find_call_off(move) != NULL) {
+    struct closure_ids during = {};
+    if (find_call_off(move) != nullptr) {
         during = during_list(catalogue_find_station(move->catalogue, move->station),
                              plan->starts_at, plan->ends_at, arena);
     }
     bool has_place = plan->is_elsewhere && !relocates_event(move);
     bool has_reason = plan->is_elsewhere && move->form.why[0] != '\0';
     if (is_on_time && !has_place && !has_reason && during.n == 0) {
-        return NULL;
+        return nullptr;
     }
     enum msg usual = MSG_CLOSURE_WHY_HELD;
     if (!is_on_time) {
@@ -281,16 +282,17 @@ static json_t *make_change(const struct move *move, const char *id)
         usual = MSG_SESSIONS_WHY_PLACE;
     }
     bool is_overnight = day_of_instant(plan->ends_at) > move->form.day;
-    return json_pack(
-        "{s:s, s:s, s:s, s:o, s:s, s:s, s:o*, s:o, s:o*, s:s*, s:o*}", "id", id, "station",
-        move->station, "session", move->session.id, "date", json_make_day(move->form.day), "starts",
-        write_clock(arena, plan->starts_at), "ends", write_clock(arena, plan->ends_at), "overnight",
-        is_overnight ? json_true() : NULL, "why",
-        move->form.why[0] != '\0'
-            ? json_make_text(move->form.why, "")
-            : json_make_text(text_get(LANG_ZH, usual), text_get(LANG_EN, usual)),
-        "where", has_place ? json_make_text(plan->where.zh, plan->where.en) : NULL, "room",
-        has_place && plan->room[0] != '\0' ? plan->room : NULL, "during", during_make_json(during));
+    return json_pack("{s:s, s:s, s:s, s:o, s:s, s:s, s:o*, s:o, s:o*, s:s*, s:o*}", "id", id,
+                     "station", move->station, "session", move->session.id, "date",
+                     json_make_day(move->form.day), "starts", write_clock(arena, plan->starts_at),
+                     "ends", write_clock(arena, plan->ends_at), "overnight",
+                     is_overnight ? json_true() : nullptr, "why",
+                     move->form.why[0] != '\0'
+                         ? json_make_text(move->form.why, "")
+                         : json_make_text(text_get(LANG_ZH, usual), text_get(LANG_EN, usual)),
+                     "where", has_place ? json_make_text(plan->where.zh, plan->where.en) : nullptr,
+                     "room", has_place && plan->room[0] != '\0' ? plan->room : nullptr, "during",
+                     during_make_json(during));
 }
 
 /* An earlier change is replaced as a whole, because kiosks cannot edit a change's place. If two
@@ -298,7 +300,7 @@ static json_t *make_change(const struct move *move, const char *id)
 static json_t *make_edits(const struct move *move)
 {
     struct turn *turn = move->turn;
-    struct content_row *rows = NULL;
+    struct content_row *rows = nullptr;
     char id[CONTENT_NAME_MAX + 1];
     size_t n = store_content(turn->store, move->station, turn->arena, &rows);
     json_t *copy = copy_of_rows(rows, n), *changes = copy_list(copy, "change");
@@ -308,7 +310,7 @@ static json_t *make_edits(const struct move *move)
         const json_t *old = json_array_get(changes, i);
         if (str_equal(json_word(old, "session"), move->session.id)) {
             old_id = json_word(old, "id");
-            edit_append(edits, &(struct edit){{"change", old_id, "", ""}, old, NULL});
+            edit_append(edits, &(struct edit){{"change", old_id, "", ""}, old, nullptr});
         }
     }
     edit_make_id("change", move->session.id,
@@ -316,8 +318,8 @@ static json_t *make_edits(const struct move *move)
                               timetable_make_version(turn->arena, &move->wanted)),
                  id);
     json_auto_t *change = make_change(move, id);
-    if (change != NULL) {
-        edit_append(edits, &(struct edit){{"change", id, "", ""}, NULL, change});
+    if (change != nullptr) {
+        edit_append(edits, &(struct edit){{"change", id, "", ""}, nullptr, change});
     }
     json_decref(changes);
     json_decref(copy);
@@ -358,10 +360,10 @@ enum counter_next timetable_take_move(struct turn *turn)
     if (is_stale(&move) && is_same(&move)) { /* The form was sent twice. */
         return turn_go(turn, arena_printf(turn->arena, "/sessions/tell/%s#here", move.session.id));
     }
-    move.form.error = move.form.error != NULL ? move.form.error : find_error(&move);
-    move.form.clash = move.form.error == NULL ? find_clash(&move) : NULL;
-    if (move.form.error != NULL ||
-        (move.form.clash != NULL && !is_overruled(&move, move.form.clash))) {
+    move.form.error = move.form.error != nullptr ? move.form.error : find_error(&move);
+    move.form.clash = move.form.error == nullptr ? find_clash(&move) : nullptr;
+    if (move.form.error != nullptr ||
+        (move.form.clash != nullptr && !is_overruled(&move, move.form.clash))) {
         (void)str_copy(turn->station, sizeof turn->station, move.station);
         return timetable_answer(turn, is_place ? SHEET_PLACE : SHEET_MOVE, move.session.id,
                                 &move.form);

@@ -5,7 +5,8 @@
 #include "hub/web/today/today.h"
 
 /* Vertical measures are pixels and horizontal ones percentages, so the text keeps its size. */
-enum { DAYS = 7, BAR_MOST = 80, BASE = 100, HEIGHT = 124, STEP = 14, BAR_WIDTH = 8, MARGIN = 8 };
+constexpr int DAYS = 7, BAR_MOST = 80, BASE = 100, HEIGHT = 124, STEP = 14, BAR_WIDTH = 8,
+              MARGIN = 8;
 
 static void put_chart(struct html *html, const struct check_in_tally *tally)
 {
@@ -13,7 +14,7 @@ static void put_chart(struct html *html, const struct check_in_tally *tally)
     int64_t counts[DAYS], most = 1;
     const char *names[DAYS], *spoken[DAYS];
     for (int i = 0; i < DAYS; i++) {
-        counts[i] = check_ins_sum(tally, NULL, first + i, first + i);
+        counts[i] = check_ins_sum(tally, nullptr, first + i, first + i);
         most = counts[i] > most ? counts[i] : most;
         names[i] = i == DAYS - 1 ? text_get(html->lang, MSG_WEB_NAV_TODAY)
                                  : text_weekday(html->lang, instant_of_day(first + i, 0));
@@ -46,7 +47,7 @@ void today_put_check_ins(struct html *html, const char *station)
         tally.last_at != 0
             ? html_say(html, MSG_CHECK_INS_LAST,
                        text_moment(html->arena, html->lang, tally.last_at, html->now))
-            : NULL;
+            : nullptr;
     struct markup beside = html_format(
         html, "%s<a href=\"" COUNTER_ROOT COUNTER_LEDGER "/" CHECK_INS_PATH "?station=%s\">%s</a>",
         html_some(html, "<small>%s</small>", last), station, html_say(html, MSG_CHECK_INS_OPEN));
@@ -55,11 +56,11 @@ void today_put_check_ins(struct html *html, const char *station)
     html_write(html,
                "<div class=\"body\"><div class=\"stack close\">"
                "<p>%s <span class=\"number\">%d</span> %s</p><dl class=\"facts\">",
-               html_say(html, MSG_WEB_NAV_TODAY), check_ins_sum(&tally, NULL, today, today),
+               html_say(html, MSG_WEB_NAV_TODAY), check_ins_sum(&tally, nullptr, today, today),
                html_say(html, MSG_CHECK_INS_UNIT));
-    int64_t so_far = check_ins_sum(&tally, NULL, month.first, today);
-    int64_t earlier =
-        check_ins_sum(&tally, NULL, before.first, same_day < before.last ? same_day : before.last);
+    int64_t so_far = check_ins_sum(&tally, nullptr, month.first, today);
+    int64_t earlier = check_ins_sum(&tally, nullptr, before.first,
+                                    same_day < before.last ? same_day : before.last);
     html_fact(html, html_say(html, MSG_CHECK_INS_THIS_MONTH),
               html_say(html, MSG_CHECK_INS_N, so_far));
     html_fact(html, html_say(html, MSG_CHECK_INS_LAST_MONTH),

@@ -7,7 +7,7 @@
 #include "service/staff_api/requests/coming_visits.h"
 #include "service/staff_api/requests/request_list.h"
 
-enum { PRESSING_MAX = 5 };
+constexpr int PRESSING_MAX = 5;
 
 struct pressing {
     struct request_reader reader;
@@ -16,9 +16,8 @@ struct pressing {
     size_t n;
 };
 
-static bool is_undone(const struct request_summary *summary, instant now)
+static bool is_undone(const struct request_summary *summary, [[maybe_unused]] instant now)
 {
-    (void)now;
     return request_is_open(summary->status.state);
 }
 
@@ -34,15 +33,16 @@ static void choose(struct pressing *pressing, const struct request_list *list, s
                    bool (*fits)(const struct request_summary *summary, instant now))
 {
     struct request_reader reader = pressing->reader;
-    reader.keys = reader.place_keys = NULL;
+    reader.keys = reader.place_keys = nullptr;
     for (size_t i = 0; i < list->n && pressing->n < most; i++) {
         struct request_summary summary;
         bool is_new = !visit_tickets_have(&pressing->visits.held, list->tickets[i]);
         for (size_t k = 0; k < pressing->n; k++) {
             is_new = is_new && !str_equal(pressing->tickets[k], list->tickets[i]);
         }
-        if (is_new && (fits == NULL || (request_summary_read(&reader, list->tickets[i], &summary) &&
-                                        fits(&summary, reader.now)))) {
+        if (is_new &&
+            (fits == nullptr || (request_summary_read(&reader, list->tickets[i], &summary) &&
+                                 fits(&summary, reader.now)))) {
             pressing->tickets[pressing->n++] = list->tickets[i];
         }
     }
@@ -69,7 +69,7 @@ static void choose_jobs(struct pressing *pressing, const struct request_list *op
 {
     for (size_t i = 0; i < 2 && open->counts[REQUEST_TAB_BACK].n > 0 && pressing->n < most; i++) {
         struct request_list back = list_open(pressing, open, REQUEST_TAB_BACK, i == 0);
-        choose(pressing, &back, most, NULL);
+        choose(pressing, &back, most, nullptr);
     }
 }
 
@@ -78,7 +78,7 @@ static struct markup format_tab_link(struct html *html, const struct request_lis
 {
     const char *word = request_tab_word(tab);
     return html_some(html, "<a href=\"" COUNTER_ROOT "/requests?view=%s\">%s <b>%d</b></a>",
-                     list->counts[tab].n > 0 ? word : NULL,
+                     list->counts[tab].n > 0 ? word : nullptr,
                      html_say_word(html, "requests_tab", word), list->counts[tab].n);
 }
 
@@ -125,7 +125,7 @@ size_t today_put_pressing(struct turn *turn, struct html *html)
     choose(&pressing, &open, waiting.n > 0 ? PRESSING_MAX - 2 : PRESSING_MAX,
            request_row_is_pressing);
     choose(&pressing, &open, waiting.n > 0 ? PRESSING_MAX - 2 : PRESSING_MAX, is_wanted_soon);
-    choose(&pressing, &waiting, PRESSING_MAX, NULL);
+    choose(&pressing, &waiting, PRESSING_MAX, nullptr);
     choose(&pressing, &open, PRESSING_MAX, request_row_is_pressing);
     choose_jobs(&pressing, &open, PRESSING_MAX);
     if (pressing.n < PRESSING_MAX && open.counts[REQUEST_TAB_MINE].n > 0) {
@@ -134,7 +134,7 @@ size_t today_put_pressing(struct turn *turn, struct html *html)
     }
     choose(&pressing,
            &(struct request_list){.tickets = pressing.visits.own.all, .n = pressing.visits.own.n},
-           PRESSING_MAX + COMING_VISITS_MAX, NULL);
+           PRESSING_MAX + COMING_VISITS_MAX, nullptr);
     put_header(html, &open);
     size_t mark = html_mark(html);
     put_rows(html, &pressing.reader, pressing.visits.held.all, pressing.visits.held.n);

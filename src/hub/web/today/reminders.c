@@ -23,7 +23,8 @@ struct reminder {
 
 static void put(struct html *html, struct reminder reminder)
 {
-    const char *icon = reminder.icon != NULL && reminder.icon[0] != '\0' ? reminder.icon : "bell";
+    const char *icon =
+        reminder.icon != nullptr && reminder.icon[0] != '\0' ? reminder.icon : "bell";
     html_write(html,
                "<li class=\"%s\">%s<a class=\"open light grow\" href=\"%s\">%s%s</a>%s</li>\n",
                reminder.kind, markup_icon(html, icon), reminder.link,
@@ -36,27 +37,27 @@ static void put_count(struct html *html, const char *icon, const char *link, enu
                       int64_t n)
 {
     if (n > 0) {
-        put(html, (struct reminder){"to-tell", icon, link, html_say(html, words, n), NULL});
+        put(html, (struct reminder){"to-tell", icon, link, html_say(html, words, n), nullptr});
     }
 }
 
 static void put_unpublished(struct html *html, const struct member *member)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
-    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->stations_len; i++) {
         const struct station *station = &catalogue->stations[i];
         const char *said =
             publication_may(html->store, member, station->id)
                 ? studio_reminder(html->store, member, station->id, html->lang, html->arena)
-                : NULL;
-        if (said != NULL) {
+                : nullptr;
+        if (said != nullptr) {
             const char *label = member->station[0] != '\0'
                                     ? said
                                     : arena_printf(html->arena, "%s · %s",
                                                    text_in(station->name, html->lang), said);
             put(html, (struct reminder){"unpublished", "board",
                                         studio_link(html->arena, station->id, STUDIO_REVIEW), label,
-                                        NULL});
+                                        nullptr});
         }
     }
 }
@@ -67,7 +68,7 @@ static void put_ledgers(struct html *html, const json_t *overview)
     struct outline all = ledger_page_take(json_object_get(overview, "reminders"), arena).outline;
     for (size_t i = 0; i < all.n; i++) {
         const struct outline_part *part = &all.parts[i];
-        if (part->tone != OUTLINE_WRONG && part->go != NULL) {
+        if (part->tone != OUTLINE_WRONG && part->go != nullptr) {
             put(html, (struct reminder){"reminder", part->icon, ledger_link(arena, part->go),
                                         part->label, part->line});
         }

@@ -22,7 +22,7 @@
 #include "hub/web/today/today.h"
 #include "lib/db/rehearsal.h"
 
-enum { SESSIONS_SHOWN_MAX = 6, KIOSKS_SHOWN_MAX = 4, TROUBLES_SHOWN_MAX = 12 };
+constexpr int SESSIONS_SHOWN_MAX = 6, KIOSKS_SHOWN_MAX = 4, TROUBLES_SHOWN_MAX = 12;
 
 /* Makes a list of the rows written since the mark. `rest` is the card's last line, or NULL. */
 static void end_card(struct html *html, size_t mark, const char *rest)
@@ -58,7 +58,7 @@ static instant find_relief(const struct html *html, const char *station, const c
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     const struct station *found = catalogue_find_station(catalogue, station);
-    for (instant at = html->now; found != NULL && at <= html->now + DAY_S;
+    for (instant at = html->now; found != nullptr && at <= html->now + DAY_S;
          at = presence_find_edge(catalogue, found, at)) {
         const char *then = name_duties(html, station, at);
         if (then[0] != '\0' && !str_equal(then, names)) {
@@ -104,33 +104,33 @@ void today_put_duty(const struct turn *turn, struct html *html)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     const char *station = turn_station(turn);
-    const char *now = NULL, *next = NULL, *closures = NULL;
-    struct markup link = {0};
-    if (catalogue != NULL && catalogue->stations_len > 0) {
+    const char *now = nullptr, *next = nullptr, *closures = nullptr;
+    struct markup link = {};
+    if (catalogue != nullptr && catalogue->stations_len > 0) {
         const char *names = name_duties(html, station, html->now);
         instant relief = find_relief(html, station, names);
         const struct station *found = catalogue_find_station(catalogue, station);
-        struct station_presence presence = found != NULL
+        struct station_presence presence = found != nullptr
                                                ? presence_find(catalogue, found, html->now)
-                                               : (struct station_presence){0};
+                                               : (struct station_presence){};
         if (names[0] != '\0') {
             now = html_say(html, presence.phone.is_on_call ? MSG_CALL_ON_CALL : MSG_WEB_DUTY_NOW,
                            names);
         }
         if (presence.is_exact) {
-            now = now != NULL ? now : say_staffing(html, found);
+            now = now != nullptr ? now : say_staffing(html, found);
             link = html_some(html,
                              "<span class=\"dot-between\"> · </span>"
                              "<a href=\"" COUNTER_ROOT HOURS_PAGE "?station=%s\">%s</a>",
-                             turn->member.role == MEMBER_HEAD ? station : NULL,
+                             turn->member.role == MEMBER_HEAD ? station : nullptr,
                              html_say(html, MSG_HOURS_CHANGE));
         }
-        closures = found != NULL ? station_say_closures(found, html->now, CLOSURE_NOTICE_DAYS,
-                                                        html->lang, html->arena)
-                                 : NULL;
-        if (found != NULL && publication_may(turn->store, &turn->member, station)) {
+        closures = found != nullptr ? station_say_closures(found, html->now, CLOSURE_NOTICE_DAYS,
+                                                           html->lang, html->arena)
+                                    : nullptr;
+        if (found != nullptr && publication_may(turn->store, &turn->member, station)) {
             link = html_format(html, "%s%s%s", link,
-                               now != NULL || relief != 0
+                               now != nullptr || relief != 0
                                    ? html_format(html, "<span class=\"dot-between\"> · </span>")
                                    : MARKUP(""),
                                format_editor_links(html, station));
@@ -143,7 +143,7 @@ void today_put_duty(const struct turn *turn, struct html *html)
         }
     }
     html_write(html, "<p class=\"small end\" id=\"duty\" data-live>%s%s%s%s%s</p>", now,
-               now != NULL && next != NULL ? " · " : "", next,
+               now != nullptr && next != nullptr ? " · " : "", next,
                html_format(html, "<span class=\"shortcuts\">%s</span>", link),
                html_some(html, "<br><b>%s</b>", closures));
 }
@@ -156,7 +156,7 @@ static struct markup format_places(struct html *html, const struct coming_sessio
     struct session_counts counts =
         query_session_counts(html->store, session->id, series->bookable.capacity);
     const char *booked = text_number(html->arena, session->seats - counts.waiting_seats);
-    const char *words = NULL;
+    const char *words = nullptr;
     if (session->is_withdrawn || session->starts_at <= html->now) {
         return html_format(
             html, "<span class=\"tag %s\">%s</span>", session->is_withdrawn ? "red" : "green",
@@ -175,7 +175,7 @@ static struct markup format_places(struct html *html, const struct coming_sessio
 
 void today_put_sessions(const struct turn *turn, struct html *html, bool has_bookings)
 {
-    struct coming_session *all = NULL;
+    struct coming_session *all = nullptr;
     struct session_range today = {.from = html->now, .until = day_of_instant(html->now) + 1};
     size_t n = session_off_between(html->store, turn->member.station, today, html->arena, &all);
     if (!has_bookings && n == 0) {
@@ -192,8 +192,8 @@ void today_put_sessions(const struct turn *turn, struct html *html, bool has_boo
     }
     for (size_t i = 0; i < n; i++) {
         const struct series *series =
-            timetable_series_of(store_catalogue(html->store), NULL, all[i].id);
-        if (series == NULL || rows++ >= SESSIONS_SHOWN_MAX) {
+            timetable_series_of(store_catalogue(html->store), nullptr, all[i].id);
+        if (series == nullptr || rows++ >= SESSIONS_SHOWN_MAX) {
             continue;
         }
         if (series->is_confidential) { /* It has no list of participants. */
@@ -212,7 +212,7 @@ void today_put_sessions(const struct turn *turn, struct html *html, bool has_boo
                        format_places(html, &all[i], series));
         }
     }
-    const char *remark = NULL;
+    const char *remark = nullptr;
     if (rows == 0) {
         remark = html_say(html, MSG_WEB_SESSIONS_NONE);
     } else if (rows > SESSIONS_SHOWN_MAX) {
@@ -227,11 +227,11 @@ static void put_kiosk(const struct turn *turn, struct html *html, const struct h
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     const struct station *station =
-        catalogue != NULL ? catalogue_find_station(catalogue, one->station) : NULL;
+        catalogue != nullptr ? catalogue_find_station(catalogue, one->station) : nullptr;
     const char *name = kiosk_name(html->store, html->arena, html->lang, one->subject);
     if (!str_equal(turn->member.station, one->station)) {
         name = kiosk_name_at(html->arena, html->lang,
-                             station != NULL ? text_in(station->name, html->lang) : one->station,
+                             station != nullptr ? text_in(station->name, html->lang) : one->station,
                              name);
     }
     const char *what = one->what.in[html->lang];
@@ -270,7 +270,7 @@ void today_put_kiosks(const struct turn *turn, struct html *html, const struct h
             }
         }
     }
-    const char *remark = NULL;
+    const char *remark = nullptr;
     if (rows == 0) {
         remark = html_say(html, MSG_WEB_KIOSKS_NONE);
     } else if (troubles_more > 0) {

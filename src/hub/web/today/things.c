@@ -9,8 +9,8 @@
 #include "hub/web/usage.h"
 
 /* Each article costs a statement. The reminders tell of those that run low. */
-enum { ARTICLES_SHOWN_MAX = 3 };
-enum { AMENITIES_NAMED_MAX = 4 };
+constexpr int ARTICLES_SHOWN_MAX = 3;
+constexpr int AMENITIES_NAMED_MAX = 4;
 
 static void put_row(struct html *html, const char *icon, const char *name, struct markup state)
 {
@@ -24,7 +24,7 @@ static void put_amenities(struct html *html, const struct catalogue *catalogue, 
     size_t len = catalogue_len(catalogue, CONTENT_AMENITY), n = 0;
     const struct amenity_news *news =
         amenity_read(html->store, catalogue, station, html->now, html->arena);
-    const char **working = arena_array(html->arena, len, sizeof *working), *icon = NULL;
+    const char **working = arena_array(html->arena, len, sizeof *working), *icon = nullptr;
     for (size_t i = 0; i < len; i++) {
         const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
         const char *name = text_in(amenity->name, html->lang);
@@ -36,7 +36,7 @@ static void put_amenities(struct html *html, const struct catalogue *catalogue, 
                 "<li>%s<span class=\"grow\">%s%s</span><span class=\"tag yellow\">%s</span></li>\n",
                 markup_icon(html, amenity->icon), name,
                 html_some(html, "<small>%s</small>",
-                          is_closed ? html_say(html, MSG_WEB_THING_UNMENDED) : NULL),
+                          is_closed ? html_say(html, MSG_WEB_THING_UNMENDED) : nullptr),
                 html_say(html, state));
         } else if (catalogue_is_for(amenity->station, station)) {
             icon = n == 0 ? amenity->icon : icon;
@@ -75,20 +75,20 @@ static void put_article(struct html *html, const struct article *article, bool i
 void today_put_things(struct html *html, const char *station, unsigned uses)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
-    const struct article *article = NULL;
+    const struct article *article = nullptr;
     int64_t n = 0;
-    struct markup link =
-        html_some(html, "<a href=\"" COUNTER_ROOT "/shelf/count?station=%s\">%s</a>",
-                  (uses & USES_STOCK) != 0 ? station : NULL, html_say(html, MSG_LOAN_DESK_COUNT));
+    struct markup link = html_some(
+        html, "<a href=\"" COUNTER_ROOT "/shelf/count?station=%s\">%s</a>",
+        (uses & USES_STOCK) != 0 ? station : nullptr, html_say(html, MSG_LOAN_DESK_COUNT));
     html_card_begin(html, (struct web_card){html_say(html, MSG_WEB_THINGS), "things",
                                             .beside = link, .is_live = true});
     html_write(html, "<ul class=\"rows\">\n");
     if ((uses & USES_AMENITIES) != 0) {
         put_amenities(html, catalogue, station);
     }
-    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
+    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != nullptr; i++) {
         if (catalogue_is_for(article->station, station) && n++ < ARTICLES_SHOWN_MAX) {
-            put_article(html, article, catalogue_supply_of(catalogue, article) == NULL);
+            put_article(html, article, catalogue_supply_of(catalogue, article) == nullptr);
         }
     }
     html_write(html, "</ul>");

@@ -27,7 +27,7 @@ static void put_unreachable(const struct turn *turn, struct html *html, struct h
     const char *warning = html_say(html, MSG_WEB_UNREACHABLE);
     bool names_stations = turn_chooses_station(turn);
     struct markup links = MARKUP("");
-    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->stations_len; i++) {
         const struct station *station = &catalogue->stations[i];
         if (channel_may_manage(&turn->member, station->id) &&
             !reach_is_possible(html->store, station->id, html->now)) {
@@ -56,7 +56,7 @@ static void put_head(const struct turn *turn, struct html *html, const json_t *o
                html_say(html, MSG_MY_MONTH_TITLE));
     today_put_duty(turn, html);
     html_write(html, "</div>\n");
-    page_outcome(html, turn->session, NULL);
+    page_outcome(html, turn->session, nullptr);
     html_write(html, "<div id=\"banners\" data-live>");
     page_warnings(html, overview);
     page_calls(html, json_object_get(overview, "calls"), "");
@@ -84,13 +84,13 @@ enum counter_next today_show(struct turn *turn)
     const char *station = turn_station(turn);
     unsigned uses = usage_find(store_catalogue(turn->store), station);
     turn->overview = overview;
-    frame_begin(turn, &html, NULL, "today");
-    turn->overview = NULL;
+    frame_begin(turn, &html, nullptr, "today");
+    turn->overview = nullptr;
     struct health health = findings_judge(turn, &html, HEALTH_OF_ALL);
     put_head(turn, &html, overview, &health);
     html_write(&html, "<div class=\"split\"><div class=\"stack\">\n");
     /* Showing requests is recorded first. The page that reports a fault must not wait for that. */
-    if (health_find(&health, HEALTH_HUB, NULL) == NULL) {
+    if (health_find(&health, HEALTH_HUB, nullptr) == nullptr) {
         size_t to_ring = today_put_pressing(turn, &html);
         today_put_reminders(turn, &html, overview, to_ring);
     } else {

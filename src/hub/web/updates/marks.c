@@ -21,11 +21,11 @@ static json_t *summarise(const struct updates *updates)
 {
     struct arena *arena = updates->wording.arena;
     json_t *marks = json_object();
-    json_int_t waiting[2] = {0};
-    for (const struct installed_copy *one = updates->bases.all; one != NULL; one = one->next) {
+    json_int_t waiting[2] = {};
+    for (const struct installed_copy *one = updates->bases.all; one != nullptr; one = one->next) {
         const struct update *update = updates_find(updates, one->update);
         json_auto_t *mark =
-            update == NULL || update->is_declined
+            update == nullptr || update->is_declined
                 ? json_object()
                 : json_pack("{s:s, s:[s, s]}", "href",
                             updates_make_link(arena, updates->bases.station, update->key), "line",
@@ -38,8 +38,8 @@ static json_t *summarise(const struct updates *updates)
             json_object_set(marks, arena_printf(arena, "%s/%s", one->kind, one->id), mark);
         }
     }
-    for (const struct update *one = updates->all; one != NULL; one = one->next) {
-        waiting[one->is_shared] += !one->is_declined && one->behind == NULL;
+    for (const struct update *one = updates->all; one != nullptr; one = one->next) {
+        waiting[one->is_shared] += !one->is_declined && one->behind == nullptr;
         if (one->is_urgent && !one->is_declined) {
             json_object_set_new(marks, "urgent", json_integer(1));
         }
@@ -53,9 +53,9 @@ static json_t *summarise(const struct updates *updates)
 static json_t *make_marks(const struct turn *turn, const char *station,
                           const struct content_row *rows, size_t n)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct editions editions;
-    struct updates updates = {0};
+    struct updates updates = {};
     json_auto_t *content = copy_of_rows(rows, n);
     bool is_read = shipped_begin_editions(turn->counter->shipped, turn->store, turn->lang, &arena,
                                           &editions) == OK &&
@@ -69,13 +69,13 @@ static json_t *make_marks(const struct turn *turn, const char *station,
 /* Takes the marks of an earlier revision, which may have changed only other stations. */
 static json_t *renew_marks(const struct turn *turn, const char *station, json_t *marks)
 {
-    struct content_row *rows = NULL;
+    struct content_row *rows = nullptr;
     size_t n = store_content(turn->store, station, turn->arena, &rows);
     uint64_t hash = HASH_BEGIN;
     for (size_t i = 0; i < n; i++) {
         hash = hash_part(hash, rows[i].json);
     }
-    if (marks == NULL || row_int(marks, "content") != (int64_t)(hash >> 1)) {
+    if (marks == nullptr || row_int(marks, "content") != (int64_t)(hash >> 1)) {
         json_decref(marks);
         marks = make_marks(turn, station, rows, n);
         json_object_set_new(marks, "content", json_integer((json_int_t)(hash >> 1)));
@@ -98,12 +98,12 @@ static json_t *read_cached_counts(const struct turn *turn, const char *station)
 {
     pthread_mutex_lock(&turn->counter->mutex);
     const json_t *marks = json_object_get(turn->counter->update_marks, station);
-    json_t *counts = marks == NULL ? NULL
-                                   : json_pack("{sI sI sI sI}", "revision",
-                                               (json_int_t)row_int(marks, "revision"), "own",
-                                               (json_int_t)row_int(marks, "own"), "shared",
-                                               (json_int_t)row_int(marks, "shared"), "urgent",
-                                               (json_int_t)row_int(marks, "urgent"));
+    json_t *counts = marks == nullptr ? nullptr
+                                      : json_pack("{sI sI sI sI}", "revision",
+                                                  (json_int_t)row_int(marks, "revision"), "own",
+                                                  (json_int_t)row_int(marks, "own"), "shared",
+                                                  (json_int_t)row_int(marks, "shared"), "urgent",
+                                                  (json_int_t)row_int(marks, "urgent"));
     pthread_mutex_unlock(&turn->counter->mutex);
     return counts;
 }
@@ -112,7 +112,7 @@ json_t *updates_read_marks(const struct turn *turn, const char *station)
 {
     int64_t revision = revision_in_force(turn->store);
     json_t *marks = read_cached(turn, station);
-    if (marks == NULL || row_int(marks, "revision") != revision) {
+    if (marks == nullptr || row_int(marks, "revision") != revision) {
         marks = renew_marks(turn, station, marks);
         json_object_set_new(marks, "revision", json_integer(revision));
         pthread_mutex_lock(&turn->counter->mutex);
@@ -146,9 +146,9 @@ bool updates_put_reminders(const struct turn *turn, struct html *html)
 {
     /* On a hub with many stations, a click waits only for one of the first few. Each refresh of
      * the open page looks at a few more. */
-    enum { STATIONS_MAX = 3 };
+    constexpr int STATIONS_MAX = 3;
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    if (catalogue == NULL || turn->member.role != MEMBER_HEAD) {
+    if (catalogue == nullptr || turn->member.role != MEMBER_HEAD) {
         return false;
     }
     bool has_urgent = false;
@@ -165,7 +165,7 @@ bool updates_put_reminders(const struct turn *turn, struct html *html)
         json_t *marks = read_cached_counts(turn, station->id);
         if (row_int(marks, "revision") != revision) {
             json_decref(marks);
-            marks = may_wait ? updates_read_marks(turn, station->id) : NULL;
+            marks = may_wait ? updates_read_marks(turn, station->id) : nullptr;
             made += may_wait;
         }
         int64_t n = shown == 0 || row_int(marks, "own") > 0 ? updates_count(turn, marks) : 0;

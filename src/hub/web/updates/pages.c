@@ -17,7 +17,7 @@
 #include "service/updates/new_questions.h"
 #include "service/updates/shipped.h"
 
-enum { FORBIDDEN = 403, UNAVAILABLE = 503 };
+constexpr int FORBIDDEN = 403, UNAVAILABLE = 503;
 
 struct updating {
     struct editor_place place;
@@ -37,7 +37,7 @@ typedef enum counter_next updating_handler(struct turn *turn, struct updating *u
  * with them. Members who are not managers are refused. */
 static enum counter_next run(struct turn *turn, updating_handler *handle)
 {
-    struct updating updating = {0};
+    struct updating updating = {};
     enum counter_next next = COUNTER_ANSWERS;
     if (turn->member.role != MEMBER_HEAD) {
         counter_refuse(turn, FORBIDDEN, MSG_CONTENT_UPDATE_MANAGERS_ONLY);
@@ -96,8 +96,8 @@ static struct markup make_rows(struct html *html, const struct updating *updatin
 {
     size_t mark = html_mark(html);
     for (int has_reason = 1; has_reason >= 0; has_reason--) {
-        for (const struct update *one = updating->updates.all; one != NULL; one = one->next) {
-            if (one->is_declined == are_declined && one->behind == NULL &&
+        for (const struct update *one = updating->updates.all; one != nullptr; one = one->next) {
+            if (one->is_declined == are_declined && one->behind == nullptr &&
                 (one->is_urgent || one->reason[LANG_ZH][0] != '\0') == has_reason &&
                 (updating->may_edit_shared || !one->is_shared)) {
                 put_row(html, updating, one);
@@ -150,9 +150,9 @@ enum counter_next updates_show_list(struct turn *turn)
 static const char *make_stamp(const struct updates *updates)
 {
     uint64_t hash = HASH_BEGIN;
-    for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
-        const struct update_change *change = one->step != 0 ? one->changes : NULL;
-        for (; change != NULL; change = change->next) {
+    for (const struct update_object *one = updates->objects; one != nullptr; one = one->next) {
+        const struct update_change *change = one->step != 0 ? one->changes : nullptr;
+        for (; change != nullptr; change = change->next) {
             json_auto_t *seen =
                 json_pack("[s, O?, O?]", change->thing.id, change->own, change->shipped);
             SCOPED_FREE char *text = json_dumps(seen, JSON_COMPACT | JSON_SORT_KEYS);
@@ -167,11 +167,11 @@ static const char *make_stamp(const struct updates *updates)
 static bool propose(const struct turn *turn, struct updating *updating)
 {
     updating->only = updates_find(&updating->updates, turn->rest);
-    bool is_there = updating->only != NULL;
-    for (const struct update *one = updating->updates.all; one != NULL; one = one->next) {
+    bool is_there = updating->only != nullptr;
+    for (const struct update *one = updating->updates.all; one != nullptr; one = one->next) {
         is_there =
             is_there || (str_equal(turn->rest, UPDATES_ALL) && !one->is_declined &&
-                         one->behind == NULL && (updating->may_edit_shared || !one->is_shared));
+                         one->behind == nullptr && (updating->may_edit_shared || !one->is_shared));
     }
     if (is_there) {
         holds_find(&updating->updates, turn->store);
@@ -190,18 +190,18 @@ struct extent {
 
 static struct extent measure(const struct updating *updating)
 {
-    struct extent extent = {0};
+    struct extent extent = {};
     for (const struct update_object *one = updating->updates.objects; one; one = one->next) {
         const struct update *update = one->update;
         if (one->step == 0) {
             continue;
         }
         extent.has_any = true;
-        extent.has_held |= one->hold != NULL;
-        extent.is_urgent |= update != NULL && update->is_urgent;
+        extent.has_held |= one->hold != nullptr;
+        extent.is_urgent |= update != nullptr && update->is_urgent;
         extent.has_shared |= one->of->is_shared;
         for (const struct update_change *change = one->changes; change; change = change->next) {
-            extent.has_promise |= change->is_promise && change->obstacle == NULL;
+            extent.has_promise |= change->is_promise && change->obstacle == nullptr;
         }
     }
     return extent;
@@ -210,7 +210,7 @@ static struct extent measure(const struct updating *updating)
 static bool is_sent(const struct turn *turn, const char *name)
 {
     size_t len = 0;
-    return turn->request->form != NULL && form_find(turn->request->form, name, &len) != NULL;
+    return turn->request->form != nullptr && form_find(turn->request->form, name, &len) != nullptr;
 }
 
 static void put_footer(struct html *html, const struct updating *updating, struct extent extent)
@@ -234,7 +234,7 @@ static void put_footer(struct html *html, const struct updating *updating, struc
     }
     html_button(html, (struct web_button){html_say(html, MSG_CONTENT_UPDATE_PUBLISH),
                                           .classes = "primary"});
-    if (updating->only != NULL && !updating->only->is_declined) {
+    if (updating->only != nullptr && !updating->only->is_declined) {
         html_button(html, (struct web_button){html_say(html, MSG_CONTENT_UPDATE_DECLINE),
                                               .name = "decline", .value = "1",
                                               .more = ATTRIBUTES(" formnovalidate")});
@@ -254,9 +254,9 @@ static bool put_holds(struct html *html, const struct updating *updating)
     bool has_any = false;
     for (const struct update_object *one = updating->updates.objects; one; one = one->next) {
         const struct update *update = one->update;
-        if (one->hold != NULL && one->step != 0) {
+        if (one->hold != nullptr && one->step != 0) {
             html_notice(html, "warn", one->hold);
-        } else if (one->hold != NULL && updating->only == NULL && update != NULL &&
+        } else if (one->hold != nullptr && updating->only == nullptr && update != nullptr &&
                    !update->is_declined && (updating->may_edit_shared || !update->is_shared)) {
             struct markup why = html_format(
                 html, "<span><a href=\"" COUNTER_ROOT "%s\">%s</a> %s</span>",
@@ -276,7 +276,7 @@ static enum counter_next show_proposal(struct turn *turn, const struct updating 
     const struct update *only = updating->only;
     const struct extent extent = measure(updating);
     const char *title =
-        only != NULL ? only->name[turn->lang] : text_get(turn->lang, MSG_CONTENT_UPDATE_ALL);
+        only != nullptr ? only->name[turn->lang] : text_get(turn->lang, MSG_CONTENT_UPDATE_ALL);
     frame_begin(turn, &html, title, "editing content-updates");
     place_begin_head(&updating->place, &html, make_link(updating, ""),
                      text_get(turn->lang, MSG_CONTENT_UPDATE_TITLE), title);
@@ -284,22 +284,22 @@ static enum counter_next show_proposal(struct turn *turn, const struct updating 
     for (size_t i = 0; i < problems.n; i++) {
         html_outcome(&html, "bad", problems.all[i]);
     }
-    bool is_first = extent.is_urgent && only == NULL;
+    bool is_first = extent.is_urgent && only == nullptr;
     bool has_holds = !is_first && put_holds(&html, updating);
     if (!extent.has_any) {
         html_notice(&html, "warn",
-                    has_holds ? NULL : html_say(&html, MSG_CONTENT_UPDATE_SHARED_ONLY));
+                    has_holds ? nullptr : html_say(&html, MSG_CONTENT_UPDATE_SHARED_ONLY));
         return frame_end(turn, &html);
     }
     html_notice(&html, "",
-                is_first && updating->updates.all->next != NULL
+                is_first && updating->updates.all->next != nullptr
                     ? html_say(&html, MSG_CONTENT_UPDATE_HOLIDAYS_FIRST)
-                    : NULL);
+                    : nullptr);
     html_form(&html, arena_printf(turn->arena, UPDATES_ROOT "/%s", turn->rest), "card proposal");
     html_hidden(&html, "station", updating->place.sitting->station);
     html_hidden(&html, "seen", updating->stamp);
     html_write(&html, "<p class=\"body\">%s</p>", html_say(&html, MSG_CONTENT_UPDATE_ABOUT));
-    update_table_put(&html, &updating->updates, only == NULL && !is_first);
+    update_table_put(&html, &updating->updates, only == nullptr && !is_first);
     put_footer(&html, updating, extent);
     html_write(&html, "</form>");
     return frame_end(turn, &html);
@@ -310,7 +310,7 @@ static enum counter_next show_one(struct turn *turn, struct updating *updating)
     if (objects_has_draft(updating->place.sitting->studio)) {
         return turn_go(turn, place_review_link(&updating->place));
     }
-    return propose(turn, updating) ? show_proposal(turn, updating, (struct object_sentences){0})
+    return propose(turn, updating) ? show_proposal(turn, updating, (struct object_sentences){})
                                    : turn_go(turn, make_link(updating, ""));
 }
 
@@ -333,7 +333,7 @@ static enum counter_next publish_record(struct turn *turn, const struct updating
 {
     struct sitting *sitting = updating->place.sitting;
     struct studio_next next = objects_publish(sitting->studio, turn->lang);
-    if (next.body == NULL) {
+    if (next.body == nullptr) {
         return place_go_on(&updating->place, true);
     }
     sitting->steps++;
@@ -353,7 +353,7 @@ static enum counter_next take_one(struct turn *turn, struct updating *updating)
         return turn_go(turn, place_review_link(&updating->place));
     }
     if (!propose(turn, updating) ||
-        (declines && (updating->only == NULL || updating->only->is_declined))) {
+        (declines && (updating->only == nullptr || updating->only->is_declined))) {
         return turn_go(turn, make_link(updating, ""));
     }
     if (!str_equal(form_take_pasted(form, "seen", false, turn->arena), updating->stamp)) {

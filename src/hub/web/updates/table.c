@@ -28,15 +28,15 @@ static bool may_keep(const struct update_change *change)
 void update_table_take(const char *form, struct updates *updates)
 {
     struct arena *arena = updates->wording.arena;
-    for (struct update_object *one = updates->objects; one != NULL; one = one->next) {
-        struct update_change *change = one->step != 0 ? one->changes : NULL;
-        for (; change != NULL; change = change->next) {
+    for (struct update_object *one = updates->objects; one != nullptr; one = one->next) {
+        struct update_change *change = one->step != 0 ? one->changes : nullptr;
+        for (; change != nullptr; change = change->next) {
             const char *choice =
                 form_take_pasted(form, name_choice(arena, &change->thing), false, arena);
             change->is_kept = may_keep(change) && str_equal(choice, "own");
             change->prevails = str_equal(choice, "new");
         }
-        if (one->questions != NULL) {
+        if (one->questions != nullptr) {
             (void)question_fields_read(form, one->questions);
         }
     }
@@ -67,9 +67,9 @@ static struct markup make_settled(struct html *html, enum msg outcome)
 
 static struct markup make_value(struct html *html, const char *value, bool is_new)
 {
-    if (value == NULL || value[0] == '\0') {
+    if (value == nullptr || value[0] == '\0') {
         enum msg instead = MSG_CONTENT_UPDATE_ABSENT;
-        if (value == NULL) {
+        if (value == nullptr) {
             instead = MSG_CONTENT_UPDATE_SAME;
         } else if (is_new) {
             instead = MSG_CONTENT_UPDATE_REMOVED;
@@ -84,10 +84,10 @@ static void put_rows(struct html *html, const struct contrast *rows, const char 
                      struct markup outcome)
 {
     size_t n = 0;
-    for (const struct contrast *row = rows; row != NULL; row = row->next) {
+    for (const struct contrast *row = rows; row != nullptr; row = row->next) {
         n++;
     }
-    for (const struct contrast *row = rows; row != NULL; row = row->next) {
+    for (const struct contrast *row = rows; row != nullptr; row = row->next) {
         html_write(html,
                    "<tr class=\"%s\"><th scope=\"row\">%s</th><td data-label=\"%s\">%s</td>"
                    "<td data-label=\"%s\">%s</td>%s</tr>\n",
@@ -111,7 +111,7 @@ static void put_change(struct html *html, const struct updates *updates,
     const json_t *merged = updates_merge(updates, change, false);
     const struct contrast *rows = contrast(updates, &change->thing, change->own, merged);
     const char *promise = html_say(html, MSG_CONTENT_UPDATE_TAG_PROMISE);
-    if (change->obstacle != NULL) {
+    if (change->obstacle != nullptr) {
         put_rows(
             html, rows, "left-out",
             html_format(html, "%s", html_say(html, MSG_CONTENT_UPDATE_LEFT_OUT, change->obstacle)));
@@ -138,15 +138,15 @@ static void put_kept(struct html *html, const struct updates *updates,
     const json_t *edits = updates_list_own_edits(updates, object->of);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
+        for (const struct update_change *one = object->changes; one != nullptr; one = one->next) {
             if (thing_equal(&one->thing, &edit.thing)) {
                 edit.was = one->shipped;
                 edit.now = updates_merge(updates, one, true);
             }
         }
         struct contrast *rows = contrast(updates, &edit.thing, edit.now, edit.was);
-        for (struct contrast *row = rows; row != NULL; row = row->next) {
-            row->now = NULL;
+        for (struct contrast *row = rows; row != nullptr; row = row->next) {
+            row->now = nullptr;
         }
         put_rows(html, rows, "kept", make_settled(html, MSG_CONTENT_UPDATE_KEPT));
     }
@@ -158,8 +158,8 @@ enum rows { ROWS_TO_DECIDE = 1, ROWS_SETTLED = 2, ROWS_ALL = 3 };
 
 static enum rows classify(const struct update_change *change)
 {
-    return change->is_promise || change->has_clash || change->obstacle != NULL ? ROWS_TO_DECIDE
-                                                                               : ROWS_SETTLED;
+    return change->is_promise || change->has_clash || change->obstacle != nullptr ? ROWS_TO_DECIDE
+                                                                                  : ROWS_SETTLED;
 }
 
 static bool has_safety_key(const struct editions *editions, const json_t *value)
@@ -188,9 +188,9 @@ static void put_object(struct html *html, const struct updates *updates,
                        const struct update_object *object, enum rows which)
 {
     const struct installed_copy *of = object->of;
-    bool is_behind = object->update != NULL && object->update->behind != NULL;
+    bool is_behind = object->update != nullptr && object->update->behind != nullptr;
     size_t mark = html_mark(html);
-    for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
+    for (const struct update_change *one = object->changes; one != nullptr; one = one->next) {
         if ((classify(one) & which) != 0) {
             put_change(html, updates, one);
         }
@@ -198,7 +198,7 @@ static void put_object(struct html *html, const struct updates *updates,
     if ((which & ROWS_SETTLED) != 0) {
         put_kept(html, updates, object);
     }
-    if ((which & ROWS_TO_DECIDE) != 0 && object->questions != NULL) {
+    if ((which & ROWS_TO_DECIDE) != 0 && object->questions != nullptr) {
         html_write(html, "<tr class=\"asked\"><td colspan=\"3\">");
         question_fields_put(html, object->questions);
         html_write(html, "</td><td><b class=\"yellow\">%s</b></td></tr>\n",
@@ -206,21 +206,21 @@ static void put_object(struct html *html, const struct updates *updates,
     }
     struct markup rows = html_cut(html, mark);
     if (!markup_is_empty(rows)) {
-        html_write(html, "<tr class=\"object\"><th colspan=\"4\">%s%s%s%s%s</th></tr>\n%s",
-                   words_with_kind(&updates->wording, of->kind, of->own ? of->own : of->shipped),
-                   html_some(html, " <span class=\"tag red\">%s</span>",
-                             is_about_safety(updates, of)
-                                 ? html_say(html, MSG_CONTENT_UPDATE_TAG_SAFETY)
-                                 : NULL),
-                   html_some(html, " <span class=\"tag blue\">%s</span>",
-                             of->own == NULL ? html_say(html, MSG_CONTENT_UPDATE_ADDED) : NULL),
-                   html_some(html, " <span class=\"tag\">%s</span>",
-                             is_behind ? html_say(html, MSG_CONTENT_UPDATE_TAG_ORIGINAL) : NULL),
-                   html_some(html, " <small>%s</small>",
-                             which != ROWS_SETTLED && object->update != NULL && !is_behind
-                                 ? object->update->reason[html->lang]
-                                 : NULL),
-                   rows);
+        html_write(
+            html, "<tr class=\"object\"><th colspan=\"4\">%s%s%s%s%s</th></tr>\n%s",
+            words_with_kind(&updates->wording, of->kind, of->own ? of->own : of->shipped),
+            html_some(html, " <span class=\"tag red\">%s</span>",
+                      is_about_safety(updates, of) ? html_say(html, MSG_CONTENT_UPDATE_TAG_SAFETY)
+                                                   : nullptr),
+            html_some(html, " <span class=\"tag blue\">%s</span>",
+                      of->own == nullptr ? html_say(html, MSG_CONTENT_UPDATE_ADDED) : nullptr),
+            html_some(html, " <span class=\"tag\">%s</span>",
+                      is_behind ? html_say(html, MSG_CONTENT_UPDATE_TAG_ORIGINAL) : nullptr),
+            html_some(html, " <small>%s</small>",
+                      which != ROWS_SETTLED && object->update != nullptr && !is_behind
+                          ? object->update->reason[html->lang]
+                          : nullptr),
+            rows);
     }
 }
 
@@ -230,7 +230,7 @@ static void put_table(struct html *html, const struct updates *updates, enum row
                                        MSG_CONTENT_UPDATE_NEW, MSG_CONTENT_UPDATE_OUTCOME};
     size_t mark = html_mark(html);
     for (int is_safety = 1; is_safety >= 0; is_safety--) {
-        for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
+        for (const struct update_object *one = updates->objects; one != nullptr; one = one->next) {
             if (one->step != 0 && is_about_safety(updates, one->of) == is_safety) {
                 put_object(html, updates, one, which);
             }
@@ -247,13 +247,13 @@ static void put_table(struct html *html, const struct updates *updates, enum row
 void update_table_put(struct html *html, const struct updates *updates, bool is_brief)
 {
     int64_t settled = 0;
-    for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
-        const struct update_change *change = one->step != 0 ? one->changes : NULL;
-        for (; change != NULL; change = change->next) {
+    for (const struct update_object *one = updates->objects; one != nullptr; one = one->next) {
+        const struct update_change *change = one->step != 0 ? one->changes : nullptr;
+        for (; change != nullptr; change = change->next) {
             settled += classify(change) == ROWS_SETTLED;
             /* Search words are long lists that promise nothing. */
-            is_brief =
-                is_brief || (one->of->own != NULL && thing_kind(&change->thing) == CONTENT_SUBJECT);
+            is_brief = is_brief ||
+                       (one->of->own != nullptr && thing_kind(&change->thing) == CONTENT_SUBJECT);
         }
     }
     put_table(html, updates, is_brief ? ROWS_TO_DECIDE : ROWS_ALL);

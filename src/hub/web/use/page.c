@@ -15,7 +15,7 @@
 #include "hub/web/use/use.h"
 
 #define DASH "\u2014"
-enum { EARLIER_MONTHS = 12, WORDS_SHOWN = 20 };
+constexpr int EARLIER_MONTHS = 12, WORDS_SHOWN = 20;
 
 static void put_head(struct html *html, struct months shown)
 {
@@ -68,8 +68,8 @@ static void put_kiosk(struct html *html, const struct kiosk_line *line, bool is_
     const struct use_kiosk *kiosk = line->kiosk;
     const char *warning = kiosk->is_active && kiosk->last.unused_days > 0
                               ? html_say(html, MSG_USE_UNUSED, kiosk->last.unused_days)
-                              : NULL;
-    const char *tag = NULL;
+                              : nullptr;
+    const char *tag = nullptr;
     if (!kiosk->is_active) {
         tag = html_say(html, MSG_USE_RETIRED);
     } else if (is_least) {
@@ -146,9 +146,9 @@ static void put_word(const struct turn *turn, struct html *html, const struct ta
         const char *errand = html_address(
             html->arena, COUNTER_ROOT COUNTER_CONTENT "/page/new/" EDITOR_NEW_ERRAND "?station=%s",
             tally->station);
-        html_button(html, (struct web_button){html_say(html, MSG_USE_ADD_WORD), NULL, "little",
+        html_button(html, (struct web_button){html_say(html, MSG_USE_ADD_WORD), nullptr, "little",
                                               .href = word, .after = of});
-        html_button(html, (struct web_button){html_say(html, MSG_USE_ADD_ERRAND), NULL, "little",
+        html_button(html, (struct web_button){html_say(html, MSG_USE_ADD_ERRAND), nullptr, "little",
                                               .href = errand, .after = of});
     }
     html_write(html, "</li>\n");
@@ -166,7 +166,7 @@ static void put_words(const struct turn *turn, struct html *html)
         html_some(html, "<a href=\"" COUNTER_ROOT COUNTER_LEDGER "/" MISSED_WORDS_PATH "\">%s</a>",
                   publication_may(turn->store, &turn->member, turn->member.station)
                       ? html_say(html, MSG_MISSED_WORDS_ATTACHED)
-                      : NULL));
+                      : nullptr));
     html_card_begin(
         html, (struct web_card){html_say(html, MSG_MISSED_WORDS_TITLE), "words", .beside = beside});
     if (n == 0) {
@@ -186,14 +186,14 @@ static void put_words(const struct turn *turn, struct html *html)
 enum counter_next use_show(struct turn *turn)
 {
     const struct env *env = turn->counter->env;
-    if (!key_figures_may(&turn->member) || store_catalogue(turn->store) == NULL) {
+    if (!key_figures_may(&turn->member) || store_catalogue(turn->store) == nullptr) {
         counter_refuse(turn, 403, MSG_TREND_NO_RIGHT);
         return COUNTER_ANSWERS;
     }
     day_number today = day_of_instant(env->wall(env->ctx));
     const char *period = turn_query(turn, "period");
     struct months month;
-    bool has_period = period != NULL && months_parse(period, &month) &&
+    bool has_period = period != nullptr && months_parse(period, &month) &&
                       months_count(month) == A_MONTH && month.first <= today;
     month = has_period ? month : months_around(today - 1, A_MONTH);
     const struct use_question question = {turn->store, turn->member.station, month.first,
@@ -207,11 +207,11 @@ enum counter_next use_show(struct turn *turn)
     }
     struct html html;
     turn->query = arena_printf(turn->arena, "?period=%s", months_word(month, turn->arena));
-    frame_begin(turn, &html, NULL, "use");
+    frame_begin(turn, &html, nullptr, "use");
     put_head(&html, month);
     html_write(&html, "<div class=\"stack\">\n");
     html_notice(&html, "warn",
-                period != NULL && !has_period ? html_say(&html, MSG_TREND_UNKNOWN) : NULL);
+                period != nullptr && !has_period ? html_say(&html, MSG_TREND_UNKNOWN) : nullptr);
     put_kiosks(&html, all, n);
     put_words(turn, &html);
     for (size_t i = 0; i < n; i++) {

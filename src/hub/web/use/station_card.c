@@ -4,8 +4,8 @@
 #include "hub/web/frame.h"
 #include "hub/web/use/use.h"
 
-enum { THINGS_SHOWN = 5, DAYS_BETWEEN_LABELS = 7 };
-enum { CHART_TOP = 18, CHART_BASE = 88, CHART_TEXT = 106, CHART_HEIGHT = 110 };
+constexpr int THINGS_SHOWN = 5, DAYS_BETWEEN_LABELS = 7;
+constexpr int CHART_TOP = 18, CHART_BASE = 88, CHART_TEXT = 106, CHART_HEIGHT = 110;
 
 /* Returns a horizontal position, given in quarters of a day, as a percentage of the chart's width.
  * With percentages the chart fits any width and its text keeps its size. */
@@ -63,7 +63,7 @@ static void end_list(struct html *html, bool is_empty, const char *note)
 {
     html_write(html, "%s</ul>%s</div>",
                html_some(html, "<li class=\"muted\">%s</li>",
-                         is_empty ? html_say(html, MSG_USE_NONE) : NULL),
+                         is_empty ? html_say(html, MSG_USE_NONE) : nullptr),
                html_some(html, "<p class=\"small\">%s</p>", note));
 }
 
@@ -76,7 +76,7 @@ static void put_ways(struct html *html, const int64_t *ways)
         put_count(html, html_say(html, names[i]),
                   html_say(html, MSG_USE_SHARE, ways[i], (100 * ways[i] + sum / 2) / sum));
     }
-    end_list(html, sum == 0, NULL);
+    end_list(html, sum == 0, nullptr);
 }
 
 static void put_things(struct html *html, const struct use_station *use)
@@ -94,7 +94,7 @@ static void put_things(struct html *html, const struct use_station *use)
         put_count(html, form->name,
                   html_say(html, MSG_USE_ABANDONED_N, form->n, form->n - form->sent));
     }
-    end_list(html, form == use->forms, NULL);
+    end_list(html, form == use->forms, nullptr);
 }
 
 void use_put_station(struct html *html, const struct use_question *question,

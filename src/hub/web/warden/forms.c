@@ -16,7 +16,7 @@
 #include "service/staff_api/desk.h"
 
 /* What job->form says. */
-enum { ENTRY_IS_IN = 1, REPORT_IS_IN = 2, NEEDS_REPORT = 4, IS_AWAY = 8 };
+constexpr int ENTRY_IS_IN = 1, REPORT_IS_IN = 2, NEEDS_REPORT = 4, IS_AWAY = 8;
 
 static const char *take(const struct turn *turn, const char *name)
 {
@@ -47,7 +47,7 @@ static void sign(struct turn *turn, enum op_kind kind, json_t *body)
     struct buf *out = is_report ? &job->said : &job->heard;
     const char *seed =
         arena_printf(turn->arena, "yizhan warden 1 %s %s", turn->cookie, turn->request->form);
-    stead_make_ids(turn->store, turn->counter->env, OP_WARDEN_REPORT, seed, &job->op, NULL);
+    stead_make_ids(turn->store, turn->counter->env, OP_WARDEN_REPORT, seed, &job->op, nullptr);
     struct op_id id = is_report ? id_of_report(job->op) : job->op;
     json_object_set_new(body, "by", json_string(turn->member.id));
     put_json(body, out);
@@ -73,8 +73,8 @@ static const char *describe(const struct turn *turn, const struct warden_page *p
     return arena_printf(turn->arena, "%s%s%s · %s%s%s · %s",
                         text_word(LANG_ZH, "warden_finding", answers->finding),
                         answers->words[0] != '\0' ? " · " : "", answers->words,
-                        elder != NULL ? elder->building : page->building, elder != NULL ? " " : "",
-                        elder != NULL ? elder->door : "", by);
+                        elder != nullptr ? elder->building : page->building,
+                        elder != nullptr ? " " : "", elder != nullptr ? elder->door : "", by);
 }
 
 /* NULL: the station cannot take a report. */
@@ -82,15 +82,16 @@ static const struct request_kind *find_form(struct store *store, const char *sta
                                             char kiosk[KIOSK_ID_SIZE])
 {
     const struct request_kind *kind = catalogue_find_jot(store_catalogue(store), station);
-    return kind != NULL && jot_find_line(kind) != NULL && jot_find_kiosk(store, station, kiosk)
+    return kind != nullptr && jot_find_line(kind) != nullptr &&
+                   jot_find_kiosk(store, station, kiosk)
                ? kind
-               : NULL;
+               : nullptr;
 }
 
 bool warden_can_report(struct store *store, const char *station)
 {
     char kiosk[KIOSK_ID_SIZE];
-    return find_form(store, station, kiosk) != NULL;
+    return find_form(store, station, kiosk) != nullptr;
 }
 
 /* `elder` NULL: it is about the building. False: the station has no form for it, or no kiosk. */
@@ -99,30 +100,30 @@ static bool sign_report(struct turn *turn, const struct warden_page *page,
 {
     char kiosk[KIOSK_ID_SIZE];
     const struct request_kind *kind = find_form(turn->store, turn->member.station, kiosk);
-    const struct field *line = kind != NULL ? jot_find_line(kind) : NULL;
-    if (line == NULL) {
+    const struct field *line = kind != nullptr ? jot_find_line(kind) : nullptr;
+    if (line == nullptr) {
         return false;
     }
     bool is_soon = !str_equal(answers->when, "later");
     const struct urgency *urgency =
-        is_soon ? &kind->urgencies[0] : request_pick_urgency(kind, NULL, 0);
+        is_soon ? &kind->urgencies[0] : request_pick_urgency(kind, nullptr, 0);
     /* She may say so with any content. An elder who is ill or unsafe, and needs somebody soon,
      * counts too if the urgency for that means danger to life. */
     bool is_at_risk =
         str_equal(answers->finding, "unwell") || str_equal(answers->finding, "unsafe");
     turn->job->raises_alarm =
         str_equal(answers->when, "danger") || (is_at_risk && urgency->is_danger);
-    put_json(json_pack("{sssssss{ss}s{s[s]}}", "name", elder != NULL ? elder->name : "", "phone",
-                       elder != NULL ? elder->phone : "", "finding", answers->finding, "fields",
+    put_json(json_pack("{sssssss{ss}s{s[s]}}", "name", elder != nullptr ? elder->name : "", "phone",
+                       elder != nullptr ? elder->phone : "", "finding", answers->finding, "fields",
                        line->id, describe(turn, page, elder, answers), "shown", line->id,
                        text_in(line->label, LANG_ZH)),
              &turn->job->personal);
-    bool is_away = elder != NULL && !str_equal(elder->building, page->building);
+    bool is_away = elder != nullptr && !str_equal(elder->building, page->building);
     turn->job->erase_days = kind->contact.erase_days;
     sign(turn, OP_WARDEN_REPORT,
          json_pack("{ss*sssssssisisisis{}s{}}", "person",
-                   elder != NULL ? elder->file->person.id : NULL, "request", kind->id, "urgency",
-                   urgency->id, "kiosk", kiosk, "soon", (int)is_soon, "danger",
+                   elder != nullptr ? elder->file->person.id : nullptr, "request", kind->id,
+                   "urgency", urgency->id, "kiosk", kiosk, "soon", (int)is_soon, "danger",
                    (int)turn->job->raises_alarm, "door", (int)str_equal(answers->finding, "door"),
                    "away", (int)is_away, "fields", "shown"));
     return true;
@@ -135,10 +136,10 @@ static void store_ops(struct counter_job *job, struct store *store)
     const struct counter *counter = job->counter;
     struct op_id report = id_of_report(job->op);
     struct envelope envelope;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     if (job->heard.len > 0) {
-        job->status = desk_submit(store, counter->env, job->kind, &job->op, job->heard.data, NULL,
-                                  &job->verdict);
+        job->status = desk_submit(store, counter->env, job->kind, &job->op, job->heard.data,
+                                  nullptr, &job->verdict);
         job->form |= job->status == OK && job->verdict.code == VERDICT_ACCEPTED ? ENTRY_IS_IN : 0;
     }
     if (job->said.len > 0 && job->status == OK) {
@@ -194,7 +195,7 @@ static enum counter_next start_job(struct turn *turn, uint64_t form)
 static const struct warden_elder *find_elder(const struct warden_page *page, const char *person)
 {
     const struct care_file *file = warden_find_elder(&page->charge, person);
-    return file != NULL ? &page->elders[file - page->charge.elders] : NULL;
+    return file != nullptr ? &page->elders[file - page->charge.elders] : nullptr;
 }
 
 /* An unanswered door is also a report, unless she is away or today's report of it is still open. */
@@ -205,12 +206,13 @@ enum counter_next warden_take_visit(struct turn *turn)
     const struct warden_elder *elder = find_elder(page, person);
     int result = care_result_parse(take(turn, "result"));
     struct op_id entry;
-    if (elder != NULL && hex_decode(undo, entry.bytes, sizeof entry.bytes)) {
+    if (elder != nullptr && hex_decode(undo, entry.bytes, sizeof entry.bytes)) {
         sign(turn, OP_CARE_UNDO,
              json_pack("{sssssisi}", "person", person, "op", undo, "restores", 1, "keeps", 1));
         return start_job(turn, 0);
     }
-    if (elder == NULL || (result != CARE_SEEN && result != CARE_MET && result != CARE_NO_ANSWER)) {
+    if (elder == nullptr ||
+        (result != CARE_SEEN && result != CARE_MET && result != CARE_NO_ANSWER)) {
         return turn_go(turn, "?why=failed");
     }
     int shown = care_place_parse(take(turn, "place"));
@@ -236,9 +238,9 @@ enum counter_next warden_take_report(struct turn *turn)
                                      take(turn, "words"), take(turn, "met")[0] != '\0'};
     const struct warden_elder *elder = find_elder(page, answers.about);
     bool is_of_building =
-        str_equal(answers.about, WARDEN_ABOUT_BUILDING) && page->charge.estate != NULL;
-    if ((elder == NULL && !is_of_building) ||
-        text_word(LANG_ZH, "warden_finding", answers.finding) == NULL ||
+        str_equal(answers.about, WARDEN_ABOUT_BUILDING) && page->charge.estate != nullptr;
+    if ((elder == nullptr && !is_of_building) ||
+        text_word(LANG_ZH, "warden_finding", answers.finding) == nullptr ||
         !(str_equal(answers.when, "danger") || str_equal(answers.when, "soon") ||
           str_equal(answers.when, "later")) ||
         utf8_count(answers.words) > LEDGER_TEXT_MOST) {
@@ -247,7 +249,7 @@ enum counter_next warden_take_report(struct turn *turn)
     if (!sign_report(turn, page, elder, &answers)) {
         return warden_show_answers(turn, &answers, text_get(turn->lang, MSG_WARDEN_NO_FORM));
     }
-    if (elder != NULL && answers.has_met) {
+    if (elder != nullptr && answers.has_met) {
         sign_entry(turn, page, answers.about, CARE_SEEN, CARE_AT_HOME);
     }
     return start_job(turn, NEEDS_REPORT);

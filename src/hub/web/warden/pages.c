@@ -24,7 +24,7 @@ struct warden_page *warden_open_page(struct turn *turn, enum lang lang)
     for (size_t i = 0; i < charge->elders_len; i++) {
         page->elders[i] = warden_open_elder(&page->reader, &charge->elders[i], &shown);
     }
-    page->building = charge->estate == NULL
+    page->building = charge->estate == nullptr
                          ? ""
                          : people_building_words(store_catalogue(turn->store), lang,
                                                  charge->estate->id, charge->building, turn->arena);
@@ -55,7 +55,7 @@ static struct markup markup_emergency(struct html *html)
 static const struct station *find_station(const struct turn *turn)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    return catalogue != NULL ? catalogue_find_station(catalogue, turn->member.station) : NULL;
+    return catalogue != nullptr ? catalogue_find_station(catalogue, turn->member.station) : nullptr;
 }
 
 /* It rings the grid's officer, as the content names her, or else the phone that the station answers
@@ -65,12 +65,12 @@ static void put_call(const struct turn *turn, struct html *html, const struct es
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const struct station *station = find_station(turn);
     const char *phone =
-        station != NULL ? presence_find(catalogue, station, html->now).phone.number : "";
+        station != nullptr ? presence_find(catalogue, station, html->now).phone.number : "";
     const char *label = html_say(html, MSG_WARDEN_CALL_STATION);
-    for (size_t i = 0; estate != NULL && i < catalogue->grids_len; i++) {
+    for (size_t i = 0; estate != nullptr && i < catalogue->grids_len; i++) {
         const struct grid *grid = &catalogue->grids[i];
         if (str_equal(grid->id, estate->grid) && grid->steward_phone[0] != '\0' &&
-            (station == NULL || !str_equal(grid->steward_phone, station->phone))) {
+            (station == nullptr || !str_equal(grid->steward_phone, station->phone))) {
             phone = grid->steward_phone;
             label = html_say(html, MSG_WARDEN_CALL, text_in(grid->steward, html->lang));
         }
@@ -93,20 +93,20 @@ static const char *say_place(struct html *html, const struct warden_visits *visi
     case CARE_IS_AWAY:
         return html_say(html, visits->is_away ? MSG_WARDEN_AWAY : MSG_CARE_RESULT_AWAY);
     default:
-        return NULL;
+        return nullptr;
     }
 }
 
 static struct markup markup_standing(struct html *html, const struct warden_visits *visits)
 {
-    const char *tone = "yellow", *words = NULL, *place = say_place(html, visits);
+    const char *tone = "yellow", *words = nullptr, *place = say_place(html, visits);
     if (visits->seen_at != 0) {
         tone = "green";
         words = html_say(html, MSG_WARDEN_SEEN_AT, text_clock(html->arena, visits->seen_at));
     } else if (visits->is_away || (visits->place == CARE_IN_HOSPITAL && !visits->has_alert)) {
         tone = visits->place == CARE_IN_HOSPITAL ? tone : "muted";
         words = place;
-        place = NULL;
+        place = nullptr;
     } else if (visits->knocked_at != 0) {
         words = html_say(html, MSG_WARDEN_KNOCKED,
                          visits->has_only_day
@@ -119,7 +119,7 @@ static struct markup markup_standing(struct html *html, const struct warden_visi
         words = html_say(html, MSG_WARDEN_NEXT,
                          text_date(html->arena, html->lang, instant_of_day(visits->next_on, 0)));
     }
-    if (words == NULL) {
+    if (words == nullptr) {
         return html_some(html, "<small class=\"muted\">%s</small>", place);
     }
     return html_format(html, "<small class=\"%s\">%s%s</small>", tone, words,
@@ -194,7 +194,7 @@ static void put_elders(const struct turn *turn, struct html *html, const struct 
     }
     html_write(html, "%s</ul><footer class=\"red\"><p>%s</p></footer>",
                html_some(html, "<li class=\"muted\">%s</li>",
-                         n == 0 ? html_say(html, MSG_WARDEN_NO_ELDERS) : NULL),
+                         n == 0 ? html_say(html, MSG_WARDEN_NO_ELDERS) : nullptr),
                markup_emergency(html));
     html_card_end(html);
 }
@@ -227,17 +227,18 @@ static void put_matters(struct html *html, const struct warden_page *page,
     for (const struct warden_matter *one = matters->all; one < matters->all + matters->n; one++) {
         const struct care_file *file = warden_find_elder(&page->charge, one->person);
         bool is_late = are_own && request_is_overdue(one->state, one->due_at, html->now);
-        html_write(html, "<li><span class=\"grow\">%s%s<small>%s</small>%s</span>%s</li>\n",
-                   html_some(html, "%s · ",
-                             file != NULL ? page->elders[file - page->charge.elders].name : NULL),
-                   one->title, markup_time(html, one->filed_at),
-                   html_some(html, "<small class=\"red\">%s</small>",
-                             is_late ? html_say(html, MSG_WARDEN_LATE) : NULL),
-                   markup_state(html, one->state));
+        html_write(
+            html, "<li><span class=\"grow\">%s%s<small>%s</small>%s</span>%s</li>\n",
+            html_some(html, "%s · ",
+                      file != nullptr ? page->elders[file - page->charge.elders].name : nullptr),
+            one->title, markup_time(html, one->filed_at),
+            html_some(html, "<small class=\"red\">%s</small>",
+                      is_late ? html_say(html, MSG_WARDEN_LATE) : nullptr),
+            markup_state(html, one->state));
     }
     html_write(html, "%s</ul>",
                html_some(html, "<li class=\"muted\">%s</li>",
-                         matters->n == 0 ? html_say(html, MSG_WARDEN_NO_MATTERS) : NULL));
+                         matters->n == 0 ? html_say(html, MSG_WARDEN_NO_MATTERS) : nullptr));
     html_card_end(html);
 }
 
@@ -250,23 +251,23 @@ static void put_top(const struct turn *turn, struct html *html, const struct war
         html,
         "<header><p class=\"line\">%s<b class=\"grow\">%s</b><span>%s</span></p><h1>%s</h1><p>%s%s</p></header>\n"
         "<main id=\"main\" class=\"stack\">\n",
-        markup_icon(html, "home"), station != NULL ? text_in(station->name, html->lang) : "",
+        markup_icon(html, "home"), station != nullptr ? text_in(station->name, html->lang) : "",
         turn->member.name,
         page->building[0] != '\0' ? page->building : html_say(html, MSG_WARDEN_HOME),
         text_date(html->arena, html->lang, html->now),
-        html_some(html, " · %s", due > 0 ? html_say(html, MSG_WARDEN_TO_SEE, due) : NULL));
-    html_outcome(html, done != NULL && str_equal(done, "alarmed") ? "bad" : "good",
-                 done != NULL ? text_word(html->lang, "warden_done", done) : NULL);
-    html_outcome(html, "bad", why != NULL ? text_word(html->lang, "warden_why", why) : NULL);
+        html_some(html, " · %s", due > 0 ? html_say(html, MSG_WARDEN_TO_SEE, due) : nullptr));
+    html_outcome(html, done != nullptr && str_equal(done, "alarmed") ? "bad" : "good",
+                 done != nullptr ? text_word(html->lang, "warden_done", done) : nullptr);
+    html_outcome(html, "bad", why != nullptr ? text_word(html->lang, "warden_why", why) : nullptr);
     html_notice(html, "warn",
-                page->charge.estate == NULL ? html_say(html, MSG_WARDEN_NO_BUILDING) : NULL);
+                page->charge.estate == nullptr ? html_say(html, MSG_WARDEN_NO_BUILDING) : nullptr);
 }
 
 static void put_response(const struct turn *turn, struct html *html)
 {
     const struct response *on =
         response_find_on(turn->store, store_catalogue(turn->store), turn->member.station);
-    if (on == NULL) {
+    if (on == nullptr) {
         return;
     }
     size_t mark = html_mark(html);
@@ -296,7 +297,7 @@ static void put_foot(const struct turn *turn, struct html *html, const struct wa
     html_submit(html, html_say(html, MSG_COUNTER_SIGN_OUT), "plain");
     html_write(html, "<div class=\"dock\">");
     put_call(turn, html, page->charge.estate);
-    if (page->charge.estate != NULL || page->charge.elders_len > 0) {
+    if (page->charge.estate != nullptr || page->charge.elders_len > 0) {
         html_button(html, (struct web_button){html_say(html, MSG_WARDEN_REPORT), "megaphone",
                                               "primary large", .href = COUNTER_ROOT WARDEN_REPORT});
     }
@@ -322,7 +323,7 @@ enum counter_next warden_show_home(struct turn *turn)
     if (matters.n > 0) {
         put_matters(&html, page, &matters, true);
     }
-    if (page->charge.estate != NULL) {
+    if (page->charge.estate != nullptr) {
         warden_list_public(&page->reader, &page->charge, &matters);
         put_matters(&html, page, &matters, false);
     }
@@ -357,7 +358,7 @@ static void put_questions(struct html *html, const struct warden_page *page,
         put_choice(html, (struct web_choice){elder->name, "about", .value = elder->file->person.id},
                    answers->about);
     }
-    if (page->charge.estate != NULL) {
+    if (page->charge.estate != nullptr) {
         put_choice(html,
                    (struct web_choice){html_say(html, MSG_WARDEN_MATTERS), "about",
                                        .value = WARDEN_ABOUT_BUILDING},
@@ -426,5 +427,5 @@ enum counter_next warden_show_report(struct turn *turn)
 {
     const char *about = turn_query(turn, "about");
     return warden_show_answers(
-        turn, &(struct warden_answers){about != NULL ? about : "", "", "", "", false}, NULL);
+        turn, &(struct warden_answers){about != nullptr ? about : "", "", "", "", false}, nullptr);
 }

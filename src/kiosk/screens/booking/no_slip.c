@@ -42,7 +42,7 @@ bool no_slip_make_button(const struct canvas *canvas, struct button *out)
  * kiosk is offline or the desk is empty. */
 bool no_slip_act(struct app *app, const struct action *action, struct effects *effects)
 {
-    if (action->kind != ACT_CALL || action->ref == NULL ||
+    if (action->kind != ACT_CALL || action->ref == nullptr ||
         !(str_equal(action->ref, CALL_TO_CHECK_IN) || str_equal(action->ref, CALL_TO_LOOK_UP))) {
         return false;
     }
@@ -73,7 +73,8 @@ static int put_field(const struct canvas *canvas, struct box box)
                           .hint = T(canvas, MSG_CONTACT_PHONE_EMPTY),
                           .is_bold = true,
                           .focus = FIELD_CURSOR,
-                          .error = phone_is_wrong(phone) ? T(canvas, MSG_CONTACT_PHONE_BAD) : NULL};
+                          .error =
+                              phone_is_wrong(phone) ? T(canvas, MSG_CONTACT_PHONE_BAD) : nullptr};
     box.h = 0;
     return box.y + input_field(&canvas->ui, box, &input) + canvas->app->style.gap_px - top;
 }

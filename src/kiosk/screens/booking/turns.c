@@ -5,7 +5,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 
-enum { KEY_PX = 220, KEY_LARGE_PX = 280 };
+constexpr int KEY_PX = 220, KEY_LARGE_PX = 280;
 
 static bool has_turns(const struct app *app)
 {
@@ -30,14 +30,14 @@ const struct taken_turns *turns_find_taken(const struct app *app, struct taken_t
 {
     const struct lookup_turns *known = &app->visit.lookup.turns;
     if (!has_turns(app)) {
-        return NULL;
+        return nullptr;
     }
     if (app->link.state == LINK_NONE) {
         taken_turns_read(app->setup.store, app->model.session.id, room);
         return room;
     }
     return known->is_known && str_equal(known->session, app->model.session.id) ? &known->taken
-                                                                               : NULL;
+                                                                               : nullptr;
 }
 
 void turns_limit_party(struct app *app)
@@ -46,7 +46,7 @@ void turns_limit_party(struct app *app)
     struct taken_turns room;
     struct turns turns;
     const struct taken_turns *taken = turns_find_taken(app, &room);
-    if (taken == NULL || info->mark != SESSION_OPEN || !info->facts.is_drawn_on_hub) {
+    if (taken == nullptr || info->mark != SESSION_OPEN || !info->facts.is_drawn_on_hub) {
         return;
     }
     turns_begin(&turns, &info->series->bookable, (int32_t)(info->ends_at - info->starts_at));
@@ -62,7 +62,7 @@ static size_t list_free(const struct app *app, instant out[TURNS_MAX])
     const struct session_info *info = &app->model.session;
     struct taken_turns room;
     const struct taken_turns *taken = turns_find_taken(app, &room);
-    if (taken == NULL || info->mark != SESSION_OPEN) {
+    if (taken == nullptr || info->mark != SESSION_OPEN) {
         return 0;
     }
     const struct turn_seeker seeker = {.bookable = &info->series->bookable,
@@ -118,7 +118,7 @@ bool turns_put(const struct canvas *canvas, struct column *column)
 
 bool turns_act(struct app *app, const struct action *action)
 {
-    if (action->kind != ACT_CHOOSE || action->ref == NULL || !str_equal(action->ref, TURN_REF)) {
+    if (action->kind != ACT_CHOOSE || action->ref == nullptr || !str_equal(action->ref, TURN_REF)) {
         return false;
     }
     app->visit.draft.extras.turn_at = action->arg;

@@ -14,7 +14,7 @@
 static bool find_message(const struct app *app, const struct request_kind **kind, size_t *field)
 {
     *kind = catalogue_find_message(app->setup.catalogue, app->setup.station);
-    if (*kind == NULL || app->link.is_refused) {
+    if (*kind == nullptr || app->link.is_refused) {
         return false;
     }
     for (*field = 0; *field < (*kind)->fields_len && *field < DRAFT_ANSWERS_MAX; (*field)++) {

@@ -38,7 +38,7 @@ struct button crisis_panel_button(const struct canvas *canvas)
     /* A visitor who came with a private trouble must know that bystanders will hear it. */
     return (struct button){.tap = {.id = "crisis.call", .action = {.kind = ACT_SOS}},
                            .label = T(canvas, MSG_SOS_CALL),
-                           .line = is_red ? NULL : T(canvas, MSG_CRISIS_RINGS),
+                           .line = is_red ? nullptr : T(canvas, MSG_CRISIS_RINGS),
                            .icon = "bell",
                            .kind = is_red ? BUTTON_ALARM : BUTTON_FILLED};
 }
@@ -85,7 +85,7 @@ static int put_lines(const struct painter *painter, struct box box)
         int height = put_line(&dry, box_column(box, i, n, gap), &help->lines[i]);
         box.h = height > box.h ? height : box.h;
     }
-    for (int i = 0; painter->ui.list != NULL && i < n; i++) {
+    for (int i = 0; painter->ui.list != nullptr && i < n; i++) {
         put_line(painter, box_column(box, i, n, gap), &help->lines[i]);
     }
     return box.h;
@@ -100,21 +100,21 @@ static const char *complete_note(const struct canvas *canvas, enum msg note, con
     *lead = T(canvas, note);
     if (note == MSG_CRISIS_ALSO_DUTY) {
         struct desk_phone phone = desk_phone(app);
-        if (phone.duty != NULL) {
+        if (phone.duty != nullptr) {
             *lead = TF(canvas, MSG_CRISIS_ALSO_NAMED, canvas_text(canvas, phone.duty->name));
         }
         return phone.is_unanswered ? "" : phone.number;
     }
     if (note == MSG_CRISIS_HERE) {
-        const char *area = station != NULL ? canvas_text(canvas, station->area) : "";
-        const char *address = station != NULL ? canvas_text(canvas, station->address) : "";
+        const char *area = station != nullptr ? canvas_text(canvas, station->area) : "";
+        const char *address = station != nullptr ? canvas_text(canvas, station->address) : "";
         return area[0] != '\0' && address[0] != '\0'
                    ? TF(canvas, MSG_CRISIS_ADDRESS, area, address)
                    : arena_printf(canvas->arena, "%s%s", area, address);
     }
     return note == MSG_CRISIS_BY_TEXT
                ? emergency_find_police_text(app->setup.catalogue, app->setup.station)
-               : NULL;
+               : nullptr;
 }
 
 /* The end of the sentence is bold if the whole fits on one line. */
@@ -123,11 +123,11 @@ static int put_note(const struct painter *painter, struct box box)
     const struct canvas *canvas = painter->panel->canvas;
     const struct ui *ui = &painter->ui;
     struct text_block lead =
-        make_text(NULL, painter->sizes->note, FACE_REGULAR, painter->tone.tint);
+        make_text(nullptr, painter->sizes->note, FACE_REGULAR, painter->tone.tint);
     struct text_block end = make_text(complete_note(canvas, painter->help->note, &lead.utf8),
                                       painter->sizes->note, FACE_BOLD, painter->tone.tint);
-    if (end.utf8 == NULL || end.utf8[0] == '\0') {
-        return end.utf8 == NULL ? widget_text(ui, box, &lead) : 0;
+    if (end.utf8 == nullptr || end.utf8[0] == '\0') {
+        return end.utf8 == nullptr ? widget_text(ui, box, &lead) : 0;
     }
     int lead_px = widget_text_width(ui, &lead) + style_px(ui->style, painter->sizes->note / 4);
     if (lead_px + widget_text_width(ui, &end) >= box.w) {
@@ -168,7 +168,7 @@ int crisis_panel_put(const struct ui *ui, struct box box, const struct crisis_pa
     struct style style;
     style_init(&style, own->theme, own->audience, SCALE_NORMAL,
                &(struct panel){own->width_px, own->height_px,
-                               station != NULL ? station->screen_tenths : 0});
+                               station != nullptr ? station->screen_tenths : 0});
     style.house = own->house;
     style.accent = own->accent;
     size_t first = own->type_scale == SCALE_NORMAL ? FIRST_NORMAL : own->orientation == LANDSCAPE;
@@ -184,7 +184,7 @@ int crisis_panel_put(const struct ui *ui, struct box box, const struct crisis_pa
         painter.sizes++;
         box.h = put_parts(&painter, box);
     }
-    if (ui->list != NULL) {
+    if (ui->list != nullptr) {
         painter.ui = *ui;
         painter.ui.style = &style;
         widget_band(&painter.ui, box, painter.tone.tint, painter.tone.ink);

@@ -8,7 +8,7 @@
 
 /* A guide of up to SHORT_GUIDE entries is listed without topics. A long list is shown PART_ROWS
  * rows at a time, because every row is measured again for each frame. */
-enum { SHORT_GUIDE = 8, PART_ROWS = 24 };
+constexpr int SHORT_GUIDE = 8, PART_ROWS = 24;
 
 struct errand_listing {
     const char *title;
@@ -45,15 +45,15 @@ static void fill_listing(const struct canvas *canvas, struct errand_listing *lis
     const struct errand_topic *topics =
         errands_group(setup->catalogue, setup->station, canvas->arena, &topics_len);
     const struct errand_topic *chosen = errands_find_topic(topics, topics_len, location->ref);
-    struct errand_topic shown = chosen != NULL ? *chosen : (struct errand_topic){0};
-    if (chosen == NULL) {
+    struct errand_topic shown = chosen != nullptr ? *chosen : (struct errand_topic){};
+    if (chosen == nullptr) {
         shown.errands = errands_list(setup->catalogue, setup->station, canvas->arena, &shown.n);
     }
-    bool shows_topics = chosen == NULL && topics_len > 1 && shown.n > SHORT_GUIDE;
+    bool shows_topics = chosen == nullptr && topics_len > 1 && shown.n > SHORT_GUIDE;
     size_t all = shows_topics ? topics_len : shown.n;
     size_t at = (size_t)location->arg < all ? (size_t)location->arg : 0;
     size_t end = all - at > PART_ROWS + 1 ? at + PART_ROWS : all;
-    listing->title = chosen != NULL
+    listing->title = chosen != nullptr
                          ? canvas_text(canvas, chosen->name)
                          : menu_title(canvas, MENU_ERRANDS, "", T(canvas, MSG_ERRANDS_TITLE));
     for (; at < end; at++) {
@@ -61,11 +61,11 @@ static void fill_listing(const struct canvas *canvas, struct errand_listing *lis
                                                    : make_errand_row(canvas, shown.errands[at]);
     }
     if (end < all) {
-        listing->rows[listing->n++] =
-            (struct row){.tap = {.id = "errands.more", .action = {ACT_CHOOSE, (int64_t)end, NULL}},
-                         .icon = "list",
-                         .title = TF(canvas, MSG_ERRANDS_MORE, TN(canvas, (int64_t)(all - end))),
-                         .end = ROW_CHEVRON};
+        listing->rows[listing->n++] = (struct row){
+            .tap = {.id = "errands.more", .action = {ACT_CHOOSE, (int64_t)end, nullptr}},
+            .icon = "list",
+            .title = TF(canvas, MSG_ERRANDS_MORE, TN(canvas, (int64_t)(all - end))),
+            .end = ROW_CHEVRON};
     }
 }
 
@@ -77,9 +77,8 @@ static void body(const struct canvas *canvas, struct column *column)
     column_rows(column, listing->rows, listing->n);
 }
 
-static void view(const struct app *app, struct canvas *canvas)
+static void view([[maybe_unused]] const struct app *app, struct canvas *canvas)
 {
-    (void)app;
     struct box rest = chrome_begin(canvas);
     struct errand_listing *listing = arena_alloc(canvas->arena, sizeof *listing);
     fill_listing(canvas, listing);
@@ -88,15 +87,15 @@ static void view(const struct app *app, struct canvas *canvas)
         return;
     }
     canvas->subject = listing;
-    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_bottom(canvas, &rest, nullptr, 0);
     chrome_column(canvas, rest, "list.errands", listing->title, body);
 }
 
 /* Handles the "more" row by showing the next part of the list. The current history entry is changed
  * instead of adding one, because the Back button's history holds only a few entries. */
-static bool act(struct app *app, const struct action *action, struct effects *effects)
+static bool act(struct app *app, const struct action *action,
+                [[maybe_unused]] struct effects *effects)
 {
-    (void)effects;
     if (action->kind != ACT_CHOOSE) {
         return false;
     }

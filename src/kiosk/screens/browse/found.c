@@ -21,7 +21,7 @@
 static const struct notice *find_notice(const struct app *app, const char *id)
 {
     const struct notice *notice = notice_shown(app, 0);
-    for (size_t i = 1; notice != NULL && !str_equal(notice->id, id); i++) {
+    for (size_t i = 1; notice != nullptr && !str_equal(notice->id, id); i++) {
         notice = notice_shown(app, i);
     }
     return notice;
@@ -79,16 +79,16 @@ bool found_is_offered(const struct app *app, const struct search_hit *hit)
 
 static const struct action function_actions[FUNCTION_COUNT] = {
     [FUNCTION_TICKETS] = {ACT_GO, SCREEN_TICKETS, ""},
-    [FUNCTION_CALL] = {ACT_CALL, 0, NULL},
-    [FUNCTION_LARGE] = {ACT_LARGE, 0, NULL},
-    [FUNCTION_SPEAK] = {ACT_SPEAK, 0, NULL},
-    [FUNCTION_LOUDER] = {ACT_VOLUME, 1, NULL},
-    [FUNCTION_QUIETER] = {ACT_VOLUME, -1, NULL},
-    [FUNCTION_THEME] = {ACT_THEME, 0, NULL},
-    [FUNCTION_REACH] = {ACT_REACH, 0, NULL},
-    [FUNCTION_END] = {ACT_END, 0, NULL},
-    [FUNCTION_LANG] = {ACT_LANG, 0, NULL},
-    [FUNCTION_CARD] = {ACT_CARD_BEGIN, 0, NULL},
+    [FUNCTION_CALL] = {ACT_CALL, 0, nullptr},
+    [FUNCTION_LARGE] = {ACT_LARGE, 0, nullptr},
+    [FUNCTION_SPEAK] = {ACT_SPEAK, 0, nullptr},
+    [FUNCTION_LOUDER] = {ACT_VOLUME, 1, nullptr},
+    [FUNCTION_QUIETER] = {ACT_VOLUME, -1, nullptr},
+    [FUNCTION_THEME] = {ACT_THEME, 0, nullptr},
+    [FUNCTION_REACH] = {ACT_REACH, 0, nullptr},
+    [FUNCTION_END] = {ACT_END, 0, nullptr},
+    [FUNCTION_LANG] = {ACT_LANG, 0, nullptr},
+    [FUNCTION_CARD] = {ACT_CARD_BEGIN, 0, nullptr},
     [FUNCTION_NOTICES] = {ACT_GO, SCREEN_NOTICES, ""},
     [FUNCTION_ACTIVITIES] = {ACT_GO, SCREEN_ACTIVITIES, ""},
     [FUNCTION_LENDING] = {ACT_GO, SCREEN_LENDING, ""},
@@ -104,7 +104,7 @@ bool found_is_opened_by(const struct app *app, const struct action *action)
     for (const struct search_hit *hit = finder->hits; hit < finder->hits + finder->n; hit++) {
         const struct action *own = &function_actions[hit->function];
         if (hit->function != FUNCTION_NONE ? action->kind == own->kind && action->arg == own->arg
-                                           : action->kind == ACT_GO && action->ref != NULL &&
+                                           : action->kind == ACT_GO && action->ref != nullptr &&
                                                  str_equal(action->ref, hit->id)) {
             return true;
         }
@@ -136,12 +136,13 @@ static const char *say_hours(const struct canvas *canvas, const struct station *
     instant now = canvas->app->setup.now;
     const char *text =
         station_say_closures(station, now, CLOSURE_NOTICE_DAYS, canvas->lang, canvas->arena);
-    text = text != NULL ? text : station_say_planned(station, now, canvas->lang, canvas->arena);
-    return text != NULL ? text
-                        : on_offer_add_duties(canvas->app->setup.catalogue, station, now,
-                                              station_say_hours(station, now, CLOSURE_NOTICE_DAYS,
-                                                                canvas->lang, canvas->arena),
-                                              canvas->lang, canvas->arena);
+    text = text != nullptr ? text : station_say_planned(station, now, canvas->lang, canvas->arena);
+    return text != nullptr
+               ? text
+               : on_offer_add_duties(canvas->app->setup.catalogue, station, now,
+                                     station_say_hours(station, now, CLOSURE_NOTICE_DAYS,
+                                                       canvas->lang, canvas->arena),
+                                     canvas->lang, canvas->arena);
 }
 
 static const char *function_line(const struct canvas *canvas, enum search_function function)
@@ -151,7 +152,7 @@ static const char *function_line(const struct canvas *canvas, enum search_functi
         catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);
     switch (function) {
     case FUNCTION_HOURS:
-        return station != NULL ? say_hours(canvas, station) : "";
+        return station != nullptr ? say_hours(canvas, station) : "";
     case FUNCTION_TICKETS:
         return T(canvas, MSG_SEARCH_TICKETS_LINE);
     case FUNCTION_LOUDER:
@@ -181,7 +182,8 @@ struct looks {
 };
 
 #define LOOKS_OF(item)                                                                             \
-    ((item) != NULL ? (struct looks){(item)->icon, (item)->name, (item)->line} : (struct looks){0})
+    ((item) != nullptr ? (struct looks){(item)->icon, (item)->name, (item)->line}                  \
+                       : (struct looks){})
 
 static struct looks looks_of(const struct app *app, const struct search_hit *hit)
 {
@@ -197,12 +199,12 @@ static struct looks looks_of(const struct app *app, const struct search_hit *hit
         return LOOKS_OF(catalogue_find_request(catalogue, hit->id));
     case CONTENT_LENDABLE: {
         const struct lendable *lendable = catalogue_find_lendable(catalogue, hit->id);
-        const struct article *article = lendable != NULL ? &lendable->article : NULL;
+        const struct article *article = lendable != nullptr ? &lendable->article : nullptr;
         return LOOKS_OF(article);
     }
     case CONTENT_SUPPLY: {
         const struct supply *supply = catalogue_find_supply(catalogue, hit->id);
-        const struct article *article = supply != NULL ? &supply->article : NULL;
+        const struct article *article = supply != nullptr ? &supply->article : nullptr;
         return LOOKS_OF(article);
     }
     case CONTENT_AMENITY:
@@ -214,9 +216,9 @@ static struct looks looks_of(const struct app *app, const struct search_hit *hit
     case CONTENT_QUEUE:
         return LOOKS_OF(catalogue_find_queue(catalogue, hit->id));
     case CONTENT_PLAN:
-        return plan != NULL ? (struct looks){"map", plan->name, {"", ""}} : (struct looks){0};
+        return plan != nullptr ? (struct looks){"map", plan->name, {"", ""}} : (struct looks){};
     default:
-        return (struct looks){0};
+        return (struct looks){};
     }
 }
 
@@ -226,7 +228,7 @@ const char *found_name(const struct app *app, const struct search_hit *hit)
         return text_get(app->visit.lang, function_title(app, hit->function));
     }
     struct looks looks = looks_of(app, hit);
-    return looks.icon != NULL ? text_in(looks.name, app->visit.lang) : "";
+    return looks.icon != nullptr ? text_in(looks.name, app->visit.lang) : "";
 }
 
 /* The row has no icon if the content no longer has the item. */
@@ -252,18 +254,18 @@ static struct row item_row(const struct canvas *canvas, const struct search_hit 
     struct row row = {.tap.action = {ACT_GO, kinds[hit->kind].screen, hit->id},
                       .tag.label = T(canvas, kinds[hit->kind].tag)};
     const struct notice *notice =
-        hit->kind == CONTENT_NOTICE ? find_notice(canvas->app, hit->id) : NULL;
+        hit->kind == CONTENT_NOTICE ? find_notice(canvas->app, hit->id) : nullptr;
     struct looks looks = looks_of(canvas->app, hit);
-    if (notice != NULL) {
+    if (notice != nullptr) {
         row.icon = "megaphone";
         row.title = notice_title(canvas, notice);
-    } else if (looks.icon != NULL) {
+    } else if (looks.icon != nullptr) {
         row.icon = looks.icon;
         row.title = canvas_text(canvas, looks.name);
         const struct request_kind *kind =
             hit->kind == CONTENT_REQUEST
                 ? catalogue_find_request(canvas->app->setup.catalogue, hit->id)
-                : NULL;
+                : nullptr;
         const struct app *app = canvas->app;
         instant start = hit->kind == CONTENT_SERIES
                             ? namesakes_find_start(app->setup.catalogue, app->setup.station,
@@ -287,7 +289,7 @@ size_t found_rows(const struct canvas *canvas, struct row **out)
         row.tap.id = arena_printf(canvas->arena, "found.%s.%s", search_hit_kind(hit), hit->id);
         row.tag.tone = TONE_ACCENT;
         row.end = ROW_CHEVRON;
-        if (row.icon != NULL) {
+        if (row.icon != nullptr) {
             rows[n++] = row;
         }
     }

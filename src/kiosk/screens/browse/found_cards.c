@@ -2,7 +2,7 @@
 
 #include "kiosk/screens/browse/found.h"
 
-enum { ACROSS = 2, CARD_PX = 138 }; /* the least height, on a panel 1080 high */
+constexpr int ACROSS = 2, CARD_PX = 138; /* the least height, on a panel 1080 high */
 
 static bool fits(const struct canvas *canvas, struct box cell, const struct row *row)
 {
@@ -14,13 +14,13 @@ static bool fits(const struct canvas *canvas, struct box cell, const struct row 
 static bool shorten(const struct canvas *canvas, struct box cell, struct row *row)
 {
     if (!fits(canvas, cell, row)) {
-        row->tag = (struct tag){0};
+        row->tag = (struct tag){};
     }
     if (!fits(canvas, cell, row)) {
-        row->line = row->line2 = NULL;
+        row->line = row->line2 = nullptr;
     }
     if (!fits(canvas, cell, row)) {
-        row->icon = NULL;
+        row->icon = nullptr;
     }
     return fits(canvas, cell, row);
 }

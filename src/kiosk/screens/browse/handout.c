@@ -21,8 +21,9 @@
 
 /* The most bytes in a QR code: version 14 at level M, about 120 Chinese characters. An old phone
  * cannot read a denser code from a screen. */
-enum { CODE_BYTES_MAX = 362 };
-enum { CODE_PANEL = 660 }; /* the QR panel's greatest height, in pixels of a screen 1080 wide */
+constexpr int CODE_BYTES_MAX = 362;
+constexpr int CODE_PANEL =
+    660; /* the QR panel's greatest height, in pixels of a screen 1080 wide */
 
 static const struct station *station_of(const struct app *app)
 {
@@ -45,27 +46,28 @@ static const char *find_link(const struct canvas *canvas, enum station_page page
 {
     const struct app_setup *setup = &canvas->app->setup;
     const struct station *station = station_of(canvas->app);
-    const char *home = station != NULL && station_page_is_offered(station, page) &&
+    const char *home = station != nullptr && station_page_is_offered(station, page) &&
                                public_switch_reaches_tickets(setup->store)
                            ? station_page_link_home(setup->store, setup->station, canvas->arena)
-                           : NULL;
+                           : nullptr;
     int path_len = (int)strcspn(rest, "#");
-    return home != NULL ? arena_printf(canvas->arena, "%s/%s%.*s%s%s", home,
-                                       station_page_word(page), path_len, rest,
-                                       canvas->lang == LANG_EN ? "?lang=en" : "", rest + path_len)
-                        : NULL;
+    return home != nullptr
+               ? arena_printf(canvas->arena, "%s/%s%.*s%s%s", home, station_page_word(page),
+                              path_len, rest, canvas->lang == LANG_EN ? "?lang=en" : "",
+                              rest + path_len)
+               : nullptr;
 }
 
 static const char *say_needed(const struct canvas *canvas, const struct policy_question *question)
 {
-    const char *names = NULL;
+    const char *names = nullptr;
     for (size_t i = 0; i < question->answers_len; i++) {
         const char *name = canvas_text(canvas, question->answers[i].name);
         if (!question->answers[i].is_unlikely) {
-            names = names == NULL ? name : arena_printf(canvas->arena, "%s / %s", names, name);
+            names = names == nullptr ? name : arena_printf(canvas->arena, "%s / %s", names, name);
         }
     }
-    return TF(canvas, MSG_POLICY_NEEDED, names != NULL ? names : T(canvas, MSG_POLICY_YES));
+    return TF(canvas, MSG_POLICY_NEEDED, names != nullptr ? names : T(canvas, MSG_POLICY_YES));
 }
 
 static void add_list(const struct canvas *canvas, const struct page *page, struct handout *handout)
@@ -88,7 +90,7 @@ static void add_list(const struct canvas *canvas, const struct page *page, struc
                                ? T(canvas, MSG_AMENITY_BROKEN)
                                : canvas_text(canvas, amenity->line);
         if (catalogue_is_for(amenity->station, station)) {
-            add_part(handout, line[0] != '\0' ? name : NULL, line[0] != '\0' ? line : name);
+            add_part(handout, line[0] != '\0' ? name : nullptr, line[0] != '\0' ? line : name);
         }
     }
 }
@@ -115,8 +117,8 @@ static void add_errand(const struct canvas *canvas, const struct page *page,
 const struct handout *handout_of_page(const struct canvas *canvas, const char *id, int section)
 {
     const struct page *page = catalogue_find_page(canvas->app->setup.catalogue, id);
-    if (page == NULL || section < 0 || (size_t)section > page->sections_len) {
-        return NULL;
+    if (page == nullptr || section < 0 || (size_t)section > page->sections_len) {
+        return nullptr;
     }
     struct handout *handout = arena_alloc(canvas->arena, sizeof *handout);
     *handout =
@@ -127,7 +129,7 @@ const struct handout *handout_of_page(const struct canvas *canvas, const char *i
                                                         section > 0 ? TN(canvas, section) : ""))};
     handout->title = canvas_text(canvas, handout->name);
     if (section > 0) {
-        add_part(handout, NULL, canvas_text(canvas, page->sections[section - 1].body));
+        add_part(handout, nullptr, canvas_text(canvas, page->sections[section - 1].body));
         return handout;
     }
     if (page->is_errand) {
@@ -150,11 +152,11 @@ const struct handout *handout_of_page(const struct canvas *canvas, const char *i
 const struct handout *handout_of_notice(const struct canvas *canvas, const char *id)
 {
     const struct notice *notice = notice_shown(canvas->app, 0);
-    for (size_t i = 1; notice != NULL && !str_equal(notice->id, id); i++) {
+    for (size_t i = 1; notice != nullptr && !str_equal(notice->id, id); i++) {
         notice = notice_shown(canvas->app, i);
     }
-    if (notice == NULL) {
-        return NULL;
+    if (notice == nullptr) {
+        return nullptr;
     }
     struct handout *handout = arena_alloc(canvas->arena, sizeof *handout);
     struct banner banner = notice_banner(canvas, notice);
@@ -166,7 +168,7 @@ const struct handout *handout_of_notice(const struct canvas *canvas, const char 
                                        text_day(canvas->arena, canvas->lang, plan.starts_at),
                                        text_clock(canvas->arena, plan.starts_at)));
     }
-    if (!notice->is_sudden && notice->closure == NULL) {
+    if (!notice->is_sudden && notice->closure == nullptr) {
         banner.title =
             notices_say_title(canvas->app->setup.catalogue, notice, canvas->app->setup.now + DAY_S,
                               canvas->lang, canvas->arena);
@@ -175,7 +177,7 @@ const struct handout *handout_of_notice(const struct canvas *canvas, const char 
                                 .is_notice = true,
                                 .link = find_link(canvas, STATION_PAGE_NOTICES,
                                                   arena_printf(canvas->arena, "#notice-%s", id))};
-    add_part(handout, NULL, banner.line);
+    add_part(handout, nullptr, banner.line);
     return handout;
 }
 
@@ -183,7 +185,7 @@ static const char *say_desk_hours(const struct canvas *canvas)
 {
     const struct app_setup *setup = &canvas->app->setup;
     const struct station *station = station_of(canvas->app);
-    if (station == NULL) {
+    if (station == nullptr) {
         return "";
     }
     const char *hours = on_offer_add_duties(
@@ -192,9 +194,9 @@ static const char *say_desk_hours(const struct canvas *canvas)
         canvas->lang, canvas->arena);
     const char *closures =
         station_say_closures(station, setup->now, CLOSURE_NOTICE_DAYS, canvas->lang, canvas->arena);
-    return closures == NULL   ? hours
-           : hours[0] == '\0' ? closures
-                              : arena_printf(canvas->arena, "%s\n%s", hours, closures);
+    return closures == nullptr ? hours
+           : hours[0] == '\0'  ? closures
+                               : arena_printf(canvas->arena, "%s\n%s", hours, closures);
 }
 
 struct banner handout_tell_desk(const struct canvas *canvas)
@@ -202,7 +204,7 @@ struct banner handout_tell_desk(const struct canvas *canvas)
     /* This text may be read later on a phone, so it gives the desk's permanent phone number and not
      * the number of the person who is on duty at the moment. */
     const struct station *station = station_of(canvas->app);
-    const char *hours = say_desk_hours(canvas), *phone = station != NULL ? station->phone : "";
+    const char *hours = say_desk_hours(canvas), *phone = station != nullptr ? station->phone : "";
     return (struct banner){TONE_BLUE, "clock", T(canvas, MSG_SHARE_DESK_KNOWS),
                            hours[0] != '\0' ? TF(canvas, MSG_SHARE_DESK_LINE, hours, phone)
                                             : TF(canvas, MSG_OPENING_PHONE, phone)};
@@ -215,12 +217,12 @@ struct banner handout_tell_desk(const struct canvas *canvas)
 static void fill_parts(const struct canvas *canvas, const struct handout *handout,
                        struct slip_data *out)
 {
-    enum { PIECE_BYTES = 300, KEPT_FREE = 2 };
+    constexpr int PIECE_BYTES = 300, KEPT_FREE = 2;
     /* A slip's title has room for at least this many characters. */
-    enum { TITLE_MOST = 44 };
+    constexpr int TITLE_MOST = 44;
     size_t n = 0;
     if ((handout->is_notice || handout->facts_len > 0) && utf8_count(out->title) > TITLE_MOST) {
-        out->asked[n++] = (struct slip_field){NULL, out->title};
+        out->asked[n++] = (struct slip_field){nullptr, out->title};
         out->title = T(canvas, handout->is_notice ? MSG_NOTICES_TITLE : MSG_ERRANDS_TITLE);
     }
     for (size_t i = 0; i < handout->n; i++) {
@@ -230,10 +232,10 @@ static void fill_parts(const struct canvas *canvas, const struct handout *handou
                                                          : strlen(part.text);
             out->asked[n++] =
                 (struct slip_field){part.label, arena_strndup(canvas->arena, part.text, len)};
-            part = (struct slip_field){NULL, part.text + len + strspn(part.text + len, " \n")};
+            part = (struct slip_field){nullptr, part.text + len + strspn(part.text + len, " \n")};
         }
         if (part.text[0] != '\0') {
-            out->asked[n++] = (struct slip_field){NULL, T(canvas, MSG_SHARE_REST)};
+            out->asked[n++] = (struct slip_field){nullptr, T(canvas, MSG_SHARE_REST)};
             break;
         }
     }
@@ -250,7 +252,7 @@ bool handout_fill_slip(const struct canvas *canvas, const struct handout *handou
 {
     const struct station *station = station_of(canvas->app);
     struct arena *arena = canvas->arena;
-    if (handout == NULL || station == NULL) {
+    if (handout == nullptr || station == nullptr) {
         return false;
     }
     *out = (struct slip_data){
@@ -260,10 +262,10 @@ bool handout_fill_slip(const struct canvas *canvas, const struct handout *handou
         .warning = handout->caveat,
         .has_answers_first = handout->facts_len > 0,
         .phone = {T(canvas, MSG_SLIP_PHONE), slip_phone_words(canvas)},
-        .uses_title = handout->facts_len > 0 ? NULL : T(canvas, MSG_SHARE_DESK_KNOWS),
+        .uses_title = handout->facts_len > 0 ? nullptr : T(canvas, MSG_SHARE_DESK_KNOWS),
         .printed_at = slip_printed_at(canvas),
     };
-    if (handout->link != NULL && strlen(handout->link) <= SLIP_QR_MAX) {
+    if (handout->link != nullptr && strlen(handout->link) <= SLIP_QR_MAX) {
         out->link = (struct slip_field){T(canvas, MSG_SHARE_ON_PHONE), handout->link};
     }
     fill_parts(canvas, handout, out);
@@ -292,7 +294,7 @@ static const char *join_line(const struct canvas *canvas, const char *text, stru
     return line.text[0] == '\0'
                ? text
                : arena_printf(canvas->arena, "%s\n%s", text,
-                              line.label != NULL
+                              line.label != nullptr
                                   ? TF(canvas, MSG_NOTICE_DATES_TITLE, line.label, line.text)
                                   : line.text);
 }
@@ -303,10 +305,10 @@ static const char *say_whole(const struct canvas *canvas, const struct handout *
 {
     const struct station *station = station_of(canvas->app);
     const char *text =
-        TF(canvas, MSG_SHARE_HEAD, station != NULL ? canvas_text(canvas, station->name) : "",
+        TF(canvas, MSG_SHARE_HEAD, station != nullptr ? canvas_text(canvas, station->name) : "",
            handout->title);
-    if (handout->caveat != NULL) {
-        text = join_line(canvas, text, (struct slip_field){NULL, handout->caveat});
+    if (handout->caveat != nullptr) {
+        text = join_line(canvas, text, (struct slip_field){nullptr, handout->caveat});
     }
     for (size_t i = 0; i < handout->n; i++) {
         text = join_line(canvas, text, handout->parts[i]);
@@ -315,7 +317,7 @@ static const char *say_whole(const struct canvas *canvas, const struct handout *
         return text;
     }
     const char *with_desk =
-        join_line(canvas, text, (struct slip_field){NULL, handout_tell_desk(canvas).line});
+        join_line(canvas, text, (struct slip_field){nullptr, handout_tell_desk(canvas).line});
     return !handout->has_hours && strlen(with_desk) <= CODE_BYTES_MAX ? with_desk : text;
 }
 
@@ -336,13 +338,13 @@ static const char *say_heading(const struct canvas *canvas)
 static void body_share(const struct canvas *canvas, struct column *column)
 {
     const struct handout *handout = find_shared(canvas);
-    if (handout == NULL) {
+    if (handout == nullptr) {
         return;
     }
     const char *payload = say_whole(canvas, handout);
     bool is_long = strlen(payload) > CODE_BYTES_MAX;
     enum msg how = handout->is_notice ? MSG_SHARE_HOW : MSG_SHARE_PAGE_HOW;
-    if (handout->link != NULL && (is_long || !handout->is_notice)) {
+    if (handout->link != nullptr && (is_long || !handout->is_notice)) {
         payload = handout->link;
         how = MSG_SHARE_LINK_HOW;
     } else if (is_long) {
@@ -361,15 +363,14 @@ static void body_share(const struct canvas *canvas, struct column *column)
     column_put(column, put_code, &panel);
 }
 
-static void view_share(const struct app *app, struct canvas *canvas)
+static void view_share([[maybe_unused]] const struct app *app, struct canvas *canvas)
 {
-    (void)app;
     struct box rest = chrome_begin(canvas);
-    if (find_shared(canvas) == NULL) {
+    if (find_shared(canvas) == nullptr) {
         chrome_gone(canvas, rest);
         return;
     }
-    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_bottom(canvas, &rest, nullptr, 0);
     chrome_column(canvas, rest, "list.share", say_heading(canvas), body_share);
 }
 

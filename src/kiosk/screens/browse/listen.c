@@ -11,24 +11,24 @@
 #include "kiosk/screens/emergency/sos.h"
 
 /* A listener keeps no more results in mind. */
-enum { RESULTS_MAX = 3, TRIES_BEFORE_HELP = 2 };
+constexpr int RESULTS_MAX = 3, TRIES_BEFORE_HELP = 2;
 
 static bool is_confidential(const struct app *app, const struct search_hit *hit)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
     if (hit->kind == CONTENT_SERVICE) {
         const struct service *service = catalogue_find_service(catalogue, hit->id);
-        return service != NULL &&
-               disguise_find_for_service(catalogue, service, app->setup.station) != NULL;
+        return service != nullptr &&
+               disguise_find_for_service(catalogue, service, app->setup.station) != nullptr;
     }
     if (hit->kind == CONTENT_REQUEST) {
         const struct request_kind *kind = catalogue_find_request(catalogue, hit->id);
-        return kind != NULL && kind->is_confidential;
+        return kind != nullptr && kind->is_confidential;
     }
     const struct series *series = hit->kind == CONTENT_SERIES || hit->kind == CONTENT_ROOM
                                       ? catalogue_find_bookable(catalogue, hit->id)
-                                      : NULL;
-    return series != NULL && series->is_confidential;
+                                      : nullptr;
+    return series != nullptr && series->is_confidential;
 }
 
 /* Whether even the ordinary results would tell bystanders what her trouble is. */
@@ -43,10 +43,10 @@ static bool is_private(const struct app *app)
 static const struct field *find_message(const struct app *app, const struct request_kind **kind)
 {
     *kind = catalogue_find_message(app->setup.catalogue, app->setup.station);
-    return *kind != NULL && !app->link.is_refused && app->setup.can_record &&
+    return *kind != nullptr && !app->link.is_refused && app->setup.can_record &&
                    !app->setup.has_microphone_failed
                ? request_first_field(*kind, FIELD_TEXT, FIELD_CLASS_PERSONAL)
-               : NULL;
+               : nullptr;
 }
 
 static bool bar_holds_two(const struct app *app)
@@ -80,7 +80,7 @@ static struct button make_stop_button(const struct canvas *canvas)
 {
     bool is_on = canvas->app->visit.listening.state == LISTEN_RECORDING;
     return (struct button){.tap = {.id = "listen.stop",
-                                   .action = {ACT_NOTE, NOTE_TAP_STOP, NULL},
+                                   .action = {ACT_NOTE, NOTE_TAP_STOP, nullptr},
                                    .state = is_on ? TAP_NORMAL : TAP_BUSY},
                            .label = T(canvas, MSG_NOTE_STOP),
                            .icon = "check",
@@ -149,7 +149,7 @@ static void put_other_ways(const struct canvas *canvas, struct column *column)
     const struct request_kind *kind;
     struct row rows[3];
     size_t n = 0;
-    if (find_message(canvas->app, &kind) != NULL) {
+    if (find_message(canvas->app, &kind) != nullptr) {
         rows[n++] = (struct row){.tap = {.id = "listen.note", .action = {.kind = ACT_WRITE}},
                                  .icon = "talk",
                                  .title = T(canvas, MSG_LISTEN_LEAVE_NOTE),
@@ -180,12 +180,12 @@ static void put_results(const struct canvas *canvas, struct column *column, cons
     size_t n = found_rows(canvas, &rows);
     bool hides_all = is_private(app) || n != app->visit.finder.n;
     for (size_t i = 0; i < n; i++) {
-        rows[i].tag = (struct tag){0};
+        rows[i].tag = (struct tag){};
         if (hides_all || is_confidential(app, &app->visit.finder.hits[i])) {
             rows[i].tap.secrecy = SECRECY_ALL;
         }
     }
-    if (n > 0 && heading != NULL) {
+    if (n > 0 && heading != nullptr) {
         column_titled_rows(column, heading, rows, n);
     } else if (n > 0) {
         column_rows(column, rows, n);
@@ -203,7 +203,7 @@ static void put_outcome(const struct canvas *canvas, struct column *column)
         column_text(column, &heard);
     }
     if (is_found) {
-        put_results(canvas, column, NULL);
+        put_results(canvas, column, nullptr);
     }
     if (needs_other_way(app)) {
         put_other_ways(canvas, column);
@@ -265,7 +265,7 @@ static void put_crisis(const struct canvas *canvas, struct column *column)
     struct crisis_panel panel = {canvas, column_room(column), true};
     column_put(column, crisis_panel_put, &panel);
     if (canvas->app->visit.finder.state == FINDER_FOUND) {
-        put_results(canvas, column, NULL);
+        put_results(canvas, column, nullptr);
     }
 }
 
@@ -304,7 +304,7 @@ static void open_message(struct app *app)
 {
     const struct request_kind *kind;
     const struct field *field = find_message(app, &kind);
-    if (field != NULL) {
+    if (field != nullptr) {
         draft_begin_request(&app->visit.draft, kind);
         app_go(app, SCREEN_FORM, kind->id);
         (void)note_open(app, kind, (size_t)(field - kind->fields), NOTE_TAP_OPEN);

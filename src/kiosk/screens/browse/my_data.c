@@ -20,11 +20,10 @@ static void body(const struct canvas *canvas, struct column *column)
     }
 }
 
-static void view(const struct app *app, struct canvas *canvas)
+static void view([[maybe_unused]] const struct app *app, struct canvas *canvas)
 {
-    (void)app;
     struct box rest = chrome_begin(canvas);
-    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_bottom(canvas, &rest, nullptr, 0);
     chrome_column(canvas, rest, "list.my_data", T(canvas, MSG_MY_DATA_TITLE), body);
 }
 

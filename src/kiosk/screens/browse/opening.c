@@ -12,7 +12,7 @@
 #include "kiosk/layout/written.h"
 #include "lib/printer/slip.h"
 
-enum { DAYS = 7, ROWS = DAYS + 1, CONTACTS_MAX = 4 };
+constexpr int DAYS = 7, ROWS = DAYS + 1, CONTACTS_MAX = 4;
 
 struct hours_row {
     const char *day, *open, *staffed; /* `open` is NULL at a station without a week. */
@@ -27,23 +27,23 @@ static const struct station *find_station(const struct app *app)
 
 static bool has_week(const struct app *app, instant at)
 {
-    return station_find_hours(find_station(app), at).week != NULL;
+    return station_find_hours(find_station(app), at).week != nullptr;
 }
 
 /* `open` and `staffed` are NULL if there are no such hours. */
 static struct hours_row word_row(const struct canvas *canvas, const char *day, bool has_door,
                                  const char *open, const char *staffed)
 {
-    struct hours_row row = {.day = day,
-                            .staffed = staffed != NULL ? staffed : T(canvas, MSG_OPENING_NO_STAFF)};
-    row.sentence = staffed != NULL ? TF(canvas, MSG_OPENING_STAFFED, staffed) : row.staffed;
+    struct hours_row row = {
+        .day = day, .staffed = staffed != nullptr ? staffed : T(canvas, MSG_OPENING_NO_STAFF)};
+    row.sentence = staffed != nullptr ? TF(canvas, MSG_OPENING_STAFFED, staffed) : row.staffed;
     if (has_door) {
-        row.open = open != NULL ? open : T(canvas, MSG_HOURS_SHUT);
+        row.open = open != nullptr ? open : T(canvas, MSG_HOURS_SHUT);
         row.sentence =
-            open == NULL && staffed == NULL
+            open == nullptr && staffed == nullptr
                 ? row.open
                 : arena_printf(canvas->arena, "%s\n%s",
-                               open != NULL ? TF(canvas, MSG_OPENING_OPEN, open) : row.open,
+                               open != nullptr ? TF(canvas, MSG_OPENING_OPEN, open) : row.open,
                                row.sentence);
     }
     return row;
@@ -61,12 +61,12 @@ static struct hours_row make_row(const struct canvas *canvas, int days_ahead)
                  has_week(app, app->setup.now) && has_week(app, at), open, staffed);
     struct presence_span events =
         on_offer_find_events(app->setup.catalogue, app->setup.station, day_of_instant(at));
-    if (row.open != NULL && open == NULL && events.from != 0) {
+    if (row.open != nullptr && open == nullptr && events.from != 0) {
         row.open = TF(canvas, MSG_OPENING_EVENTS_ONLY,
                       text_span(canvas->arena, events.from, events.until));
-        row.sentence =
-            arena_printf(canvas->arena, "%s\n%s", row.open,
-                         staffed != NULL ? TF(canvas, MSG_OPENING_STAFFED, staffed) : row.staffed);
+        row.sentence = arena_printf(canvas->arena, "%s\n%s", row.open,
+                                    staffed != nullptr ? TF(canvas, MSG_OPENING_STAFFED, staffed)
+                                                       : row.staffed);
     }
     row.is_today = days_ahead == 0;
     return row;
@@ -77,8 +77,8 @@ static struct hours_row make_holiday_row(const struct canvas *canvas)
 {
     const struct opening_week *week =
         station_find_hours(find_station(canvas->app), canvas->app->setup.now).week;
-    if (week == NULL) {
-        return (struct hours_row){0};
+    if (week == nullptr) {
+        return (struct hours_row){};
     }
     const struct opening_day *hours = week->days[OPENING_HOLIDAYS];
     return word_row(canvas, opening_say_row(canvas->lang, OPENING_HOLIDAYS), true,
@@ -88,14 +88,14 @@ static struct hours_row make_holiday_row(const struct canvas *canvas)
 
 static int put_cells(const struct ui *ui, struct box box, const struct hours_row *row, colour back)
 {
-    const char *cells[] = {row->day, row->open != NULL ? row->open : row->staffed, row->staffed};
-    int n = row->open != NULL ? 3 : 2, pad = style_px(ui->style, 16), highest = 0;
+    const char *cells[] = {row->day, row->open != nullptr ? row->open : row->staffed, row->staffed};
+    int n = row->open != nullptr ? 3 : 2, pad = style_px(ui->style, 16), highest = 0;
     struct box inner = {box.x + pad, box.y + pad, box.w - 2 * pad, 0};
     for (int i = 0; i < n; i++) {
         struct text_block text = {
             .utf8 = cells[i],
             .type = ui->style->type_scale == SCALE_LARGE ? TYPE_SMALL : TYPE_BODY,
-            .face = row->is_today || row->sentence == NULL ? FACE_BOLD : FACE_REGULAR,
+            .face = row->is_today || row->sentence == nullptr ? FACE_BOLD : FACE_REGULAR,
             .line_height = LINES_TITLE,
             .is_part = true,
             .back = back};
@@ -109,11 +109,11 @@ static int put_row(const struct ui *ui, struct box box, const struct hours_row *
 {
     const struct style *style = ui->style;
     struct ui dry = widget_dry(ui);
-    colour back = row->sentence == NULL ? style->bg
-                  : row->is_today       ? style->accent.tint
-                                        : style->surface;
+    colour back = row->sentence == nullptr ? style->bg
+                  : row->is_today          ? style->accent.tint
+                                           : style->surface;
     box.h = put_cells(&dry, box, row, back);
-    if (ui->list != NULL) {
+    if (ui->list != nullptr) {
         draw_rect(ui->list, box, 0, back);
         put_cells(ui, box, row, back);
         draw_node(ui->list, box,
@@ -128,11 +128,11 @@ static void put_table(struct column *column, const void *what)
     const struct canvas *canvas = column->canvas;
     const struct hours_row *rows = what;
     const struct hours_row head = {.day = T(canvas, MSG_OPENING_DAYS),
-                                   .open =
-                                       rows[0].open != NULL ? T(canvas, MSG_HOURS_WHEN_OPEN) : NULL,
+                                   .open = rows[0].open != nullptr ? T(canvas, MSG_HOURS_WHEN_OPEN)
+                                                                   : nullptr,
                                    .staffed = T(canvas, MSG_HOURS_WHEN_STAFFED)};
     column_space(column);
-    for (int i = 0; i < ROWS && rows[i].day != NULL; i++) {
+    for (int i = 0; i < ROWS && rows[i].day != nullptr; i++) {
         int row_px = column_height(column, put_row, &rows[i]);
         int head_px =
             i == 0 || row_px > column_room(column) ? column_height(column, put_row, &head) : 0;
@@ -179,15 +179,15 @@ static void body(const struct canvas *canvas, struct column *column)
     struct fact contacts[CONTACTS_MAX];
     /* The table also knows the duties, so it replaces the usual hours where it is complete. */
     bool has_table = !app->setup.has_lost_time && has_week(app, app->setup.now);
-    column_title(column, T(canvas, MSG_OPENING_TITLE), has_table ? NULL : say_usual(canvas));
+    column_title(column, T(canvas, MSG_OPENING_TITLE), has_table ? nullptr : say_usual(canvas));
     column_facts(column, FACTS_TIGHT, contacts, list_contacts(canvas, contacts));
     if (!app->setup.has_lost_time) {
         written_put_desk(canvas, column);
         written_put_closure(canvas, column, app->setup.now + (instant)CLOSURE_DAYS_MAX * DAY_S);
         const char *planned =
             station_say_planned(find_station(app), app->setup.now, canvas->lang, canvas->arena);
-        if (planned != NULL) {
-            column_banner(column, &(struct banner){TONE_YELLOW, "calendar", planned, NULL});
+        if (planned != nullptr) {
+            column_banner(column, &(struct banner){TONE_YELLOW, "calendar", planned, nullptr});
         }
     }
     written_put_message(canvas, column);
@@ -200,7 +200,7 @@ static void body(const struct canvas *canvas, struct column *column)
 static void view(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
-    if (find_station(app) == NULL) {
+    if (find_station(app) == nullptr) {
         chrome_gone(canvas, rest);
         return;
     }
@@ -243,7 +243,7 @@ static bool prints(const struct app *app, struct arena *arena, struct slip_data 
 {
     const struct canvas canvas = {.app = app, .arena = arena, .lang = app->visit.lang};
     const struct station *station = find_station(app);
-    if (station == NULL) {
+    if (station == nullptr) {
         return false;
     }
     *out = (struct slip_data){.station = slip_place_words(arena, canvas.lang, station->name),
@@ -259,7 +259,7 @@ static bool prints(const struct app *app, struct arena *arena, struct slip_data 
         out->remark =
             station_say_closures(station, app->setup.now, CLOSURE_DAYS_MAX, canvas.lang, arena);
         out->asked[n].text = station_say_planned(station, app->setup.now, canvas.lang, arena);
-        print_days(&canvas, &out->asked[n + (out->asked[n].text != NULL)]);
+        print_days(&canvas, &out->asked[n + (out->asked[n].text != nullptr)]);
     }
     return true;
 }

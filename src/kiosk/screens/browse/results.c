@@ -38,8 +38,8 @@ static bool is_covered(const struct app *app, const struct search_hit *hit,
     bool is_series = hit->kind == CONTENT_SERIES;
     const struct service *need = is_series || hit->kind == CONTENT_SERVICE
                                      ? catalogue_find_need(app->setup.catalogue, hit->id, is_series)
-                                     : NULL;
-    for (size_t i = 0; need != NULL && i < n; i++) {
+                                     : nullptr;
+    for (size_t i = 0; need != nullptr && i < n; i++) {
         if (hits[i].kind == CONTENT_SERVICE && str_equal(hits[i].id, need->id)) {
             return hit->score < way_lead * hits[i].score;
         }
@@ -52,11 +52,12 @@ static bool leads_to(const struct app *app, const struct search_hit *from,
 {
     const struct service *service = from->kind == CONTENT_SERVICE
                                         ? catalogue_find_service(app->setup.catalogue, from->id)
-                                        : NULL;
+                                        : nullptr;
     const struct request_kind *form =
-        service != NULL ? services_find_form(app->setup.catalogue, service, app->setup.station)
-                        : NULL;
-    return service != NULL && str_equal(form != NULL ? form->id : service->action_ref, to->id) &&
+        service != nullptr ? services_find_form(app->setup.catalogue, service, app->setup.station)
+                           : nullptr;
+    return service != nullptr &&
+           str_equal(form != nullptr ? form->id : service->action_ref, to->id) &&
            ((service->action == SERVICE_ACTION_REQUEST && to->kind == CONTENT_REQUEST) ||
             (service->action == SERVICE_ACTION_SERIES && to->kind == CONTENT_SERIES) ||
             (service->action == SERVICE_ACTION_PAGE && to->kind == CONTENT_PAGE));
@@ -105,7 +106,7 @@ static void insert(struct finder *finder, struct search_hit hit)
 static void ask(struct app *app, const char *text, bool is_heard)
 {
     struct finder *finder = &app->visit.finder;
-    struct arena arena = {0};
+    struct arena arena = {};
     size_t n;
     struct search_question question = {app->setup.catalogue, app->setup.station, finder->lang, text,
                                        app->setup.now};
@@ -161,14 +162,13 @@ void finder_refresh(struct app *app)
         missed_note_crisis(app);
     }
     finder->state = FINDER_NOTHING;
-    if (app->setup.search != NULL && app->setup.catalogue != NULL) {
+    if (app->setup.search != nullptr && app->setup.catalogue != nullptr) {
         ask(app, finder->asked, false);
     }
 }
 
-void finder_follow(struct app *app, struct effects *effects)
+void finder_follow(struct app *app, [[maybe_unused]] struct effects *effects)
 {
-    (void)effects;
     struct finder *finder = &app->visit.finder;
     char now[FINDER_ASKED_SIZE];
     whole(app, now);
@@ -220,7 +220,7 @@ void finder_set_heard(struct app *app, const char *transcript)
     finder->crisis = crisis_find_heard(transcript);
     finder->state = FINDER_NOTHING;
     app->is_stale = true;
-    if (app->setup.search != NULL && app->setup.catalogue != NULL) {
+    if (app->setup.search != nullptr && app->setup.catalogue != nullptr) {
         ask(app, transcript, true);
         keep_best(finder);
     }

@@ -20,7 +20,7 @@
 
 /* The location's arg. The question whether to cancel goes away if it is not answered. */
 enum { SHOWS_STATE, ASKS_TO_CANCEL };
-enum { QUESTION_MS = 20 * 1000 };
+constexpr int QUESTION_MS = 20 * 1000;
 
 struct button sos_button(const struct canvas *canvas)
 {
@@ -152,7 +152,7 @@ struct banner sos_message(const struct canvas *canvas)
     if (canvas->app->model.alert.own->closed_at == 0 && desk_phone(canvas->app).is_unanswered) {
         const char *end = strrchr(banner.line, '\n');
         banner.line = arena_printf(
-            canvas->arena, "%.*s%s", end != NULL ? (int)(end + 1 - banner.line) : 0, banner.line,
+            canvas->arena, "%.*s%s", end != nullptr ? (int)(end + 1 - banner.line) : 0, banner.line,
             T(canvas, banner.tone == TONE_GOOD ? MSG_HOURS_SOS_NUMBERS : MSG_HOURS_SOS_CALL));
     }
     return banner;
@@ -167,13 +167,13 @@ static bool is_mine(const struct app *app)
 
 static bool is_possible(const struct app *app)
 {
-    return app->setup.store != NULL && !app->link.is_refused;
+    return app->setup.store != nullptr && !app->link.is_refused;
 }
 
 /* Every visitor may press once. Her press joins an earlier alarm if that is still untaken. */
 static bool can_raise(const struct app *app)
 {
-    return app->setup.store != NULL && !is_mine(app);
+    return app->setup.store != nullptr && !is_mine(app);
 }
 
 static bool is_asking(const struct app *app)
@@ -189,7 +189,7 @@ static struct banner leave_message(const struct canvas *canvas)
     const char *news = canvas_text(canvas, (struct text){fire->what[LANG_ZH], fire->what[LANG_EN]});
     if (app->visit.sos.has_failed) {
         news = T(canvas, MSG_SOS_UNREACHED);
-    } else if (own != NULL && own->closed_at == 0 && !is_overdue(app, own)) {
+    } else if (own != nullptr && own->closed_at == 0 && !is_overdue(app, own)) {
         news = tell_state(canvas).title;
     }
     return (struct banner){.tone = TONE_RED,
@@ -205,19 +205,19 @@ static struct banner find_message(const struct canvas *canvas)
                                .title = T(canvas, MSG_SOS_SURE),
                                .line = T(canvas, MSG_SOS_SURE_HINT)};
     }
-    if (app->model.evacuation != NULL) {
+    if (app->model.evacuation != nullptr) {
         return leave_message(canvas);
     }
     if (app->visit.sos.has_failed || !is_possible(app)) {
         return (struct banner){
             .tone = TONE_RED, .title = T(canvas, MSG_SOS_FIRST), .line = T(canvas, MSG_SOS_CANNOT)};
     }
-    if (app->model.alert.own == NULL && desk_phone(app).is_unanswered) {
+    if (app->model.alert.own == nullptr && desk_phone(app).is_unanswered) {
         return (struct banner){.tone = TONE_RED,
                                .title = T(canvas, MSG_HOURS_SOS_NOBODY),
                                .line = T(canvas, MSG_HOURS_SOS_THEN)};
     }
-    if (app->model.alert.own == NULL) {
+    if (app->model.alert.own == nullptr) {
         return (struct banner){
             .tone = TONE_RED, .title = T(canvas, MSG_SOS_FIRST), .line = T(canvas, MSG_SOS_THEN)};
     }
@@ -319,9 +319,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     }
 }
 
-static void follow(struct app *app, struct effects *effects)
+static void follow(struct app *app, [[maybe_unused]] struct effects *effects)
 {
-    (void)effects;
     if (is_asking(app) && !app->is_speaking &&
         app->setup.at_ms - app->visit.idle.since_ms >= QUESTION_MS) {
         app_location_mutable(app)->arg = SHOWS_STATE;
@@ -333,7 +332,7 @@ static bool stands_for(const struct app *app, const char *page)
 {
     const struct emergency *emergency =
         catalogue_find_emergency(app->setup.catalogue, app->setup.station);
-    return emergency != NULL && page[0] != '\0' && str_equal(emergency->page, page);
+    return emergency != nullptr && page[0] != '\0' && str_equal(emergency->page, page);
 }
 
 /* It takes new content at once, because the duty phone may have changed. */
@@ -370,7 +369,7 @@ static void take_back_promise(struct app *app, struct effects *effects)
     app->lasting.coming_said = 0;
     if (!(speak_is_on(app) && app_location(app)->screen == SCREEN_SOS) &&
         !clerk_is_in(&app->visit.staff.clerk)) {
-        struct arena arena = {0};
+        struct arena arena = {};
         speak_passing(
             app,
             desk_phone(app).is_unanswered
@@ -385,7 +384,7 @@ static void take_back_promise(struct app *app, struct effects *effects)
 static void say_who_comes(struct app *app, struct effects *effects)
 {
     const struct alarm *own = app->model.alert.own;
-    if (own == NULL || own->closed_at != 0 || own->arrived_at != 0) {
+    if (own == nullptr || own->closed_at != 0 || own->arrived_at != 0) {
         app->lasting.coming_said = 0;
         return;
     }
@@ -402,7 +401,7 @@ static void say_who_comes(struct app *app, struct effects *effects)
     app->lasting.coming_said = which;
     /* A visitor who has speech on hears it as the page's new title. */
     if (!(speak_is_on(app) && screen == SCREEN_SOS) && !clerk_is_in(&app->visit.staff.clerk)) {
-        struct arena arena = {0};
+        struct arena arena = {};
         struct canvas canvas = {.app = app, .arena = &arena, .lang = app->visit.lang};
         speak_passing(app, taken_message(&canvas).title, canvas.lang, effects);
         arena_fini(&arena);

@@ -40,7 +40,7 @@ static struct text_block text_of(const char *utf8, int px, enum face face, colou
 static int put_lines(const struct ui *ui, struct box box, const struct card *card, int gap)
 {
     int used = 0;
-    for (size_t i = 0; i < LINES_MAX && card->lines[i].utf8 != NULL; i++) {
+    for (size_t i = 0; i < LINES_MAX && card->lines[i].utf8 != nullptr; i++) {
         struct text_block text = card->lines[i];
         text.back = card->ground;
         used += i > 0 ? gap : 0;
@@ -58,7 +58,7 @@ static int put_card(const struct painter *painter, struct box box, const struct 
     struct box inner = {box.x + side, box.y, box.w - 2 * side, 0};
     int lines_px = put_lines(&dry, inner, card, pad / 3);
     box.h = box.h > lines_px + 2 * pad ? box.h : lines_px + 2 * pad;
-    if (painter->ui.list != NULL) {
+    if (painter->ui.list != nullptr) {
         widget_band(&painter->ui, box, card->ground, card->edge != 0 ? card->edge : card->ground);
         inner.y += (box.h - lines_px) / 2;
         put_lines(&painter->ui, inner, card, pad / 3);
@@ -144,10 +144,10 @@ static const char *say_address(const struct canvas *canvas, const struct alarm *
     const struct app *app = canvas->app;
     const struct station *own = catalogue_find_station(app->setup.catalogue, app->setup.station);
     struct text area = {"", ""}, place = {"", ""};
-    if (about == NULL && own != NULL) {
+    if (about == nullptr && own != nullptr) {
         area = own->area;
         place = own->address;
-    } else if (about != NULL && alarm_has_place(about, app->setup.catalogue)) {
+    } else if (about != nullptr && alarm_has_place(about, app->setup.catalogue)) {
         const struct alarm_origin *origin = app->model.alert.origin;
         area = origin->area;
         place = alarm_names_is_at_origin(about, origin)
@@ -260,18 +260,18 @@ void sos_panel_put(const struct canvas *canvas, struct box box, const struct sos
         stacks[len++] = (struct stack){
             box_column(box, 1, 2, style.gap_px), {PART_NUMBERS, PART_ADDRESS, PART_NOTE}, 3};
     }
-    if (panel->about != NULL && say_address(canvas, panel->about)[0] == '\0') {
+    if (panel->about != nullptr && say_address(canvas, panel->about)[0] == '\0') {
         drop_part(&stacks[len - 1], PART_ADDRESS);
     }
     if (desk_phone(canvas->app).is_unanswered) {
         drop_part(&stacks[0], PART_PHONE);
     }
-    struct box row = {0};
+    struct box row = {};
     if (panel->buttons_len > 0) {
         row = box_cut_bottom(&stacks[0].box, own->inline_button_px);
         box_cut_bottom(&stacks[0].box, own->gap_px);
     }
-    struct placing places[PART_COUNT] = {0};
+    struct placing places[PART_COUNT] = {};
     for (int i = 0; i < len; i++) {
         struct painter painter = {canvas, widget_dry(&canvas->ui), all_sizes};
         painter.ui.style = &style;
@@ -285,7 +285,7 @@ void sos_panel_put(const struct canvas *canvas, struct box box, const struct sos
     for (enum part part = 0; part < PART_COUNT; part++) {
         struct painter painter = {canvas, canvas->ui, places[part].sizes};
         painter.ui.style = &style;
-        if (painter.sizes != NULL) {
+        if (painter.sizes != nullptr) {
             put_part(&painter, places[part].box, panel, part);
         }
     }

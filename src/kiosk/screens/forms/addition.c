@@ -91,13 +91,13 @@ static void put_consent(const struct canvas *canvas, struct column *column)
             TF(canvas, MSG_OWN_QUESTION_USE,
                TN(canvas,
                   draft_asks(&canvas->app->visit.draft, canvas->app->setup.catalogue)->erase_days));
-        column_title(column, canvas_text(canvas, find_own_question(canvas->app)), NULL);
+        column_title(column, canvas_text(canvas, find_own_question(canvas->app)), nullptr);
         column_content(column);
         column_banner(column, &(struct banner){TONE_BLUE, "shield", use,
                                                consent_words_of(canvas).withdrawal});
         return;
     }
-    column_title(column, T(canvas, MSG_ADDITION_CONSENT), NULL);
+    column_title(column, T(canvas, MSG_ADDITION_CONSENT), nullptr);
     column_content(column);
     column_space(column);
     consent_put(canvas, column);
@@ -107,7 +107,7 @@ static void put_consent(const struct canvas *canvas, struct column *column)
  * keeps its end, where a question usually stands. */
 static const char *find_question(const struct canvas *canvas, bool is_roomy)
 {
-    enum { ROOMY_POINTS = 40, TIGHT_POINTS = 16 };
+    constexpr int ROOMY_POINTS = 40, TIGHT_POINTS = 16;
     const struct lookup_ticket *ticket = &canvas->app->visit.lookup.ticket;
     const char *note = "";
     for (int i = 0; is_for_ticket(canvas->app) && i < ticket->events_n; i++) {
@@ -124,14 +124,15 @@ static const char *find_question(const struct canvas *canvas, bool is_roomy)
         (void)utf8_next(end, strlen(end), &bytes);
         end += bytes;
     }
-    return end[0] != '\0' ? arena_printf(canvas->arena, "%s%s", end != note ? "…" : "", end) : NULL;
+    return end[0] != '\0' ? arena_printf(canvas->arena, "%s%s", end != note ? "…" : "", end)
+                          : nullptr;
 }
 
 static bool is_discreet(const struct app *app)
 {
     const struct request_kind *kind =
         catalogue_find_request(app->setup.catalogue, app->visit.lookup.ticket.view.programme);
-    return kind == NULL || request_is_discreet(app->setup.catalogue, kind);
+    return kind == nullptr || request_is_discreet(app->setup.catalogue, kind);
 }
 
 static void put_field(const struct canvas *canvas, struct column *column)
@@ -140,7 +141,7 @@ static void put_field(const struct canvas *canvas, struct column *column)
     const struct field field = make_field(app);
     const char *question =
         find_question(canvas, form_text_has_title(canvas, column) && !chrome_is_low(canvas));
-    const char *hint = question != NULL     ? question
+    const char *hint = question != nullptr  ? question
                        : is_for_ticket(app) ? T(canvas, MSG_ADDITION_HINT)
                                             : T(canvas, MSG_ADDITION_NONE);
     if (canvas->has_keys && app->visit.draft_crisis != CRISIS_NONE &&
@@ -152,7 +153,7 @@ static void put_field(const struct canvas *canvas, struct column *column)
     } else {
         column_section(column, canvas_text(canvas, field.label), hint);
     }
-    if (question != NULL && is_discreet(app)) {
+    if (question != nullptr && is_discreet(app)) {
         aloud_withhold(canvas, question);
     }
     form_text_put(canvas, column, &field, &app->visit.draft.addition);
@@ -161,7 +162,7 @@ static void put_field(const struct canvas *canvas, struct column *column)
 static struct button make_button(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
-    struct button button = {.tap = flow_next_tap("addition.next", NULL),
+    struct button button = {.tap = flow_next_tap("addition.next", nullptr),
                             .label = T(canvas, MSG_NAV_CONTINUE),
                             .kind = BUTTON_FILLED};
     if (shows_consent(app)) {
@@ -205,7 +206,7 @@ static void send_words(struct app *app, struct effects *effects)
 {
     const struct draft_answer *words = &app->visit.draft.addition;
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
-    struct intent intent = {0};
+    struct intent intent = {};
     const char *text = words->text;
     if (words->note_s > 0) {
         text = phrase_get(LANG_ZH, MSG_ADDITION_SPOKEN);
@@ -267,9 +268,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     return true;
 }
 
-static void key(struct app *app, uint32_t code, struct effects *effects)
+static void key(struct app *app, uint32_t code, [[maybe_unused]] struct effects *effects)
 {
-    (void)effects;
     if (types(app)) {
         text_type_by_width(app->visit.draft.addition.text, DRAFT_TEXT_SIZE,
                            is_for_event(app) ? OWN_QUESTION_POINTS_MAX : ADDITION_POINTS_MAX, code);

@@ -6,9 +6,9 @@
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/forms/flow.h"
 
-enum { POINTS_MAX = 20 };
+constexpr int POINTS_MAX = 20;
 /* Of a panel 1080 wide: what the question takes above a keyboard. */
-enum { QUESTION_PX = 380, QUESTION_LARGE_PX = 480, ROOMY_PX = 330 };
+constexpr int QUESTION_PX = 380, QUESTION_LARGE_PX = 480, ROOMY_PX = 330;
 
 /* Whose name this page asks for. The party may have become smaller since it was opened. */
 static size_t child_of(const struct app *app)
@@ -48,7 +48,7 @@ static bool has_name(const struct app *app)
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
-    const char *nth = has_several(app) ? TF(canvas, MSG_CHILDREN_NTH, number_of(canvas)) : NULL;
+    const char *nth = has_several(app) ? TF(canvas, MSG_CHILDREN_NTH, number_of(canvas)) : nullptr;
     /* Beside a pad there is room for the field alone. */
     if (chrome_is_low(canvas) || writing_is_below(canvas) ||
         column->box.h >= style_px(&app->style, ROOMY_PX)) {
@@ -74,13 +74,14 @@ static void view(const struct app *app, struct canvas *canvas)
                            ? MSG_CHILDREN_REPEATED
                            : MSG_CONTACT_WRITE_FIRST;
     enum msg onward = is_last(app) ? MSG_NAV_CONTINUE : MSG_CHILDREN_NEXT_ONE;
-    struct button next = {.tap = flow_next_tap("children.next", is_ready ? NULL : "field.children"),
+    struct button next = {.tap =
+                              flow_next_tap("children.next", is_ready ? nullptr : "field.children"),
                           .label = T(canvas, is_ready ? onward : missing),
                           .kind = BUTTON_FILLED};
     int question_px = app->visit.type_scale == SCALE_LARGE ? QUESTION_LARGE_PX : QUESTION_PX;
     writing_await_choice(canvas, &next);
     chrome_bottom(canvas, &rest, &next, 1);
-    writing_put(canvas, &rest, style_px(&app->style, question_px), TYPING_WITHOUT_DONE, NULL);
+    writing_put(canvas, &rest, style_px(&app->style, question_px), TYPING_WITHOUT_DONE, nullptr);
     chrome_column(canvas, rest, "list.children", question(canvas), body);
 }
 
@@ -98,10 +99,9 @@ static void go_on(struct app *app)
     app_location_mutable(app)->arg = arg + 1;
 }
 
-static void key(struct app *app, uint32_t code, struct effects *effects)
+static void key(struct app *app, uint32_t code, [[maybe_unused]] struct effects *effects)
 {
     char *name = app->visit.draft.children[child_of(app)];
-    (void)effects;
     if (code == EVENT_KEY_ENTER) {
         go_on(app);
         return;
@@ -112,18 +112,17 @@ static void key(struct app *app, uint32_t code, struct effects *effects)
     text_type(name, DRAFT_NAME_SIZE, POINTS_MAX, code);
 }
 
-static bool act(struct app *app, const struct action *action, struct effects *effects)
+static bool act(struct app *app, const struct action *action,
+                [[maybe_unused]] struct effects *effects)
 {
-    (void)effects;
     if (action->kind == ACT_NEXT) {
         go_on(app);
     }
     return action->kind == ACT_NEXT;
 }
 
-static bool types(const struct app *app)
+static bool types([[maybe_unused]] const struct app *app)
 {
-    (void)app;
     return true;
 }
 

@@ -9,7 +9,7 @@ bool door_is_typed(const struct app *app, const struct field *field,
 {
     const struct building_run *run = building_find_run(
         catalogue_find_estate(app->setup.catalogue, place->estate), place->building);
-    return field->place == PLACE_DOOR && run != NULL && run->has_typed_doors &&
+    return field->place == PLACE_DOOR && run != nullptr && run->has_typed_doors &&
            !place->is_in_words && (place->unit != 0 || place->has_no_unit);
 }
 
@@ -21,7 +21,7 @@ static int put_field(const struct canvas *canvas, struct box box, const struct f
     struct draft_place building = *place;
     int top = box.y;
     building.room[0] = '\0';
-    chrome_title(canvas, &box, T(canvas, MSG_PLACE_DOOR), NULL);
+    chrome_title(canvas, &box, T(canvas, MSG_PLACE_DOOR), nullptr);
     box.h = 0;
     box.y += widget_text(&canvas->ui, box,
                          &(struct text_block){.utf8 = place_words(canvas, &building),
@@ -39,8 +39,8 @@ static int put_field(const struct canvas *canvas, struct box box, const struct f
     box.y += input_field(&canvas->ui, box, &input) + style->gap_px;
     const struct chip ways[] = {{{.id = "place.again", .action = {.kind = ACT_PLACE_AGAIN}},
                                  T(canvas, MSG_PLACE_AGAIN),
-                                 NULL},
-                                {place_other_tap(), T(canvas, MSG_PLACE_DOOR_OTHER), NULL}};
+                                 nullptr},
+                                {place_other_tap(), T(canvas, MSG_PLACE_DOOR_OTHER), nullptr}};
     return box.y + widget_chips(&canvas->ui, box, ways, 2) + style->gap_px - top;
 }
 

@@ -35,7 +35,7 @@ const char *sharing_words(const struct canvas *canvas)
         parts[i] = TF(canvas, is_agreed ? MSG_SHARING_REVIEW_YES : MSG_SHARING_REVIEW_NO,
                       canvas_text(canvas, readers.all[i].name));
     }
-    return readers.n > 0 ? text_join(canvas->arena, canvas->lang, parts, readers.n) : NULL;
+    return readers.n > 0 ? text_join(canvas->arena, canvas->lang, parts, readers.n) : nullptr;
 }
 
 /* NULL: its key was revoked a moment ago. */
@@ -44,27 +44,27 @@ static const char *find_name(const struct canvas *canvas)
     struct outside_readers readers = list_readers(canvas->app);
     const struct outside_reader *reader =
         outside_readers_find(&readers, app_location(canvas->app)->ref);
-    return reader != NULL ? canvas_text(canvas, reader->name) : NULL;
+    return reader != nullptr ? canvas_text(canvas, reader->name) : nullptr;
 }
 
 static const char *word_title(const struct canvas *canvas)
 {
     const char *name = find_name(canvas);
-    return name != NULL ? TF(canvas, MSG_SHARING_ASK, name) : T(canvas, MSG_SHARING_GONE);
+    return name != nullptr ? TF(canvas, MSG_SHARING_ASK, name) : T(canvas, MSG_SHARING_GONE);
 }
 
 static void body(const struct canvas *canvas, struct column *column)
 {
     static const enum msg lines[] = {MSG_SHARING_WHAT, MSG_SHARING_IF_NOT, MSG_SHARING_LATER};
     bool is_large = canvas->app->style.type_scale == SCALE_LARGE;
-    column_title(column, word_title(canvas), NULL);
-    if (find_name(canvas) == NULL) {
+    column_title(column, word_title(canvas), nullptr);
+    if (find_name(canvas) == nullptr) {
         return;
     }
     column_content(column);
     if (consent_is_asked_aloud(canvas->app)) {
-        column_banner(column,
-                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_SHARING_ASK_ALOUD), NULL});
+        column_banner(
+            column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_SHARING_ASK_ALOUD), nullptr});
     }
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
         column_space(column);
@@ -75,34 +75,33 @@ static void body(const struct canvas *canvas, struct column *column)
 }
 
 /* The two answers look alike, and neither is chosen beforehand. */
-static void view(const struct app *app, struct canvas *canvas)
+static void view([[maybe_unused]] const struct app *app, struct canvas *canvas)
 {
-    (void)app;
     struct box rest = chrome_begin(canvas);
-    bool is_gone = find_name(canvas) == NULL;
+    bool is_gone = find_name(canvas) == nullptr;
     struct button buttons[] = {
-        {.tap = {.id = "sharing.no", .action = {ACT_CHOOSE, 0, NULL}},
+        {.tap = {.id = "sharing.no", .action = {ACT_CHOOSE, 0, nullptr}},
          .label = T(canvas, is_gone ? MSG_NAV_CONTINUE : MSG_SHARING_NO)},
-        {.tap = {.id = "sharing.yes", .action = {ACT_CHOOSE, 1, NULL}},
+        {.tap = {.id = "sharing.yes", .action = {ACT_CHOOSE, 1, nullptr}},
          .label = T(canvas, MSG_SHARING_YES)},
     };
     chrome_bottom(canvas, &rest, buttons, is_gone ? 1 : 2);
-    box_cut_top(&rest, flow_steps(canvas, rest, FLOW_REVIEW, NULL));
+    box_cut_top(&rest, flow_steps(canvas, rest, FLOW_REVIEW, nullptr));
     chrome_column(canvas, rest, "list.sharing", word_title(canvas), body);
 }
 
-static bool act(struct app *app, const struct action *action, struct effects *effects)
+static bool act(struct app *app, const struct action *action,
+                [[maybe_unused]] struct effects *effects)
 {
-    (void)effects;
     if (action->kind != ACT_CHOOSE) {
         return false;
     }
     struct outside_readers readers = list_readers(app);
     const struct outside_reader *reader = outside_readers_find(&readers, app_location(app)->ref);
-    if (reader != NULL) {
+    if (reader != nullptr) {
         consent_answers_set(&app->visit.draft.readers, reader->id, action->arg != 0);
     }
-    if (reader != NULL && reader + 1 < readers.all + readers.n) {
+    if (reader != nullptr && reader + 1 < readers.all + readers.n) {
         app_go(app, SCREEN_SHARING, reader[1].id);
     } else {
         flow_to_review(app);

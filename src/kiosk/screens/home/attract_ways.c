@@ -9,14 +9,14 @@
 /* Names the first tiles of the home screen, and so nothing that the station lacks. */
 static const char *say_offers(const struct canvas *canvas)
 {
-    enum { NAMES_MAX = 3 };
+    constexpr int NAMES_MAX = 3;
     const struct app *app = canvas->app;
     const struct menu *menu =
         catalogue_menu_of_day(app->setup.catalogue, app->setup.station, app->visit.visitor,
                               day_of_instant(app->setup.now));
     const char *names[NAMES_MAX];
     size_t n = 0;
-    for (size_t i = 0; menu != NULL && i < menu->items_len && n < NAMES_MAX; i++) {
+    for (size_t i = 0; menu != nullptr && i < menu->items_len && n < NAMES_MAX; i++) {
         if (menu_shows_item(app, menu, &menu->items[i])) {
             names[n++] = canvas_text(canvas, menu->items[i].name);
         }
@@ -32,13 +32,13 @@ static void put_main(const struct canvas *canvas, const struct ui *ui, struct bo
     struct accent house = style_accent(ui->style, AUDIENCE_RESIDENT);
     struct button check_in, start = {.tap = {.id = "attract.start", .action = {.kind = ACT_HOME}},
                                      .label = T(canvas, MSG_ATTRACT_START),
-                                     .line = is_narrow ? NULL : say_offers(canvas),
-                                     .icon = is_narrow ? NULL : "touch",
+                                     .line = is_narrow ? nullptr : say_offers(canvas),
+                                     .icon = is_narrow ? nullptr : "touch",
                                      .kind = BUTTON_FILLED,
                                      .size = BUTTON_HUGE,
                                      .accent = &rider};
     if (rider_present_button(canvas, &check_in)) {
-        check_in.line = check_in.icon = NULL;
+        check_in.line = check_in.icon = nullptr;
         check_in.size = is_narrow ? BUTTON_BIG : BUTTON_HUGE;
         widget_button(ui, box_column(box, 0, 2, ui->style->gap_px), &check_in);
         box = box_column(box, 1, 2, ui->style->gap_px);
@@ -71,7 +71,7 @@ int attract_put_ways(const struct canvas *canvas, const struct ui *ui, struct bo
     bool is_narrow = room == WAYS_NARROW;
     int start_h = style_px(style, style->orientation == LANDSCAPE || has_poster ? 180 : 240);
     if (is_narrow) {
-        large.icon = lang.icon = NULL;
+        large.icon = lang.icon = nullptr;
     }
     struct box row = {box.x, box.y + start_h + style->gap_px, box.w, style->button_px};
     put_main(canvas, ui, (struct box){box.x, box.y, box.w, start_h}, is_narrow);

@@ -38,9 +38,9 @@ static int visitor_buttons(const struct canvas *canvas, struct accent accents[VI
         accents[n] = style_accent(style, visitor_audience(visitor));
         bool is_chosen = canvas->app->visit.visitor == visitor;
         buttons[n] = (struct button){
-            .tap = {.id = visitors[i].id, .action = {ACT_VISITOR, visitor, NULL}},
+            .tap = {.id = visitors[i].id, .action = {ACT_VISITOR, visitor, nullptr}},
             .label = T(canvas, visitors[i].label),
-            .icon = style->type_scale == SCALE_LARGE ? NULL : visitors[i].icon,
+            .icon = style->type_scale == SCALE_LARGE ? nullptr : visitors[i].icon,
             .kind = is_chosen ? BUTTON_FILLED : BUTTON_OUTLINE,
             .accent = &accents[n],
         };
@@ -107,7 +107,7 @@ void audience_put_buttons(const struct ui *ui, struct box box, struct button *bu
     }
     bool is_tight = who_spare_px(ui, width, buttons, n) < -n * style_px(ui->style, 2 * (28 - 10));
     for (int i = 0; is_tight && i < n; i++) {
-        buttons[i].icon = NULL;
+        buttons[i].icon = nullptr;
     }
     int spare = who_spare_px(ui, width, buttons, n) / n;
     for (int i = 0; i < n; i++) {

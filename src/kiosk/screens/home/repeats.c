@@ -8,7 +8,7 @@
 #include "core/i18n/msg/riders.h"
 #include "kiosk/app/screen.h"
 
-enum { SESSIONS_TRIED = 12 };
+constexpr int SESSIONS_TRIED = 12;
 
 static bool is_booked(const struct rider *rider, const struct session_info *info)
 {
@@ -45,13 +45,13 @@ void repeats_load(struct app *app)
 static bool choose(const struct field *field, const char *id, struct draft_answer *answer)
 {
     char name[2 * CONTENT_ID_SIZE];
-    if (id == NULL || !str_copy(name, sizeof name, id)) {
+    if (id == nullptr || !str_copy(name, sizeof name, id)) {
         return false;
     }
     size_t len = strcspn(name, ".");
     name[len] = '\0';
     const struct option *option = field_find_option(field, name);
-    if (option == NULL || option - field->options >= DRAFT_OPTIONS_MAX ||
+    if (option == nullptr || option - field->options >= DRAFT_OPTIONS_MAX ||
         !text_is_empty(option->warning)) {
         return false;
     }
@@ -71,11 +71,11 @@ static const struct request_kind *repeat_order(const struct app *app,
 {
     const struct request_kind *kind =
         catalogue_find_request(app->setup.catalogue, repeat->programme);
-    if (repeat->seats > 0 || kind == NULL || kind->visitors == 0 ||
+    if (repeat->seats > 0 || kind == nullptr || kind->visitors == 0 ||
         !catalogue_is_for(kind->station, app->setup.station)) {
-        return NULL;
+        return nullptr;
     }
-    json_t *choices = json_loads(repeat->choices, 0, NULL);
+    json_t *choices = json_loads(repeat->choices, 0, nullptr);
     bool fits = true;
     draft_begin_request(out, kind);
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
@@ -89,7 +89,7 @@ static const struct request_kind *repeat_order(const struct app *app,
         }
     }
     json_decref(choices);
-    return fits ? kind : NULL;
+    return fits ? kind : nullptr;
 }
 
 /* Names the first chosen option, and counts them if there are more. */
@@ -117,16 +117,17 @@ int repeats_find(const struct canvas *canvas, struct button *out, int max)
         const struct session_info *info = app->model.repeated[i];
         struct draft draft;
         const struct request_kind *kind = repeat_order(app, repeat, &draft);
-        if (info == NULL && kind == NULL) {
+        if (info == nullptr && kind == nullptr) {
             continue;
         }
         out[n++] = (struct button){
             .tap = {.id = arena_printf(canvas->arena, "again.%s", repeat->programme),
-                    .action = {ACT_CARD_REPEAT, (int64_t)i, NULL}},
-            .label = canvas_text(canvas, kind != NULL ? kind->shown : info->series->shown),
-            .line = kind != NULL ? TF(canvas, MSG_CARD_REPEAT, word_choices(canvas, kind, &draft))
-                                 : TF(canvas, MSG_CARD_REBOOK,
-                                      text_day(canvas->arena, canvas->lang, info->starts_at)),
+                    .action = {ACT_CARD_REPEAT, (int64_t)i, nullptr}},
+            .label = canvas_text(canvas, kind != nullptr ? kind->shown : info->series->shown),
+            .line = kind != nullptr
+                        ? TF(canvas, MSG_CARD_REPEAT, word_choices(canvas, kind, &draft))
+                        : TF(canvas, MSG_CARD_REBOOK,
+                             text_day(canvas->arena, canvas->lang, info->starts_at)),
             .icon = "redo",
             .kind = BUTTON_FILLED};
     }
@@ -140,12 +141,12 @@ void repeats_begin(struct app *app, size_t index, struct effects *effects)
         return;
     }
     const struct card_repeat *repeat = &app->visit.rider.repeats[index];
-    if (app->model.repeated[index] != NULL) {
+    if (app->model.repeated[index] != nullptr) {
         draft_begin(draft, DRAFT_BOOKING, app->model.repeated[index]->id);
         draft->seats = repeat->seats;
         app_go(app, SCREEN_SESSION, draft->ref);
         (void)app_screen(app)->act(app, &(struct action){.kind = ACT_NEXT}, effects);
-    } else if (repeat_order(app, repeat, draft) != NULL) {
+    } else if (repeat_order(app, repeat, draft) != nullptr) {
         draft->resume = 1;
         app_go(app, SCREEN_FORM, draft->ref);
     }

@@ -104,7 +104,7 @@ static const char *when_words(const struct canvas *canvas)
 {
     const struct acceptance *acceptance = &canvas->app->acceptance;
     return acceptance->first == 0
-               ? NULL
+               ? nullptr
                : TF(canvas, MSG_ACCEPT_WHEN,
                     text_date_year(canvas->arena, canvas->lang, acceptance->first),
                     text_date_year(canvas->arena, canvas->lang, acceptance->last));
@@ -133,7 +133,7 @@ static void put_unsaved(const struct canvas *canvas, struct column *column)
 {
     if (canvas->app->acceptance.is_unsaved) {
         column_banner(column,
-                      &(struct banner){TONE_RED, "alert", T(canvas, MSG_ACCEPT_UNSAVED), NULL});
+                      &(struct banner){TONE_RED, "alert", T(canvas, MSG_ACCEPT_UNSAVED), nullptr});
         column_space(column);
     }
 }
@@ -142,12 +142,12 @@ static void put_answers(const struct canvas *canvas, struct column *column, bool
 {
     const struct button answers[] = {
         {.tap = {.id = "accept.pass",
-                 .action = {ACT_CHOOSE, ACCEPT_PASSED, NULL},
+                 .action = {ACT_CHOOSE, ACCEPT_PASSED, nullptr},
                  .state = is_passable ? TAP_NORMAL : TAP_DISABLED},
          .label = T(canvas, is_passable ? MSG_ACCEPT_PASSED : MSG_ACCEPT_NOT_YET),
-         .icon = is_passable ? "check" : NULL,
+         .icon = is_passable ? "check" : nullptr,
          .kind = BUTTON_FILLED},
-        {.tap = {.id = "accept.fail", .action = {ACT_CHOOSE, ACCEPT_FAILED, NULL}},
+        {.tap = {.id = "accept.fail", .action = {ACT_CHOOSE, ACCEPT_FAILED, nullptr}},
          .label = T(canvas, MSG_ACCEPT_FAILED),
          .icon = "close"}};
     for (size_t i = 0; i < sizeof answers / sizeof answers[0]; i++) {
@@ -168,8 +168,8 @@ static void put_step(const struct canvas *canvas, struct column *column)
     put_unsaved(canvas, column);
     if (parts[step] != PART_COUNT && machine_has(canvas->app, parts[step])) {
         struct row row = machine_row(canvas, parts[step]);
-        row.tag = (struct tag){.label = NULL}; /* The step has no result yet. */
-        row.mark = NULL;
+        row.tag = (struct tag){.label = nullptr}; /* The step has no result yet. */
+        row.mark = nullptr;
         if (step == ACCEPT_HEADPHONES) { /* The part is named after the speaker. */
             row.title = T(canvas, steps[step].name);
         }
@@ -192,7 +192,7 @@ static void put_summary(const struct canvas *canvas, struct column *column)
     for (int step = 0; step < ACCEPT_STEPS; step++) {
         enum accept_result result = canvas->app->acceptance.results[step];
         struct tap redo = {.id = steps[step].redo_id,
-                           .action = {ACT_PLACE_AGAIN, step, NULL},
+                           .action = {ACT_PLACE_AGAIN, step, nullptr},
                            .about = T(canvas, steps[step].name)};
         rows[step] = (struct row){
             .mark = results[result].mark,
@@ -201,7 +201,7 @@ static void put_summary(const struct canvas *canvas, struct column *column)
             .button = row_button(canvas, redo, MSG_ACCEPT_AGAIN)};
     }
     rows[ACCEPT_STEPS] =
-        (struct row){.tap = {.id = "redo.all", .action = {ACT_PLACE_AGAIN, ACCEPT_STEPS, NULL}},
+        (struct row){.tap = {.id = "redo.all", .action = {ACT_PLACE_AGAIN, ACCEPT_STEPS, nullptr}},
                      .mark = "redo",
                      .title = T(canvas, MSG_ACCEPT_ALL_AGAIN),
                      .line = when_words(canvas)};
@@ -217,7 +217,7 @@ static void view(const struct app *app, struct canvas *canvas)
     bool is_over = step_shown(app) == ACCEPT_STEPS;
     struct box rest = chrome_begin(canvas);
     struct button button = {
-        .tap = {.id = "accept.skip", .action = {ACT_CHOOSE, ACCEPT_SKIPPED, NULL}},
+        .tap = {.id = "accept.skip", .action = {ACT_CHOOSE, ACCEPT_SKIPPED, nullptr}},
         .label = T(canvas, MSG_ACCEPT_SKIP)};
     if (is_over) {
         button = print_page_button(canvas, "accept.print", MSG_MACHINE_TRY_PRINTER);
@@ -313,9 +313,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     }
 }
 
-static void follow(struct app *app, struct effects *effects)
+static void follow(struct app *app, [[maybe_unused]] struct effects *effects)
 {
-    (void)effects;
     app->machine.had_no_paper = app->machine.had_no_paper || app->printer == PRINTER_OUT;
 }
 

@@ -10,7 +10,7 @@
 #include "base/log.h"
 #include "base/str.h"
 
-enum { FILE_MAX = 4096, MODE = 0600 };
+constexpr int FILE_MAX = 4096, MODE = 0600;
 #define LATEST INT64_C(4102444800) /* the year 2100 */
 
 #define ACCEPT_WORD(name, word) word,
@@ -25,14 +25,14 @@ static int64_t boot_of(const struct env *env)
 /* The first digits of the system's id are enough. 0: it has none. */
 static int64_t machine_number(void)
 {
-    enum { DIGITS = 8 };
-    struct arena arena = {0};
-    char *id = NULL;
+    constexpr int DIGITS = 8;
+    struct arena arena = {};
+    char *id = nullptr;
     size_t len = 0;
     int64_t number = 0;
     if (file_read(&arena, "/etc/machine-id", FILE_MAX, &id, &len) == OK && len > DIGITS) {
         id[DIGITS] = '\0';
-        number = strtoll(id, NULL, 16);
+        number = strtoll(id, nullptr, 16);
     }
     arena_fini(&arena);
     return number;
@@ -56,18 +56,18 @@ static void take_line(const char *word, int64_t number, int64_t boot, struct acc
 
 void acceptance_file_read(const char *dir, const struct env *env, struct acceptance *out)
 {
-    struct arena arena = {0};
-    char path[PATH_MAX], *text = NULL, *rest = NULL;
+    struct arena arena = {};
+    char path[PATH_MAX], *text = nullptr, *rest = nullptr;
     size_t len = 0;
     (void)snprintf(path, sizeof path, "%s/acceptance", dir);
     *out = (struct acceptance){.first = 0};
     bool is_read = file_read(&arena, path, FILE_MAX, &text, &len) == OK;
     bool is_of_other_machine = false;
-    for (char *line = is_read ? strtok_r(text, "\n", &rest) : NULL; line != NULL;
-         line = strtok_r(NULL, "\n", &rest)) {
+    for (char *line = is_read ? strtok_r(text, "\n", &rest) : nullptr; line != nullptr;
+         line = strtok_r(nullptr, "\n", &rest)) {
         char *space = strchr(line, ' ');
         int64_t number = 0;
-        if (space != NULL && str_to_int(space + 1, 0, INT64_MAX, &number)) {
+        if (space != nullptr && str_to_int(space + 1, 0, INT64_MAX, &number)) {
             *space = '\0';
             take_line(line, number, boot_of(env), out);
             is_of_other_machine =
@@ -83,7 +83,7 @@ void acceptance_file_read(const char *dir, const struct env *env, struct accepta
 void acceptance_file_keep(const char *dir, const struct env *env, struct acceptance *acceptance)
 {
     char path[PATH_MAX];
-    struct buf text = {0};
+    struct buf text = {};
     (void)snprintf(path, sizeof path, "%s/acceptance", dir);
     buf_printf(&text, "machine %lld\n", (long long)machine_number());
     buf_printf(&text, "boot %lld\nfirst %lld\nlast %lld\n", (long long)boot_of(env),

@@ -36,7 +36,7 @@ size_t input_rows_make(const struct canvas *canvas, struct row *rows)
             .mark = "microphone",
             .title = input->name[0] != '\0' ? input->name : T(canvas, MSG_MACHINE_INPUT_DEFAULT),
             .line = describe_level(canvas, input, is_default_open),
-            .line2 = is_better ? T(canvas, MSG_MACHINE_INPUT_CHOOSE) : NULL};
+            .line2 = is_better ? T(canvas, MSG_MACHINE_INPUT_CHOOSE) : nullptr};
         if (input == own) {
             rows[i].tag =
                 (struct tag){.label = T(canvas, MSG_MACHINE_INPUT_OWN), .tone = TONE_BLUE};

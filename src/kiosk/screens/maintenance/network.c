@@ -17,7 +17,7 @@
 #define PAGE_NAME "name"
 #define PAGE_PASSWORD "password"
 
-enum { SIGNAL_STRONG = 60, SIGNAL_FAIR = 35 };
+constexpr int SIGNAL_STRONG = 60, SIGNAL_FAIR = 35;
 
 void network_make_door(const struct canvas *canvas, struct row *out)
 {
@@ -43,8 +43,8 @@ struct words {
 static void put_banner(struct column *column, enum tone tone, const char *says, enum msg remedy)
 {
     const char *icon = tone == TONE_GOOD ? "check" : tone == TONE_BLUE ? "info" : "alert";
-    column_banner(
-        column, &(struct banner){tone, icon, says, remedy != 0 ? T(column->canvas, remedy) : NULL});
+    column_banner(column, &(struct banner){tone, icon, says,
+                                           remedy != 0 ? T(column->canvas, remedy) : nullptr});
     column_space(column);
 }
 
@@ -94,7 +94,8 @@ static void put_result(const struct canvas *canvas, struct column *column)
     };
     const struct network *network = &canvas->app->network;
     const struct wifi_network *connected = network_connected(canvas->app);
-    bool is_connected = connected != NULL && str_equal(connected->name.ssid, network->tried.ssid);
+    bool is_connected =
+        connected != nullptr && str_equal(connected->name.ssid, network->tried.ssid);
     if (network->result == JOIN_NONE || (network->result == JOIN_DONE && !is_connected)) {
         return;
     }
@@ -131,8 +132,8 @@ static void put_facts(const struct canvas *canvas, struct column *column)
     if (news->wifi == WIFI_READY) {
         facts[n++] = (struct fact){
             .label = T(canvas, MSG_NETWORK_WIFI),
-            .value = connected != NULL ? TF(canvas, MSG_NETWORK_WIFI_ON, connected->name.shown)
-                                       : T(canvas, MSG_NETWORK_WIFI_OFF)};
+            .value = connected != nullptr ? TF(canvas, MSG_NETWORK_WIFI_ON, connected->name.shown)
+                                          : T(canvas, MSG_NETWORK_WIFI_OFF)};
     }
     if (app->link.address[0] != '\0') {
         facts[n++] =
@@ -171,12 +172,12 @@ static struct row wifi_row(const struct canvas *canvas, const struct wifi_networ
                                      : one->security >= WIFI_WEP ? MSG_NETWORK_IS_UNSUPPORTED
                                                                  : MSG_NETWORK_IS_LOCKED)};
     struct row row = {.tap = {.id = arena_printf(canvas->arena, "network.%zu", i + 1),
-                              .action = {ACT_CHOOSE, name_number(&one->name), NULL}},
+                              .action = {ACT_CHOOSE, name_number(&one->name), nullptr}},
                       .icon = "wifi",
                       .title = one->name.shown,
                       .line = text_join(canvas->arena, canvas->lang, parts, 2),
                       .end = ROW_CHEVRON};
-    if (connected != NULL && str_equal(connected->name.ssid, one->name.ssid)) {
+    if (connected != nullptr && str_equal(connected->name.ssid, one->name.ssid)) {
         row.tag = (struct tag){.label = T(canvas, MSG_NETWORK_IN_USE), .tone = TONE_GOOD};
     }
     return row;
@@ -212,7 +213,7 @@ static void put_list(const struct canvas *canvas, struct column *column)
     put_note(canvas, column,
              network->listed_len == 0 && !is_searching(network) ? MSG_NETWORK_NONE_FOUND
                                                                 : MSG_NETWORK_CHOOSE_HINT);
-    column_section(column, T(canvas, MSG_NETWORK_CHOOSE), NULL);
+    column_section(column, T(canvas, MSG_NETWORK_CHOOSE), nullptr);
     column_rows(column, rows, network->listed_len + 1);
 }
 
@@ -232,7 +233,7 @@ static void put_overview(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     const struct network *network = &app->network;
     bool is_unusable = network->has_news && network->news.wifi != WIFI_READY;
-    column_title(column, T(canvas, MSG_NETWORK_TITLE), NULL);
+    column_title(column, T(canvas, MSG_NETWORK_TITLE), nullptr);
     column_content(column);
     column_space(column);
     if (!is_unusable || network->result == JOIN_UNDER_WAY) {
@@ -322,11 +323,11 @@ static void put_field(const struct canvas *canvas, struct column *column)
     for (int i = 0; i < SETS; i++) {
         chips[i] =
             (struct chip){.tap = {.id = sets[i].id,
-                                  .action = {ACT_SHOW, i, NULL},
+                                  .action = {ACT_SHOW, i, nullptr},
                                   .state = app_location(app)->arg == i ? TAP_CHOSEN : TAP_NORMAL},
                           .label = T(canvas, sets[i].label)};
     }
-    column_title(column, input.name, is_name ? NULL : name);
+    column_title(column, input.name, is_name ? nullptr : name);
     column_space(column);
     column_put(column, input_field, &input);
     column_space(column);
@@ -341,7 +342,7 @@ static void view(const struct app *app, struct canvas *canvas)
     }
     canvas->has_keys = true;
     struct box rest = chrome_begin(canvas);
-    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_bottom(canvas, &rest, nullptr, 0);
     chrome_keyboard(canvas, &rest, (enum key_case)app_location(app)->arg, is_complete(app));
     chrome_column(canvas, rest, "list.network", T(canvas, MSG_NETWORK_TITLE), put_field);
 }
@@ -367,10 +368,9 @@ static void finish_page(struct app *app)
     join(app);
 }
 
-static void key(struct app *app, uint32_t code, struct effects *effects)
+static void key(struct app *app, uint32_t code, [[maybe_unused]] struct effects *effects)
 {
     struct wifi_join *draft = &app->network.draft;
-    (void)effects;
     if (!is_on_page(app, PAGE_NAME) && !is_on_page(app, PAGE_PASSWORD)) {
         return;
     }

@@ -7,7 +7,7 @@
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/riders/riders.h"
 
-enum { YEAR_DAYS = 365, TERMS = 3 };
+constexpr int YEAR_DAYS = 365, TERMS = 3;
 enum { EDIT_DOOR, EDIT_EARLIER };
 
 static bool is_new(const struct app *app)
@@ -62,9 +62,10 @@ static void put_details(const struct canvas *canvas, struct column *column)
 {
     static const int all[] = {CARD_SURNAME, CARD_FULL_NAME, CARD_PHONE, CARD_DOOR, CARD_CHILDREN};
     const struct card_details *offer = &canvas->app->visit.offer;
-    struct button change = {.tap = {.id = "card.door.other", .action = {ACT_EDIT, EDIT_DOOR, NULL}},
-                            .label = T(canvas, MSG_CARD_DOOR_OTHER),
-                            .size = BUTTON_INLINE};
+    struct button change = {
+        .tap = {.id = "card.door.other", .action = {ACT_EDIT, EDIT_DOOR, nullptr}},
+        .label = T(canvas, MSG_CARD_DOOR_OTHER),
+        .size = BUTTON_INLINE};
     struct fact facts[sizeof all / sizeof all[0] + 1];
     size_t n = 0;
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
@@ -73,12 +74,12 @@ static void put_details(const struct canvas *canvas, struct column *column)
             facts[n++] = (struct fact){
                 .label = TF(canvas, MSG_CARD_DETAIL, card_part_words(canvas, all[i])),
                 .value = all[i] == CARD_PHONE ? phone_masked(canvas->arena, value) : value,
-                .button = all[i] == CARD_DOOR ? &change : NULL,
+                .button = all[i] == CARD_DOOR ? &change : nullptr,
                 .secrecy = SECRECY_VALUE};
         }
     }
     struct button leave = {
-        .tap = {.id = "card.earlier.no", .action = {ACT_EDIT, EDIT_EARLIER, NULL}},
+        .tap = {.id = "card.earlier.no", .action = {ACT_EDIT, EDIT_EARLIER, nullptr}},
         .label = T(canvas, MSG_CARD_EARLIER_NO),
         .size = BUTTON_INLINE};
     int64_t earlier = card_count_earlier(canvas->app, offer->person.phone);
@@ -102,7 +103,7 @@ static void body_door(const struct canvas *canvas, struct column *column)
         {.tap = {.id = "card.door.mine", .action = {.kind = ACT_CHOOSE}},
          .kind = CHOICE_RADIO,
          .label = T(canvas, MSG_CARD_DOOR_MINE)},
-        {.tap = {.id = "card.door.other", .action = {ACT_EDIT, EDIT_DOOR, NULL}},
+        {.tap = {.id = "card.door.other", .action = {ACT_EDIT, EDIT_DOOR, nullptr}},
          .kind = CHOICE_RADIO,
          .label = T(canvas, MSG_CARD_DOOR_OTHER)}};
     column_title(column, T(canvas, MSG_CARD_DOOR_ASK), T(canvas, MSG_CARD_DOOR_WHY));
@@ -129,7 +130,7 @@ static void view(const struct app *app, struct canvas *canvas)
     save.kind = BUTTON_FILLED;
     save.tap.is_submit = true;
     if (has_door(app) && app_location(app)->arg != CARD_DOOR) {
-        chrome_bottom(canvas, &rest, NULL, 0);
+        chrome_bottom(canvas, &rest, nullptr, 0);
         chrome_column(canvas, rest, "list.card", T(canvas, MSG_CARD_DOOR_ASK), body_door);
         return;
     }
@@ -137,9 +138,9 @@ static void view(const struct app *app, struct canvas *canvas)
     chrome_column_submit(canvas, rest, "list.card", hero.title, body, &save, 1);
 }
 
-static bool act(struct app *app, const struct action *action, struct effects *effects)
+static bool act(struct app *app, const struct action *action,
+                [[maybe_unused]] struct effects *effects)
 {
-    (void)effects;
     if ((action->kind != ACT_EDIT && action->kind != ACT_CHOOSE) ||
         app->visit.submission.state == SUBMISSION_SENT) {
         return false;
@@ -156,9 +157,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
 }
 
 /* The card that was to get the details may be dropped meanwhile. */
-static void follow(struct app *app, struct effects *effects)
+static void follow(struct app *app, [[maybe_unused]] struct effects *effects)
 {
-    (void)effects;
     if (app->visit.offer.parts == 0) {
         app_back(app);
     }

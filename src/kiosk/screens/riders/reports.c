@@ -15,11 +15,12 @@
 #include "kiosk/layout/ticket_tone.h"
 
 /* The screen's location has this `arg` once the hub has been asked for the card's tickets. */
-enum { HAS_ASKED = 1 };
+constexpr int HAS_ASKED = 1;
 
 static const char *say(const struct canvas *canvas, const struct lookup_words *words)
 {
-    return words->zh[0] != '\0' ? canvas_text(canvas, (struct text){words->zh, words->en}) : NULL;
+    return words->zh[0] != '\0' ? canvas_text(canvas, (struct text){words->zh, words->en})
+                                : nullptr;
 }
 
 struct row reports_row(const struct canvas *canvas, const struct card_errand *errand)
@@ -27,23 +28,23 @@ struct row reports_row(const struct canvas *canvas, const struct card_errand *er
     const struct app_setup *setup = &canvas->app->setup;
     bool is_request = errand->kind == TICKET_REQUEST;
     const struct request_kind *kind =
-        is_request ? catalogue_find_request(setup->catalogue, errand->programme) : NULL;
+        is_request ? catalogue_find_request(setup->catalogue, errand->programme) : nullptr;
     const struct series *series = catalogue_find_bookable(setup->catalogue, errand->programme);
     const struct field *field =
-        kind ? request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN) : NULL;
-    const struct option *what = field ? field_find_option(field, errand->what) : NULL;
+        kind ? request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN) : nullptr;
+    const struct option *what = field ? field_find_option(field, errand->what) : nullptr;
     const struct amenity *amenity =
         str_starts(errand->what, AMENITY_SPOT)
             ? catalogue_find_amenity(setup->catalogue, errand->what + sizeof AMENITY_SPOT - 1)
-            : NULL;
+            : nullptr;
     const char *parts[2];
     size_t n = 0;
     if (what) {
         parts[n++] = canvas_text(canvas, what->name);
-    } else if (amenity != NULL) {
+    } else if (amenity != nullptr) {
         parts[n++] = canvas_text(canvas, amenity->name);
     }
-    if (say(canvas, &errand->time) != NULL) {
+    if (say(canvas, &errand->time) != nullptr) {
         parts[n++] = say(canvas, &errand->time);
     } else if (errand->at != 0) {
         parts[n++] = is_request ? TF(canvas, MSG_REPORTS_FILED,
@@ -70,7 +71,7 @@ static instant find_rank(const struct card_errand *errand)
     return !errand->is_open ? INT64_MAX : errand->next_at != 0 ? errand->next_at : INT64_MAX - 1;
 }
 
-enum { ROWS_MAX = RIDER_REPORTS_MAX + CARD_BOOKINGS_MAX };
+constexpr int ROWS_MAX = RIDER_REPORTS_MAX + CARD_BOOKINGS_MAX;
 
 static size_t sort_errands(const struct rider *rider, enum card_list list,
                            const struct card_errand *sorted[ROWS_MAX])
@@ -102,7 +103,7 @@ size_t reports_list(const struct canvas *canvas, enum card_list list, struct row
 
 int64_t reports_count_open(const struct canvas *canvas)
 {
-    return (int64_t)reports_list(canvas, CARD_LIST_OPEN, NULL, 0) +
+    return (int64_t)reports_list(canvas, CARD_LIST_OPEN, nullptr, 0) +
            canvas->app->visit.rider.next_open;
 }
 
@@ -145,12 +146,12 @@ int reports_find_check_ins(const struct canvas *canvas, struct button *out, int 
         const struct card_errand *booking = &app->visit.rider.bookings[i];
         const struct series *series =
             catalogue_find_bookable(app->setup.catalogue, booking->programme);
-        if (booking->check_in[0] != '\0' && series != NULL && !app->link.is_refused &&
+        if (booking->check_in[0] != '\0' && series != nullptr && !app->link.is_refused &&
             catalogue_is_for(series->station, app->setup.station)) {
             out[n] = (struct button){
                 .tap = {.id = n == 0 ? "card.check_in"
                                      : arena_printf(canvas->arena, "card.check_in.%d", n),
-                        .action = {ACT_ARRIVED, (int64_t)i, NULL}},
+                        .action = {ACT_ARRIVED, (int64_t)i, nullptr}},
                 .label = TF(canvas, MSG_CARD_CHECK_IN, text_clock(canvas->arena, booking->at)),
                 .line = canvas_text(canvas, series->shown),
                 .icon = "check",
@@ -165,7 +166,7 @@ int reports_find_check_ins(const struct canvas *canvas, struct button *out, int 
         out[i].label = TF(canvas, MSG_CARD_CHECK_IN_FOR, out[i].line);
         out[i].line =
             text_clock(canvas->arena, app->visit.rider.bookings[out[i].tap.action.arg].at);
-        out[i].icon = NULL;
+        out[i].icon = nullptr;
     }
     return n;
 }
@@ -178,7 +179,7 @@ static struct banner without_reports(const struct canvas *canvas)
                                T(canvas, MSG_REPORTS_NONE_LINE)};
     }
     if (rider->ask_id != 0 && canvas->app->link.state == LINK_ONLINE) {
-        return (struct banner){TONE_BLUE, "clock", T(canvas, MSG_TICKETS_LOOKING), NULL};
+        return (struct banner){TONE_BLUE, "clock", T(canvas, MSG_TICKETS_LOOKING), nullptr};
     }
     return (struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_REPORTS_OFFLINE),
                            T(canvas, MSG_REPORTS_OFFLINE_LINE)};
@@ -205,10 +206,9 @@ static void put_confirmation(const struct canvas *canvas, struct column *column)
     }
 }
 
-static void put_card_rows(struct column *column, const void *unused)
+static void put_card_rows(struct column *column, [[maybe_unused]] const void *unused)
 {
     const struct canvas *canvas = column->canvas;
-    (void)unused;
     put_confirmation(canvas, column);
     if (canvas->app->visit.rider.parts != 0) {
         struct row end = {.tap = {.id = "card.end", .action = {ACT_GO, SCREEN_CARD_END, ""}},
@@ -228,13 +228,13 @@ static void body(const struct canvas *canvas, struct column *column)
     column_title(column, T(canvas, rider->parts != 0 ? MSG_CARD_ERRANDS : MSG_REPORTS_TITLE),
                  rider->accepted > 0 ? TF(canvas, MSG_PRESENT_ACCEPTED, TN(canvas, rider->accepted))
                  : rider->is_confirmed ? T(canvas, MSG_REPORTS_CONFIRMED)
-                                       : NULL);
+                                       : nullptr);
     column_content(column);
     struct list_page page = {rider->page, rider->next};
     more_put_previous(canvas, column, page);
     if (n > 0) {
-        column_banner(column,
-                      &(struct banner){TONE_BLUE, "ticket", NULL, T(canvas, MSG_REPORTS_USE_SLIP)});
+        column_banner(column, &(struct banner){TONE_BLUE, "ticket", nullptr,
+                                               T(canvas, MSG_REPORTS_USE_SLIP)});
         column_rows(column, rows, n);
         more_put_next(canvas, column, page);
         more_put_note(canvas, column, MSG_LIST_FOUND_MORE, page.more > 0 ? 0 : rider->reports_more);
@@ -246,7 +246,7 @@ static void body(const struct canvas *canvas, struct column *column)
     column_points(
         column,
         &(struct points){.lines = lines, .n = canvas->app->visit.visitor == VISITOR_RIDER ? 2 : 1});
-    column_group(column, put_card_rows, NULL);
+    column_group(column, put_card_rows, nullptr);
 }
 
 /* Returns the ticket's date for the printed list. It never says "today", because paper may be read
@@ -273,19 +273,20 @@ static bool fill_slip(const struct app *app, struct arena *arena, struct slip_da
         catalogue_find_station(app->setup.catalogue, app->setup.station);
     const struct card_errand *sorted[ROWS_MAX];
     size_t n = sort_errands(rider, CARD_LIST_OPEN, sorted);
-    *out = (struct slip_data){.station = station != NULL ? canvas_text(canvas, station->name) : "",
-                              .title = T(canvas, MSG_CARD_ERRANDS),
-                              .phone = {T(canvas, MSG_SLIP_PHONE), slip_phone_words(canvas)},
-                              .uses_title = rider->next_open > 0 ? TF(canvas, MSG_LIST_FOUND_MORE,
-                                                                      TN(canvas, rider->next_open))
-                                                                 : NULL,
-                              .printed_at = slip_printed_at(canvas),
-                              .has_answers_first = true};
+    *out =
+        (struct slip_data){.station = station != nullptr ? canvas_text(canvas, station->name) : "",
+                           .title = T(canvas, MSG_CARD_ERRANDS),
+                           .phone = {T(canvas, MSG_SLIP_PHONE), slip_phone_words(canvas)},
+                           .uses_title = rider->next_open > 0 ? TF(canvas, MSG_LIST_FOUND_MORE,
+                                                                   TN(canvas, rider->next_open))
+                                                              : nullptr,
+                           .printed_at = slip_printed_at(canvas),
+                           .has_answers_first = true};
     for (size_t i = 0; i < n; i++) {
         struct row row = reports_row(canvas, sorted[i]);
         out->asked[i] = (struct slip_field){
-            row.tag.label != NULL ? arena_printf(arena, "%s · %s", row.title, row.tag.label)
-                                  : row.title,
+            row.tag.label != nullptr ? arena_printf(arena, "%s · %s", row.title, row.tag.label)
+                                     : row.title,
             say_on_paper(canvas, sorted[i])};
     }
     return n > 0;
@@ -297,7 +298,7 @@ static void view(const struct app *app, struct canvas *canvas)
     struct button buttons[2];
     size_t n = (size_t)reports_find_check_ins(canvas, buttons, 2);
     if (n < 2 && app->printer != PRINTER_NONE &&
-        reports_list(canvas, CARD_LIST_OPEN, NULL, 0) > 0) {
+        reports_list(canvas, CARD_LIST_OPEN, nullptr, 0) > 0) {
         buttons[n] = print_page_button(canvas, "reports.print", MSG_CARD_LINK_PRINT_LIST);
         buttons[n++].kind = BUTTON_OUTLINE;
     }

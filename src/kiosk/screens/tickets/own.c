@@ -52,7 +52,7 @@ static const char *trouble_words(const struct canvas *canvas)
     case OWN_TOO_SOON:
         return T(canvas, MSG_OWN_AGAIN_SOON);
     default:
-        return NULL;
+        return nullptr;
     }
 }
 
@@ -60,7 +60,7 @@ static const char *trouble_words(const struct canvas *canvas)
 static int put_field(const struct canvas *canvas, struct box box, const struct digits_page *page)
 {
     int top = box.y;
-    chrome_title(canvas, &box, page->title, page->input.error == NULL ? page->hint : NULL);
+    chrome_title(canvas, &box, page->title, page->input.error == nullptr ? page->hint : nullptr);
     box.h = 0;
     return box.y + input_field(&canvas->ui, box, &page->input) + canvas->app->style.gap_px - top;
 }
@@ -250,7 +250,7 @@ static struct row date_row(const struct canvas *canvas, int i)
                                                              date->ends_at, date->turn_at, 1},
                                         canvas->lang, canvas->arena));
     struct row row = {.tap = {.id = arena_printf(canvas->arena, "own.%d", i + 1),
-                              .action = {ACT_CHOOSE, i, NULL}},
+                              .action = {ACT_CHOOSE, i, nullptr}},
                       .icon = "calendar",
                       .title =
                           programme_words(canvas, (struct text){date->title.zh, date->title.en}),
@@ -284,8 +284,8 @@ static void body_list(const struct canvas *canvas, struct column *column)
         rows[n++] = request_row(canvas, &own->requests[i]);
     }
     column_title(column, T(canvas, MSG_MINE_TITLE),
-                 own->dates_n > 0 ? T(canvas, MSG_OWN_LIST_HINT) : NULL);
-    struct banner others = {TONE_BLUE, "info", n == 0 ? T(canvas, MSG_OWN_NONE) : NULL,
+                 own->dates_n > 0 ? T(canvas, MSG_OWN_LIST_HINT) : nullptr);
+    struct banner others = {TONE_BLUE, "info", n == 0 ? T(canvas, MSG_OWN_NONE) : nullptr,
                             T(canvas, MSG_OWN_OTHERS)};
     bool is_wide = canvas->app->style.orientation == LANDSCAPE;
     if (is_wide) {
@@ -300,11 +300,10 @@ static void body_list(const struct canvas *canvas, struct column *column)
     }
 }
 
-static void view_list(const struct app *app, struct canvas *canvas)
+static void view_list([[maybe_unused]] const struct app *app, struct canvas *canvas)
 {
-    (void)app;
     struct box rest = chrome_begin(canvas);
-    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_bottom(canvas, &rest, nullptr, 0);
     chrome_column(canvas, rest, "list.own", T(canvas, MSG_MINE_TITLE), body_list);
 }
 

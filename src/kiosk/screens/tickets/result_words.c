@@ -52,7 +52,7 @@ const char *result_name_subject(const struct canvas *canvas)
     if (intent->kind == OP_FILE) {
         parts[1] = asked_find_posting(canvas, asked_read_filed(canvas, intent));
     }
-    return text_join(canvas->arena, canvas->lang, parts, parts[1] != NULL ? 2 : 1);
+    return text_join(canvas->arena, canvas->lang, parts, parts[1] != nullptr ? 2 : 1);
 }
 
 const struct request_wording *result_find_wording(const struct app *app)
@@ -61,7 +61,7 @@ const struct request_wording *result_find_wording(const struct app *app)
     const struct catalogue *catalogue = app->setup.catalogue;
     return wording_of(catalogue, intent->kind == OP_FILE
                                      ? catalogue_find_request(catalogue, intent->file.request)
-                                     : NULL);
+                                     : nullptr);
 }
 
 const char *result_say_next(const struct app *app, enum lang lang)
@@ -70,13 +70,14 @@ const char *result_say_next(const struct app *app, enum lang lang)
     const struct wording_step *step = wording_find(result_find_wording(app), WORDING_FILED);
     bool is_true = !submission->is_recalled && !submission_is_untold(submission) &&
                    submission->answer.verdict.code == VERDICT_ACCEPTED;
-    return is_true && step != NULL && !text_is_empty(step->line) ? text_in(step->line, lang) : NULL;
+    return is_true && step != nullptr && !text_is_empty(step->line) ? text_in(step->line, lang)
+                                                                    : nullptr;
 }
 
 void result_put_next(const struct canvas *canvas, struct column *column)
 {
     const char *next = result_say_next(canvas->app, canvas->lang);
-    if (next != NULL) {
-        column_banner(column, &(struct banner){TONE_BLUE, "info", next, NULL});
+    if (next != nullptr) {
+        column_banner(column, &(struct banner){TONE_BLUE, "info", next, nullptr});
     }
 }

@@ -10,7 +10,7 @@ void slip_facts_fill(const struct canvas *canvas, const struct listed_facts *fac
                      struct slip_data *out)
 {
     size_t notes = 0;
-    out->where = out->bring = out->cost = (struct slip_field){0};
+    out->where = out->bring = out->cost = (struct slip_field){};
     memset(out->notes, 0, sizeof out->notes);
     for (size_t i = 0; i < facts->n; i++) {
         const struct fact_row *row = facts->all[i].row;

@@ -64,11 +64,12 @@ void ticket_put_home(const struct canvas *canvas, struct column *column)
     bool is_booking = lookup->ticket.kind == TICKET_BOOKING;
     const char *known[] = {canvas_text(canvas, text_of(&home->address)),
                            canvas_text(canvas, find_place(home)),
-                           home->phone_now[0] != '\0' ? ticket_say_phone(canvas, NULL) : ""};
-    const char *line = NULL;
+                           home->phone_now[0] != '\0' ? ticket_say_phone(canvas, nullptr) : ""};
+    const char *line = nullptr;
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
         if (known[i][0] != '\0') {
-            line = line != NULL ? arena_printf(canvas->arena, "%s · %s", line, known[i]) : known[i];
+            line =
+                line != nullptr ? arena_printf(canvas->arena, "%s · %s", line, known[i]) : known[i];
         }
     }
     column_banner(
@@ -94,7 +95,7 @@ void ticket_fill_home(const struct canvas *canvas, struct slip_data *out)
     out->station = slip_place_words(canvas->arena, canvas->lang, name_of(home));
     out->phone = (struct slip_field){T(canvas, MSG_SLIP_PHONE), numbers};
     struct listed_facts facts = {.n = 0};
-    for (size_t i = 0; fact_rows[i].key != NULL; i++) {
+    for (size_t i = 0; fact_rows[i].key != nullptr; i++) {
         if (home->facts[i].zh[0] != '\0') {
             facts.all[facts.n++] = (struct listed_fact){&fact_rows[i], text_of(&home->facts[i])};
         }

@@ -51,7 +51,7 @@ void ticket_words_put_outcome(const struct canvas *canvas, struct column *column
                             T(canvas, MSG_ADDITION_STAFF_CORRECT)};
     if (verdict->code == VERDICT_PROVISIONAL) {
         banner = (struct banner){TONE_YELLOW, "clock", T(canvas, MSG_ADDITION_STORED),
-                                 ticket_say_phone(canvas, NULL)};
+                                 ticket_say_phone(canvas, nullptr)};
     } else if (verdict->code != VERDICT_ACCEPTED) {
         banner = (struct banner){TONE_YELLOW, "info", T(canvas, MSG_ADDITION_UNSENT),
                                  text_word(canvas->lang, "reason", reason_word(verdict->reason))};

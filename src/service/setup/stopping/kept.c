@@ -11,7 +11,7 @@
 #include "service/setup/origin.h"
 
 /* The place of a tile matters more than that of another entry. */
-enum { NEIGHBOURS_OF_TILE = 16, NEIGHBOURS = 3 };
+constexpr int NEIGHBOURS_OF_TILE = 16, NEIGHBOURS = 3;
 
 static bool has_equal(const json_t *list, size_t from, const json_t *value)
 {
@@ -40,7 +40,8 @@ static bool needs_entry(const json_t *list, json_t *entry, bool is_tile)
         return !is_tile && !has_equal(list, 0, entry);
     }
     const json_t *twin;
-    while ((twin = json_array_get(list, kept_find_entry(list, json_word(entry, "id")))) != NULL) {
+    while ((twin = json_array_get(list, kept_find_entry(list, json_word(entry, "id")))) !=
+           nullptr) {
         if (!is_tile || offer_is_of(twin, entry)) {
             return false;
         }
@@ -74,10 +75,10 @@ static void restore_part(json_t *content, const json_t *piece)
                      ? json_array_get(parent, kept_find_entry(parent, word_at(path, i)))
                      : json_object_get(parent, word_at(path, i));
     }
-    bool is_entry = json_object_get(piece, "after") != NULL;
+    bool is_entry = json_object_get(piece, "after") != nullptr;
     const json_t *now = json_object_get(parent, key);
     /* `instead` is the value that stopping has set. Any other one is a later edit, and stays. */
-    if (now == NULL || json_equal(now, json_object_get(piece, "instead"))) {
+    if (now == nullptr || json_equal(now, json_object_get(piece, "instead"))) {
         json_object_set_new(parent, key,
                             is_entry ? json_array() : json_incref(json_object_get(piece, "value")));
     }
@@ -91,11 +92,11 @@ static void restore_object(json_t *content, const char *station, const json_t *p
 {
     const char *name = json_word(piece, "of");
     json_t *value = json_object_get(piece, "value");
-    const char *shared = value != NULL ? json_word(value, "replaces") : strchr(name, '/') + 1;
+    const char *shared = value != nullptr ? json_word(value, "replaces") : strchr(name, '/') + 1;
     if (shared[0] != '\0') {
         shared_set_declined(content, station, shared, false);
     }
-    if (value != NULL && json_object_get(content, name) == NULL) {
+    if (value != nullptr && json_object_get(content, name) == nullptr) {
         json_object_set_new(value, "station", json_string(station));
         json_object_set(content, name, value);
     }
@@ -110,16 +111,16 @@ static bool is_whole(const json_t *piece)
 static json_t *read_piece(const json_t *text)
 {
     char kind[THING_NAME_SIZE];
-    json_t *piece = json_loads(kept_name_entry(text), 0, NULL);
+    json_t *piece = json_loads(kept_name_entry(text), 0, nullptr);
     const json_t *value = json_object_get(piece, "value");
-    char *slash = str_copy(kind, sizeof kind, json_word(piece, "of")) ? strchr(kind, '/') : NULL;
-    if (slash != NULL) {
+    char *slash = str_copy(kind, sizeof kind, json_word(piece, "of")) ? strchr(kind, '/') : nullptr;
+    if (slash != nullptr) {
         *slash = '\0';
     }
-    if (slash == NULL || slash[1] == '\0' || content_kind_parse(kind) < 0 ||
-        (is_whole(piece) && value != NULL && !str_equal(json_word(value, "id"), slash + 1))) {
+    if (slash == nullptr || slash[1] == '\0' || content_kind_parse(kind) < 0 ||
+        (is_whole(piece) && value != nullptr && !str_equal(json_word(value, "id"), slash + 1))) {
         json_decref(piece);
-        return NULL;
+        return nullptr;
     }
     return piece;
 }
@@ -133,7 +134,7 @@ static void restore(json_t *content, const char *station, enum stage stage)
         const json_t *texts = json_object_get(json_array_get(records, r), "kept");
         for (size_t i = 0; i < json_array_size(texts); i++) {
             json_auto_t *piece = read_piece(json_array_get(texts, i));
-            if (piece != NULL && is_whole(piece) && stage == STAGE_OBJECTS) {
+            if (piece != nullptr && is_whole(piece) && stage == STAGE_OBJECTS) {
                 restore_object(content, station, piece);
             } else if (!is_whole(piece) &&
                        stage == (has_tiles(json_word(piece, "of")) ? STAGE_TILES : STAGE_PARTS)) {
@@ -226,12 +227,12 @@ static void compare(const struct comparison *comparison, const json_t *full, con
 static json_t *make_whole_piece(const struct keeping *keeping, const char *name)
 {
     const json_t *value = json_object_get(keeping->before, name);
-    value = value != NULL ? value : json_object_get(keeping->grown, name);
-    if (value == NULL) {
-        return NULL;
+    value = value != nullptr ? value : json_object_get(keeping->grown, name);
+    if (value == nullptr) {
+        return nullptr;
     }
     return json_pack("{s:s, s:O*}", "of", name, "value",
-                     json_word(value, "station")[0] != '\0' ? value : NULL);
+                     json_word(value, "station")[0] != '\0' ? value : nullptr);
 }
 
 static json_t *find_pieces(const struct keeping *keeping, const json_t *after)
@@ -241,7 +242,7 @@ static json_t *find_pieces(const struct keeping *keeping, const json_t *after)
     json_object_foreach((json_t *)keeping->full, comparison.name, object)
     {
         const json_t *left = json_object_get(after, comparison.name);
-        if (left == NULL) {
+        if (left == nullptr) {
             json_array_append_new(comparison.pieces, make_whole_piece(keeping, comparison.name));
         } else if (!copy_is_of_kind(comparison.name, content_kind_word(CONTENT_ORIGIN))) {
             compare(&comparison, object, left);
@@ -274,7 +275,7 @@ static bool claim(const json_t *stored, json_t *pieces, const json_t *after)
             }
         }
     }
-    return json_object_get(after, json_word(stored, "of")) == NULL;
+    return json_object_get(after, json_word(stored, "of")) == nullptr;
 }
 
 static void prune_record(const struct keeping *keeping, const json_t *record, json_t *pieces,
@@ -284,7 +285,7 @@ static void prune_record(const struct keeping *keeping, const json_t *record, js
     json_t *staying = json_array();
     for (size_t i = 0; i < json_array_size(texts); i++) {
         json_auto_t *stored = read_piece(json_array_get(texts, i));
-        if (stored == NULL || claim(stored, pieces, after)) {
+        if (stored == nullptr || claim(stored, pieces, after)) {
             json_array_append(staying, json_array_get(texts, i));
         }
     }
@@ -299,7 +300,7 @@ static void store_piece(const struct keeping *keeping, const json_t *records, co
     const char *programme = keeping->programme;
     for (size_t i = 0; i < json_array_size(records); i++) {
         const json_t *record = json_array_get(records, i);
-        if (json_object_get(record, "stopped") != NULL &&
+        if (json_object_get(record, "stopped") != nullptr &&
             json_place(json_object_get(record, "objects"), json_word(piece, "of")) == 0) {
             programme = json_word(record, "programme");
         }
@@ -317,7 +318,7 @@ void kept_store(const struct keeping *keeping, json_t *after)
     json_auto_t *pieces = find_pieces(keeping, after);
     json_auto_t *records = copy_list(after, content_kind_word(CONTENT_ORIGIN));
     for (size_t i = 0; i < json_array_size(records); i++) {
-        if (json_object_get(json_array_get(records, i), "kept") != NULL) {
+        if (json_object_get(json_array_get(records, i), "kept") != nullptr) {
             prune_record(keeping, json_array_get(records, i), pieces, after);
         }
     }

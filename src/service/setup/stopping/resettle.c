@@ -11,7 +11,7 @@
 
 static bool is_stopped(const json_t *content, const char *name)
 {
-    return json_object_get(json_object_get(content, name), "stopped") != NULL;
+    return json_object_get(json_object_get(content, name), "stopped") != nullptr;
 }
 
 /* Returns whether `changed` stops or starts a programme that the end has left as it was. */
@@ -45,7 +45,7 @@ static bool stays_stopped(const json_t *undoing, const json_t *record)
 {
     const struct thing thing = {content_kind_word(CONTENT_ORIGIN), json_word(record, "id"), "", ""};
     return json_object_get(json_array_get(undoing, edits_find(undoing, &thing)), UNDOING_STAYS) !=
-           NULL;
+           nullptr;
 }
 
 /* A programme that has gone may have been the last running one behind a tile or a page. Repeating
@@ -53,10 +53,10 @@ static bool stays_stopped(const json_t *undoing, const json_t *record)
 static json_t *remove_unused(const struct installer *ended)
 {
     const char *name;
-    json_t *record, *records = origin_gather(ended->content), *changed = NULL;
+    json_t *record, *records = origin_gather(ended->content), *changed = nullptr;
     json_object_foreach(records, name, record)
     {
-        if (changed == NULL && is_stopped(ended->content, name)) {
+        if (changed == nullptr && is_stopped(ended->content, name)) {
             changed =
                 switch_programme(ended, ended->content, record, json_word(record, "stopped_by"));
             (void)copy_set(changed,
@@ -65,8 +65,9 @@ static json_t *remove_unused(const struct installer *ended)
                            json_object_get(record, "stopped"));
         }
     }
-    json_auto_t *edits =
-        changed != NULL ? edits_between(ended->examples->features, ended->content, changed) : NULL;
+    json_auto_t *edits = changed != nullptr
+                             ? edits_between(ended->examples->features, ended->content, changed)
+                             : nullptr;
     bool removes = false;
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct thing thing = edit_at(edits, i).thing;
@@ -95,10 +96,10 @@ json_t *resettle_content(const struct installer *ended, const json_t *undoing, b
         }
         const char *by =
             json_word(stops ? json_object_get(ended->content, name) : record, "stopped_by");
-        json_t *changed = switch_programme(ended, content, record, stops ? by : NULL);
+        json_t *changed = switch_programme(ended, content, record, stops ? by : nullptr);
         if ((stops || !is_taken_back) && overrules(ended->content, content, changed)) {
             json_decref(changed);
-            changed = switch_programme(ended, content, record, stops ? NULL : by);
+            changed = switch_programme(ended, content, record, stops ? nullptr : by);
         }
         json_decref(content);
         content = changed;
@@ -133,7 +134,7 @@ static json_t *settle_checked(struct examples *examples, const char *station, co
         LOG_WARN("the end of a publication at %s cannot be completed: %s/%s: %s", station,
                  problems.all[0].kind, problems.all[0].id, problems.all[0].text);
         json_decref(settled);
-        settled = NULL;
+        settled = nullptr;
     }
     publication_rows_fini(&others);
     json_decref(row.edits);
@@ -143,17 +144,17 @@ static json_t *settle_checked(struct examples *examples, const char *station, co
 json_t *resettle_station(struct store *store, const char *station, const json_t *content,
                          const json_t *undoing, bool is_taken_back, day_number today)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct examples examples;
     return examples_read(store, today, LANG_ZH, &arena, &examples) == OK
                ? settle_checked(&examples, station, content, undoing, is_taken_back)
-               : NULL;
+               : nullptr;
 }
 
 static void run_due(struct store *store, const struct due_row *due, instant now)
 {
     json_auto_t *request = completion_take_request(store, due->key);
-    if (request == NULL) {
+    if (request == nullptr) {
         return;
     }
     const char *station = json_word(request, "station");
@@ -162,7 +163,7 @@ static void run_due(struct store *store, const struct due_row *due, instant now)
     json_auto_t *settled = resettle_station(store, station, content, undoing,
                                             json_is_true(json_object_get(request, "is_taken_back")),
                                             day_of_instant(now));
-    if (settled != NULL && (json_array_size(undoing) > 0 || !json_equal(content, settled))) {
+    if (settled != nullptr && (json_array_size(undoing) > 0 || !json_equal(content, settled))) {
         completion_submit(store, due, station, content, settled, now);
     }
 }

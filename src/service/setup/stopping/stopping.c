@@ -14,7 +14,7 @@ static const uint64_t lasting_kinds = KIND(STATION) | KIND(GRID) | KIND(ESTATE) 
 static bool may_go(const json_t *content, const struct installed_object *object)
 {
     if (object->kind == CONTENT_MENU) {
-        return copy_menu(content, "resident") != NULL &&
+        return copy_menu(content, "resident") != nullptr &&
                !str_equal(json_word(object->json, "audience"), "resident");
     }
     return (lasting_kinds >> object->kind & 1U) == 0 &&
@@ -45,7 +45,7 @@ struct change {
  * other. Returns false if it cannot. */
 static bool reconcile(const struct change *change, struct installed *user, struct installed *used)
 {
-    if (change->by == NULL) {
+    if (change->by == nullptr) {
         used->is_stopped = false;
         return true;
     }
@@ -57,7 +57,7 @@ static bool reconcile(const struct change *change, struct installed *user, struc
 static bool is_switching(const struct change *change, const struct installed *row)
 {
     const struct installed *was = installed_find(change->earlier, row->key);
-    return was == NULL || was->is_stopped != row->is_stopped;
+    return was == nullptr || was->is_stopped != row->is_stopped;
 }
 
 /* Reconciles the running programmes that have this object. Returns whether anything has changed. */
@@ -67,7 +67,7 @@ static bool reconcile_users(const struct change *change, const char *name, struc
     for (size_t i = 0; i < change->list.len && used->is_stopped; i++) {
         struct installed *user = &change->list.all[i];
         if (!user->is_stopped && installed_has_object(user, name) &&
-            is_switching(change, change->by != NULL ? used : user)) {
+            is_switching(change, change->by != nullptr ? used : user)) {
             has_changed = reconcile(change, user, used) || has_changed;
         }
     }
@@ -126,7 +126,7 @@ static bool shows(const json_t *page, const struct installed *row)
 
 static bool is_needed(const struct change *change, const struct installed_object *object)
 {
-    bool is = json_object_get(change->spared, object->name) != NULL;
+    bool is = json_object_get(change->spared, object->name) != nullptr;
     for (size_t i = 0; !is && i < change->list.len; i++) {
         const struct installed *row = &change->list.all[i];
         is = !row->is_stopped && row->objects_len > 0 &&
@@ -139,15 +139,15 @@ static void write_record(const struct change *change, struct installed row, json
 {
     const char *station = change->full.station;
     bool stops = row.is_stopped;
-    if (stops == (json_object_get(row.origin, "stopped") != NULL) &&
+    if (stops == (json_object_get(row.origin, "stopped") != nullptr) &&
         !str_equal(row.key, change->key)) {
         return;
     }
     row.is_stopped = false;
     installed_record(&row, station, after);
     origin_set(after, station, row.key, "stopped",
-               stops ? json_make_day(change->full.examples->today) : NULL);
-    origin_set(after, station, row.key, "stopped_by", stops ? json_string(change->by) : NULL);
+               stops ? json_make_day(change->full.examples->today) : nullptr);
+    origin_set(after, station, row.key, "stopped_by", stops ? json_string(change->by) : nullptr);
 }
 
 /* Returns the full content without the stopped programmes' objects. The caller owns it. */
@@ -176,7 +176,7 @@ static void decline_shared(const struct change *change, json_t *after)
     json_t *object;
     json_object_foreach((json_t *)change->full.content, name, object)
     {
-        if (json_object_get(after, name) != NULL) {
+        if (json_object_get(after, name) != nullptr) {
             continue;
         }
         bool is_shared = json_word(object, "station")[0] == '\0';
@@ -202,7 +202,7 @@ static void list_programmes(struct change *change)
             row->objects_len = 0; /* Nothing of it was kept, so it is left alone. */
         } else {
             row->is_stopped =
-                str_equal(row->key, change->key) ? change->by != NULL : was && was->is_stopped;
+                str_equal(row->key, change->key) ? change->by != nullptr : was && was->is_stopped;
         }
     }
 }
@@ -210,7 +210,7 @@ static void list_programmes(struct change *change)
 /* `result` has the full content without its kept tiles, and gets the content after the change. */
 static void settle(struct change *change, const json_t *grown, struct addition *result)
 {
-    json_t *full = result->content, *after = NULL;
+    json_t *full = result->content, *after = nullptr;
     kept_restore_tiles(full, change->full.station);
     change->full.content = full;
     change->spared = json_object();
@@ -220,10 +220,10 @@ static void settle(struct change *change, const json_t *grown, struct addition *
         json_decref(after);
         after = remove_stopped(change);
         const struct dependency *one = withdrawal_follow(&change->full, change->before, after);
-        while (one != NULL && !meet(change, one)) {
+        while (one != nullptr && !meet(change, one)) {
             one = one->next;
         }
-        is_open = one != NULL;
+        is_open = one != nullptr;
     }
     withdrawal_fit_tiles(&change->full, change->before, after, result->left_out);
     kept_store(&(struct keeping){change->full.station, change->key, change->before, grown, full},
@@ -269,13 +269,13 @@ static struct addition make_change(const struct installer *now, struct installed
     kept_restore(restored, now->station);
     installer_begin(&change.full, now->examples, now->station, restored);
     struct addition result;
-    if (by == NULL && row == NULL && programme != NULL) {
+    if (by == nullptr && row == nullptr && programme != nullptr) {
         installer_take(&change.full, programme);
         result = installer_finish(&change.full);
     } else {
         result = (struct addition){json_copy(restored), json_array(), json_array()};
     }
-    if (by == NULL && row != NULL) {
+    if (by == nullptr && row != nullptr) {
         accept_shared(now, row, result.content);
     }
     json_auto_t *grown = find_grown(restored, result.content);
@@ -290,14 +290,14 @@ struct addition stopping_stop(const struct installer *now, const char *key, cons
 
 struct addition stopping_start(const struct installer *now, const char *key)
 {
-    return make_change(now, installed_list(now), key, NULL);
+    return make_change(now, installed_list(now), key, nullptr);
 }
 
 struct addition stopping_switch(const struct installer *now, const char *key, const char *by)
 {
     struct installed_list list = installed_list(now);
     for (size_t i = 0; i < list.len; i++) {
-        list.all[i].is_stopped |= json_object_get(list.all[i].origin, "stopped") != NULL;
+        list.all[i].is_stopped |= json_object_get(list.all[i].origin, "stopped") != nullptr;
     }
     return make_change(now, list, key, by);
 }

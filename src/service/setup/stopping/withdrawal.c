@@ -18,14 +18,15 @@
 static const char *name_example(const struct installer *full, const struct example *example)
 {
     return arena_printf(full->examples->arena, "%s/%s", content_kind_word(example->section->kind),
-                        example->own != NULL ? example->own : "");
+                        example->own != nullptr ? example->own : "");
 }
 
 static bool has_named(const struct installer *full, const json_t *content, const char *name)
 {
-    const struct example *example = examples_find(full->examples, name, NULL);
-    if (example == NULL || strchr(name, '/') != NULL) {
-        return example != NULL && json_object_get(content, name_example(full, example)) != NULL;
+    const struct example *example = examples_find(full->examples, name, nullptr);
+    if (example == nullptr || strchr(name, '/') != nullptr) {
+        return example != nullptr &&
+               json_object_get(content, name_example(full, example)) != nullptr;
     }
     json_auto_t *all = copy_list(content, content_kind_word(example->section->kind));
     return json_array_size(all) > 0;
@@ -46,7 +47,7 @@ static bool has_lost_company(const struct installer *full, const struct node *no
 static void remove_choices(const struct installer *full, const struct node *node, json_t *value,
                            const json_t *after)
 {
-    for (const struct node *child = node->first; child != NULL; child = child->next) {
+    for (const struct node *child = node->first; child != nullptr; child = child->next) {
         if (node->kind == NODE_MAP) {
             remove_choices(full, child, json_object_get(value, child->key), after);
         }
@@ -75,7 +76,7 @@ static void replace(json_t *after, const char *name, json_t *object)
 
 static void remove_companions(const struct installer *full, json_t *after)
 {
-    for (const struct example *one = full->examples->all; one != NULL; one = one->next) {
+    for (const struct example *one = full->examples->all; one != nullptr; one = one->next) {
         const char *name = name_example(full, one);
         const json_t *object = json_object_get(after, name);
         if (json_word(object, "station")[0] == '\0' || one->section->kind == CONTENT_FIGURE) {
@@ -97,7 +98,7 @@ static void remove_companions(const struct installer *full, json_t *after)
 static bool is_mention(const struct content_problem *error, const json_t *holder, const char *key)
 {
     if (str_equal(error->kind, "subject")) {
-        return json_object_get(holder, "offered_as") != NULL;
+        return json_object_get(holder, "offered_as") != nullptr;
     }
     if (str_equal(error->kind, "page")) {
         return str_equal(error->path, key);
@@ -118,7 +119,7 @@ static bool cut(const struct content_problem *error, json_t *value, const char *
     const char *rest = path + len + (path[len] == '.');
     (void)snprintf(step, sizeof step, "%.*s", (int)len, path);
     if (json_is_array(value)) {
-        size_t i = strtoul(step, NULL, 10);
+        size_t i = strtoul(step, nullptr, 10);
         json_t *entry = json_array_get(value, i);
         if (kept_name_entry(entry)[0] == '\0' || cut(error, entry, rest)) {
             json_array_set_new(value, i, json_null());
@@ -126,7 +127,7 @@ static bool cut(const struct content_problem *error, json_t *value, const char *
         return false;
     }
     if (!json_is_object(value)) {
-        return value != NULL;
+        return value != nullptr;
     }
     if (!cut(error, json_object_get(value, step), rest)) {
         return false;
@@ -155,7 +156,7 @@ static bool sweep(json_t *value)
     {
         if (sweep(member)) {
             is_void = is_void ||
-                      (str_equal(key, "series") && json_object_get(value, "id") == NULL) ||
+                      (str_equal(key, "series") && json_object_get(value, "id") == nullptr) ||
                       str_equal(key, KEY_HOLDS);
             json_object_del(value, key);
         }
@@ -165,7 +166,7 @@ static bool sweep(json_t *value)
 
 static bool has_lost(const json_t *was, const json_t *now, const char *key)
 {
-    return json_object_get(was, key) != NULL && json_object_get(now, key) == NULL;
+    return json_object_get(was, key) != nullptr && json_object_get(now, key) == nullptr;
 }
 
 struct round {
@@ -177,8 +178,9 @@ struct round {
 
 static bool is_event(const json_t *content, const char *id)
 {
-    return copy_object(content, "series", id) != NULL || copy_object(content, "room", id) != NULL ||
-           copy_object(content, "occasion", id) != NULL;
+    return copy_object(content, "series", id) != nullptr ||
+           copy_object(content, "room", id) != nullptr ||
+           copy_object(content, "occasion", id) != nullptr;
 }
 
 /* Deals with all the dangling references of one object, of which `first` is one. */
@@ -186,7 +188,7 @@ static void release(struct round *round, const struct content_problem *first, co
 {
     const json_t *was = json_object_get(round->after, name);
     json_auto_t *now = json_deep_copy(was);
-    const char *needed = NULL;
+    const char *needed = nullptr;
     for (size_t i = 0; i < round->problems.errors; i++) {
         const struct content_problem *error = &round->problems.all[i];
         if (error->target[0] != '\0' && str_equal(error->id, first->id) &&
@@ -206,7 +208,7 @@ static void release(struct round *round, const struct content_problem *first, co
                has_lost(was, now, "sections")) {
         needed = first->target;
     }
-    if (needed == NULL) {
+    if (needed == nullptr) {
         replace(round->after, name, json_incref(now));
     } else if (key_list_has("subject notice change broadcast help occasion", first->kind)) {
         json_object_del(round->after, name);
@@ -222,15 +224,15 @@ static void release_all(struct round *round, const json_t *before)
 {
     const struct examples *examples = round->full->examples;
     json_t *edits = edits_between(examples->features, before, round->after), *done = json_object();
-    SCOPED_ARENA scratch = {0};
+    SCOPED_ARENA scratch = {};
     round->problems =
         edits_check(examples->features, round->after, edits, examples->today, LANG_EN, &scratch);
-    round->dependencies = NULL;
+    round->dependencies = nullptr;
     for (size_t i = 0; i < round->problems.errors; i++) {
         const struct content_problem *error = &round->problems.all[i];
         const char *name = arena_printf(examples->arena, "%s/%s", error->kind, error->id);
         bool is_shared = json_word(json_object_get(round->after, name), "station")[0] == '\0';
-        if (error->target[0] != '\0' && !is_shared && json_object_get(done, name) == NULL &&
+        if (error->target[0] != '\0' && !is_shared && json_object_get(done, name) == nullptr &&
             !str_equal(error->key, "replaces")) {
             json_object_set_new(done, name, json_true());
             release(round, error, name);
@@ -266,11 +268,11 @@ static json_t *list_offers(const struct installer *full, const json_t *content)
         const char *id = json_word(object, "id");
         if (copy_is_of_kind(name, "request") &&
             (shared_is_declined(content, full->station, id) ||
-             shared_find_own(full->content, full->station, id) != NULL)) {
+             shared_find_own(full->content, full->station, id) != nullptr)) {
             json_object_del(offered, name);
         }
     }
-    for (size_t i = 0; offer_group_at(features, i) != NULL; i++) {
+    for (size_t i = 0; offer_group_at(features, i) != nullptr; i++) {
         json_auto_t *group = offer_list(features, offered, offer_group_at(features, i));
         json_array_extend(offers, group);
     }
@@ -323,7 +325,7 @@ void withdrawal_fit_tiles(const struct installer *full, const json_t *before, js
     json_object_foreach((json_t *)full->content, name, object)
     {
         bool is_season = copy_is_of_kind(name, "season");
-        if (is_season && copy_menu(after, json_word(object, "audience")) == NULL) {
+        if (is_season && copy_menu(after, json_word(object, "audience")) == nullptr) {
             json_object_del(after, name);
         } else if ((is_season || copy_is_of_kind(name, "menu")) && json_object_get(after, name)) {
             json_t *menu = json_deep_copy(json_object_get(after, name));

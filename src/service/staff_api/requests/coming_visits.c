@@ -39,13 +39,13 @@ struct coming_visits coming_visits_find(const struct request_reader *reader)
         (int64_t)(member->role == MEMBER_HEAD));
     while (query_next(row)) {
         const char *ticket = arena_strdup(reader->arena, query_text(row, 0));
-        struct visit_tickets *list = NULL;
+        struct visit_tickets *list = nullptr;
         if (str_equal(query_text(row, 1), member->id)) {
             list = &found.own;
         } else if (is_on_hold(reader->store, ticket)) {
             list = &found.held;
         }
-        if (list != NULL && list->n < COMING_VISITS_MAX && !visit_tickets_have(list, ticket)) {
+        if (list != nullptr && list->n < COMING_VISITS_MAX && !visit_tickets_have(list, ticket)) {
             list->all[list->n++] = ticket;
         }
     }

@@ -36,21 +36,21 @@ static json_t *find_wall_step(struct ledger_call *call, const char *ticket, cons
                              LP(call, "walls/%s/" WALL_OF_TICKET "%s/words", wall->id, ticket));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static json_t *find_list_step(struct ledger_call *call, const char *ticket, const char *kind)
 {
     struct roster_view view = {.call = call,
                                .roster = catalogue_find_roster(call->catalogue, call->station)};
-    for (size_t i = 0; view.roster != NULL && i < view.roster->requests_len; i++) {
+    for (size_t i = 0; view.roster != nullptr && i < view.roster->requests_len; i++) {
         if (str_equal(view.roster->requests[i], kind)) {
             view.people = roster_people_read(call->store, call->station, call->arena);
             bool is_listed = roster_people_came_by(view.people, ticket);
             roster_people_fini(&view.people);
-            bool may_enter = call->keys != NULL && roster_own_offer(&view, ticket) != 0;
+            bool may_enter = call->keys != nullptr && roster_own_offer(&view, ticket) != 0;
             if (is_listed) {
-                return NULL;
+                return nullptr;
             }
             return make_step(call, MSG_NEXT_STEP_ENTER, MSG_NEXT_STEP_UNLISTED,
                              may_enter ? LP(call, "roster/enter/from.%s", ticket) : "");
@@ -59,13 +59,13 @@ static json_t *find_list_step(struct ledger_call *call, const char *ticket, cons
     return volunteer_is_awaited(call, ticket, kind)
                ? make_step(call, MSG_NEXT_STEP_ENTER, MSG_NEXT_STEP_UNLISTED,
                            LP(call, "volunteers/from/%s", ticket))
-               : NULL;
+               : nullptr;
 }
 
 json_t *next_step_find(const struct ledger_asker *asker, const char *ticket)
 {
-    SCOPED_ARENA arena = {0};
-    json_t *step = NULL;
+    SCOPED_ARENA arena = {};
+    json_t *step = nullptr;
     struct query *row =
         db_query(store_db(asker->store),
                  "SELECT r.kind, k.station FROM request r JOIN kiosk k ON k.id = r.kiosk"
@@ -79,7 +79,7 @@ json_t *next_step_find(const struct ledger_asker *asker, const char *ticket)
                                    .catalogue = store_catalogue(asker->store),
                                    .station = query_text(row, 1)};
         step = find_wall_step(&call, ticket, query_text(row, 0));
-        step = step != NULL ? step : find_list_step(&call, ticket, query_text(row, 0));
+        step = step != nullptr ? step : find_list_step(&call, ticket, query_text(row, 0));
     }
     query_end(row);
     return step;

@@ -65,7 +65,7 @@ struct worked {
 static size_t list_worked(const struct request_reader *reader, struct query *row,
                           struct worked **out)
 {
-    SCOPED_BUF all = {0};
+    SCOPED_BUF all = {};
     struct worked one = {.lead = ""};
     while (query_next(row)) {
         bool is_new = !str_equal(one.lead, query_text(row, AT_LEAD));
@@ -79,13 +79,13 @@ static size_t list_worked(const struct request_reader *reader, struct query *row
         }
         one.row.at = query_int(row, AT_TIME);
         one.row.actions |= 1U << find_action(row);
-        if (all.data != NULL) {
+        if (all.data != nullptr) {
             memcpy(all.data + all.len - sizeof one, &one, sizeof one);
         }
     }
     size_t n = all.len / sizeof one;
     *out = arena_array(reader->arena, n + 1, sizeof one);
-    if (all.data != NULL) {
+    if (all.data != nullptr) {
         memcpy(*out, all.data, all.len);
     }
     return n;
@@ -136,9 +136,9 @@ static bool is_about(struct db *db, const struct counted_rating *rating, const c
 static int64_t count_unhappy(struct store *store, const char *worker, instant from, instant until)
 {
     const struct catalogue *catalogue = store_catalogue(store);
-    SCOPED_BUF listed = {0};
+    SCOPED_BUF listed = {};
     size_t n = 0;
-    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->stations_len; i++) {
         count_list_ratings(store, catalogue->stations[i].id, from, until, &listed);
     }
     struct counted_rating *all = (struct counted_rating *)listed.data;
@@ -158,7 +158,7 @@ struct own_work own_work_read(const struct request_reader *reader, const char *w
                               instant until)
 {
     struct db *db = store_db(reader->store);
-    struct worked *all = NULL;
+    struct worked *all = nullptr;
     /* No index has the time, so this walks back from the latest op. */
     int64_t before = db_int(db, 0, "SELECT n FROM op WHERE arrived_at < ?1 ORDER BY n DESC LIMIT 1",
                             "i", from - DAY_S);

@@ -17,7 +17,7 @@
 #include "lib/db/db.h"
 #include "lib/db/rehearsal.h"
 
-_Static_assert(BAD_RATING_MAX == 2, "as the index request_to_call_back has it");
+static_assert(BAD_RATING_MAX == 2, "as the index request_to_call_back has it");
 
 /* The kiosks of the station ?1, or of all. The hub's operator files under the name "hub". */
 #define OF_STATION                                                                                 \
@@ -114,7 +114,7 @@ size_t request_list_kinds(const struct request_reader *reader, const struct requ
 {
     const struct catalogue *catalogue = store_catalogue(reader->store);
     const char *station = reader->member->station;
-    size_t n = 0, all = catalogue != NULL ? catalogue->requests_len : 0;
+    size_t n = 0, all = catalogue != nullptr ? catalogue->requests_len : 0;
     const struct request_kind **kinds =
         arena_array(reader->arena, all + 1, sizeof(const struct request_kind *));
     for (size_t i = 0; i < all; i++) {
@@ -143,11 +143,11 @@ static const char *find_passing_kinds(const struct search *search, const char *i
     }
     const struct catalogue *catalogue = search->catalogue;
     const struct request_kind *wanted = catalogue_find_request(catalogue, id);
-    SCOPED_BUF ids = {0};
+    SCOPED_BUF ids = {};
     buf_putc(&ids, ' ');
-    for (size_t i = 0; catalogue != NULL && i < catalogue->requests_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
-        if ((id[0] == '\0' || (wanted != NULL && is_same_title(wanted, kind))) &&
+        if ((id[0] == '\0' || (wanted != nullptr && is_same_title(wanted, kind))) &&
             (search->grid[0] == '\0' || !request_kind_is_discreet(catalogue, kind))) {
             buf_printf(&ids, "%s ", kind->id);
         }
@@ -163,16 +163,16 @@ static struct search begin_search(const struct request_reader *reader,
                             .db = store_db(reader->store),
                             .from = filter->filed_from,
                             .before = filter->filed_before != 0 ? filter->filed_before : INT64_MAX,
-                            .handler = filter->handler != NULL ? filter->handler : "",
+                            .handler = filter->handler != nullptr ? filter->handler : "",
                             .station = reader->member->station,
                             .grid = ""};
-    if (search.station[0] == '\0' && filter->station != NULL) {
+    if (search.station[0] == '\0' && filter->station != nullptr) {
         search.station = filter->station;
     }
-    if (filter->grid != NULL && filter->grid[0] != '\0') {
+    if (filter->grid != nullptr && filter->grid[0] != '\0') {
         search.grid = arena_printf(reader->arena, " %s ", filter->grid);
     }
-    search.kinds = find_passing_kinds(&search, filter->kind != NULL ? filter->kind : "");
+    search.kinds = find_passing_kinds(&search, filter->kind != nullptr ? filter->kind : "");
     return search;
 }
 
@@ -184,7 +184,7 @@ struct urgency_memo {
     const char *former;
     bool is_urgent, is_due_covered;
 };
-enum { MEMOS = 64 };
+constexpr int MEMOS = 64;
 
 static const struct urgency_memo *recall_urgency(const struct search *search,
                                                  struct urgency_memo memos[MEMOS], const char *kind,
@@ -196,8 +196,9 @@ static const struct urgency_memo *recall_urgency(const struct search *search,
         hash = hash * 31 + (unsigned char)*at;
     }
     struct urgency_memo *memo = &memos[hash % MEMOS];
-    if (memo->former == NULL || !str_equal(memo->former, former) || !str_equal(memo->kind, kind) ||
-        !str_equal(memo->urgency, urgency) || !str_equal(memo->station, station)) {
+    if (memo->former == nullptr || !str_equal(memo->former, former) ||
+        !str_equal(memo->kind, kind) || !str_equal(memo->urgency, urgency) ||
+        !str_equal(memo->station, station)) {
         (void)str_copy(memo->kind, sizeof memo->kind, kind);
         (void)str_copy(memo->urgency, sizeof memo->urgency, urgency);
         (void)str_copy(memo->station, sizeof memo->station, station);
@@ -257,7 +258,7 @@ enum { COLUMNS_NUMBERED(OPEN_COLUMNS) };
 
 static struct request_entries find_open(const struct search *search)
 {
-    const char *visited = NULL;
+    const char *visited = nullptr;
     const struct request_reader *reader = search->reader;
     struct request_entries found = {.n = 0};
     struct urgency_memo *memos = arena_array(reader->arena, MEMOS, sizeof *memos);
@@ -279,9 +280,9 @@ static struct request_entries find_open(const struct search *search)
         }
         bool is_overdue = request_is_late(due_at, reader->now);
         if (is_overdue && !memo->is_due_covered) {
-            visited = visited != NULL ? visited : list_visited(search);
+            visited = visited != nullptr ? visited : list_visited(search);
             is_overdue =
-                strstr(visited, arena_printf(reader->arena, " %lld ", (long long)op)) == NULL;
+                strstr(visited, arena_printf(reader->arena, " %lld ", (long long)op)) == nullptr;
         }
         unsigned tabs =
             TAB(OPEN) | TAB(ALL) |
@@ -305,9 +306,9 @@ static struct request_entries find_open(const struct search *search)
 static const char *list_unrated_kinds(const struct search *search)
 {
     const struct catalogue *catalogue = search->catalogue;
-    SCOPED_BUF ids = {0};
+    SCOPED_BUF ids = {};
     buf_putc(&ids, '[');
-    for (size_t i = 0; catalogue != NULL && i < catalogue->requests_len; i++) {
+    for (size_t i = 0; catalogue != nullptr && i < catalogue->requests_len; i++) {
         if (catalogue->requests[i].wording.is_unrated &&
             wording_of(catalogue, &catalogue->requests[i])->is_unrated) {
             buf_puts(&ids, ids.len > 1 ? "," : "");
@@ -448,7 +449,7 @@ static void find_follow_ups(const struct search *search, const struct request_ki
 static void find_calls(const struct search *search, struct request_entries *found)
 {
     find_bad_ratings(search, found);
-    if (search->catalogue == NULL) {
+    if (search->catalogue == nullptr) {
         return;
     }
     struct request_entries unused = {.n = 0};
@@ -559,11 +560,11 @@ struct request_list request_list_find(const struct request_reader *reader,
     struct request_list list = {.n = 0};
     struct search search = begin_search(reader, filter);
     struct request_entries entries = find_open(&search);
-    if (filter->tickets == NULL && !filter->skips_settled) {
+    if (filter->tickets == nullptr && !filter->skips_settled) {
         count_settled(&search, &list);
     }
     find_calls(&search, &entries);
-    if (filter->tickets != NULL) {
+    if (filter->tickets != nullptr) {
         keep_tickets(&search, filter, &entries);
     }
     count_tabs(&entries, &list);
@@ -571,7 +572,7 @@ struct request_list request_list_find(const struct request_reader *reader,
     if (limit == 0) {
         return list;
     }
-    if (filter->tickets == NULL && !filter->skips_settled &&
+    if (filter->tickets == nullptr && !filter->skips_settled &&
         ((TAB(SETTLED) | TAB(ALL) | TAB(UNCONFIRMED)) >> tab & 1U) != 0) {
         bool is_part = list.counts[tab].is_more;
         find_latest_settled(&search, tab == REQUEST_TAB_UNCONFIRMED,
@@ -595,7 +596,7 @@ struct request_overdue request_list_find_overdue(const struct request_reader *re
 {
     struct search search = begin_search(reader, filter);
     struct request_entries open = find_open(&search);
-    struct request_overdue overdue = {0};
+    struct request_overdue overdue = {};
     for (size_t i = 0; i < open.n; i++) {
         if ((open.items[i].tabs & TAB(OVERDUE)) != 0) {
             instant at = open.items[i].filed_at;

@@ -37,11 +37,11 @@
 
 /* Lengths are in Chinese characters. A chosen answer of up to SHORT_OPTION_MAX, such as "灯"
  * (lamp), means little alone, so a request's title then also names the kind of request. */
-enum { FIRST_WORDS_MAX = 24, SHORT_OPTION_MAX = 3, DAY_HOURS = 24 };
+constexpr int FIRST_WORDS_MAX = 24, SHORT_OPTION_MAX = 3, DAY_HOURS = 24;
 
 bool request_kind_is_discreet(const struct catalogue *catalogue, const struct request_kind *kind)
 {
-    return kind == NULL || request_is_discreet(catalogue, kind);
+    return kind == nullptr || request_is_discreet(catalogue, kind);
 }
 
 static bool ends_within_day(const struct term *term)
@@ -62,7 +62,7 @@ enum request_urgency request_urgency_of(const struct catalogue *catalogue,
                                         const struct request_kind *kind,
                                         const struct urgency *urgency, const char *station)
 {
-    if (urgency == NULL || (kind != NULL && request_is_discreet(catalogue, kind))) {
+    if (urgency == nullptr || (kind != nullptr && request_is_discreet(catalogue, kind))) {
         return URGENCY_USUAL;
     }
     if (escalation_is_urgent(catalogue_find_escalation(catalogue, station), urgency)) {
@@ -73,15 +73,15 @@ enum request_urgency request_urgency_of(const struct catalogue *catalogue,
 
 json_t *request_reader_open(const struct request_reader *reader, const char *ticket, int64_t op)
 {
-    if (reader->keys == NULL) {
-        return NULL;
+    if (reader->keys == nullptr) {
+        return nullptr;
     }
-    bool is_listed = strstr(reader->shown->ids, ticket) != NULL;
+    bool is_listed = strstr(reader->shown->ids, ticket) != nullptr;
     if (!is_listed && reader->shown->n == ACCESS_SHOWN_MAX) {
-        return NULL;
+        return nullptr;
     }
-    json_t *opened = envelope_open(reader->store, reader->keys, op, NULL);
-    if (opened != NULL && !is_listed) {
+    json_t *opened = envelope_open(reader->store, reader->keys, op, nullptr);
+    if (opened != nullptr && !is_listed) {
         access_add_shown(reader->shown, ticket);
     }
     return opened;
@@ -112,8 +112,8 @@ static const json_t *find_personal(struct answers *answers, const struct field *
 static const json_t *find_answer(struct answers *answers, const struct field *field)
 {
     const json_t *value = json_object_get(json_object_get(answers->open, "fields"), field->id);
-    return value != NULL || field->class != FIELD_CLASS_PERSONAL ? value
-                                                                 : find_personal(answers, field);
+    return value != nullptr || field->class != FIELD_CLASS_PERSONAL ? value
+                                                                    : find_personal(answers, field);
 }
 
 static const char *cut_first_words(struct arena *arena, const char *text)
@@ -133,25 +133,25 @@ static struct text name_choice(const struct answers *answers, const struct field
                                const json_t *value)
 {
     const char *id = json_string_value(json_is_array(value) ? json_array_get(value, 0) : value);
-    if (id == NULL) {
+    if (id == nullptr) {
         return (struct text){"", ""};
     }
     const struct option *option =
         field_find_option(field, arena_strndup(answers->reader->arena, id, strcspn(id, ".")));
     const json_t *part =
-        json_object_get(json_object_get(answers->open, "fields"), field->id) != NULL
+        json_object_get(json_object_get(answers->open, "fields"), field->id) != nullptr
             ? answers->open
             : answers->personal;
     const char *shown = answers_say_filed(&answers->words, field, part, field->id);
-    if (option == NULL) {
+    if (option == nullptr) {
         return (struct text){shown, shown};
     }
-    bool is_single = strchr(id, '.') == NULL && json_array_size(value) <= 1;
+    bool is_single = strchr(id, '.') == nullptr && json_array_size(value) <= 1;
     if (shown[0] == '\0' || str_equal(shown, option->name.zh) ||
         str_equal(shown, option->name.en)) {
         return option->name;
     }
-    bool is_unchanged = !is_single && strstr(shown, option->name.zh) != NULL;
+    bool is_unchanged = !is_single && strstr(shown, option->name.zh) != nullptr;
     return (struct text){shown, is_unchanged ? text_in(option->name, LANG_EN) : shown};
 }
 
@@ -162,11 +162,11 @@ static const char *join_typed(struct answers *answers, const struct request_kind
         const struct field *field = &form->fields[i];
         const json_t *value = field->kind == FIELD_TEXT || field->kind == FIELD_PLACE
                                   ? find_answer(answers, field)
-                                  : NULL;
+                                  : nullptr;
         /* After staff have corrected a location, the part chosen from a list can be unencrypted
          * while the typed words are encrypted. So the encrypted answers are tried too. */
         bool is_elsewhere =
-            value == NULL || (answers->is_corrected && row_text(value, "words")[0] == '\0');
+            value == nullptr || (answers->is_corrected && row_text(value, "words")[0] == '\0');
         value = is_elsewhere && field->kind == FIELD_PLACE ? find_personal(answers, field) : value;
         const char *words =
             json_is_string(value) ? json_string_value(value) : row_text(value, "words");
@@ -178,16 +178,16 @@ static const char *join_typed(struct answers *answers, const struct request_kind
 static const char *join_unread(const struct request_reader *reader, struct request_summary *summary)
 {
     const char *ticket = summary->ticket;
-    bool is_listed = reader->keys != NULL && strstr(reader->shown->ids, ticket) != NULL;
-    if (reader->keys == NULL || (!is_listed && reader->shown->n == ACCESS_SHOWN_MAX)) {
+    bool is_listed = reader->keys != nullptr && strstr(reader->shown->ids, ticket) != nullptr;
+    if (reader->keys == nullptr || (!is_listed && reader->shown->n == ACCESS_SHOWN_MAX)) {
         return "";
     }
     const struct addition *list =
         additions_list(reader->store, reader->keys, reader->member, ticket, reader->arena);
-    if (list != NULL && !is_listed) {
+    if (list != nullptr && !is_listed) {
         access_add_shown(reader->shown, ticket);
     }
-    for (const struct addition *one = list; one != NULL; one = one->next) {
+    for (const struct addition *one = list; one != nullptr; one = one->next) {
         if (!one->is_read && one->draft[0] != '\0' &&
             crisis_form_find_in_addition(one) != CRISIS_NONE) {
             summary->has_spoken_crisis = true;
@@ -208,7 +208,7 @@ static const char *say_what(struct answers *answers, const struct request_kind *
     if (wall_is_claimed_by(answers->words.catalogue, form->id)) {
         filing_add_posting(answers->reader->store, answers->open);
         const char *wish = answered_get_words(json_object_get(answers->open, "shown"));
-        if (wish != NULL && wish[0] != '\0') {
+        if (wish != nullptr && wish[0] != '\0') {
             return cut_first_words(
                 arena, text_fmt(arena, lang, MSG_REQUESTS_PAIR, text_in(kind->name, lang),
                                 wall_translate(answers->words.catalogue, arena, lang, wish)));
@@ -222,7 +222,7 @@ static const char *say_what(struct answers *answers, const struct request_kind *
             choice = name_choice(answers, field, find_answer(answers, field));
         } else if (field->kind == FIELD_TEXT) {
             const char *typed = json_string_value(find_answer(answers, field));
-            words = typed != NULL ? typed : "";
+            words = typed != nullptr ? typed : "";
         }
     }
     struct text topic = jot_find_topic(answers->reader->store, answers->open, arena);
@@ -254,24 +254,24 @@ static const char *say_place(struct answers *answers, const struct field *field,
                              struct request_summary *out)
 {
     const struct request_reader *reader = answers->reader;
-    bool is_open = json_object_get(json_object_get(answers->open, "fields"), field->id) != NULL;
+    bool is_open = json_object_get(json_object_get(answers->open, "fields"), field->id) != nullptr;
     if (!is_open || answers->is_corrected) {
         (void)find_personal(answers, field);
     }
     json_auto_t *personal = json_incref(answers->personal);
-    if (personal == NULL && !is_open && field->class != FIELD_CLASS_PERSONAL &&
-        reader->place_keys != NULL && has_box) {
-        personal = envelope_open(reader->store, reader->place_keys, answers->op, NULL);
+    if (personal == nullptr && !is_open && field->class != FIELD_CLASS_PERSONAL &&
+        reader->place_keys != nullptr && has_box) {
+        personal = envelope_open(reader->store, reader->place_keys, answers->op, nullptr);
     }
     out->is_place_typed = answers_place_is_typed(field, personal);
     enum place_detail detail = PLACE_SHOWS_BUILDING;
-    if (answers->personal == NULL && !is_open) {
+    if (answers->personal == nullptr && !is_open) {
         detail = PLACE_SHOWS_CHOSEN;
     } else if (is_open || out->is_place_typed) {
         detail = PLACE_SHOWS_ALL;
     }
-    bool may_see = out->is_place_typed || (answers->personal != NULL && !is_open);
-    return answers_say_place(&answers->words, field, answers->open, may_see ? personal : NULL,
+    bool may_see = out->is_place_typed || (answers->personal != nullptr && !is_open);
+    return answers_say_place(&answers->words, field, answers->open, may_see ? personal : nullptr,
                              detail);
 }
 
@@ -321,7 +321,7 @@ static const char *read_review_note(const struct answers *answers, struct query 
 {
     const struct request_reader *reader = answers->reader;
     json_auto_t *person = json_incref(answers->personal);
-    if (person == NULL && reader->keys != NULL && !query_is_null(row, AT_BOX)) {
+    if (person == nullptr && reader->keys != nullptr && !query_is_null(row, AT_BOX)) {
         size_t len = 0;
         const unsigned char *box = query_blob(row, AT_BOX, &len);
         person = envelope_open_box(reader->keys, box, len);
@@ -340,7 +340,7 @@ static const char *read_hand_over_note(const struct request_reader *reader, cons
         "SELECT n.op FROM request_note n WHERE n.ticket = ?1 AND n.turn = (SELECT max(e.turn)"
         " FROM ticket_event e WHERE e.ticket = ?1 AND e.kind = 'transfer') LIMIT 1",
         "s", ticket);
-    json_auto_t *opened = op != 0 ? request_reader_open(reader, ticket, op) : NULL;
+    json_auto_t *opened = op != 0 ? request_reader_open(reader, ticket, op) : nullptr;
     return arena_strdup(reader->arena, row_text(opened, "note"));
 }
 
@@ -397,10 +397,10 @@ static void describe(const struct request_reader *reader, const struct request_k
                               .ticket = out->ticket,
                               .is_corrected = query_int(row, AT_IS_CORRECTED) != 0,
                               .op = query_int(row, AT_OP),
-                              .open = json_loads(query_text(row, AT_BODY), 0, NULL)};
+                              .open = json_loads(query_text(row, AT_BODY), 0, nullptr)};
     const struct request_kind *form =
         retired_find_request(reader->store, query_text(row, AT_FIRST_KIND), reader->arena);
-    form = form != NULL ? form : kind;
+    form = form != nullptr ? form : kind;
     /* A staff member may always read a request that they noted down themselves. */
     bool is_author =
         form->visitors == 0 && str_equal(row_text(answers.open, "helper"), reader->member->id);
@@ -409,7 +409,7 @@ static void describe(const struct request_reader *reader, const struct request_k
     /* If the encrypted text of a building warden's report was not opened for this reader, the title
      * is the generic one that is also sent to the staff's group chat. */
     if (str_equal(query_text(row, AT_OP_KIND), op_kind_word(OP_WARDEN_REPORT)) &&
-        answers.personal == NULL) {
+        answers.personal == nullptr) {
         out->what =
             text_get(reader->lang, row_int(answers.open, "door") != 0 ? MSG_WARDEN_ANNOUNCE_DOOR
                                                                       : MSG_WARDEN_ANNOUNCE);
@@ -425,7 +425,7 @@ static void describe(const struct request_reader *reader, const struct request_k
     /* An urgency level that means danger is added to the title. The level may come from a duplicate
      * request that was merged into this one, so the answers in the title may not show it. */
     const struct urgency *urgency = request_find_urgency(kind, query_text(row, AT_URGENCY));
-    if (urgency != NULL && urgency->is_danger && kind->visitors != 0) {
+    if (urgency != nullptr && urgency->is_danger && kind->visitors != 0) {
         out->what =
             arena_printf(reader->arena, "%s · %s", out->what, text_in(urgency->name, reader->lang));
     }
@@ -545,7 +545,7 @@ static bool may_move(const struct request_reader *reader, const struct right_mat
  * button, which also takes the request, so the request's list entry needs no "take" button. */
 static bool is_ringing(const struct request_reader *reader, const struct request_summary *summary)
 {
-    struct alarm *alarms = NULL;
+    struct alarm *alarms = nullptr;
     return summary->urgency == URGENCY_URGENT &&
            life_list(reader->store, summary->ticket, reader->arena, &alarms) > 0 &&
            alarms[0].closed_at == 0 && !alarms[0].is_discreet &&
@@ -566,11 +566,11 @@ static void judge(const struct request_reader *reader, const struct right_matter
     if (out->main_move == OP_TAKE && is_ringing(reader, out)) {
         out->main_move = OP_KIND_COUNT;
     }
-    out->is_arrival = urgency != NULL && urgency->is_arrival;
+    out->is_arrival = urgency != nullptr && urgency->is_arrival;
     if (out->has_come) {
         out->is_arrival = is_kept_by_arrival(reader, out->op, out->is_arrival);
     }
-    out->promised = out->is_discreet ? NULL : urgency;
+    out->promised = out->is_discreet ? nullptr : urgency;
 }
 
 static struct query *select_row(const struct request_reader *reader, const char *ticket)
@@ -637,9 +637,9 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
     if (query_int(row, AT_HAS_VISIT) != 0) {
         read_visits(reader, &rights, out);
     }
-    out->kind = out->what = kind != NULL ? text_in(kind->shown, reader->lang)
-                                         : text_get(reader->lang, MSG_TICKET_UNLISTED);
-    if (kind != NULL && !out->is_discreet) {
+    out->kind = out->what = kind != nullptr ? text_in(kind->shown, reader->lang)
+                                            : text_get(reader->lang, MSG_TICKET_UNLISTED);
+    if (kind != nullptr && !out->is_discreet) {
         describe(reader, kind, row, member_may(reader->member->role, RIGHT_OPEN_REQUEST, &rights),
                  out);
     }

@@ -47,8 +47,9 @@ static const char *find_name(const struct request_reader *reader, const char *id
         return arena_strdup(reader->arena, member.name);
     }
     const struct catalogue *catalogue = store_catalogue(reader->store);
-    const struct staff *staff = catalogue != NULL ? catalogue_find_staff(catalogue, id) : NULL;
-    return staff != NULL ? text_in(staff->name, reader->lang) : arena_strdup(reader->arena, id);
+    const struct staff *staff =
+        catalogue != nullptr ? catalogue_find_staff(catalogue, id) : nullptr;
+    return staff != nullptr ? text_in(staff->name, reader->lang) : arena_strdup(reader->arena, id);
 }
 
 static const char *find_kind(const struct reading *reading, struct query *row, const json_t *body)
@@ -63,7 +64,8 @@ static const char *find_kind(const struct reading *reading, struct query *row, c
         }
         /* Only a request that was made at the hub has a kiosk in its body. */
         bool is_of_hub = row_text(body, "kiosk")[0] != '\0';
-        return op != OP_FILE || is_of_hub || (kind != NULL && kind->visitors == 0) ? "jot" : "file";
+        return op != OP_FILE || is_of_hub || (kind != nullptr && kind->visitors == 0) ? "jot"
+                                                                                      : "file";
     }
     if (op == OP_POSTING_LAPSE && str_equal(event, op_kind_word(OP_REFUSE))) {
         return op_kind_word(OP_POSTING_LAPSE);
@@ -88,8 +90,8 @@ static void read_note(const struct reading *reading, struct query *row, const ch
     }
     json_auto_t *opened = reading->may_open || is_author
                               ? request_reader_open(reader, reading->ticket, query_int(row, AT_OP))
-                              : NULL;
-    step->note_state = opened != NULL ? NOTE_SHOWN : NOTE_HIDDEN;
+                              : nullptr;
+    step->note_state = opened != nullptr ? NOTE_SHOWN : NOTE_HIDDEN;
     step->note = arena_strdup(reader->arena, row_text(opened, "note"));
 }
 
@@ -100,8 +102,8 @@ static struct request_words read_words(const struct reading *reading, struct que
                                   query_int(row, AT_TURN)};
     struct request_words words = request_words_read(reader->store, reader->keys, reader->member,
                                                     reading->rights, event, reader->arena);
-    if (words.is_typed && words.text.state == TYPED_READ && reader->shown != NULL &&
-        strstr(reader->shown->ids, reading->ticket) == NULL) {
+    if (words.is_typed && words.text.state == TYPED_READ && reader->shown != nullptr &&
+        strstr(reader->shown->ids, reading->ticket) == nullptr) {
         access_add_shown(reader->shown, reading->ticket);
     }
     return words;
@@ -128,8 +130,8 @@ static void read_job(const struct reading *reading, int64_t op, struct request_s
             reading->may_open
                 ? typed_read(reader->store, reader->keys, query_text(row, DESK), reader->arena).text
                 : "";
-        if (desk[0] != '\0' && reader->shown != NULL &&
-            strstr(reader->shown->ids, reading->ticket) == NULL) {
+        if (desk[0] != '\0' && reader->shown != nullptr &&
+            strstr(reader->shown->ids, reading->ticket) == nullptr) {
             access_add_shown(reader->shown, reading->ticket);
         }
         bool is_told = name[0] != '\0' && (reading->may_open || !reading->is_confidential);
@@ -147,7 +149,7 @@ static void read_job(const struct reading *reading, int64_t op, struct request_s
 static struct request_step read_step(const struct reading *reading, struct query *row)
 {
     const struct request_reader *reader = reading->reader;
-    json_auto_t *body = json_loads(query_text(row, AT_BODY), 0, NULL);
+    json_auto_t *body = json_loads(query_text(row, AT_BODY), 0, nullptr);
     bool is_own = str_equal(row_text(body, "ticket"), reading->ticket); /* not a duplicate's */
     struct request_step step = {.at = query_int(row, AT_TIME),
                                 .kind = find_kind(reading, row, body),

@@ -25,8 +25,8 @@
 
 /* The hand-over page lists at most REQUESTS_MAX requests, because a form can have only so many
  * fields; the rest appear once these have been handed over. NOTE_MOST limits each note's length. */
-enum { REQUESTS_MAX = 24, NOTE_MOST = 100 };
-enum { WAITING_MAX = 50 };
+constexpr int REQUESTS_MAX = 24, NOTE_MOST = 100;
+constexpr int WAITING_MAX = 50;
 
 struct shift {
     struct ledger_call *call;
@@ -69,14 +69,14 @@ static void put_waiting(struct ledger_call *call)
             continue;
         }
         if (is_first) {
-            ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SHIFT_WAITING), NULL);
+            ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SHIFT_WAITING), nullptr);
         }
         is_first = false;
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_ROW,
                                          .id = LP(call, "shift.waiting.%s", list.tickets[i]),
                                          .label = summary.what,
-                                         .line = summary.where[0] != '\0' ? summary.where : NULL,
+                                         .line = summary.where[0] != '\0' ? summary.where : nullptr,
                                          .go = LP(call, LEDGER_TO_MATTER "%s", list.tickets[i])});
     }
     call->page.has_opened = call->page.has_opened || reader.shown->n > 0;
@@ -91,13 +91,13 @@ static struct ledger_option describe(const struct ledger_call *call,
     }
     struct arena *arena = reader->arena;
     const char *line = work->kind == WORK_CALL_BACK ? work_name_kind(call, work) : summary.where;
-    for (const struct job_visit *visit = summary.visits; visit != NULL; visit = visit->next) {
+    for (const struct job_visit *visit = summary.visits; visit != nullptr; visit = visit->next) {
         line = arena_printf(arena, "%s%s%s", line, line[0] != '\0' ? " · " : "",
                             text_fmt(arena, reader->lang, MSG_PHONE_AGREED,
                                      job_say_visit(visit, reader->lang, arena)));
     }
     return (struct ledger_option){work->id, .label = summary.what,
-                                  .line = line[0] != '\0' ? line : NULL};
+                                  .line = line[0] != '\0' ? line : nullptr};
 }
 
 /* Returns the ticket number in lower case, for use in a form field's name. Naming fields by ticket
@@ -113,7 +113,7 @@ static const char *name_field(struct ledger_call *call, const char *ticket)
 
 static void add(struct shift *shift, struct work *work, const char *note)
 {
-    if (shift->to != NULL && !str_equal(work->holder, shift->to->id)) {
+    if (shift->to != nullptr && !str_equal(work->holder, shift->to->id)) {
         shift->given.all[shift->given.n++] = *work;
         shift->deed =
             ledger_deed_join(shift->deed, posts_make_deed(shift->call, work, shift->to, note));
@@ -158,7 +158,8 @@ static size_t ask_requests(struct shift *shift)
     }
     call->page.has_opened = call->page.has_opened || reader.shown->n > 0;
     if (n > REQUESTS_MAX) {
-        ledger_note(call, OUTLINE_INFO, say(call, MSG_SHIFT_MORE, (int64_t)n - REQUESTS_MAX), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_SHIFT_MORE, (int64_t)n - REQUESTS_MAX),
+                    nullptr);
     }
     return n;
 }
@@ -229,7 +230,7 @@ static void put_form(struct shift *shift, const struct member *whose, bool is_ti
 {
     struct ledger_call *call = shift->call;
     shift->given.all = arena_array(call->arena, shift->works.n, sizeof *shift->given.all);
-    ledger_form(call, MSG_STAFF_HAND_OVER, is_ticked ? NULL : "shift");
+    ledger_form(call, MSG_STAFF_HAND_OVER, is_ticked ? nullptr : "shift");
     shift->to = posts_ask_receiver(call, whose, shift->works);
     size_t requests = ask_requests(shift);
     if (is_ticked) {
@@ -238,11 +239,11 @@ static void put_form(struct shift *shift, const struct member *whose, bool is_ti
         ask_residents(shift, WORK_FILE);
         ask_residents(shift, WORK_DAY_OFF);
     }
-    if (shift->to != NULL) {
-        const char *obstacle = shift->deed == NULL
+    if (shift->to != nullptr) {
+        const char *obstacle = shift->deed == nullptr
                                    ? say(call, MSG_SHIFT_NONE_TICKED)
                                    : posts_find_obstacle(call, shift->to, shift->given);
-        if (obstacle != NULL) {
+        if (obstacle != nullptr) {
             ledger_field_error(call, "to", obstacle);
         } else {
             shift->deed->then = is_ticked ? call->page.up : "shift";
@@ -256,14 +257,14 @@ static bool show(struct ledger_call *call)
 {
     const struct member *whose = call->member;
     bool is_ticked = call->args[0][0] != '\0';
-    if (!call->is_browser || call->keys == NULL ||
+    if (!call->is_browser || call->keys == nullptr ||
         (is_ticked && !posts_find_whose(call, call->args[0], &whose))) {
         return false;
     }
     struct shift shift = {.call = call, .works = work_list(call, whose)};
-    const char *list = whose != NULL ? LP(call, "posts/of/%s", whose->id) : "posts";
+    const char *list = whose != nullptr ? LP(call, "posts/of/%s", whose->id) : "posts";
     if (is_ticked) {
-        ledger_title(call, say(call, MSG_POSTS_GIVE), whose != NULL ? whose->name : NULL);
+        ledger_title(call, say(call, MSG_POSTS_GIVE), whose != nullptr ? whose->name : nullptr);
         shift.works = keep_ticked(call, shift.works);
     } else {
         ledger_title(call, say(call, MSG_STAFF_HAND_OVER), say(call, MSG_SHIFT_LINE));
@@ -278,17 +279,17 @@ static bool show(struct ledger_call *call)
         put_form(&shift, whose, is_ticked);
     } else if (!has_untold) {
         ledger_note(call, OUTLINE_INFO,
-                    say(call, is_ticked ? MSG_POSTS_NONE_TICKED : MSG_STAFF_HAND_OVER_NONE), NULL);
+                    say(call, is_ticked ? MSG_POSTS_NONE_TICKED : MSG_STAFF_HAND_OVER_NONE),
+                    nullptr);
     }
     return true;
 }
 
 /* Does nothing: the hand-over page needs no entry in the list of staff pages, because the member's
  * personal menu links to it. */
-static void offer(struct ledger_call *call)
+static void offer([[maybe_unused]] struct ledger_call *call)
 {
-    (void)call;
 }
 
-static const struct ledger ledger = {"shift", offer, NULL, show};
+static const struct ledger ledger = {"shift", offer, nullptr, show};
 const struct mechanism mechanism_shift = {.ledger = &ledger};

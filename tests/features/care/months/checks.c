@@ -11,7 +11,7 @@
 #include "lib/db/db.h"
 #include "support/check.h"
 
-enum { WEEK_S = 7 * DAY_S, MORNING_S = 8 * HOUR_S, EVENING_S = 18 * HOUR_S };
+constexpr int WEEK_S = 7 * DAY_S, MORNING_S = 8 * HOUR_S, EVENING_S = 18 * HOUR_S;
 
 static bool is_at(const struct elder *elder, int station)
 {
@@ -37,11 +37,11 @@ static struct ledger_asker ask_as(const struct view *view)
 static struct ledger_page read_today(const struct view *view, int station)
 {
     struct ledger_asker asker = ask_as(view);
-    SCOPED_BUF out = {0};
+    SCOPED_BUF out = {};
     buf_puts(&out, "{\"matters\":null");
     ledger_put_reminders(&asker, station_ids[station], &out);
     buf_putc(&out, '}');
-    json_auto_t *answer = json_loads(out.data, 0, NULL);
+    json_auto_t *answer = json_loads(out.data, 0, nullptr);
     CHECK(json_is_object(json_object_get(answer, "reminders")));
     return ledger_page_take(json_object_get(answer, "reminders"), &view->run->arena);
 }
@@ -58,9 +58,10 @@ static struct ledger_page read_list(const struct view *view)
 static void expect_row(const struct view *view, const char *id, int expected)
 {
     const struct outline_part *row = ledger_page_part(&view->today, id);
-    long n = row != NULL ? strtol(row->label + strcspn(row->label, "0123456789"), NULL, 10) : 0;
+    long n =
+        row != nullptr ? strtol(row->label + strcspn(row->label, "0123456789"), nullptr, 10) : 0;
     if (n != expected) {
-        run_fail(view->run, NULL,
+        run_fail(view->run, nullptr,
                  TEXT(view->run, "the start page of staff%d counts %ld in %s instead of %d",
                       view->viewer, n, id, expected));
     }
@@ -95,7 +96,7 @@ static void check_follow_up(struct view *view, const struct elder *elder, const 
     expect(view, elder, !must_look || tag[0] != '\0' || is_unseen, "a curtain is not listed");
     expect(view, elder, !str_equal(tag, "Not checked") || is.may_be_unkept,
            "a file is listed as unchecked without reason");
-    expect(view, elder, !must_look || ledger_page_part(&view->today, "care.unkept") != NULL,
+    expect(view, elder, !must_look || ledger_page_part(&view->today, "care.unkept") != nullptr,
            "the start page lacks an unchecked curtain");
     view->failed += follows;
     view->hospital += asks;
@@ -132,13 +133,13 @@ static void check_elder(struct view *view, const struct elder *elder)
         ledger_page_part(&view->list, TEXT(run, "sought.%d", file.person.number));
     const struct outline_part *row =
         ledger_page_part(&view->list, TEXT(run, "follow.%d", file.person.number));
-    if (sought != NULL && sought->tone == OUTLINE_WRONG) {
+    if (sought != nullptr && sought->tone == OUTLINE_WRONG) {
         expect(view, elder, is.may_have_alert, "there is an alert without reason");
         view->alerts++;
     } else {
         expect(view, elder, !is.must_ring, "a resident who was not reached has no alert");
         expect(view, elder, !is.is_unconfirmed, "a stay that nobody has confirmed has no alert");
-        check_follow_up(view, elder, row != NULL ? row->tag : "", sought != NULL);
+        check_follow_up(view, elder, row != nullptr ? row->tag : "", sought != nullptr);
     }
 }
 
@@ -185,8 +186,9 @@ void check_lists(struct run *run, int viewer)
     }
     if (viewer == CHIEF && view.failed + view.hospital + view.alerts + view.uncovered > 0) {
         struct ledger_page other = read_today(&view, (view.station + 1) % STATIONS);
-        expect(&view, NULL,
-               ledger_page_part(&other, TEXT(run, "care.at.%s", station_ids[view.station])) != NULL,
+        expect(&view, nullptr,
+               ledger_page_part(&other, TEXT(run, "care.at.%s", station_ids[view.station])) !=
+                   nullptr,
                "the start page lacks the other station");
     }
 }
@@ -200,7 +202,7 @@ struct needs {
 
 static struct needs find_needs(const struct run *run, int station)
 {
-    struct needs needs = {0};
+    struct needs needs = {};
     for (const struct elder *elder = run->elders; elder < run->elders + run->elders_len; elder++) {
         struct expectation is = model_expect(elder, now_of(run));
         instant late_at = elder->asked_at + WEEK_S;
@@ -222,16 +224,16 @@ static void hear_news(struct run *run, int station, struct needs needs, const ch
 {
     day_number today = day_of_instant(now_of(run));
     instant second = now_of(run) - instant_of_day(today, 0);
-    bool is_transfer = strstr(text, "转档") != NULL;
+    bool is_transfer = strstr(text, "转档") != nullptr;
     day_number *told_on = is_transfer ? &run->told_of_transfer_on[station] : &run->told_on[station];
     if (*told_on == today) {
-        run_fail(run, NULL, "a station got the same message twice in a day");
+        run_fail(run, nullptr, "a station got the same message twice in a day");
     }
     if (!is_transfer && (second < MORNING_S || second >= EVENING_S)) {
-        run_fail(run, NULL, "the daily message did not go out by day");
+        run_fail(run, nullptr, "the daily message did not go out by day");
     }
     if (is_transfer ? needs.transfer_late_at == 0 : !needs.may_tell) {
-        run_fail(run, NULL, TEXT(run, "a message went out without reason: %s", text));
+        run_fail(run, nullptr, TEXT(run, "a message went out without reason: %s", text));
     }
     *told_on = today;
     run->met[is_transfer ? MET_LATE_TRANSFER : MET_MESSAGE]++;
@@ -266,7 +268,7 @@ static void hear_station(struct run *run, int station, struct needs needs)
             run->met[MET_CALL] += str_equal(query_text(query, MESSAGE_COLUMN_WAY), "call");
             /* An alert also asks the neighbouring station for help. */
             if (!str_equal(query_text(query, MESSAGE_COLUMN_REF), station_ids[run->watched])) {
-                run_fail(run, NULL, "somebody was alerted about a station without watches");
+                run_fail(run, nullptr, "somebody was alerted about a station without watches");
             }
         } else if (str_equal(query_text(query, MESSAGE_COLUMN_WAY), "post")) {
             hear_news(run, station, needs, query_text(query, MESSAGE_COLUMN_TEXT));
@@ -277,7 +279,7 @@ static void hear_station(struct run *run, int station, struct needs needs)
         }
     }
     if (texts != posts) {
-        run_fail(run, NULL, TEXT(run, "the manager got %d texts for %d messages", texts, posts));
+        run_fail(run, nullptr, TEXT(run, "the manager got %d texts for %d messages", texts, posts));
     }
 }
 
@@ -287,11 +289,12 @@ void check_messages(struct run *run, bool is_day)
         struct needs needs = find_needs(run, station);
         hear_station(run, station, needs);
         if (is_day && needs.must_tell && run->told_on[station] != day_of_instant(now_of(run))) {
-            run_fail(run, NULL, TEXT(run, "%s got no daily message", station_ids[station]));
+            run_fail(run, nullptr, TEXT(run, "%s got no daily message", station_ids[station]));
         }
         if (is_day && needs.transfer_late_at != 0 &&
             run->told_of_transfer_on[station] < day_of_instant(needs.transfer_late_at)) {
-            run_fail(run, NULL, TEXT(run, "%s was not told of a transfer", station_ids[station]));
+            run_fail(run, nullptr,
+                     TEXT(run, "%s was not told of a transfer", station_ids[station]));
         }
     }
     run->heard_until = now_of(run);
@@ -333,12 +336,12 @@ void check_figures(struct run *run)
             const struct reading *rows =
                 measure_read(count, is_call ? MEASURE_CALLS : MEASURE_VISITS, all);
             uint64_t sum = 0;
-            for (const struct counted *row = rows->rows; row != NULL && row < rows->rows + rows->n;
-                 row++) {
+            for (const struct counted *row = rows->rows;
+                 row != nullptr && row < rows->rows + rows->n; row++) {
                 sum += weigh(row->day, row->grid, row->estate, row->building);
             }
             if (sum != weigh_facts(run, station, is_call ? PHONED : SEEN)) {
-                run_fail(run, NULL, "a past visit or call is counted elsewhere, or not at all");
+                run_fail(run, nullptr, "a past visit or call is counted elsewhere, or not at all");
             }
         }
     }

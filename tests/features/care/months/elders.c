@@ -17,7 +17,7 @@ struct elder *elders_pick(struct run *run)
             return elder;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static int find_actor(const struct elder *elder)
@@ -71,7 +71,7 @@ void elders_add(struct run *run, int grid)
     for (int who = FIXED_STAFF; who < run->staff_len; who++) {
         by = model_covers(run->posts[who], grid) ? who : by;
     }
-    run_act(run, by, OP_RESIDENT, NULL, say_address(run, grid, building));
+    run_act(run, by, OP_RESIDENT, nullptr, say_address(run, grid, building));
     struct elder *elder = adopt(run, grid, building, by);
     run_act(run, by, OP_CARE_OPEN, elder, "");
     run_act(run, by, OP_CARE_BEGIN, elder, "'care':'week'");
@@ -127,7 +127,7 @@ static day_number pick_day(struct run *run, const struct elder *elder)
 static int assign_warden(struct run *run, const struct elder *elder)
 {
     int station = station_of_grid(elder->grid);
-    run_act(run, station, OP_WARDEN_ASSIGN, NULL,
+    run_act(run, station, OP_WARDEN_ASSIGN, nullptr,
             TEXT(run, "'member':'warden%d',%s,'people':['%s']", station,
                  say_address(run, elder->grid, elder->building), elder->id));
     return STAFF_MAX + station;
@@ -135,7 +135,7 @@ static int assign_warden(struct run *run, const struct elder *elder)
 
 static void blow_whistle(struct run *run, const struct elder *elder)
 {
-    run_act(run, find_actor(elder), OP_WHISTLE, NULL,
+    run_act(run, find_actor(elder), OP_WHISTLE, nullptr,
             TEXT(run, "'station':'%s','resident':'%s','kind':'care','minutes':30",
                  station_ids[station_of_grid(elder->grid)], elder->id));
     CHECK(str_copy(run->whistle, sizeof run->whistle, run->op));
@@ -148,9 +148,9 @@ static void end_whistle(struct run *run)
     if (db_int(store_db(hub_of(run)), 0,
                "SELECT 1 FROM notification WHERE topic = 'alarm' AND ref = ?1 LIMIT 1", "s",
                run->whistle) == 0) {
-        run_fail(run, NULL, "a whistle has called nobody");
+        run_fail(run, nullptr, "a whistle has called nobody");
     }
-    run_act(run, CHIEF, OP_ALARM_CLOSE, NULL,
+    run_act(run, CHIEF, OP_ALARM_CLOSE, nullptr,
             TEXT(run, "'op':'%s','result':'settled'", run->whistle));
     run->whistle[0] = '\0';
 }
@@ -178,13 +178,13 @@ static void enter(struct run *run, struct elder *elder, enum fact_kind kind)
 
 static void toggle_entry(struct run *run, struct elder *elder)
 {
-    struct fact *fact = NULL;
+    struct fact *fact = nullptr;
     /* An entry that was taken back is the likeliest choice. */
-    for (int i = 0; i < 4 && (fact == NULL || !fact->is_undone); i++) {
+    for (int i = 0; i < 4 && (fact == nullptr || !fact->is_undone); i++) {
         size_t back = (size_t)pick(run, 5);
         fact = back < elder->n ? &elder->facts[elder->n - 1 - back] : fact;
     }
-    if (fact == NULL || fact->kind >= SAID_HOSPITAL || fact->is_fixed) {
+    if (fact == nullptr || fact->kind >= SAID_HOSPITAL || fact->is_fixed) {
         return;
     }
     run_act(run, find_actor(elder), fact->is_undone ? OP_CARE_RESTORE : OP_CARE_UNDO, elder,
@@ -208,7 +208,7 @@ static void open_door(struct run *run, struct elder *elder)
     const char *body =
         TEXT(run, "{\"deviceId\":\"d%d\",\"timestamp\":%lld000,\"payload\":{\"door\":1}}",
              (int)(elder - run->elders), (long long)now_of(run));
-    CHECK(sensor_push_parse(SENSOR_AEP, body, strlen(body), &run->arena, &push) == NULL);
+    CHECK(sensor_push_parse(SENSOR_AEP, body, strlen(body), &run->arena, &push) == nullptr);
     CHECK_INT(store_begin(hub_of(run)), OK);
     CHECK(sensor_receive(hub_of(run), "aep", &push, now_of(run)));
     CHECK_INT(store_commit(hub_of(run)), OK);
@@ -249,7 +249,7 @@ static void check_in_response(struct run *run, struct elder *elder)
         fact.kind = GOING;
         run_act(run, find_actor(elder), OP_CARE_ENTER, elder, say_entry(run, fact));
     } else {
-        run_act(run, find_actor(elder), OP_REACH, NULL,
+        run_act(run, find_actor(elder), OP_REACH, nullptr,
                 TEXT(run, "'station':'%s','ref':'%s','word':'%s','case':1",
                      station_ids[run->watched], elder->id, results[fact.kind]));
     }
@@ -315,7 +315,7 @@ static void accept_transfer(struct run *run, struct elder *old, int grid)
     int station = station_of_grid(grid), steward = staff_pick(run, station);
     CHECK(people_find(hub_of(run), old->id, &before));
     if (run->elders_len == ELDERS_MAX ||
-        !run_act(run, station, OP_RESIDENT, NULL,
+        !run_act(run, station, OP_RESIDENT, nullptr,
                  TEXT(run, "%s,'arrives':'%s','steward':'%s','cares':{'week':'week'}",
                       say_address(run, grid, 1), old->id, run->clerks[steward].member.id))) {
         return;
@@ -437,7 +437,7 @@ void elders_change(struct run *run)
     }
     struct elder *elder = elders_pick(run);
     int choice = pick(run, 8);
-    if (elder == NULL || elder->transfer != NO_TRANSFER) {
+    if (elder == nullptr || elder->transfer != NO_TRANSFER) {
         return;
     }
     if (choice < 3) {

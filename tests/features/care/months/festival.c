@@ -69,7 +69,7 @@ static int find_caller(const struct play *play)
 static void begin(struct play *play)
 {
     struct scene *scene = &play->scene;
-    struct buf more = {0};
+    struct buf more = {};
     buf_printf(&more,
 
                ",['calendar','2027',{'id':'2027','holidays':"
@@ -103,7 +103,7 @@ static void begin(struct play *play)
             submit(
                 scene, OP_CARE_BEGIN,
                 json_pack("{ss ss ss}", "person", scene->person, "care", "ring", "caller", "liu"),
-                NULL);
+                nullptr);
         }
     }
     play->patient = add_elder(scene, "ring");
@@ -159,10 +159,10 @@ static void wait_calmly(struct play *play, int hour, int minutes)
     stage_leap(stage, JANUARY_31 + play->day, hour);
     stage_pass(stage, minutes * MINUTE_S);
     const char *routes = stage_take_routes(stage);
-    expect(play, strstr(routes, "call ") == NULL, "somebody was rung before the deadline");
+    expect(play, strstr(routes, "call ") == nullptr, "somebody was rung before the deadline");
     for (int who = 0; who < STAFF; who++) {
         play->was_reminded[who] = ((hour != 9 && hour != 12 && play->was_reminded[who]) ||
-                                   strstr(routes, TEXT("text 1370000000%d", who)) != NULL);
+                                   strstr(routes, TEXT("text 1370000000%d", who)) != nullptr);
     }
 }
 
@@ -175,7 +175,8 @@ static void make_call(struct play *play, struct ward *elder)
     for (int who = 0; who < STAFF; who++) {
         struct ledger_page page =
             browse(scene, &play->staff[who], TEXT("care/enter/%s/call", elder->id));
-        bool can_call = strstr(page.outline.title, MARKER) != NULL && says(page, "139 0000 5678");
+        bool can_call =
+            strstr(page.outline.title, MARKER) != nullptr && says(page, "139 0000 5678");
         expect(play,
                who == caller || who == find_morning_caller(play) ? can_call
                                                                  : who < GAO || !can_call,
@@ -196,18 +197,18 @@ static void pass_noon(struct play *play)
 {
     struct scene *scene = &play->scene;
     int early = find_morning_caller(play);
-    struct ward *first = NULL;
+    struct ward *first = nullptr;
     for (struct ward *elder = play->elders; early >= 0 && elder < play->elders + ELDERS; elder++) {
-        first = first == NULL && elder->free_until < play->day ? elder : first;
+        first = first == nullptr && elder->free_until < play->day ? elder : first;
     }
-    if (first != NULL) {
+    if (first != nullptr) {
         expect(play, play->was_reminded[early],
                "the member on duty in the morning got no reminder");
         expect(play, says(read_reminders(scene, &play->staff[early].member), "by 12:00 today"),
                "a duty that ends at noon is shown another deadline");
     }
     wait_calmly(play, 12, 5);
-    if (first != NULL) {
+    if (first != nullptr) {
         expect(play, play->was_reminded[play->steward], "the calls were passed on silently");
         expect(play, is_reminded(scene, &play->staff[early], "care.passed"),
                "she is not told that her calls were passed on");
@@ -254,7 +255,7 @@ static void finish_stay(struct play *play)
         }
         bool must_ring = play->day == FORGOTTEN || play->day > DISCHARGE;
         expect(play,
-               (strstr(leap(scene, JANUARY_31 + play->day, 16), "call ") != NULL) == must_ring,
+               (strstr(leap(scene, JANUARY_31 + play->day, 16), "call ") != nullptr) == must_ring,
                must_ring ? "nobody is rung about the patient" : "staff are rung for an empty flat");
         if (play->day == FORGOTTEN) {
             click(scene, &play->staff[play->steward], "care/enter", "result.hospital");
@@ -280,7 +281,7 @@ static bool pass_deadline(struct play *play)
         has_missed = has_missed || is_missed;
     }
     expect(play,
-           (strstr(routes, TEXT("call 1370000000%d", find_caller(play))) != NULL) == has_missed,
+           (strstr(routes, TEXT("call 1370000000%d", find_caller(play))) != nullptr) == has_missed,
            "the phones disagree with the pages");
     stage_pass(&scene->stage, 1);
     return has_missed;

@@ -48,7 +48,7 @@ void run_fail(const struct run *run, const struct elder *elder, const char *what
 {
     print_time(run);
     (void)fflush(stdout);
-    check_fail("%s (elder %d)", what, elder != NULL ? (int)(elder - run->elders) : NOBODY);
+    check_fail("%s (elder %d)", what, elder != nullptr ? (int)(elder - run->elders) : NOBODY);
 }
 
 bool run_act(struct run *run, int by, enum op_kind kind, const struct elder *elder,
@@ -57,21 +57,21 @@ bool run_act(struct run *run, int by, enum op_kind kind, const struct elder *eld
     struct verdict verdict;
     struct op_id id;
     char *text = arena_strdup(&run->arena, TEXT(run, "{%s}", fields));
-    for (char *at = strchr(text, '\''); at != NULL; at = strchr(at, '\'')) {
+    for (char *at = strchr(text, '\''); at != nullptr; at = strchr(at, '\'')) {
         *at = '"';
     }
-    json_t *body = json_loads(text, 0, NULL);
-    if (elder != NULL) {
+    json_t *body = json_loads(text, 0, nullptr);
+    if (elder != nullptr) {
         json_object_set_new(body, "person", json_string(elder->id));
     }
     run_set_clock(run, now_of(run) + 1);
     if (run->is_verbose) {
         print_time(run);
         printf("%s by %d, elder %d %s\n", op_kind_word(kind), by,
-               elder != NULL ? (int)(elder - run->elders) : NOBODY, text);
+               elder != nullptr ? (int)(elder - run->elders) : NOBODY, text);
     }
     CHECK_INT(people_enter(hub_of(run), run->clerks[by].member.id, kind, body,
-                           kind == OP_RESIDENT ? json_pack("{ss}", "name", MARKER) : NULL, &id,
+                           kind == OP_RESIDENT ? json_pack("{ss}", "name", MARKER) : nullptr, &id,
                            &verdict),
               OK);
     hex_encode(id.bytes, sizeof id.bytes, run->op);
@@ -192,8 +192,8 @@ int main(int argc, char **argv)
 {
 #define SITUATION_WORDS(name, words) words,
     static const char *const words[] = {SITUATION_LIST(SITUATION_WORDS)};
-    enum { SAMPLE = 3, DAYS = 90, DAYS_MAX = 120 };
-    int64_t met[SITUATIONS] = {0}, first = read_option(argc, argv, "--seed", 1);
+    constexpr int SAMPLE = 3, DAYS = 90, DAYS_MAX = 120;
+    int64_t met[SITUATIONS] = {}, first = read_option(argc, argv, "--seed", 1);
     int64_t count = read_option(argc, argv, "--count", SAMPLE);
     int64_t days = read_option(argc, argv, "--days", DAYS);
     CHECK(days <= DAYS_MAX);

@@ -3,7 +3,6 @@
 #ifndef FEATURES_CARE_MONTHS_MODEL_H
 #define FEATURES_CARE_MONTHS_MODEL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/instant.h"

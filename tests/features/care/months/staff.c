@@ -10,7 +10,7 @@ static void submit_post(struct run *run, int who, struct post post, bool narrows
 {
     static const enum member_role roles[] = {MEMBER_GREETER, MEMBER_OFFICER, MEMBER_HEAD};
     struct member *member = &run->clerks[who].member;
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     struct verdict verdict;
     const char *grids = "";
     for (int grid = 0; grid < GRIDS; grid++) {
@@ -23,14 +23,14 @@ static void submit_post(struct run *run, int who, struct post post, bool narrows
           str_copy(member->station, sizeof member->station,
                    post.station == EVERYWHERE ? "" : station_ids[post.station]));
     member_put_body(member, &body);
-    json_auto_t *fields = json_loads(body.data, 0, NULL);
+    json_auto_t *fields = json_loads(body.data, 0, nullptr);
     if (!narrows) {
         json_object_del(fields, "narrows");
     }
     char text[2000] = "";
     CHECK(json_dumpb(fields, text, sizeof text - 1, JSON_COMPACT) < sizeof text);
     struct apply_context context = {.arrived_at = now_of(run), .by_staff = true};
-    CHECK_INT(store_submit(hub_of(run), OP_MEMBER, text, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(hub_of(run), OP_MEMBER, text, nullptr, &context, nullptr, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 
@@ -112,7 +112,7 @@ static void hand_over(struct run *run, int who)
     if (to == who) {
         return;
     }
-    run_act(run, who, OP_HAND_OVER, NULL, TEXT(run, "'to':'%s'", run->clerks[to].member.id));
+    run_act(run, who, OP_HAND_OVER, nullptr, TEXT(run, "'to':'%s'", run->clerks[to].member.id));
     for (struct elder *elder = run->elders; elder < run->elders + run->elders_len; elder++) {
         elder->steward = elder->steward == who ? to : elder->steward;
     }

@@ -36,7 +36,7 @@ static void print_stored(const struct import_request *request, struct arena *are
         people_list(request->store, &(struct people_filter){.station = "demo"}, arena);
     for (const struct person *one = people.all; one < people.all + people.n; one++) {
         json_auto_t *sealed = ledger_open(&call, one->op);
-        must(sealed != NULL ? OK : ERR_NOT_FOUND, "a resident's envelope");
+        must(sealed != nullptr ? OK : ERR_NOT_FOUND, "a resident's envelope");
         struct person_details is = person_details_take(sealed, arena);
         printf("stored\t%s|%s %d %s %s|%s|%s|%s|%s|%s|%s\n", is.name, one->estate, one->building,
                or_dash(is.unit), or_dash(is.room), is.phone, is.born, is.sex, is.classes,
@@ -49,7 +49,7 @@ static void print_stored(const struct import_request *request, struct arena *are
 
 static void import(struct import_request request, const char *path, struct arena *arena)
 {
-    char *bytes = NULL;
+    char *bytes = nullptr;
     must(file_read(arena, path, SPREADSHEET_FILE_MAX, &bytes, &request.len), path);
     request.bytes = bytes;
     struct import_plan plan = import_plan(&request, arena);
@@ -61,7 +61,7 @@ static void import(struct import_request request, const char *path, struct arena
         }
     }
     for (const struct import_line *line = plan.lines[IMPORT_NEW].first; line; line = line->next) {
-        if (line->doubt != NULL) {
+        if (line->doubt != nullptr) {
             printf("doubt\t%s\t%s\n", line->label, line->doubt);
         }
     }
@@ -75,9 +75,9 @@ int main(int argc, char **argv)
 {
     struct env env;
     struct hub_keys keys;
-    struct store *store = NULL;
-    struct hub *hub = NULL;
-    SCOPED_ARENA arena = {0};
+    struct store *store = nullptr;
+    struct hub *hub = nullptr;
+    SCOPED_ARENA arena = {};
     char why[256] = "import_registers DB FILE…";
     must(argc > 1 ? env_real_init(&env) : ERR_PARSE, why);
     must(store_open(

@@ -60,14 +60,15 @@ static void publish(struct world *world, int revision, const char *rows)
 {
     struct apply_context context = {.arrived_at = world->clock.wall, .by_staff = true};
     struct verdict verdict;
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     buf_printf(
         &body,
         "{\"revision\":%d,\"objects\":[[\"station\",\"demo\",{\"id\":\"demo\",\"name\":\"S\","
         "\"desk\":{\"opens\":\"08:30\",\"closes\":\"17:30\"}}]%s]}",
         revision, rows);
-    CHECK_INT(store_submit(world->hub.store, OP_PUBLISH, body.data, NULL, &context, NULL, &verdict),
-              OK);
+    CHECK_INT(
+        store_submit(world->hub.store, OP_PUBLISH, body.data, nullptr, &context, nullptr, &verdict),
+        OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 

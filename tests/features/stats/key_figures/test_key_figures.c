@@ -23,7 +23,7 @@ static void compare(const struct key_station *station, struct months months,
                     const struct key_sums *sums, int64_t *seen, struct arena *arena)
 {
     for (enum key_figure key = 0; key < KEY_FIGURES; key++) {
-        if (ids[key] == NULL) {
+        if (ids[key] == nullptr) {
             continue;
         }
         CHECK_STR(station->figures[key]->id, ids[key]);
@@ -48,7 +48,7 @@ static void compare_totals(struct key_cache *cache, const struct key_station *st
                            struct months months, struct arena *arena)
 {
     const struct catalogue *catalogue = store_catalogue(station->store);
-    struct count *count = count_begin(station->store, NULL, station->id, station->now, arena);
+    struct count *count = count_begin(station->store, nullptr, station->id, station->now, arena);
     key_cache_prepare_count(cache, station, months, count, arena);
     for (size_t k = 0; k < catalogue_len(catalogue, CONTENT_FIGURE); k++) {
         const struct figure *figure = &catalogue_figures(catalogue)[k];
@@ -72,7 +72,7 @@ static void compare_all(struct life *life, struct key_cache *cache, int64_t *see
 {
     static const char *const periods[] = {"2026-09", "2026-10", "2026-11", "2026-12",
                                           "2026-q4", "2026",    "2025"};
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct key_station station =
         key_station_begin(life_hub(life)->store, LIFE_STATION, life_now(life), &arena);
     for (size_t i = 0; i < sizeof periods / sizeof periods[0]; i++) {
@@ -85,9 +85,9 @@ static void compare_all(struct life *life, struct key_cache *cache, int64_t *see
 
 int main(void)
 {
-    enum { STEP_S = 7 * HOUR_S, STEPS = 240 };
+    constexpr int STEP_S = 7 * HOUR_S, STEPS = 240;
     char folder[FOLDER_SIZE];
-    int64_t seen[KEY_FIGURES] = {0};
+    int64_t seen[KEY_FIGURES] = {};
     struct key_cache *cache = key_cache_create();
     folder_make(folder);
     struct life *life = life_begin(&(struct life_plan){.folder = folder,
@@ -104,7 +104,7 @@ int main(void)
         compare_all(life, cache, seen);
     }
     for (enum key_figure key = 0; key < KEY_FIGURES; key++) {
-        CHECK(ids[key] == NULL || seen[key] > 0);
+        CHECK(ids[key] == nullptr || seen[key] > 0);
     }
     key_cache_destroy(cache);
     life_end(life);

@@ -54,7 +54,7 @@ static void test_parameters(struct arena *arena)
 
 int main(void)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     test_paths(&arena);
     test_parameters(&arena);
     return check_done();

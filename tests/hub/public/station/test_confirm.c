@@ -13,7 +13,7 @@
 #define MINE "13800000001"
 #define OTHER "13900000002"
 
-enum { STATUS_SEE_OTHER = 303, DAILY_CAP = 200, WRONG_TRIES = 6, CLAIM_MAX = 4 };
+constexpr int STATUS_SEE_OTHER = 303, DAILY_CAP = 200, WRONG_TRIES = 6, CLAIM_MAX = 4;
 
 #define SERIES(id, name, more)                                                                     \
     "[\"series\",\"" id "\",{\"id\":\"" id "\",\"station\":\"east\",\"name\":\"" name "\"," more   \
@@ -139,8 +139,8 @@ static struct phone_form forge(struct stage *stage, struct phone_form form, cons
                                const char *now)
 {
     const char *at = strstr(form.fields, was);
-    CHECK(at != NULL);
-    if (at != NULL) {
+    CHECK(at != nullptr);
+    if (at != nullptr) {
         form.fields = arena_printf(&stage->phone.arena, "%.*s%s%s", (int)(at - form.fields),
                                    form.fields, now, at + strlen(was));
     }
@@ -281,9 +281,9 @@ static void test_forty_people_share_an_address(struct stage *stage)
 static const char *find_fate_address(struct stage *stage)
 {
     const char *at = strstr(stage->phone.body, "S/east/code/");
-    CHECK(at != NULL);
-    return at != NULL ? arena_printf(&stage->phone.arena, "/%.*s", (int)strcspn(at, "\""), at)
-                      : PAGE;
+    CHECK(at != nullptr);
+    return at != nullptr ? arena_printf(&stage->phone.arena, "/%.*s", (int)strcspn(at, "\""), at)
+                         : PAGE;
 }
 
 static void expect_fate(struct stage *stage, const char *address, const char *word)
@@ -352,13 +352,13 @@ static const char *strip_answer(struct stage *stage, const char *number)
     const char *forms[] = {number, text_phone(arena, number)};
     char *page = arena_printf(arena, "%d %s", stage->phone.status, stage->phone.body);
     for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++) {
-        for (char *at = strstr(page, starts[i]); at != NULL; at = strstr(at, starts[i])) {
+        for (char *at = strstr(page, starts[i]); at != nullptr; at = strstr(at, starts[i])) {
             at += strlen(starts[i]);
             memset(at, '-', strcspn(at, "\""));
         }
     }
     for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
-        for (char *at = strstr(page, forms[i]); at != NULL; at = strstr(at, forms[i])) {
+        for (char *at = strstr(page, forms[i]); at != nullptr; at = strstr(at, forms[i])) {
             memset(at, '-', strlen(forms[i]));
         }
     }
@@ -400,10 +400,11 @@ static void test_a_confirmed_number_leads_to_its_bookings(struct stage *stage)
     CHECK(says(stage, MSG_CONFIRM_WRONG) && !phone_shows(&stage->phone, "Gardening"));
     send_form(stage, form, "%2B86+138-0000-0001", code);
     const char *link = strstr(stage->phone.body, "/T/");
-    CHECK(link != NULL && strstr(link + 1, "/T/") == NULL &&
+    CHECK(link != nullptr && strstr(link + 1, "/T/") == nullptr &&
           phone_shows(&stage->phone, "Gardening"));
-    phone_get(&stage->phone,
-              link != NULL ? arena_strndup(&stage->phone.arena, link, strcspn(link, "\"")) : PAGE);
+    phone_get(&stage->phone, link != nullptr
+                                 ? arena_strndup(&stage->phone.arena, link, strcspn(link, "\""))
+                                 : PAGE);
     phone_send(&stage->phone, phone_find_form(&stage->phone, "value=\"cancel\""), "move=cancel");
     CHECK_INT(
         world_int(

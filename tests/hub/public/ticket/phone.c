@@ -21,7 +21,7 @@ void phone_open(struct phone *phone, struct store *store, const struct env *env,
                 const struct hub_keys *keys)
 {
     *phone = (struct phone){.store = store, .client = 1, .outcome = ROUTE_RECORDED, .body = ""};
-    if (env != NULL) {
+    if (env != nullptr) {
         phone->env = *env;
     } else {
         require(env_real_init(&phone->env) == OK, "no environment", "");
@@ -38,19 +38,19 @@ void phone_close(struct phone *phone)
 
 static const struct route *find_route(const char *path)
 {
-    for (const struct route *const *list = route_table; *list != NULL; list++) {
-        for (const struct route *route = *list; route->path != NULL; route++) {
+    for (const struct route *const *list = route_table; *list != nullptr; list++) {
+        for (const struct route *route = *list; route->path != nullptr; route++) {
             if (route->is_prefix ? str_starts(path, route->path) : str_equal(path, route->path)) {
                 return route;
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct route_value *split_values(struct arena *arena, const char *text)
 {
-    struct route_value *values = NULL;
+    struct route_value *values = nullptr;
     for (const char *at = text; *at != '\0'; at += *at == '&') {
         size_t len = strcspn(at, "&"), name_len = strcspn(at, "=&");
         struct route_value *one = arena_alloc(arena, sizeof *one);
@@ -93,14 +93,14 @@ void phone_ask(struct phone *phone, const char *address, const char *type, const
     size_t path_len = strcspn(address, "?");
     const char *path = arena_strndup(&phone->arena, address, path_len);
     const struct route *route = find_route(path);
-    require(route != NULL && route->service == &public_service, "no public route", path);
+    require(route != nullptr && route->service == &public_service, "no public route", path);
     struct route_call call = {
         .host = &phone->host,
         .ctx = phone->limits,
         .work = xalloc(route->work_size),
-        .method = body != NULL ? "POST" : "GET",
+        .method = body != nullptr ? "POST" : "GET",
         .rest = path + strlen(route->path),
-        .body = body != NULL ? body : "",
+        .body = body != nullptr ? body : "",
         .body_len = len,
         .query = split_values(&phone->arena, address + path_len + (address[path_len] == '?')),
         .client = phone->client,
@@ -114,8 +114,8 @@ void phone_ask(struct phone *phone, const char *address, const char *type, const
     phone->body =
         memcpy(arena_alloc(&phone->arena, answer->body_len + 1), answer->body, answer->body_len);
     phone->body_len = answer->body_len;
-    phone->policy = arena_strdup(&phone->arena, answer->policy != NULL ? answer->policy : "");
-    phone->location = answer->location != NULL ? resolve(phone, answer->location) : "";
+    phone->policy = arena_strdup(&phone->arena, answer->policy != nullptr ? answer->policy : "");
+    phone->location = answer->location != nullptr ? resolve(phone, answer->location) : "";
     route->end(&call);
     free(call.work);
     arena_fini(&call.arena);
@@ -123,7 +123,7 @@ void phone_ask(struct phone *phone, const char *address, const char *type, const
 
 void phone_get(struct phone *phone, const char *address)
 {
-    phone_ask(phone, address, NULL, NULL, 0);
+    phone_ask(phone, address, nullptr, nullptr, 0);
 }
 
 void phone_post(struct phone *phone, const char *address, const char *fields)
@@ -139,7 +139,7 @@ void phone_follow(struct phone *phone)
 
 bool phone_shows(const struct phone *phone, const char *text)
 {
-    return strstr(phone->body, text) != NULL;
+    return strstr(phone->body, text) != nullptr;
 }
 
 /* ---- forms ---- */
@@ -148,12 +148,12 @@ bool phone_shows(const struct phone *phone, const char *text)
 static char *find_attribute(struct phone *phone, const char *markup, const char *start)
 {
     const char *at = strstr(markup, start);
-    if (at == NULL) {
-        return NULL;
+    if (at == nullptr) {
+        return nullptr;
     }
     at += strlen(start);
     char *value = arena_strndup(&phone->arena, at, strcspn(at, "\""));
-    for (char *amp = strstr(value, "&amp;"); amp != NULL; amp = strstr(amp + 1, "&amp;")) {
+    for (char *amp = strstr(value, "&amp;"); amp != nullptr; amp = strstr(amp + 1, "&amp;")) {
         memmove(amp + 1, amp + strlen("&amp;"), strlen(amp + strlen("&amp;")) + 1);
     }
     return value;
@@ -163,14 +163,14 @@ struct phone_form phone_find_form(struct phone *phone, const char *mark)
 {
     static const char hidden[] = "<input type=\"hidden\"";
     const char *markup = "";
-    for (const char *at = phone->body; strstr(markup, mark) == NULL; at++) {
+    for (const char *at = phone->body; strstr(markup, mark) == nullptr; at++) {
         at = strstr(at, "<form");
-        require(at != NULL && strstr(at, "</form>") != NULL, "no such form", mark);
+        require(at != nullptr && strstr(at, "</form>") != nullptr, "no such form", mark);
         markup = arena_strndup(&phone->arena, at, (size_t)(strstr(at, "</form>") - at));
     }
     const char *action = find_attribute(phone, markup, " action=\"");
-    struct phone_form form = {action != NULL ? resolve(phone, action) : phone->address, ""};
-    for (const char *at = strstr(markup, hidden); at != NULL; at = strstr(at + 1, hidden)) {
+    struct phone_form form = {action != nullptr ? resolve(phone, action) : phone->address, ""};
+    for (const char *at = strstr(markup, hidden); at != nullptr; at = strstr(at + 1, hidden)) {
         form.fields = arena_printf(&phone->arena, "%s%s=%s&", form.fields,
                                    find_attribute(phone, at, " name=\""),
                                    find_attribute(phone, at, " value=\""));
@@ -193,9 +193,9 @@ static void put_part(struct buf *body, const char *name, const char *data, size_
 void phone_upload(struct phone *phone, struct phone_form form, const char *fields,
                   const struct upload *files, size_t n)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     const char *all = arena_printf(&phone->arena, "%s%s", form.fields, fields);
-    for (const struct route_value *one = split_values(&phone->arena, all); one != NULL;
+    for (const struct route_value *one = split_values(&phone->arena, all); one != nullptr;
          one = one->next) {
         put_part(&body, one->name, one->value, strlen(one->value));
     }

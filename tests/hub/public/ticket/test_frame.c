@@ -58,26 +58,26 @@ static void test_origins(void)
     } cases[] = {
         {"same-origin", "null", true},
         {"cross-site", "https://hub.example", false},
-        {"same-site", NULL, false},
-        {NULL, NULL, true},
-        {NULL, "null", false},
-        {NULL, "", false},
-        {NULL, "http://127.0.0.1:8080", true},
-        {NULL, "http://127.0.0.1:8081", false},
-        {NULL, "https://hub.example", true}, /* A proxy has replaced the Host header. */
-        {NULL, "https://hub.example.other.example", false},
-        {NULL, "https://hub.exampl", false},
+        {"same-site", nullptr, false},
+        {nullptr, nullptr, true},
+        {nullptr, "null", false},
+        {nullptr, "", false},
+        {nullptr, "http://127.0.0.1:8080", true},
+        {nullptr, "http://127.0.0.1:8081", false},
+        {nullptr, "https://hub.example", true}, /* A proxy has replaced the Host header. */
+        {nullptr, "https://hub.example.other.example", false},
+        {nullptr, "https://hub.exampl", false},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct public_origin headers = {
-            cases[i].fetch_site, cases[i].origin, "127.0.0.1:8080", NULL, NULL, NULL};
+            cases[i].fetch_site, cases[i].origin, "127.0.0.1:8080", nullptr, nullptr, nullptr};
         CHECK_INT(public_origin_is_own(&headers, "HTTPS://HUB.EXAMPLE/STATIONS"), cases[i].is_own);
     }
 }
 
 static bool parses(const char *type, const char *body, size_t len)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct public_posted form;
     return public_posted_parse(type, body, len, &arena, &form);
 }
@@ -86,13 +86,13 @@ static void test_forms(void)
 {
     static char large[PUBLIC_FORM_MAX + 2] = NONCE "&a=";
     static const char words[] = NONCE "&words=+a%0D%0Ab%00%FF+";
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     struct public_posted form;
     CHECK(public_posted_parse(PLAIN "; charset=UTF-8", words, strlen(words), &arena, &form));
     const char *text = public_posted_text(&form, "words", &arena);
-    CHECK(text[0] == 'a' && strchr(text, 'b') != NULL && strpbrk(text, "\r\n\xFF") == NULL);
+    CHECK(text[0] == 'a' && strchr(text, 'b') != nullptr && strpbrk(text, "\r\n\xFF") == nullptr);
     CHECK_STR(public_posted_text(&form, "missing", &arena), "");
-    CHECK(!parses(NULL, NONCE, strlen(NONCE)));
+    CHECK(!parses(nullptr, NONCE, strlen(NONCE)));
     CHECK(!parses("text/plain", NONCE, strlen(NONCE)));
     CHECK(!parses("multipart/form-data", NONCE, strlen(NONCE)));
     CHECK(!parses(PLAIN, "nonce=01", strlen("nonce=01")));

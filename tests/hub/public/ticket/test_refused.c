@@ -47,7 +47,7 @@ int main(void)
     phone_get(&phone, TEXT("/T/%s.%s", said.number, token));
     CHECK(phone_shows(&phone, text_get(LANG_ZH, MSG_PAGE_ON_ITS_WAY)));
 
-    CHECK(street_file(s, "claim", TEXT(",'posting':'%s'", id)) != NULL);
+    CHECK(street_file(s, "claim", TEXT(",'posting':'%s'", id)) != nullptr);
     world_settle(&s->world);
     phone_get(&phone, TEXT("/T/%s.%s", said.number, token));
     CHECK(phone_shows(&phone, text_get(LANG_ZH, MSG_REASON_POSTING_CLAIMED)));

@@ -39,7 +39,7 @@ static void begin(struct stage *stage)
 {
     static uint32_t dots[64 * 48];
     char badge[BADGE_CODE_SIZE];
-    SCOPED_BUF jpeg = {0};
+    SCOPED_BUF jpeg = {};
     struct test_hub *hub = &stage->home.world.hub;
     memset(stage, 0, sizeof *stage);
     start(&stage->home);
@@ -121,7 +121,7 @@ static void test_a_manager_strikes_a_photo(struct stage *stage)
     const char *list = P("/ledger/strike/step/%s", stage->home.ticket);
     sign_in(&greeter, stage->home.badge, pin);
     look(&greeter, matter);
-    CHECK(greeter.status == 200 && strstr(greeter.html, list) == NULL);
+    CHECK(greeter.status == 200 && strstr(greeter.html, list) == nullptr);
     close_browser(&greeter);
     look(&stage->head, matter);
     CHECK(says(&stage->head, list));

@@ -50,7 +50,7 @@ static void begin(struct stage *stage)
     memset(stage, 0, sizeof *stage);
     start(&stage->home);
     stage->hub = hub->store;
-    fixture_publish_changed(stage->hub, 2, NULL, NULL, content);
+    fixture_publish_changed(stage->hub, 2, nullptr, nullptr, content);
     world_settle(&stage->home.world);
     CHECK_INT(public_switch_set(stage->hub, true), OK);
     phone_open(&stage->phone, stage->hub, &hub->env, &hub->keys);
@@ -86,7 +86,7 @@ static struct phone_form open_form(struct stage *stage, const char *page, const 
     phone_get(phone, page);
     struct phone_form form =
         phone_find_form(phone, arena_printf(&phone->arena, "name=\"move\" value=\"%s\"", move));
-    if (strstr(form.fields, "move=") == NULL) {
+    if (strstr(form.fields, "move=") == nullptr) {
         form.fields = arena_printf(&phone->arena, "%smove=%s&", form.fields, move);
     }
     return form;
@@ -327,13 +327,13 @@ static void test_a_retired_form_keeps_its_name_and_replies(struct stage *stage)
                                "\"within\":{\"unit\":\"hours\",\"n\":2}}]}";
     struct phone *phone = &stage->phone;
     char ticket[TICKET_SIZE];
-    fixture_publish_changed(stage->hub, 3, NULL, NULL,
+    fixture_publish_changed(stage->hub, 3, nullptr, nullptr,
                             arena_printf(&phone->arena, ",[\"request\",\"ladder\",%s]", form));
     world_settle(&stage->home.world);
     CHECK_INT(link_file(&stage->home.world.kiosks[0], "ladder", 1, ticket).code, VERDICT_ACCEPTED);
     world_settle(&stage->home.world);
     settle(stage, ticket, "at the gate");
-    fixture_publish_changed(stage->hub, 4, NULL, NULL, content);
+    fixture_publish_changed(stage->hub, 4, nullptr, nullptr, content);
     const char *page = sign(stage, ticket, TICKET_REQUEST);
     phone_get(phone, page);
     CHECK(!phone_shows(phone, "at the gate"));
@@ -361,7 +361,7 @@ static void test_the_visitors_photos(struct stage *stage)
 {
     static const char drawing[] = "<svg xmlns='http://www.w3.org/2000/svg'>" SCRIPT "</svg>";
     struct phone *phone = &stage->phone;
-    struct request_photo *photos = NULL;
+    struct request_photo *photos = nullptr;
     char other[TICKET_SIZE];
     buf_puts(&stage->jpeg, SCRIPT); /* It must not survive behind the picture. */
     const struct upload good = {stage->jpeg.data, stage->jpeg.len};
@@ -407,7 +407,7 @@ static void settle_with_photo(struct stage *stage, struct browser *browser, cons
     const char *const fields[] = {"token",  browser->token, "move", "done", "note",
                                   "mended", "photos_shown", shown,  "turn", shown};
     static const char part[] = "--edge\r\nContent-Disposition: form-data; name=\"%s\"\r\n\r\n%s%s";
-    SCOPED_BUF form = {0};
+    SCOPED_BUF form = {};
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i += 2) {
         buf_printf(&form, part, fields[i], fields[i + 1], "\r\n");
     }
@@ -416,14 +416,14 @@ static void settle_with_photo(struct stage *stage, struct browser *browser, cons
     buf_puts(&form, "\r\n--edge--\r\n");
     browser->form_len = form.len;
     ask(browser, arena_printf(&stage->phone.arena, "/photos/matter/%s", stage->ticket), form.data,
-        NULL);
+        nullptr);
     browser->form_len = 0;
 }
 
 static void test_staff_choose_the_closing_photo(struct stage *stage)
 {
     struct browser head = {.home = &stage->home};
-    struct request_photo *photos = NULL;
+    struct request_photo *photos = nullptr;
     char badge[BADGE_CODE_SIZE];
     const char *matter = arena_printf(&stage->phone.arena, "/matter/%s", stage->ticket);
     hire(&stage->home, "wang", MEMBER_HEAD, badge);
@@ -483,7 +483,7 @@ static void test_an_offered_place(struct stage *stage)
     char tickets[4][TICKET_SIZE];
     const char *pages[4];
     fixture_publish_changed(
-        stage->hub, 3, NULL,
+        stage->hub, 3, nullptr,
         "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\",\"ends\":\"11:00\",\"answer_hours\":4",
         content);
     world_settle(&stage->home.world);
@@ -556,14 +556,14 @@ static void test_giving_up_dates(struct stage *stage)
     /* The calendar gets the two remaining dates. */
     phone_get(phone, arena_printf(&phone->arena, "%s?calendar=1", page));
     int entries = 0;
-    for (const char *at = phone->body; (at = strstr(at, "BEGIN:VEVENT")) != NULL; at++) {
+    for (const char *at = phone->body; (at = strstr(at, "BEGIN:VEVENT")) != nullptr; at++) {
         entries++;
     }
     CHECK_INT(entries, 2);
     /* Each remaining date leads to a form for itself, whatever its position on the slip. */
     for (int i = 1; i < 4; i += 2) {
         const char *own = arena_printf(&phone->arena, "%s?date=%s", page, dates[i]);
-        CHECK(strstr(open_form(stage, own, "cancel").address, own + strlen(page)) != NULL);
+        CHECK(strstr(open_form(stage, own, "cancel").address, own + strlen(page)) != nullptr);
     }
     phone_send(phone, open_form(stage, page, "cancel_all"), "");
     CHECK_INT(phone->status, 303);
@@ -583,7 +583,7 @@ static void test_a_confidential_booking_sends_her_to_the_desk(struct stage *stag
 {
     char ticket[TICKET_SIZE];
     fixture_publish_changed(
-        stage->hub, 3, NULL,
+        stage->hub, 3, nullptr,
         "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\",\"ends\":\"11:00\","
         "\"confidential\":true,\"where\":\"Law room\"",
         content);
@@ -598,10 +598,11 @@ static bool tells(const struct ticket_description *told, const char *words)
 {
     bool is_told = false;
     for (size_t i = 0; i < told->lines_n; i++) {
-        is_told |= told->lines[i].value != NULL && strstr(told->lines[i].value, words) != NULL;
+        is_told |=
+            told->lines[i].value != nullptr && strstr(told->lines[i].value, words) != nullptr;
     }
     for (size_t i = 0; i < told->history_n; i++) {
-        is_told |= strstr(told->history[i].note, words) != NULL;
+        is_told |= strstr(told->history[i].note, words) != nullptr;
     }
     return is_told;
 }
@@ -653,7 +654,7 @@ static void test_the_steps_are_true(struct stage *stage)
     reading.audience = READER_SLIP;
     const struct ticket_description *told = ticket_describe(&reading);
     CHECK_STR(told->state, "回话了");
-    CHECK(told->next == NULL && told->reached == 2);
+    CHECK(told->next == nullptr && told->reached == 2);
     CHECK_STR(told->progress[2].name, "等办好");
 
     /* A phone does not reveal that a confidential request has a reply. */

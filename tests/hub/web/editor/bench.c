@@ -13,7 +13,7 @@
 #include "service/registry/features.h"
 #include "support/check.h"
 
-enum { REDIRECTS_MOST = 4 };
+constexpr int REDIRECTS_MOST = 4;
 
 struct counter_world home;
 struct arena arena;
@@ -21,7 +21,7 @@ struct arena arena;
 void start_with_example(void)
 {
     struct content_report report;
-    const struct content_row *example = NULL;
+    const struct content_row *example = nullptr;
     size_t n = 0;
     int64_t revision = 0;
     start(&home);
@@ -36,7 +36,7 @@ void start_with_example(void)
         "\"station\":\"riverside\",\"text\":\"您好\"}],\"station\":\"\"}"};
     rows[n + 1] = (struct content_row){
         "look", "look", "{\"colour\":\"teal\",\"id\":\"look\",\"order\":0,\"station\":\"demo\"}"};
-    CHECK_INT(revision_publish(home.world.hub.store, rows, n + 2, NULL, &revision), OK);
+    CHECK_INT(revision_publish(home.world.hub.store, rows, n + 2, nullptr, &revision), OK);
 }
 
 void arrive(struct browser *browser)
@@ -64,8 +64,8 @@ void begin(struct browser *browser, const char *station, const char *id, enum me
 static const char *find_form(const struct browser *browser)
 {
     const char *form = strstr(browser->html, "id=\"editor\"");
-    CHECK_STR(form != NULL ? "" : browser->address, "");
-    return form != NULL ? form : "action=\"/counter\"><input name=\"none\"></form>";
+    CHECK_STR(form != nullptr ? "" : browser->address, "");
+    return form != nullptr ? form : "action=\"/counter\"><input name=\"none\"></form>";
 }
 
 const char *field(const struct browser *browser, const char *name)
@@ -81,7 +81,7 @@ void send_times(struct browser *browser, const char *typed, int times)
     filled_type(fields, typed, &arena);
     action = arena_strndup(&arena, action, strcspn(action, "\""));
     for (int n = 0; n < times; n++) {
-        ask(browser, action, filled_encode(fields, &arena), NULL);
+        ask(browser, action, filled_encode(fields, &arena), nullptr);
     }
     arrive(browser);
 }
@@ -93,8 +93,8 @@ void send_form(struct browser *browser, const char *typed)
 
 bool is_at(const struct browser *browser, const char *end)
 {
-    if (strstr(browser->address, end) == NULL) {
-        for (const char *at = browser->html; (at = strstr(at + 1, "id=\"error-")) != NULL;) {
+    if (strstr(browser->address, end) == nullptr) {
+        for (const char *at = browser->html; (at = strstr(at + 1, "id=\"error-")) != nullptr;) {
             (void)fprintf(stderr, "%.*s\n", (int)strcspn(at, "<"), at);
         }
         return false;
@@ -112,15 +112,15 @@ void publish(struct browser *browser)
 
 json_t *published(const char *kind, const char *name, const char **id)
 {
-    struct studio *studio = NULL;
+    struct studio *studio = nullptr;
     struct studio_world world = {home.world.hub.store, .now = home.world.clock.wall};
-    const struct object_entry *all = NULL;
+    const struct object_entry *all = nullptr;
     enum content_kind number = thing_kind(&(struct thing){.kind = kind});
-    json_t *found = NULL;
+    json_t *found = nullptr;
     studio_open(&world, &(struct member){.id = "nobody", .role = MEMBER_HEAD}, "demo", &studio);
     for (size_t i = 0, n = objects_list(studio, number, LANG_ZH, &arena, &all); i < n; i++) {
         if (str_equal(all[i].name, name)) {
-            CHECK(found == NULL);
+            CHECK(found == nullptr);
             found = objects_get(studio, number, all[i].id);
             *id = arena_strdup(&arena, all[i].id);
         }
@@ -138,9 +138,9 @@ const char *link_to(const char *kind, const char *page, const char *name)
 
 void check_key(const char *kind, const char *name, const char *key, const char *expected)
 {
-    const char *id = NULL;
+    const char *id = nullptr;
     json_auto_t *object = published(kind, name, &id);
     SCOPED_FREE char *text =
         json_dumps(json_object_get(object, key), JSON_ENCODE_ANY | JSON_SORT_KEYS);
-    CHECK_STR(text != NULL ? text : "none", expected);
+    CHECK_STR(text != nullptr ? text : "none", expected);
 }

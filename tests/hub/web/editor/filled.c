@@ -27,21 +27,21 @@ static const char *unescape(const char *at, size_t len, struct arena *arena)
 static const char *attribute(const char *tag, const char *name, struct arena *arena)
 {
     const char *begin = arena_printf(arena, " %s=\"", name), *at = strstr(tag, begin);
-    at = at != NULL ? at + strlen(begin) : "";
+    at = at != nullptr ? at + strlen(begin) : "";
     return unescape(at, strcspn(at, "\""), arena);
 }
 
 /* A browser does not send a disabled box. */
 static bool is_ticked(const char *tag)
 {
-    return strstr(tag, " checked") != NULL && strstr(tag, " disabled") == NULL;
+    return strstr(tag, " checked") != nullptr && strstr(tag, " disabled") == nullptr;
 }
 
 json_t *filled_read(const char *html, struct arena *arena)
 {
     json_t *fields = json_object();
     const char *select = "";
-    for (const char *at = html; (at = strchr(at, '<')) != NULL && !str_starts(at, "</form>");
+    for (const char *at = html; (at = strchr(at, '<')) != nullptr && !str_starts(at, "</form>");
          at++) {
         if (!str_starts(at, "<input") && !str_starts(at, "<option") && !str_starts(at, "<select") &&
             !str_starts(at, "<textarea")) {
@@ -54,7 +54,8 @@ json_t *filled_read(const char *html, struct arena *arena)
         if (str_starts(tag, "<select")) {
             select = name;
         } else if (str_starts(tag, "<option")) {
-            if (json_object_get(fields, select) == NULL || strstr(tag, " selected>") != NULL) {
+            if (json_object_get(fields, select) == nullptr ||
+                strstr(tag, " selected>") != nullptr) {
                 json_object_set_new(fields, select, json_string(value));
             }
         } else if (str_starts(tag, "<textarea")) {
@@ -79,9 +80,9 @@ void filled_type(json_t *fields, const char *typed, struct arena *arena)
 
 const char *filled_encode(const json_t *fields, struct arena *arena)
 {
-    SCOPED_BUF form = {0};
-    const char *name = NULL;
-    json_t *value = NULL;
+    SCOPED_BUF form = {};
+    const char *name = nullptr;
+    json_t *value = nullptr;
     json_object_foreach((json_t *)fields, name, value)
     {
         buf_printf(&form, "%s=", name);

@@ -22,7 +22,7 @@
 /* A member is a bool, an int32_t or an enum. Any other type does not compile. */
 #define MEMBER(name, type, member)                                                                 \
     {name, offsetof(struct type, member),                                                          \
-     _Generic(((struct type *)NULL)->member, bool: true, int32_t: false, uint32_t: false)}
+     _Generic(((struct type *)nullptr)->member, bool: true, int32_t: false, uint32_t: false)}
 
 /* Rooms use the rows of series. */
 static const struct {
@@ -142,7 +142,7 @@ static const struct {
 /* Returns the n-th number of the path, or 0 if it has none. */
 static size_t read_index(const char *path, int n)
 {
-    char *rest = NULL;
+    char *rest = nullptr;
     size_t index = strtoul(path + strcspn(path, "0123456789"), &rest, 10);
     return n == 0 ? index : read_index(rest, n - 1);
 }
@@ -158,7 +158,7 @@ static const void *find_object(const struct catalogue *catalogue, enum content_k
         [CONTENT_SOUNDS] = catalogue->recordings, [CONTENT_STAFF] = catalogue->staff,
         [CONTENT_STATION] = catalogue->stations,
     };
-    return of_core[kind] != NULL ? of_core[kind] : catalogue->lists[kind].items;
+    return of_core[kind] != nullptr ? of_core[kind] : catalogue->lists[kind].items;
 }
 
 /* Returns the struct that the object has for this path, or NULL. */
@@ -205,7 +205,7 @@ static const void *find_part(const void *object, struct meaning_key key)
     if (key.kind == CONTENT_SOUNDS) {
         return (const struct recording *)object + i;
     }
-    return key.path[0] == '\0' || str_equal(key.shape, "week") ? object : NULL;
+    return key.path[0] == '\0' || str_equal(key.shape, "week") ? object : nullptr;
 }
 
 /* These keys have no member that holds just their value. */
@@ -224,7 +224,7 @@ static bool read_derived(const void *part, const char *name, int32_t *out)
         *out = sex[0] == '\0' ? -1 : str_equal(sex, "m");
     } else if (str_equal(name, "week.shifted_as_monday")) {
         const struct opening_week *week = ((const struct station *)part)->week;
-        *out = week != NULL && week->has_shifted_as_monday;
+        *out = week != nullptr && week->has_shifted_as_monday;
     } else {
         return false;
     }
@@ -237,8 +237,8 @@ bool meaning_read(const struct catalogue *catalogue, struct meaning_key key, int
     (void)snprintf(name, sizeof name, "%s.%s", str_equal(key.shape, "room") ? "series" : key.shape,
                    key.key);
     const void *object = find_object(catalogue, key.kind);
-    const char *part = object != NULL ? find_part(object, key) : NULL;
-    if (part == NULL) {
+    const char *part = object != nullptr ? find_part(object, key) : nullptr;
+    if (part == nullptr) {
         return false;
     }
     for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {

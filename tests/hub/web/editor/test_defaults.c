@@ -53,7 +53,7 @@ static bool is_box_right(struct survey *survey, struct spot spot, const char *sh
 {
     /* Only SQL reads `reply` (PROMISED_EVENT), and test_counter_callers tries its absence. */
     return str_equal(spot.rule->key, "reply") ||
-           find_meaning(survey, spot) == (strstr(shown, " checked") != NULL);
+           find_meaning(survey, spot) == (strstr(shown, " checked") != nullptr);
 }
 
 /* The chosen option names the word that is in force, unless it asks for a choice. */
@@ -61,14 +61,14 @@ static bool is_choice_right(struct survey *survey, struct spot spot, const char 
 {
     struct content_key key = content_key_of(spot.level.shape, spot.rule->key);
     const char *option = strstr(shown, " selected");
-    option = strchr(option != NULL ? option : strstr(shown, "<option"), '>') + 1;
+    option = strchr(option != nullptr ? option : strstr(shown, "<option"), '>') + 1;
     option = arena_strndup(&survey->scratch, option, strcspn(option, "<"));
     int32_t meaning = str_equal(option, "请选择") ? -1 : find_meaning(survey, spot);
     if (meaning < 0 || (size_t)meaning >= spot.rule->words.len) {
         return !str_starts(option, "照常");
     }
     const char *label = content_key_word(&key, LANG_ZH, spot.rule->words.list[meaning]);
-    return strstr(option, label) != NULL;
+    return strstr(option, label) != nullptr;
 }
 
 /* The hint states the number that is in force, unless that is zero or follows from other keys. */
@@ -76,12 +76,12 @@ static bool is_number_right(struct survey *survey, struct spot spot, const char 
 {
     const char *claim = strstr(shown, "不填就是");
     int32_t meaning = find_meaning(survey, spot);
-    if (claim != NULL) {
-        return meaning < 0 || strtol(claim + strcspn(claim, "0123456789<"), NULL, 10) == meaning;
+    if (claim != nullptr) {
+        return meaning < 0 || strtol(claim + strcspn(claim, "0123456789<"), nullptr, 10) == meaning;
     }
     /* The checker asks for the numbers of a rhythm and of a threshold. */
-    return meaning <= 0 || strstr(shown, "不填就按") != NULL ||
-           (meaning == INT32_MAX && strstr(shown, "不填就不限") != NULL) ||
+    return meaning <= 0 || strstr(shown, "不填就按") != nullptr ||
+           (meaning == INT32_MAX && strstr(shown, "不填就不限") != nullptr) ||
            key_list_has("repeat threshold", spot.level.shape->word);
 }
 
@@ -99,7 +99,7 @@ static bool is_new_case(struct survey *survey, struct spot spot)
                                 sheet_spell(&survey->sheet, rule, value));
         }
     }
-    bool is_new = json_object_get(survey->tried, name) == NULL;
+    bool is_new = json_object_get(survey->tried, name) == nullptr;
     json_object_set_new(survey->tried, name, json_true());
     return is_new;
 }
@@ -123,7 +123,7 @@ static void check_spot(struct survey *survey, struct spot spot)
     json_object_clear(sheet->values);
     sheet_fill(sheet);
     if (!sheet_applies(sheet, spot.level, spot.rule) ||
-        sheet_find_lock(sheet, spot.level, spot.rule) != NULL) {
+        sheet_find_lock(sheet, spot.level, spot.rule) != nullptr) {
         return;
     }
     sheet_put_control(sheet, &html, spot.level, spot.rule, false);
@@ -143,11 +143,11 @@ static void walk_inner(struct survey *survey, struct spot spot, json_t *value)
 {
     const struct rule *rule = spot.rule;
     const char *path = values_path(&arena, spot.level.path, rule->key);
-    if (rule->type == VALUE_OBJECT && value != NULL) {
+    if (rule->type == VALUE_OBJECT && value != nullptr) {
         walk(survey, (struct spot){{rule->shape, path, value, false}, .holder = value});
     } else if (rule->type == VALUE_OBJECT && !spot.is_level_missing) {
         json_auto_t *empty = json_object();
-        walk(survey, (struct spot){{rule->shape, path, NULL, true}, empty, true, NULL});
+        walk(survey, (struct spot){{rule->shape, path, nullptr, true}, empty, true, nullptr});
     }
     for (size_t i = 0; sheet_control(rule) == CONTROL_ENTRIES && i < json_array_size(value); i++) {
         json_t *entry = json_array_get(value, i);
@@ -174,7 +174,7 @@ static void walk(struct survey *survey, struct spot spot)
             }
             arena_reset(&survey->scratch);
         }
-        if (value != NULL) {
+        if (value != nullptr) {
             json_object_set_new(spot.holder, rule->key, value);
         }
     }
@@ -184,10 +184,10 @@ static void survey_row(struct survey *survey, const struct content_row *row)
 {
     struct sections sections = sections_gather(mechanisms);
     const struct section *section = section_of_name(&sections, row->kind);
-    if (section == NULL || editable_find(section->kind) == NULL) {
+    if (section == nullptr || editable_find(section->kind) == nullptr) {
         return;
     }
-    json_auto_t *object = json_loads(row->json, 0, NULL);
+    json_auto_t *object = json_loads(row->json, 0, nullptr);
     survey->sheet = (struct sheet){.arena = &survey->scratch,
                                    .store = home.world.hub.store,
                                    .station = "demo",
@@ -208,7 +208,7 @@ static void test_missing_keys(void)
     };
     struct survey survey = {.tried = json_object(), .compared = json_object()};
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     size_t n = 0;
     CHECK_INT(content_read(mechanisms, "kiosk-config", day_of_instant(home.world.clock.wall),
                            &arena, &report, &rows, &n),
@@ -228,7 +228,7 @@ static void save(struct browser *head, const char *path, const char *typed)
 {
     go(head, path);
     send_form(head, arena_printf(&arena, "do=save|%s", typed));
-    if (strstr(head->html, "id=\"editor\"") != NULL) { /* It has advice. */
+    if (strstr(head->html, "id=\"editor\"") != nullptr) { /* It has advice. */
         send_form(head, "do=save");
     }
     CHECK(is_at(head, "saved=1"));

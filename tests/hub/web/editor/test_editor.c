@@ -18,7 +18,7 @@
 #include "service/registry/features.h"
 #include "support/check.h"
 
-enum { IDLE_MINUTES = 31, EXAMPLE_OBJECTS_LEAST = 400 };
+constexpr int IDLE_MINUTES = 31, EXAMPLE_OBJECTS_LEAST = 400;
 
 #define CLASS                                                                                      \
     "f.name=手机课堂|f.line=教到会为止|f.repeat.weekdays.tue=1|f.starts=15:00|f.ends=16:30"        \
@@ -31,7 +31,7 @@ static char head_badge[BADGE_CODE_SIZE];
 
 static void check_unchanged(struct sheet *sheet, const char *id)
 {
-    SCOPED_ARENA scratch = {0};
+    SCOPED_ARENA scratch = {};
     struct counter_request request = {.path = ""};
     struct turn turn = {.store = sheet->store, .arena = &scratch, .request = &request};
     struct html html = {&scratch, sheet->store, .lang = LANG_ZH};
@@ -43,7 +43,7 @@ static void check_unchanged(struct sheet *sheet, const char *id)
     sheet_fill(sheet);
     sheet_put_front(sheet, &html);
     sheet_put_folded(sheet, &html);
-    CHECK_STR(strstr(html.out.data, text_get(LANG_ZH, MSG_EDITOR_GONE)) != NULL ? id : "", "");
+    CHECK_STR(strstr(html.out.data, text_get(LANG_ZH, MSG_EDITOR_GONE)) != nullptr ? id : "", "");
     json_t *fields = filled_read(html.out.data, &scratch);
     json_decref(sheet->values);
     sheet->sent = filled_encode(fields, &scratch);
@@ -71,14 +71,14 @@ static bool has_studio_pages(enum content_kind kind)
 {
     const uint64_t kinds = KIND(MENU) | KIND(SEASON) | KIND(NOTICE) | KIND(CHANGE);
     struct content_key keys[CONTENT_KEYS_MAX];
-    return (kinds >> kind & 1U) != 0 && content_keys(mechanisms, kind, NULL, keys) > 0;
+    return (kinds >> kind & 1U) != 0 && content_keys(mechanisms, kind, nullptr, keys) > 0;
 }
 
 /* A section without an editor fails here, and so does one without an example. */
 static size_t check_all_at(const char *station, bool with_pages)
 {
     const struct sections sections = sections_gather(mechanisms);
-    struct studio *studio = NULL;
+    struct studio *studio = nullptr;
     struct studio_world world = {home.world.hub.store, .now = home.world.clock.wall};
     struct sheet_lists lists = {.arena = &arena};
     size_t checked = 0;
@@ -86,7 +86,7 @@ static size_t check_all_at(const char *station, bool with_pages)
                 station, &studio);
     for (size_t k = 0; k < sections.len; k++) {
         enum content_kind kind = sections.all[k]->kind;
-        const struct object_entry *all = NULL;
+        const struct object_entry *all = nullptr;
         if (!objects_may_edit(studio, kind)) {
             CHECK_STR(has_studio_pages(kind) || kind == CONTENT_ORIGIN ? "" : sections.all[k]->key,
                       "");
@@ -145,7 +145,7 @@ static void test_defaults_and_a_few_words_make_each_kind(void)
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         go(&other, arena_printf(&arena, "/content/%s/new?station=demo", kinds[i][0]));
         send_form(&other, arena_printf(&arena, "do=save|%s", kinds[i][1]));
-        if (strstr(other.html, text_get(LANG_ZH, MSG_OBJECTS_NO_WAY)) != NULL) {
+        if (strstr(other.html, text_get(LANG_ZH, MSG_OBJECTS_NO_WAY)) != nullptr) {
             send_form(&other, "do=save");
         }
         CHECK_STR(is_at(&other, "saved=1") ? "" : kinds[i][0], "");
@@ -178,11 +178,12 @@ static void test_errors_are_beside_their_fields(void)
     go(&head, "/content/series/new");
     send_form(&head, "do=save|f.name=<b>\"课\"</b>|f.starts=三点多|f.ends=16:30|f.closes_minutes=-4"
                      "|f.waiting_max=-1|f.category=learn");
-    CHECK(says(&head, "id=\"error-starts\"") && strstr(head.html, "id=\"error-line\"") == NULL);
+    CHECK(says(&head, "id=\"error-starts\"") && strstr(head.html, "id=\"error-line\"") == nullptr);
     CHECK(says(&head, "id=\"error-repeat.weekdays\"") &&
           says(&head, "id=\"error-closes_minutes\""));
     CHECK(says(&head, "<details class=\"fold\" open>"));
-    CHECK(strstr(head.html, "<b>\"课") == NULL && strstr(head.html, "id=\"error-ends\"") == NULL);
+    CHECK(strstr(head.html, "<b>\"课") == nullptr &&
+          strstr(head.html, "id=\"error-ends\"") == nullptr);
     CHECK_STR(field(&head, "f.name"), "<b>\"课\"</b>");
     CHECK_STR(field(&head, "f.starts"), "三点多");
     CHECK(says(&head, "请选择“星期几”"));
@@ -198,17 +199,17 @@ static void test_errors_are_beside_their_fields(void)
     go(&head, link_to("series", "edit", "手机课堂"));
     CHECK(says(&head, "name=\"f.homes.rider\" value=\"1\" checked disabled"));
     go(&head, "");
-    CHECK(strstr(head.html, "class=\"draft\"") == NULL);
+    CHECK(strstr(head.html, "class=\"draft\"") == nullptr);
 }
 
 static void test_a_subject_needs_words(void)
 {
     go(&head, "/content/subject/new");
-    CHECK(strstr(head.html, "id=\"error-zh\"") == NULL);
+    CHECK(strstr(head.html, "id=\"error-zh\"") == nullptr);
     send_form(&head, "do=save|f.zh= ");
     CHECK(!is_at(&head, "saved=1") && says(&head, "id=\"error-zh\""));
     send_form(&head, "do=publish|f.zh=配钥匙");
-    CHECK(says(&head, "搜索词“配钥匙”") && strstr(head.html, "搜索词“”") == NULL);
+    CHECK(says(&head, "搜索词“配钥匙”") && strstr(head.html, "搜索词“”") == nullptr);
     publish(&head);
 }
 
@@ -221,7 +222,7 @@ static void test_a_conflict_loses_nothing(void)
     publish(&officer);
     send_form(&head, "do=publish|f.capacity=12|f.bring=手机|f.repeat.weekdays.fri=1");
     CHECK(says(&head, text_fmt(&arena, LANG_ZH, MSG_EDITOR_CHANGED_TO, "8")));
-    CHECK(strstr(head.html, "id=\"error-repeat") == NULL);
+    CHECK(strstr(head.html, "id=\"error-repeat") == nullptr);
     CHECK_STR(field(&head, "f.capacity"), "12");
     CHECK_STR(field(&head, "f.where"), "二楼");
     send_form(&head, "do=publish");
@@ -285,7 +286,7 @@ static void test_questions_and_options(void)
     CHECK(says(&head, "<input type=\"hidden\" name=\"f.confidential\" value=\"1\">"));
     send_form(&head, "do=publish|f.fields.0.class=open|f.fields.1.class=open");
     CHECK(says(&head, text_get(LANG_ZH, MSG_STUDIO_REVIEW_EMPTY)));
-    const char *id = NULL;
+    const char *id = nullptr;
     json_auto_t *request = published("request", "借轮椅", &id);
     CHECK_STR(privacy_class_of(json_array_get(json_object_get(request, "fields"), 0)), "personal");
     go(&officer, link);
@@ -299,7 +300,7 @@ static void test_a_new_question_says_whether_it_is_personal(void)
     go(&head, "/content/request/copy/road");
     send_form(&head, "do=add:fields");
     int n = 0;
-    while (strstr(head.html, arena_printf(&arena, "f.fields.%d.label", n + 1)) != NULL) {
+    while (strstr(head.html, arena_printf(&arena, "f.fields.%d.label", n + 1)) != nullptr) {
         n++;
     }
     CHECK_STR(field(&head, arena_printf(&arena, "f.fields.%d.class", n)), "");
@@ -311,10 +312,10 @@ static void test_a_new_question_says_whether_it_is_personal(void)
                                n, n, kinds[i], n, n));
         CHECK(says(&head, arena_printf(&arena, "id=\"error-fields.%d.class\"", n)));
         CHECK(says(&head, text_get(LANG_ZH, MSG_ANSWER_CLASS_CHOOSE)));
-        CHECK(strstr(head.html, "id=\"error-fields.1.class\"") == NULL);
+        CHECK(strstr(head.html, "id=\"error-fields.1.class\"") == nullptr);
     }
     send_form(&head, arena_printf(&arena, "do=save|f.name=|f.fields.%d.class=personal", n));
-    CHECK(strstr(head.html, arena_printf(&arena, "id=\"error-fields.%d.class\"", n)) == NULL);
+    CHECK(strstr(head.html, arena_printf(&arena, "id=\"error-fields.%d.class\"", n)) == nullptr);
 }
 
 static void test_a_copy_stays_private(void)
@@ -322,7 +323,7 @@ static void test_a_copy_stays_private(void)
     const char *locked = "<input type=\"hidden\" name=\"f.confidential\" value=\"1\">";
     go(&head, link_to("request", "edit", "借轮椅"));
     send_form(&head, "do=add:fields");
-    CHECK(strstr(head.html, "class=\"draft\"") == NULL);
+    CHECK(strstr(head.html, "class=\"draft\"") == nullptr);
     send_form(&head, "do=publish|f.fields.2.label=几楼？|f.fields.2.kind=number|f.fields.2.max=30"
                      "|f.fields.2.class=staff");
     publish(&head);
@@ -336,7 +337,7 @@ static void test_a_copy_stays_private(void)
                      "|f.fields.0.kind=number|f.fields.0.max=9|f.fields.0.class=");
     CHECK(is_at(&head, "saved=1"));
     const char *link = strstr(head.html, "/content/request/edit/");
-    link = link != NULL ? link : "/none";
+    link = link != nullptr ? link : "/none";
     go(&head, arena_strndup(&arena, link, strcspn(link, "\"")));
     CHECK_STR(field(&head, "f.name"), "借拐杖");
     CHECK(says(&head, locked));
@@ -365,7 +366,7 @@ static void take_back(struct browser *browser)
 {
     char link[256] = "";
     const char *at = strstr(browser->html, "/back/_/");
-    CHECK(at != NULL && sscanf(at, "%200[^\"]", link) == 1);
+    CHECK(at != nullptr && sscanf(at, "%200[^\"]", link) == 1);
     go(browser, arena_printf(&arena, "/studio/demo%s", link));
     submit(browser, "data-part=\"back\"", "part=back");
     arrive(browser);
@@ -383,7 +384,7 @@ static void test_a_tile_gets_its_place(void)
 
     before = list_tiles(VISITOR_RIDER);
     go(&head, "/content/service/new");
-    CHECK(strstr(head.html, "before.voice") == NULL);
+    CHECK(strstr(head.html, "before.voice") == nullptr);
     send_form(&head, "do=publish|f.name=补胎|f.category=daily|f.line=门口|f.homes.rider=1");
     const char *riders = text_word(LANG_ZH, "visitor", "rider");
     CHECK(says(&head, text_fmt(&arena, LANG_ZH, MSG_OBJECTS_HOME_FULL, riders)));
@@ -418,7 +419,7 @@ static void test_a_warning_stops_the_saving_once(void)
         go(&head, arena_printf(&arena, "/content/%s/new", cases[i][0]));
         send_form(&head, arena_printf(&arena, "do=save|%s", cases[i][1]));
         CHECK(says(&head, text_get(LANG_ZH, MSG_EDITOR_WARNED)) && says(&head, cases[i][2]));
-        CHECK(says(&head, "class=\"caution\"") && strstr(head.html, "“or_last") == NULL);
+        CHECK(says(&head, "class=\"caution\"") && strstr(head.html, "“or_last") == nullptr);
         send_form(&head, "do=save");
         CHECK_STR(is_at(&head, "saved=1") ? "" : cases[i][1], "");
         go(&head, "/studio/demo/review");
@@ -431,7 +432,7 @@ static void test_a_warning_stops_the_saving_once(void)
     /* The default cost has its English, which the editor has never seen. */
     go(&head, link_to("series", "edit", "夜校"));
     send_form(&head, "do=publish|f.cost=每人 20 元");
-    CHECK(says(&head, "什么时候生效") && strstr(head.html, "新的时间安排") == NULL);
+    CHECK(says(&head, "什么时候生效") && strstr(head.html, "新的时间安排") == nullptr);
     publish(&head);
     check_key("series", "夜校", "cost", "\"每人 20 元\"");
 }
@@ -459,7 +460,7 @@ static bool is_in_front(const struct browser *browser, const char *name)
 {
     const char *at = strstr(browser->html, arena_printf(&arena, "name=\"f.%s", name));
     const char *fold = strstr(strstr(browser->html, "id=\"editor\""), "<details class=\"fold\"");
-    return at != NULL && (fold == NULL || at < fold);
+    return at != nullptr && (fold == nullptr || at < fold);
 }
 
 static void test_english_waits_for_the_name(void)
@@ -474,9 +475,9 @@ static void test_english_waits_for_the_name(void)
         CHECK(is_in_front(&head, cases[i][1]) && is_in_front(&head, cases[i][2]));
         CHECK(says(&head, waits));
         send_form(&head, arena_printf(&arena, "do=save|f.%s=A|f.%s=B", cases[i][1], cases[i][2]));
-        CHECK(strstr(head.html, waits) == NULL);
+        CHECK(strstr(head.html, waits) == nullptr);
         const char *error = strstr(head.html, "只有英文");
-        CHECK(error != NULL && strstr(error + 1, "只有英文") != NULL);
+        CHECK(error != nullptr && strstr(error + 1, "只有英文") != nullptr);
     }
 }
 
@@ -501,7 +502,7 @@ static void test_the_list_finds_what_visitors_find(void)
 {
     go(&head, "/content?words=%E8%AE%A4%E8%AF%81"); /* 认证 */
     CHECK(says(&head, "养老金资格认证"));
-    CHECK(strstr(head.html, text_get(LANG_ZH, MSG_PROGRAMMES_NONE)) == NULL);
+    CHECK(strstr(head.html, text_get(LANG_ZH, MSG_PROGRAMMES_NONE)) == nullptr);
     go(&head, "/content?words=%E5%B7%A5%E4%BC%9A"); /* 工会 */
     CHECK(says(&head, "request.rider-voice"));
 }
@@ -513,16 +514,16 @@ static void test_twins_need_the_same_time_limit(void)
     send_form(&head, "do=save|f.urgencies.0.within.n=3");
     CHECK(says(&head, text_get(LANG_ZH, MSG_EDITOR_WARNED)) && says(&head, warning));
     send_form(&head, "do=save|f.urgencies.0.within.n=1");
-    CHECK(strstr(head.html, warning) == NULL);
+    CHECK(strstr(head.html, warning) == nullptr);
 }
 
 static void test_an_activity_takes_place_in_its_room(void)
 {
-    const char *room = NULL;
+    const char *room = nullptr;
     json_decref(published("room", "小议事室", &room));
     go(&head, link_to("series", "edit", "月会"));
     send_form(&head, arena_printf(&arena, "do=publish|f.room=%s", room));
-    CHECK(strstr(head.html, text_get(LANG_ZH, MSG_STUDIO_WHOM_BOOKED)) == NULL);
+    CHECK(strstr(head.html, text_get(LANG_ZH, MSG_STUDIO_WHOM_BOOKED)) == nullptr);
     publish(&head);
     check_key("series", "月会", "where", "\"小议事室\"");
 }
@@ -536,7 +537,7 @@ static void test_later_changes_are_not_lost_silently(void)
     const char *back = arena_printf(&arena, "/studio/demo/back/%s", record);
     const char *warning = text_get(LANG_ZH, MSG_STUDIO_BACK_LATER_LINE);
     go(&head, back);
-    CHECK(strstr(head.html, warning) == NULL);
+    CHECK(strstr(head.html, warning) == nullptr);
     go(&head, link_to("series", "edit", "棋社"));
     send_form(&head, "do=publish|f.repeat.weekdays.tue=|f.repeat.weekdays.sun=1");
     CHECK(says(&head, text_fmt(&arena, LANG_ZH, MSG_OBJECTS_OLD_WHEN, "每周二下午")));
@@ -557,7 +558,7 @@ static void test_care_for_children_asks_about_allergies(void)
     send_form(&head, "do=publish|f.question=|f.question.en=");
     publish(&head);
     go(&head, link_to("series", "edit", "托管"));
-    CHECK(strstr(head.html, question) == NULL);
+    CHECK(strstr(head.html, question) == nullptr);
 }
 
 static void test_errors_do_not_speak_of_files(void)
@@ -577,11 +578,11 @@ static void test_errors_do_not_speak_of_files(void)
         go(&other, arena_printf(&arena, "/content/%s/new?station=demo", cases[i][0]));
         send_form(&other, arena_printf(&arena, "do=save|%s", cases[i][1]));
         CHECK(says(&other, "id=\"problems\""));
-        for (const char *at = other.html; (at = strstr(at + 1, "<p class=\"error\"")) != NULL;) {
+        for (const char *at = other.html; (at = strstr(at + 1, "<p class=\"error\"")) != nullptr;) {
             const char *text = strchr(at, '>');
             text = arena_strndup(&arena, text, strcspn(text, "<"));
             for (size_t k = 0; k < sizeof unwanted / sizeof unwanted[0]; k++) {
-                CHECK_STR(strstr(text, unwanted[k]) != NULL ? text : "", "");
+                CHECK_STR(strstr(text, unwanted[k]) != nullptr ? text : "", "");
             }
         }
     }
@@ -594,7 +595,7 @@ static void test_recordings_name_no_file(void)
 {
     go(&other, "/content/sounds/edit/sounds?station=riverside");
     CHECK(says(&other, text_get(LANG_ZH, MSG_EDITOR_NOTE_SOUNDS)) && says(&other, "您好"));
-    CHECK(strstr(other.html, "文件") == NULL);
+    CHECK(strstr(other.html, "文件") == nullptr);
 }
 
 static void test_a_refusing_disk_loses_nothing(void)
@@ -681,7 +682,7 @@ static void test_a_form_does_not_wait_for_its_preview(void)
     go(&head, "/content/series/edit/calligraphy");
     CHECK(says(&head, "data-pending") && says(&head, "样子会显示在这里"));
     send_form(&head, "preview=1");
-    CHECK(says(&head, "id=\"preview\"") && strstr(head.html, "样子会显示在这里") == NULL);
+    CHECK(says(&head, "id=\"preview\"") && strstr(head.html, "样子会显示在这里") == nullptr);
 }
 
 int main(void)

@@ -24,8 +24,8 @@ static void change(struct browser *browser, const char *typed)
 /* Each question is its label, with the names of its options in brackets. */
 static void check_questions(const char *expected)
 {
-    const char *id = NULL, *found = "";
-    json_t *request = published("request", "R", &id), *question = NULL, *option = NULL;
+    const char *id = nullptr, *found = "";
+    json_t *request = published("request", "R", &id), *question = nullptr, *option = nullptr;
     size_t i = 0, k = 0;
     json_array_foreach(json_object_get(request, "fields"), i, question)
     {
@@ -98,7 +98,7 @@ static void test_removed_ticks_and_texts_stay_removed(void)
 
 static void check_guide_date(const char *name, const char *expected)
 {
-    const char *id = NULL;
+    const char *id = nullptr;
     json_auto_t *page = published("page", name, &id);
     CHECK_STR(json_string_value(json_object_get(json_object_get(page, "card"), "checked")),
               expected);
@@ -115,7 +115,7 @@ static void test_an_edit_does_not_date_an_errand(void)
 int main(void)
 {
     struct content_report report;
-    const struct content_row *rows = NULL;
+    const struct content_row *rows = nullptr;
     char badge[BADGE_CODE_SIZE];
     size_t n = 0;
     int64_t revision = 0;
@@ -123,7 +123,7 @@ int main(void)
     CHECK_INT(content_read(mechanisms, "tests/support/station",
                            day_of_instant(home.world.clock.wall), &arena, &report, &rows, &n),
               OK);
-    CHECK_INT(revision_publish(home.world.hub.store, rows, n, NULL, &revision), OK);
+    CHECK_INT(revision_publish(home.world.hub.store, rows, n, nullptr, &revision), OK);
     begin(&first, "demo", "zhao", MEMBER_HEAD, badge);
     begin(&second, "demo", "qian", MEMBER_HEAD, badge);
 

@@ -14,7 +14,7 @@
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
-enum { EXAMPLE_ACTIVITIES = 28, YEAR_DAYS = 366 };
+constexpr int EXAMPLE_ACTIVITIES = 28, YEAR_DAYS = 366;
 
 #define HASH "0123456789abcdef0123456789abcdef"
 
@@ -76,7 +76,7 @@ static void test_a_few_words_make_each_list_entry(void)
 static void retire(const char *kind, const char *id)
 {
     const char *path = arena_printf(&arena, "%s/retire/%s", kind, id);
-    if (strstr(head.address, path) == NULL) {
+    if (strstr(head.address, path) == nullptr) {
         open_page(&head, path);
     }
     CHECK_STR(says(&head, "class=\"retire\"") ? "" : id, "");
@@ -127,7 +127,7 @@ static void test_two_editors_make_only_one(void)
 {
     struct browser second;
     char badge[BADGE_CODE_SIZE];
-    const char *id = NULL;
+    const char *id = nullptr;
     json_decref(published("escalation", "通知安排", &id));
     retire("escalation", id);
     begin(&second, "demo", "wu", MEMBER_HEAD, badge);
@@ -158,7 +158,7 @@ static void test_lines_keep_their_english(void)
 
 static bool is_fire(const char *sensor)
 {
-    const char *id = NULL;
+    const char *id = nullptr;
     json_auto_t *type = published("sensor", sensor, &id);
     return sensor_event_is_fire(type, json_array_get(json_object_get(type, "events"), 0));
 }
@@ -193,9 +193,9 @@ static void test_a_plan_gets_a_picture_and_a_point(void)
 static void test_choices_follow_their_form(void)
 {
     go(&head, link_to("team", "edit", "腰鼓队"));
-    CHECK(strstr(head.html, " → ") == NULL);
+    CHECK(strstr(head.html, " → ") == nullptr);
     send_form(&head, "do=show:settles|f.request=road");
-    CHECK(says(&head, " → ") && strstr(head.html, "id=\"problems\"") == NULL);
+    CHECK(says(&head, " → ") && strstr(head.html, "id=\"problems\"") == nullptr);
     send_form(&head, "do=publish");
     publish(&head);
 }
@@ -214,11 +214,11 @@ static void test_hours_and_holidays_have_one_place(void)
         CHECK_STR(officer.status == OK_PAGE && is_at(&officer, moved[i][1]) ? "" : moved[i][0], "");
     }
     go(&officer, "/studio/demo/daily");
-    CHECK(says(&officer, "list/notice") && strstr(officer.html, "list/calendar") == NULL);
+    CHECK(says(&officer, "list/notice") && strstr(officer.html, "list/calendar") == nullptr);
 
     /* An officer still changes the phones, and nothing else of the station. */
     open_page(&officer, "station/edit/demo");
-    CHECK(says(&officer, "\"f.night_phone\"") && strstr(officer.html, "\"f.address\"") == NULL);
+    CHECK(says(&officer, "\"f.night_phone\"") && strstr(officer.html, "\"f.address\"") == nullptr);
     send_form(&officer, "do=publish|f.phone=000-0111|f.name=别的站");
     publish(&officer);
     check_key("station", "梧桐里 · 暖新驿家", "phone", "\"000-0111\"");
@@ -238,7 +238,7 @@ static void retire_with_users(const char *kind, const char *id, int depth)
     for (int n = 0; n < 10 && depth < 4; n++) {
         open_page(&head, arena_printf(&arena, "%s/retire/%s", kind, id));
         const char *at = strstr(head.html, "<p><a href=\"/counter/content/");
-        if (at == NULL) {
+        if (at == nullptr) {
             break;
         }
         at = strstr(at, "/content/") + strlen("/content/");

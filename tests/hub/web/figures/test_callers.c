@@ -84,7 +84,7 @@ static void begin(struct stage *s)
     start(&s->home);
     s->hub = s->home.world.hub.store;
     s->kiosk = &s->home.world.kiosks[0];
-    fixture_publish_changed(s->hub, 2, NULL, NULL, first_content);
+    fixture_publish_changed(s->hub, 2, nullptr, nullptr, first_content);
     hire(&s->home, "wang", MEMBER_HEAD, s->badge);
     wait_hours(s, 0);
     sign_in(&s->greeter, s->home.badge, pin);
@@ -148,10 +148,10 @@ static const char *read_state(struct stage *s, const char *ticket)
 
 static struct ticket_view read_slip(struct stage *s, struct store *store, const char *ticket)
 {
-    SCOPED_BUF json = {0};
-    struct ticket_view view = {0};
+    SCOPED_BUF json = {};
+    struct ticket_view view = {};
     world_settle(&s->home.world);
-    CHECK(query_ticket_json(store, ticket, &json, NULL) &&
+    CHECK(query_ticket_json(store, ticket, &json, nullptr) &&
           ticket_view_parse(json.data, &s->arena, &view) == OK);
     return view;
 }
@@ -176,7 +176,7 @@ static bool slip_says(struct stage *s, const char *ticket, const char *label)
 static struct amount count_figure(struct stage *s, const char *id)
 {
     instant now = s->home.world.clock.wall;
-    return count_amount(count_begin(s->hub, NULL, "demo", now, &s->arena),
+    return count_amount(count_begin(s->hub, nullptr, "demo", now, &s->arena),
                         catalogue_find_figure(store_catalogue(s->hub), "demo", id),
                         months_around(day_of_instant(now), A_MONTH), WHOLE_STATION);
 }
@@ -202,7 +202,7 @@ static void test_the_residents_own_word_replaces_a_noted_one(struct stage *s)
     CHECK_STR(read_state(s, ticket), "confirmed 2 0");
     send(s, &s->greeter, ticket, "rate&rating=5");
     CHECK_STR(read_state(s, ticket), "confirmed 2 0");
-    CHECK(says(&s->greeter, "不好") && strstr(s->greeter.html, "居民来电话时") == NULL);
+    CHECK(says(&s->greeter, "不好") && strstr(s->greeter.html, "居民来电话时") == nullptr);
     CHECK(count_figure(s, "rated").n == 1 && count_figure(s, "rated").noted == 0);
 }
 
@@ -261,7 +261,7 @@ static void test_who_may_note(struct stage *s)
         if (i >= 3) { /* A greeter cannot tell a confidential request from its twin. */
             send(s, &s->greeter, ticket, move);
             CHECK(says(&s->greeter, "<h1>meet<") &&
-                  strstr(s->greeter.html, "居民来电话时") == NULL);
+                  strstr(s->greeter.html, "居民来电话时") == nullptr);
         }
         CHECK_STR(read_state(s, ticket), before);
         send(s, i >= 3 ? &s->head : &s->greeter, ticket, move);
@@ -303,13 +303,13 @@ static void test_coming_keeps_a_promise_to_come(struct stage *s)
     come(s, missed);
     look(&s->head, "/requests?view=overdue");
     CHECK(says(&s->head, order) && says(&s->head, missed) &&
-          strstr(s->head.html, FORMAT("open\" href=\"/counter/matter/%s", kept)) == NULL);
+          strstr(s->head.html, FORMAT("open\" href=\"/counter/matter/%s", kept)) == nullptr);
     CHECK_INT(count_figure(s, "overdue").n, 2);
     look(&s->head, FORMAT("/matter/%s", kept));
     CHECK(says(&s->head, "已按时到场") && slip_says(s, kept, "按约定的时间到场了"));
 
     /* Neither other content nor a postponement of the work undoes that. */
-    fixture_publish_changed(s->hub, 3, NULL, NULL, later_content);
+    fixture_publish_changed(s->hub, 3, nullptr, nullptr, later_content);
     send(s, &s->head, kept,
          FORMAT("delay&why=1&number=%lld", (long long)s->home.world.clock.wall + HOUR_S));
     wait_hours(s, 13);
@@ -331,7 +331,7 @@ static void test_a_reply_keeps_a_promise_to_reply(struct stage *s)
         send(s, &s->head, tickets[i], "reply&text=Yes");
         CHECK_INT(slip_says(s, tickets[i], text_get(LANG_ZH, MSG_RESULT_DUE)), i == 2);
         CHECK_INT(slip_says(s, tickets[i], "按约定的时间回话了"), i < 2);
-        CHECK_INT(strstr(s->head.html, "已按时回话") != NULL, i < 2);
+        CHECK_INT(strstr(s->head.html, "已按时回话") != nullptr, i < 2);
     }
     wait_hours(s, 5);
     struct ticket_view view = read_slip(s, s->hub, tickets[0]);
@@ -339,7 +339,7 @@ static void test_a_reply_keeps_a_promise_to_reply(struct stage *s)
         public_ticket_read(s->hub, &view, LANG_ZH, s->home.world.clock.wall, &s->arena);
     const struct ticket_description *told = ticket_describe(&reading);
     CHECK_STR(told->state, "回话了");
-    CHECK(told->reached == told->progress_n && told->remark == NULL);
+    CHECK(told->reached == told->progress_n && told->remark == nullptr);
     CHECK_INT(count_figure(s, "overdue").n, 2);
     send(s, &s->head, late, "reply&text=Sorry");
     CHECK(slip_says(s, late, "回话比约定晚"));
@@ -370,12 +370,12 @@ static void test_a_title_stays_as_it_was_filed(struct stage *s)
 #define CHOSEN(shown) ",\"fields\":{\"what\":\"a\"},\"shown\":{\"what\":[" shown "]}"
     const char *tickets[] = {file(s, "order", CHOSEN("\"要什么\",\"面粉\"")),
                              file(s, "order", CHOSEN("\"What?\",\"Flour\""))};
-    fixture_publish_changed(s->hub, 3, NULL, NULL, later_content);
+    fixture_publish_changed(s->hub, 3, nullptr, nullptr, later_content);
     for (int i = 0; i < 8; i++) {
         s->head.is_english = i >= 4;
         look(&s->head, i % 4 < 2 ? "/requests" : FORMAT("/matter/%s", tickets[i % 2]));
         CHECK(says(&s->head, i % 2 == 0 ? "面粉" : "Flour"));
-        CHECK(strstr(s->head.html, "食用油") == NULL && strstr(s->head.html, "Oil") == NULL);
+        CHECK(strstr(s->head.html, "食用油") == nullptr && strstr(s->head.html, "Oil") == nullptr);
     }
 }
 
@@ -400,10 +400,10 @@ static void test_boards_and_messages_keep_the_filed_name(struct stage *s)
     struct concerns board;
     concern_read(s->kiosk->store, "demo", "voice", reader.now, &s->arena, &board);
     CHECK(board.last_n == 1 && str_equal(board.last[0].what, "a"));
-    const struct sighting *seen = NULL;
+    const struct sighting *seen = nullptr;
     CHECK(sighting_read(s->kiosk->store, "demo", &s->arena, &seen) == 1 &&
           str_equal(seen->what, "a"));
-    fixture_publish_changed(s->hub, 3, NULL, NULL, later_content);
+    fixture_publish_changed(s->hub, 3, nullptr, nullptr, later_content);
     world_settle(&s->home.world);
     concern_read(s->kiosk->store, "demo", "voice", reader.now, &s->arena, &board);
     CHECK(board.last_n == 1 && str_equal(board.last[0].what, "面粉"));
@@ -417,8 +417,8 @@ static void test_boards_and_messages_keep_the_filed_name(struct stage *s)
 
     struct incident incident;
     CHECK(incident_read(s->hub, "request", ticket, &s->arena, &incident));
-    CHECK(strstr(incident.title.zh, "面粉") != NULL);
-    CHECK(strstr(request_gist_read(s->hub, &incident, &s->arena).answer.zh, "面粉") != NULL);
+    CHECK(strstr(incident.title.zh, "面粉") != nullptr);
+    CHECK(strstr(request_gist_read(s->hub, &incident, &s->arena).answer.zh, "面粉") != nullptr);
     complete(s, ticket);
     look(&s->head, "/ledger/concerns");
     CHECK(says(&s->head, "面粉"));
@@ -443,11 +443,11 @@ static void test_a_warden_and_the_days_slip_know_of_the_arrival(struct stage *s)
 
     struct desk desk = {
         .store = s->hub, .env = &s->home.world.hub.env, .keys = reader.keys, .now = reader.now};
-    SCOPED_BUF out = {0};
+    SCOPED_BUF out = {};
     json_auto_t *question = json_pack("{ss}", "what", "day");
     CHECK(member_find(s->hub, "wang", &desk.member));
     desk_answer(&desk, question, &out);
-    CHECK(strstr(out.data, missed) != NULL && strstr(out.data, kept) == NULL);
+    CHECK(strstr(out.data, missed) != nullptr && strstr(out.data, kept) == nullptr);
 }
 
 static void test_a_start_page_has_the_main_button(struct stage *s)
@@ -457,7 +457,7 @@ static void test_a_start_page_has_the_main_button(struct stage *s)
     wait_hours(s, 0);
     CHECK(says(&s->head, FORMAT("/matter/%s/done", order)));
     CHECK(says(&s->head, FORMAT("/walls/wishes/t.%s/words", wish)));
-    CHECK(strstr(s->head.html, FORMAT("/matter/%s/done", wish)) == NULL);
+    CHECK(strstr(s->head.html, FORMAT("/matter/%s/done", wish)) == nullptr);
     db_script(s->hub->db, "UPDATE member SET grids = '' WHERE id = 'wang'");
 }
 
@@ -465,14 +465,14 @@ static void test_a_grid_is_told_from_the_total(struct stage *s)
 {
     complete(s, file(s, "order", ""));
     look(&s->head, "/ledger/figures/2026-11/one/settled");
-    CHECK(says(&s->head, "合计") && strstr(s->head.html, "全社区") == NULL);
+    CHECK(says(&s->head, "合计") && strstr(s->head.html, "全社区") == nullptr);
 }
 
 static long read_own_figure(struct stage *s, const char *who, const char *label)
 {
     look(&s->head, FORMAT("/my_month?who=%s", who));
     const char *at = strstr(s->head.html, label);
-    return at != NULL ? strtol(at + strcspn(at, "0123456789"), NULL, 10) : -1;
+    return at != nullptr ? strtol(at + strcspn(at, "0123456789"), nullptr, 10) : -1;
 }
 
 static void check_unhappy(struct stage *s, const char *who, int n)
@@ -524,7 +524,7 @@ static void test_her_month_counts_merged_requests_once(struct stage *s)
     CHECK_INT(read_own_figure(s, "wang", ">经手<"), handled - 2);
     CHECK_INT(read_own_figure(s, "wang", ">办好<"), count_figure(s, "settled").n);
     for (size_t i = 0; i < 3; i++) {
-        CHECK_INT(strstr(s->head.html, FORMAT("/matter/%s", tickets[i])) != NULL, i == 0);
+        CHECK_INT(strstr(s->head.html, FORMAT("/matter/%s", tickets[i])) != nullptr, i == 0);
     }
 }
 
@@ -532,7 +532,7 @@ static void test_her_month_counts_merged_requests_once(struct stage *s)
 
 static struct workbook download(struct stage *s, struct browser *browser, const char *path)
 {
-    struct workbook book = {0};
+    struct workbook book = {};
     look(browser, path);
     if (browser->location[0] != '\0') {
         follow(browser);
@@ -547,7 +547,7 @@ static int filter(const struct sheet *sheet, const char *one, const char *other)
 {
     int n = 0;
     for (size_t row = 0; row < sheet->rows; row++) {
-        bool has_one = false, has_other = other == NULL;
+        bool has_one = false, has_other = other == nullptr;
         for (size_t column = 0; column < sheet->columns; column++) {
             const char *text = sheet_cell(sheet, row, column).text;
             has_one = has_one || str_equal(text, one);
@@ -568,7 +568,7 @@ static void test_a_party_is_judged_by_the_arrival(struct stage *s)
         send(s, &s->head, move_job(s, tickets[i], OP_JOB_FINISH), "confirm");
     }
     instant now = s->home.world.clock.wall;
-    struct parties parties = parties_count(count_begin(s->hub, NULL, "demo", now, &s->arena),
+    struct parties parties = parties_count(count_begin(s->hub, nullptr, "demo", now, &s->arena),
                                            months_around(day_of_instant(now), A_MONTH));
     CHECK(parties.n == 1 && parties.all->on_time == 1 && parties.all->due == 3);
     struct workbook book = download(s, &s->head, "/requests.xlsx?view=all&date=month");
@@ -589,9 +589,9 @@ static void test_every_list_agrees_with_the_page(struct stage *s)
         CHECK(says(&s->head, ">order：面粉<") && says(&s->head, "3 小时"));
         CHECK(i == 1 || says(&s->head, "value=\"take\""));
         look(&s->head, i < 2 ? paths[i] : FORMAT("/matter/%s", kept));
-        CHECK(
-            says(&s->head, "已按时到场") &&
-            (i == 1 || strstr(s->head.html, "最晚时间") == NULL)); /* The list has such a column. */
+        CHECK(says(&s->head, "已按时到场") &&
+              (i == 1 ||
+               strstr(s->head.html, "最晚时间") == nullptr)); /* The list has such a column. */
     }
     struct workbook book = download(s, &s->head, "/requests.xlsx?view=all");
     CHECK_INT(filter(book.sheets, "order：面粉", "晚了 3 小时"), 1);
@@ -616,7 +616,7 @@ static void check_last_month(struct stage *s, int differences)
     for (size_t i = 0; i < sizeof figures / sizeof figures[0]; i++) {
         const char *id = figures[i].id;
         struct amount reported = count_amount(
-            count_begin(s->hub, NULL, "demo", now, &s->arena),
+            count_begin(s->hub, nullptr, "demo", now, &s->arena),
             catalogue_find_figure(store_catalogue(s->hub), "demo", id),
             months_move(months_around(day_of_instant(now), A_MONTH), -1), WHOLE_STATION);
         CHECK_INT(reported.n, figures[i].n);
@@ -694,28 +694,31 @@ static void test_a_months_export_recounts_to_its_report(struct stage *s)
         return;
     }
     const struct sheet *list = &book.sheets[0], *rows = &book.sheets[1];
-    CHECK_INT(filter(list, "算", NULL), filter(rows, "filed", NULL));
+    CHECK_INT(filter(list, "算", nullptr), filter(rows, "filed", nullptr));
     CHECK_INT(filter(list, "不算：重复的", "按时"), 1);
-    CHECK(filter(list, "不算：邻居认领", NULL) == 1 && filter(list, "不算：邻居认领", "按时") == 0);
+    CHECK(filter(list, "不算：邻居认领", nullptr) == 1 &&
+          filter(list, "不算：邻居认领", "按时") == 0);
     CHECK_INT(filter(list, "算", "按时"), 2);
-    CHECK(filter(rows, "harm", NULL) == 0 && filter(list, "harm", NULL) == 0);
-    int due = filter(rows, FORMAT("settled-in-time：%s", text_get(LANG_ZH, MSG_FIGURES_DUE)), NULL);
+    CHECK(filter(rows, "harm", nullptr) == 0 && filter(list, "harm", nullptr) == 0);
+    int due =
+        filter(rows, FORMAT("settled-in-time：%s", text_get(LANG_ZH, MSG_FIGURES_DUE)), nullptr);
     const char *const recounts[][3] = {
-        {"filed", "5", FORMAT("%d", filter(rows, "filed", NULL))},
-        {"settled", "4", FORMAT("%d", filter(rows, "settled", NULL))},
+        {"filed", "5", FORMAT("%d", filter(rows, "filed", nullptr))},
+        {"settled", "4", FORMAT("%d", filter(rows, "settled", nullptr))},
         {"settled-in-time", "60.0",
-         FORMAT("%.1f", 100.0 * filter(rows, "settled-in-time：分子", NULL) / due)},
+         FORMAT("%.1f", 100.0 * filter(rows, "settled-in-time：分子", nullptr) / due)},
         {"satisfied", "50.0",
          FORMAT("%.1f",
-                100.0 * filter(rows, "satisfied：分子", NULL) / filter(rows, "rated", NULL))},
+                100.0 * filter(rows, "satisfied：分子", nullptr) / filter(rows, "rated", nullptr))},
     };
     look(&s->head, FORMAT("/ledger/reports/%s/form/month", month));
     for (size_t i = 0; i < sizeof recounts / sizeof recounts[0]; i++) {
         const char *row = strstr(s->head.html, FORMAT(">%s", recounts[i][0]));
         const char *unit = i >= 2 ? "%" : "";
-        const char *cell = row != NULL ? strstr(row, FORMAT(">%s%s<", recounts[i][2], unit)) : NULL;
+        const char *cell =
+            row != nullptr ? strstr(row, FORMAT(">%s%s<", recounts[i][2], unit)) : nullptr;
         CHECK_STR(recounts[i][2], recounts[i][1]);
-        CHECK(cell != NULL && cell < strstr(row, "</tr>"));
+        CHECK(cell != nullptr && cell < strstr(row, "</tr>"));
     }
     static const char apart[] = "居民自己评 3 件，1 件满意；代记或凭补打小票评 1 件，1 件满意";
     CHECK_INT(filter(rows, "rated", "工作人员代记"), 1);
@@ -727,9 +730,9 @@ static void test_a_months_export_recounts_to_its_report(struct stage *s)
                                 .id = "month"};
     bool is_noted = false;
     if (months_parse(month, &order.months) && paper_make(&order, &s->arena, &report) == OK) {
-        for (const struct paper_block *one = report.first->first; one != NULL; one = one->next) {
+        for (const struct paper_block *one = report.first->first; one != nullptr; one = one->next) {
             is_noted =
-                is_noted || (one->kind == BLOCK_NOTE && strstr(one->words[0], apart) != NULL);
+                is_noted || (one->kind == BLOCK_NOTE && strstr(one->words[0], apart) != nullptr);
         }
     }
     CHECK(is_noted);

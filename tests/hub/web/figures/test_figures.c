@@ -28,7 +28,7 @@ static const char demo_content[] =
     GRID("g1", "East") "," GRID("g2", "<i>West");
 /* clang-format on */
 
-enum { STATIONS = 30 };
+constexpr int STATIONS = 30;
 
 struct scene {
     struct counter_world home;
@@ -43,7 +43,7 @@ static void submit_op(struct scene *scene, enum op_kind kind, const char *body)
     struct world *world = &scene->home.world;
     struct apply_context context = {.arrived_at = world->clock.wall, .by_staff = true};
     struct verdict verdict;
-    CHECK_INT(store_submit(world->hub.store, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(store_submit(world->hub.store, kind, body, nullptr, &context, nullptr, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 
@@ -106,9 +106,9 @@ static void open_browser(struct scene *scene, struct browser *browser, const cha
 static void begin(struct scene *scene)
 {
     struct counter_world *home = &scene->home;
-    struct buf content = {0};
+    struct buf content = {};
     char badge[BADGE_CODE_SIZE];
-    *scene = (struct scene){0};
+    *scene = (struct scene){};
     buf_puts(&content, demo_content);
     for (int i = 2; i <= STATIONS; i++) {
         buf_printf(&content,
@@ -152,9 +152,9 @@ static void end(struct scene *scene)
 static const char *text_after(struct scene *scene, const char *part, const char *from,
                               const char *to)
 {
-    const char *at = part != NULL ? strstr(part, from) : NULL;
-    const char *stop_at = at != NULL ? strstr(at, to) : NULL;
-    if (stop_at == NULL) {
+    const char *at = part != nullptr ? strstr(part, from) : nullptr;
+    const char *stop_at = at != nullptr ? strstr(at, to) : nullptr;
+    if (stop_at == nullptr) {
         return "(missing)";
     }
     char *text = arena_alloc(&scene->arena, (size_t)(stop_at - at) + 1);
@@ -176,9 +176,9 @@ static const char *card(struct scene *scene, const struct browser *browser, cons
     /* A card has a chart only if two months have numbers. */
     const char *from = arena_printf(&scene->arena, ">%s", name);
     const char *cards = strstr(browser->html, "cols four");
-    const char *at = cards != NULL ? strstr(cards, from) : NULL;
-    const char *chart = at != NULL ? strstr(at, "<svg class=\"chart\"") : NULL;
-    bool has_chart = chart != NULL && chart < strstr(at, "</section>");
+    const char *at = cards != nullptr ? strstr(cards, from) : nullptr;
+    const char *chart = at != nullptr ? strstr(at, "<svg class=\"chart\"") : nullptr;
+    bool has_chart = chart != nullptr && chart < strstr(at, "</section>");
     return text_after(scene, cards, from, has_chart ? "<svg class=\"chart\"" : "</section>");
 }
 
@@ -193,7 +193,7 @@ static void test_station(struct scene *scene)
     struct browser *head = &scene->head;
     look(head, "/figures");
     CHECK(says(head, "period=2026-11\" aria-current"));
-    CHECK(strstr(head->html, "class=\"dot\"") == NULL);
+    CHECK(strstr(head->html, "class=\"dot\"") == nullptr);
     CHECK_STR(card(scene, head, "来件"), "5 上月 — 同期办好 4 件");
     CHECK_STR(card(scene, head, "按时办好率"), "60.0% 上月 — 到期 5 件，超时 2 件");
     CHECK_STR(card(scene, head, "满意率"), "66.7% 上月 — 3 件有评价，2 件满意");
@@ -243,7 +243,7 @@ static void test_street(struct scene *scene)
 static void test_one_name(struct scene *scene)
 {
     look(&scene->head, "/figures");
-    CHECK(says(&scene->head, ">来件</th>") && strstr(scene->head.html, "受理事项") == NULL);
+    CHECK(says(&scene->head, ">来件</th>") && strstr(scene->head.html, "受理事项") == nullptr);
     look(&scene->street, "/figures");
     CHECK(says(&scene->street, ">受理事项</th>") && says(&scene->street, ">受理事项</h2>"));
 }
@@ -262,7 +262,8 @@ static void test_a_new_station(struct scene *scene)
     look(&scene->street, "/ledger/reports?station=s30");
     CHECK(says(&scene->street, "2026年12月"));
     look(&scene->street, "/ledger/reports?station=demo");
-    CHECK(says(&scene->street, "2026年11月") && strstr(scene->street.html, "2026年12月") == NULL);
+    CHECK(says(&scene->street, "2026年11月") &&
+          strstr(scene->street.html, "2026年12月") == nullptr);
 }
 
 /* All requests are of the week from 23 November. The running week lies in two months. */
@@ -277,7 +278,7 @@ static void test_weeks(struct scene *scene)
     CHECK(says(head, "period=2026-11-30\" aria-current=\"true\">本周（11月30日起）"));
     CHECK_STR(card(scene, head, "来件"), "0 前一周 5 同期办好 0 件");
     CHECK_STR(row(scene, head, "来件</th>"), "0");
-    CHECK(says(head, "/ledger/reports/2026-11\"") && strstr(head->html, "/one/") == NULL);
+    CHECK(says(head, "/ledger/reports/2026-11\"") && strstr(head->html, "/one/") == nullptr);
 }
 
 static void test_rights_and_bad_addresses(struct scene *scene)
@@ -300,7 +301,7 @@ static void test_rights_and_bad_addresses(struct scene *scene)
     CHECK_INT(clerk.status, 403);
     look(&clerk, "/figures");
     CHECK_INT(clerk.status, 403);
-    CHECK(strstr(clerk.html, "/counter/figures") == NULL);
+    CHECK(strstr(clerk.html, "/counter/figures") == nullptr);
     close_browser(&clerk);
 }
 

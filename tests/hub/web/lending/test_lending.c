@@ -47,7 +47,7 @@ static void begin(struct scene *s)
     *s = (struct scene){.li = {.home = &s->home}};
     start(&s->home);
     s->hub = s->home.world.hub.store;
-    fixture_publish_changed(s->hub, 2, NULL, NULL, content);
+    fixture_publish_changed(s->hub, 2, nullptr, nullptr, content);
     world_settle(&s->home.world);
     log_in(&s->li, s->home.badge);
 }
@@ -128,7 +128,7 @@ static void test_one_field_lends_and_takes_back(struct scene *s)
     CHECK(says(li, "电话号码不完整") && says(li, "value=\"138\"") && open_loans(s) == 0);
     press(li, "lend", "phone=138+0000+0048");
     CHECK(says(li, "轮椅 1 号：借出去了") && says(li, "尾号 0048") && says(li, "今天借出 1 件"));
-    CHECK(strstr(li->html, "13800000048") == NULL && left(s, "chair", 4) == 3 &&
+    CHECK(strstr(li->html, "13800000048") == nullptr && left(s, "chair", 4) == 3 &&
           is_out_at_kiosk(s));
     CHECK_INT(world_int(s->hub, "SELECT count(*) FROM op WHERE kind = 'read'"), 1);
     CHECK_INT(world_int(s->hub, "SELECT count(*) FROM op WHERE body LIKE '%0000048%'"), 0);
@@ -161,8 +161,8 @@ static void test_the_register_names_the_borrower(struct scene *s)
     char badge[BADGE_CODE_SIZE];
     struct verdict verdict;
     struct op_id id;
-    fixture_publish_changed(s->hub, 3, NULL, NULL, estate);
-    CHECK_INT(people_enter(s->hub, NULL, OP_RESIDENT,
+    fixture_publish_changed(s->hub, 3, nullptr, nullptr, estate);
+    CHECK_INT(people_enter(s->hub, nullptr, OP_RESIDENT,
                            json_pack("{ss ss si}", "station", "demo", "estate", "e", "building", 1),
                            json_pack("{ss ss}", "name", "杨春梅", "phone", "13800000048"), &id,
                            &verdict),
@@ -171,16 +171,16 @@ static void test_the_register_names_the_borrower(struct scene *s)
     log_in(&head, badge);
     look(&head, "/shelf?code=CHAIR0001");
     press(&head, "look", "phone=13800000049");
-    CHECK(says(&head, "名册里没找到") && strstr(head.html, "杨春梅") == NULL);
+    CHECK(says(&head, "名册里没找到") && strstr(head.html, "杨春梅") == nullptr);
     press(&head, "look", "phone=138+0000+0048");
     CHECK(says(&head, "名册里是杨春梅") && open_loans(s) == 0);
     CHECK_INT(world_int(s->hub, "SELECT count(*) FROM op WHERE kind = 'read'"), 1);
 
     /* A greeter may not read the register. */
     look(&s->li, "/shelf?code=CHAIR0001");
-    CHECK(strstr(s->li.html, "查名册") == NULL);
+    CHECK(strstr(s->li.html, "查名册") == nullptr);
     submit(&s->li, "value=\"lend\"", "move=look&phone=13800000048");
-    CHECK(says(&s->li, "名册里没找到") && strstr(s->li.html, "杨春梅") == NULL);
+    CHECK(says(&s->li, "名册里没找到") && strstr(s->li.html, "杨春梅") == nullptr);
 
     press(&head, "lend", "phone=13800000048");
     CHECK_INT(open_loans(s), 1);
@@ -207,7 +207,7 @@ static void test_old_pages_change_nothing(struct scene *s)
 
     for (int i = 0; i < 2; i++) {
         post(li, "/shelf", "move=lend&group=coat&turn=1");
-        CHECK(strstr(li->location, "done=") != NULL && open_loans(s) == 1);
+        CHECK(strstr(li->location, "done=") != nullptr && open_loans(s) == 1);
         follow(li);
     }
     static const char *const wrong[] = {"move=scan&code=YZB-DEMO-DEMO",
@@ -221,9 +221,9 @@ static void test_old_pages_change_nothing(struct scene *s)
                                         "move=extend&ticket=0"};
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         post(li, "/shelf", wrong[i]);
-        CHECK_STR(strstr(li->location, "refused=") != NULL ? wrong[i] : li->location, wrong[i]);
+        CHECK_STR(strstr(li->location, "refused=") != nullptr ? wrong[i] : li->location, wrong[i]);
         follow(li);
-        CHECK(says(li, "notice bad") && strstr(li->html, "YZB") == NULL && open_loans(s) == 1);
+        CHECK(says(li, "notice bad") && strstr(li->html, "YZB") == nullptr && open_loans(s) == 1);
     }
 }
 
@@ -238,13 +238,13 @@ static void test_overdue_loans(struct scene *s)
     CHECK(says(li, "逾期 8 天") && says(li, "/counter/ledger/loans/") && says(li, "轮椅 2 号"));
     CHECK(strstr(li->html, "轮椅 1 号") < strstr(li->html, "轮椅 2 号"));
     look(li, "/shelf?view=late");
-    CHECK(says(li, "轮椅 1 号") && strstr(li->html, "轮椅 2 号") == NULL);
+    CHECK(says(li, "轮椅 1 号") && strstr(li->html, "轮椅 2 号") == nullptr);
     lend(li, "YZT-CHAI-R000-3-0", "phone=13800000048");
     CHECK(says(li, "按规矩"));
 
     look(li, "/shelf?code=CHAIR0001");
     press(li, "extend", "");
-    CHECK(says(li, "轮椅 1 号：续借了") && strstr(li->html, "逾期 8 天") == NULL);
+    CHECK(says(li, "轮椅 1 号：续借了") && strstr(li->html, "逾期 8 天") == nullptr);
     world_settle(&s->home.world);
     CHECK(loan_item_read(s->home.world.kiosks[0].store, "chair", "CHAIR0001").due_at >
           s->home.world.clock.wall + 3 * (instant)DAY_S);
@@ -266,7 +266,7 @@ static void test_overdue_loans(struct scene *s)
     look(li, "/shelf?view=wrong");
     CHECK(says(li, "轮椅 1 号") && says(li, "坏了") && left(s, "chair", 4) == 1);
     press(li, "scan", "code=" CHAIR_1);
-    CHECK(strstr(li->html, "value=\"lend\"") == NULL);
+    CHECK(strstr(li->html, "value=\"lend\"") == nullptr);
     press(li, "back", "");
     CHECK(says(li, "轮椅 1 号：修好了") && left(s, "chair", 4) == 2);
 }
@@ -292,7 +292,7 @@ static void test_counted_items(struct scene *s)
 
     /* Their loans outlast the items' retirement, and can still be ended. */
     lend(li, CHAIR_1, "phone=13800000048");
-    fixture_publish_changed(s->hub, 3, NULL, NULL, FAR);
+    fixture_publish_changed(s->hub, 3, nullptr, nullptr, FAR);
     look(li, "/shelf");
     CHECK(says(li, "× 2") && says(li, "尾号 0048"));
     press(li, "scan", "code=" CHAIR_1);
@@ -309,10 +309,10 @@ static void test_stations(struct scene *s)
     lend(&s->li, CHAIR_1, "phone=13800000048");
     log_in(&sun, badge);
     look(&sun, "/shelf?station=demo&code=CHAIR0001");
-    CHECK(says(&sun, "从哪里借的") && strstr(sun.html, "0048") == NULL);
-    CHECK(strstr(sun.html, "value=\"extend\"") == NULL);
+    CHECK(says(&sun, "从哪里借的") && strstr(sun.html, "0048") == nullptr);
+    CHECK(strstr(sun.html, "value=\"extend\"") == nullptr);
     submit(&sun, "value=\"back\"", "move=extend");
-    CHECK(strstr(sun.location, "refused=") != NULL);
+    CHECK(strstr(sun.location, "refused=") != nullptr);
     follow(&sun);
     press(&sun, "scan", "code=" CHAIR_1);
     CHECK(open_loans(s) == 0 && stock_left(s->hub, "far", "chair", 4) == 5);
@@ -321,7 +321,7 @@ static void test_stations(struct scene *s)
     struct code code = label_make_code("chair", mark, 1);
     code_show(&code, shown);
     look(&sun, "/shelf/labels");
-    CHECK(says(&sun, shown) && strstr(sun.html, CHAIR_1) == NULL);
+    CHECK(says(&sun, shown) && strstr(sun.html, CHAIR_1) == nullptr);
     lend(&sun, shown, "phone=13800000049");
     CHECK(says(&sun, "轮椅 1 号：借出去了") && !is_out_at_kiosk(s));
     close_browser(&sun);
@@ -343,14 +343,14 @@ static void test_items_find_their_way_home(struct scene *s)
     press(li, "fetch", "");
     CHECK(says(li, "雨衣：到本站了") && left(s, "coat", 5) == 5);
     post(li, "/shelf", "move=fetch&group=coat&from=far&n=1");
-    CHECK(strstr(li->location, "refused=") != NULL && left(s, "coat", 5) == 5);
+    CHECK(strstr(li->location, "refused=") != nullptr && left(s, "coat", 5) == 5);
 
     press(&sun, "scan", "code=" CHAIR_1);
-    CHECK(says(&sun, "归还到了本站") && strstr(sun.html, "雨衣 × 1") == NULL);
+    CHECK(says(&sun, "归还到了本站") && strstr(sun.html, "雨衣 × 1") == nullptr);
     look(li, "/shelf?code=CHAIR0001");
-    CHECK(says(li, "现在放在远站") && strstr(li->html, "可以借") == NULL);
+    CHECK(says(li, "现在放在远站") && strstr(li->html, "可以借") == nullptr);
     press(li, "back", "");
-    CHECK(says(li, "轮椅 1 号：到本站了") && strstr(li->html, "现在放在") == NULL);
+    CHECK(says(li, "轮椅 1 号：到本站了") && strstr(li->html, "现在放在") == nullptr);
     CHECK(left(s, "chair", 4) == 4 && stock_left(s->hub, "far", "chair", 4) == 4);
     CHECK(says(li, "今天借出 2 件，还回 0 件"));
     press(li, "undo", "");
@@ -363,10 +363,10 @@ static void test_items_find_their_way_home(struct scene *s)
     look(li, "/shelf?code=CHAIR0001");
     press(li, "broken", "");
     post(li, "/shelf", "move=count&group=chair&n=3");
-    CHECK(strstr(li->location, "done=") != NULL);
+    CHECK(strstr(li->location, "done=") != nullptr);
     look(li, "/shelf?code=CHAIR0001&view=wrong");
-    CHECK(says(li, "修好后请扫一下") && strstr(li->html, "可以借") == NULL &&
-          strstr(li->html, "现在放在") == NULL);
+    CHECK(says(li, "修好后请扫一下") && strstr(li->html, "可以借") == nullptr &&
+          strstr(li->html, "现在放在") == nullptr);
     close_browser(&sun);
 }
 
@@ -499,7 +499,7 @@ static void test_a_cut_label_must_be_scanned_again(struct scene *s)
     code_show(&(struct code){CODE_THING, "CHAIR001"}, shown);
     (void)snprintf(typed, sizeof typed, "code=%s", shown);
     press(&s->li, "scan", typed);
-    CHECK(says(&s->li, "没认出这个码") && strstr(s->li.html, "value=\"lend\"") == NULL);
+    CHECK(says(&s->li, "没认出这个码") && strstr(s->li.html, "value=\"lend\"") == nullptr);
     press(&s->li, "scan", typed);
     press(&s->li, "lend", "phone=13800000041");
     CHECK_INT(world_int(s->hub, "SELECT count(*) FROM thing_act WHERE thing = 'CHAIR001'"), 1);

@@ -13,19 +13,20 @@ static const char *respell(enum moment_kind kind, struct moment_window window, c
                            struct arena *arena)
 {
     const char *problem = moment_respell(kind, window, LANG_ZH, arena, &text);
-    return problem != NULL ? problem : text;
+    return problem != nullptr ? problem : text;
 }
 
 static void test_the_table(day_number today, struct arena *arena)
 {
-    char *table = NULL, kind[8], typed[64], meant[64];
+    char *table = nullptr, kind[8], typed[64], meant[64];
     size_t len = 0, rows = 0;
     CHECK_INT(file_read(arena, "tests/hub/web/moments/spellings.tsv", 1 << 16, &table, &len), OK);
-    for (const char *line = table; line != NULL && *line != '\0'; line = strchr(line, '\n') + 1) {
+    for (const char *line = table; line != nullptr && *line != '\0';
+         line = strchr(line, '\n') + 1) {
         if (sscanf(line, "%7[a-z]\t%63[^\t]\t%63[^\n]", kind, typed, meant) == 3) {
             const char *read = respell(str_equal(kind, "day") ? MOMENT_DAY : MOMENT_TIME,
                                        moment_look_ahead(today), typed, arena);
-            if (meant[0] == '!' ? strstr(read, meant + 1) == NULL : !str_equal(read, meant)) {
+            if (meant[0] == '!' ? strstr(read, meant + 1) == nullptr : !str_equal(read, meant)) {
                 check_fail("%s is read as %s", typed, read);
             }
             rows++;
@@ -36,7 +37,7 @@ static void test_the_table(day_number today, struct arena *arena)
 
 int main(void)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     day_number today = day_of_date((struct date){2027, 1, 12}), day = 0;
     test_the_table(today, &arena);
     CHECK_STR(respell(MOMENT_DAY, moment_look_ahead(today), "10月1日", &arena), "2027-10-01");
@@ -49,12 +50,13 @@ int main(void)
     CHECK_STR(respell(MOMENT_DAYS, ahead, "1月31日至2月1日、2月9日", &arena),
               "2027-01-31, 2027-02-01, 2027-02-09");
     CHECK_STR(respell(MOMENT_DAYS, ahead, "25 Jan to 26 Jan", &arena), "2027-01-25, 2027-01-26");
-    CHECK(strstr(respell(MOMENT_DAYS, ahead, "1月25日到20日", &arena), "最多 31 天") != NULL);
-    CHECK(strstr(respell(MOMENT_DAYS, ahead, "1月25日到", &arena), "最多 31 天") != NULL);
-    CHECK(moment_read_day("5/12", moment_look_ahead(today), LANG_EN, &arena, &day) != NULL);
+    CHECK(strstr(respell(MOMENT_DAYS, ahead, "1月25日到20日", &arena), "最多 31 天") != nullptr);
+    CHECK(strstr(respell(MOMENT_DAYS, ahead, "1月25日到", &arena), "最多 31 天") != nullptr);
+    CHECK(moment_read_day("5/12", moment_look_ahead(today), LANG_EN, &arena, &day) != nullptr);
 
     CHECK_STR(birth_read("1946年", today, &arena), "1946");
-    CHECK(birth_read("2028", today, &arena) == NULL && birth_read("194", today, &arena) == NULL);
+    CHECK(birth_read("2028", today, &arena) == nullptr &&
+          birth_read("194", today, &arena) == nullptr);
     const struct person_details elder = {.born = birth_read("80 岁", today, &arena)};
     CHECK_INT(details_find_age(details_read_birth(&elder), date_of_day(today)), 80);
     return check_done();

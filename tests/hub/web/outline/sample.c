@@ -59,7 +59,7 @@ static void add_row(struct ledger_call *call, size_t number)
 static void show_list(struct ledger_call *call)
 {
     size_t found[SAMPLE_ROWS], n = 0;
-    ledger_title(call, "Sample", NULL);
+    ledger_title(call, "Sample", nullptr);
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_TAB, .id = "tab.all", .label = "All", .go = "sample"});
     const char *words = ledger_search(call, "Name");
@@ -74,7 +74,7 @@ static void show_list(struct ledger_call *call)
                                            .takes_ticks = true});
     for (size_t i = 0; i < SAMPLE_ROWS; i++) {
         if ((side[0] == '\0' || str_equal(side, sides[i % 2].id)) &&
-            strstr(LP(call, "Name %zu.", i), words) != NULL) {
+            strstr(LP(call, "Name %zu.", i), words) != nullptr) {
             found[n++] = i;
         }
     }
@@ -108,7 +108,7 @@ static struct ledger_deed *save(struct ledger_call *call, const char *member, js
 static void show_form(struct ledger_call *call, const char *id)
 {
     json_t *before = ledger_open(call, staff_phone_op(call->store, id)), *after = json_object();
-    ledger_title(call, "Edit", NULL);
+    ledger_title(call, "Edit", nullptr);
     ledger_form(call, MSG_FIELDS_SAVE, LP(call, "sample/%s", id));
     ledger_heading(call, "Who");
     const char *phone = add_field(
@@ -150,7 +150,7 @@ static void show_form(struct ledger_call *call, const char *id)
 
 static void show_long(struct ledger_call *call)
 {
-    ledger_title(call, "Long", NULL);
+    ledger_title(call, "Long", nullptr);
     for (int i = 0; i < 10; i++) {
         const char *name = LP(call, "t%d", i);
         (void)ledger_field(
@@ -162,8 +162,8 @@ static void show_long(struct ledger_call *call)
 static void show_ticked(struct ledger_call *call)
 {
     struct ledger_ticks ticks = ledger_ticks(call);
-    struct ledger_deed *all = NULL;
-    ledger_title(call, LP(call, "%zu ticked", ticks.n), NULL);
+    struct ledger_deed *all = nullptr;
+    ledger_title(call, LP(call, "%zu ticked", ticks.n), nullptr);
     for (size_t i = 0; i < ticks.n; i++) {
         all = ledger_deed_join(
             all, save(call, ticks.ids[i], json_pack("{ss}", "phone", "13800000009"), "All done"));
@@ -203,10 +203,10 @@ void sample_install(struct store *store, const struct mechanism *room[SAMPLE_MEC
     static const struct op_row no_ops[] = {{0}};
     static const struct mechanism mechanism = {.ops = no_ops, .ledger = &ledger};
     size_t n = 0;
-    for (; store->mechanisms[n] != NULL && n + 2 < SAMPLE_MECHANISMS_MAX; n++) {
+    for (; store->mechanisms[n] != nullptr && n + 2 < SAMPLE_MECHANISMS_MAX; n++) {
         room[n] = store->mechanisms[n];
     }
     room[n] = &mechanism;
-    room[n + 1] = NULL;
+    room[n + 1] = nullptr;
     store->mechanisms = room;
 }

@@ -21,7 +21,7 @@
 
 static bool lacks(const struct browser *browser, const char *text)
 {
-    return strstr(browser->html, text) == NULL;
+    return strstr(browser->html, text) == nullptr;
 }
 
 static void send_form(struct browser *browser, const char *mark, const char *fields)
@@ -33,14 +33,15 @@ static void send_form(struct browser *browser, const char *mark, const char *fie
 /* Follows the link of that part. */
 static void click(struct browser *browser, const char *id)
 {
-    SCOPED_ARENA arena = {0};
-    SCOPED_BUF link = {0};
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF link = {};
     const char *at = strstr(browser->html, arena_printf(&arena, " data-part=\"%s\"", id));
-    CHECK_STR(at != NULL ? id : "no such link", id);
-    while (at != NULL && !str_starts(at, "href=\"/counter")) {
+    CHECK_STR(at != nullptr ? id : "no such link", id);
+    while (at != nullptr && !str_starts(at, "href=\"/counter")) {
         at--;
     }
-    for (at = at != NULL ? at + strlen("href=\"/counter") : "/\""; *at != '"' && *at != '#'; at++) {
+    for (at = at != nullptr ? at + strlen("href=\"/counter") : "/\""; *at != '"' && *at != '#';
+         at++) {
         buf_putc(&link, *at);
         at += str_starts(at, "&amp;") ? strlen("amp;") : 0;
     }
@@ -113,7 +114,7 @@ static void test_filters_and_pages(struct browser *head)
           says(head, "A doubt"));
     send_form(head, "-filter", "filter.side=west&filter.find=Name");
     CHECK(str_starts(head->address, "/ledger/sample/_side.west?words=") &&
-          strstr(head->address, "Name") == NULL);
+          strstr(head->address, "Name") == nullptr);
     click(head, "page.next");
     CHECK(says(head, "Name 119.") && lacks(head, "Name 118.") && says(head, "value=\"Name\""));
     click(head, "tab.all");
@@ -198,15 +199,15 @@ struct kiosk {
 /* The question and the answer travel as JSON. */
 static void go(struct kiosk *kiosk, const char *path)
 {
-    SCOPED_BUF text = {0};
+    SCOPED_BUF text = {};
     (void)str_copy(kiosk->place.path, sizeof kiosk->place.path, path);
     buf_puts(&text, "{\"what\":\"ledger\"");
     ledger_place_put(&kiosk->place, &text);
     buf_putc(&text, '}');
-    json_auto_t *question = json_loads(text.data, 0, NULL);
+    json_auto_t *question = json_loads(text.data, 0, nullptr);
     buf_clear(&text);
     ledger_answer(&kiosk->asker, question, &kiosk->access, &text);
-    json_auto_t *answer = json_loads(text.data, 0, NULL);
+    json_auto_t *answer = json_loads(text.data, 0, nullptr);
     const json_t *parts = json_object_get(json_object_get(answer, "page"), "parts");
     for (size_t i = 0; i < json_array_size(parts); i++) {
         CHECK(json_integer_value(json_object_get(json_array_get(parts, i), "kind")) < 9);
@@ -220,7 +221,7 @@ static const struct outline_part *find(const struct kiosk *kiosk, const char *id
     static const struct outline_part none = {.line = "", .label = ""};
     for (size_t i = 0; i < kiosk->page.outline.n; i++) {
         const struct outline_part *part = &kiosk->page.outline.parts[i];
-        if (part->id != NULL && str_equal(part->id, id)) {
+        if (part->id != nullptr && str_equal(part->id, id)) {
             return part;
         }
     }
@@ -230,8 +231,8 @@ static const struct outline_part *find(const struct kiosk *kiosk, const char *id
 static void touch(struct kiosk *kiosk, const char *id)
 {
     const struct outline_part *part = ledger_page_part(&kiosk->page, id);
-    CHECK_STR(part != NULL && part->go != NULL ? id : "no such link", id);
-    go(kiosk, part != NULL && part->go != NULL ? part->go : "");
+    CHECK_STR(part != nullptr && part->go != nullptr ? id : "no such link", id);
+    go(kiosk, part != nullptr && part->go != nullptr ? part->go : "");
 }
 
 static void type(struct kiosk *kiosk, const char *title, const char *text)
@@ -247,13 +248,13 @@ static void test_kiosk_list(struct kiosk *kiosk)
     CHECK_STR(find(kiosk, "row.wang")->line, "West · Age 1");
     CHECK(find(kiosk, "edit.li")->kind == OUTLINE_BUTTON &&
           find(kiosk, "long")->kind == OUTLINE_ROW);
-    CHECK(find(kiosk, "all")->id == NULL);
+    CHECK(find(kiosk, "all")->id == nullptr);
     touch(kiosk, "filter.side");
     touch(kiosk, "side.west");
     touch(kiosk, "filter.find");
     type(kiosk, "Name", "Name");
     touch(kiosk, "page.next");
-    CHECK(find(kiosk, "row.n119")->id != NULL && find(kiosk, "row.n118")->id == NULL);
+    CHECK(find(kiosk, "row.n119")->id != nullptr && find(kiosk, "row.n118")->id == nullptr);
     CHECK_STR(find(kiosk, "filter.find")->label, "Name");
     CHECK_STR(kiosk->page.path, "sample/_side.west/_p1");
     go(kiosk, "");
@@ -274,13 +275,13 @@ static void test_kiosk_form(struct kiosk *kiosk)
     type(kiosk, "gate", "A 1");
     CHECK_STR(find(kiosk, "field.gate")->line, "A1");
     touch(kiosk, "field.needs");
-    CHECK(ledger_page_part(&kiosk->page, "needs.rides") == NULL);
+    CHECK(ledger_page_part(&kiosk->page, "needs.rides") == nullptr);
     touch(kiosk, "needs.baths");
     touch(kiosk, "needs.meals");
     touch(kiosk, "needs.baths");
     touch(kiosk, "needs-done");
     const struct ledger_deed *deed = find(kiosk, "save")->deed;
-    CHECK_STR(deed != NULL ? deed->said : "", "[13800000007|||west|meals]");
+    CHECK_STR(deed != nullptr ? deed->said : "", "[13800000007|||west|meals]");
     /* What was typed about one person is not an answer about another. */
     go(kiosk, "sample/edit/wang");
     CHECK_STR(kiosk->page.input.text, "");
@@ -307,15 +308,15 @@ static void test_kiosk_change(struct kiosk *kiosk)
     go(kiosk, "sample/edit/li");
     touch(kiosk, "side.east");
     CHECK_STR(find(kiosk, "field.phone")->line, "13800000009");
-    CHECK(strstr(kiosk->page.path, "/_F") != NULL);
-    CHECK(strstr(kiosk->access.body, "\"path\":\"sample/edit/li\"") != NULL);
+    CHECK(strstr(kiosk->page.path, "/_F") != nullptr);
+    CHECK(strstr(kiosk->access.body, "\"path\":\"sample/edit/li\"") != nullptr);
 }
 
 /* Fields and filters are left out, because only ledger_field and ledger_filter make them. */
 static void test_parts_without_texts(struct store *store)
 {
-    enum { KINDS = OUTLINE_FIELD };
-    SCOPED_ARENA arena = {0};
+    constexpr int KINDS = OUTLINE_FIELD;
+    SCOPED_ARENA arena = {};
     struct html html = {.arena = &arena, .store = store};
     for (unsigned i = 0; i < KINDS * KINDS * KINDS; i++) {
         const struct outline_part parts[] = {{.kind = i % KINDS},
@@ -328,13 +329,13 @@ static void test_parts_without_texts(struct store *store)
         outline_put_tools(&html, &view);
         outline_put(&html, &view);
         const char *page = html_end(&html);
-        CHECK(strstr(page, "The end") != NULL && strstr(page, "<a ") == NULL);
+        CHECK(strstr(page, "The end") != nullptr && strstr(page, "<a ") == nullptr);
         arena_reset(&arena);
     }
-    CHECK_STR(ledger_link_with(&arena, NULL, "?a=b"), "");
-    CHECK_STR(studio_link(&arena, "demo", NULL), "");
-    CHECK_STR(html_say_word(&html, "reason", NULL), "");
-    CHECK_STR(text_fmt(&arena, LANG_ZH, MSG_QUEUE_WAITING, NULL),
+    CHECK_STR(ledger_link_with(&arena, nullptr, "?a=b"), "");
+    CHECK_STR(studio_link(&arena, "demo", nullptr), "");
+    CHECK_STR(html_say_word(&html, "reason", nullptr), "");
+    CHECK_STR(text_fmt(&arena, LANG_ZH, MSG_QUEUE_WAITING, nullptr),
               html_say(&html, MSG_QUEUE_WAITING, ""));
 }
 

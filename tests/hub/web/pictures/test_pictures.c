@@ -37,7 +37,7 @@ static void end(struct stage *stage)
 static struct upload make_jpeg(struct stage *stage, int width_px, int height_px)
 {
     struct picture picture = {width_px, height_px, xalloc(4 * (size_t)(width_px * height_px))};
-    SCOPED_BUF jpeg = {0};
+    SCOPED_BUF jpeg = {};
     picture_encode_jpeg(&picture, 90, &jpeg);
     struct upload file = {memcpy(arena_alloc(&stage->arena, jpeg.len), jpeg.data, jpeg.len),
                           jpeg.len};
@@ -57,7 +57,7 @@ static void send_file(struct browser *browser, struct buf *form, struct upload f
     add_part(form, PICTURES_FILE_FIELD, file.data, file.len);
     buf_puts(form, "--edge--\r\n");
     browser->form_len = form->len;
-    ask(browser, PICTURES_UPLOAD, form->data, NULL);
+    ask(browser, PICTURES_UPLOAD, form->data, nullptr);
     browser->form_len = 0;
     buf_fini(form);
 }
@@ -65,7 +65,7 @@ static void send_file(struct browser *browser, struct buf *form, struct upload f
 /* Sends it as pictures.js does. */
 static void upload(struct browser *browser, struct upload file)
 {
-    struct buf form = {0};
+    struct buf form = {};
     add_part(&form, "token", browser->token, strlen(browser->token));
     send_file(browser, &form, file);
 }
@@ -77,7 +77,7 @@ static int64_t count_stored(struct stage *stage)
 
 static void test_a_picture_is_made_smaller_and_stored_once(void)
 {
-    struct stage stage = {0};
+    struct stage stage = {};
     struct uploaded_picture stored = {.width_px = 0};
     begin(&stage);
     struct upload file = make_jpeg(&stage, 2000, 100);
@@ -122,7 +122,7 @@ static struct upload make_huge_jpeg(struct stage *stage)
 
 static void test_files_beyond_the_limits_are_refused(void)
 {
-    struct stage stage = {0};
+    struct stage stage = {};
     begin(&stage);
     struct upload cut = make_jpeg(&stage, 800, 600);
     size_t too_long = (size_t)UPLOAD_MB * 1024 * 1024 + 1;
@@ -138,7 +138,7 @@ static void test_files_beyond_the_limits_are_refused(void)
 
 static void test_only_editors_upload_and_look(void)
 {
-    struct stage stage = {0};
+    struct stage stage = {};
     begin(&stage);
     struct upload file = make_jpeg(&stage, 600, 20);
     struct browser greeter = {.home = &stage.home}, stranger = {.home = &stage.home};
@@ -170,7 +170,7 @@ static void test_only_editors_upload_and_look(void)
 
 static void test_an_unused_picture_is_deleted_after_a_week(void)
 {
-    struct stage stage = {0};
+    struct stage stage = {};
     begin(&stage);
     upload(&stage.head, make_jpeg(&stage, 600, 20));
     for (int day = 1; day <= 7; day++) {

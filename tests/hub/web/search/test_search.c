@@ -21,19 +21,19 @@ static void test_address_hides_the_words(struct counter_world *home, struct brow
     CHECK(says(li, "改用电话后四位"));
     post(li, "/search", "find=4711");
     follow(li);
-    CHECK(says(li, "没有找到") && strstr(li->html, "改用电话后四位") == NULL);
+    CHECK(says(li, "没有找到") && strstr(li->html, "改用电话后四位") == nullptr);
 
     /* Another tab searches for something else, and this one is opened again. */
     post(li, "/search", "find=Zhang");
     (void)snprintf(path, sizeof path, "%s&kind=%%3Cb%%3E&page=-1", address);
     look(li, path);
-    CHECK(says(li, "找“Wang”") && strstr(li->html, "Zhang") == NULL);
+    CHECK(says(li, "找“Wang”") && strstr(li->html, "Zhang") == nullptr);
 
     look(&other, address);
-    CHECK(!is_at_desk(&other) && strstr(other.html, "Wang") == NULL);
+    CHECK(!is_at_desk(&other) && strstr(other.html, "Wang") == nullptr);
     sign_in(&other, home->badge, pin);
     look(&other, address);
-    CHECK(says(&other, "请再输一遍") && strstr(other.html, "Wang") == NULL);
+    CHECK(says(&other, "请再输一遍") && strstr(other.html, "Wang") == nullptr);
     close_browser(&other);
 }
 
@@ -56,7 +56,7 @@ static void test_bad_input(struct browser *li)
     CHECK_STR(li->location, "/counter/search");
     post(li, "/search", "find=%3Cscript%3E%22");
     follow(li);
-    CHECK(strstr(li->html, "<script>") == NULL && says(li, "value=\"&lt;script&gt;&quot;\""));
+    CHECK(strstr(li->html, "<script>") == nullptr && says(li, "value=\"&lt;script&gt;&quot;\""));
 }
 
 static void test_slips(struct counter_world *home, struct browser *li)
@@ -91,7 +91,7 @@ static void test_words_in_the_list(struct browser *li)
     post(li, "/search", "find=nothing");
     (void)snprintf(path, sizeof path, "/requests%s", strchr(li->location, '?'));
     look(li, path);
-    CHECK(says(li, "含“nothing”") && strstr(li->html, "<tbody>") == NULL);
+    CHECK(says(li, "含“nothing”") && strstr(li->html, "<tbody>") == nullptr);
 }
 
 /* The booking was never checked in. A greeter who finds no request is told what else to enter. */
@@ -106,7 +106,7 @@ static void test_past_booking(struct counter_world *home, struct browser *li)
     follow(li);
     post(li, "/search", "find=K");
     follow(li);
-    CHECK(says(li, "已结束") && strstr(li->html, "约好了") == NULL);
+    CHECK(says(li, "已结束") && strstr(li->html, "约好了") == nullptr);
 }
 
 int main(void)

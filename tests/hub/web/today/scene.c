@@ -25,20 +25,21 @@ void publish_rest_stop(void)
          "\"count\":12,\"unit\":\"件\",\"days\":3}"},
     };
     int64_t revision = 0;
-    CHECK_INT(
-        revision_publish(home.world.hub.store, rows, sizeof rows / sizeof rows[0], NULL, &revision),
-        OK);
+    CHECK_INT(revision_publish(home.world.hub.store, rows, sizeof rows / sizeof rows[0], nullptr,
+                               &revision),
+              OK);
     world_hub_time(&home.world);
     world_settle(&home.world);
 }
 
 const char *cut(const char *html, const char *from, const char *until)
 {
-    const char *first = strstr(html, from), *last = first != NULL ? strstr(first, until) : NULL;
-    while (last != NULL && first > html && *first != '<') {
+    const char *first = strstr(html, from),
+               *last = first != nullptr ? strstr(first, until) : nullptr;
+    while (last != nullptr && first > html && *first != '<') {
         first--;
     }
-    return last != NULL ? arena_strndup(&arena, first, (size_t)(last - first)) : "";
+    return last != nullptr ? arena_strndup(&arena, first, (size_t)(last - first)) : "";
 }
 
 const char *read_words(const char *html)
@@ -46,7 +47,7 @@ const char *read_words(const char *html)
     char *words = arena_alloc(&arena, strlen(html) + 1);
     size_t n = 0;
     for (const char *at = html; *at != '\0'; at++) {
-        bool is_gap = strchr("< \n", *at) != NULL;
+        bool is_gap = strchr("< \n", *at) != nullptr;
         if (*at == '<') {
             const char *end = strchr(at, '>');
             if (end - at > 7 && str_starts(end - 7, " hidden")) {

@@ -19,7 +19,7 @@ static void check_in(int kiosk, int n)
         struct verdict verdict;
         struct apply_context context = {.arrived_at = home.world.clock.wall};
         CHECK_INT(store_submit(home.world.kiosks[kiosk].store, OP_PRESENT, "{\"what\":\"rider\"}",
-                               NULL, &context, NULL, &verdict),
+                               nullptr, &context, nullptr, &verdict),
                   OK);
     }
     world_settle(&home.world);
@@ -70,7 +70,7 @@ int main(void)
     CHECK_STR(read_page("demo", "c", "/ledger/check-ins/2027", "<tbody", "</table>"),
               "合计 10 7 3 2027年3月 5 3 2 2027年2月 5 4 1 2027年1月 0 0 0");
     CHECK(strstr(read_page("far", "d", "/ledger/check-ins", "<main", "</main>"), "没有人签到") !=
-          NULL);
+          nullptr);
     /* February has no 31st, and the days after its end belong to March. */
     wait_until(3, 31, 9 * HOUR_S);
     CHECK_STR(read_page("demo", "e", "", "上月同期", "</dl>"), "上月同期 5 人次");

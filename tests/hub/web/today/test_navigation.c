@@ -17,21 +17,21 @@ static const char *read_side(struct browser *browser, const char *path)
 
 static void check_links(struct browser *browser, const char *markup, json_t *seen)
 {
-    for (const char *at = markup; (at = strstr(at, LINK)) != NULL;) {
+    for (const char *at = markup; (at = strstr(at, LINK)) != nullptr;) {
         at += strlen(LINK);
         const char *path = arena_strndup(&arena, at, strcspn(at, "\""));
         const char *inner = strchr(at, '>') + 1;
         char *label = arena_strndup(&arena, inner, (size_t)(strstr(inner, "</a>") - inner));
         char *count = strstr(label, "<span id=\"count");
-        if (count != NULL) {
+        if (count != nullptr) {
             *count = '\0';
         }
         /* The entry of the kiosk's screen is named after all of its tabs. */
-        if (str_starts(path, "/studio") && count != NULL) {
+        if (str_starts(path, "/studio") && count != nullptr) {
             continue;
         }
         const char *words = read_words(label), *name = arena_printf(&arena, "%s %s", path, words);
-        if (json_object_get(seen, name) == NULL) {
+        if (json_object_get(seen, name) == nullptr) {
             json_object_set_new(seen, name, json_true());
             go(browser, path);
             CHECK_INT(browser->status, OK_PAGE);
@@ -70,7 +70,7 @@ static void test_titles(void)
     check_titles(&clerk, 12);
     go(&head, "/ledger/matching/list/resource");
     CHECK(strstr(cut(head.html, "<nav class=\"sections", "</nav>"), "/needs\" aria-current") !=
-          NULL);
+          nullptr);
     close_browser(&head);
     close_browser(&clerk);
     stop(&home);
@@ -86,20 +86,20 @@ static void test_rest_stop(void)
     begin(&far, "far", "sun", MEMBER_GREETER, badge);
     CHECK_STR(read_side(&far, ""),
               "远方 值班台 值班 今天 居民的事 叫号和签到 吹哨和应急 管理 开门和值班 全部页面");
-    CHECK(strstr(far.html, "id=\"check-ins\"") == NULL &&
-          strstr(far.html, "id=\"things\"") == NULL);
+    CHECK(strstr(far.html, "id=\"check-ins\"") == nullptr &&
+          strstr(far.html, "id=\"things\"") == nullptr);
     CHECK(str_starts(
         read_side(&keeper, ""),
         "桥头 值班台 值班 今天 居民的事 1 骑手签到 借还和物资 吹哨和应急 管理 屏幕和公告"));
-    CHECK(strstr(keeper.html, "今天的活动") == NULL);
+    CHECK(strstr(keeper.html, "今天的活动") == nullptr);
     CHECK_STR(read_words(cut(keeper.html, "id=\"things\"", "</ul>")),
               "站里的东西 清点、入库 微波炉 暂停使用 饮水 可以用 雨衣 12 / 12 件");
 
     go(&keeper, "/more");
     json_auto_t *seen = json_object();
     check_links(&keeper, cut(keeper.html, "本站没用到的", "</main>"), seen);
-    CHECK(json_object_get(seen, "/tell 要通知的人") != NULL);
-    CHECK(strstr(read_side(&keeper, "/sessions"), "社区 活动和预约") != NULL);
+    CHECK(json_object_get(seen, "/tell 要通知的人") != nullptr);
+    CHECK(strstr(read_side(&keeper, "/sessions"), "社区 活动和预约") != nullptr);
     close_browser(&keeper);
     close_browser(&far);
     stop(&home);
@@ -115,7 +115,7 @@ static void test_open_work(void)
     world_settle(&home.world);
     publish_rest_stop();
     begin(&keeper, "demo", "liu", MEMBER_HEAD, badge);
-    CHECK(strstr(read_side(&keeper, ""), "骑手签到 要通知的人 1 借还和物资") != NULL);
+    CHECK(strstr(read_side(&keeper, ""), "骑手签到 要通知的人 1 借还和物资") != nullptr);
     close_browser(&keeper);
     stop(&home);
 }

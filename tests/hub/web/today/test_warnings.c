@@ -13,15 +13,15 @@
 static enum health_check check;
 static const char *advice;
 
-enum { CONFLICT = 409 };
+constexpr int CONFLICT = 409;
 
 static const char *find_warning(struct browser *browser)
 {
     go(browser, "");
-    if (strstr(cut(browser->html, "fold dismissed", "</details>"), advice) != NULL) {
+    if (strstr(cut(browser->html, "fold dismissed", "</details>"), advice) != nullptr) {
         return "dismissed";
     }
-    return strstr(browser->html, advice) != NULL ? "shown" : "absent";
+    return strstr(browser->html, advice) != nullptr ? "shown" : "absent";
 }
 
 static void press(struct browser *browser)
@@ -37,7 +37,7 @@ static void report(enum health_level level, const char *variant)
     struct store *store = home.world.hub.store;
     struct health health = {.store = store, .arena = &arena, .now = home.world.clock.wall};
     health_judge(&health, HEALTH_OF_ALL);
-    CHECK(health_find(&health, check, "none") != NULL);
+    CHECK(health_find(&health, check, "none") != nullptr);
     for (size_t i = 0; i < health.n; i++) {
         if (health.findings[i].check == check) {
             health.findings[i].level = level;
@@ -51,15 +51,15 @@ static void test_dismissing(struct browser *head, struct browser *far)
 {
     CHECK_STR(find_warning(head), "shown");
     press(head);
-    report(HEALTH_WARNING, NULL);
+    report(HEALTH_WARNING, nullptr);
     CHECK_STR(find_warning(head), "dismissed");
     CHECK_STR(find_warning(far), "shown");
     press(head);
     CHECK_STR(find_warning(head), "shown");
     go(head, "/admin/log");
     const char *log = read_words(cut(head->html, "<tbody", "</table>"));
-    CHECK(strstr(log, arena_printf(&arena, "liu 关掉了提醒 %s", advice)) != NULL);
-    CHECK(strstr(log, arena_printf(&arena, "liu 恢复了提醒 %s", advice)) != NULL);
+    CHECK(strstr(log, arena_printf(&arena, "liu 关掉了提醒 %s", advice)) != nullptr);
+    CHECK(strstr(log, arena_printf(&arena, "liu 恢复了提醒 %s", advice)) != nullptr);
 }
 
 static void test_returning(struct browser *head)
@@ -67,7 +67,7 @@ static void test_returning(struct browser *head)
     for (enum health_level level = HEALTH_GOOD; level <= HEALTH_PROBLEM; level++) {
         press(head);
         CHECK_STR(find_warning(head), "dismissed");
-        report(level, level == HEALTH_WARNING ? "changed" : NULL);
+        report(level, level == HEALTH_WARNING ? "changed" : nullptr);
         CHECK(world_holds(&home.world)); /* It rebuilds the tables. */
         CHECK_STR(find_warning(head), "shown");
     }
@@ -86,7 +86,7 @@ static void test_refusals(struct browser *head, struct browser *clerk)
     CHECK_INT(clerk->status, FORBIDDEN);
     CHECK_STR(find_warning(head), "shown");
     /* That alarms reach nobody is said once. */
-    CHECK(says(head, "unreachable") && strstr(head->html, "data-check=\"channel\"") == NULL);
+    CHECK(says(head, "unreachable") && strstr(head->html, "data-check=\"channel\"") == nullptr);
 }
 
 int main(void)

@@ -20,9 +20,9 @@ static enum verdict_code submit(struct world *world, struct store *store, enum o
                              .box_len = 6,
                              .has_contact = true,
                              .contact = {7}};
-    CHECK_INT(
-        store_submit(store, kind, body, kind == OP_CARD ? &phone : NULL, &context, NULL, &verdict),
-        OK);
+    CHECK_INT(store_submit(store, kind, body, kind == OP_CARD ? &phone : nullptr, &context, nullptr,
+                           &verdict),
+              OK);
     return verdict.code;
 }
 
@@ -55,7 +55,7 @@ static void test_poster(struct world *world)
 {
     static const char add[] = "{\"station\":\"demo\",\"by\":\"li\"}";
     struct store *hub = world->hub.store;
-    struct poster poster = {0};
+    struct poster poster = {};
     struct report_code code;
     char text[REPORT_CODE_SIZE], revoke[80];
     CHECK_INT(submit(world, hub, OP_POSTER_ADD, add), VERDICT_ACCEPTED);

@@ -35,13 +35,13 @@ const char *act_contact(struct history *history, const char *name, const char *p
 static enum status seal(struct history *history, const struct act *act, unsigned char **box,
                         struct envelope *out)
 {
-    SCOPED_BUF plain = {0};
+    SCOPED_BUF plain = {};
     buf_puts(&plain, act->sealed);
     enum status status =
-        envelope_seal(history->data.store, &history->env, NULL, &plain, "", box, out);
+        envelope_seal(history->data.store, &history->env, nullptr, &plain, "", box, out);
     out->erase_days = act->erase_days;
-    out->has_contact = act->by == NULL;
-    if (act->contact != NULL) {
+    out->has_contact = act->by == nullptr;
+    if (act->contact != nullptr) {
         memcpy(out->contact, act->contact, sizeof out->contact);
     } else if (out->has_contact) {
         history->env.random(history->env.ctx, out->contact, sizeof out->contact);
@@ -53,7 +53,7 @@ static enum status send(struct history *history, const struct act *act, struct o
                         const struct envelope *envelope, struct verdict *out)
 {
     struct store *store = history->data.store;
-    if (act->by == NULL) {
+    if (act->by == nullptr) {
         return sender_send(&history->kiosk, store, &history->env, op, envelope, out);
     }
     struct apply_context context = {
@@ -72,15 +72,16 @@ static const char *mark_as_printed(struct history *history, enum op_kind kind, c
 
 struct outcome act_submit(struct history *history, struct act act, const char *body)
 {
-    struct outcome outcome = {0};
+    struct outcome outcome = {};
     struct envelope envelope;
-    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = nullptr;
     struct op op = {.body = mark_as_printed(history, act.kind, body),
                     .revision = history->catalogue->revision};
     str_copy(op.kind, sizeof op.kind, op_kind_word(act.kind));
-    enum status status = act.sealed != NULL ? seal(history, &act, &box, &envelope) : OK;
+    enum status status = act.sealed != nullptr ? seal(history, &act, &box, &envelope) : OK;
     if (status == OK) {
-        status = send(history, &act, &op, act.sealed != NULL ? &envelope : NULL, &outcome.verdict);
+        status =
+            send(history, &act, &op, act.sealed != nullptr ? &envelope : nullptr, &outcome.verdict);
     }
     if (status != OK) {
         history_warn("the op %s could not be stored: %s", op.kind, status_text(status));
@@ -99,15 +100,15 @@ struct outcome act_submit(struct history *history, struct act act, const char *b
 
 struct outcome act_format(struct history *history, struct act act, const char *format, ...)
 {
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     va_list args;
     va_start(args, format);
     char *members = arena_vprintf(&arena, format, args);
     va_end(args);
-    for (char *at = strchr(members, '\''); at != NULL; at = strchr(at, '\'')) {
+    for (char *at = strchr(members, '\''); at != nullptr; at = strchr(at, '\'')) {
         *at = '"';
     }
-    const char *body = act.by != NULL
+    const char *body = act.by != nullptr
                            ? arena_printf(&arena, "{%s,\"by\":\"%s\"}", members, act.by->id)
                            : arena_printf(&arena, "{%s}", members);
     return act_submit(history, act, body);

@@ -81,7 +81,7 @@ static bool find_session(const struct history *history, const struct series *ser
     session_id_make(series->id, day, slot_s, out->session);
     if (!history_is_here(series->station) ||
         !catalogue_find_session(history->catalogue, out->session, &plan) || plan.is_withdrawn ||
-        plan.user != NULL) {
+        plan.user != nullptr) {
         return false;
     }
     out->due_at = plan.starts_at;
@@ -148,12 +148,11 @@ static void book_for_handout(struct history *history, struct event *event)
 
 /* ---- records of events ---- */
 
-static void enlist(struct history *history, struct event *event)
+static void enlist(struct history *history, [[maybe_unused]] struct event *event)
 {
-    (void)event;
     bool is_student = chance_percent(history, 20);
     struct identity person = is_student
-                                 ? chance_person(history, 20, chance_percent(history, 50), NULL)
+                                 ? chance_person(history, 20, chance_percent(history, 50), nullptr)
                                  : chance_adult(history);
     struct act act = {.kind = OP_VOLUNTEER,
                       .by = &history->staff[MEMBER_HEAD],
@@ -177,8 +176,9 @@ static const char *team_of(struct history *history, const struct series *series,
         const struct team *team =
             &catalogue_teams(catalogue)[(first + i) % catalogue_len(catalogue, CONTENT_TEAM)];
         if (history_is_here(team->station) &&
-            (series != NULL ? series_list_has(team->meet, series->id)
-                            : occasion != NULL && str_equal(team->request, occasion->request))) {
+            (series != nullptr
+                 ? series_list_has(team->meet, series->id)
+                 : occasion != nullptr && str_equal(team->request, occasion->request))) {
             return arena_printf(&history->arena, "'%s'", team->id);
         }
     }
@@ -193,12 +193,12 @@ static void write_record(struct history *history, struct event *event)
     const struct occasion *occasion = event->detail;
     char date[DATE_TEXT_SIZE];
     int seats = 30;
-    if (series != NULL) {
+    if (series != nullptr) {
         seats = series->bookable.capacity > 0 ? series->bookable.capacity : 160;
     }
     int came = seats * (chance_trend(history, 50, 75) + chance_between(history, -10, 15)) / 100;
     const char *words = "";
-    if (occasion != NULL && occasion->sayings_len > 0) {
+    if (occasion != nullptr && occasion->sayings_len > 0) {
         words =
             text_in(occasion->sayings[chance_index(history, occasion->sayings_len)], history->lang);
     }
@@ -211,7 +211,7 @@ static void write_record(struct history *history, struct event *event)
                   team_of(history, series, occasion))
             .is_done;
     size_t first = chance_index(history, history->volunteers_n);
-    size_t helpers = is_noted && occasion != NULL ? 1 + chance_index(history, 3) : 0;
+    size_t helpers = is_noted && occasion != nullptr ? 1 + chance_index(history, 3) : 0;
     for (size_t i = 0; i < helpers && i < history->volunteers_n; i++) {
         ACT_STAFF(history, MEMBER_HEAD, OP_VOLUNTEER_HOURS, "'op':'%s','event':'%s','minutes':%d",
                   history->volunteers[(first + i) % history->volunteers_n], event->session,
@@ -250,7 +250,7 @@ void activities_plan_day(struct history *history)
     const struct catalogue *catalogue = history->catalogue;
     bool is_first_day = history->now == history->start;
     for (int n = is_first_day ? FIRST_VOLUNTEERS : chance_count(history, 14); n > 0; n--) {
-        history_schedule(history, NULL, enlist, chance_today(history, 9, 10));
+        history_schedule(history, nullptr, enlist, chance_today(history, 9, 10));
     }
     for (size_t i = 0; i < catalogue->series_len; i++) {
         plan_series(history, &catalogue->series[i]);
@@ -260,6 +260,6 @@ void activities_plan_day(struct history *history)
     }
     plan_records(history);
     if (history_today(history) + 1 == day_of_instant(history->end)) {
-        history_schedule(history, NULL, book_for_handout, chance_today(history, 15, 17));
+        history_schedule(history, nullptr, book_for_handout, chance_today(history, 15, 17));
     }
 }

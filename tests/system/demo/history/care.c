@@ -4,10 +4,10 @@
 #include "features/care/standing.h"
 #include "system/demo/history/history.h"
 
-enum { FIRST_FILES = 12, CARED_FOR_FROM_AGE = 70 };
+constexpr int FIRST_FILES = 12, CARED_FOR_FROM_AGE = 70;
 /* The first files' visits are timed to be due on the day when the demo opens, whichever that is.
  * The manager looks after half of these, because the demo signs in as the manager. */
-enum { TIMED_FILES = 8 };
+constexpr int TIMED_FILES = 8;
 
 static const struct text remarks[] = {
     {"精神不错，聊了半个钟头。", "In good spirits. We talked for half an hour."},
@@ -25,7 +25,7 @@ static const struct text remarks[] = {
 /* What the officer ticked on the form. The first option of each note says that all is well. */
 static const char *visit_notes(struct history *history, const struct care_plan *plan)
 {
-    struct buf zh = {0}, en = {0}, out = {0};
+    struct buf zh = {}, en = {}, out = {};
     for (size_t i = 0; i < plan->notes_len; i++) {
         const struct care_note *note = &plan->notes[i];
         struct text answer =
@@ -101,7 +101,7 @@ static void look_in(struct history *history, struct event *event)
 static void assess(struct history *history, const struct care_plan *plan,
                    const struct resident *one, enum member_role by)
 {
-    enum { FRAIL_FROM_AGE = 85 };
+    constexpr int FRAIL_FROM_AGE = 85;
     if (plan->abilities_len < 3 || plan->needs_len < 2) {
         return;
     }
@@ -147,21 +147,21 @@ static void open_file(struct history *history, struct event *event)
 
 static void plan_file(struct history *history)
 {
-    struct event event = {0};
-    struct resident *chosen = NULL;
+    struct event event = {};
+    struct resident *chosen = nullptr;
     for (size_t i = 0; i < history->residents_n; i++) {
         event.n += history->residents[i].has_care_file;
     }
-    for (size_t tries = 0; chosen == NULL && tries < history->residents_n; tries++) {
+    for (size_t tries = 0; chosen == nullptr && tries < history->residents_n; tries++) {
         struct resident *one = residents_pick(history, CARED_FOR_FROM_AGE, 120);
         /* Three files in four are in the seniors' grid, as long as it has people without one. */
         bool is_anywhere = event.n % 4 == 1 || tries > history->residents_n / 2;
-        if (one != NULL && one->lives_alone && !one->has_care_file &&
+        if (one != nullptr && one->lives_alone && !one->has_care_file &&
             (is_anywhere || str_equal(one->home.estate->grid, HISTORY_SENIORS_GRID))) {
             chosen = one;
         }
     }
-    if (chosen != NULL) {
+    if (chosen != nullptr) {
         chosen->has_care_file = true;
         event.subject = chosen;
         history_schedule(history, &event, open_file, chance_today(history, 9, 10));
@@ -171,7 +171,7 @@ static void plan_file(struct history *history)
 void care_plan_day(struct history *history)
 {
     day_number age = history_today(history) - day_of_instant(history->start);
-    if (plan_of(history) != NULL && (age < FIRST_FILES || age % 13 == 0)) {
+    if (plan_of(history) != nullptr && (age < FIRST_FILES || age % 13 == 0)) {
         plan_file(history);
     }
 }

@@ -40,7 +40,7 @@ instant chance_today(struct history *history, int from_hour, int to_hour)
 
 instant chance_at_work(struct history *history, instant from, instant until)
 {
-    enum { TRIES = 60, DAY_BEGINS_S = 7 * HOUR_S, DAY_ENDS_S = 21 * HOUR_S };
+    constexpr int TRIES = 60, DAY_BEGINS_S = 7 * HOUR_S, DAY_ENDS_S = 21 * HOUR_S;
     const struct desk_hours *desk = &history->station->desk;
     instant by_day = 0, at = from;
     for (int i = 0; i < TRIES; i++) {
@@ -70,7 +70,7 @@ static const struct text surnames[] = {
     {"吕", "Lyu"},   {"丁", "Ding"},  {"任", "Ren"}};
 
 /* A given name is one character of each list. By generation (old, middle, young), then by sex. */
-enum { SYLLABLES = 8 };
+constexpr int SYLLABLES = 8;
 static const struct text given_names[3][2][2][SYLLABLES] = {
     {{{{"德", "De"},
        {"福", "Fu"},
@@ -183,7 +183,7 @@ struct identity chance_person(struct history *history, int age, bool is_woman, c
     const struct text(*given)[SYLLABLES] = given_names[find_generation(age)][is_woman];
     struct identity person = {
         .surname =
-            surname != NULL ? surname : text_in(CHANCE_PICK(history, surnames), history->lang),
+            surname != nullptr ? surname : text_in(CHANCE_PICK(history, surnames), history->lang),
         .is_woman = is_woman};
     const char *first = text_in(CHANCE_PICK(history, given[0]), history->lang);
     const char *second = text_in(CHANCE_PICK(history, given[1]), history->lang);
@@ -197,7 +197,7 @@ struct identity chance_person(struct history *history, int age, bool is_woman, c
 struct identity chance_adult(struct history *history)
 {
     int age = chance_between(history, 22, 72);
-    return chance_person(history, age, chance_percent(history, 50), NULL);
+    return chance_person(history, age, chance_percent(history, 50), nullptr);
 }
 
 struct home chance_home(struct history *history, const struct estate *estate, int building)

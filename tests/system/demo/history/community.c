@@ -15,19 +15,19 @@ struct dated {
 static const struct dated offers[] = {
     {115,
      "'sort':'skill','what':'退休电工，能修灯和插座','what_en':'Retired electrician','kinds':'mending'",
-     {NULL, NULL}},
+     {nullptr, nullptr}},
     {96,
      "'sort':'resource','what':'一辆三轮车，可以帮忙拉东西','what_en':'A cargo tricycle','kinds':'carrying'",
-     {NULL, NULL}},
+     {nullptr, nullptr}},
     {71,
      "'sort':'skill','what':'会理发，周末有空','what_en':'Haircuts at weekends','kinds':'grooming'",
-     {NULL, NULL}},
+     {nullptr, nullptr}},
     {44,
      "'sort':'skill','what':'退休教师，能辅导作业','what_en':'Help with homework','kinds':'childcare'",
-     {NULL, NULL}},
+     {nullptr, nullptr}},
     {19,
      "'sort':'resource','what':'人字梯和电钻','what_en':'A stepladder and a drill','kinds':'equipment'",
-     {NULL, NULL}},
+     {nullptr, nullptr}},
     {100,
      "'sort':'job','what':'保洁员','what_en':'Cleaner'",
      {"'employer':'学府苑物业','place':'学府苑','pay':'每月 3200 元'",
@@ -56,12 +56,12 @@ static const struct dated offers[] = {
 
 /* Without members, a visitor presses the emergency button. */
 static const struct dated alarms[] = {
-    {103, NULL, {NULL, NULL}},
+    {103, nullptr, {nullptr, nullptr}},
     {69,
      "'kind':'water','minutes':30,'what_zh':'水管爆了','what_en':'Burst pipe','where_zh':'梧桐路公交站','where_en':'Wutong Road bus stop'",
-     {NULL, NULL}},
-    {41, NULL, {NULL, NULL}},
-    {17, NULL, {NULL, NULL}},
+     {nullptr, nullptr}},
+    {41, nullptr, {nullptr, nullptr}},
+    {17, nullptr, {nullptr, nullptr}},
 };
 
 /* The middle of each estate on the picture of the whole community, in thousandths. */
@@ -81,7 +81,7 @@ static void enter_offer(struct history *history, struct event *event)
                       .sealed = act_contact(history, person.name, person.phone),
                       .erase_days = 30};
     const struct dated *offer = event->detail;
-    const char *more = offer->more.zh != NULL ? text_in(offer->more, history->lang) : "";
+    const char *more = offer->more.zh != nullptr ? text_in(offer->more, history->lang) : "";
     act_format(history, act, "'station':'" HISTORY_STATION "',%s%s%s", offer->members,
                more[0] != '\0' ? "," : "", more);
 }
@@ -99,7 +99,7 @@ static void close_alarm(struct history *history, struct event *event)
 static void raise_alarm(struct history *history, struct event *event)
 {
     const char *members = ((const struct dated *)event->detail)->members;
-    struct outcome outcome = members == NULL
+    struct outcome outcome = members == nullptr
                                  ? ACT_VISITOR(history, OP_SOS, "'screen':'home'")
                                  : ACT_STAFF(history, MEMBER_HEAD, OP_WHISTLE,
                                              "'station':'" HISTORY_STATION "',%s", members);
@@ -112,21 +112,19 @@ static void raise_alarm(struct history *history, struct event *event)
     }
 }
 
-static void inspect_stock(struct history *history, struct event *event)
+static void inspect_stock(struct history *history, [[maybe_unused]] struct event *event)
 {
-    (void)event;
     const struct emergency *emergency =
         catalogue_find_emergency(history->catalogue, HISTORY_STATION);
-    for (size_t i = 0; emergency != NULL && i < emergency->stock_len; i++) {
+    for (size_t i = 0; emergency != nullptr && i < emergency->stock_len; i++) {
         ACT_STAFF(history, MEMBER_HEAD, OP_INSPECT,
                   "'station':'" HISTORY_STATION "','ref':'%s','word':'good'",
                   emergency->stock[i].id);
     }
 }
 
-static void enter_amounts(struct history *history, struct event *event)
+static void enter_amounts(struct history *history, [[maybe_unused]] struct event *event)
 {
-    (void)event;
     char day[DATE_TEXT_SIZE];
     date_write(history_today(history), day);
     for (size_t i = 0; i < catalogue_len(history->catalogue, CONTENT_FIGURE); i++) {
@@ -162,9 +160,9 @@ void community_plan_day(struct history *history)
     plan_dated(history, offers, LENGTH(offers), enter_offer);
     plan_dated(history, alarms, LENGTH(alarms), raise_alarm);
     if (history_today(history) % 14 == 0) {
-        history_schedule(history, NULL, inspect_stock, chance_today(history, 9, 11));
+        history_schedule(history, nullptr, inspect_stock, chance_today(history, 9, 11));
     }
     if (weekday_of_day(history_today(history)) == THURSDAY) {
-        history_schedule(history, NULL, enter_amounts, chance_today(history, 15, 17));
+        history_schedule(history, nullptr, enter_amounts, chance_today(history, 15, 17));
     }
 }

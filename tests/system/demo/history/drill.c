@@ -10,7 +10,7 @@
 
 #define PROVIDER "sample-provider"
 
-enum { DAYS_AGO = 6, BEGINS_S = 22 * HOUR_S + 30 * MINUTE_S, DELIVERIES_MAX = 8 };
+constexpr int DAYS_AGO = 6, BEGINS_S = 22 * HOUR_S + 30 * MINUTE_S, DELIVERIES_MAX = 8;
 
 static void check(enum status status, const struct verdict *verdict, const char *what)
 {
@@ -20,9 +20,8 @@ static void check(enum status status, const struct verdict *verdict, const char 
 }
 
 /* The provider accepts every message, and reports every call as heard. */
-static void deliver(struct history *history, struct event *event)
+static void deliver(struct history *history, [[maybe_unused]] struct event *event)
 {
-    (void)event;
     struct store *store = history->data.store;
     struct delivery all[DELIVERIES_MAX];
     history_catch_up(history);
@@ -31,7 +30,7 @@ static void deliver(struct history *history, struct event *event)
     for (size_t i = 0; i < n; i++) {
         const struct messaging_message *message = &all[i].message;
         struct messaging_result result = {.outcome = MESSAGING_SENT};
-        if (message->call_id == NULL || message->call_id[0] == '\0') {
+        if (message->call_id == nullptr || message->call_id[0] == '\0') {
             str_copy(result.call_id, sizeof result.call_id, "sample");
         } else {
             result.pickup =
@@ -41,9 +40,8 @@ static void deliver(struct history *history, struct event *event)
     }
 }
 
-static void take(struct history *history, struct event *event)
+static void take(struct history *history, [[maybe_unused]] struct event *event)
 {
-    (void)event;
     struct drill drill;
     struct store *store = history->data.store;
     if (!drill_find_open(store, HISTORY_STATION, &drill) ||
@@ -54,9 +52,8 @@ static void take(struct history *history, struct event *event)
     ACT_STAFF(history, MEMBER_HEAD, OP_CHANNEL_TEST, "'channel':'" PROVIDER "','way':'call'");
 }
 
-static void remove_provider(struct history *history, struct event *event)
+static void remove_provider(struct history *history, [[maybe_unused]] struct event *event)
 {
-    (void)event;
     struct verdict verdict;
     check(channel_remove(history->data.store, PROVIDER, &verdict), &verdict, "the provider's end");
 }
@@ -94,6 +91,6 @@ void drill_plan_day(struct history *history)
 {
     if (history_today(history) + DAYS_AGO == day_of_instant(history->end) &&
         phone_is_national(history->station->night_phone)) {
-        history_schedule(history, NULL, begin, instant_of_day(history_today(history), BEGINS_S));
+        history_schedule(history, nullptr, begin, instant_of_day(history_today(history), BEGINS_S));
     }
 }

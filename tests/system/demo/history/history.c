@@ -15,7 +15,7 @@
 #include "service/engine/step.h"
 #include "service/registry/features.h"
 
-enum { WHY_SIZE = 512 };
+constexpr int WHY_SIZE = 512;
 
 void history_warn(const char *format, ...)
 {
@@ -59,7 +59,7 @@ bool history_is_here(const char *station)
 void history_schedule(struct history *history, const struct event *event, event_step *step,
                       instant at)
 {
-    struct event copy = event != NULL ? *event : (struct event){0};
+    struct event copy = event != nullptr ? *event : (struct event){};
     copy.step = step;
     copy.at = at > history->now ? at : history->now;
     timeline_add(&history->events, &copy);
@@ -102,7 +102,7 @@ static bool set_clock(struct history *history, bool is_empty)
     history->env.ctx = history;
     history->env.wall = read_wall;
     history->env.mono_ms = read_mono_ms;
-    history->env.boot = NULL;
+    history->env.boot = nullptr;
     return true;
 }
 
@@ -119,7 +119,7 @@ static enum status read_catalogue(struct history *history, char why[WHY_SIZE])
     }
     history->catalogue = catalogue;
     history->station = catalogue_find_station(catalogue, HISTORY_STATION);
-    if (history->station == NULL) {
+    if (history->station == nullptr) {
         str_copy(why, WHY_SIZE, "the content has no station " HISTORY_STATION);
         return ERR_NOT_FOUND;
     }
@@ -130,7 +130,7 @@ static bool open_hub(struct history *history, const char *db_path, const char *c
 {
     char why[WHY_SIZE] = "";
     struct hub_data *data = &history->data;
-    enum status status = hub_data_open(db_path, NULL, &history->env, data, why, sizeof why);
+    enum status status = hub_data_open(db_path, nullptr, &history->env, data, why, sizeof why);
     if (status == OK) {
         /* An unfinished database is thrown away, so only the last write has to reach the disk. */
         db_script(store_db(data->store), "PRAGMA synchronous=OFF; PRAGMA cache_size=-100000");
@@ -155,7 +155,7 @@ static void submit_as_operator(struct history *history, enum op_kind kind, const
     struct verdict verdict;
     struct apply_context context = {.arrived_at = history->now, .by_staff = true};
     enum status status =
-        store_submit(history->data.store, kind, body, NULL, &context, NULL, &verdict);
+        store_submit(history->data.store, kind, body, nullptr, &context, nullptr, &verdict);
     if (status == OK && verdict.code != VERDICT_ACCEPTED) {
         status = ERR_CONFLICT;
     }
@@ -169,7 +169,7 @@ static void hire(struct history *history, enum member_role role)
                                                           [MEMBER_OFFICER] = {"刘姐", "Ms Liu"},
                                                           [MEMBER_HEAD] = {"陈姐", "Ms Chen"}};
     char badge[BADGE_CODE_SIZE], pin[PIN_SIZE];
-    struct buf grids = {0}, body = {0};
+    struct buf grids = {}, body = {};
     struct member *member = &history->staff[role];
     *member = (struct member){.role = role, .is_active = true, .station = HISTORY_STATION};
     snprintf(member->id, sizeof member->id, "demo-%s", member_role_word(role));
@@ -200,9 +200,9 @@ static void catch_up(struct history *history)
 {
     instant due_at = 0;
     do {
-        SCOPED_ARENA arena = {0};
+        SCOPED_ARENA arena = {};
         bool has_changed;
-        hub_step(history->hub, &arena, NULL, 0, NULL, &has_changed, &due_at);
+        hub_step(history->hub, &arena, nullptr, 0, nullptr, &has_changed, &due_at);
     } while (due_at != 0 && due_at <= history->now);
 }
 
@@ -271,7 +271,7 @@ static void live(struct history *history)
     }
     name_kiosks(history);
     riders_hand_out(history);
-    history_schedule(history, NULL, plan_day, history->now);
+    history_schedule(history, nullptr, plan_day, history->now);
     while (!history->has_failed && history->now < history->end) {
         instant midnight = history->now + DAY_S;
         live_until(history, midnight < history->end ? midnight : history->end);
@@ -297,7 +297,7 @@ json_t *history_make(const char *db_path, const char *content_dir, enum lang lan
                   "PRAGMA synchronous=FULL; PRAGMA wal_checkpoint(TRUNCATE)");
         succeeded(history, db_status(store_db(history->data.store)), "writing the database");
     }
-    json_t *handout = history->has_failed ? NULL : json_incref(history->handout);
+    json_t *handout = history->has_failed ? nullptr : json_incref(history->handout);
     json_decref(history->handout);
     hub_close(history->hub);
     hub_data_close(&history->data);

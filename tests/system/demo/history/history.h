@@ -85,7 +85,7 @@ struct history {
 /* Makes the database at db_path. Returns the handout, or NULL after printing what failed. */
 json_t *history_make(const char *db_path, const char *content_dir, enum lang lang, bool is_empty);
 /* Reports something that the history had to leave out, and goes on. */
-void history_warn(const char *format, ...) __attribute__((format(printf, 1, 2)));
+[[gnu::format(printf, 1, 2)]] void history_warn(const char *format, ...);
 
 struct event;
 typedef void event_step(struct history *history, struct event *event);
@@ -153,8 +153,8 @@ struct outcome {
 
 struct outcome act_submit(struct history *history, struct act act, const char *body);
 /* The format gives the members of the body, with ' in the place of ". */
-struct outcome act_format(struct history *history, struct act act, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
+[[gnu::format(printf, 3, 4)]] struct outcome act_format(struct history *history, struct act act,
+                                                        const char *format, ...);
 #define ACT_STAFF(history, role, op, ...)                                                          \
     act_format((history), (struct act){.kind = (op), .by = &(history)->staff[role]}, __VA_ARGS__)
 #define ACT_VISITOR(history, op, ...) act_format((history), (struct act){.kind = (op)}, __VA_ARGS__)

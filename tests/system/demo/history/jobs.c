@@ -7,20 +7,21 @@
 
 static const char *find_usual_party(const struct request_case *what)
 {
-    if (what->offer != NULL) {
-        return NULL;
+    if (what->offer != nullptr) {
+        return nullptr;
     }
     if (str_equal(what->request, "property") || str_equal(what->request, "fire-risk")) {
         return "wutong-property";
     }
-    return str_equal(what->request, "home-repair") ? "zhang-repairs" : NULL;
+    return str_equal(what->request, "home-repair") ? "zhang-repairs" : nullptr;
 }
 
 static const char *find_party(const struct history *history, const struct request_case *what)
 {
     const char *party = find_usual_party(what);
-    return party != NULL && job_has_partner(history->data.store, party, HISTORY_STATION) ? party
-                                                                                         : NULL;
+    return party != nullptr && job_has_partner(history->data.store, party, HISTORY_STATION)
+               ? party
+               : nullptr;
 }
 
 /* The steps of this history are entered by staff, as for a party that answers the telephone. */
@@ -28,7 +29,7 @@ static void enter_step(struct history *history, const struct event *event, enum 
                        const char *note)
 {
     struct job job;
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     if (job_find_current(history->data.store, event->id, &history->arena, &job)) {
         const struct member *member = &history->staff[event->by];
         job_put_body(
@@ -76,10 +77,10 @@ static void answer(struct history *history, struct event *event)
     if (event->n == 0 && chance_percent(history, 7)) {
         enter_step(history, event, OP_JOB_DECLINE,
                    history_say(history, "这两天排满了。", "We are fully booked for two days."));
-        enter_step(history, event, OP_JOB_RECALL, NULL);
+        enter_step(history, event, OP_JOB_RECALL, nullptr);
         history_schedule(history, event, requests_settle, requests_choose_end(history, event));
     } else {
-        enter_step(history, event, OP_JOB_ACCEPT, NULL);
+        enter_step(history, event, OP_JOB_ACCEPT, nullptr);
         history_schedule(history, event, finish, requests_choose_end(history, event));
     }
 }
@@ -90,11 +91,11 @@ bool jobs_pass_on(struct history *history, struct event *event)
     const char *party = find_party(history, event->detail);
     /* A route of the content may have passed it on already. */
     if (!job_find_current(history->data.store, event->id, &history->arena, &job)) {
-        if (party == NULL) {
+        if (party == nullptr) {
             return false;
         }
         const struct member *member = &history->staff[event->by];
-        SCOPED_BUF body = {0};
+        SCOPED_BUF body = {};
         job_put_body(history->data.store,
                      &(struct job_body){.ticket = event->id, .by = member->id, .party = party},
                      &body);

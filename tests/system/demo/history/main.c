@@ -18,7 +18,7 @@ static const struct program_option options[OPTIONS_LEN] = {
     [CONTENT] = {"--content", "DIR", "the content to load, with the station demo", OPTION_REQUIRED},
     [LANG] = {"--lang", "zh|en", "the language of names and typed texts (default: zh)",
               OPTION_OPTIONAL},
-    [EMPTY] = {"--empty", NULL, "leave out the sample history", OPTION_OPTIONAL},
+    [EMPTY] = {"--empty", nullptr, "leave out the sample history", OPTION_OPTIONAL},
 };
 static const struct program program = {
     .name = "yizhan-demo-history",
@@ -64,8 +64,8 @@ static bool make(struct arena *arena, const char *const *values)
     }
     remove_draft(arena, draft);
     enum lang lang = str_equal(values[LANG], "en") ? LANG_EN : LANG_ZH;
-    json_auto_t *handout = history_make(draft, values[CONTENT], lang, values[EMPTY] != NULL);
-    bool is_made = handout != NULL && json_dumpf(handout, stdout, JSON_INDENT(1)) == 0 &&
+    json_auto_t *handout = history_make(draft, values[CONTENT], lang, values[EMPTY] != nullptr);
+    bool is_made = handout != nullptr && json_dumpf(handout, stdout, JSON_INDENT(1)) == 0 &&
                    puts("") != EOF && fflush(stdout) == 0 &&
                    move_file(arena_printf(arena, "%s.key", draft), key) && move_file(draft, db);
     remove_draft(arena, draft);
@@ -83,7 +83,7 @@ int main(int argc, char **argv)
         return options_complain(&program, "--lang “%s”: expected zh or en", values[LANG]);
     }
     log_set_level(LOG_LEVEL_WARN);
-    SCOPED_ARENA arena = {0};
+    SCOPED_ARENA arena = {};
     bool is_made = make(&arena, values);
     return is_made ? EXIT_SUCCESS : EXIT_FAILED;
 }

@@ -140,9 +140,9 @@ static const char *answer_field(struct form *form, const struct field *field,
 /* A kiosk accepts no invented phone number, so it is put into the sealed part afterwards. */
 static const char *with_phone(struct form *form)
 {
-    json_auto_t *sealed = json_loads(form->intent.person.json, 0, NULL);
-    if (sealed == NULL) {
-        return NULL;
+    json_auto_t *sealed = json_loads(form->intent.person.json, 0, nullptr);
+    if (sealed == nullptr) {
+        return nullptr;
     }
     json_object_set_new(sealed, "phone", json_string(form->visitor->person.phone));
     SCOPED_FREE char *text = json_dumps(sealed, JSON_COMPACT);
@@ -186,14 +186,14 @@ static bool fill_in(struct form *form)
     str_copy(form->draft.contact.name, sizeof form->draft.contact.name, person->surname);
     draft_set_address(&form->draft, catalogue,
                       catalogue->addresses_len > 1 ? person->is_woman : -1);
-    return intent_compose(&form->draft, catalogue, history_today(form->history), NULL,
+    return intent_compose(&form->draft, catalogue, history_today(form->history), nullptr,
                           &form->intent) &&
            intent_show(&form->draft, kind, form->words, &form->intent);
 }
 
 static bool send(struct form *form, struct event *event)
 {
-    SCOPED_BUF body = {0};
+    SCOPED_BUF body = {};
     act_new_ticket(form->history, event->id);
     intent_put_body(&form->intent, event->id, "hub", &body);
     struct act act = {
@@ -208,13 +208,13 @@ static bool send(struct form *form, struct event *event)
 bool request_form_send(struct history *history, const struct request_kind *kind,
                        const struct request_case *one, struct event *event)
 {
-    bool is_for_oneself_at_home = strstr(one->answers, "for-whom.me") != NULL;
+    bool is_for_oneself_at_home = strstr(one->answers, "for-whom.me") != nullptr;
     SCOPED_FREE struct form *form = xalloc(sizeof *form);
     form->history = history;
     form->kind = kind;
     form->one = one;
     form->visitor = residents_pick(history, is_for_oneself_at_home ? 65 : 25, 120);
-    bool is_filled = form->visitor != NULL && fill_in(form);
+    bool is_filled = form->visitor != nullptr && fill_in(form);
     if (!is_filled) {
         history_warn("left out a request %s, because its form could not be filled in", kind->id);
     }

@@ -57,7 +57,7 @@ static void start_work(struct history *history, struct event *event)
 {
     const char *offer = case_of(event)->offer;
     ACT_STAFF(history, event->by, OP_TAKE, "'ticket':'%s'", event->id);
-    if (offer != NULL) {
+    if (offer != nullptr) {
         ACT_STAFF(history, event->by, OP_NEED_ORDER, "'ticket':'%s','offer':'%s'", event->id,
                   offer);
     }
@@ -93,11 +93,11 @@ static void take(struct history *history, struct event *event)
 static bool file(struct history *history, struct event *event)
 {
     event->subject = catalogue_find_request(history->catalogue, case_of(event)->request);
-    if (event->subject == NULL) {
+    if (event->subject == nullptr) {
         history_warn("left out a request %s, which the content does not have",
                      case_of(event)->request);
     }
-    return event->subject != NULL &&
+    return event->subject != nullptr &&
            request_form_send(history, kind_of(event), case_of(event), event);
 }
 
@@ -154,7 +154,7 @@ static void file_to_follow_up(struct history *history, struct event *event)
 static void plan_reminders(struct history *history)
 {
     /* The content's terms for the two kinds of request. */
-    enum { DUE_AFTER_DAYS = 7, FOLLOW_UP_AFTER_DAYS = 3 };
+    constexpr int DUE_AFTER_DAYS = 7, FOLLOW_UP_AFTER_DAYS = 3;
     day_number today = day_of_instant(history->end);
     int32_t second = second_of_instant(history->end);
     /* By day, and between 4 and 22 hours from now. */
@@ -169,7 +169,7 @@ static void plan_reminders(struct history *history)
 
 static void plan_opening_requests(struct history *history)
 {
-    enum { HALL_OPENS_S = 9 * HOUR_S, HALL_CLOSES_S = 20 * HOUR_S };
+    constexpr int HALL_OPENS_S = 9 * HOUR_S, HALL_CLOSES_S = 20 * HOUR_S;
     instant yesterday = instant_of_day(day_of_instant(history->end) - 1, 0);
     instant latest = history->end - 12 * (instant)MINUTE_S;
     int32_t second = second_of_instant(latest);

@@ -5,7 +5,7 @@
 #include "features/residents/people.h"
 #include "system/demo/history/history.h"
 
-enum { HOUSEHOLDS_A_BUILDING = 4, FLOORS_WITHOUT_LIFT = 6 };
+constexpr int HOUSEHOLDS_A_BUILDING = 4, FLOORS_WITHOUT_LIFT = 6;
 
 /* In percent: how many of a grid's households are of older people. */
 static int elder_share(const struct estate *estate)
@@ -63,7 +63,7 @@ static void put_details(struct history *history, const struct resident *one, str
         buf_printf(out, ",\"room\":\"%d\"", one->home.room);
     }
     if (one->age >= 65) {
-        struct identity child = chance_person(history, 45, chance_percent(history, 50), NULL);
+        struct identity child = chance_person(history, 45, chance_percent(history, 50), nullptr);
         buf_printf(out, ",\"contact\":\"%s\",\"contact_phone\":\"%s\"",
                    child.is_woman ? history_say(history, "女儿", "Daughter")
                                   : history_say(history, "儿子", "Son"),
@@ -77,7 +77,7 @@ static void put_details(struct history *history, const struct resident *one, str
 static const struct resident *enter(struct history *history, struct resident one,
                                     const struct resident *head)
 {
-    SCOPED_BUF sealed = {0};
+    SCOPED_BUF sealed = {};
     put_details(history, &one, &sealed);
     struct act act = {.kind = OP_RESIDENT,
                       .by = &history->staff[MEMBER_OFFICER],
@@ -86,9 +86,9 @@ static const struct resident *enter(struct history *history, struct resident one
     struct outcome outcome = act_format(
         history, act, "'station':'" HISTORY_STATION "','estate':'%s','building':%d%s",
         one.home.estate->id, one.home.building,
-        head != NULL ? arena_printf(&history->arena, ",'household':'%s'", head->id) : "");
+        head != nullptr ? arena_printf(&history->arena, ",'household':'%s'", head->id) : "");
     if (!outcome.is_done) {
-        return NULL;
+        return nullptr;
     }
     str_copy(one.id, sizeof one.id, outcome.id);
     history->residents[history->residents_n] = one;
@@ -109,7 +109,7 @@ static bool is_occupied(const struct history *history, struct home home)
 
 static void enter_household(struct history *history, struct home home)
 {
-    enum { MEMBERS_MAX = 4 };
+    constexpr int MEMBERS_MAX = 4;
     if (is_occupied(history, home) || history->residents_n + MEMBERS_MAX > HISTORY_RESIDENTS_MAX) {
         return;
     }
@@ -118,13 +118,13 @@ static void enter_household(struct history *history, struct home home)
     one.age = is_old ? chance_between(history, 62, 88) : chance_between(history, 26, 56);
     one.lives_alone = chance_percent(history, is_old ? 24 : 14);
     one.person =
-        chance_person(history, one.age, one.lives_alone && chance_percent(history, 60), NULL);
-    const struct resident *head = enter(history, one, NULL);
-    if (head == NULL || one.lives_alone) {
+        chance_person(history, one.age, one.lives_alone && chance_percent(history, 60), nullptr);
+    const struct resident *head = enter(history, one, nullptr);
+    if (head == nullptr || one.lives_alone) {
         return;
     }
     one.age -= chance_between(history, 0, 3);
-    one.person = chance_person(history, one.age, true, NULL);
+    one.person = chance_person(history, one.age, true, nullptr);
     enter(history, one, head);
     for (int n = is_old ? 0 : chance_between(history, 1, 2); n > 0; n--) {
         one.age = head->age - chance_between(history, 25, 36);
@@ -173,7 +173,7 @@ struct resident *residents_pick(struct history *history, int age_from, int age_t
             return one;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 void residents_plan_day(struct history *history)
@@ -184,7 +184,7 @@ void residents_plan_day(struct history *history)
         }
     }
     struct event event = {.subject = residents_pick(history, 0, 120)};
-    if (event.subject != NULL && history_is_working_day(history, history_today(history)) &&
+    if (event.subject != nullptr && history_is_working_day(history, history_today(history)) &&
         chance_percent(history, 45)) {
         history_schedule(history, &event, enter_neighbours, chance_today(history, 9, 17));
     }

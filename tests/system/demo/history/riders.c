@@ -8,15 +8,14 @@
 #include "features/riders/rules.h"
 #include "system/demo/history/history.h"
 
-enum { FIRST_RIDERS = 40, CARD_KEPT_DAYS = 365, HANDOUT_ITEMS = 4 };
+constexpr int FIRST_RIDERS = 40, CARD_KEPT_DAYS = 365, HANDOUT_ITEMS = 4;
 
 /* The first riders' cards are in the handout. The history leaves these cards and the first item of
  * each kind alone, so that checking in, borrowing and taking supplies work at once. */
 static const struct text handout_riders[] = {{"小张", "Zhang"}, {"小赵", "Zhao"}};
 
-static void issue_card(struct history *history, struct event *event)
+static void issue_card(struct history *history, [[maybe_unused]] struct event *event)
 {
-    (void)event;
     if (history->riders_n == HISTORY_RIDERS) {
         return;
     }
@@ -48,7 +47,7 @@ void riders_hand_out(struct history *history)
 {
     const struct catalogue *catalogue = history->catalogue;
     for (size_t i = 0; i < LENGTH(handout_riders); i++) {
-        issue_card(history, NULL);
+        issue_card(history, nullptr);
         handout_add_card(history, text_in(handout_riders[i], history->lang),
                          &history->riders[i].card);
     }
@@ -70,9 +69,8 @@ static const struct rider *pick_rider(struct history *history)
     return &history->riders[first + chance_index(history, history->riders_n - first)];
 }
 
-static void check_in(struct history *history, struct event *event)
+static void check_in(struct history *history, [[maybe_unused]] struct event *event)
 {
-    (void)event;
     unsigned char who[HASH_SIZE];
     card_presence(&pick_rider(history)->card, who);
     struct act act = {.kind = OP_PRESENT,
@@ -167,10 +165,10 @@ void riders_plan_day(struct history *history)
 {
     const struct catalogue *catalogue = history->catalogue;
     while (history->riders_n < FIRST_RIDERS) {
-        issue_card(history, NULL);
+        issue_card(history, nullptr);
     }
     if (chance_percent(history, 35)) {
-        history_schedule(history, NULL, issue_card, chance_today(history, 10, 21));
+        history_schedule(history, nullptr, issue_card, chance_today(history, 10, 21));
     }
     int check_ins = history->station->check_in.hours > 0 ? chance_trend(history, 1000, 2400) : 0;
     if (days_contain(catalogue->calendar.holidays, catalogue->calendar.holidays_len,
@@ -179,7 +177,7 @@ void riders_plan_day(struct history *history)
     }
     for (int n = chance_count(history, check_ins); n > 0; n--) {
         /* Riders rest between the lunch and the dinner rush. */
-        history_schedule(history, NULL, check_in,
+        history_schedule(history, nullptr, check_in,
                          chance_percent(history, 50) ? chance_today(history, 14, 17)
                                                      : chance_today(history, 6, 24));
     }

@@ -126,7 +126,7 @@ static void do_routine(struct history *history, struct event *event)
 
 static bool is_due_today(const struct history *history, const struct roster_term *routine)
 {
-    enum { DAILY_ONES_FOR_DAYS = 35 }; /* the routines' calendar shows no more */
+    constexpr int DAILY_ONES_FOR_DAYS = 35; /* the routines' calendar shows no more */
     day_number today = history_today(history);
     struct date date = date_of_day(today);
     bool is_working_day = history_is_working_day(history, today);
@@ -149,7 +149,7 @@ static bool is_due_today(const struct history *history, const struct roster_term
 void roster_plan_day(struct history *history)
 {
     const struct roster *roster = roster_of(history);
-    if (roster == NULL || roster->backgrounds.n == 0) {
+    if (roster == nullptr || roster->backgrounds.n == 0) {
         return;
     }
     if (history->now == history->start) {

@@ -52,7 +52,7 @@ static void take_step(struct history *history, struct event *event)
 {
     const struct wall *wall = event->subject;
     const struct wall_step *step = &wall->steps[event->n];
-    struct text words = step->phrases.len > 0 ? step->phrases.list[0] : (struct text){0};
+    struct text words = step->phrases.len > 0 ? step->phrases.list[0] : (struct text){};
     json_auto_t *body = json_pack("{ssssssss*ss*}", "by", history->staff[MEMBER_HEAD].id, "posting",
                                   event->id, "step", step->id, "zh", words.zh, "en", words.en);
     char text[1024] = "";
@@ -96,7 +96,7 @@ void walls_plan_day(struct history *history)
         }
         struct event event = {.subject = catalogue_find_wall(history->catalogue, cases[i].wall),
                               .detail = &cases[i]};
-        if (event.subject == NULL) {
+        if (event.subject == nullptr) {
             history_warn("left out a posting on %s, which the content does not have",
                          cases[i].wall);
         } else {
