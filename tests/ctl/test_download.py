@@ -129,7 +129,7 @@ class Download(Scene):
         gone = self.sign_in_with(self.hub.start() and badges["gone"])
         source = Path(ROOT, "src/hub/web/routes/routes.c").read_text("utf-8")
         paths = {path.replace("*", ticket) for path in re.findall(
-            r'^    \{"([^"]*)", (?!NULL)(?!.*ROUTE_PUBLIC)', source, re.M)}
+            r'^    \{"([^"]*)", (?!NULL|nullptr)(?!.*ROUTE_PUBLIC)', source, re.M)}
         paths |= {"/admin", "/admin/backup", "/ledger/people", "/ledger/care/files",
                   "/ledger/people/import", "/ledger/reports"}
         self.assertGreater(len(paths), 35)

@@ -116,7 +116,7 @@ class WizardMarkerTest(test_markers.MarkerTest):
         source = pathlib.Path(ROOT, "src/hub/web/routes/routes.c").read_text("utf-8")
         table = re.search(r"viewer_routes\[\] = .*?};", source, re.S)[0]
         self.assertEqual({path.partition("?")[0].removeprefix("/counter") for path in paths},
-                         set(re.findall(r'{"([^"]*)", (?!NULL)', table)) - {"/"})
+                         set(re.findall(r'{"([^"]*)", (?!NULL|nullptr)', table)) - {"/"})
         self.assertIn('<svg class="chart"', text(viewer.get("/counter/figures/use")))
         tried = {path for seen in self.manager.saw.values() for path in seen}
         tried |= {"/counter/alerts", "/counter/pulse", "/counter/more", "/counter/ledger/figures"}
