@@ -18,7 +18,8 @@
 
 #define LOG_MODULE "child"
 
-constexpr int LOOK_EVERY_MS = 100, READ_BYTES = 64 * 1024;
+constexpr int LOOK_EVERY_MS = 100;
+constexpr int READ_BYTES = 64 * 1024;
 
 /* The input and the error output are files in memory, so only the output needs to be watched. */
 struct child {

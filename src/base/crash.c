@@ -23,7 +23,10 @@
 
 #define MARK_INFIX "-mark-"
 
-constexpr int FRAMES_MAX = 32, STACK_SIZE = 64 << 10, PATIENCE_S = 10, FILE_MODE = 0600;
+constexpr int FRAMES_MAX = 32;
+constexpr int STACK_SIZE = 64 << 10;
+constexpr int PATIENCE_S = 10;
+constexpr int FILE_MODE = 0600;
 
 /* A signal handler has no argument for its state. */
 static struct {

@@ -8,7 +8,10 @@
 #define LOG_MODULE "crash"
 #include "base/log.h"
 
-constexpr int KEPT_BYTES = 128 << 10, FILE_MAX = 16 << 20, SUMMARY_MAX = 160, FILE_MODE = 0600;
+constexpr int KEPT_BYTES = 128 << 10;
+constexpr int FILE_MAX = 16 << 20;
+constexpr int SUMMARY_MAX = 160;
+constexpr int FILE_MODE = 0600;
 
 static const char heading[] = "crash ";
 

@@ -68,7 +68,8 @@ const char *emoji_list_unshown(const char *text, struct arena *arena)
 {
     /* Word's symbols lie among the private characters, which also serve for rare names. They are
      * therefore drawn as boxes and not left out. */
-    constexpr int WORD_FIRST = 0xf000, WORD_LAST = 0xf0ff;
+    constexpr int WORD_FIRST = 0xf000;
+    constexpr int WORD_LAST = 0xf0ff;
     const char *all = "";
     for (size_t at = 0, len = strlen(text), bytes = 0; at < len; at += bytes) {
         uint32_t point = utf8_next(text + at, len - at, &bytes);

@@ -17,7 +17,8 @@
 #include "features/remote_help/names.h"
 
 /* Lines are appended to the file until it has this size. It is then written anew. */
-constexpr int FILE_MAX = 2 * REMOTE_LOG_MAX, FILE_MODE = 0600;
+constexpr int FILE_MAX = 2 * REMOTE_LOG_MAX;
+constexpr int FILE_MODE = 0600;
 constexpr int PHONE_DIGITS_MIN = 7;
 
 struct recent_log {
@@ -33,7 +34,8 @@ static const char digits[] = "0123456789";
 /* Whether the digits at `at` are the date in a version such as 0.1.0+20261228.155658. */
 static bool is_version_date(const char *text, const char *at)
 {
-    constexpr int DATE_LEN = 8, TIME_LEN = 6;
+    constexpr int DATE_LEN = 8;
+    constexpr int TIME_LEN = 6;
     return at - text >= 2 && at[-1] == '+' && strchr(digits, at[-2]) != nullptr &&
            strncmp(at, "20", 2) == 0 && strspn(at, digits) == DATE_LEN && at[DATE_LEN] == '.' &&
            strspn(at + DATE_LEN + 1, digits) == TIME_LEN;

@@ -22,7 +22,9 @@
 #include "street.h"
 
 /* SYNCS_PER_OP has no factor in common with the number of stations, so that they take turns. */
-constexpr int SYNCS_PER_OP = 49, MEMORY_MB_MOST = 500, LOGINS_MOST = 700;
+constexpr int SYNCS_PER_OP = 49;
+constexpr int MEMORY_MB_MOST = 500;
+constexpr int LOGINS_MOST = 700;
 /* Further logins at the demo station, whose pages are opened last to be refreshed by one op. */
 constexpr int CROWD = 200;
 
@@ -219,7 +221,9 @@ static bool has_op(size_t i)
  */
 static void wait_until_idle(pid_t pid)
 {
-    constexpr int STEP_S = 2, STEPS_MOST = 300, BUSY_NS = 40000000;
+    constexpr int STEP_S = 2;
+    constexpr int STEPS_MOST = 300;
+    constexpr int BUSY_NS = 40000000;
     clockid_t clock;
     int64_t before_ns = -BUSY_NS;
     for (int i = 0; i < STEPS_MOST; i++) {

@@ -16,7 +16,8 @@
 
 #include "speaker.h"
 
-constexpr int SAMPLES_MAX = 600 * PACER_PER_SECOND, SYNCS_MAX = 3600 * PACER_PER_SECOND;
+constexpr int SAMPLES_MAX = 600 * PACER_PER_SECOND;
+constexpr int SYNCS_MAX = 3600 * PACER_PER_SECOND;
 
 struct pacer {
     const struct pacer_plan *plan;

@@ -11,7 +11,9 @@
 #include "traffic.h"
 #include "world.h"
 
-constexpr int AT_ONCE = 50, OPS_EACH = 30, OWN_ROUNDS = 3;
+constexpr int AT_ONCE = 50;
+constexpr int OPS_EACH = 30;
+constexpr int OWN_ROUNDS = 3;
 enum side { SIDE_SQLITE, SIDE_NEAR, SIDE_FAR, SIDE_PGBENCH, SIDES };
 
 static const char *const words[SIDES] = {"sqlite", "near", "far", "pgbench"};

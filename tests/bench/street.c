@@ -21,9 +21,14 @@
 
 #include "bench.h"
 
-constexpr int OPS_A_DAY = 2600, DAYS_LEAST = 4, DEMO_PACE = 120, ERASE_DAYS = 90;
+constexpr int OPS_A_DAY = 2600;
+constexpr int DAYS_LEAST = 4;
+constexpr int DEMO_PACE = 120;
+constexpr int ERASE_DAYS = 90;
 /* Of each station on each day. The demo station has DEMO_TIMES as many. */
-constexpr int REQUESTS = 3, BOOKINGS = 4, DEMO_TIMES = 4;
+constexpr int REQUESTS = 3;
+constexpr int BOOKINGS = 4;
+constexpr int DEMO_TIMES = 4;
 
 /* Beyond these and a quarter of the rest, refusals mean that the content does not fit. */
 constexpr int REFUSED_FREELY = 500;

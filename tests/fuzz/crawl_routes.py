@@ -16,7 +16,8 @@ class Routes:
                           (HUB / "web/routes/routes.c").read_text("utf-8"))
         self.all = list(dict.fromkeys(
             method + " /counter" + self.expand(path) for path, *handlers in rows
-            for method, handler in zip(("GET", "POST"), handlers) if handler not in ("NULL", "nullptr")))
+            for method, handler in zip(("GET", "POST"), handlers)
+            if handler not in ("NULL", "nullptr")))
         self.reached = set()
 
     def expand(self, text):

@@ -6,7 +6,8 @@
 #include "hub/http/http.h"
 #include "support/check.h"
 
-constexpr int CLIENTS = 2, PAUSE_MS = 100;
+constexpr int CLIENTS = 2;
+constexpr int PAUSE_MS = 100;
 
 static size_t body_max([[maybe_unused]] void *ctx, [[maybe_unused]] const char *method,
                        [[maybe_unused]] const char *path)

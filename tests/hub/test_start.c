@@ -15,7 +15,8 @@
 #include "support/check.h"
 #include "support/folder.h"
 
-constexpr int MANY_OPS = 3 * OP_COUNT_ROUND + 7, WHY_SIZE = 512;
+constexpr int MANY_OPS = 3 * OP_COUNT_ROUND + 7;
+constexpr int WHY_SIZE = 512;
 
 /* The parts that src/hub/main.c makes before it listens. */
 struct started {

@@ -29,7 +29,9 @@
 #include "kiosk/screens/world.h"
 #include "service/search/transcript.h"
 
-constexpr int FIRST_FEW = 3, SHOWN = 5, FILE_MAX = 1 << 20;
+constexpr int FIRST_FEW = 3;
+constexpr int SHOWN = 5;
+constexpr int FILE_MAX = 1 << 20;
 enum column { COLUMN_TYPED, COLUMN_LANG, COLUMN_CHARACTERS, COLUMN_WANTED, COLUMNS };
 enum form { FORM_PINYIN, FORM_CHARACTERS, FORM_ENGLISH, FORMS };
 

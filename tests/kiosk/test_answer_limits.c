@@ -91,7 +91,10 @@ static void test_longest_text(struct world *world)
 /* In large type on a wide screen, the longest answer is higher than a page of the review. */
 static void test_long_answer_is_reviewed_whole(void)
 {
-    constexpr int WIDTH = 1920, HEIGHT = 1080, MOST = 200, PAGES_MAX = 8;
+    constexpr int WIDTH = 1920;
+    constexpr int HEIGHT = 1080;
+    constexpr int MOST = 200;
+    constexpr int PAGES_MAX = 8;
     static const char sign[] = "驿";
     static struct world world;
     size_t shown = 0;

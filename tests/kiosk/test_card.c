@@ -31,7 +31,9 @@
 #define DOOR "place.fangji place.3 place.2 place.301"
 #define NAME "field.name name.list key.王 field.address.1 name.done"
 
-constexpr int KEY_GAP_MS = 120, PAGES_MAX = 4, LONG_NOTE_LEN = 40000;
+constexpr int KEY_GAP_MS = 120;
+constexpr int PAGES_MAX = 4;
+constexpr int LONG_NOTE_LEN = 40000;
 
 struct stage {
     struct world world;

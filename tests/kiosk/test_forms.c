@@ -17,7 +17,8 @@
 #include "service/public/switch.h"
 #include "support/check.h"
 
-constexpr int NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S;
+constexpr int NOON_S = 12 * HOUR_S;
+constexpr int EVENING_S = 18 * HOUR_S;
 
 static instant november(int day, int32_t second)
 {

@@ -28,8 +28,11 @@
     "\"starts\":\"10:00\",\"ends\":\"11:00\",\"opens_days\":14,\"party_max\":1,"                   \
     "\"contact\":{\"phone\":\"optional\",\"name\":\"none\"}}"
 
-constexpr int KEY_GAP_MS = 120, WRONG_TRIES = 6, TEXTS_AT_ONCE = 5, MINUTE_MS = 60000,
-              PAGES_MAX = 4;
+constexpr int KEY_GAP_MS = 120;
+constexpr int WRONG_TRIES = 6;
+constexpr int TEXTS_AT_ONCE = 5;
+constexpr int MINUTE_MS = 60000;
+constexpr int PAGES_MAX = 4;
 
 static const char content_dir[] = "tests/kiosk/screens/content";
 

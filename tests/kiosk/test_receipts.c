@@ -10,7 +10,10 @@
 #include "lib/printer/decode.h"
 #include "lib/render/render.h"
 
-constexpr int ROWS_PER_MM = 8, RECEIPTS = 7, TYPE_LEAST_PX = 24, LENGTH_MOST_MM = 120;
+constexpr int ROWS_PER_MM = 8;
+constexpr int RECEIPTS = 7;
+constexpr int TYPE_LEAST_PX = 24;
+constexpr int LENGTH_MOST_MM = 120;
 constexpr int LARGE_TYPE_LEAST_PX = 32;
 
 struct meter {

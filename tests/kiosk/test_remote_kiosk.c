@@ -17,7 +17,8 @@
 #define LOG_MODULE "test"
 #include "base/log.h"
 
-constexpr int MINUTE_MS = 60 * 1000, KEY_GAP_MS = 300;
+constexpr int MINUTE_MS = 60 * 1000;
+constexpr int KEY_GAP_MS = 300;
 
 static struct world *begin(void)
 {

@@ -12,7 +12,8 @@
 #include "kiosk/screens/player.h"
 #include "lib/render/render.h"
 
-constexpr int VIEWS = 7, BUILDINGS = 12;
+constexpr int VIEWS = 7;
+constexpr int BUILDINGS = 12;
 
 struct viewer {
     struct world *world;

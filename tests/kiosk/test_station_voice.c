@@ -20,8 +20,10 @@
 #include "lib/speech/wave.h"
 #include "support/folder.h"
 
-constexpr int FRAMES = 1000, CLIP_BYTES = 44 + 2 * FRAMES, LOOKS_MOST = 6000,
-              LOOK_NS = 10 * 1000 * 1000;
+constexpr int FRAMES = 1000;
+constexpr int CLIP_BYTES = 44 + 2 * FRAMES;
+constexpr int LOOKS_MOST = 6000;
+constexpr int LOOK_NS = 10 * 1000 * 1000;
 
 #define SPEAKS "cat tone.wav"
 #define HANGS ": >hanging; sleep 600"

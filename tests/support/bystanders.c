@@ -15,7 +15,9 @@
 #include "support/check.h"
 
 /* A long history stays quick, because only the first ops of each kind have bystanders. */
-constexpr int OPS_OF_A_KIND = 6, MECHANISMS_MAX = 200, TABLES_MAX = 200;
+constexpr int OPS_OF_A_KIND = 6;
+constexpr int MECHANISMS_MAX = 200;
+constexpr int TABLES_MAX = 200;
 
 /* Every look-alike has other values in these columns, and its rows still refer to each other. */
 static const char id_columns[] =
@@ -329,7 +331,9 @@ enum status bystanders_rebuild(struct store *hub, bool *same, char *difference, 
 
 /* ---- pages ---- */
 
-constexpr int PAGES_MAX = 60, LINKS_OF_A_PAGE = 4, DEPTH_MAX = 3;
+constexpr int PAGES_MAX = 60;
+constexpr int LINKS_OF_A_PAGE = 4;
+constexpr int DEPTH_MAX = 3;
 
 struct crawl {
     struct ledger_asker asker;

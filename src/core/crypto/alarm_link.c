@@ -8,7 +8,10 @@
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 
-constexpr int ID_BYTES = 16, MAC_BYTES = 16, ID_LEN = 2 * ID_BYTES, MAC_LEN = 2 * MAC_BYTES;
+constexpr int ID_BYTES = 16;
+constexpr int MAC_BYTES = 16;
+constexpr int ID_LEN = 2 * ID_BYTES;
+constexpr int MAC_LEN = 2 * MAC_BYTES;
 
 /* This is hashed first, so that the MAC is of no use for anything else. */
 static const char tag[] = "yizhan.alarm_link.1";

@@ -9,7 +9,8 @@
 
 #include "base/scope.h"
 
-constexpr int HALF = 10000, ROUNDS = 10;
+constexpr int HALF = 10000;
+constexpr int ROUNDS = 10;
 
 bool code_cipher_make(const unsigned char own_secret[SECRET_KEY_SIZE],
                       const unsigned char other_public[KEY_SIZE], struct code_cipher *out)

@@ -4,7 +4,8 @@
 
 #include <sodium.h>
 
-constexpr int NONCE_SIZE = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES, ROW_SIZE = 8;
+constexpr int NONCE_SIZE = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES;
+constexpr int ROW_SIZE = 8;
 static_assert(COPY_OVERHEAD == NONCE_SIZE + crypto_aead_xchacha20poly1305_ietf_ABYTES,
               "a nonce and a tag");
 

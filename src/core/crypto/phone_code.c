@@ -9,7 +9,8 @@
 #include "base/buf.h"
 #include "base/scope.h"
 
-constexpr int MAC_BYTES = 16, CODES = 1000000;
+constexpr int MAC_BYTES = 16;
+constexpr int CODES = 1000000;
 
 void phone_code_make(const struct hub_keys *keys, const char *phone, instant sent_at,
                      char out[PHONE_CODE_SIZE])

@@ -58,7 +58,8 @@ bool opening_has_any(const struct opening_week *week, enum opening_kind kind)
 
 struct desk_hours opening_find_desk(const struct opening_week *week)
 {
-    constexpr int OFFICE_OPENS_S = 9 * HOUR_S, OFFICE_CLOSES_S = 17 * HOUR_S;
+    constexpr int OFFICE_OPENS_S = 9 * HOUR_S;
+    constexpr int OFFICE_CLOSES_S = 17 * HOUR_S;
     struct desk_hours desk = {DAY_S, 0};
     for (int row = MONDAY; row <= SUNDAY; row++) {
         const struct opening_day *day = &week->days[row][OPENING_STAFFED];

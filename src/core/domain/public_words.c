@@ -5,8 +5,13 @@
 
 #include "base/utf8.h"
 
-constexpr int WIDE_ZERO = 0xFF10, WIDE_DASH = 0xFF0D, WIDE_SPACE = 0x3000;
-constexpr int GROUP_LEAST = 3, PHONE_DIGITS_LEAST = 7, PHONE_END = 4, DATE_DIGITS_MOST = 8;
+constexpr int WIDE_ZERO = 0xFF10;
+constexpr int WIDE_DASH = 0xFF0D;
+constexpr int WIDE_SPACE = 0x3000;
+constexpr int GROUP_LEAST = 3;
+constexpr int PHONE_DIGITS_LEAST = 7;
+constexpr int PHONE_END = 4;
+constexpr int DATE_DIGITS_MOST = 8;
 
 static bool is_digit(uint32_t point)
 {

@@ -11,7 +11,9 @@
 #include "core/pages/steps.h"
 #include "core/parse/moment.h"
 
-constexpr int NUMBER_MOST = 9, PHONE_MOST = 12, CODE_MOST = 64;
+constexpr int NUMBER_MOST = 9;
+constexpr int PHONE_MOST = 12;
+constexpr int CODE_MOST = 64;
 
 bool ledger_value_has(const char *value, const char *id)
 {

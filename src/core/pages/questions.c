@@ -9,7 +9,9 @@
 #include "core/pages/steps.h"
 #include "core/pages/table.h"
 
-constexpr int DATE_DIGITS = 8, TIME_DIGITS = 4, ROOM_FOR_PAGE_STEP = 8;
+constexpr int DATE_DIGITS = 8;
+constexpr int TIME_DIGITS = 4;
+constexpr int ROOM_FOR_PAGE_STEP = 8;
 
 /* The form as the feature made it. */
 struct asking {

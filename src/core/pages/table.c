@@ -6,7 +6,8 @@
 #include "core/pages/steps.h"
 
 /* A kiosk's page must hold these rows with their buttons and remarks. */
-constexpr int KIOSK_WINDOW_ROWS = 40, SEARCH_MOST = 40;
+constexpr int KIOSK_WINDOW_ROWS = 40;
+constexpr int SEARCH_MOST = 40;
 
 void ledger_column(struct ledger_call *call, const char *label)
 {

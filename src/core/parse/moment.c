@@ -14,7 +14,11 @@
 
 #define DIGITS "0123456789"
 
-constexpr int SLIP_DAYS = 31, YEAR_DAYS = 365, MONTHS = 12, YEAR_FIRST = 1900, YEAR_LAST = 2199;
+constexpr int SLIP_DAYS = 31;
+constexpr int YEAR_DAYS = 365;
+constexpr int MONTHS = 12;
+constexpr int YEAR_FIRST = 1900;
+constexpr int YEAR_LAST = 2199;
 constexpr int RANGE_DAYS_MAX = 31;
 
 struct moment_window moment_look_ahead(day_number today)

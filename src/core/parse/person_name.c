@@ -6,7 +6,9 @@
 #include "base/utf8.h"
 #include "core/parse/sign.h"
 
-constexpr int RADICALS_FIRST = 0x2F00, PRIVATE_FIRST = 0xE815, COMPATIBLE_FIRST = 0xF900;
+constexpr int RADICALS_FIRST = 0x2F00;
+constexpr int PRIVATE_FIRST = 0xE815;
+constexpr int COMPATIBLE_FIRST = 0xF900;
 
 /* Text that is copied from a PDF file often has a Kangxi radical in place of its character. */
 static const uint16_t radicals[] = {

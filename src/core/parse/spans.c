@@ -9,7 +9,8 @@
 #include "core/parse/value.h"
 
 /* typed_clock takes an earlier hour without a leading zero for one that may be in the afternoon. */
-constexpr int DAWN_HOUR = 6, MORNING_S = 9 * HOUR_S;
+constexpr int DAWN_HOUR = 6;
+constexpr int MORNING_S = 9 * HOUR_S;
 
 /* Returns the length of the message's word, in any language, with which the text begins, or 0. */
 static size_t match_word(const char *text, enum msg words)

@@ -13,7 +13,8 @@
 #include "core/store/ops/submit.h"
 #include "core/store/records/query.h"
 
-constexpr int ACCESS_PERIOD_S = 30 * MINUTE_S, DENIED_PATH_SIZE = 96;
+constexpr int ACCESS_PERIOD_S = 30 * MINUTE_S;
+constexpr int DENIED_PATH_SIZE = 96;
 
 /* ---- recording ---- */
 

@@ -16,7 +16,8 @@
 /* A ticket slip that staff reprint is dated STAFF_COPY_AFTER_S after the resident's original, and
  * that date tells the two apart. The gap is a whole minute, because release 0.8 may date an
  * original issued to a phone a few seconds after the ticket was created. */
-constexpr int STAFF_COPY_AFTER_S = MINUTE_S, COPIES = COPY_PLAIN + 1;
+constexpr int STAFF_COPY_AFTER_S = MINUTE_S;
+constexpr int COPIES = COPY_PLAIN + 1;
 
 #define SLIP_COLUMNS(FIRST, NEXT)                                                                  \
     FIRST(SLIP_COLUMN_NUMBER, "l.number")                                                          \

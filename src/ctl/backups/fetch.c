@@ -22,8 +22,13 @@ enum { RECOVERY, PORT, LEN };
 /* How long to wait for a first and then for a second kiosk to connect, and the polling interval. A
  * kiosk alternates between the hub's main and reserve addresses with pauses of up to 30 s, so
  * SECOND_MS covers one attempt at each. */
-constexpr int FIRST_MS = 5 * MINUTE_S * 1000, SECOND_MS = 70 * 1000, STEP_MS = 200;
-constexpr int USUAL_PORT = 8443, PORT_MAX = 65535, LINE_SIZE = 128, PIECE = 16 << 10;
+constexpr int FIRST_MS = 5 * MINUTE_S * 1000;
+constexpr int SECOND_MS = 70 * 1000;
+constexpr int STEP_MS = 200;
+constexpr int USUAL_PORT = 8443;
+constexpr int PORT_MAX = 65535;
+constexpr int LINE_SIZE = 128;
+constexpr int PIECE = 16 << 10;
 
 static const struct program_option options[LEN] = {
     [RECOVERY] = {"--recovery", "CODE", "the recovery code; - reads it from stdin",

@@ -19,7 +19,8 @@
 
 extern char **environ;
 
-constexpr int NEWER_VERSIONS_MAX = 20, TOOL_PATH_SIZE = 64;
+constexpr int NEWER_VERSIONS_MAX = 20;
+constexpr int TOOL_PATH_SIZE = 64;
 
 struct tools {
     char url[LOCATION_URL_SIZE];

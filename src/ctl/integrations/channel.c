@@ -27,7 +27,8 @@ enum {
     KEY, LEN
 };
 /* clang-format on */
-constexpr int SECRET_MAX = 1024, WEBHOOK_SECRET_SIZE = 32;
+constexpr int SECRET_MAX = 1024;
+constexpr int WEBHOOK_SECRET_SIZE = 32;
 
 #define OPTIONAL(name, value, help) {name, value, help, OPTION_OPTIONAL}
 static const struct program_option options[LEN] = {

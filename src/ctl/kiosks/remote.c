@@ -15,7 +15,10 @@
 #include "ctl/common/ctl.h"
 #include "features/remote_help/command.h"
 
-constexpr int USUAL_WAIT_S = 60, LOOK_MS = 200, SHOWN_MAX = 10, FILE_MODE = 0600;
+constexpr int USUAL_WAIT_S = 60;
+constexpr int LOOK_MS = 200;
+constexpr int SHOWN_MAX = 10;
+constexpr int FILE_MODE = 0600;
 
 struct job {
     const struct program *program;

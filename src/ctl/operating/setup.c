@@ -23,7 +23,8 @@
 #include "ctl/machine/hub_service.h"
 
 enum { DB, KEY, NAME, ADDRESS, RESERVE, COUNTER, BACKUP_TO, LANG, LEN };
-constexpr int PORT_MIN = 1024, PORT_MAX = 65535;
+constexpr int PORT_MIN = 1024;
+constexpr int PORT_MAX = 65535;
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database; created if missing", OPTION_REQUIRED},

@@ -10,7 +10,8 @@
 #include "features/escalation/ladder.h"
 #include "features/escalation/reach_update.h"
 
-constexpr int STEPS_MAX = 40, ENTRIES_MAX = 3 * STEPS_MAX;
+constexpr int STEPS_MAX = 40;
+constexpr int ENTRIES_MAX = 3 * STEPS_MAX;
 
 struct stage {
     const struct chain_question *question;

@@ -22,7 +22,8 @@
 #define LOG_MODULE "backup"
 #include "base/log.h"
 
-constexpr int SILENCE_S = 5, PIECE = 16 << 10;
+constexpr int SILENCE_S = 5;
+constexpr int PIECE = 16 << 10;
 
 struct backup_handover {
     char path[PATH_MAX], url[ADDRESS_SIZE], kiosk[KIOSK_ID_SIZE];

@@ -16,7 +16,9 @@
 #define LOG_MODULE "backup"
 #include "base/log.h"
 
-constexpr int PART_BYTES = 64 << 10, NOTED_EVERY_S = 10 * MINUTE_S, PLACE_KEPT_S = DAY_S;
+constexpr int PART_BYTES = 64 << 10;
+constexpr int NOTED_EVERY_S = 10 * MINUTE_S;
+constexpr int PLACE_KEPT_S = DAY_S;
 
 static const char *const meta_keys[BACKUP_PLACES] = {META_BACKUP_PLACES};
 

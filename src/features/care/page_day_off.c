@@ -11,7 +11,9 @@
 #include "features/publishing/page_edit.h"
 #include "lib/db/rehearsal.h"
 
-constexpr int REMINDED_DAYS = 3, LISTED_DAYS = 14; /* Today is the first of them. */
+/* Today is the first of them. */
+constexpr int REMINDED_DAYS = 3;
+constexpr int LISTED_DAYS = 14;
 
 static bool is_own(const struct ledger_call *call, const struct care_case *one,
                    const struct care_owed *next)

@@ -14,7 +14,8 @@
 #include "features/residents/details.h"
 #include "lib/db/columns.h"
 
-constexpr int NAME_COLUMN = 1, FOUND_MOST = 60;
+constexpr int NAME_COLUMN = 1;
+constexpr int FOUND_MOST = 60;
 
 void care_table_begin(struct ledger_call *call, enum msg first, enum msg fourth)
 {

@@ -1,6 +1,7 @@
 #include "features/care/tally.h"
 
-constexpr int LATER_DAYS = 3, AWAY_DAYS = 3;
+constexpr int LATER_DAYS = 3;
+constexpr int AWAY_DAYS = 3;
 
 /* The first day on which care goes on. Nobody knows the hour of a return, so its day is free. */
 static day_number end_of_absence(const struct entry *entry)

@@ -19,7 +19,10 @@
 #include "features/escalation/reach.h"
 #include "features/lending/loan_list.h"
 
-constexpr int SENTENCE_MOST = 60, OPEN_MOST = 24, ROWS_MAX = 40, DATES_MAX = 6;
+constexpr int SENTENCE_MOST = 60;
+constexpr int OPEN_MOST = 24;
+constexpr int ROWS_MAX = 40;
+constexpr int DATES_MAX = 6;
 
 const char *closures_check_time(const struct ledger_call *call, instant from, instant until)
 {

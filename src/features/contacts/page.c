@@ -29,7 +29,8 @@
 #include "features/riders/card_errands.h"
 #include "lib/db/columns.h"
 
-constexpr int PHONE_END = 4, NAME_MOST = 20;
+constexpr int PHONE_END = 4;
+constexpr int NAME_MOST = 20;
 
 struct slip_holder {
     char ticket[TICKET_SIZE];

@@ -18,7 +18,10 @@
 #define ON_PLAN "place.plan"
 #define ON_ROAD "road."
 
-constexpr int BUILDING_MOST = 12, UNIT_DIGITS = 2, ROOM_MOST = 6, WORDS_MOST = 60;
+constexpr int BUILDING_MOST = 12;
+constexpr int UNIT_DIGITS = 2;
+constexpr int ROOM_MOST = 6;
+constexpr int WORDS_MOST = 60;
 
 struct place_form {
     struct answer_revision *revision;

@@ -14,7 +14,8 @@
 #include "features/booking/collect.h"
 #include "features/booking/party.h"
 
-constexpr int NAMES_SIZE = 4096, VISIT_S = 15 * MINUTE_S;
+constexpr int NAMES_SIZE = 4096;
+constexpr int VISIT_S = 15 * MINUTE_S;
 
 /* ---- the rule ---- */
 

@@ -8,8 +8,12 @@
 #include "core/i18n/word_list.h"
 #include "core/parse/sign.h"
 
-constexpr int LIST_COMMA = 0x3001, FULL_STOP = 0x3002, CIRCLED_ONE = 0x2460, CIRCLED_MOST = 20;
-constexpr int TICK = 0x2713, HEAVY_TICK = 0x2714;
+constexpr int LIST_COMMA = 0x3001;
+constexpr int FULL_STOP = 0x3002;
+constexpr int CIRCLED_ONE = 0x2460;
+constexpr int CIRCLED_MOST = 20;
+constexpr int TICK = 0x2713;
+constexpr int HEAVY_TICK = 0x2714;
 
 /* Returns the character at *at, with full-width signs converted to ASCII, and advances *at. Returns
  * 0 at the end. */

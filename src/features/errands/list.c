@@ -17,7 +17,8 @@
  * the language in which the user sees the import's preview. */
 #define WRITE(reading, ...) text_fmt((reading)->list->arena, LANG_ZH, __VA_ARGS__)
 
-constexpr int SECTION_MOST = 16, SHORT_SUBNAME_MOST = 4;
+constexpr int SECTION_MOST = 16;
+constexpr int SHORT_SUBNAME_MOST = 4;
 
 /* The facts of an errand (what to bring, where to go and so on) for one group of applicants. A
  * spreadsheet may list one errand in several rows, with different facts for each group. */

@@ -13,7 +13,9 @@
 
 #define ICON "doc"
 
-constexpr int DIGEST_LEN = 8, NAMED_MOST = 5, REPLACES_MAX = 500;
+constexpr int DIGEST_LEN = 8;
+constexpr int NAMED_MOST = 5;
+constexpr int REPLACES_MAX = 500;
 
 struct planning {
     struct errand_list *list;

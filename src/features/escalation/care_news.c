@@ -123,7 +123,9 @@ static day_number find_question_day(const struct care_standing *standing, enum q
 
 static void send_questions(const struct message_context *context, bool only_evacuees)
 {
-    constexpr int DAYS = 2, GROUPS = DAYS * QUESTIONS; /* for today, and for yesterday */
+    /* for today, and for yesterday */
+    constexpr int DAYS = 2;
+    constexpr int GROUPS = DAYS * QUESTIONS;
     struct arena *arena = context->arena;
     struct care_files files = care_files_of(context->store, context->station, false, arena);
     day_number today = day_of_instant(context->now);

@@ -10,7 +10,8 @@
 #include "features/escalation/on_duty.h"
 #include "features/escalation/recipients.h"
 
-constexpr int ALL_CLEAR_EXPIRES_S = 2 * HOUR_S, WOKEN_MAX = 128;
+constexpr int ALL_CLEAR_EXPIRES_S = 2 * HOUR_S;
+constexpr int WOKEN_MAX = 128;
 
 void follow_phones_ask(const struct message_context *context, const struct incident *incident,
                        const char *key)

@@ -11,7 +11,8 @@
 #include "features/notifications/notification.h"
 
 /* A call that comes much later only confuses, and the next round has called again by then. */
-constexpr int CALL_EXPIRES_S = 10 * MINUTE_S, TEXT_EXPIRES_S = 30 * MINUTE_S;
+constexpr int CALL_EXPIRES_S = 10 * MINUTE_S;
+constexpr int TEXT_EXPIRES_S = 30 * MINUTE_S;
 
 size_t recipients_list_staff(struct store *store, const char *station, struct arena *arena,
                              struct member **out)

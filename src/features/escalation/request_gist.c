@@ -18,7 +18,8 @@
 #include "lib/messaging/variable.h"
 
 /* An option of so few characters, such as 有 or 不清楚, needs its question. */
-constexpr int BARE_FIRST_MAX = 2, BARE_LATER_MAX = 3;
+constexpr int BARE_FIRST_MAX = 2;
+constexpr int BARE_LATER_MAX = 3;
 
 struct reading {
     struct arena *arena;

@@ -17,8 +17,9 @@
 #include "features/health/signs.h"
 #include "lib/postgres/lease.h"
 
-constexpr int CLOCK_SLACK_S = 5 * MINUTE_S, OUTAGE_SHOWN_S = DAY_S,
-              STANDBY_PATIENCE_S = 10 * MINUTE_S;
+constexpr int CLOCK_SLACK_S = 5 * MINUTE_S;
+constexpr int OUTAGE_SHOWN_S = DAY_S;
+constexpr int STANDBY_PATIENCE_S = 10 * MINUTE_S;
 
 /* ---- files ---- */
 

@@ -7,7 +7,8 @@
 #include "core/crypto/api_mac.h"
 #include "core/crypto/ticket.h"
 
-constexpr int ID_LEN = JOB_ID_SIZE - 1, MAC_LEN = 2 * API_MAC_SIZE;
+constexpr int ID_LEN = JOB_ID_SIZE - 1;
+constexpr int MAC_LEN = 2 * API_MAC_SIZE;
 
 static void sign(const struct hub_keys *keys, const char *job, char out[MAC_LEN + 1])
 {

@@ -5,8 +5,9 @@
 
 #include "base/str.h"
 
-constexpr int ANSWER_LEAST_S = 15 * MINUTE_S, ANSWER_MOST_S = 4 * HOUR_S,
-              PROMISE_MOST_S = 60 * DAY_S;
+constexpr int ANSWER_LEAST_S = 15 * MINUTE_S;
+constexpr int ANSWER_MOST_S = 4 * HOUR_S;
+constexpr int PROMISE_MOST_S = 60 * DAY_S;
 
 static const char *const words[] = {
 #define JOB_STATE_WORD(name, word) [JOB_##name] = (word),

@@ -14,7 +14,8 @@
 
 /* The most usage counts and encrypted searches in a kiosk's daily report, so that the report fits
  * the size limits of a logged operation. If there are more counts, the smallest are left out. */
-constexpr int COUNTS_MAX = 250, SEALED_MAX = 300;
+constexpr int COUNTS_MAX = 250;
+constexpr int SEALED_MAX = 300;
 
 static void add(struct store *store, day_number day, const char *what, const char *item, int64_t n)
 {

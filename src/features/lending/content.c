@@ -31,7 +31,8 @@ static struct article read_article(struct reader *reader, const json_t *row)
 
 static void read_supply(struct reader *reader, const json_t *row, void *out)
 {
-    constexpr int FEW = 99, MONTHS = 12;
+    constexpr int FEW = 99;
+    constexpr int MONTHS = 12;
     struct supply *supply = out;
     const json_t *quota = json_object_get(row, "quota");
     supply->article = read_article(reader, row);
@@ -58,7 +59,8 @@ static void read_supply(struct reader *reader, const json_t *row, void *out)
 
 static void read_lendable(struct reader *reader, const json_t *row, void *out)
 {
-    constexpr int HOURS_MAX = 24 * 30, DAYS_MAX = 365;
+    constexpr int HOURS_MAX = 24 * 30;
+    constexpr int DAYS_MAX = 365;
     struct lendable *lendable = out;
     lendable->article = read_article(reader, row);
     lendable->lent = (enum lent)read_word(reader, row, "lent", words_lent, LENT_COUNTED);

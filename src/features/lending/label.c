@@ -7,7 +7,8 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 
-constexpr int DIGITS = 4, LETTERS = 26;
+constexpr int DIGITS = 4;
+constexpr int LETTERS = 26;
 
 /* Kiosks' numbers are never used again, so the station of the first one stays the first. */
 static bool is_first_station(struct store *store, const char *station)

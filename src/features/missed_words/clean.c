@@ -10,8 +10,11 @@
 
 /* A run of numerals is a number if it weighs this much. One character (一个人) or two syllables
  * (yisi) are more often a part of a word. */
-constexpr int NUMBER_WEIGHT = 3, CHARACTER_WEIGHT = 2, SYLLABLE_WEIGHT = 1;
-constexpr int PLAIN_SIZE = 512, LEAST_BYTES = 3;
+constexpr int NUMBER_WEIGHT = 3;
+constexpr int CHARACTER_WEIGHT = 2;
+constexpr int SYLLABLE_WEIGHT = 1;
+constexpr int PLAIN_SIZE = 512;
+constexpr int LEAST_BYTES = 3;
 
 static bool is_letter(char c)
 {
@@ -31,7 +34,8 @@ static bool is_chinese(uint32_t point)
 /* Keeps characters and letters. Every digit becomes 0, and anything else a space. */
 static void make_plain(const char *typed, char out[PLAIN_SIZE])
 {
-    constexpr int FULL_WIDTH_FIRST = 0xFF01, FULL_WIDTH_LAST = 0xFF5E;
+    constexpr int FULL_WIDTH_FIRST = 0xFF01;
+    constexpr int FULL_WIDTH_LAST = 0xFF5E;
     size_t n = 0;
     for (size_t left = strlen(typed), bytes; left > 0 && n + 4 < PLAIN_SIZE;
          typed += bytes, left -= bytes) {

@@ -21,7 +21,8 @@
 #include "features/wall/content.h"
 #include "lib/db/columns.h"
 
-constexpr int WORDS_SIZE = 4 * CONCERN_WORDS_MAX + 1, NAME_LEAST = 2 /* characters */;
+constexpr int WORDS_SIZE = 4 * CONCERN_WORDS_MAX + 1;
+constexpr int NAME_LEAST = 2 /* characters */;
 
 #define CONCERNS " FROM concern c JOIN request r ON r.op = c.op"
 #define TAKES_WORDS                                                                                \

@@ -16,7 +16,8 @@
 #include "features/requests/photos.h"
 
 enum { ARG_WHAT, ARG_REF, ARG_PART };
-constexpr int YEAR_MIN = 1970, YEAR_MAX = 9999;
+constexpr int YEAR_MIN = 1970;
+constexpr int YEAR_MAX = 9999;
 
 /* ---- describing ---- */
 

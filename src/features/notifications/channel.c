@@ -10,7 +10,8 @@
 #include "features/notifications/sealed.h"
 #include "lib/db/columns.h"
 
-constexpr int ACCOUNT_FIELDS = 10, TEMPLATE_ID_MAX = 63;
+constexpr int ACCOUNT_FIELDS = 10;
+constexpr int TEMPLATE_ID_MAX = 63;
 
 static const char *const account_fields[ACCOUNT_FIELDS] = {
     "url",    "call_url",     "secret", "key_id",  "sign_name",

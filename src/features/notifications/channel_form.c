@@ -12,7 +12,8 @@
 #include "features/notifications/pages.h"
 
 constexpr int FIELDS_MAX = 5;
-constexpr int SECRET = 1, OPTIONAL = 2;
+constexpr int SECRET = 1;
+constexpr int OPTIONAL = 2;
 
 /* The names are those of the envelope's fields. */
 static const struct form_field {

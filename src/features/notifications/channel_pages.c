@@ -10,7 +10,9 @@
 #include "features/notifications/trial.h"
 #include "features/notifications/webhook.h"
 
-constexpr int TESTS_SHOWN = 3, TEMPLATE_ID_MOST = 63, CAP_DIGITS = 6;
+constexpr int TESTS_SHOWN = 3;
+constexpr int TEMPLATE_ID_MOST = 63;
+constexpr int CAP_DIGITS = 6;
 
 static const char *path_of(struct ledger_call *call, const struct channel *channel,
                            const char *rest)

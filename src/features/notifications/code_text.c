@@ -10,7 +10,8 @@
 #include "core/store/internal.h"
 #include "features/notifications/notification.h"
 
-constexpr int BOX_SIZE = PHONE_DIGITS + SEAL_OVERHEAD, KEY_DIGITS = 32;
+constexpr int BOX_SIZE = PHONE_DIGITS + SEAL_OVERHEAD;
+constexpr int KEY_DIGITS = 32;
 
 /* The messages' ref, by which one day's codes are counted. */
 static const char *name_day(struct arena *arena, instant now)

@@ -382,7 +382,8 @@ bool notification_code_is_missed(const char *code)
 /* A row that one provider has refused is not held up if it goes straight to another. */
 static bool is_held_by_limit(const struct notification_entry *entry, instant next_at)
 {
-    constexpr int HELD_S = 20, HELD_TRIES = 3;
+    constexpr int HELD_S = 20;
+    constexpr int HELD_TRIES = 3;
     return entry->state <= NOTIFICATION_SENDING && notification_code_is_limit(entry->code) &&
            (next_at >= entry->state_at + HELD_S || entry->tries >= HELD_TRIES);
 }

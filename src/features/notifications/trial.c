@@ -8,7 +8,8 @@
 #include "core/i18n/text.h"
 #include "features/notifications/rows.h"
 
-constexpr int VARIABLES_MAX = 8, TRIAL_LASTS_S = 15 * MINUTE_S;
+constexpr int VARIABLES_MAX = 8;
+constexpr int TRIAL_LASTS_S = 15 * MINUTE_S;
 
 const struct message_template *trial_template(struct store *store, const char *channel,
                                               enum messaging_way way)

@@ -6,7 +6,8 @@
 #include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 
-constexpr int WARNING_DAYS = 31, WARNINGS_MAX = 3;
+constexpr int WARNING_DAYS = 31;
+constexpr int WARNINGS_MAX = 3;
 
 struct warning {
     const char *label;
@@ -75,7 +76,8 @@ static uint32_t day_type(const struct calendar *calendar, day_number day)
  * month or, for holidays, the last year. A single swap is no such habit. */
 static bool is_planned_by_dates(const struct ledger_call *call, day_number day)
 {
-    constexpr int HABIT_DAYS = 3, YEAR_DAYS = 366;
+    constexpr int HABIT_DAYS = 3;
+    constexpr int YEAR_DAYS = 366;
     const struct calendar *calendar = &call->catalogue->calendar;
     struct station_rota rota = {call->catalogue->duties, call->catalogue->duties_len};
     bool is_holiday = days_contain(calendar->holidays, calendar->holidays_len, day);

@@ -39,7 +39,8 @@ static void write_row(struct store *store, const char *name, const json_t *timel
  * within the size of an answer. */
 static bool can_drop_first(const json_t *periods, instant now)
 {
-    constexpr int PERIODS_MIN = 64, PERIODS_MAX = 500;
+    constexpr int PERIODS_MIN = 64;
+    constexpr int PERIODS_MAX = 500;
     size_t n = json_array_size(periods);
     instant until = json_integer_value(json_array_get(json_array_get(periods, 1), 0));
     return n > PERIODS_MAX || (n > PERIODS_MIN && until < now - REPLICA_KEPT_S);

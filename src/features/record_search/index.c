@@ -14,7 +14,8 @@
 #define META_CONTENT "search_content"
 
 /* In records. Kiosks wait for a step of the writer, and the staff member waits for a search. */
-constexpr int STEP_COST_MOST = 64, SEARCH_COST_MOST = 1000;
+constexpr int STEP_COST_MOST = 64;
+constexpr int SEARCH_COST_MOST = 1000;
 
 static int64_t find_last_block(struct store *store)
 {

@@ -8,7 +8,8 @@
 #include "lib/ime/tones.h"
 
 /* A set of places in the word is a uint64_t, in which bit i stands before letter i. */
-constexpr int LETTERS_LEAST = 2, LETTERS_MOST = 63;
+constexpr int LETTERS_LEAST = 2;
+constexpr int LETTERS_MOST = 63;
 /* The characters that take three bytes. The few rarer ones are found only as characters. */
 constexpr int POINTS = 0x10000;
 

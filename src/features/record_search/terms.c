@@ -22,7 +22,9 @@
 
 /* Raise it with every change to the folding, or to what block.c writes. */
 constexpr int TERMS_FORM = 6;
-constexpr int PHONE_END = 4, PHONE_SPACED_LEAST = 10, CHARACTER_BYTES = 3;
+constexpr int PHONE_END = 4;
+constexpr int PHONE_SPACED_LEAST = 10;
+constexpr int CHARACTER_BYTES = 3;
 
 int64_t terms_version(void)
 {
@@ -71,7 +73,10 @@ static const char *take_suffix(const char **text)
 
 /* ---- parts of an address ---- */
 
-constexpr int NAME_MOST = 7, UNIT_MOST = 2, NAME_SIZE = 32, ROOMS_A_FLOOR = 100;
+constexpr int NAME_MOST = 7;
+constexpr int UNIT_MOST = 2;
+constexpr int NAME_SIZE = 32;
+constexpr int ROOMS_A_FLOOR = 100;
 
 struct address_part {
     char name[NAME_SIZE];

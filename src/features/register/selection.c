@@ -11,7 +11,8 @@
 #include "features/residents/details.h"
 #include "features/residents/pick.h"
 
-constexpr int AGE_MOST = 150, ADULT_AGE = 18;
+constexpr int AGE_MOST = 150;
+constexpr int ADULT_AGE = 18;
 
 enum tab { HERE, NEEDS, FILED, UNFILED, PARTIAL, ALIKE, HOSPITAL, ENDED, TABS };
 static const struct {

@@ -18,7 +18,10 @@
 #include "features/residents/pages.h"
 #include "lib/db/rehearsal.h"
 
-constexpr int EXPORT_ROWS_MOST = 10000, PHONE_TAIL = 4, MOBILE_HEAD = 3, MOBILE_DIGITS = 11;
+constexpr int EXPORT_ROWS_MOST = 10000;
+constexpr int PHONE_TAIL = 4;
+constexpr int MOBILE_HEAD = 3;
+constexpr int MOBILE_DIGITS = 11;
 
 struct table {
     struct ledger_call *call;

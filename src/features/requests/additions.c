@@ -16,7 +16,8 @@
 #include "features/requests/notes.h"
 #include "features/requests/words.h"
 
-constexpr int ANSWERED_WITHIN_S = 10, READ_AT_ONCE_MAX = 40;
+constexpr int ANSWERED_WITHIN_S = 10;
+constexpr int READ_AT_ONCE_MAX = 40;
 
 enum reason additions_find_objection(const struct request_status *status, int64_t count)
 {

@@ -20,7 +20,8 @@
     column " = CASE WHEN " column " <= ?3 THEN " column " WHEN " column " - ?2 > ?3 THEN ?3"       \
            " ELSE " column " - ?2 END"
 
-constexpr int AHEAD_S = DAY_S, ROUND_MAX = 100;
+constexpr int AHEAD_S = DAY_S;
+constexpr int ROUND_MAX = 100;
 
 /* After the hub's clock is set back, schedules a job to correct the requests dated in the future.
  * The job's key is the clock's error in seconds, estimated as if the last operation under the wrong

@@ -4,7 +4,8 @@
 
 #include "core/domain/calendar.h"
 
-constexpr int MORNING_S = 8 * HOUR_S, EVENING_S = 20 * HOUR_S;
+constexpr int MORNING_S = 8 * HOUR_S;
+constexpr int EVENING_S = 20 * HOUR_S;
 constexpr int LAST_REMINDER_S = 19 * HOUR_S; /* of a short loan that is due at night */
 
 unsigned news_find_terms_named(enum news_kind kind)

@@ -11,7 +11,8 @@
 
 /* A row is compared with at most so many earlier ones, so a dormitory behind one door, or a table
  * with one phone number for everybody, costs no more than other rows. */
-constexpr int COMPARED_MOST = 32, DAYS_IN_BIRTH = 100;
+constexpr int COMPARED_MOST = 32;
+constexpr int DAYS_IN_BIRTH = 100;
 
 static bool has_day(const struct listing_row *row)
 {
@@ -112,7 +113,8 @@ static void try_pair(struct pairing *pairing, uint32_t i, uint32_t k)
  * the processor's cache rules out nearly all others before they cost a look into a large table. */
 static void pair_by_keys(struct pairing *pairing, uint32_t *keys, uint32_t n, struct arena *arena)
 {
-    constexpr int BITS = 1 << 20, WORD = 64;
+    constexpr int BITS = 1 << 20;
+    constexpr int WORD = 64;
     uint64_t *once = arena_array(arena, 2 * BITS / WORD, sizeof *once), *twice = once + BITS / WORD;
     struct lookup rows = lookup_make(arena, n / 8);
     for (uint32_t i = 0; i < n; i++) {

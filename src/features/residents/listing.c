@@ -17,7 +17,10 @@
 
 /* A block is the number of its rows, and then for each row its number, birth, door and flags, and
  * its name, phone number and classes with their NULs. Numbers are big-endian. */
-constexpr int COUNT_SIZE = 4, NUMBERS_SIZE = 13, TEXTS = 3, PHONE_TAIL = 4;
+constexpr int COUNT_SIZE = 4;
+constexpr int NUMBERS_SIZE = 13;
+constexpr int TEXTS = 3;
+constexpr int PHONE_TAIL = 4;
 
 struct listing_row listing_make_row(const struct listing_building *building,
                                     const struct person_details *details)

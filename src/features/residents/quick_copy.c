@@ -16,7 +16,8 @@
 #include "lib/db/rehearsal.h"
 
 /* Of one call of quick_copy_catch_up, which kiosks wait for. */
-constexpr int LOOKED_AT_MOST = 1000, OPENED_MOST = 100;
+constexpr int LOOKED_AT_MOST = 1000;
+constexpr int OPENED_MOST = 100;
 /* The op up to which all residents have their copies. */
 #define META_COPIED "residents_copied"
 

@@ -112,7 +112,9 @@ static void compare_phone(struct finder *finder, const char *of_station, const c
 /* Its weekdays or else its next date, and its hours. */
 static const char *say_shift(const struct mention_search *search, const struct duty *duty)
 {
-    constexpr int DAYS = 7, A_MONDAY = 4; /* 5 January 1970 */
+    /* 5 January 1970 */
+    constexpr int DAYS = 7;
+    constexpr int A_MONDAY = 4;
     const char *days[DAYS] = {nullptr};
     size_t n = 0;
     for (int i = 0; i < DAYS; i++) {

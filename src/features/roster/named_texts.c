@@ -6,7 +6,8 @@
 #include "lib/db/db.h"
 
 /* A name's beginning is two Chinese characters. */
-constexpr int BEGINNING_BYTES = 6, SLOT_BITS = 16;
+constexpr int BEGINNING_BYTES = 6;
+constexpr int SLOT_BITS = 16;
 
 struct names {
     const char *const *all;

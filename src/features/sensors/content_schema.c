@@ -3,7 +3,8 @@
 #include "core/i18n/msg/alarms.h"
 #include "features/sensors/content.h"
 
-constexpr int FIELD_MAX = 60, BELOW_MAX = 1000000;
+constexpr int FIELD_MAX = 60;
+constexpr int BELOW_MAX = 1000000;
 
 static void check_event(struct checker *checker, const struct node *node)
 {

@@ -8,7 +8,8 @@
 #include "base/str.h"
 #include "core/store/body.h"
 
-constexpr int DEPTH_MAX = 4, MS_PER_S = 1000;
+constexpr int DEPTH_MAX = 4;
+constexpr int MS_PER_S = 1000;
 
 static const char *const format_words[] = {"onenet", "aep", "json"};
 

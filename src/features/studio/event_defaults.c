@@ -4,9 +4,14 @@
 #include "core/content/diff/copy.h"
 #include "core/content/facts/stated.h"
 
-constexpr int PARTY = 4, WAITING = 5, KIOSK_SHARE = 4;
+constexpr int PARTY = 4;
+constexpr int WAITING = 5;
+constexpr int KIOSK_SHARE = 4;
 /* The first is what a missing `opens_days` means, and the last is its limit. */
-constexpr int USUAL_DAYS = 14, MONTH_DAYS = 35, QUARTER_DAYS = 92, YEAR_DAYS = 365;
+constexpr int USUAL_DAYS = 14;
+constexpr int MONTH_DAYS = 35;
+constexpr int QUARTER_DAYS = 92;
+constexpr int YEAR_DAYS = 365;
 
 static json_int_t get_number(const json_t *event, const char *key)
 {

@@ -19,7 +19,10 @@
 #include "features/studio/objects.h"
 #include "features/studio/pages.h"
 
-constexpr int WEEK_DAYS = 7, DAY_MINUTES = 24 * 60, USUAL_MINUTES = 60, USUAL_PLACES = 20;
+constexpr int WEEK_DAYS = 7;
+constexpr int DAY_MINUTES = 24 * 60;
+constexpr int USUAL_MINUTES = 60;
+constexpr int USUAL_PLACES = 20;
 
 /* ---- the answers ---- */
 
@@ -414,7 +417,8 @@ static const char *words_of_days(struct maker *maker, const struct recurrence *r
 /* A session that has begun today can no longer be booked, so it is not named. */
 static void put_next_dates(struct maker *maker, const struct series *series, const json_t *object)
 {
-    constexpr int SHOWN = 3, AHEAD_DAYS = 3 * 366;
+    constexpr int SHOWN = 3;
+    constexpr int AHEAD_DAYS = 3 * 366;
     const struct studio *studio = maker->studio;
     const struct recurrence *recurrence = &series->bookable.recurrence;
     const char *words[SHOWN];

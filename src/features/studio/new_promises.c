@@ -148,7 +148,8 @@ static const char *say_deadline(const struct wording *wording, const json_t *eve
 const char *new_promises_say_booking(const struct wording *wording, const struct edit *edit,
                                      bool has_phones)
 {
-    constexpr int CLAUSES_MAX = 7, USUAL_OPENS_DAYS = 14;
+    constexpr int CLAUSES_MAX = 7;
+    constexpr int USUAL_OPENS_DAYS = 14;
     const json_t *event = edit->now;
     if (thing_kind(&edit->thing) != CONTENT_SERIES || !edit_is_whole(edit) ||
         get_number(event, "capacity") == 0) {

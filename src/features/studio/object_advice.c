@@ -81,7 +81,8 @@ json_t *objects_drop_old_english(const json_t *published, const json_t *was, con
  */
 static bool names_other_number(const char *text, json_int_t number)
 {
-    constexpr int HOUR_MINUTES = 60, DAY_HOURS = 24;
+    constexpr int HOUR_MINUTES = 60;
+    constexpr int DAY_HOURS = 24;
     bool has_number = false;
     for (char *end = nullptr; (text = strpbrk(text, "0123456789")) != nullptr; text = end) {
         long long named = strtoll(text, &end, 10);

@@ -224,7 +224,8 @@ bool objects_has_error(const struct studio *studio, const struct content_problem
 const char *objects_refuse_size(const struct studio *studio, const json_t *after,
                                 const json_t *edits, enum lang lang, struct arena *arena)
 {
-    constexpr int CHARACTER_BYTES = 3, ROUNDED_TO = 50;
+    constexpr int CHARACTER_BYTES = 3;
+    constexpr int ROUNDED_TO = 50;
     size_t bytes = edits_measure(studio->features, edits);
     if (bytes <= edits_limit(edits) || bytes <= edits_measure(studio->features, studio->edits)) {
         return nullptr;

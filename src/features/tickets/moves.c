@@ -228,7 +228,9 @@ static bool may_name_collectors(const struct ticket_reading *reading)
     return is_for_children(reading) && is_ahead(reading);
 }
 
-constexpr int KIOSK = 1 << WAY_KIOSK, PHONE = 1 << WAY_PHONE, DESK = 1 << WAY_DESK;
+constexpr int KIOSK = 1 << WAY_KIOSK;
+constexpr int PHONE = 1 << WAY_PHONE;
+constexpr int DESK = 1 << WAY_DESK;
 
 static const struct {
     unsigned ways;

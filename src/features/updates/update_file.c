@@ -7,7 +7,8 @@
 #include "base/str.h"
 #include "core/store/body.h"
 
-constexpr int TAR_BLOCK = 512, REPOSITORY_AT = 2 * TAR_BLOCK;
+constexpr int TAR_BLOCK = 512;
+constexpr int REPOSITORY_AT = 2 * TAR_BLOCK;
 
 void update_file_compute_id(const struct env *env, const void *bytes, size_t len,
                             char out[UPDATE_ID_SIZE])

@@ -15,7 +15,8 @@
 #define GAP MARKUP("<span data-undrawn></span>")
 
 /* The report has Chinese before English, and the normal type size before the large one. */
-constexpr int LOOKS = 4, MISFITS_SHOWN = 8;
+constexpr int LOOKS = 4;
+constexpr int MISFITS_SHOWN = 8;
 
 struct drawn {
     const json_t *looks;

@@ -16,7 +16,9 @@
 #include "features/publishing/forecast.h"
 #include "lib/db/db.h"
 
-constexpr int USUAL_WIDTH_PX = 1080, USUAL_HEIGHT_PX = 1920, PICTURE_BYTES_MAX = 4 << 20;
+constexpr int USUAL_WIDTH_PX = 1080;
+constexpr int USUAL_HEIGHT_PX = 1920;
+constexpr int PICTURE_BYTES_MAX = 4 << 20;
 
 /* The kinds of content that are not copied wholesale to the kiosk preview, which does not need
  * them. Staff entries are also left out because they hold the hashes of staff badges. */

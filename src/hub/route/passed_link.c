@@ -15,7 +15,8 @@
 
 #define LETTERS "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 
-constexpr int NUMBER_LEN = TICKET_SIZE - 1, HEX_LEN = 32;
+constexpr int NUMBER_LEN = TICKET_SIZE - 1;
+constexpr int HEX_LEN = 32;
 
 /* A link has a code of one or two parts with a dot between them, or words, or both. The readers of
  * codes take either case. */

@@ -9,7 +9,9 @@
 #include "base/scope.h"
 #include "base/str.h"
 
-constexpr int MD5_SIZE = 16, SHA256_SIZE = 32, TOLERANCE_S = 300;
+constexpr int MD5_SIZE = 16;
+constexpr int SHA256_SIZE = 32;
+constexpr int TOLERANCE_S = 300;
 
 /* The time does not depend on where the two differ. In an address a + may arrive as a space. */
 static bool is_digest(const unsigned char *digest, size_t size, const char *text, size_t len)

@@ -10,9 +10,11 @@
 #include "base/str.h"
 #include "hub/serve/metrics.h"
 
-constexpr int SERVICES_MAX = 8, RETRY_S = 5;
+constexpr int SERVICES_MAX = 8;
+constexpr int RETRY_S = 5;
 /* A crowd's forms must not use up the memory for bodies, which kiosks share. */
-constexpr int CROWD_BODY_MAX = 16 * 1024, CROWD_PATIENCE_MS = 10000;
+constexpr int CROWD_BODY_MAX = 16 * 1024;
+constexpr int CROWD_PATIENCE_MS = 10000;
 
 struct open_service {
     const struct route_service *service;

@@ -15,7 +15,8 @@
 #define LOG_MODULE "standby"
 #include "base/log.h"
 
-constexpr int TRY_PAUSE_NS = 250 * 1000 * 1000, RETRY_AFTER_S = 2;
+constexpr int TRY_PAUSE_NS = 250 * 1000 * 1000;
+constexpr int RETRY_AFTER_S = 2;
 
 /* The port for kiosks' TLS stays closed, which sends them to their reserve address at once. */
 struct listeners {

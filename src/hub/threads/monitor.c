@@ -15,8 +15,10 @@
 #define LOG_MODULE "health"
 #include "base/log.h"
 
-constexpr int REFRESH_MS = 10000, LOOK_MS = HEALTH_LOOK_EVERY_S * 1000, HTTP_OK = 200,
-              HTTP_MOVED = 300;
+constexpr int REFRESH_MS = 10000;
+constexpr int LOOK_MS = HEALTH_LOOK_EVERY_S * 1000;
+constexpr int HTTP_OK = 200;
+constexpr int HTTP_MOVED = 300;
 
 enum look_state { LOOK_RUNNING, LOOK_STORED, LOOK_FAILED };
 

@@ -49,7 +49,8 @@ struct bundle {
 /* A mark is too short to give away a ticket's number. */
 static void bundle_add(struct bundle *bundle, struct arena *arena, const char *id, const char *link)
 {
-    constexpr int MARKS_MAX = 40, MARK_MASK = 0xffff;
+    constexpr int MARKS_MAX = 40;
+    constexpr int MARK_MASK = 0xffff;
     if (bundle->count++ == 0) {
         *bundle = (struct bundle){.count = 1, .marks = "", .link = link};
     }

@@ -36,7 +36,8 @@ enum record_id {
     ID_BEGIN = 0x809,
 };
 
-constexpr int INDEXES = UINT16_MAX + 1, VERSION_97 = 0x600;
+constexpr int INDEXES = UINT16_MAX + 1;
+constexpr int VERSION_97 = 0x600;
 
 struct place {
     uint32_t row, column, style;
@@ -78,7 +79,10 @@ static struct record_text take_text(struct excel *x)
 
 static void read_font(struct excel *x)
 {
-    constexpr int STRUCK = 8, BLACK = 8, SYSTEM_COLOURS = 64, UNUSED_INDEX = 4;
+    constexpr int STRUCK = 8;
+    constexpr int BLACK = 8;
+    constexpr int SYSTEM_COLOURS = 64;
+    constexpr int UNUSED_INDEX = 4;
     records_skip(&x->in, 2);
     x->fonts_len += x->fonts_len == UNUSED_INDEX;
     x->struck_fonts[x->fonts_len] = (take16(x) & STRUCK) != 0;
@@ -189,7 +193,8 @@ static void put_number(struct excel *x, struct place place, double number)
 
 static double take_short_number(struct excel *x)
 {
-    constexpr int IS_HUNDREDTHS = 1, IS_WHOLE = 2;
+    constexpr int IS_HUNDREDTHS = 1;
+    constexpr int IS_WHOLE = 2;
     uint32_t packed = records_take(&x->in, 4), value = packed & ~3U;
     double number = (packed & IS_WHOLE) != 0 ? (int32_t)value / 4.0 : number_of(value, 0);
     return (packed & IS_HUNDREDTHS) != 0 ? number / 100 : number;
@@ -221,7 +226,9 @@ static void end_formula(struct excel *x)
 
 static void read_formula(struct excel *x, struct place place)
 {
-    constexpr int NO_NUMBER = 0xFFFF, TRUTH = 1, ERROR = 2;
+    constexpr int NO_NUMBER = 0xFFFF;
+    constexpr int TRUTH = 1;
+    constexpr int ERROR = 2;
     uint32_t low = records_take(&x->in, 4), high = records_take(&x->in, 4), kind = low & 0xFF;
     end_formula(x);
     if (low == 0 && high == 0) {
@@ -294,7 +301,10 @@ static struct span take_span(struct excel *x)
 
 static void read_rule(struct excel *x)
 {
-    constexpr int HAS_FORMAT = 1 << 25, HAS_FONT = 1 << 26, FONT_FLAGS_AT = 68, STRUCK = 0x80;
+    constexpr int HAS_FORMAT = 1 << 25;
+    constexpr int HAS_FONT = 1 << 26;
+    constexpr int FONT_FLAGS_AT = 68;
+    constexpr int STRUCK = 0x80;
     struct arena *arena = x->gather->arena;
     records_skip(&x->in, 6);
     uint32_t parts = records_take(&x->in, 4);
@@ -315,7 +325,9 @@ static void read_rule(struct excel *x)
 
 static void read_layout(struct excel *x)
 {
-    constexpr int ROW_IS_HIDDEN = 0x20, OBJECT_DROP_DOWN = 0x14, OBJECT_COMMENT = 0x19;
+    constexpr int ROW_IS_HIDDEN = 0x20;
+    constexpr int OBJECT_DROP_DOWN = 0x14;
+    constexpr int OBJECT_COMMENT = 0x19;
     if (x->in.id == ID_ROW) {
         uint16_t row = take16(x);
         records_skip(&x->in, 10);
@@ -352,7 +364,8 @@ static void read_layout(struct excel *x)
  * here, so a skipped record holds none. */
 static void read_sheet_record(struct excel *x)
 {
-    constexpr int VERSION_BITS = 0x600, FIRST_CELL = 0x02;
+    constexpr int VERSION_BITS = 0x600;
+    constexpr int FIRST_CELL = 0x02;
     uint32_t kind = x->in.id & ~(uint32_t)VERSION_BITS;
     x->in.id = kind == ID_FORMULA ? kind : x->in.id;
     switch (x->in.id) {

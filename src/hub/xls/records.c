@@ -4,7 +4,11 @@
 
 #include "base/utf8.h"
 
-constexpr int CONTINUE = 0x3C, HEADER_SIZE = 4, TEXT_IS_WIDE = 1, HAS_PHONETICS = 4, HAS_RUNS = 8;
+constexpr int CONTINUE = 0x3C;
+constexpr int HEADER_SIZE = 4;
+constexpr int TEXT_IS_WIDE = 1;
+constexpr int HAS_PHONETICS = 4;
+constexpr int HAS_RUNS = 8;
 
 /* A file for two versions of Excel has both streams, and its Book is that of Excel 95. */
 static int find_workbook(GsfInfile *file)

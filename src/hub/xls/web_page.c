@@ -12,7 +12,10 @@
 #include "base/utf8.h"
 #include "hub/xls/readers.h"
 
-constexpr int TABLES_MAX = 16, DEPTH_MAX = 256, SPAN_MAX = 65534, STYLE_SIZE = 1024;
+constexpr int TABLES_MAX = 16;
+constexpr int DEPTH_MAX = 256;
+constexpr int SPAN_MAX = 65534;
+constexpr int STYLE_SIZE = 1024;
 
 /* An element passes these on to the elements within it. */
 struct look {
@@ -319,7 +322,10 @@ static unsigned long take_entity(const char **at)
  * question mark, so that the loss is noticed. */
 static uint32_t take_surrogates(const char **at)
 {
-    constexpr int HIGH = 0xD800, LOW = 0xDC00, SPAN = 0x400, FIRST = 0x10000;
+    constexpr int HIGH = 0xD800;
+    constexpr int LOW = 0xDC00;
+    constexpr int SPAN = 0x400;
+    constexpr int FIRST = 0x10000;
     const char *end = *at;
     unsigned long high = take_entity(&end) - HIGH;
     if (high >= SPAN + SPAN) {

@@ -7,7 +7,9 @@
 #include "kiosk/app/ring.h"
 #include "kiosk/app/screen.h"
 
-constexpr int PAGES_MAX = 40, MARK_PX = 6, MARK_GAP_PX = 4;
+constexpr int PAGES_MAX = 40;
+constexpr int MARK_PX = 6;
+constexpr int MARK_GAP_PX = 4;
 
 struct tap missing_lead(struct tap tap, const char *id)
 {

@@ -10,7 +10,8 @@
 /* The home screen has no idle timeout that would end a visit, so there a visit counts as ended
  * after NEXT_VISIT_MS without input. The time in service is stored after WRITE_AFTER_MS at the
  * latest, so that a power cut loses little. */
-constexpr int NEXT_VISIT_MS = IDLE_AFTER_S * 1000, WRITE_AFTER_MS = HOUR_S * 1000;
+constexpr int NEXT_VISIT_MS = IDLE_AFTER_S * 1000;
+constexpr int WRITE_AFTER_MS = HOUR_S * 1000;
 
 static void add_item(struct use_visit *visit, enum use_what what, const char *prefix,
                      const char *id)

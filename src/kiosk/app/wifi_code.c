@@ -11,7 +11,8 @@
 
 #define PREFIX "WIFI:"
 #define HEX_DIGITS "0123456789abcdefABCDEF"
-constexpr int VALUE_SIZE = 128, WPA_PASSWORD_LEAST = 8;
+constexpr int VALUE_SIZE = 128;
+constexpr int WPA_PASSWORD_LEAST = 8;
 
 enum field { FIELD_TYPE, FIELD_SSID, FIELD_PASSWORD, FIELD_HIDDEN, FIELD_EAP, FIELD_COUNT };
 static const char *const keys[FIELD_COUNT] = {"T:", "S:", "P:", "H:", "E:"};

@@ -9,7 +9,8 @@
 #include "base/utf8.h"
 #include "lib/speech/opus.h"
 
-constexpr int DEVICE_SAMPLES = 1024, FRAME_SAMPLES = OPUS_RATE_HZ / LOUDNESS_FRAMES_PER_S;
+constexpr int DEVICE_SAMPLES = 1024;
+constexpr int FRAME_SAMPLES = OPUS_RATE_HZ / LOUDNESS_FRAMES_PER_S;
 
 struct input_meter {
     struct sound_input input;

@@ -17,7 +17,8 @@
 #include "lib/speech/wave.h"
 #include "service/registry/features.h"
 
-constexpr int WHY_SIZE = 400, SAY_CHARACTERS_MAX = 2000;
+constexpr int WHY_SIZE = 400;
+constexpr int SAY_CHARACTERS_MAX = 2000;
 
 static enum status load_readings(const char *content, struct speak_reader *reader,
                                  char why[WHY_SIZE])

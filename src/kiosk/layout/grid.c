@@ -3,9 +3,12 @@
 
 /* Of a panel 1080 wide, with much room: the least height of choices and words. So many choices then
  * make a list. A grid of more columns than SPREAD_MOST has counted them from its width. */
-constexpr int WIDE_CHOICE_PX = 132, LIST_CHOICES = 5, SPREAD_MOST = 6;
+constexpr int WIDE_CHOICE_PX = 132;
+constexpr int LIST_CHOICES = 5;
+constexpr int SPREAD_MOST = 6;
 /* Of the same panel: the least width of a choice whose label wraps, and the gap between two. */
-constexpr int CELL_PX = 400, CHOICE_GAP_PX = 16;
+constexpr int CELL_PX = 400;
+constexpr int CHOICE_GAP_PX = 16;
 
 struct key_grid {
     const void *items;

@@ -26,7 +26,10 @@
 #include "base/log.h"
 
 /* The helper answers at its end, and its unit stops it before this time is over. */
-constexpr int PATIENCE_S = 310, ANSWER_SIZE = 32 * 1024, REQUEST_SIZE = 256, WORDS_MAX = 5;
+constexpr int PATIENCE_S = 310;
+constexpr int ANSWER_SIZE = 32 * 1024;
+constexpr int REQUEST_SIZE = 256;
+constexpr int WORDS_MAX = 5;
 
 static const char *const commands[] = {
     [NETWORK_STATUS] = "status", [NETWORK_LIST] = "list", [NETWORK_JOIN] = "join"};

@@ -19,7 +19,8 @@
 #include "lib/db/db.h"
 #include "service/registry/features.h"
 
-constexpr int PICTURE_BYTES_MAX = 16 << 20, SEASON_HOUR = 10;
+constexpr int PICTURE_BYTES_MAX = 16 << 20;
+constexpr int SEASON_HOUR = 10;
 
 struct scene {
     struct arena arena;

@@ -4,7 +4,8 @@
 
 #include "base/utf8.h"
 
-constexpr int HEIGHT_MIN_PX = 40, BARS_IN_SHORTER_SIDE = 22;
+constexpr int HEIGHT_MIN_PX = 40;
+constexpr int BARS_IN_SHORTER_SIDE = 22;
 
 static const colour dark = 0xFF233039, white = 0xFFFFFFFF, amber = 0xFFFFC800, grey = 0xFFB8C2C9;
 

@@ -4,7 +4,9 @@
 #include "base/wipe.h"
 #include "lib/image/internal.h"
 
-constexpr int BEST_QUALITY = 80, LEAST_QUALITY = 50, QUALITY_STEP = 15;
+constexpr int BEST_QUALITY = 80;
+constexpr int LEAST_QUALITY = 50;
+constexpr int QUALITY_STEP = 15;
 
 static void erase(struct picture *picture)
 {

@@ -3,7 +3,9 @@
 #include "base/scope.h"
 #include "lib/image/internal.h"
 
-constexpr int BEST_QUALITY = 80, LEAST_QUALITY = 20, QUALITY_STEP = 20;
+constexpr int BEST_QUALITY = 80;
+constexpr int LEAST_QUALITY = 20;
+constexpr int QUALITY_STEP = 20;
 
 static enum status encode_within_limit(const struct picture *picture, struct buf *out)
 {

@@ -7,9 +7,11 @@
 #include "base/utf8.h"
 
 /* The table stays half empty. Text beyond that is ignored. */
-constexpr int SLOTS = 1 << 13, ANYWHERE = 0;
+constexpr int SLOTS = 1 << 13;
+constexpr int ANYWHERE = 0;
 /* The n-th entry of a list has the probability SHARE / (n + its offset), as in Zipf's law. */
-constexpr int SURNAME_OFFSET = 3, GIVEN_OFFSET = 20;
+constexpr int SURNAME_OFFSET = 3;
+constexpr int GIVEN_OFFSET = 20;
 static const float SHARE = 0.25F;
 /* The probabilities of a listed pair, of a doubled character as in a child's pet name, of a name
  * without a surname, and of a surname's character in a given name. */

@@ -8,7 +8,8 @@
 
 #include "base/str.h"
 
-constexpr int CODE_DIGITS_MAX = 6, CODE_NUMBER_MAX = 999999999;
+constexpr int CODE_DIGITS_MAX = 6;
+constexpr int CODE_NUMBER_MAX = 999999999;
 
 /* The first match counts. A code that is not listed may be about one message or about all, so the
  * outbox has to find that out. */
@@ -190,7 +191,8 @@ static enum messaging_pickup read_aliyun_call(const json_t *root)
 
 static enum messaging_pickup read_aliyun_text(const json_t *root)
 {
-    constexpr int FAILED = 2, DELIVERED = 3;
+    constexpr int FAILED = 2;
+    constexpr int DELIVERED = 3;
     const json_t *records =
         json_object_get(json_object_get(root, "SmsSendDetailDTOs"), "SmsSendDetailDTO");
     json_int_t status =

@@ -7,7 +7,9 @@
 #include "base/utf8.h"
 
 /* One byte grows to at most three: a full-width sign, or U+FFFD for a byte that is not UTF-8. */
-constexpr int GROWTH_MAX = 3, FULL_WIDTH_OFFSET = 0xFEE0, CHAT_TEXT_SIZE_MIN = 16;
+constexpr int GROWTH_MAX = 3;
+constexpr int FULL_WIDTH_OFFSET = 0xFEE0;
+constexpr int CHAT_TEXT_SIZE_MIN = 16;
 
 /* Copies the text as valid UTF-8, with each of the signs in its full-width form. */
 static char *rewrite(struct arena *arena, const char *text, const char *signs)

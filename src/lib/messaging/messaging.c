@@ -69,7 +69,8 @@ const char *messaging_query_right(enum messaging_kind kind, enum messaging_way w
 
 bool messaging_caller_is_valid(const char *caller)
 {
-    constexpr int DIGITS_MIN = 5, DIGITS_MAX = 20;
+    constexpr int DIGITS_MIN = 5;
+    constexpr int DIGITS_MAX = 20;
     size_t digits = ascii_count_digits(caller);
     return caller[digits] == '\0' && digits >= DIGITS_MIN && digits <= DIGITS_MAX;
 }

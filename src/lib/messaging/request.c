@@ -13,8 +13,14 @@
 #include "lib/messaging/variable.h"
 
 /* WeCom limits the text. The others limit the body to 20,000 bytes, and JSON may double a text. */
-constexpr int WECOM_TEXT_MAX = 2048, TEXT_MAX = 9000, BODY_MAX = 20000, KEYWORD_MAX = 256;
-constexpr int PHONE_DIGITS_MIN = 5, PHONE_DIGITS_MAX = 15, ALIYUN_CALL_ID_MAX = 15, PLAY_TIMES = 2;
+constexpr int WECOM_TEXT_MAX = 2048;
+constexpr int TEXT_MAX = 9000;
+constexpr int BODY_MAX = 20000;
+constexpr int KEYWORD_MAX = 256;
+constexpr int PHONE_DIGITS_MIN = 5;
+constexpr int PHONE_DIGITS_MAX = 15;
+constexpr int ALIYUN_CALL_ID_MAX = 15;
+constexpr int PLAY_TIMES = 2;
 
 /* Examples and the demo use this number, which is a carrier's. No real provider is given it. */
 static const char example_phone[] = "13800138000";

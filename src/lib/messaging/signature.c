@@ -11,7 +11,9 @@
 #include "base/wipe.h"
 #include "lib/messaging/messaging.h"
 
-constexpr int DIGEST_SIZE = 32, WEBHOOK_KEY_MIN = 24, WEBHOOK_KEY_MAX = 64;
+constexpr int DIGEST_SIZE = 32;
+constexpr int WEBHOOK_KEY_MIN = 24;
+constexpr int WEBHOOK_KEY_MAX = 64;
 
 /* out may be the key. */
 static void hmac(const void *key, size_t key_len, const char *text, unsigned char out[DIGEST_SIZE])

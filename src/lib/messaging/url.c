@@ -7,7 +7,8 @@
 
 #define LETTERS_AND_DIGITS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
-constexpr int URL_MAX = 2000, PORT_MAX = 65535;
+constexpr int URL_MAX = 2000;
+constexpr int PORT_MAX = 65535;
 
 /* The length of the name or address at the start of text; 0 if there is none. */
 static size_t measure_host(const char *text)

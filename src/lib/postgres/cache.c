@@ -9,7 +9,9 @@
 #include "base/hash.h"
 #include "base/later.h"
 
-constexpr int ENTRY_BUCKETS = 8191, CHANGE_BUCKETS = 509, EVERY_COLUMN = 0;
+constexpr int ENTRY_BUCKETS = 8191;
+constexpr int CHANGE_BUCKETS = 509;
+constexpr int EVERY_COLUMN = 0;
 
 struct cache_entry {
     LIST_ENTRY(cache_entry) bucket;

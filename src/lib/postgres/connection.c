@@ -10,8 +10,11 @@
 #include "lib/postgres/postgres.h"
 
 /* The lease needs idle_session_timeout. */
-constexpr int OLDEST_VERSION = 14, VERSION_UNIT = 10000;
-constexpr int LOOK_MS = 200, PROBE_MS = 1000, REASON_SIZE = 300;
+constexpr int OLDEST_VERSION = 14;
+constexpr int VERSION_UNIT = 10000;
+constexpr int LOOK_MS = 200;
+constexpr int PROBE_MS = 1000;
+constexpr int REASON_SIZE = 300;
 
 static enum status load_library(struct connection *self)
 {

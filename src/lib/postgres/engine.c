@@ -12,7 +12,8 @@
 
 constexpr int PORTION_ROWS = 256;
 /* The limits of what is remembered in case it is read again. */
-constexpr int KEPT_RESULTS_MAX = 64, KEPT_BYTES_MAX = 16 * 1024;
+constexpr int KEPT_RESULTS_MAX = 64;
+constexpr int KEPT_BYTES_MAX = 16 * 1024;
 
 struct statement {
     struct translation translation;

@@ -9,7 +9,8 @@
 #include "base/hash.h"
 #include "base/str.h"
 
-constexpr int DEPTH_MAX = 32, NAME_SIZE = 64;
+constexpr int DEPTH_MAX = 32;
+constexpr int NAME_SIZE = 64;
 
 static const char *const about_server[] = {"pg_", "current_", "information_schema",
                                            "database_state", nullptr};

@@ -11,7 +11,8 @@
 #define LOG_MODULE "lease"
 #include "base/log.h"
 
-constexpr int RENEW_MS = 500, PATIENCE_MS = 4000;
+constexpr int RENEW_MS = 500;
+constexpr int PATIENCE_MS = 4000;
 
 struct lease {
     char *url;

@@ -9,7 +9,9 @@
 #include "base/scope.h"
 
 constexpr int BUCKETS = 1024;
-constexpr int TYPE_BYTEA_ARRAY = 1001, TYPE_TEXT_ARRAY = 1009, TYPE_INT8_ARRAY = 1016;
+constexpr int TYPE_BYTEA_ARRAY = 1001;
+constexpr int TYPE_TEXT_ARRAY = 1009;
+constexpr int TYPE_INT8_ARRAY = 1016;
 
 /* One list of parameters, and its part of a result. */
 struct element {

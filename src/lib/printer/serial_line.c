@@ -10,7 +10,9 @@
 #include <unistd.h>
 
 /* A printer must have room for one portion after it has signalled "busy". */
-constexpr int PORTION_BYTES = 32, BUSY_NAP_US = 2000, USUAL_BAUD = 9600;
+constexpr int PORTION_BYTES = 32;
+constexpr int BUSY_NAP_US = 2000;
+constexpr int USUAL_BAUD = 9600;
 
 /* Switches the handshakes that the kernel performs. */
 static void choose_handshake(struct termios *settings, enum printer_flow flow)

@@ -3,8 +3,12 @@
 #include <assert.h>
 
 /* Small type is at least 3 mm high. The title, the time and the number have 4 mm of ink. */
-constexpr int SMALL_LEAST_PX = 24, LARGE_LEAST_PX = 36, STEP_PX = 2;
-constexpr int LINES = 4, LARGE_TYPE_LINES = 8, LARGE_TYPE_PERCENT = 135;
+constexpr int SMALL_LEAST_PX = 24;
+constexpr int LARGE_LEAST_PX = 36;
+constexpr int STEP_PX = 2;
+constexpr int LINES = 4;
+constexpr int LARGE_TYPE_LINES = 8;
+constexpr int LARGE_TYPE_PERCENT = 135;
 
 static const struct slip_sizes sizes_of[] = {
     [SLIP_PAPER_58] = {.width = 384,

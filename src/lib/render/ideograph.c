@@ -37,7 +37,8 @@ void ideograph_close(struct ideograph_font *font)
 
 bool ideograph_draw(struct ideograph_font *font, uint32_t point, int px, struct drawn_text *out)
 {
-    constexpr int FIRST = 0x4E00, LAST = 0x9FFF;
+    constexpr int FIRST = 0x4E00;
+    constexpr int LAST = 0x9FFF;
     FT_UInt glyph = point >= FIRST && point <= LAST ? FT_Get_Char_Index(font->face, point) : 0;
     if (glyph == 0 || (font->px != px && FT_Set_Pixel_Sizes(font->face, 0, (FT_UInt)px) != 0)) {
         return false;

@@ -13,7 +13,8 @@
 /* Rows painted at a time: what several commands put on one place stays in the processor's cache. */
 constexpr int BAND_PX = 32;
 /* For less than this, starting a thread costs more than it saves. */
-constexpr int SHARED_DRAWINGS_LEAST = 6, SHARED_PIXELS_LEAST = 400000;
+constexpr int SHARED_DRAWINGS_LEAST = 6;
+constexpr int SHARED_PIXELS_LEAST = 400000;
 
 struct job {
     struct painter *painter;

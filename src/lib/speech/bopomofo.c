@@ -6,7 +6,10 @@
 #include "base/str.h"
 #include "base/utf8.h"
 
-constexpr int FIRST_INITIAL = 0x3105, FIRST_RHYME = 0x311a, FIRST_MEDIAL = 0x3127, FINAL_SIZE = 8;
+constexpr int FIRST_INITIAL = 0x3105;
+constexpr int FIRST_RHYME = 0x311a;
+constexpr int FIRST_MEDIAL = 0x3127;
+constexpr int FINAL_SIZE = 8;
 
 /* These three lists are in the order of Unicode. E is the vowel of "ye". */
 static const char *const initials[] = {"b", "p", "m", "f",  "d",  "t",  "n", "l", "g", "k", "h",

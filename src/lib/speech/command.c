@@ -24,7 +24,9 @@
 #include "base/str.h"
 #include "lib/speech/wave.h"
 
-constexpr int LOOK_EVERY_MS = 20, READ_BYTES = 64 * 1024, OUTPUT_MAX = 2 * WAVE_PACKED_MAX;
+constexpr int LOOK_EVERY_MS = 20;
+constexpr int READ_BYTES = 64 * 1024;
+constexpr int OUTPUT_MAX = 2 * WAVE_PACKED_MAX;
 
 struct child {
     pid_t pid;

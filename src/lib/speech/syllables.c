@@ -17,7 +17,9 @@
 #include "lib/speech/bopomofo.h"
 #include "lib/speech/voice.h"
 
-constexpr int NEUTRAL_TONE = 5, PINYIN_SIZE = 8, SAMPLES_PER_MS = VOICE_RATE_HZ / 1000;
+constexpr int NEUTRAL_TONE = 5;
+constexpr int PINYIN_SIZE = 8;
+constexpr int SAMPLES_PER_MS = VOICE_RATE_HZ / 1000;
 enum {
     RECORDED_MIN = 100 * SAMPLES_PER_MS,
     RECORDED_MAX = 1000 * SAMPLES_PER_MS,

@@ -13,9 +13,13 @@
 #include "base/arena.h"
 #include "base/hash.h"
 
-constexpr int PAGE = CHECKSUM_PAGE_SIZE, PAYLOAD = PAGE - CHECKSUM_SIZE;
+constexpr int PAGE = CHECKSUM_PAGE_SIZE;
+constexpr int PAYLOAD = PAGE - CHECKSUM_SIZE;
 /* The layout of the log is described in sqlite.org/fileformat2.html#walformat. */
-constexpr int LOG_HEADER = 32, FRAME_HEADER = 24, FRAME = FRAME_HEADER + PAGE, FRAME_SUMS = 8;
+constexpr int LOG_HEADER = 32;
+constexpr int FRAME_HEADER = 24;
+constexpr int FRAME = FRAME_HEADER + PAGE;
+constexpr int FRAME_SUMS = 8;
 
 struct checksum_vfs {
     sqlite3_vfs vfs; /* first, so that SQLite's pointer leads here */

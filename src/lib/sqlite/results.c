@@ -9,7 +9,9 @@
 
 /* The limits keep one long list from using up the room. A value takes about VALUE_BYTES beside its
  * text. */
-constexpr int BYTES_MAX = 6 << 20, ROWS_MAX = 1024, VALUE_BYTES = 96;
+constexpr int BYTES_MAX = 6 << 20;
+constexpr int ROWS_MAX = 1024;
+constexpr int VALUE_BYTES = 96;
 
 /* The first rows of one statement with one set of parameters. */
 struct result {

@@ -6,7 +6,9 @@
 
 #define EXPIRY_FIELD "Expire date:"
 
-constexpr int TIMEOUT_S = 15, POLL_MS = 1000, HTTP_SERVER_ERROR = 500;
+constexpr int TIMEOUT_S = 15;
+constexpr int POLL_MS = 1000;
+constexpr int HTTP_SERVER_ERROR = 500;
 
 static size_t take_body(char *data, size_t size, size_t count, void *ctx)
 {

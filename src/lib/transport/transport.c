@@ -14,7 +14,8 @@
 #include "lib/messaging/url.h"
 #include "lib/transport/link_curl.h"
 
-constexpr int ANSWER_MAX = 64 * 1024, NONCE_SIZE = 16;
+constexpr int ANSWER_MAX = 64 * 1024;
+constexpr int NONCE_SIZE = 16;
 
 struct transfer {
     struct transfer *next;

@@ -2,8 +2,11 @@
 
 #include "lib/ui/words.h"
 
-constexpr int WIDTH_LEAST_PX = 290, HEIGHT_PX = 206, PICTURE_LEAST_PX = 80, PAD_PX = 10,
-              NAME_PX = 36;
+constexpr int WIDTH_LEAST_PX = 290;
+constexpr int HEIGHT_PX = 206;
+constexpr int PICTURE_LEAST_PX = 80;
+constexpr int PAD_PX = 10;
+constexpr int NAME_PX = 36;
 
 size_t picture_tiles_count_across(const struct style *style, int width_px)
 {

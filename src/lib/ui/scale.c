@@ -3,7 +3,8 @@
 
 #include "lib/ui/part.h"
 
-constexpr int MARK_PX = 64, PAD_PX = 14;
+constexpr int MARK_PX = 64;
+constexpr int PAD_PX = 14;
 
 static struct text_block make_label(const struct choice *choice, const struct look *look)
 {

@@ -9,7 +9,9 @@
 
 /* Lengths are in characters. A character that costs no more than COST_COMMON is a word of its own,
  * such as a particle or a pronoun. */
-constexpr int WORD_MOST = 4, COST_UNKNOWN = 26, COST_COMMON = 9;
+constexpr int WORD_MOST = 4;
+constexpr int COST_UNKNOWN = 26;
+constexpr int COST_COMMON = 9;
 
 struct character {
     size_t end;   /* the offset behind its last byte */

@@ -16,7 +16,9 @@
 
 static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "samples are sent as they are in memory");
 
-constexpr int ANSWERS_MAX_BYTES = 256 * 1024, POLL_MS = 50, CHUNK_SAMPLES = WYOMING_RATE_HZ;
+constexpr int ANSWERS_MAX_BYTES = 256 * 1024;
+constexpr int POLL_MS = 50;
+constexpr int CHUNK_SAMPLES = WYOMING_RATE_HZ;
 enum {
     PIECE_MOST_SAMPLES = 30 * WYOMING_RATE_HZ,
     PIECE_LEAST_SAMPLES = 20 * WYOMING_RATE_HZ,

@@ -5,7 +5,8 @@
 #include "service/api/values.h"
 #include "service/staff_api/agenda.h"
 
-constexpr int YEAR_FIRST = 2000, YEAR_LAST = 2099;
+constexpr int YEAR_FIRST = 2000;
+constexpr int YEAR_LAST = 2099;
 
 static const char *const state_words[] = {
     [SESSION_FREE_ENTRY] = "free_entry",

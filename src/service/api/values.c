@@ -10,7 +10,8 @@
 #include "base/utf8.h"
 #include "core/domain/calendar.h"
 
-constexpr int YEAR_FIRST = 2000, YEAR_LAST = 2099;
+constexpr int YEAR_FIRST = 2000;
+constexpr int YEAR_LAST = 2099;
 
 void api_time_write(instant at, char out[API_TIME_SIZE])
 {

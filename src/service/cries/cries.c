@@ -28,7 +28,8 @@
  * only once a night. */
 #define META_NIGHT "cry_night/"
 
-constexpr int AT_ONCE_S = 1, ARRIVING_S = 5;
+constexpr int AT_ONCE_S = 1;
+constexpr int ARRIVING_S = 5;
 
 static void set_mark(struct store *store, int64_t op, instant at)
 {

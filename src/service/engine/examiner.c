@@ -12,7 +12,8 @@
 #include "base/log.h"
 
 /* A large database waits until the kiosks have caught up after the start. */
-constexpr int LARGE_DELAY_MS = 10 * MINUTE_S * 1000, PAUSE_MS = DAY_S * 1000;
+constexpr int LARGE_DELAY_MS = 10 * MINUTE_S * 1000;
+constexpr int PAUSE_MS = DAY_S * 1000;
 
 struct examiner {
     struct thread thread;

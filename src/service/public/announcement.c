@@ -9,7 +9,9 @@
 #include "service/public/station_pages.h"
 #include "service/public/switch.h"
 
-constexpr int DAYS_AHEAD = 366, DATES_LISTED = 6, DATES_BESIDE_RHYTHM = 3;
+constexpr int DAYS_AHEAD = 366;
+constexpr int DATES_LISTED = 6;
+constexpr int DATES_BESIDE_RHYTHM = 3;
 
 /* It has one more than is listed, to tell whether there are further dates. */
 struct dates {

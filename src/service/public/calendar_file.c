@@ -30,7 +30,9 @@ bool calendar_file_is_offered(const struct public_ticket *ticket, instant now)
 /* A line has at most 75 bytes. It is folded between characters, which have up to four. */
 static void put_property(struct buf *out, const char *name, const char *text)
 {
-    constexpr int FOLD_AFTER = 71, TOP_BITS = 0xC0, FOLLOWER = 0x80;
+    constexpr int FOLD_AFTER = 71;
+    constexpr int TOP_BITS = 0xC0;
+    constexpr int FOLLOWER = 0x80;
     size_t line = out->len;
     buf_printf(out, "%s:", name);
     for (const char *at = text; *at != '\0'; at++) {

@@ -18,8 +18,10 @@
 #include "core/store/records/retired.h"
 #include "features/requests/answers.h"
 
-constexpr int TAIL_LEN = 3, HALF_HOUR_S = 30 * MINUTE_S, NOON_S = 12 * HOUR_S,
-              EVENING_S = 18 * HOUR_S;
+constexpr int TAIL_LEN = 3;
+constexpr int HALF_HOUR_S = 30 * MINUTE_S;
+constexpr int NOON_S = 12 * HOUR_S;
+constexpr int EVENING_S = 18 * HOUR_S;
 
 /* ---- the filing ---- */
 

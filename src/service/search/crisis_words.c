@@ -291,8 +291,11 @@ static void find_word(struct reader *reader, const struct crisis_word *word, siz
 /* ---- words in a transcript ---- */
 
 /* How unlikely it is that a recogniser wrote one character for another, in bits. */
-constexpr int DOUBT_HOMOPHONE = 1, DOUBT_TONE = 4, DOUBT_ACCENT = 7, DOUBT_NEAR = 12,
-              DOUBT_OTHER = 1000;
+constexpr int DOUBT_HOMOPHONE = 1;
+constexpr int DOUBT_TONE = 4;
+constexpr int DOUBT_ACCENT = 7;
+constexpr int DOUBT_NEAR = 12;
+constexpr int DOUBT_OTHER = 1000;
 
 static int doubt_character(const struct reader *reader, size_t at, size_t symbol)
 {
@@ -343,7 +346,8 @@ static int measure_gain(const struct reader *reader, const struct crisis_word *w
  * sense as they are, or if the word is long. */
 static bool find_misheard_word(struct reader *reader, const struct crisis_word *word, size_t start)
 {
-    constexpr int CREDIT_PER_CHARACTER = 3, CLEAR_MARGIN = 6;
+    constexpr int CREDIT_PER_CHARACTER = 3;
+    constexpr int CLEAR_MARGIN = 6;
     struct crisis_spans *spans = reader->spans;
     int doubt = 0, len = word->symbols_len;
     int most = DOUBT_HOMOPHONE + (len > 1 ? len * DOUBT_NEAR / 2 : 0);

@@ -29,7 +29,8 @@ static const float word_cost = 1.5F, filler_cost = 1, part_cost = 0.7F, skip_cos
 static const float english_bonus = 1, other_language_share = 0.8F;
 /* A pair says less if one half is a filler, which tells only who or where: "mum" and "alone". */
 static const float filler_half_share = 0.7F;
-constexpr int SKIPS_MAX = 3, BRANCHES_MAX = 128;
+constexpr int SKIPS_MAX = 3;
+constexpr int BRANCHES_MAX = 128;
 
 /* A match while it grows: `len` symbols of the phrase from `offset` on. */
 struct trial {

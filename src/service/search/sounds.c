@@ -85,7 +85,8 @@ bool sounds_share_tone(uint32_t a, uint32_t b)
 
 bool sounds_is_in_word(const char *text, const char *at)
 {
-    constexpr int CHARACTER_BYTES = 3, WORD_BYTES = 2 * CHARACTER_BYTES;
+    constexpr int CHARACTER_BYTES = 3;
+    constexpr int WORD_BYTES = 2 * CHARACTER_BYTES;
     return (at - text >= CHARACTER_BYTES && segment_has_word(at - CHARACTER_BYTES, WORD_BYTES)) ||
            (strnlen(at, WORD_BYTES) == WORD_BYTES && segment_has_word(at, WORD_BYTES));
 }

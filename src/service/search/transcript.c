@@ -10,10 +10,13 @@
 #include "service/search/transcript_table.h"
 #include "service/search/words.h"
 
-constexpr int INVALID_POINT = 0xFFFD, WIDE_FULL_STOP = 0x3002;
+constexpr int INVALID_POINT = 0xFFFD;
+constexpr int WIDE_FULL_STOP = 0x3002;
 
 /* A loop has at least three copies of a phrase, and is longer than a phone number in characters. */
-constexpr int COPIES_LEAST = 3, LOOP_BYTES_LEAST = 36, PHRASE_BYTES_MAX = 180;
+constexpr int COPIES_LEAST = 3;
+constexpr int LOOP_BYTES_LEAST = 36;
+constexpr int PHRASE_BYTES_MAX = 180;
 
 /* SenseVoice adds emoji for moods and noises. Staff would take them for the visitor's own. */
 static bool is_emoji(uint32_t point)

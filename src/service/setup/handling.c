@@ -8,7 +8,9 @@
 #include "core/i18n/phrase.h"
 
 /* Even a station that is staffed once a week can keep a promise of a week. */
-constexpr int DAY_HOURS = 24, WEEK_HOURS = 7 * DAY_HOURS, HOUR_MINUTES = 60;
+constexpr int DAY_HOURS = 24;
+constexpr int WEEK_HOURS = 7 * DAY_HOURS;
+constexpr int HOUR_MINUTES = 60;
 
 bool handling_is_reachable(const struct opening_week *week, const char *night_phone)
 {

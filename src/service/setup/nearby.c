@@ -11,7 +11,10 @@
 #include "core/i18n/text.h"
 #include "core/parse/address_token.h"
 
-constexpr int LINES_MAX = 40, LINE_BYTES_MAX = 900, LANDMARKS_MAX = 60, LAST_BUILDING = 999;
+constexpr int LINES_MAX = 40;
+constexpr int LINE_BYTES_MAX = 900;
+constexpr int LANDMARKS_MAX = 60;
+constexpr int LAST_BUILDING = 999;
 
 struct nearby_reader {
     struct nearby_target target;

@@ -10,7 +10,8 @@
 #include "core/parse/spans.h"
 #include "service/setup/rhythm_codes.h"
 
-constexpr int CHOICES_MAX = 96, FIFTH_WEEK = 5;
+constexpr int CHOICES_MAX = 96;
+constexpr int FIFTH_WEEK = 5;
 
 /* A setup question and the place where its answer is stored: the member `key` of the JSON value
  * `holder`. */

@@ -11,8 +11,12 @@ static const char *const weekday_words[] = {WEEKDAY_LIST(WORD)};
 static const char *const every_words[] = {EVERY_LIST(WORD)};
 #undef WORD
 
-constexpr int WEEK_DAYS = 7, MASKS = 127, PLAIN = 3, MONTH_DAYS = 31, SHORTEST_MONTH = 28,
-              WEEKS = 6;
+constexpr int WEEK_DAYS = 7;
+constexpr int MASKS = 127;
+constexpr int PLAIN = 3;
+constexpr int MONTH_DAYS = 31;
+constexpr int SHORTEST_MONTH = 28;
+constexpr int WEEKS = 6;
 
 bool rhythm_get(int n, struct recurrence *out)
 {

@@ -18,7 +18,9 @@
 #include "service/setup/second.h"
 #include "service/setup/tree.h"
 
-constexpr int NAME_LEAST_BYTES = 6, PHONE_LEAST_DIGITS = 7, SHORT_ANSWER_MOST = 6;
+constexpr int NAME_LEAST_BYTES = 6;
+constexpr int PHONE_LEAST_DIGITS = 7;
+constexpr int SHORT_ANSWER_MOST = 6;
 
 #define ERRANDS_KEY "errands"
 /* The kinds of object that the manager may leave out of the new station. */

@@ -25,7 +25,8 @@
 #include "lib/db/rehearsal.h"
 #include "service/staff_api/guests.h"
 
-constexpr int SHOWN_MAX = 200, PARTS_MAX = 8;
+constexpr int SHOWN_MAX = 200;
+constexpr int PARTS_MAX = 8;
 
 /* ---- sentences that tell a resident what has changed on a ticket ---- */
 

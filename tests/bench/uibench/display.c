@@ -10,7 +10,10 @@
 #include <X11/extensions/XShm.h>
 #include <X11/extensions/XTest.h>
 
-constexpr int COLUMNS = 8, COLOURS_LEAST = 6, DEPTH = 24, RGB = 0xffffff;
+constexpr int COLUMNS = 8;
+constexpr int COLOURS_LEAST = 6;
+constexpr int DEPTH = 24;
+constexpr int RGB = 0xffffff;
 constexpr int ROOT_COLOUR = 0xff00ff; /* which no measured program shows */
 
 struct display {

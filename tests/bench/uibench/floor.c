@@ -13,7 +13,10 @@
 #include <X11/Xutil.h>
 #include <X11/extensions/XShm.h>
 
-constexpr int DEPTH = 24, STRIPE = 120, BACKGROUND = 0xf4f6f8, BLUE = 0x0b5cad;
+constexpr int DEPTH = 24;
+constexpr int STRIPE = 120;
+constexpr int BACKGROUND = 0xf4f6f8;
+constexpr int BLUE = 0x0b5cad;
 
 struct window {
     Display *x;

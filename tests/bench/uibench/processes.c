@@ -14,9 +14,13 @@
 #include <time.h>
 #include <unistd.h>
 
-constexpr int PROCESSES_MAX = 8192, PATH_SIZE = 320, SERVER_START_MS = 60000;
+constexpr int PROCESSES_MAX = 8192;
+constexpr int PATH_SIZE = 320;
+constexpr int SERVER_START_MS = 60000;
 /* Fields of /proc/PID/stat, numbered as in proc(5). */
-constexpr int STAT_PARENT = 4, STAT_CHILDREN_USER = 16, STAT_CHILDREN_SYSTEM = 17;
+constexpr int STAT_PARENT = 4;
+constexpr int STAT_CHILDREN_USER = 16;
+constexpr int STAT_CHILDREN_SYSTEM = 17;
 
 /* ---- reading /proc ---- */
 
@@ -218,7 +222,9 @@ bool processes_is_running(struct processes *all)
 /* Asks the program's processes to end, and kills those that are left after three seconds. */
 static void end_program(struct processes *all)
 {
-    constexpr int TURN_US = 50000, KILL_TURN = 60, TURNS = 100;
+    constexpr int TURN_US = 50000;
+    constexpr int KILL_TURN = 60;
+    constexpr int TURNS = 100;
     struct pids left;
     for (int turn = 0; turn < TURNS; turn++) {
         reap(all);

@@ -13,7 +13,9 @@
 #include "core/content/diff/copy_catalogue.h"
 #include "service/registry/features.h"
 
-constexpr int PAGES = 40, EDITS = 150, THREADS = 3;
+constexpr int PAGES = 40;
+constexpr int EDITS = 150;
+constexpr int THREADS = 3;
 
 /* The texts of the rows by the number in their ids; NULL where a page is removed. */
 struct edited {

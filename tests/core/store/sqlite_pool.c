@@ -6,7 +6,8 @@
 
 #include "support/check.h"
 
-constexpr int GRAIN = 16, POOLED_MAX = 8192;
+constexpr int GRAIN = 16;
+constexpr int POOLED_MAX = 8192;
 
 struct block {
     struct block *next;

@@ -16,7 +16,8 @@
 #include "op_script.h"
 
 constexpr int MARK = 16;
-constexpr int MIDNIGHT = TEST_NOW - 9 * HOUR_S, SESSION_END = MIDNIGHT + DAY_S + 11 * HOUR_S;
+constexpr int MIDNIGHT = TEST_NOW - 9 * HOUR_S;
+constexpr int SESSION_END = MIDNIGHT + DAY_S + 11 * HOUR_S;
 #define AT_STEP(i) (TEST_NOW + (i) * MINUTE_S)
 #define DAYS(n) ((n) * (instant)DAY_S)
 

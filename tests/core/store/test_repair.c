@@ -22,8 +22,12 @@
 #include "support/check.h"
 #include "support/world.h"
 
-constexpr int PAGE = 4096, SECTOR = 512, SENT = 200, UNSENT = 55, FILE_MAX = 1 << 26,
-              SAMPLE_STEP = 53;
+constexpr int PAGE = 4096;
+constexpr int SECTOR = 512;
+constexpr int SENT = 200;
+constexpr int UNSENT = 55;
+constexpr int FILE_MAX = 1 << 26;
+constexpr int SAMPLE_STEP = 53;
 
 struct scene {
     struct world world;

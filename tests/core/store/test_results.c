@@ -5,7 +5,9 @@
 #include "support/check.h"
 #include "support/world.h"
 
-constexpr int PATH_SIZE = FOLDER_SIZE + 32, ROWS = 1500, STEPS = 600;
+constexpr int PATH_SIZE = FOLDER_SIZE + 32;
+constexpr int ROWS = 1500;
+constexpr int STEPS = 600;
 
 static const char *const queries[] = {
     "SELECT id, word, bytes, NULL, 2.5 FROM item WHERE id >= ?1 AND word <> ?2 ORDER BY id",

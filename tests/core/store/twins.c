@@ -11,7 +11,9 @@
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
-constexpr int STRIDE_HOURS = 2, SEED_STEP = 1000003, LINES_MAX = 2000;
+constexpr int STRIDE_HOURS = 2;
+constexpr int SEED_STEP = 1000003;
+constexpr int LINES_MAX = 2000;
 
 static const char always_allowed[] =
     /* The log, its places, and the records of who has made how many ops. */

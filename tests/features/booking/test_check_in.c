@@ -12,7 +12,8 @@
 #include "support/world.h"
 
 /* "small" has two places from 10:00 to 11:00, and its absentees are marked at 10:15. */
-constexpr int START = TEST_NOW + DAY_S + HOUR_S, ABSENT_AT = START + 15 * MINUTE_S;
+constexpr int START = TEST_NOW + DAY_S + HOUR_S;
+constexpr int ABSENT_AT = START + 15 * MINUTE_S;
 #define SCAN ",\"slip\":1"
 #define BY_STAFF ",\"by\":\"wang\""
 #define CHECK_STATE(scene, ticket, state)                                                          \

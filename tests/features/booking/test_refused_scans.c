@@ -8,7 +8,8 @@
     CHECK_STR(world_state((scene)->world.hub.store, (scene)->ticket), state)
 
 /* "small" begins tomorrow at 10:00, and lasts an hour. */
-constexpr int START = TEST_NOW + DAY_S + HOUR_S, SCANNED_AT = START - 10 * MINUTE_S;
+constexpr int START = TEST_NOW + DAY_S + HOUR_S;
+constexpr int SCANNED_AT = START - 10 * MINUTE_S;
 
 struct scene {
     struct world world;

@@ -15,7 +15,10 @@
 #define STAFF ",\"by\":\"wang\",\"note\":\"n\""
 #define EXTRA(day, seats) ",\"session\":\"extra.2026-11-" #day "\",\"seats\":" #seats
 
-constexpr int STEPS_MAX = 6, KIOSKS = 3, NO_KIOSK = -1, START = TEST_NOW + DAY_S + HOUR_S;
+constexpr int STEPS_MAX = 6;
+constexpr int KIOSKS = 3;
+constexpr int NO_KIOSK = -1;
+constexpr int START = TEST_NOW + DAY_S + HOUR_S;
 
 static const char extra[] =
     ",[\"series\",\"extra\",{\"id\":\"extra\",\"station\":\"demo\",\"name\":\"E\",\"capacity\":4,"

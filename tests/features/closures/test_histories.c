@@ -26,9 +26,13 @@
 #define NIGHT_PHONE "13900001111"
 #define FORMAT(h, ...) arena_printf(&(h)->arena, __VA_ARGS__)
 
-constexpr int SLOT_S = 30 * MINUTE_S, START = 18, LIVED_DAYS = 16, CLASS = 20;
+constexpr int SLOT_S = 30 * MINUTE_S;
+constexpr int START = 18;
+constexpr int LIVED_DAYS = 16;
+constexpr int CLASS = 20;
 /* The model's duties are the stored ones, one that is planned, and those from the form. */
-constexpr int STORED_DUTIES = 3, FIRST_OF_FORM = 4;
+constexpr int STORED_DUTIES = 3;
+constexpr int FIRST_OF_FORM = 4;
 
 static const char *const rows[] = {"mon", "tue", "wed", "thu", "fri", "sat", "sun", "holidays"};
 

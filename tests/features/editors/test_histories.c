@@ -13,7 +13,9 @@
 #include "support/check.h"
 #include "system/sim/rng.h"
 
-constexpr int STEPS = 50, SLOTS = 11, FACE_SLOTS = 5;
+constexpr int STEPS = 50;
+constexpr int SLOTS = 11;
+constexpr int FACE_SLOTS = 5;
 
 /* A text that the editors change. A kiosk shows its own edits of the first FACE_SLOTS at once. */
 static const struct slot {

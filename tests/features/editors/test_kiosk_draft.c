@@ -8,7 +8,8 @@
 #include "features/studio/object_batch.h"
 #include "support/check.h"
 
-constexpr int KIOSK = 0, TOUCHES_MOST = 2000;
+constexpr int KIOSK = 0;
+constexpr int TOUCHES_MOST = 2000;
 
 /* Returns whether a touch of this sort is new. Parts whose ids differ after a dot are alike. */
 static bool is_new_sort(json_t *tried, const char *path, const char *id, struct arena *arena)

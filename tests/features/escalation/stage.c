@@ -12,7 +12,10 @@
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
-constexpr int DELIVERIES_MAX = 16, CLAIMS_MAX = 100, TICK_S = 30, ROUTES_MAX = 2000;
+constexpr int DELIVERIES_MAX = 16;
+constexpr int CLAIMS_MAX = 100;
+constexpr int TICK_S = 30;
+constexpr int ROUTES_MAX = 2000;
 
 /* Single quotes stand for double ones. */
 #define URGENCIES                                                                                  \

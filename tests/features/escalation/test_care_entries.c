@@ -14,7 +14,10 @@
 
 #define TEXT(...) arena_printf(&scene->arena, __VA_ARGS__)
 
-constexpr int PLACES = 4, DAYS = 22, FIRST_BACK = 5, NEW_BACK = 11;
+constexpr int PLACES = 4;
+constexpr int DAYS = 22;
+constexpr int FIRST_BACK = 5;
+constexpr int NEW_BACK = 11;
 
 /* `after` has a letter for each place before: at home, away, in hospital and evacuated.
  *   H A P E   she is now at home, away, in hospital or evacuated, as the button says

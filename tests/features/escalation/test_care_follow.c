@@ -367,7 +367,8 @@ static void test_a_steward_out_of_post_counts_as_none(void)
 /* One knock in ten is unanswered. Those elders are rung or seen late on the next day. */
 static void test_an_ordinary_month_disturbs_nobody(void)
 {
-    constexpr int ELDERS = 200, DAYS = 31;
+    constexpr int ELDERS = 200;
+    constexpr int DAYS = 31;
     struct scene scene;
     const char *elders[ELDERS];
     int missed_on[ELDERS], knocks = 0, failures = 0;

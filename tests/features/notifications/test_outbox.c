@@ -46,7 +46,9 @@ static void test_a_post_goes_to_each_channel_of_its_station(struct office *offic
 
 static void test_a_flood_of_news_leaves_room_for_alarms(struct office *office)
 {
-    constexpr int NEWS_COUNT = 300, SECONDS = 180, SENT_MAX = 100;
+    constexpr int NEWS_COUNT = 300;
+    constexpr int SECONDS = 180;
+    constexpr int SENT_MAX = 100;
     instant sent[SENT_MAX];
     size_t n = 0;
     office_add_channel(office, "robot", MESSAGING_DINGTALK, "", 0);

@@ -20,7 +20,8 @@
 #include "support/check.h"
 #include "support/sampling.h"
 
-constexpr int REPAIRS_MAX = 16, ATTEMPTS_MAX = 200;
+constexpr int REPAIRS_MAX = 16;
+constexpr int ATTEMPTS_MAX = 200;
 enum action { CREATE, COPY, EDIT, RETIRE, ACTIONS };
 
 struct trial {

@@ -146,7 +146,9 @@ static void test_haircuts_that_end_earlier_are_no_news(struct stage *s)
 
 /* ---- a month ---- */
 
-constexpr int MONTH_DAYS = 30, REQUESTS_A_DAY = 5, BOOKINGS_A_DAY = 20;
+constexpr int MONTH_DAYS = 30;
+constexpr int REQUESTS_A_DAY = 5;
+constexpr int BOOKINGS_A_DAY = 20;
 
 static bool happens(uint64_t *random, int percent)
 {
@@ -214,7 +216,8 @@ static void test_a_month_has_few_rows_a_day(struct stage *s)
 /* Each history tries to ring one holder eight times, with gaps around the hour. */
 static void test_nobody_drops_off_untold(struct stage *s)
 {
-    constexpr int HISTORIES = 12, CALLS_EACH = 8;
+    constexpr int HISTORIES = 12;
+    constexpr int CALLS_EACH = 8;
     static const instant gaps[] = {0, 2, 25L * MINUTE_S, HOUR_S - 2, HOUR_S - 1, HOUR_S};
     uint64_t random = 7;
     int folded = 0;
@@ -359,7 +362,8 @@ static size_t count_anew(struct stage *s, const char *member)
 /* The count keeps a long list across commits. The clock stands still, so no new minute helps it. */
 static void test_a_long_list_is_counted_right_after_each_change(struct stage *s)
 {
-    constexpr int PEOPLE = 90, MOVES = 6;
+    constexpr int PEOPLE = 90;
+    constexpr int MOVES = 6;
     const char *tickets[PEOPLE];
     struct clerk clerk;
     hire_alone(&s->world, "li", MEMBER_OFFICER, "demo", &clerk);

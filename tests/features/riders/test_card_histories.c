@@ -29,7 +29,10 @@
     ",[\"supply\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"group\":\"" id "\","        \
     "\"name\":\"S\",\"count\":90,\"quota\":{\"times\":1,\"per\":\"day\"}}]"
 
-constexpr int STEPS = 60, RECORDS_MAX = 2 * STEPS + 32, ONLINE = 0, OFFLINE = 1;
+constexpr int STEPS = 60;
+constexpr int RECORDS_MAX = 2 * STEPS + 32;
+constexpr int ONLINE = 0;
+constexpr int OFFLINE = 1;
 
 static const char content[] =
     "[\"request\",\"leak\",{\"id\":\"leak\",\"station\":\"demo\",\"name\":\"L\","

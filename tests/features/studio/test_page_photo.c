@@ -46,8 +46,9 @@ static void end(struct scene *scene)
 
 static struct uploaded_picture upload(struct scene *scene, char shade)
 {
-    constexpr int WIDTH_PX = PICTURE_LEAST_SIDE_PX, HEIGHT_PX = 16,
-                  BYTES = 4 * WIDTH_PX * HEIGHT_PX;
+    constexpr int WIDTH_PX = PICTURE_LEAST_SIDE_PX;
+    constexpr int HEIGHT_PX = 16;
+    constexpr int BYTES = 4 * WIDTH_PX * HEIGHT_PX;
     struct picture pixels = {WIDTH_PX, HEIGHT_PX, memset(xalloc(BYTES), shade, BYTES)};
     struct uploaded_picture picture = {.width_px = WIDTH_PX, .height_px = HEIGHT_PX};
     struct store *hub = scene->world.hub.store;

@@ -12,7 +12,9 @@
 #include "support/check.h"
 
 enum form { NUMBER, FLAG, CLOCK, DATE, DATES, WEEKDAYS, RHYTHM, WORDS, OWN_ROOM, HOLIDAYS };
-constexpr int CLASSES = 1 << MORNING | 1 << EVENING, ROOMS = 1 << ROOM, ALL = CLASSES | ROOMS;
+constexpr int CLASSES = 1 << MORNING | 1 << EVENING;
+constexpr int ROOMS = 1 << ROOM;
+constexpr int ALL = CLASSES | ROOMS;
 
 static const struct {
     const char *name;

@@ -11,7 +11,10 @@
 #include "support/check.h"
 #include "support/sampling.h"
 
-constexpr int STEPS = 120, STEPS_OF_VISITORS = 5, FIRST_BOOKINGS = 10, ENOUGH_HISTORIES = 8;
+constexpr int STEPS = 120;
+constexpr int STEPS_OF_VISITORS = 5;
+constexpr int FIRST_BOOKINGS = 10;
+constexpr int ENOUGH_HISTORIES = 8;
 
 /* Returns whether the step may have changed a timetable. */
 static bool take_step(struct history *h)

@@ -7,7 +7,8 @@
 #include "ctl/common/ctl.h"
 #include "features/notifications/notification.h"
 
-constexpr int ARGUMENTS = 6, COUNT_MAX = 1000;
+constexpr int ARGUMENTS = 6;
+constexpr int COUNT_MAX = 1000;
 
 static enum notification_priority parse_priority(const char *word)
 {

@@ -7,7 +7,8 @@
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
-constexpr int LINKS_MAX = 40, LINK_SIZE = 200;
+constexpr int LINKS_MAX = 40;
+constexpr int LINK_SIZE = 200;
 
 static void test_addresses(struct browser *head)
 {

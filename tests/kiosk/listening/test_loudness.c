@@ -4,7 +4,8 @@
 #include "kiosk/audio/loudness.h"
 #include "support/check.h"
 
-constexpr int FRAME = 1600, FRAMES = 200;
+constexpr int FRAME = 1600;
+constexpr int FRAMES = 200;
 
 /* The last stretch lasts to the end, and has 0 frames. */
 struct stretch {

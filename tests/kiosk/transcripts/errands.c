@@ -12,7 +12,8 @@
 #include "features/wall/content.h"
 #include "kiosk/transcripts/visitor.h"
 
-constexpr int LINKS_MAX = 64, DEEPEST = 3;
+constexpr int LINKS_MAX = 64;
+constexpr int DEEPEST = 3;
 
 static const struct catalogue *catalogue_of(const struct visitor_at_kiosk *her)
 {
@@ -296,7 +297,8 @@ static void borrow(struct visitor_at_kiosk *her, const struct lendable *lendable
 /* She comes back every week until it is handed out. */
 static void fetch_supply(struct visitor_at_kiosk *her, const struct appointment *appointment)
 {
-    constexpr int WEEK_S = 7 * DAY_S, WEEKS_MAX = 53;
+    constexpr int WEEK_S = 7 * DAY_S;
+    constexpr int WEEKS_MAX = 53;
     struct slip_held slip;
     struct appointment again = *appointment;
     her->is_silent = her->now > her->began_at;

@@ -236,7 +236,9 @@ static void book(struct visitor_at_kiosk *her, const struct session_info *sessio
 
 void errands_booking(struct visitor_at_kiosk *her, const struct appointment *appointment)
 {
-    constexpr int LOOKED_AT = 40, PATIENCE_DAYS = 400, WEEK_DAYS = 7;
+    constexpr int LOOKED_AT = 40;
+    constexpr int PATIENCE_DAYS = 400;
+    constexpr int WEEK_DAYS = 7;
     struct app *app = &her->walk.world->app;
     const struct series *series = catalogue_find_bookable(app->setup.catalogue, her->errand.ref);
     struct arena *arena = &her->paper->arena;

@@ -11,7 +11,8 @@
 #include "base/str.h"
 #include "kiosk/transcripts/visitor.h"
 
-constexpr int WIDTH_PX = 1080, HEIGHT_PX = 1920;
+constexpr int WIDTH_PX = 1080;
+constexpr int HEIGHT_PX = 1920;
 
 enum { OPTION_LANG, OPTION_STATION, OPTION_AT, OPTION_OFFLINE, OPTION_NO_PHONE, OPTIONS };
 

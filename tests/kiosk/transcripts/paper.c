@@ -145,7 +145,8 @@ static bool was_given(const struct transcript *transcript, const struct passage 
 
 static void put_beginning(const char *text, struct buf *out)
 {
-    constexpr int KEPT_BYTES = 21, WORTH_BYTES = 9;
+    constexpr int KEPT_BYTES = 21;
+    constexpr int WORTH_BYTES = 9;
     size_t len = strlen(text), at = 0;
     if (len < KEPT_BYTES + WORTH_BYTES) {
         buf_puts(out, text);

@@ -10,7 +10,10 @@
 #include "lib/printer/slip.h"
 #include "lib/ui/segment.h"
 
-constexpr int PAGES_MAX = 40, STEPS_MAX = 12, HEADER_TEXTS = 2, DATES_READ = 4;
+constexpr int PAGES_MAX = 40;
+constexpr int STEPS_MAX = 12;
+constexpr int HEADER_TEXTS = 2;
+constexpr int DATES_READ = 4;
 
 static struct visitor_at_kiosk *visitor_of(struct walk *walk)
 {

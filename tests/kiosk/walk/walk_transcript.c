@@ -8,7 +8,8 @@
 #include "base/str.h"
 #include "kiosk/walk/walk.h"
 
-constexpr int TILES_MAX = 16, PAGES_MAX = 4;
+constexpr int TILES_MAX = 16;
+constexpr int PAGES_MAX = 4;
 
 /* Writes the screen that a tile opens, what can be tapped there, and the bytes of its text. */
 static void follow_tile(struct walk *walk, const char *id)

@@ -7,7 +7,8 @@
 #include "lib/image/photo.h"
 #include "support/check.h"
 
-constexpr int BASELINE = 0xC0, PROGRESSIVE = 0xC2;
+constexpr int BASELINE = 0xC0;
+constexpr int PROGRESSIVE = 0xC2;
 
 /* Its left half is black. Noise is the worst case for a JPEG. */
 static struct buf make_jpeg(int width, int height, bool is_noise)

@@ -6,7 +6,8 @@
 
 #include "play.h"
 
-constexpr int HELD_MAX = 4096, LOOK_MS = 20000;
+constexpr int HELD_MAX = 4096;
+constexpr int LOOK_MS = 20000;
 
 struct habits {
     int left_over;  /* answers that an earlier program did not fetch */

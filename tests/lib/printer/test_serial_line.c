@@ -14,7 +14,11 @@
 #include "lib/printer/printer_port.h"
 
 /* The printer signals "busy" with SPARE bytes of its buffer left, and loses what does not fit. */
-constexpr int BUFFER = 512, SPARE = 64, SLIP_LEN = 3000, TURNS_MAX = 10000, PAUSE_TURNS = 5;
+constexpr int BUFFER = 512;
+constexpr int SPARE = 64;
+constexpr int SLIP_LEN = 3000;
+constexpr int TURNS_MAX = 10000;
+constexpr int PAUSE_TURNS = 5;
 
 static int signals;
 

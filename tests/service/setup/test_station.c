@@ -11,7 +11,8 @@
 #include "support/check.h"
 #include "support/hire.h"
 
-constexpr int PROGRAMMES_MAX = 200, DEMO_WORDS_MAX = 400;
+constexpr int PROGRAMMES_MAX = 200;
+constexpr int DEMO_WORDS_MAX = 400;
 
 struct bench {
     struct world world;

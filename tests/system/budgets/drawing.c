@@ -14,7 +14,9 @@
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
-constexpr int VARIANTS_MAX = 40, STATEMENTS_LEAST = 50, STEPS_A_ROW = 40;
+constexpr int VARIANTS_MAX = 40;
+constexpr int STATEMENTS_LEAST = 50;
+constexpr int STEPS_A_ROW = 40;
 
 struct tour_recording {
     struct world *world;

@@ -39,6 +39,7 @@ int64_t steps_run(struct store *store, const char *sql)
 
 bool steps_have_grown(int64_t usual, int64_t tenfold)
 {
-    constexpr int TIMES = 2, MORE = 300;
+    constexpr int TIMES = 2;
+    constexpr int MORE = 300;
     return tenfold > TIMES * usual + MORE;
 }

@@ -18,7 +18,10 @@
 #define BUDGETS "tests/system/budgets/budgets.json"
 #define RELEASES "tests/system/budgets/releases.json"
 
-constexpr int USUAL_DAYS = 32, BACKLOG_DAYS = 14, CARE_FILES = 4, MARGIN_PERCENT = 25;
+constexpr int USUAL_DAYS = 32;
+constexpr int BACKLOG_DAYS = 14;
+constexpr int CARE_FILES = 4;
+constexpr int MARGIN_PERCENT = 25;
 
 /* A life leaves some alarms, requests and care files open for ever, and rings nobody. These are
  * work and no history, so both stations keep about as many. The care files with the most entries

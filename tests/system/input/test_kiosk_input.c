@@ -14,7 +14,9 @@
 #include "kiosk/walk/walk.h"
 #include "lib/db/db.h"
 
-constexpr int MARKERS_MAX = 16, MARKER_SIZE = 8, BUTTONS_MAX = 8;
+constexpr int MARKERS_MAX = 16;
+constexpr int MARKER_SIZE = 8;
+constexpr int BUTTONS_MAX = 8;
 
 static struct {
     char all[MARKERS_MAX][MARKER_SIZE], boxes[MARKERS_MAX][CONTENT_ID_SIZE];

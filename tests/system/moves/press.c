@@ -19,7 +19,8 @@
 
 #define FORMAT(...) arena_printf(&walk->phone.arena, __VA_ARGS__)
 
-constexpr int SHOWN = 200, REDIRECTED = 303;
+constexpr int SHOWN = 200;
+constexpr int REDIRECTED = 303;
 
 static const char *find_lead(struct walk *walk, int slip)
 {

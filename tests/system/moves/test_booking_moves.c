@@ -17,7 +17,12 @@
 
 enum { TODAY, WAITER, TOMORROW, SLIPS };
 constexpr int UNANSWERED_MAX = 3; /* Staff need not ring again after so many unanswered calls. */
-constexpr int LATER = 1, LONGER = 2, ELSEWHERE = 4, LARGER = 8, CONFIDENTIAL = 16, STOPPED = 32;
+constexpr int LATER = 1;
+constexpr int LONGER = 2;
+constexpr int ELSEWHERE = 4;
+constexpr int LARGER = 8;
+constexpr int CONFIDENTIAL = 16;
+constexpr int STOPPED = 32;
 
 /* The test's own record of what each holder has read or was told. */
 static struct terms {

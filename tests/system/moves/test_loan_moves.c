@@ -9,7 +9,9 @@
 #define FORMAT(...) arena_printf(&walk->phone.arena, __VA_ARGS__)
 #define CHAIR "CHAIR0001"
 
-constexpr int LONGER = 1, RETIRED = 2, CHAIRS = 4;
+constexpr int LONGER = 1;
+constexpr int RETIRED = 2;
+constexpr int CHAIRS = 4;
 enum fate { OUT, LOST, BACK, BROKEN };
 
 /* The test's own record of the loan. */

@@ -6,7 +6,9 @@
 
 #define FORMAT(...) arena_printf(&walk->phone.arena, __VA_ARGS__)
 
-constexpr int OTHER_LETTER = 1, CLOSED = 2, REMOVED = 4;
+constexpr int OTHER_LETTER = 1;
+constexpr int CLOSED = 2;
+constexpr int REMOVED = 4;
 
 /* The test's own record of the slips. The first `called` have been called. */
 static struct {

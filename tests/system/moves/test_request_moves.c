@@ -24,7 +24,9 @@ static const char content[] = PARTNER(
                "\"fields\":[" PLACE "],"
                "\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":1}}]}]";
 
-constexpr int SLOWER = 1, RETIRED = 2, NO_PARTNER = 4;
+constexpr int SLOWER = 1;
+constexpr int RETIRED = 2;
+constexpr int NO_PARTNER = 4;
 
 static const char *vary(struct walk *walk)
 {

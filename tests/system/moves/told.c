@@ -20,7 +20,10 @@
 #include "system/moves/told_visits.h"
 #include "system/moves/told_wishes.h"
 
-constexpr int HISTORIES_A_HUB = 20, MOVES = 30, TRIES = 200, TEMPLATES_MAX = 128;
+constexpr int HISTORIES_A_HUB = 20;
+constexpr int MOVES = 30;
+constexpr int TRIES = 200;
+constexpr int TEMPLATES_MAX = 128;
 
 /* The wizard's events, and what a manager might make of them. Each takes place every day. */
 static const struct variant {

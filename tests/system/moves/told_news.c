@@ -11,7 +11,10 @@
 #include "features/requests/times.h"
 #include "support/check.h"
 
-constexpr int MOVES = 22, TRIES = 200, REQUESTS = 3, DELIVERIES_MAX = 16;
+constexpr int MOVES = 22;
+constexpr int TRIES = 200;
+constexpr int REQUESTS = 3;
+constexpr int DELIVERIES_MAX = 16;
 
 /* What a page says, or what its holder knows. An empty text means that there is no such thing. */
 struct sight {

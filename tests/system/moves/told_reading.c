@@ -12,7 +12,8 @@
 #include "support/check.h"
 #include "system/moves/told.h"
 
-constexpr int NEAR_BYTES = 60, DELIVERIES_MAX = 16;
+constexpr int NEAR_BYTES = 60;
+constexpr int DELIVERIES_MAX = 16;
 
 static const char *strip_markup(struct told *told, const char *html)
 {

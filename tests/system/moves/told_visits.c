@@ -14,7 +14,9 @@
 #include "hub/web/requests/job_parts.h"
 #include "support/check.h"
 
-constexpr int SLIPS = 3, MOVES = 16, TRIES = 200;
+constexpr int SLIPS = 3;
+constexpr int MOVES = 16;
+constexpr int TRIES = 200;
 /* An officer with a grid has another 今天 than the desk's. */
 enum post { OFFICER, GREETER, DEPUTY, POSTS };
 

@@ -308,7 +308,8 @@ static void walk_sample(struct walk *walk)
 
 static void walk_randomly(struct walk *walk, uint64_t seed)
 {
-    constexpr int HISTORIES = 4, LENGTH = 10;
+    constexpr int HISTORIES = 4;
+    constexpr int LENGTH = 10;
     for (const char *const *from = walk->table->starts; *from != nullptr; from++) {
         walk_open(walk);
         for (int i = 0; i < HISTORIES; i++) {

@@ -21,7 +21,10 @@
 #include "support/sampling.h"
 #include "system/recount/life.h"
 
-constexpr int PAGES_MAX = 400, STATEMENTS_MAX = 2048, NAMES_MAX = 256, HISTORY_DAYS = 20;
+constexpr int PAGES_MAX = 400;
+constexpr int STATEMENTS_MAX = 2048;
+constexpr int NAMES_MAX = 256;
+constexpr int HISTORY_DAYS = 20;
 enum { CACHED, PLAIN, SIDES };
 
 /* Each side has a counter of its own, because a counter remembers figures. */

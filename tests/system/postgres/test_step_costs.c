@@ -10,7 +10,9 @@
 #include "support/check.h"
 #include "support/world.h"
 
-constexpr int POLL_MAX = 2, OP_MAX = 24, POLL_AFTER_OP_MAX = 5;
+constexpr int POLL_MAX = 2;
+constexpr int OP_MAX = 24;
+constexpr int POLL_AFTER_OP_MAX = 5;
 
 /* Only a hub with the lease has the result cache. */
 static struct lease *lead(struct world *world)

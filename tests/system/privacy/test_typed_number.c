@@ -22,7 +22,9 @@
 
 /* The content allows a number CAP open bookings. A phone may send fewer than FLOOD forms with one
  * number at once. */
-constexpr int CAP = 3, FLOOD = 12, ANSWERS_MAX = 2000;
+constexpr int CAP = 3;
+constexpr int FLOOD = 12;
+constexpr int ANSWERS_MAX = 2000;
 
 enum way { AT_KIOSK, ON_PHONE, AT_DESK, WAYS };
 

@@ -17,7 +17,8 @@
 #include "support/check.h"
 
 /* 10:00 on Tuesday, 12 January 2027. */
-constexpr int STORY_START = 1799719200, TABLE_SIZE_MAX = 1024 * 1024;
+constexpr int STORY_START = 1799719200;
+constexpr int TABLE_SIZE_MAX = 1024 * 1024;
 
 static void require(enum status status, const char *what)
 {

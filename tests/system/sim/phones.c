@@ -16,7 +16,8 @@
 #include "trace.h"
 
 /* The same numbers as the visitors at kiosks have, so that one person uses both. */
-constexpr int RESIDENTS = 400, ERASE_DAYS = 90;
+constexpr int RESIDENTS = 400;
+constexpr int ERASE_DAYS = 90;
 
 static void sign_as(struct rng *rng, struct intent_person *person)
 {

@@ -12,7 +12,9 @@
 #include "hub_node.h"
 #include "trace.h"
 
-constexpr int DEVICES = 2, LATE_MAX_S = 600, TEXT_SIZE = 160;
+constexpr int DEVICES = 2;
+constexpr int LATE_MAX_S = 600;
+constexpr int TEXT_SIZE = 160;
 
 static void check_delivery(struct world *world, const struct sensor_device *device, instant at)
 {

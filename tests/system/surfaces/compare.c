@@ -32,8 +32,14 @@
 
 enum surface { KIOSK, OFFLINE, PHONE, SURFACES };
 static const char *const names[SURFACES] = {"the kiosk", "the offline kiosk", "the phone"};
-constexpr int MARKERS_MAX = 400, PATHS_MAX = 1500, WORDS = 12;
-constexpr int TEXTS_FROM = 2, TEXTS_UNTIL = 4, WORDS_DAY = 5, HOMES_FROM = 7; /* days */
+constexpr int MARKERS_MAX = 400;
+constexpr int PATHS_MAX = 1500;
+constexpr int WORDS = 12;
+/* days */
+constexpr int TEXTS_FROM = 2;
+constexpr int TEXTS_UNTIL = 4;
+constexpr int WORDS_DAY = 5;
+constexpr int HOMES_FROM = 7;
 
 /* These lists name texts as KIND or KIND.KEY. Phones have no place for the first ones. */
 static const char kiosk_only[] = " partner help team.works duty photo request.urgencies.promise ";

@@ -10,7 +10,8 @@
 #include "kiosk/screens/world.h"
 #include "support/check.h"
 
-constexpr int PAGES_MAX = 40, PLACES_MAX = 2000;
+constexpr int PAGES_MAX = 40;
+constexpr int PLACES_MAX = 2000;
 
 struct kiosk_reader {
     struct app app;

@@ -22,7 +22,11 @@
 
 enum way { FORM, OFFLINE, REMARK, ADDED, SPOKEN, PHONE_FORM, PHONE_ADDED, PHONE_REOPEN, WAYS };
 enum channel_sort { NO_CHANNEL, ROBOT, PROVIDER, CHANNEL_SORTS };
-constexpr int DAY_HOUR = 11, NIGHT_HOUR = 22, MORNING_HOUR = 8, DELIVERIES_MAX = 16, CLAIMS_MAX = 8;
+constexpr int DAY_HOUR = 11;
+constexpr int NIGHT_HOUR = 22;
+constexpr int MORNING_HOUR = 8;
+constexpr int DELIVERIES_MAX = 16;
+constexpr int CLAIMS_MAX = 8;
 
 static const struct words {
     const char *text, *line; /* a number that she must be given */

@@ -2,7 +2,9 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/working_time.h"
 
-constexpr int NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S, AHEAD_DAYS_MAX = 366;
+constexpr int NOON_S = 12 * HOUR_S;
+constexpr int EVENING_S = 18 * HOUR_S;
+constexpr int AHEAD_DAYS_MAX = 366;
 
 /* An afternoon ends when the desk closes. A week may end at any hour, so it does not decide. */
 static instant end_of(const struct station *station, struct chosen_time time)

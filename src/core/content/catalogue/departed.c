@@ -32,8 +32,10 @@ static bool has_name(const char *text, const char *name)
 
 static bool has_surname(const char *text, const char *name)
 {
-    constexpr int XIAO = 0x5c0f, LAO = 0x8001,
-                  A = 0x963f; /* 小周, 老王 and 阿芳 begin with these. */
+    /* 小周, 老王 and 阿芳 begin with these. */
+    constexpr int XIAO = 0x5c0f;
+    constexpr int LAO = 0x8001;
+    constexpr int A = 0x963f;
     char surname[8] = "";
     size_t bytes = 0;
     uint32_t point = utf8_next(name, strlen(name) + 1, &bytes);

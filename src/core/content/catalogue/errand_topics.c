@@ -11,7 +11,8 @@
 
 /* Two errand names count as similar only if they share a word of at least LEAST_BYTES, which is
  * three Chinese characters in UTF-8. CHAINS is the number of hash buckets for looking names up. */
-constexpr int LEAST_BYTES = 9, CHAINS = 1024;
+constexpr int LEAST_BYTES = 9;
+constexpr int CHAINS = 1024;
 
 /* An errand (a guide to an official procedure) with its own topic and, in `also`, an optional
  * second topic. Imported errands are grouped by government department, where residents would not
@@ -204,7 +205,9 @@ const struct errand_topic *errands_find_topic(const struct errand_topic *topics,
 
 const char *errands_summarise(const struct errand_topic *topic, enum lang lang, struct arena *arena)
 {
-    constexpr int NAMES_MAX = 3, CHINESE_MOST = 18, ENGLISH_MOST = 40;
+    constexpr int NAMES_MAX = 3;
+    constexpr int CHINESE_MOST = 18;
+    constexpr int ENGLISH_MOST = 40;
     const char *names[NAMES_MAX], *line = nullptr;
     size_t named = 0;
     for (size_t i = 0; i < topic->n && i < NAMES_MAX; i++) {

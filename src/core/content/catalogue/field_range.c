@@ -4,7 +4,9 @@
 
 #include "base/utf8.h"
 
-constexpr int TEXT_MAX_DEFAULT = 60, LETTERS_MAX = 200, NUMBER_MAX_DEFAULT = 99;
+constexpr int TEXT_MAX_DEFAULT = 60;
+constexpr int LETTERS_MAX = 200;
+constexpr int NUMBER_MAX_DEFAULT = 99;
 
 int32_t field_text_most(const struct field *field)
 {

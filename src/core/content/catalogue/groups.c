@@ -169,7 +169,8 @@ size_t groups_list_held(const struct catalogue *catalogue, const struct menu_ite
 const char *groups_say_held(const struct catalogue *catalogue, const struct menu_item *tile,
                             const char *station, instant now, enum lang lang, struct arena *arena)
 {
-    constexpr int CHINESE_MOST = 14, ENGLISH_MOST = 28;
+    constexpr int CHINESE_MOST = 14;
+    constexpr int ENGLISH_MOST = 28;
     const struct groupable *held[GROUP_HOLDS_MAX];
     const char *names[GROUP_HOLDS_MAX], *line = nullptr;
     size_t n = groups_list_held(catalogue, tile, station, now, held), named = 0;

@@ -3,7 +3,8 @@
 #include "base/str.h"
 #include "core/i18n/text.h"
 
-constexpr int AHEAD_S = 21 * DAY_S, AHEAD_MAX_S = 2 * CLOSURE_DAYS_MAX * DAY_S;
+constexpr int AHEAD_S = 21 * DAY_S;
+constexpr int AHEAD_MAX_S = 2 * CLOSURE_DAYS_MAX * DAY_S;
 
 /* ---- the hours and the closures ---- */
 

@@ -6,7 +6,9 @@
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/setup.h"
 
-constexpr int ALL_WEEK = 0x7F, RANGE_LEAST = 3, LONGEST_MONTH = 31;
+constexpr int ALL_WEEK = 0x7F;
+constexpr int RANGE_LEAST = 3;
+constexpr int LONGEST_MONTH = 31;
 
 const char *rhythm_pick_word(struct arena *arena, enum lang lang, enum msg list, int place)
 {

@@ -11,7 +11,8 @@
 static instant find_unkept(const struct catalogue *catalogue, const struct station *station,
                            const struct term *term, instant from)
 {
-    constexpr int STEP_S = 15 * MINUTE_S, WEEK_S = 7 * DAY_S;
+    constexpr int STEP_S = 15 * MINUTE_S;
+    constexpr int WEEK_S = 7 * DAY_S;
     if (station->week == nullptr || station->night_phone[0] != '\0' ||
         term->unit == TERM_WORKING_DAYS || term->unit == TERM_DESK_HOURS) {
         return 0;

@@ -10,7 +10,8 @@
  */
 static const char *match_one(const char *text, const char *phrase, size_t len, int64_t *number)
 {
-    constexpr int DIGITS_MAX = 9, CASE_BIT = 0x20;
+    constexpr int DIGITS_MAX = 9;
+    constexpr int CASE_BIT = 0x20;
     for (size_t i = 0; i < len; i++) {
         if (phrase[i] == ' ') {
             continue;

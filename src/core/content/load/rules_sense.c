@@ -8,7 +8,8 @@
 #include "core/content/load/rules_shared.h"
 #include "core/i18n/msg/content_checks.h"
 
-constexpr int ALL_WEEK = 0x7F, WORKING_WEEK = 0x1F;
+constexpr int ALL_WEEK = 0x7F;
+constexpr int WORKING_WEEK = 0x1F;
 
 static struct sentence sentence_of(const struct node *map, const char *key, enum lang lang)
 {
@@ -45,7 +46,10 @@ static void compare(struct checker *checker, const struct node *map, const char 
 /* ---- time limits ---- */
 
 /* A length of time is in minutes, or negative and in working days. */
-constexpr int HOUR_MINUTES = 60, DAY_MINUTES = 24 * 60, WORKING_DAY = -1, LENGTHS_MAX = 8;
+constexpr int HOUR_MINUTES = 60;
+constexpr int DAY_MINUTES = 24 * 60;
+constexpr int WORKING_DAY = -1;
+constexpr int LENGTHS_MAX = 8;
 
 struct lengths {
     int64_t all[LENGTHS_MAX];

@@ -1,7 +1,10 @@
 /* The keys of the record of where a programme came from (service/setup/origin.h). */
 #include "core/content/load/schema_rules.h"
 
-constexpr int KEY_MAX = 80, EDITION_MAX = 10000, OBJECTS_MAX = 2000, PIECE_MAX = 200000;
+constexpr int KEY_MAX = 80;
+constexpr int EDITION_MAX = 10000;
+constexpr int OBJECTS_MAX = 2000;
+constexpr int PIECE_MAX = 200000;
 
 #define STRING(name, need) {.key = (name), .type = VALUE_STRING, .presence = (need), .max = KEY_MAX}
 

@@ -4,7 +4,8 @@
 #include "core/content/load/schema_rules.h"
 #include "core/i18n/msg/content_checks.h"
 
-constexpr int WORD_LIST_MAX = 2000, PAIRS_MAX = 20;
+constexpr int WORD_LIST_MAX = 2000;
+constexpr int PAIRS_MAX = 20;
 
 #define WORD_LIST(name)                                                                            \
     {.key = (name), .type = VALUE_STRING, .presence = OPTIONAL, .max = WORD_LIST_MAX}

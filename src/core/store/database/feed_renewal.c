@@ -17,7 +17,8 @@
 #define META_KEY "feed_renewed_key"
 
 /* Requests wait behind a round. */
-constexpr int ROUND_MAX = 1000, ROUND_MS = 40;
+constexpr int ROUND_MAX = 1000;
+constexpr int ROUND_MS = 40;
 
 /* The row that was renewed last. */
 struct position {

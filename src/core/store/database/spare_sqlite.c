@@ -18,7 +18,9 @@
 #define LOG_MODULE "spare"
 #include "base/log.h"
 
-constexpr int HASH_DIGITS = 16, FILE_MAX = 1 << 30, MODE = 0600;
+constexpr int HASH_DIGITS = 16;
+constexpr int FILE_MAX = 1 << 30;
+constexpr int MODE = 0600;
 
 /* How far the file has followed the database. */
 struct progress {

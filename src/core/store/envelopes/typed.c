@@ -20,7 +20,8 @@
 #define REFERENCE_START "[#"
 #define PUBLIC_MARK "public_words"
 
-constexpr int CHECK_BYTES = 4, CHECK_SIZE = 2 * CHECK_BYTES + 1;
+constexpr int CHECK_BYTES = 4;
+constexpr int CHECK_SIZE = 2 * CHECK_BYTES + 1;
 
 const struct typed_row *typed_find_row(const struct store *store, int kind)
 {

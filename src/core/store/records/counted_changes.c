@@ -3,7 +3,8 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 
-constexpr int EVERY_MONTH = 0, MONTHS_A_YEAR = 12;
+constexpr int EVERY_MONTH = 0;
+constexpr int MONTHS_A_YEAR = 12;
 
 static int64_t month_of(day_number day)
 {

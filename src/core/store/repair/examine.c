@@ -14,7 +14,8 @@
 #include "lib/db/columns.h"
 #include "lib/sqlite/inspect.h"
 
-constexpr int QUICK_BYTES = 64 << 20, FORMAT_WITH_NEW_HASHES = 45;
+constexpr int QUICK_BYTES = 64 << 20;
+constexpr int FORMAT_WITH_NEW_HASHES = 45;
 
 static void copy_bytes(struct query *query, int column, unsigned char *out, size_t size)
 {

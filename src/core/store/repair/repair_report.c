@@ -15,7 +15,9 @@
 #define META_HAS_GAPS "repair_has_gaps"
 #define META_SYNCED_AT "repair_synced_at" /* 0 while the repair is pending */
 
-constexpr int ID_BYTES = 8, REPORTED_S = 30 * DAY_S, REPAIR_SHOWN_S = 7 * DAY_S;
+constexpr int ID_BYTES = 8;
+constexpr int REPORTED_S = 30 * DAY_S;
+constexpr int REPAIR_SHOWN_S = 7 * DAY_S;
 
 /* ---- on the kiosk ---- */
 

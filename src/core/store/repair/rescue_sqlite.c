@@ -21,7 +21,8 @@
 #define LOG_MODULE "repair"
 #include "base/log.h"
 
-constexpr int FILE_MAX = 1 << 30, TURN_STEP = 1024;
+constexpr int FILE_MAX = 1 << 30;
+constexpr int TURN_STEP = 1024;
 
 /* An op that was read from either copy. */
 struct found_op {

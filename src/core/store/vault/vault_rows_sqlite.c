@@ -21,7 +21,8 @@
 #define OF_OPS "op"
 
 /* A text is filled up to a multiple of STEP, so that its length does not tell a state. */
-constexpr int STEP = 256, IDLE_S = 10 * MINUTE_S;
+constexpr int STEP = 256;
+constexpr int IDLE_S = 10 * MINUTE_S;
 
 /* ---- storing ---- */
 

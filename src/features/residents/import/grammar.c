@@ -13,7 +13,9 @@
 #include "features/residents/import/sheet_people.h"
 
 /* A longer text is never harmless, which also bounds the work for one cell. */
-constexpr int WORD_MOST = 150 /* bytes */, PROPER_MOST = 3, GIVEN_MOST = 2 /* characters */;
+constexpr int WORD_MOST = 150 /* bytes */;
+constexpr int PROPER_MOST = 3;
+constexpr int GIVEN_MOST = 2 /* characters */;
 
 /* The length of the Chinese character with which the text begins, or 0. */
 static size_t chinese_length(const char *at)

@@ -169,7 +169,10 @@ static bool has_moved(const struct one *a, const struct one *b)
             (share(x->phone, y->phone) && births_agree(a, b)));
 }
 
-constexpr int FOR_SPELLING = 1, FOR_LIVING = 2, FOR_PHONE = 4, FOR_BIRTH = 8;
+constexpr int FOR_SPELLING = 1;
+constexpr int FOR_LIVING = 2;
+constexpr int FOR_PHONE = 4;
+constexpr int FOR_BIRTH = 8;
 
 /* Returns a score for how well `other` matches `one`, to choose among people with the same name. */
 static int weigh(const struct one *one, const struct one *other)

@@ -22,7 +22,8 @@
 #include "features/teams/recap.h"
 #include "features/teams/unrecorded.h"
 
-constexpr int PEOPLE_DIGITS = 4, PEOPLE_MAX = 9999;
+constexpr int PEOPLE_DIGITS = 4;
+constexpr int PEOPLE_MAX = 9999;
 
 static bool has_id(struct id_list list, const char *id)
 {

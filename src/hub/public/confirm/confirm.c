@@ -11,7 +11,8 @@
 #define FIELD_ASKED_AT "code.at"
 #define FIELD_SENT_TO "code.to" /* without FIELD_ASKED_AT: it was found to be no mobile number */
 
-constexpr int AGAIN_AFTER_S = MINUTE_S, FINE = 200;
+constexpr int AGAIN_AFTER_S = MINUTE_S;
+constexpr int FINE = 200;
 
 static const char *get_posted(const struct public_visit *visit, const char *name)
 {

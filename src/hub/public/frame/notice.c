@@ -7,7 +7,9 @@
 #include "hub/form/form.h"
 #include "hub/public/frame/page.h"
 
-constexpr int TOO_LARGE = 413, TOO_OFTEN = 429, UNAVAILABLE = 503;
+constexpr int TOO_LARGE = 413;
+constexpr int TOO_OFTEN = 429;
+constexpr int UNAVAILABLE = 503;
 /* A form that has reached no reader is read on the listener's thread, which must stay quick. */
 constexpr int UNREAD_FORM_MAX = 2 * 1024 * 1024;
 

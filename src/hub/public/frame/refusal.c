@@ -11,8 +11,11 @@
 #include "hub/http/http_sieve.h"
 #include "hub/public/frame/page.h"
 
-constexpr int NOT_FOUND = 404, WRONG_METHOD = 405, TOO_LARGE = 413, TOO_OFTEN = 429,
-              UNAVAILABLE = 503;
+constexpr int NOT_FOUND = 404;
+constexpr int WRONG_METHOD = 405;
+constexpr int TOO_LARGE = 413;
+constexpr int TOO_OFTEN = 429;
+constexpr int UNAVAILABLE = 503;
 
 static bool starts_with_one(const char *path, const char *const *starts)
 {

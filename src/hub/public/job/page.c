@@ -10,7 +10,8 @@
 #include "hub/public/files.h"
 #include "hub/public/job/parts.h"
 
-constexpr int GONE = 410, LOCKED = 423;
+constexpr int GONE = 410;
+constexpr int LOCKED = 423;
 
 const char *job_page_path(const struct job_work *work, const char *query)
 {

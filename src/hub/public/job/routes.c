@@ -11,7 +11,10 @@
 #include "hub/public/frame/allow.h"
 #include "hub/public/job/parts.h"
 
-constexpr int SHOWN = 200, BAD_FORM = 400, FORBIDDEN = 403, REFUSED = 409;
+constexpr int SHOWN = 200;
+constexpr int BAD_FORM = 400;
+constexpr int FORBIDDEN = 403;
+constexpr int REFUSED = 409;
 
 static struct job_work *find_job(struct public_visit *visit)
 {

@@ -7,7 +7,8 @@
 #include "core/i18n/msg/phone.h"
 #include "hub/public/files.h"
 
-constexpr int KEPT_DAYS = 90, SHOWN = 200;
+constexpr int KEPT_DAYS = 90;
+constexpr int SHOWN = 200;
 
 static struct markup make_button(struct html *html, const char *classes, enum msg label)
 {

@@ -9,7 +9,11 @@
 #include "hub/public/report/report.h"
 #include "service/public/attempt.h"
 
-constexpr int SHOWN = 200, NOT_FOUND = 404, GONE = 410, HAS_MISTAKES = 422, TOO_OFTEN = 429;
+constexpr int SHOWN = 200;
+constexpr int NOT_FOUND = 404;
+constexpr int GONE = 410;
+constexpr int HAS_MISTAKES = 422;
+constexpr int TOO_OFTEN = 429;
 
 /* ---- the address ---- */
 

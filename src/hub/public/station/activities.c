@@ -16,7 +16,9 @@
 #define LATER "later"
 
 /* Booking usually opens 14 days ahead, so the list has today and those days. */
-constexpr int DAY_TABS = 4, DAYS_LISTED = 15, DATES_SHOWN = 12;
+constexpr int DAY_TABS = 4;
+constexpr int DAYS_LISTED = 15;
+constexpr int DATES_SHOWN = 12;
 
 struct agenda_source station_make_source(const struct station_visit *page)
 {

@@ -18,8 +18,10 @@
 
 #define DIGITS "0123456789"
 
-constexpr int LANDLINE_DIGITS_LEAST = 7, PHONE_DIGITS_MOST = 12, MOBILE_DIGITS = 11,
-              HOTLINE_DIGITS = 5;
+constexpr int LANDLINE_DIGITS_LEAST = 7;
+constexpr int PHONE_DIGITS_MOST = 12;
+constexpr int MOBILE_DIGITS = 11;
+constexpr int HOTLINE_DIGITS = 5;
 
 /* ---- phone numbers in text ---- */
 

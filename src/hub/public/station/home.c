@@ -10,7 +10,8 @@
 #include "hub/public/kept/kept.h"
 #include "hub/public/station/station.h"
 
-constexpr int FINE = 200, TICKETS_AT_HOME = 3;
+constexpr int FINE = 200;
+constexpr int TICKETS_AT_HOME = 3;
 
 static const struct notice *find_notice(const struct station_visit *page, size_t position)
 {

@@ -5,7 +5,8 @@
 #include "hub/public/files.h"
 #include "hub/public/station/station.h"
 
-constexpr int FINE = 200, NOT_FOUND = 404;
+constexpr int FINE = 200;
+constexpr int NOT_FOUND = 404;
 
 bool station_has(const struct station_visit *page, const char *station)
 {

@@ -23,7 +23,9 @@
 #include "hub/public/station/station.h"
 #include "service/search/related.h"
 
-constexpr int HITS_MAX = 12, DATES_SHOWN = 3, TYPED_BYTES_MAX = 4 * SEARCH_TYPED_MAX;
+constexpr int HITS_MAX = 12;
+constexpr int DATES_SHOWN = 3;
+constexpr int TYPED_BYTES_MAX = 4 * SEARCH_TYPED_MAX;
 
 /* ---- finding a listed item, its page's path and its summary line ---- */
 

@@ -7,7 +7,10 @@
 #include "hub/public/ticket/parts.h"
 #include "service/public/station_pages.h"
 
-constexpr int SHOWN = 200, NOT_FOUND = 404, REFUSED = 409, GONE = 410;
+constexpr int SHOWN = 200;
+constexpr int NOT_FOUND = 404;
+constexpr int REFUSED = 409;
+constexpr int GONE = 410;
 
 static void begin_page(struct public_visit *visit, enum msg title, const char *hint)
 {

@@ -217,7 +217,8 @@ void ticket_put_description(struct ticket_work *work, const struct ticket_descri
 /* A note may be 2 kB long, and the page must stay small, so the oldest steps may be left out. */
 void ticket_put_history(struct ticket_work *work, const struct ticket_description *told)
 {
-    constexpr int HISTORY_BYTES_MAX = 6000, STEP_MARKUP_BYTES = 150;
+    constexpr int HISTORY_BYTES_MAX = 6000;
+    constexpr int STEP_MARKUP_BYTES = 150;
     struct html *html = &work->visit.html;
     size_t first = told->history_n, more = work->ticket.view.events_more;
     if (!work->ticket.view.is_request || told->history_n < 2) {

@@ -9,7 +9,8 @@
 #include "hub/public/ticket/parts.h"
 #include "service/intent/compose.h"
 
-constexpr int SHOWN = 200, BAD_FORM = 400;
+constexpr int SHOWN = 200;
+constexpr int BAD_FORM = 400;
 
 static const char *get_posted(const struct ticket_work *work, const char *name)
 {

@@ -17,7 +17,10 @@
 #include "hub/public/ticket/calendar.h"
 #include "hub/public/ticket/parts.h"
 
-constexpr int SHOWN = 200, BAD_FORM = 400, FORBIDDEN = 403, REFUSED = 409;
+constexpr int SHOWN = 200;
+constexpr int BAD_FORM = 400;
+constexpr int FORBIDDEN = 403;
+constexpr int REFUSED = 409;
 
 static struct ticket_work *find_ticket(struct public_visit *visit)
 {

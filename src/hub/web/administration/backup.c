@@ -15,7 +15,9 @@
 #include "hub/form/form.h"
 #include "hub/web/administration/parts.h"
 
-constexpr int FORBIDDEN = 403, UNAVAILABLE = 503, TYPED_SIZE = 256;
+constexpr int FORBIDDEN = 403;
+constexpr int UNAVAILABLE = 503;
+constexpr int TYPED_SIZE = 256;
 
 /* Returns whether the member may download the backup. It holds the records of every station, so the
  * member must administer all of them. */

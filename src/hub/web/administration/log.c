@@ -29,7 +29,9 @@
 #include "service/public/job_sheet.h"
 #include "service/staff_api/resident_history.h"
 
-constexpr int LOG_PAGE_ROWS = 50, LOG_USUAL_DAYS = 30, RECORD_ID_LEN = 2 * OP_ID_SIZE;
+constexpr int LOG_PAGE_ROWS = 50;
+constexpr int LOG_USUAL_DAYS = 30;
+constexpr int RECORD_ID_LEN = 2 * OP_ID_SIZE;
 
 struct log_view {
     const char *day_problem; /* why a typed day was not read, or NULL */

@@ -8,7 +8,8 @@
 #include "core/i18n/msg/devices.h"
 #include "hub/web/administration/parts.h"
 
-constexpr int COMMANDS_SHOWN = 8, FIELD_SIZE = 24;
+constexpr int COMMANDS_SHOWN = 8;
+constexpr int FIELD_SIZE = 24;
 
 static void put_empty_card(struct html *html, struct web_card card, enum msg note)
 {

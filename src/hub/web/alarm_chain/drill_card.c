@@ -8,7 +8,9 @@
 #include "hub/html/moment_field.h"
 #include "hub/web/alarm_chain/parts.h"
 
-constexpr int DRILLS_SHOWN = 6, NONCE_BYTES = 12, FIELD_SIZE = 40;
+constexpr int DRILLS_SHOWN = 6;
+constexpr int NONCE_BYTES = 12;
+constexpr int FIELD_SIZE = 40;
 
 constexpr int USUAL_TIME_S = 22 * HOUR_S + 30 * MINUTE_S;
 

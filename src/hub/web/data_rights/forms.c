@@ -17,7 +17,10 @@
 #include "hub/web/residents/parts.h"
 #include "hub/web/station.h"
 
-constexpr int FORBIDDEN = 403, NOT_FOUND = 404, UNAVAILABLE = 503, WORD_SIZE = 16;
+constexpr int FORBIDDEN = 403;
+constexpr int NOT_FOUND = 404;
+constexpr int UNAVAILABLE = 503;
+constexpr int WORD_SIZE = 16;
 
 /* False: the answer is a refusal. */
 static bool open_page(struct turn *turn, const char *encrypted, struct rights_page *page)

@@ -8,7 +8,9 @@
 #include "base/log.h"
 #include "core/i18n/msg/counter.h"
 
-constexpr int BAD_REQUEST = 400, ADDRESS_TOO_LONG = 414, TOO_LARGE = 422;
+constexpr int BAD_REQUEST = 400;
+constexpr int ADDRESS_TOO_LONG = 414;
+constexpr int TOO_LARGE = 422;
 
 static int judge_part(const char *part)
 {

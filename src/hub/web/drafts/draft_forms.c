@@ -15,7 +15,8 @@
 /* A permit is its signature and these texts, with a | before each. Only the title can contain one.
  */
 enum { PERMIT_MADE_AT, PERMIT_MEMBER, PERMIT_KEY, PERMIT_LINK, PERMIT_TITLE, PERMIT_TEXTS };
-constexpr int PERMIT_SIZE = 2048, SIGNATURE_LEN = 2 * SIGNATURE_SIZE;
+constexpr int PERMIT_SIZE = 2048;
+constexpr int SIGNATURE_LEN = 2 * SIGNATURE_SIZE;
 
 /* The fields that a draft keeps. A draft is only listed once it has some text. */
 static const struct kept_field {

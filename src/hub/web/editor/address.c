@@ -12,7 +12,8 @@
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
 
-constexpr int FORBIDDEN = 403, NOT_FOUND = 404;
+constexpr int FORBIDDEN = 403;
+constexpr int NOT_FOUND = 404;
 
 static const char *next_step(const char **at, struct arena *arena)
 {

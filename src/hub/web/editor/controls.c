@@ -14,7 +14,8 @@
 #include "hub/web/shell/html.h"
 
 /* A longer string gets a text area, and more words than CHIPS_MOST get a list. */
-constexpr int LINE_MOST = 200, CHIPS_MOST = 8;
+constexpr int LINE_MOST = 200;
+constexpr int CHIPS_MOST = 8;
 
 struct box {
     struct sheet *sheet;

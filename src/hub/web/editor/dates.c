@@ -9,7 +9,9 @@
 #include "core/i18n/msg/timetable.h"
 #include "hub/web/editor/sheet.h"
 
-constexpr int DATES_SHOWN = 3, DAYS_AHEAD = 2 * 366, WHY_SIZE = 200;
+constexpr int DATES_SHOWN = 3;
+constexpr int DAYS_AHEAD = 2 * 366;
+constexpr int WHY_SIZE = 200;
 
 /* Returns false while the rhythm is incomplete. *ends_s stays as it is without an hour of ending.
  */

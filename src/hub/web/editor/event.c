@@ -24,7 +24,10 @@
 #define LISTED "@"               /* in the field of the room, before the Chinese name of a place */
 
 constexpr int PLACES_MOST = 30;
-constexpr int DAY_MINUTES = DAY_S / MINUTE_S, DAYS_OFFERED = 7, DAYS_MOST = 366, PEOPLE_MOST = 500;
+constexpr int DAY_MINUTES = DAY_S / MINUTE_S;
+constexpr int DAYS_OFFERED = 7;
+constexpr int DAYS_MOST = 366;
+constexpr int PEOPLE_MOST = 500;
 
 bool sheet_is_fresh(const struct sheet *sheet)
 {

@@ -21,7 +21,8 @@
 #include "hub/web/page_studio.h"
 
 /* A longer list gets a search field. */
-constexpr int SHORT_LIST_MOST = 20, SUMMARY_MOST = 8;
+constexpr int SHORT_LIST_MOST = 20;
+constexpr int SUMMARY_MOST = 8;
 
 static const char *const kind_icons[CONTENT_KIND_COUNT] = {
     [CONTENT_SERIES] = "calendar",  [CONTENT_SERVICE] = "hand",

@@ -17,7 +17,8 @@
 #include "hub/web/frame.h"
 #include "hub/web/pictures/pictures.h"
 
-constexpr int POSTERS_MAX = 9, USUAL_DAYS = 30;
+constexpr int POSTERS_MAX = 9;
+constexpr int USUAL_DAYS = 30;
 
 struct poster_day {
     const char *field, *typed, *problem;

@@ -9,7 +9,8 @@
 #include "base/url.h"
 #include "hub/form/form.h"
 
-constexpr int NAME_MOST = 100, DECIMAL = 10;
+constexpr int NAME_MOST = 100;
+constexpr int DECIMAL = 10;
 
 static const char plain[] = "abcdefghijklmnopqrstuvwxyz0123456789-_.";
 

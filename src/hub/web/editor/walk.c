@@ -7,7 +7,8 @@
 #include "core/content/diff/privacy.h"
 #include "hub/web/editor/sheet.h"
 
-constexpr int TICKS_MOST = 12, TENTHS = 10;
+constexpr int TICKS_MOST = 12;
+constexpr int TENTHS = 10;
 
 static enum control list_control(const struct rule *item)
 {

@@ -27,7 +27,9 @@
 #include "hub/web/requests/sheet.h"
 #include "service/staff_api/desk.h"
 
-constexpr int FORBIDDEN = 403, ROWS_SHOWN = 100, YEAR_DAYS = 365;
+constexpr int FORBIDDEN = 403;
+constexpr int ROWS_SHOWN = 100;
+constexpr int YEAR_DAYS = 365;
 
 static day_number find_today(const struct turn *turn)
 {

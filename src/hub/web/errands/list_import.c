@@ -20,7 +20,8 @@
 
 #define ANSWER "a."
 
-constexpr int OPEN_ROWS_MOST = 20, NOTES_MOST = 300;
+constexpr int OPEN_ROWS_MOST = 20;
+constexpr int NOTES_MOST = 300;
 
 struct list_preview {
     struct turn *turn;

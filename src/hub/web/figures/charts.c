@@ -4,8 +4,12 @@
 #include "hub/web/figures/view.h"
 
 constexpr int LAST = KEY_TREND_MONTHS - 1;
-constexpr int TREND_TOP = 6, TREND_BASE = 52, TREND_TEXT = 69, TREND_HEIGHT = 73;
-constexpr int WHOLE_PERMILLE = 1000, RATE_STEP_PERMILLE = 100;
+constexpr int TREND_TOP = 6;
+constexpr int TREND_BASE = 52;
+constexpr int TREND_TEXT = 69;
+constexpr int TREND_HEIGHT = 73;
+constexpr int WHOLE_PERMILLE = 1000;
+constexpr int RATE_STEP_PERMILLE = 100;
 
 /* A chart's vertical scale: the value `low` is drawn at the pixel row `base`, and `high` at
  * `top`. */
@@ -46,7 +50,8 @@ static struct scale scale_trend(const struct amount *amounts, enum key_figure ke
 
 static const char *trend_x(struct html *html, int month)
 {
-    constexpr int MARGIN = 16, STEP = 88;
+    constexpr int MARGIN = 16;
+    constexpr int STEP = 88;
     return percent(html, MARGIN + month * STEP);
 }
 

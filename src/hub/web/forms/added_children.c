@@ -18,8 +18,8 @@
 
 #define FIELD "child.%d"
 
-constexpr int PARTY_MOST = 50 /* the largest party_max */,
-              CHILD_NAME_SIZE = 4 * PHONE_IN_NAME_MOST + 1;
+constexpr int PARTY_MOST = 50 /* the largest party_max */;
+constexpr int CHILD_NAME_SIZE = 4 * PHONE_IN_NAME_MOST + 1;
 
 struct added_children {
     struct job_addition addition; /* first, so that one leads to the other */

@@ -8,7 +8,9 @@
 #include "hub/form/form.h"
 #include "hub/web/health/findings.h"
 
-constexpr int FORBIDDEN = 403, CONFLICT = 409, UNAVAILABLE = 503;
+constexpr int FORBIDDEN = 403;
+constexpr int CONFLICT = 409;
+constexpr int UNAVAILABLE = 503;
 
 /* job->said has the op's body as admin_submit takes it. */
 static void submit(struct counter_job *job, struct store *store)

@@ -129,7 +129,8 @@ static void put_bar(struct html *html, const struct opening_week *week, int row)
 
 static void put_table(struct html *html, const struct hours_form *form)
 {
-    constexpr int DAY_HOURS = 24, MARK_HOURS = 6;
+    constexpr int DAY_HOURS = 24;
+    constexpr int MARK_HOURS = 6;
     bool has_focus = false;
     size_t mark = html_mark(html);
     for (enum opening_kind kind = 0; kind < OPENING_KINDS; kind++) {

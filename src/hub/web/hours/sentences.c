@@ -9,7 +9,9 @@
 #include "core/i18n/opening_words.h"
 #include "hub/html/components.h"
 
-constexpr int WEEK_S = 7 * DAY_S, STEP_S = 30 * MINUTE_S, FIRST_S = 11 * HOUR_S;
+constexpr int WEEK_S = 7 * DAY_S;
+constexpr int STEP_S = 30 * MINUTE_S;
+constexpr int FIRST_S = 11 * HOUR_S;
 
 /* A week without holidays and without a rota. */
 struct example {

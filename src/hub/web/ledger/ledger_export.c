@@ -13,7 +13,10 @@
 #include "hub/web/ledger/ledger_private.h"
 #include "hub/web/outline/outline_drawing.h"
 
-constexpr int UNAVAILABLE = 503, EM_LEAST = 4, EM_MOST = 30, NUMBER_DIGITS = 9;
+constexpr int UNAVAILABLE = 503;
+constexpr int EM_LEAST = 4;
+constexpr int EM_MOST = 30;
+constexpr int NUMBER_DIGITS = 9;
 
 /* The texts are copied, because the file is written on another thread. */
 static const char *say_cell(struct arena *arena, const struct outline_part *part)

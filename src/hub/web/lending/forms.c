@@ -20,7 +20,8 @@
 #include "hub/web/lending/parts.h"
 #include "service/staff_api/desk.h"
 
-constexpr int NAME_MOST = 20, COUNT_MOST = 100000;
+constexpr int NAME_MOST = 20;
+constexpr int COUNT_MOST = 100000;
 
 static const char *take(const struct lending_place *place, const char *name)
 {

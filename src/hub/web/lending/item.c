@@ -10,7 +10,9 @@
 #include "core/i18n/msg/lending.h"
 #include "hub/web/lending/parts.h"
 
-constexpr int NUMBERS_SHOWN = 60, DAYS_OFFERED = 14, NAME_MOST = 20;
+constexpr int NUMBERS_SHOWN = 60;
+constexpr int DAYS_OFFERED = 14;
+constexpr int NAME_MOST = 20;
 
 static bool is_body(const char *code)
 {

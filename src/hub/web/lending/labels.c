@@ -9,7 +9,8 @@
 #include "hub/web/frame.h"
 #include "hub/web/lending/parts.h"
 
-constexpr int LABELS_MOST = 480, FEW_ITEMS = 48;
+constexpr int LABELS_MOST = 480;
+constexpr int FEW_ITEMS = 48;
 
 static const struct label_paper {
     const char *id;
@@ -31,7 +32,10 @@ struct order {
 /* Reads a list such as "2, 5-6". Clerks also type Chinese commas, dashes and digits. */
 static bool parse_numbers(const char *text, bool is_wanted[LABEL_NUMBER_MOST + 1])
 {
-    constexpr int WIDE_FIRST = 0xFF01, WIDE_LAST = 0xFF5E, LIST_COMMA = 0x3001, DASH = 0x2013;
+    constexpr int WIDE_FIRST = 0xFF01;
+    constexpr int WIDE_LAST = 0xFF5E;
+    constexpr int LIST_COMMA = 0x3001;
+    constexpr int DASH = 0x2013;
     int32_t first = 0, number = 0;
     for (size_t left = strlen(text), bytes = 0;; text += bytes, left -= bytes) {
         uint32_t c = left > 0 ? utf8_next(text, left, &bytes) : ',';

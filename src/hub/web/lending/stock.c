@@ -6,7 +6,8 @@
 #include "hub/web/lending/parts.h"
 #include "lib/db/rehearsal.h"
 
-constexpr int PERCENT = 100, LONG_DAYS = 99;
+constexpr int PERCENT = 100;
+constexpr int LONG_DAYS = 99;
 
 static const struct shelf_row *find_shortage(const struct shelf *shelf, const char *group)
 {

@@ -8,7 +8,10 @@
 #include "hub/web/outline/ledger_answers.h"
 #include "hub/web/outline/outline_drawing.h"
 
-constexpr int QUARTERS = 4, BUTTONS_MOST = 10, SHORT_TEXT = 20, QUARTER_EM = 12;
+constexpr int QUARTERS = 4;
+constexpr int BUTTONS_MOST = 10;
+constexpr int SHORT_TEXT = 20;
+constexpr int QUARTER_EM = 12;
 
 struct form {
     struct html *html;

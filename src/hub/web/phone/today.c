@@ -29,7 +29,8 @@
 #include "service/staff_api/requests/next_step.h"
 
 /* One record of a reading must be able to name everybody on the page. */
-constexpr int ROUND_MAX = ACCESS_SHOWN_MAX - OFFICER_TO_RING * OFFICER_LIST_MAX, NONCE_BYTES = 8;
+constexpr int ROUND_MAX = ACCESS_SHOWN_MAX - OFFICER_TO_RING * OFFICER_LIST_MAX;
+constexpr int NONCE_BYTES = 8;
 
 struct officer_page {
     struct turn *turn;

@@ -12,7 +12,8 @@
 
 #define FILE_ENDING ".jpg"
 
-constexpr int NOT_FOUND = 404, NOT_READABLE = 500;
+constexpr int NOT_FOUND = 404;
+constexpr int NOT_READABLE = 500;
 
 /* ---- choosing ---- */
 

@@ -23,7 +23,10 @@
 
 static_assert(PHOTO_BYTES_MAX + SEAL_OVERHEAD <= ENVELOPE_BOX_MAX, "a photo fits an envelope");
 
-constexpr int BAD_REQUEST = 400, SEE_OTHER = 303, FIELDS_MAX = 64, WORDS_BYTES_MAX = 8 * 1024;
+constexpr int BAD_REQUEST = 400;
+constexpr int SEE_OTHER = 303;
+constexpr int FIELDS_MAX = 64;
+constexpr int WORDS_BYTES_MAX = 8 * 1024;
 
 struct photo_batch {
     struct job_addition addition; /* first, so that one leads to the other */

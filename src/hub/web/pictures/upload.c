@@ -16,7 +16,11 @@
 #include "hub/web/forms/multipart.h"
 #include "hub/web/pictures/pictures.h"
 
-constexpr int BAD_REQUEST = 400, FORBIDDEN = 403, NOT_FOUND = 404, UNUSABLE = 422, BUSY = 503;
+constexpr int BAD_REQUEST = 400;
+constexpr int FORBIDDEN = 403;
+constexpr int NOT_FOUND = 404;
+constexpr int UNUSABLE = 422;
+constexpr int BUSY = 503;
 constexpr int FIELDS_MAX = 2000;
 
 struct picture_job {

@@ -11,7 +11,10 @@
 /* Estimates the lines of a text, if one line holds so many Chinese characters. */
 static int count_lines(const char *text, int width)
 {
-    constexpr int WIDE = 5, NARROW = 3, FIRST_FOLLOWER = 0x80, FIRST_LEADER = 0xC0;
+    constexpr int WIDE = 5;
+    constexpr int NARROW = 3;
+    constexpr int FIRST_FOLLOWER = 0x80;
+    constexpr int FIRST_LEADER = 0xC0;
     int lines = 1, used = 0;
     for (const unsigned char *at = (const unsigned char *)text; *at != '\0'; at++) {
         if (*at < FIRST_FOLLOWER) {
@@ -29,7 +32,9 @@ static int count_lines(const char *text, int width)
 
 static const char *choose_density(int lines)
 {
-    constexpr int FEW = 9, SOME = 13, MANY = 21;
+    constexpr int FEW = 9;
+    constexpr int SOME = 13;
+    constexpr int MANY = 21;
     if (lines <= FEW) {
         return "";
     }
@@ -45,7 +50,9 @@ static const char *choose_density(int lines)
 /* The more there is to say, the smaller the type, so that the poster stays on one page. */
 static const char *choose_sizes(const struct announcement *told, struct arena *arena)
 {
-    constexpr int NAME_WIDTH = 7, MAIN_WIDTH = 15, OTHER_WIDTH = 19;
+    constexpr int NAME_WIDTH = 7;
+    constexpr int MAIN_WIDTH = 15;
+    constexpr int OTHER_WIDTH = 19;
     int lines = count_lines(told->name, NAME_WIDTH) + count_lines(told->line, OTHER_WIDTH);
     for (size_t i = 0; i < told->n; i++) {
         lines +=

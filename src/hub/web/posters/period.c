@@ -14,7 +14,8 @@
 #include "hub/web/posters/posters.h"
 
 enum period { THIS_WEEK, NEXT_WEEK, THIS_MONTH, NEXT_MONTH, PERIODS };
-constexpr int MONTH_DAYS_MAX = 31, LARGE_ROWS_MAX = 14;
+constexpr int MONTH_DAYS_MAX = 31;
+constexpr int LARGE_ROWS_MAX = 14;
 
 static const struct {
     const char *word;

@@ -9,7 +9,8 @@
 #include "hub/web/counter_private.h"
 #include "hub/web/forms/typed.h"
 
-constexpr int WEEK_DAYS = 7, QUARTER_DAYS = 92;
+constexpr int WEEK_DAYS = 7;
+constexpr int QUARTER_DAYS = 92;
 
 const char *const request_choice_dates[] = {"today",   "week", "month", "last_month",
                                             "quarter", "own",  nullptr};

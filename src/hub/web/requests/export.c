@@ -22,7 +22,10 @@
 #include "hub/web/requests/sheet.h"
 #include "lib/db/db.h"
 
-constexpr int EXPORT_ROWS_MAX = 10000, TOO_LARGE = 422, BAD_REQUEST = 400, UNAVAILABLE = 503;
+constexpr int EXPORT_ROWS_MAX = 10000;
+constexpr int TOO_LARGE = 422;
+constexpr int BAD_REQUEST = 400;
+constexpr int UNAVAILABLE = 503;
 
 static const struct request_column columns[] = {
     {MSG_COUNTER_NUMBER, 8},       {MSG_REQUESTS_WHAT, 16},     {MSG_REQUESTS_KIND, 8},

@@ -15,7 +15,10 @@
 #include "hub/web/requests/sheet.h"
 #include "service/staff_api/requests/own_work.h"
 
-constexpr int BAD_REQUEST = 400, FORBIDDEN = 403, BACK_MAX = 12, TOTALS = 6;
+constexpr int BAD_REQUEST = 400;
+constexpr int FORBIDDEN = 403;
+constexpr int BACK_MAX = 12;
+constexpr int TOTALS = 6;
 
 struct month_page {
     struct turn *turn;

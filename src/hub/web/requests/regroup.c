@@ -16,7 +16,8 @@
 #include "hub/web/requests/rows.h"
 #include "lib/db/db.h"
 
-constexpr int CANDIDATES_MAX = 40, COMPARED_MAX = 120;
+constexpr int CANDIDATES_MAX = 40;
+constexpr int COMPARED_MAX = 120;
 /* It ends the value of a kind whose choice also confirms the place. */
 #define PICKED " picked"
 

@@ -12,7 +12,9 @@
 #include "hub/web/counter_private.h"
 #include "service/search/crisis_form.h"
 
-constexpr int NEAR_S = HOUR_S, HOURS_SAID_MAX = 48, RECENT_DAYS = 180;
+constexpr int NEAR_S = HOUR_S;
+constexpr int HOURS_SAID_MAX = 48;
+constexpr int RECENT_DAYS = 180;
 
 struct request_reader request_rows_begin(struct turn *turn)
 {

@@ -38,7 +38,9 @@
 /* The printed list has empty lines for people who come without a booking: SPARE_LINES after the
  * bookings, or OPEN_LINES if there are none. It shows only the last PHONE_END digits of a phone
  * number. */
-constexpr int SPARE_LINES = 3, OPEN_LINES = 20, PHONE_END = 4;
+constexpr int SPARE_LINES = 3;
+constexpr int OPEN_LINES = 20;
+constexpr int PHONE_END = 4;
 /* Each participant's row has collapsed forms to resize or cancel the booking. A list with more rows
  * than this has links instead, because those forms make up most of the page's size. */
 constexpr int FOLDED_ROWS_MAX = 50;

@@ -23,7 +23,8 @@ static const struct request_column columns[] = {
     {MSG_INTAKE_NUMBER, 8},       {MSG_PARTICIPANTS_CAME, 10}, {MSG_OWN_TIME_CAME_COLUMN, 4},
     {MSG_OWN_QUESTION_ANSWER, 20}};
 
-constexpr int PEOPLE_COLUMN = 3, CAME_COLUMN = 8;
+constexpr int PEOPLE_COLUMN = 3;
+constexpr int CAME_COLUMN = 8;
 
 static void add_participant(struct turn *turn, const struct participants *list, size_t place,
                             struct paper_table *table)

@@ -8,7 +8,8 @@
 #include "hub/web/alerts.h"
 #include "hub/web/frame.h"
 
-constexpr int CONFLICT = 409, FIELD_SIZE = 40;
+constexpr int CONFLICT = 409;
+constexpr int FIELD_SIZE = 40;
 
 /* A page is the same one in both languages and in every tab. Only some links to it name the
  * station. */

@@ -20,7 +20,10 @@
 #include "hub/web/search/search.h"
 
 /* Residents come first, and few of them leave room for requests on the first screen. */
-constexpr int ROWS_OF_EACH = 6, ROWS_OF_RESIDENTS = 3, ROWS_A_PAGE = 30, PAGES_MAX = 20;
+constexpr int ROWS_OF_EACH = 6;
+constexpr int ROWS_OF_RESIDENTS = 3;
+constexpr int ROWS_A_PAGE = 30;
+constexpr int PAGES_MAX = 20;
 static_assert(RECORD_KINDS * ROWS_OF_EACH <= ACCESS_SHOWN_MAX &&
                   (int)ROWS_A_PAGE <= ACCESS_SHOWN_MAX,
               "every row of a page is recorded");

@@ -6,7 +6,9 @@
 #include "hub/html/moment_field.h"
 #include "hub/web/timetable/parts.h"
 
-constexpr int DAYS_OFFERED = 7, DAYS_BEFORE = 2, STEP_S = 15 * MINUTE_S;
+constexpr int DAYS_OFFERED = 7;
+constexpr int DAYS_BEFORE = 2;
+constexpr int STEP_S = 15 * MINUTE_S;
 
 bool timetable_may_move(const struct turn *turn, const struct listed_session *session)
 {

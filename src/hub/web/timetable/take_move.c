@@ -24,7 +24,8 @@
 #include "hub/web/timetable/parts.h"
 #include "hub/web/timetable/timetable.h"
 
-constexpr int FIELD_SIZE = 1024, AHEAD_DAYS = 366;
+constexpr int FIELD_SIZE = 1024;
+constexpr int AHEAD_DAYS = 366;
 
 struct move {
     struct turn *turn;

@@ -5,8 +5,13 @@
 #include "hub/web/today/today.h"
 
 /* Vertical measures are pixels and horizontal ones percentages, so the text keeps its size. */
-constexpr int DAYS = 7, BAR_MOST = 80, BASE = 100, HEIGHT = 124, STEP = 14, BAR_WIDTH = 8,
-              MARGIN = 8;
+constexpr int DAYS = 7;
+constexpr int BAR_MOST = 80;
+constexpr int BASE = 100;
+constexpr int HEIGHT = 124;
+constexpr int STEP = 14;
+constexpr int BAR_WIDTH = 8;
+constexpr int MARGIN = 8;
 
 static void put_chart(struct html *html, const struct check_in_tally *tally)
 {

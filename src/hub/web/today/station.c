@@ -22,7 +22,9 @@
 #include "hub/web/today/today.h"
 #include "lib/db/rehearsal.h"
 
-constexpr int SESSIONS_SHOWN_MAX = 6, KIOSKS_SHOWN_MAX = 4, TROUBLES_SHOWN_MAX = 12;
+constexpr int SESSIONS_SHOWN_MAX = 6;
+constexpr int KIOSKS_SHOWN_MAX = 4;
+constexpr int TROUBLES_SHOWN_MAX = 12;
 
 /* Makes a list of the rows written since the mark. `rest` is the card's last line, or NULL. */
 static void end_card(struct html *html, size_t mark, const char *rest)

@@ -17,7 +17,8 @@
 #include "service/updates/new_questions.h"
 #include "service/updates/shipped.h"
 
-constexpr int FORBIDDEN = 403, UNAVAILABLE = 503;
+constexpr int FORBIDDEN = 403;
+constexpr int UNAVAILABLE = 503;
 
 struct updating {
     struct editor_place place;

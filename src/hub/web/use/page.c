@@ -15,7 +15,8 @@
 #include "hub/web/use/use.h"
 
 #define DASH "\u2014"
-constexpr int EARLIER_MONTHS = 12, WORDS_SHOWN = 20;
+constexpr int EARLIER_MONTHS = 12;
+constexpr int WORDS_SHOWN = 20;
 
 static void put_head(struct html *html, struct months shown)
 {

@@ -4,8 +4,12 @@
 #include "hub/web/frame.h"
 #include "hub/web/use/use.h"
 
-constexpr int THINGS_SHOWN = 5, DAYS_BETWEEN_LABELS = 7;
-constexpr int CHART_TOP = 18, CHART_BASE = 88, CHART_TEXT = 106, CHART_HEIGHT = 110;
+constexpr int THINGS_SHOWN = 5;
+constexpr int DAYS_BETWEEN_LABELS = 7;
+constexpr int CHART_TOP = 18;
+constexpr int CHART_BASE = 88;
+constexpr int CHART_TEXT = 106;
+constexpr int CHART_HEIGHT = 110;
 
 /* Returns a horizontal position, given in quarters of a day, as a percentage of the chart's width.
  * With percentages the chart fits any width and its text keeps its size. */

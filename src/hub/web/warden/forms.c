@@ -16,7 +16,10 @@
 #include "service/staff_api/desk.h"
 
 /* What job->form says. */
-constexpr int ENTRY_IS_IN = 1, REPORT_IS_IN = 2, NEEDS_REPORT = 4, IS_AWAY = 8;
+constexpr int ENTRY_IS_IN = 1;
+constexpr int REPORT_IS_IN = 2;
+constexpr int NEEDS_REPORT = 4;
+constexpr int IS_AWAY = 8;
 
 static const char *take(const struct turn *turn, const char *name)
 {

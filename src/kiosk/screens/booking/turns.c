@@ -5,7 +5,8 @@
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 
-constexpr int KEY_PX = 220, KEY_LARGE_PX = 280;
+constexpr int KEY_PX = 220;
+constexpr int KEY_LARGE_PX = 280;
 
 static bool has_turns(const struct app *app)
 {

@@ -8,7 +8,8 @@
 
 /* A guide of up to SHORT_GUIDE entries is listed without topics. A long list is shown PART_ROWS
  * rows at a time, because every row is measured again for each frame. */
-constexpr int SHORT_GUIDE = 8, PART_ROWS = 24;
+constexpr int SHORT_GUIDE = 8;
+constexpr int PART_ROWS = 24;
 
 struct errand_listing {
     const char *title;

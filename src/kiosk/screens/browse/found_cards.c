@@ -2,7 +2,9 @@
 
 #include "kiosk/screens/browse/found.h"
 
-constexpr int ACROSS = 2, CARD_PX = 138; /* the least height, on a panel 1080 high */
+/* the least height, on a panel 1080 high */
+constexpr int ACROSS = 2;
+constexpr int CARD_PX = 138;
 
 static bool fits(const struct canvas *canvas, struct box cell, const struct row *row)
 {

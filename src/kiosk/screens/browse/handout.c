@@ -217,7 +217,8 @@ struct banner handout_tell_desk(const struct canvas *canvas)
 static void fill_parts(const struct canvas *canvas, const struct handout *handout,
                        struct slip_data *out)
 {
-    constexpr int PIECE_BYTES = 300, KEPT_FREE = 2;
+    constexpr int PIECE_BYTES = 300;
+    constexpr int KEPT_FREE = 2;
     /* A slip's title has room for at least this many characters. */
     constexpr int TITLE_MOST = 44;
     size_t n = 0;

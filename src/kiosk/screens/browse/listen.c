@@ -11,7 +11,8 @@
 #include "kiosk/screens/emergency/sos.h"
 
 /* A listener keeps no more results in mind. */
-constexpr int RESULTS_MAX = 3, TRIES_BEFORE_HELP = 2;
+constexpr int RESULTS_MAX = 3;
+constexpr int TRIES_BEFORE_HELP = 2;
 
 static bool is_confidential(const struct app *app, const struct search_hit *hit)
 {

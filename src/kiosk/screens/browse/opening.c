@@ -12,7 +12,9 @@
 #include "kiosk/layout/written.h"
 #include "lib/printer/slip.h"
 
-constexpr int DAYS = 7, ROWS = DAYS + 1, CONTACTS_MAX = 4;
+constexpr int DAYS = 7;
+constexpr int ROWS = DAYS + 1;
+constexpr int CONTACTS_MAX = 4;
 
 struct hours_row {
     const char *day, *open, *staffed; /* `open` is NULL at a station without a week. */

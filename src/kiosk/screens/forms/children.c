@@ -8,7 +8,9 @@
 
 constexpr int POINTS_MAX = 20;
 /* Of a panel 1080 wide: what the question takes above a keyboard. */
-constexpr int QUESTION_PX = 380, QUESTION_LARGE_PX = 480, ROOMY_PX = 330;
+constexpr int QUESTION_PX = 380;
+constexpr int QUESTION_LARGE_PX = 480;
+constexpr int ROOMY_PX = 330;
 
 /* Whose name this page asks for. The party may have become smaller since it was opened. */
 static size_t child_of(const struct app *app)

@@ -10,7 +10,8 @@
 #include "base/log.h"
 #include "base/str.h"
 
-constexpr int FILE_MAX = 4096, MODE = 0600;
+constexpr int FILE_MAX = 4096;
+constexpr int MODE = 0600;
 #define LATEST INT64_C(4102444800) /* the year 2100 */
 
 #define ACCEPT_WORD(name, word) word,

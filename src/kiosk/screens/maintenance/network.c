@@ -17,7 +17,8 @@
 #define PAGE_NAME "name"
 #define PAGE_PASSWORD "password"
 
-constexpr int SIGNAL_STRONG = 60, SIGNAL_FAIR = 35;
+constexpr int SIGNAL_STRONG = 60;
+constexpr int SIGNAL_FAIR = 35;
 
 void network_make_door(const struct canvas *canvas, struct row *out)
 {

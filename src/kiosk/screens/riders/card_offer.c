@@ -7,7 +7,8 @@
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/riders/riders.h"
 
-constexpr int YEAR_DAYS = 365, TERMS = 3;
+constexpr int YEAR_DAYS = 365;
+constexpr int TERMS = 3;
 enum { EDIT_DOOR, EDIT_EARLIER };
 
 static bool is_new(const struct app *app)

@@ -1,6 +1,7 @@
 #include "kiosk/screens/site_map/labels.h"
 
-constexpr int STEPS_PER_HEIGHT = 8, DOT_WIDTHS = 4;
+constexpr int STEPS_PER_HEIGHT = 8;
+constexpr int DOT_WIDTHS = 4;
 
 static int clamp(int value, int least, int most)
 {

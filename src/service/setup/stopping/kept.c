@@ -11,7 +11,8 @@
 #include "service/setup/origin.h"
 
 /* The place of a tile matters more than that of another entry. */
-constexpr int NEIGHBOURS_OF_TILE = 16, NEIGHBOURS = 3;
+constexpr int NEIGHBOURS_OF_TILE = 16;
+constexpr int NEIGHBOURS = 3;
 
 static bool has_equal(const json_t *list, size_t from, const json_t *value)
 {

@@ -37,7 +37,9 @@
 
 /* Lengths are in Chinese characters. A chosen answer of up to SHORT_OPTION_MAX, such as "灯"
  * (lamp), means little alone, so a request's title then also names the kind of request. */
-constexpr int FIRST_WORDS_MAX = 24, SHORT_OPTION_MAX = 3, DAY_HOURS = 24;
+constexpr int FIRST_WORDS_MAX = 24;
+constexpr int SHORT_OPTION_MAX = 3;
+constexpr int DAY_HOURS = 24;
 
 bool request_kind_is_discreet(const struct catalogue *catalogue, const struct request_kind *kind)
 {

@@ -25,7 +25,8 @@
 
 /* The hand-over page lists at most REQUESTS_MAX requests, because a form can have only so many
  * fields; the rest appear once these have been handed over. NOTE_MOST limits each note's length. */
-constexpr int REQUESTS_MAX = 24, NOTE_MOST = 100;
+constexpr int REQUESTS_MAX = 24;
+constexpr int NOTE_MOST = 100;
 constexpr int WAITING_MAX = 50;
 
 struct shift {

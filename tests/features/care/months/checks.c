@@ -11,7 +11,9 @@
 #include "lib/db/db.h"
 #include "support/check.h"
 
-constexpr int WEEK_S = 7 * DAY_S, MORNING_S = 8 * HOUR_S, EVENING_S = 18 * HOUR_S;
+constexpr int WEEK_S = 7 * DAY_S;
+constexpr int MORNING_S = 8 * HOUR_S;
+constexpr int EVENING_S = 18 * HOUR_S;
 
 static bool is_at(const struct elder *elder, int station)
 {

@@ -192,7 +192,9 @@ int main(int argc, char **argv)
 {
 #define SITUATION_WORDS(name, words) words,
     static const char *const words[] = {SITUATION_LIST(SITUATION_WORDS)};
-    constexpr int SAMPLE = 3, DAYS = 90, DAYS_MAX = 120;
+    constexpr int SAMPLE = 3;
+    constexpr int DAYS = 90;
+    constexpr int DAYS_MAX = 120;
     int64_t met[SITUATIONS] = {}, first = read_option(argc, argv, "--seed", 1);
     int64_t count = read_option(argc, argv, "--count", SAMPLE);
     int64_t days = read_option(argc, argv, "--days", DAYS);

@@ -2,7 +2,9 @@
 
 #include <assert.h>
 
-constexpr int WEEK = 7, ABSENCE_DAYS = 3, ANSWER_DAYS = 2;
+constexpr int WEEK = 7;
+constexpr int ABSENCE_DAYS = 3;
+constexpr int ANSWER_DAYS = 2;
 
 struct story {
     day_number failed_on, away_on, absent_until, told_on, looked_on, visited_on;

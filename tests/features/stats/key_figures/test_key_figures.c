@@ -85,7 +85,8 @@ static void compare_all(struct life *life, struct key_cache *cache, int64_t *see
 
 int main(void)
 {
-    constexpr int STEP_S = 7 * HOUR_S, STEPS = 240;
+    constexpr int STEP_S = 7 * HOUR_S;
+    constexpr int STEPS = 240;
     char folder[FOLDER_SIZE];
     int64_t seen[KEY_FIGURES] = {};
     struct key_cache *cache = key_cache_create();

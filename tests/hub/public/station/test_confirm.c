@@ -13,7 +13,10 @@
 #define MINE "13800000001"
 #define OTHER "13900000002"
 
-constexpr int STATUS_SEE_OTHER = 303, DAILY_CAP = 200, WRONG_TRIES = 6, CLAIM_MAX = 4;
+constexpr int STATUS_SEE_OTHER = 303;
+constexpr int DAILY_CAP = 200;
+constexpr int WRONG_TRIES = 6;
+constexpr int CLAIM_MAX = 4;
 
 #define SERIES(id, name, more)                                                                     \
     "[\"series\",\"" id "\",{\"id\":\"" id "\",\"station\":\"east\",\"name\":\"" name "\"," more   \

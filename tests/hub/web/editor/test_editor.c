@@ -18,7 +18,8 @@
 #include "service/registry/features.h"
 #include "support/check.h"
 
-constexpr int IDLE_MINUTES = 31, EXAMPLE_OBJECTS_LEAST = 400;
+constexpr int IDLE_MINUTES = 31;
+constexpr int EXAMPLE_OBJECTS_LEAST = 400;
 
 #define CLASS                                                                                      \
     "f.name=手机课堂|f.line=教到会为止|f.repeat.weekdays.tue=1|f.starts=15:00|f.ends=16:30"        \

@@ -14,7 +14,8 @@
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
-constexpr int EXAMPLE_ACTIVITIES = 28, YEAR_DAYS = 366;
+constexpr int EXAMPLE_ACTIVITIES = 28;
+constexpr int YEAR_DAYS = 366;
 
 #define HASH "0123456789abcdef0123456789abcdef"
 

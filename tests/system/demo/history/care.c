@@ -4,7 +4,8 @@
 #include "features/care/standing.h"
 #include "system/demo/history/history.h"
 
-constexpr int FIRST_FILES = 12, CARED_FOR_FROM_AGE = 70;
+constexpr int FIRST_FILES = 12;
+constexpr int CARED_FOR_FROM_AGE = 70;
 /* The first files' visits are timed to be due on the day when the demo opens, whichever that is.
  * The manager looks after half of these, because the demo signs in as the manager. */
 constexpr int TIMED_FILES = 8;

@@ -40,7 +40,9 @@ instant chance_today(struct history *history, int from_hour, int to_hour)
 
 instant chance_at_work(struct history *history, instant from, instant until)
 {
-    constexpr int TRIES = 60, DAY_BEGINS_S = 7 * HOUR_S, DAY_ENDS_S = 21 * HOUR_S;
+    constexpr int TRIES = 60;
+    constexpr int DAY_BEGINS_S = 7 * HOUR_S;
+    constexpr int DAY_ENDS_S = 21 * HOUR_S;
     const struct desk_hours *desk = &history->station->desk;
     instant by_day = 0, at = from;
     for (int i = 0; i < TRIES; i++) {

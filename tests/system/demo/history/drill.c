@@ -10,7 +10,9 @@
 
 #define PROVIDER "sample-provider"
 
-constexpr int DAYS_AGO = 6, BEGINS_S = 22 * HOUR_S + 30 * MINUTE_S, DELIVERIES_MAX = 8;
+constexpr int DAYS_AGO = 6;
+constexpr int BEGINS_S = 22 * HOUR_S + 30 * MINUTE_S;
+constexpr int DELIVERIES_MAX = 8;
 
 static void check(enum status status, const struct verdict *verdict, const char *what)
 {

@@ -154,7 +154,8 @@ static void file_to_follow_up(struct history *history, struct event *event)
 static void plan_reminders(struct history *history)
 {
     /* The content's terms for the two kinds of request. */
-    constexpr int DUE_AFTER_DAYS = 7, FOLLOW_UP_AFTER_DAYS = 3;
+    constexpr int DUE_AFTER_DAYS = 7;
+    constexpr int FOLLOW_UP_AFTER_DAYS = 3;
     day_number today = day_of_instant(history->end);
     int32_t second = second_of_instant(history->end);
     /* By day, and between 4 and 22 hours from now. */
@@ -169,7 +170,8 @@ static void plan_reminders(struct history *history)
 
 static void plan_opening_requests(struct history *history)
 {
-    constexpr int HALL_OPENS_S = 9 * HOUR_S, HALL_CLOSES_S = 20 * HOUR_S;
+    constexpr int HALL_OPENS_S = 9 * HOUR_S;
+    constexpr int HALL_CLOSES_S = 20 * HOUR_S;
     instant yesterday = instant_of_day(day_of_instant(history->end) - 1, 0);
     instant latest = history->end - 12 * (instant)MINUTE_S;
     int32_t second = second_of_instant(latest);

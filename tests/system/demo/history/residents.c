@@ -5,7 +5,8 @@
 #include "features/residents/people.h"
 #include "system/demo/history/history.h"
 
-constexpr int HOUSEHOLDS_A_BUILDING = 4, FLOORS_WITHOUT_LIFT = 6;
+constexpr int HOUSEHOLDS_A_BUILDING = 4;
+constexpr int FLOORS_WITHOUT_LIFT = 6;
 
 /* In percent: how many of a grid's households are of older people. */
 static int elder_share(const struct estate *estate)

@@ -8,7 +8,9 @@
 #include "features/riders/rules.h"
 #include "system/demo/history/history.h"
 
-constexpr int FIRST_RIDERS = 40, CARD_KEPT_DAYS = 365, HANDOUT_ITEMS = 4;
+constexpr int FIRST_RIDERS = 40;
+constexpr int CARD_KEPT_DAYS = 365;
+constexpr int HANDOUT_ITEMS = 4;
 
 /* The first riders' cards are in the handout. The history leaves these cards and the first item of
  * each kind alone, so that checking in, borrowing and taking supplies work at once. */
