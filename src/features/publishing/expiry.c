@@ -76,8 +76,7 @@ static uint32_t day_type(const struct calendar *calendar, day_number day)
  * month or, for holidays, the last year. A single swap is no such habit. */
 static bool is_planned_by_dates(const struct ledger_call *call, day_number day)
 {
-    constexpr int HABIT_DAYS = 3;
-    constexpr int YEAR_DAYS = 366;
+    enum { HABIT_DAYS = 3, YEAR_DAYS = 366 };
     const struct calendar *calendar = &call->catalogue->calendar;
     struct station_rota rota = {call->catalogue->duties, call->catalogue->duties_len};
     bool is_holiday = days_contain(calendar->holidays, calendar->holidays_len, day);

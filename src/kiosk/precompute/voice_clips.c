@@ -101,7 +101,7 @@ void clip_folder_remove(const char *path)
  * messages of a similar length, because many messages are for staff. */
 static void add_clip(struct clip_plan *plan, const char *text, bool is_message)
 {
-    constexpr int MESSAGE_WEIGHT = 4;
+    enum { MESSAGE_WEIGHT = 4 };
     if (!voice_command_suits(text) || (is_message && strchr(text, '{') != nullptr)) {
         return;
     }

@@ -15,7 +15,7 @@ static int32_t days_to_contact(const struct field *field, const struct catalogue
                                const char *station, day_number today)
 {
     /* An answer holds only so many half days, and two weeks of them must be left to choose from. */
-    constexpr int WAIT_DAYS_MAX = FIELD_HALFDAYS_MAX / 2 - HALFDAYS_DAYS_MAX - 1;
+    enum { WAIT_DAYS_MAX = FIELD_HALFDAYS_MAX / 2 - HALFDAYS_DAYS_MAX - 1 };
     if (field->contact_days <= 0) {
         return -1;
     }

@@ -13,10 +13,7 @@
 /* Returns the ASCII letter or digit that a code point counts as, or 0. */
 static char plain_letter(uint32_t point)
 {
-    constexpr int WIDE_FIRST = 0xFF01;
-    constexpr int WIDE_LAST = 0xFF5E;
-    constexpr int WIDE_SHIFT = 0xFEE0;
-    constexpr int ACCENTED = 0xC0;
+    enum { WIDE_FIRST = 0xFF01, WIDE_LAST = 0xFF5E, WIDE_SHIFT = 0xFEE0, ACCENTED = 0xC0 };
     static const char accented[] =
         "aaaaaaaceeeeiiiidnooooo ouuuvy saaaaaaaceeeeiiiidnooooo ouuuvy y";
     point -= point >= WIDE_FIRST && point <= WIDE_LAST ? WIDE_SHIFT : 0;

@@ -94,8 +94,7 @@ struct session_list participants_list_sessions(const struct desk *desk, const ch
                                                instant from, const char *programme,
                                                struct arena *arena)
 {
-    constexpr int DAYS = 14;
-    constexpr int DAYS_OF_ONE = 366;
+    enum { DAYS = 14, DAYS_OF_ONE = 366 };
     SCOPED_BUF found = {};
     day_number first = day_of_instant(from), day = first;
     day_number end = first + (programme != nullptr ? DAYS_OF_ONE : DAYS);

@@ -100,9 +100,7 @@ instant working_time_find_limit(const struct catalogue *catalogue, const struct 
 
 struct presence_span working_time_find_half(day_number day, unsigned half)
 {
-    constexpr int MORNING_S = 9 * HOUR_S;
-    constexpr int AFTERNOON_S = 14 * HOUR_S;
-    constexpr int HALF_S = 3 * HOUR_S;
+    enum { MORNING_S = 9 * HOUR_S, AFTERNOON_S = 14 * HOUR_S, HALF_S = 3 * HOUR_S };
     instant from = instant_of_day(day, half == HALF_MORNING ? MORNING_S : AFTERNOON_S);
     return (struct presence_span){from, from + HALF_S};
 }

@@ -50,9 +50,7 @@ static const char *choose_density(int lines)
 /* The more there is to say, the smaller the type, so that the poster stays on one page. */
 static const char *choose_sizes(const struct announcement *told, struct arena *arena)
 {
-    constexpr int NAME_WIDTH = 7;
-    constexpr int MAIN_WIDTH = 15;
-    constexpr int OTHER_WIDTH = 19;
+    enum { NAME_WIDTH = 7, MAIN_WIDTH = 15, OTHER_WIDTH = 19 };
     int lines = count_lines(told->name, NAME_WIDTH) + count_lines(told->line, OTHER_WIDTH);
     for (size_t i = 0; i < told->n; i++) {
         lines +=

@@ -107,8 +107,7 @@ static void put_consent(const struct canvas *canvas, struct column *column)
  * keeps its end, where a question usually stands. */
 static const char *find_question(const struct canvas *canvas, bool is_roomy)
 {
-    constexpr int ROOMY_POINTS = 40;
-    constexpr int TIGHT_POINTS = 16;
+    enum { ROOMY_POINTS = 40, TIGHT_POINTS = 16 };
     const struct lookup_ticket *ticket = &canvas->app->visit.lookup.ticket;
     const char *note = "";
     for (int i = 0; is_for_ticket(canvas->app) && i < ticket->events_n; i++) {
