@@ -196,20 +196,19 @@ static const char *find_clash(const struct move *move)
     const struct notice *closure =
         station != nullptr ? station_find_closure(station, plan->starts_at, plan->ends_at)
                            : nullptr;
-    const char *more[] = { const char *shut = nullptr;
+    const char *shut = nullptr;
     if (closure != nullptr) {
         shut = text_fmt(arena, lang, MSG_CLOSURE_MOVE_INTO, text_in(closure->title, lang));
     } else if (unkept_is_shut(move->catalogue, move->station, plan->starts_at, plan->ends_at)) {
         shut = text_get(lang, MSG_SESSIONS_SHUT);
     }
-    is_twice ? text_get(lang, MSG_SESSIONS_TWICE) : nullptr, shut
-};
-for (size_t i = 0; i < sizeof more / sizeof more[0]; i++) {
-    if (more[i] != nullptr) {
-        clash = clash != nullptr ? arena_printf(arena, "%s %s", clash, more[i]) : more[i];
+    const char *more[] = {is_twice ? text_get(lang, MSG_SESSIONS_TWICE) : nullptr, shut};
+    for (size_t i = 0; i < sizeof more / sizeof more[0]; i++) {
+        if (more[i] != nullptr) {
+            clash = clash != nullptr ? arena_printf(arena, "%s %s", clash, more[i]) : more[i];
+        }
     }
-}
-return clash;
+    return clash;
 }
 
 /* The button carries the warning that it was given for. */
