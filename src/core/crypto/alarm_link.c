@@ -5,6 +5,7 @@
 
 #include <sodium.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 
@@ -20,13 +21,13 @@ static void compute_mac(const struct hub_keys *keys, const unsigned char id[ID_B
                         unsigned char out[MAC_BYTES])
 {
     crypto_generichash_state state;
+    SCOPED_WIPE(state);
     int failed = crypto_generichash_init(&state, keys->sign_secret, SECRET_KEY_SIZE, MAC_BYTES);
     failed |= crypto_generichash_update(&state, (const unsigned char *)tag, sizeof tag);
     failed |= crypto_generichash_update(&state, id, ID_BYTES);
     failed |= crypto_generichash_final(&state, out, MAC_BYTES);
     assert(failed == 0);
     (void)failed;
-    keys_wipe(&state, sizeof state);
 }
 
 static bool decode(const char *text, size_t len, unsigned char *out, size_t size)

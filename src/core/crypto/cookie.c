@@ -16,6 +16,7 @@ static void derive(const struct hub_keys *keys, const char *purpose, const char 
                    unsigned char out[crypto_secretbox_KEYBYTES])
 {
     crypto_generichash_state state;
+    SCOPED_WIPE(state);
     int failed = crypto_generichash_init(&state, keys->sign_secret, SECRET_KEY_SIZE,
                                          crypto_secretbox_KEYBYTES);
     failed |=
@@ -24,7 +25,6 @@ static void derive(const struct hub_keys *keys, const char *purpose, const char 
     failed |= crypto_generichash_final(&state, out, crypto_secretbox_KEYBYTES);
     assert(failed == 0);
     (void)failed;
-    keys_wipe(&state, sizeof state);
 }
 
 void cookie_id(const struct hub_keys *keys, const char *cookie, char out[COOKIE_ID_SIZE])

@@ -197,6 +197,7 @@ void slip_code_each(struct store *store, struct slip_keys keys, const char *stat
 {
     const struct search search = {store, keys, code, consider, ctx};
     struct code_cipher cipher;
+    SCOPED_WIPE(cipher);
     struct query *rows = db_query(store->db,
                                   "SELECT number FROM kiosk WHERE ?1 IN ('', station)"
                                   " UNION SELECT CAST(?2 AS INTEGER)",
@@ -210,7 +211,6 @@ void slip_code_each(struct store *store, struct slip_keys keys, const char *stat
             try_numbers(&search, enrolment, code_cipher_decrypt(&cipher, copy, code), copy);
         }
     }
-    keys_wipe(&cipher, sizeof cipher);
     /* The loop above cannot find a slip that staff have voided and reissued, because the time of
      * voiding is an input to the encryption of its new codes. The codes of every reissued slip are
      * therefore computed and compared one by one. */

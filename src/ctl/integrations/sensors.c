@@ -54,6 +54,7 @@ static int add(struct store *store, const char *name, enum sensor_format format,
 {
     struct sensor_source source = {.format = format};
     char secret[SENSOR_SECRET_SIZE];
+    SCOPED_WIPE(secret);
     if (station != nullptr && (admin_station_is_unknown(store, station) ||
                                !str_copy(source.station, sizeof source.station, station))) {
         return ctl_fail(&program, "the content has no station %s", station);
@@ -63,7 +64,6 @@ static int add(struct store *store, const char *name, enum sensor_format format,
     if (status == OK) {
         print_secrets(&source, secret);
     }
-    keys_wipe(secret, sizeof secret);
     if (status == ERR_CONFLICT) {
         return ctl_fail(&program, "the source %s exists; revoke it first", name);
     }

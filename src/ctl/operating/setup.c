@@ -302,6 +302,8 @@ static int save_conf(struct hub_setup *setup)
 static int add_manager(struct hub_setup *setup)
 {
     char code[BADGE_CODE_SIZE], pin[PIN_SIZE];
+    SCOPED_WIPE(code);
+    SCOPED_WIPE(pin);
     struct member *manager = &setup->manager;
     struct account_change change = {.action = ACCOUNT_ADD, .wanted = manager};
     enum admin_refusal refusal = ADMIN_ALLOWED;
@@ -320,8 +322,6 @@ static int add_manager(struct hub_setup *setup)
                say(setup, MSG_HUB_SETUP_BADGE, manager->name, manager->id), code,
                text_get(setup->lang, MSG_HUB_SETUP_PIN), pin);
     }
-    keys_wipe(code, sizeof code);
-    keys_wipe(pin, sizeof pin);
     if (is_added) {
         return EXIT_SUCCESS;
     }

@@ -102,6 +102,7 @@ bool backup_copy_extend(struct store *reader, const struct hub_keys *keys, insta
 {
     char name[BACKUP_ID_SIZE], path[PATH_MAX];
     struct recovery_lock lock;
+    SCOPED_WIPE(lock);
     const struct backup_sealer sealer = {keys, &lock, nullptr};
     struct backup_copy *copy = &out->copy;
     struct journal_mark mark;
@@ -123,7 +124,6 @@ bool backup_copy_extend(struct store *reader, const struct hub_keys *keys, insta
         copy->mark = mark;
     }
     close(fd);
-    keys_wipe(&lock, sizeof lock);
     if (status != OK) {
         LOG_WARN("cannot add the latest changes to the kiosks' copy of the backup: %s",
                  status_text(status));

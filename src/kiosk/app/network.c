@@ -147,11 +147,11 @@ static void try_other_reading(struct app *app, struct effects *effects)
     struct network *network = &app->network;
     struct wifi_join *join = &network->sent.join;
     struct wifi_reading second = join->other;
+    SCOPED_WIPE(second);
     join->other.name = join->name;
     memcpy(join->other.password, join->password, sizeof join->password);
     network->tried = join->name = second.name;
     memcpy(join->password, second.password, sizeof join->password);
-    wipe_memory(&second, sizeof second);
     network->sent.is_second_try = app->is_stale = true;
     effects_add(effects, &(struct effect){.kind = EFFECT_NETWORK, .network = &network->sent});
 }

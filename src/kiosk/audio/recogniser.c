@@ -117,9 +117,9 @@ static void transcribe(struct recogniser *self, struct recogniser_job job,
                            samples->len / sizeof(int16_t), &raw);
     if (is_wanted(self)) {
         struct note_news news = {.id = job.id, .kind = status == OK ? NOTE_HEARD : NOTE_UNANSWERED};
+        SCOPED_WIPE(news);
         copy_words(news.words, transcript_clean(&arena, raw.data != nullptr ? raw.data : ""));
         self->calls.news(self->calls.ctx, &news);
-        wipe_memory(&news, sizeof news);
         self->failed_jobs = status == OK ? 0 : self->failed_jobs + 1;
         if (status != OK) {
             LOG_WARN("the speech recogniser gave no transcript: %s", explain(status));

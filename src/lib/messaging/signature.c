@@ -19,10 +19,10 @@ constexpr int WEBHOOK_KEY_MAX = 64;
 static void hmac(const void *key, size_t key_len, const char *text, unsigned char out[DIGEST_SIZE])
 {
     crypto_auth_hmacsha256_state state;
+    SCOPED_WIPE(state);
     crypto_auth_hmacsha256_init(&state, key, key_len);
     crypto_auth_hmacsha256_update(&state, (const unsigned char *)text, strlen(text));
     crypto_auth_hmacsha256_final(&state, out);
-    wipe_memory(&state, sizeof state);
 }
 
 static const char *as_hex(struct arena *arena, const unsigned char digest[DIGEST_SIZE])

@@ -164,10 +164,10 @@ static void read_word(struct lattice *lattice, const struct token *token, size_t
 {
     const struct search_index *index = lattice->index;
     char stem[TOKEN_SIZE];
+    SCOPED_WIPE(stem);
     size_t len = token->len, end = start + len;
     stemmer_stem(lattice->stemmer, token->text, stem);
     uint32_t known = index_find_symbol(index, stem, true);
-    wipe_memory(stem, sizeof stem);
     add_symbol_step(lattice, known, start, end, SLIP_NONE);
     bool may_go_on = end == lattice->typed->len && (start == 0 || len >= BEGUN_LEAST);
     bool may_be_wrong = known == SYMBOL_NONE && len >= TYPO_LEAST && token->text[0] >= 'a';

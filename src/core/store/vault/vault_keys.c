@@ -99,12 +99,12 @@ static void add_key(struct store *store)
 {
     const struct vault_state *state = store->vault;
     unsigned char hub[KEY_SIZE], labelled[LABELLED_SIZE], for_hub[FOR_HUB_SIZE];
+    SCOPED_WIPE(labelled);
     bool has_hub = vault_find_hub_key(store, hub);
     if (has_hub) {
         memcpy(labelled, label, sizeof label);
         memcpy(labelled + sizeof label, state->secret, KEY_SIZE);
         personal_seal(store->env, hub, labelled, sizeof labelled, for_hub);
-        keys_wipe(labelled, sizeof labelled);
     }
     db_run(store->db,
            "INSERT INTO vault_key(id, for_hub, is_old) VALUES(?1, ?2, 0)"

@@ -220,6 +220,7 @@ struct opening {
 static const struct opened_key *find_key(struct opening *opening, const struct op_id *id)
 {
     struct opened_key one = {.id = *id};
+    SCOPED_WIPE(one);
     size_t at = 0;
     while (at < opening->opened.len && memcmp(opening->opened.data + at, id, sizeof *id) != 0) {
         at += sizeof one;
@@ -227,7 +228,6 @@ static const struct opened_key *find_key(struct opening *opening, const struct o
     if (at == opening->opened.len) {
         one.is_open = vault_key_open(opening->store, id, opening->keys, &one.key);
         buf_append(&opening->opened, &one, sizeof one);
-        keys_wipe(&one, sizeof one);
     }
     return (const struct opened_key *)(opening->opened.data + at);
 }

@@ -121,13 +121,13 @@ static enum counter_next take_code(struct turn *turn)
     static const struct job_steps steps = {.change = note_code, .finish = finish_code};
     char typed[TYPED_SIZE] = "", lock[BACKUP_ID_SIZE], its[RECOVERY_NAME_SIZE] = "";
     struct recovery recovery;
+    SCOPED_WIPE(typed);
+    SCOPED_WIPE(recovery);
     bool is_code = counter_take_typed(turn, "code", typed, sizeof typed) &&
                    recovery_parse_code(typed, &recovery);
     if (is_code) {
         recovery_name_lock(recovery.public_key, its);
     }
-    keys_wipe(typed, sizeof typed);
-    keys_wipe(&recovery, sizeof recovery);
     if (!backup_lock_read(store_path(turn->store), lock) || !str_equal(its, lock)) {
         return show(turn,
                     text_get(turn->lang, is_code ? MSG_BACKUP_OTHER_CODE : MSG_BACKUP_MISTYPED));

@@ -195,9 +195,9 @@ void identity_take_pin(struct turn *turn, bool is_found)
 {
     struct counter_job *job = turn->job;
     char typed[128];
+    SCOPED_WIPE(typed);
     bool is_pin = counter_take_typed(turn, "pin", typed, sizeof typed) &&
                   strlen(typed) == PIN_SIZE - 1 && str_copy(job->pin, sizeof job->pin, typed);
-    keys_wipe(typed, sizeof typed);
     job->is_known = is_found && is_pin && job->member.is_active;
     job->has_page = is_found && (turn->request->is_for_all ||
                                  counter_is_in_content(turn->store, job->member.station));

@@ -128,10 +128,10 @@ static enum status submit_op(const struct counter *counter, struct store *store,
     bool has_envelope = op->personal.len > 0;
     if (has_envelope) {
         char phone[PHONE_SIZE];
+        SCOPED_WIPE(phone);
         ledger_deed_find_phone(op->kind, op->personal.data, phone);
         status = envelope_seal(store, counter->env, counter->costs->phone, &op->personal, phone,
                                &box, &envelope);
-        keys_wipe(phone, sizeof phone);
         envelope.erase_days = op->erase_days;
     }
     if (status == OK) {

@@ -1,4 +1,5 @@
 /* The pages that ask for a PIN: with a badge, on a linked phone, and after scanning a code. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/i18n/msg/care.h"
@@ -122,6 +123,7 @@ enum counter_next login_show_sign_in(struct turn *turn)
     struct linked_phone phone;
     struct member owner;
     char ticket[TICKET_SIZE], cookie[COOKIE_SIZE];
+    SCOPED_WIPE(cookie);
     const char *path = turn->request->path, *cookies = turn->request->cookies;
     if (!str_starts(path, "/matter/") || !number_parse(turn->rest, ticket)) {
         ticket[0] = '\0';
@@ -134,7 +136,6 @@ enum counter_next login_show_sign_in(struct turn *turn)
     enum sign_in_why why = find_reason(turn, was_linked ? WHY_UNLINKED : turn->why);
     bool is_renewed = query_is(turn, "why", "renewed");
     why = is_renewed ? WHY_NOTHING : why;
-    keys_wipe(cookie, sizeof cookie);
     if (asks_pin) {
         begin_card(turn, &html, "lock", owner.name, MSG_LINK_ENTER_PIN);
         put_phone_reason(&html, &phone, why);
