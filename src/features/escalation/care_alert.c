@@ -219,3 +219,15 @@ int64_t care_alert_count_mistakes(struct store *store, const char *station, inst
         "  AND (n.result = 'open' OR n.result IN" CARE_NEWS_RESULTS "))",
         "si", station, now - DAY_S);
 }
+
+bool care_alert_has_later_news(struct store *store, const char *station, instant now)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM care_file f JOIN care_entry n ON n.person = f.person"
+                  " WHERE f.station = ?1 AND n.undone = ''"
+                  " AND (n.result = 'open' OR n.result IN" CARE_NEWS_RESULTS ")"
+                  " AND n.at > (SELECT max(u.at) FROM care_file g"
+                  "  JOIN care_event u ON u.person = g.person"
+                  "  WHERE g.station = ?1 AND u.kind = 'care_undo' AND u.at > ?2) LIMIT 1",
+                  "si", station, now - DAY_S) != 0;
+}

@@ -35,5 +35,8 @@ size_t care_alert_list_callers(struct store *store, const char *station, instant
 /* Counts the residents who have not been reached since a failed attempt that staff have withdrawn
  * within the last day. Their alerts have ended without news of them. */
 int64_t care_alert_count_mistakes(struct store *store, const char *station, instant now);
+/* Whether there has been news of any resident since staff last withdrew an entry. It is then that
+ * news which has ended the alerts, and not the withdrawal. */
+bool care_alert_has_later_news(struct store *store, const char *station, instant now);
 
 #endif

@@ -142,7 +142,8 @@ static const char *say_state(const struct message_context *context, const struct
 {
     struct member member;
     if (incident->state == INCIDENT_CLOSED && str_equal(incident->topic, INCIDENT_CARE) &&
-        care_alert_count_mistakes(context->store, context->station, context->now) > 0) {
+        care_alert_count_mistakes(context->store, context->station, context->now) > 0 &&
+        !care_alert_has_later_news(context->store, context->station, context->now)) {
         return text_get(LANG_ZH, MSG_CARE_MISTAKEN_STATE);
     }
     if (incident->state == INCIDENT_CLOSED) {

@@ -267,8 +267,13 @@ static const char *say_round(const struct message_context *context, const struct
 static const char *say_care_end(const struct message_context *context)
 {
     int64_t mistakes = care_alert_count_mistakes(context->store, context->station, context->now);
-    return mistakes > 0 ? FILL(context, MSG_CARE_MISTAKEN, text_number(context->arena, mistakes))
-                        : SAY(context, MSG_ESCALATION_CARE_OVER);
+    if (mistakes == 0) {
+        return SAY(context, MSG_ESCALATION_CARE_OVER);
+    }
+    const char *count = text_number(context->arena, mistakes);
+    return care_alert_has_later_news(context->store, context->station, context->now)
+               ? FILL(context, MSG_CARE_MISTAKEN_EARLIER, count)
+               : FILL(context, MSG_CARE_MISTAKEN, count);
 }
 
 static const char *say_outcome(const struct message_context *context,
