@@ -17,6 +17,7 @@
 #include "core/i18n/say.h"
 #include "core/store/records/promised.h"
 #include "features/tickets/builder.h"
+#include "features/tickets/claim_due.h"
 #include "features/tickets/timeliness.h"
 
 static const struct urgency *find_urgency(const struct ticket_builder *b)
@@ -106,26 +107,14 @@ static instant find_arrival(const struct ticket_builder *b)
     return came_at != 0 ? came_at : b->answered_at;
 }
 
-/* A helper cannot bring her gift during a closure. If her time ends before staff are back, she has
- * their first day too, for which the claim lasts anyway (features/wall/wall.c). */
 static instant find_due(const struct ticket_builder *b)
 {
     const struct ticket_view *view = b->view;
-    const struct catalogue *catalogue = b->reading->catalogue;
-    const struct station *station = b->reading->station;
-    if (view->status.role != REQUEST_ROLE_CLAIM || view->due_at == 0 || station == nullptr) {
+    if (view->status.role != REQUEST_ROLE_CLAIM) {
         return view->due_at;
     }
-    for (const struct notice **all =
-             station_list_closures(station, view->created_at, view->due_at, b->arena);
-         *all != nullptr; all++) {
-        if (!presence_holds_between(catalogue, station, PRESENCE_WORKING, (*all)->closure->until,
-                                    view->due_at)) {
-            const struct term day = {.unit = TERM_WORKING_DAYS, .n = 1};
-            return working_time_find_limit(catalogue, station, &day, view->due_at);
-        }
-    }
-    return view->due_at;
+    return claim_find_due(b->reading->catalogue, b->reading->station, view->created_at,
+                          view->due_at, b->arena);
 }
 
 /* After a late arrival the holder reads that it was late, and gets no countdown either. */

@@ -132,6 +132,9 @@ class NeighboursTest(PageTest):
         page = Form("http://127.0.0.1:%d" % self.hub.port).ask("/T/" + waiting["ticket"])[1]
         self.assertNotIn("认领的时间过了", page)
         self.assertRegex(page, "1月2[35]日")
+        self.client.sign_in(self.head)
+        self.assertRegex(self.at("/counter/matter/" + waiting["ticket"]).text(), "1月2[35]日")
+        self.assertNotIn("超时", self.at("/counter/matter/" + waiting["ticket"]).text())
 
     def test_neighbours(self):
         self.begin(count=0, content=os.path.join(ROOT, "kiosk-config"),

@@ -13,6 +13,7 @@
 #include "core/store/records/retired.h"
 #include "features/jobs/job_sql.h"
 #include "features/requests/matter.h"
+#include "features/tickets/claim_due.h"
 #include "lib/db/columns.h"
 #include "lib/db/db.h"
 #include "lib/db/rehearsal.h"
@@ -252,6 +253,7 @@ static const char *list_visited(const struct search *search)
     NEXT(OPEN_COLUMN_OWNER, "r.owner")                                                             \
     NEXT(OPEN_COLUMN_FILED_AT, "r.filed_at")                                                       \
     NEXT(OPEN_COLUMN_BACK_AT_ENDS, "CASE WHEN " HAS_JOB " THEN " BACK_AT_ENDS " ELSE 0 END")       \
+    NEXT(OPEN_COLUMN_IS_CLAIM, "CAST(" REQUEST_IS_CLAIM " AS INTEGER)")                            \
     NEXT(OPEN_COLUMN_PROMISED_URGENCY, PROMISED_URGENCY)
 enum { COLUMNS_NUMBERED(OPEN_COLUMNS) };
 #define SELECT_OPEN_COLUMNS "SELECT " COLUMNS_SQL(OPEN_COLUMNS)
@@ -275,6 +277,13 @@ static struct request_entries find_open(const struct search *search)
             query_text(query, OPEN_COLUMN_PROMISED_URGENCY));
         int64_t op = query_int(query, OPEN_COLUMN_OP);
         instant due_at = query_int(query, OPEN_COLUMN_DUE_AT);
+        if (query_int(query, OPEN_COLUMN_IS_CLAIM) != 0) {
+            const struct catalogue *catalogue = search->catalogue;
+            due_at = claim_find_due(
+                catalogue,
+                catalogue_find_station(catalogue, query_text(query, OPEN_COLUMN_STATION)),
+                query_int(query, OPEN_COLUMN_FILED_AT), due_at, reader->arena);
+        }
         if (memo->is_due_covered) {
             due_at = twin_cover_due(reader->store, reader->member, op, due_at);
         }

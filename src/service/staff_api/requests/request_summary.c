@@ -28,6 +28,7 @@
 #include "features/requests/additions.h"
 #include "features/requests/answers.h"
 #include "features/requests/jot.h"
+#include "features/tickets/claim_due.h"
 #include "features/tickets/staff.h"
 #include "features/wall/answered.h"
 #include "features/wall/content.h"
@@ -621,6 +622,10 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
     *out = take_facts(reader, row);
     out->ticket = arena_strdup(reader->arena, ticket);
     out->due_at = query_int(row, AT_DUE);
+    if (out->status.role == REQUEST_ROLE_CLAIM) {
+        out->due_at = claim_find_due(catalogue, catalogue_find_station(catalogue, out->station),
+                                     out->filed_at, out->due_at, reader->arena);
+    }
     out->is_due_covered = twin_covers_due(reader->store, reader->member, query_text(row, AT_KIND));
     if (out->is_due_covered) {
         out->due_at = twin_cover_due(reader->store, reader->member, out->op, out->due_at);
