@@ -10,7 +10,10 @@
       return null;
     }
   };
-  const isReturn = performance.getEntriesByType("navigation")[0]?.type === "back_forward";
+  /* If Back ends at the browser's error page, Reload gives the entry no state and calls it new. But a
+     ticket that was really just opened has no entry after it. */
+  const isReturn = performance.getEntriesByType("navigation")[0]?.type === "back_forward" ||
+    (/\/T\//i.test(location.pathname) && window.navigation?.canGoForward);
   let stamp = history.state?.entryStamp;
   if (stamp === undefined) stamp = isReturn ? null : read();
   /* This also stops Back from posting a form again. */
