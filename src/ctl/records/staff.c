@@ -45,7 +45,7 @@ static const struct program program = {
         "Lists staff accounts. add creates an account, renew replaces a lost badge or a "
         "forgotten PIN,\n"
         "change sets the name, role, station or grids and keeps the badge, phone changes the staff "
-        "member's\nphone number, and end closes an account. After a restore that has lost some hours, confirm lets\n"
+        "member's\nphone number, and end closes an account. After a restore that may have lost changes, confirm lets\n"
         "the account --id, or every account, read records again.",
     .options = options,
     .options_len = LEN,
