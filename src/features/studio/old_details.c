@@ -43,12 +43,13 @@ static void replace(struct doing *doing, const struct studio_deed *deed)
 }
 
 /* Returns whether the staff member may edit this content object. objects_may_edit_one does not
- * cover menus of tiles or CONTENT_CHANGE objects, so maker_may decides for those. */
+ * cover menus of tiles or CONTENT_CHANGE objects. It also allows a shared form, of which the editor
+ * would make the station's own version, but `replace` changes the shared one. */
 static bool may_change(const struct maker *maker, const struct thing *object)
 {
-    return thing_has_tiles(object) || thing_kind(object) == CONTENT_CHANGE
-               ? maker_may(maker, object)
-               : objects_may_edit_one(maker->studio, thing_kind(object), object->id);
+    return maker_may(maker, object) &&
+           (thing_has_tiles(object) || thing_kind(object) == CONTENT_CHANGE ||
+            objects_may_edit_one(maker->studio, thing_kind(object), object->id));
 }
 
 static const struct stale_detail *find_details(struct maker *maker, const json_t *copy)
