@@ -3,7 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/departed.h"
 #include "core/content/catalogue/part.h"
-#include "core/domain/police_text.h"
+#include "features/emergency/police_text.h"
 
 enum { MINUTES_MAX = 1440, COUNT_MAX = 100000, STOCK_DAYS = 30, STOCK_DAYS_MAX = 366 };
 

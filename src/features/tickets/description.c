@@ -9,6 +9,7 @@
 #include "core/i18n/msg/phone.h"
 #include "core/i18n/msg/tickets.h"
 #include "core/i18n/say.h"
+#include "features/emergency/police_text.h"
 #include "features/tickets/builder.h"
 #include "features/wall/course.h"
 
@@ -66,9 +67,11 @@ static void add_guide(struct ticket_builder *b, const struct facts *facts)
         told.bring = (struct text){};
     }
     const struct listed_facts list = fact_table_list(&told, FACT_ON_TICKET);
+    const char *station = b->reading->station != nullptr ? b->reading->station->id : "";
     for (const struct listed_fact *one = list.all; one < list.all + list.n; one++) {
         ticket_add_fact(b, LINE_GUIDE, one->row->icon, one->row->label,
-                        text_in(one->text, b->lang));
+                        police_text_insert(b->arena, b->reading->catalogue, station,
+                                           text_in(one->text, b->lang)));
     }
     if (!b->reading->is_kept) {
         return;

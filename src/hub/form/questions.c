@@ -6,7 +6,7 @@
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/riders.h"
-#include "features/emergency/warning.h"
+#include "features/emergency/police_text.h"
 #include "features/riders/amenity.h"
 #include "hub/form/fields.h"
 #include "service/intent/addition.h"
@@ -69,10 +69,11 @@ static void put_option_extras(struct intake *intake, const struct field *field,
         const char *tell = intake->call.member != nullptr && !intake->call.is_finding
                                ? html_say(html, MSG_INTAKE_TELL_CALLER)
                                : "";
-        struct markup warning = html_format(
-            html, "%s<span><span class=\"plain-only\">%s · </span>%s <b>%s</b></span>",
-            markup_icon(html, "alert"), option->name, tell,
-            warning_word_option(html->arena, intake->catalogue, intake->call.station, option));
+        struct markup warning =
+            html_format(html, "%s<span><span class=\"plain-only\">%s · </span>%s <b>%s</b></span>",
+                        markup_icon(html, "alert"), option->name, tell,
+                        police_text_insert(html->arena, intake->catalogue, intake->call.station,
+                                           text_in(option->warning, html->lang)));
         html_notice_box(
             html, (struct web_notice){
                       "warn", warning,
@@ -104,9 +105,11 @@ static void put_options(struct intake *intake, const struct field *field, struct
 }
 
 /* A long closure leaves no day to choose. */
-static const char *choose_day_hint(const struct intake *intake, bool has_days, const char *hint)
+static const char *choose_day_hint(const struct intake *intake, const struct field *field,
+                                   bool has_days, const char *hint)
 {
-    return has_days ? hint : text_get(intake->call.lang, MSG_CLOSURE_NO_DAYS);
+    enum msg words = field->is_required ? MSG_CLOSURE_NO_DAYS : MSG_CLOSURE_NO_DAYS_OPTIONAL;
+    return has_days ? hint : text_get(intake->call.lang, words);
 }
 
 static void put_days(struct intake *intake, const struct field *field, struct intake_field as)
@@ -115,7 +118,7 @@ static void put_days(struct intake *intake, const struct field *field, struct in
     day_number days[FIELD_DAYS_MAX];
     size_t n =
         field_list_days(field, intake->catalogue, call->station, day_of_instant(call->now), days);
-    as.hint = choose_day_hint(intake, n > 0, as.hint);
+    as.hint = choose_day_hint(intake, field, n > 0, as.hint);
     intake_begin_select(intake, as);
     intake_put_option(intake, as.name, "", text_get(call->lang, MSG_INTAKE_CHOOSE));
     for (size_t i = 0; i < n; i++) {
@@ -129,7 +132,7 @@ static void put_halfdays(struct intake *intake, const struct field *field, struc
 {
     const struct phone_in *call = &intake->call;
     uint64_t offered = field_offer_halfdays(field, intake->catalogue, call->station, call->now);
-    as.hint = choose_day_hint(intake, offered != 0, as.hint);
+    as.hint = choose_day_hint(intake, field, offered != 0, as.hint);
     intake_begin_group(intake, as);
     for (int half = 0; half < FIELD_HALFDAYS_MAX; half++) {
         day_number day = day_of_instant(call->now) + half / 2;

@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "features/emergency/warning.h"
+#include "features/emergency/police_text.h"
 #include "service/public/ticket.h"
 
 /* Returns the first warning of an answer that anybody may read. */
@@ -23,9 +23,7 @@ static struct text find_warning(const struct ticket_reading *reading, const json
                 id != nullptr ? field_find_option(field, arena_strndup(arena, id, strcspn(id, ".")))
                               : nullptr;
             if (option != nullptr && !text_is_empty(option->warning)) {
-                return warning_word_option(arena, reading->catalogue,
-                                           reading->station != nullptr ? reading->station->id : "",
-                                           option);
+                return option->warning;
             }
         }
     }
@@ -44,7 +42,9 @@ const char *told_read_warning(struct store *store, const struct ticket_reading *
     json_auto_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, nullptr) : nullptr;
     query_end(query);
     struct text warning = find_warning(reading, json_object_get(body, "fields"));
-    return text_in(warning, reading->lang);
+    const char *station = reading->station != nullptr ? reading->station->id : "";
+    return police_text_insert(reading->arena, reading->catalogue, station,
+                              text_in(warning, reading->lang));
 }
 
 const char *told_put_facts(struct html *html, const struct ticket_view *view)

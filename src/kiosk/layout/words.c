@@ -8,7 +8,7 @@
 #include "core/i18n/msg/kiosk.h"
 #include "core/i18n/msg/tickets.h"
 #include "core/i18n/msg/timetable.h"
-#include "features/emergency/warning.h"
+#include "features/emergency/police_text.h"
 #include "kiosk/layout/canvas.h"
 
 #include <assert.h>
@@ -25,7 +25,8 @@
 
 const char *canvas_text(const struct canvas *canvas, struct text text)
 {
-    return text_in(text, canvas->lang);
+    return police_text_insert(canvas->arena, canvas->app->setup.catalogue,
+                              canvas->app->setup.station, text_in(text, canvas->lang));
 }
 
 const char *programme_words(const struct canvas *canvas, struct text title)
@@ -236,9 +237,7 @@ const char *slip_phone_words(const struct canvas *canvas)
 
 struct banner warning_banner(const struct canvas *canvas, const struct draft_warning *warning)
 {
-    struct text words = warning_word_option(canvas->arena, canvas->app->setup.catalogue,
-                                            canvas->app->setup.station, warning->option);
-    return (struct banner){TONE_RED, "alert", canvas_text(canvas, words), NULL};
+    return (struct banner){TONE_RED, "alert", canvas_text(canvas, warning->option->warning), NULL};
 }
 
 const char *due_words(const struct canvas *canvas, const char *request, const char *urgency)

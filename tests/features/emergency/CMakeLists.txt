@@ -1,5 +1,5 @@
 yizhan_test(test_alarm SOURCES test_alarm.c LINKS store_fixture)
-yizhan_test(test_emergency_warning SOURCES test_warning.c LINKS store_fixture)
+yizhan_test(test_police_text SOURCES test_police_text.c LINKS store_fixture)
 yizhan_test(test_alarm_presses SOURCES test_press.c ../../system/sim/rng.c LINKS store_fixture)
 yizhan_long_tests(test_alarm_presses)
 

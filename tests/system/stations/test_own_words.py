@@ -215,8 +215,12 @@ class Details(OwnTest):
     def test_the_police_number_for_texts_is_one_setting(self):
         self.begin(stations.CENTRE)
         plan = self.open("content/emergency/edit/" + self.find("emergency", "alarms")["id"])
-        self.replace_all(self.send(plan, "publish", police_text="12110751"))
-        self.assertNotRegex(str(self.read_objects()), "12110(?!751)")
+        review = self.send(plan, "publish", police_text="12110751")
+        self.assertNotIn("换成新的", text(review))
+        self.manager.publish(review)
+        form = self.client.get("/counter/new/request/fire-risk")
+        self.assertIn("短信报警 12110751", text(form))
+        self.assertNotRegex(text(form), "12110(?!751)")
         kiosk = self.own.start_kiosk()
         self.assertIn("12110751，写清地址", kiosk.tap("nav.sos").text())
         for step in "nav.home", "nav.lang", "home.search":

@@ -8,7 +8,6 @@
 #include "core/content/catalogue/inferred.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/rhythm_words.h"
-#include "core/domain/police_text.h"
 #include "core/i18n/msg/intake.h"
 
 enum {
@@ -288,10 +287,8 @@ static void read_options(struct reader *reader, const json_t *object,
         }
         if (options[i].urgency >= 0 && kind->urgencies[options[i].urgency].is_danger &&
             text_is_empty(options[i].warning)) {
-            options[i].has_default_warning = true;
-            options[i].warning = (struct text){
-                text_fmt(reader->arena, LANG_ZH, MSG_DANGER_WARNING, POLICE_TEXT_NATIONAL),
-                text_fmt(reader->arena, LANG_EN, MSG_DANGER_WARNING, POLICE_TEXT_NATIONAL)};
+            options[i].warning = (struct text){text_get(LANG_ZH, MSG_DANGER_WARNING),
+                                               text_get(LANG_EN, MSG_DANGER_WARNING)};
         }
     }
     field->options = options;

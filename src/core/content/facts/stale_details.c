@@ -8,7 +8,6 @@
 #include "core/content/facts/stated.h"
 #include "core/content/load/check.h"
 #include "core/content/load/key_forms.h"
-#include "core/domain/police_text.h"
 
 struct detail {
     /* The old text and its replacement. `now` is NULL if there is no single clear replacement. */
@@ -67,20 +66,6 @@ static void add_phones(struct finder *finder, const json_t *was, const json_t *n
             add_detail(finder, old + (*old == '-'), json_word(now, keys[i]), false);
         }
     }
-}
-
-static const char *read_police_text(const json_t *content, const char *station)
-{
-    const char *name;
-    json_t *object;
-    json_object_foreach((json_t *)content, name, object)
-    {
-        if (str_starts(name, "emergency/") && str_equal(json_word(object, "station"), station) &&
-            json_word(object, "police_text")[0] != '\0') {
-            return json_word(object, "police_text");
-        }
-    }
-    return POLICE_TEXT_NATIONAL;
 }
 
 static void add_address(struct finder *finder, const json_t *was, const json_t *now)
@@ -185,16 +170,12 @@ static bool list_details(struct finder *finder, const json_t *before, const json
     const json_t *was = copy_object(before, "station", finder->station),
                  *now = copy_object(after, "station", finder->station);
     finder->end = &finder->first;
-    if (was == nullptr || now == nullptr) {
+    if (was == nullptr || now == nullptr || was == now) {
         return false;
     }
-    if (was != now) {
-        add_phones(finder, was, now);
-        add_address(finder, json_object_get(was, "address"), json_object_get(now, "address"));
-        add_hours(finder, was, now);
-    }
-    add_detail(finder, read_police_text(before, finder->station),
-               read_police_text(after, finder->station), false);
+    add_phones(finder, was, now);
+    add_address(finder, json_object_get(was, "address"), json_object_get(now, "address"));
+    add_hours(finder, was, now);
     for (struct detail **at = &finder->details; *at != nullptr;) {
         if ((*at)->now != nullptr && str_equal((*at)->was, (*at)->now)) {
             *at = (*at)->next;

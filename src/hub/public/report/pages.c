@@ -15,6 +15,7 @@
 #include "core/staff/complaint.h"
 #include "core/store/body.h"
 #include "core/store/records/request_status.h"
+#include "features/emergency/police_text.h"
 #include "features/escalation/promise.h"
 #include "features/escalation/reach.h"
 #include "features/requests/phone_visit.h"
@@ -324,9 +325,11 @@ enum route_next report_show_form(struct report *report, int status)
     if (phone_visit_is_ordered_by(kind)) {
         html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_PHONE_VISIT_TOLD));
     }
+    const char *caution =
+        police_text_insert(html->arena, store_catalogue(html->store), visit->station->id,
+                           text_in(kind->facts.not_done, html->lang));
     /* A button that stayed on the screen would hide the consent. */
-    html_write(html, "%s%s</form>\n",
-               html_some(html, "<p class=\"small\">%s</p>", kind->facts.not_done),
+    html_write(html, "%s%s</form>\n", html_some(html, "<p class=\"small\">%s</p>", caution),
                make_send_button(report, false));
     public_put_contact(visit);
     return public_page_end(visit, status);

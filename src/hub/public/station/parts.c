@@ -2,6 +2,7 @@
 #include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/services.h"
 #include "core/i18n/msg/phone.h"
+#include "features/emergency/police_text.h"
 #include "hub/public/files.h"
 #include "hub/public/station/station.h"
 
@@ -100,7 +101,9 @@ void station_put_facts(struct station_visit *page, const struct facts *facts)
     const struct listed_facts list = fact_table_list(facts, FACT_ON_PAGE);
     html_write(html, "<div class=\"card\"><dl class=\"body facts\">");
     for (size_t i = 0; i < list.n; i++) {
-        html_fact(html, SAY(page, list.all[i].row->label), SAY_TEXT(page, list.all[i].text));
+        html_fact(html, SAY(page, list.all[i].row->label),
+                  police_text_insert(html->arena, store_catalogue(html->store),
+                                     page->visit.station->id, SAY_TEXT(page, list.all[i].text)));
     }
     html_write(html, "</dl></div>\n");
 }

@@ -16,7 +16,7 @@
 #include "core/staff/member.h"
 #include "core/staff/standing.h"
 #include "features/emergency/life.h"
-#include "features/emergency/warning.h"
+#include "features/emergency/police_text.h"
 #include "features/requests/photos.h"
 #include "features/tickets/date_tally.h"
 #include "hub/form/told.h"
@@ -114,8 +114,8 @@ void ticket_put_warnings(struct ticket_work *work)
     bool has_code = ticket->access == ACCESS_CODE;
     const char *warning = told_read_warning(html->store, &work->reading);
     const char *station = ticket->station != nullptr ? ticket->station->id : "";
-    const char *danger =
-        text_in(warning_word_danger(html->arena, work->reading.catalogue, station), html->lang);
+    const char *danger = police_text_insert(html->arena, work->reading.catalogue, station,
+                                            html_say(html, MSG_DANGER_WARNING));
     html_notice(html, "bad", str_equal(warning, danger) ? nullptr : warning);
     struct alarm *alarms = nullptr;
     if (has_code && life_list(html->store, ticket->number, html->arena, &alarms) > 0 &&

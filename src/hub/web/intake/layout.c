@@ -7,6 +7,7 @@
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/staff.h"
+#include "features/emergency/police_text.h"
 #include "hub/form/losses.h"
 #include "hub/web/frame.h"
 #include "hub/web/intake/call.h"
@@ -166,7 +167,8 @@ void intake_put_facts(struct intake *intake, const struct facts *facts)
     size_t mark = html_mark(html);
     for (size_t i = 0; i < list.n; i++) {
         html_fact(html, html_say(html, list.all[i].row->label),
-                  text_in(list.all[i].text, html->lang));
+                  police_text_insert(html->arena, intake->catalogue, intake->call.station,
+                                     text_in(list.all[i].text, html->lang)));
     }
     struct markup written = html_cut(html, mark);
     if (!markup_is_empty(written)) {

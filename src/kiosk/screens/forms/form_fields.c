@@ -161,12 +161,12 @@ static void put_number(const struct canvas *canvas, struct column *column,
 }
 
 /* A long closure leaves no day to choose. */
-static void put_days(const struct canvas *canvas, struct column *column,
+static void put_days(const struct canvas *canvas, struct column *column, const struct field *field,
                      const struct choice *choices, size_t n, int columns)
 {
     if (n == 0) {
-        column_banner(
-            column, &(struct banner){TONE_BLUE, "calendar", T(canvas, MSG_CLOSURE_NO_DAYS), NULL});
+        enum msg words = field->is_required ? MSG_CLOSURE_NO_DAYS : MSG_CLOSURE_NO_DAYS_OPTIONAL;
+        column_banner(column, &(struct banner){TONE_BLUE, "calendar", T(canvas, words), NULL});
     } else {
         column_choices(column, choices, n, columns);
     }
@@ -195,7 +195,7 @@ static void put_dates(const struct canvas *canvas, struct column *column, const 
                           : text_weekday(canvas->lang, at),
         };
     }
-    put_days(canvas, column, choices, n, 3);
+    put_days(canvas, column, field, choices, n, 3);
 }
 
 static struct choice halfday_choice(const struct canvas *canvas, const struct field *field, int bit,
@@ -240,7 +240,7 @@ static void put_halfdays(const struct canvas *canvas, struct column *column,
         number += has_row || (day >= first && field_find_halves(field, catalogue, station,
                                                                 day_of_instant(now) + day) != 0);
     }
-    put_days(canvas, column, choices, n, 2);
+    put_days(canvas, column, field, choices, n, 2);
 }
 
 void form_field_put(const struct canvas *canvas, struct column *column,

@@ -14,7 +14,6 @@
 #include "core/i18n/msg/phone.h"
 #include "core/i18n/msg/requests.h"
 #include "core/i18n/msg/tickets.h"
-#include "features/emergency/warning.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/booking/sessions.h"
@@ -167,9 +166,7 @@ static void fill_request(const struct canvas *canvas, const struct intent *inten
     fill_answers(canvas, reading->kind, intent, out);
     struct draft_warning warning;
     if (submission_warning(canvas->app, &warning) && warning.field->class == FIELD_CLASS_OPEN) {
-        out->warning =
-            canvas_text(canvas, warning_word_option(canvas->arena, reading->catalogue,
-                                                    canvas->app->setup.station, warning.option));
+        out->warning = canvas_text(canvas, warning.option->warning);
     }
     fill_instructions(canvas, ticket_find_guide(reading), out);
 }
