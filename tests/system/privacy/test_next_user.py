@@ -359,6 +359,10 @@ class NextUserTest(StageTest):
         self.assertEqual(browser.value(LISTED), [ordinary])
         left = json.dumps(browser.ask("Page.getNavigationHistory")) + browser.value(SEEN)
         self.assertNotIn(link.split(".")[0], left)
+        browser.value("localStorage.setItem('yizhan.contact', '{}')")
+        self.open(browser.value("JSON.parse(localStorage.getItem('yizhan.tickets'))[0].ticketPath"))
+        self.remove()
+        self.assertIsNone(browser.value("localStorage.getItem('yizhan.contact')"))
 
     def test_an_ordinary_draft_survives_a_reload(self):
         self.begin(stations.POINT)

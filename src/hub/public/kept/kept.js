@@ -31,6 +31,8 @@ window.keptHere = (() => {
   const forget = () => [sessionStorage, localStorage].forEach(clear);
   const remove = number => {
     write(read().filter(one => one.number !== number));
+    /* With her last ticket gone she takes the phone for clean, so her name and number go too. */
+    if (!read().length) localStorage.removeItem(CONTACT);
     clear(sessionStorage);
     localStorage.setItem(STAMP, Math.random());
   };

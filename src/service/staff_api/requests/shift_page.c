@@ -268,7 +268,8 @@ static bool show(struct ledger_call *call)
         ledger_title(call, say(call, MSG_POSTS_GIVE), whose != nullptr ? whose->name : nullptr);
         shift.works = keep_ticked(call, shift.works);
     } else {
-        ledger_title(call, say(call, MSG_STAFF_HAND_OVER), say(call, MSG_SHIFT_LINE));
+        ledger_title(call, say(call, MSG_STAFF_HAND_OVER),
+                     shift.works.n > 0 ? say(call, MSG_SHIFT_LINE) : nullptr);
         if (shift.works.n > 0) {
             ledger_tool(call, "shift.some", "list", MSG_POSTS_SOME, list);
         }
