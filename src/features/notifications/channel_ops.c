@@ -204,7 +204,7 @@ static void drop_orphans(struct store *store, const char *channel, instant now)
         int64_t row = db_int(store->db, 0,
                              "SELECT id FROM notification n WHERE state = 'queued' AND channel = ?1"
                              " AND NOT EXISTS (SELECT 1 FROM channel c WHERE c.id = ?1"
-                             "  AND c.station IN('', n.station)) LIMIT 1",
+                             "  AND c.station IN('', n.station)) ORDER BY id LIMIT 1",
                              "s", channel);
         if (row == 0) {
             return;

@@ -285,7 +285,7 @@ static int64_t find_carried(struct store *store, const char *channel, int64_t ro
 {
     return db_int(store->db, 0,
                   "SELECT id FROM notification WHERE state = 'sending' AND channel = ?1"
-                  " AND (id = ?2 OR carrier = ?2) LIMIT 1",
+                  " AND (id = ?2 OR carrier = ?2) ORDER BY id LIMIT 1",
                   "si", channel, row);
 }
 

@@ -177,7 +177,7 @@ class OperatingTest(StageTest):
              "DROP TABLE drill; DROP INDEX notification_called; DROP INDEX op_waits_for_step;"
              "DROP TABLE typed_text; DELETE FROM meta WHERE key = 'typed_kinds';"
              "ALTER TABLE concern DROP COLUMN words; ALTER TABLE member DROP COLUMN editing;"
-             "DROP TABLE holder_terms, former_terms, telling, session_place;"
+             "DROP TABLE holder_terms, former_terms, telling, session_place, alarm_press;"
              " ALTER TABLE ticket DROP COLUMN voided_at;"
              "ALTER TABLE sensor_gap DROP COLUMN began_at;"
              "ALTER TABLE request DROP COLUMN role CASCADE;"
