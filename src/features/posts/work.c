@@ -26,6 +26,7 @@
 #include "features/requests/jot.h"
 #include "features/requests/matter.h"
 #include "features/wardens/warden.h"
+#include "lib/db/rehearsal.h"
 
 /* ---- listing ---- */
 
@@ -100,8 +101,11 @@ static bool has_work(struct works works, const char *id)
 static void add_news_calls(struct ledger_call *call, const char *holder,
                            const struct concerned_row *rows, size_t n, struct works *out)
 {
+    struct right_matter matter;
+    for (struct rehearsal r = db_rehearse(call->store->db, n); rehearsal_next(&r);) {
+        (void)member_matter(call->store, call->member, rows[r.i].ticket, &matter);
+    }
     for (const struct concerned_row *row = rows; row < rows + n; row++) {
-        struct right_matter matter;
         if (has_work(*out, row->ticket) ||
             !member_matter(call->store, call->member, row->ticket, &matter) ||
             !member_may(call->member->role, RIGHT_OPEN_REQUEST, &matter)) {

@@ -179,7 +179,8 @@ class PageCosts(unittest.TestCase):
         with self.subTest(path):
             self.assertTrue(is_cheap(statements), "%d statements, among them:\n%s" % (
                 len(statements),
-                "\n".join("%d rows: %s" % (rows, sql[:300]) for sql, rows in added)))
+                "\n".join("%d times %d rows: %s" % (times, rows, sql[:300])
+                          for (sql, rows), times in added.items())))
         return statements
 
     def check_today_after_an_op(self):

@@ -131,8 +131,13 @@ static size_t ask_requests(struct shift *shift)
     while (n < shift->works.n && shift->works.all[n].kind <= WORK_CALL_BACK) {
         n++;
     }
-    for (struct work *work = shift->works.all;
-         work < shift->works.all + n && work < shift->works.all + REQUESTS_MAX; work++) {
+    size_t shown = n < REQUESTS_MAX ? n : REQUESTS_MAX;
+    const char **tickets = arena_array(call->arena, shown + 1, sizeof *tickets);
+    for (size_t i = 0; i < shown; i++) {
+        tickets[i] = shift->works.all[i].id;
+    }
+    request_summary_rehearse(&reader, tickets, shown);
+    for (struct work *work = shift->works.all; work < shift->works.all + shown; work++) {
         struct ledger_option option = describe(call, &reader, work);
         const char *key = name_field(call, work->id);
         bool is_ticked =
