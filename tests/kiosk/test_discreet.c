@@ -68,7 +68,13 @@ static void put_seen(const char *id, enum lang lang, struct buf *out)
     phone.now = world->now;
     phone_get(&phone, arena_printf(&arena, "/T/%s", signed_number ? signed_number : ""));
     CHECK_INT(phone.status, 200);
-    buf_puts(out, phone.body);
+    char *body = arena_strdup(&arena, phone.body);
+    /* Each page's scripts have a random nonce. */
+    for (char *at = body; (at = strstr(at, "nonce=\"")) != NULL;) {
+        at += strlen("nonce=\"");
+        memset(at, '0', strcspn(at, "\""));
+    }
+    buf_puts(out, body);
     phone_close(&phone);
 
     CHECK(world_tap(world, "#result.done"));
