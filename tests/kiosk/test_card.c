@@ -591,7 +591,7 @@ static void test_ending_erases_it_and_renews_no_quota(struct stage *s)
     CHECK(link_settle(&s->other, &s->hub) && !works(s, card));
     CHECK_INT(count(s, kept), before);
     CHECK_INT(take_share(s, make_card(s, "13800000003")), REASON_QUOTA);
-    CHECK(shows(s, "按手机号算"));
+    CHECK(shows(s, "也可能算在里面"));
 }
 
 static struct intent_answer submit_at(struct test_kiosk *kiosk, const struct intent *intent)

@@ -204,8 +204,10 @@ static void test_a_card_stops_announcing_a_reply_that_she_has_seen(struct scene 
             } else {
                 CHECK(sync_client_ask(
                     s->home.world.kiosks[0].client,
-                    FORMAT("{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"\"}",
-                           s->ticket, has_slip ? s->token : "")));
+                    FORMAT("{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"\","
+                           "\"seen_at\":%lld}",
+                           s->ticket, has_slip ? s->token : "",
+                           (long long)s->home.world.clock.wall)));
                 world_settle(&s->home.world);
             }
         }
