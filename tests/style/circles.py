@@ -8,9 +8,9 @@ CIRCLE_MAX = 4
 
 FUNCTION = re.compile(r"^(?!static\b|typedef\b|extern\b)[A-Za-z_][\w \t\n*]*?\b(\w+)\s*\([^;{}]*\)\s*\{",
                       re.MULTILINE)
-OBJECT = re.compile(r"^(?!static\b|typedef\b|extern\b)[A-Za-z_][\w \t*]*?\b(\w+)(?:\[[^\]]*\])*\s*=",
+OBJECT = re.compile(r"^(?!static\b|constexpr\b|typedef\b|extern\b)[A-Za-z_][\w \t*]*?\b(\w+)(?:\[[^\]]*\])*\s*=",
                     re.MULTILINE)
-OWN = re.compile(r"^static\b[^;{}=]*?\b(\w+)\s*(?:\([^;{}]*\)\s*\{|(?:\[[^\]]*\])*\s*[=;])", re.MULTILINE)
+OWN = re.compile(r"^(?:static|constexpr)\b[^;{}=]*?\b(\w+)\s*(?:\([^;{}]*\)\s*\{|(?:\[[^\]]*\])*\s*[=;])", re.MULTILINE)
 USED = re.compile(r"(?<!struct )(?<!enum )(?<![\w.>])\w+")
 TYPEDEF = re.compile(r"^typedef\b[^;(]*?\b(\w+)\s*[(;]", re.MULTILINE)
 PASTED = re.compile(r"\b(\w+_)##")

@@ -19,7 +19,7 @@ PART = re.compile(r'<(?:p|div|label|button)\b[^>]* class="(?:[\w-]+ )*(?:notice|
                   r'[ "%]|<a class="btn|<section class="card|<(?:table|dt)[ >%]')
 SCRIPT = re.compile(r"<(script|style)[^>]*>[^<]*%s")
 BYPASS = (r"\bbuf_(?:put|print|append)\w*\(&[\w.>-]*html(?:->|\.)out\b"
-          r"|\(struct (?:markup|attributes)\)\s*\{|\bstruct (?:markup|attributes) \w+ = \{[^0]")
+          r"|\(struct (?:markup|attributes)\)\s*\{|\bstruct (?:markup|attributes) \w+ = \{[^0}]")
 
 
 def find_fault(function, text):

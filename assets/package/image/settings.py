@@ -74,7 +74,8 @@ def kiosk_conf(values: dict[str, str]) -> str:
         options += ["--printer", values.get("PRINTER", "dev:/dev/yizhan-printer")]
     if "MICROPHONE" in values and "--microphone" not in options:
         options += ["--microphone", f"'{values['MICROPHONE']}'"]
-    lines = {name: values[name] for name in ("ROTATE", "CAGE_OPTIONS") if name in values}
+    lines: dict[str, str] = {name: values[name] for name in ("ROTATE", "CAGE_OPTIONS")
+                             if name in values}
     lines["OPTIONS"] = " ".join(options)
     return "".join(f'{name}="{value}"\n' for name, value in lines.items())
 

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/domain/call_back_sql.h"
 #include "core/domain/member_sql.h"
+#include "core/domain/request_sql.h"
 #include "core/staff/complaint.h"
 #include "core/staff/former_post.h"
 #include "core/staff/owner.h"
@@ -291,7 +292,7 @@ static bool read_facts(struct store *store, const struct member *member, const c
         "  AND (a.taken_by = ?2 OR ?3 <> 0) AND a.is_by_link = 0)"
         " + CASE WHEN " CALL_BACK_IS_OWED " THEN CAST((" CALL_BACK_HOLDER
         " = ?2 OR ?3 <> 0) AS INTEGER) ELSE 0 END"
-        " + CASE WHEN r.closed_at IS NULL THEN 0 ELSE (SELECT count(*) FROM holder_terms h"
+        " + CASE WHEN " REQUEST_IS_AWAITED " THEN 0 ELSE (SELECT count(*) FROM holder_terms h"
         "  WHERE h.ticket = r.ticket AND h.caller <> '' AND (h.caller = ?2 OR ?3 <> 0)) END"
         " FROM request r LEFT JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1"
         " UNION ALL SELECT 1, b.programme, '', '', '', '', 0 FROM booking b"

@@ -216,7 +216,7 @@ static struct query *query_listed(struct store *store, const char *station, cons
         " ON t.op = coalesce(r.op, (SELECT min(f.op) FROM ticket f WHERE f.number = h.ticket))"
         " LEFT JOIN booking b ON b.op = t.op LEFT JOIN envelope e ON e.op = t.op"
         " WHERE " HEARD_IS_LISTED " AND (k.station = ?2 OR r.op IS NULL OR ?2 = '')"
-        " AND (?3 = '' OR (r.closed_at IS NOT NULL AND " HEARD_CALLER " = ?3))",
+        " AND (?3 = '' OR (NOT (" REQUEST_IS_AWAITED ") AND " HEARD_CALLER " = ?3))",
         "iss", now - now % HOUR_S, station, caller);
 }
 

@@ -28,8 +28,8 @@ EVENT_SIZE = 24 * ctypes.sizeof(c_long)
 # SDL takes a key that comes again within 2 ms of its release for one that is held down.
 STEP_MS = 4
 
-_HEAD = [("type", c_int), ("serial", c_ulong), ("send_event", c_int), ("display", c_void_p),
-         ("window", c_ulong)]
+_HEAD = (("type", c_int), ("serial", c_ulong), ("send_event", c_int), ("display", c_void_p),
+         ("window", c_ulong))
 
 
 class KeyEvent(ctypes.Structure):

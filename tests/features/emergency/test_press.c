@@ -367,7 +367,7 @@ int main(int argc, char **argv)
     test_it_joins_after_an_unheard_lapse();
     test_an_old_press_is_an_alarm();
     test_a_restored_hub_places_it_again();
-    int histories = argc > 1 ? atoi(argv[1]) : sampling_choose(10, 40);
+    int histories = argc > 1 ? (int)strtol(argv[1], nullptr, 10) : sampling_choose(10, 40);
     for (int seed = 1; seed <= histories; seed++) {
         printf("history %d\n", seed);
         fflush(stdout);

@@ -11,7 +11,7 @@ import ending
 from stage import ROOT
 
 CALLER = {"phone": "13800000021", "f.name": "王"}
-JANUARY = (datetime.date(2026, 12, 31) - datetime.date(1970, 1, 1)).days  # plus the day of the month
+JANUARY = (datetime.date(2026, 12, 31) - datetime.date(1970, 1, 1)).days  # plus the month's day
 
 
 class NeighboursTest(PageTest):

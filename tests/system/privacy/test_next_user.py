@@ -190,10 +190,11 @@ class NextUserTest(StageTest):
         return entry["url"]
 
     def list_tickets_in_history(self):
-        """Presses Back to the first entry and Forward to the last, and returns the tickets' pages."""
+        """Presses Back to the first entry and Forward to the last, and returns tickets' pages."""
         history = self.browser.ask("Page.getNavigationHistory")
         shown = []
-        for index in [*reversed(range(history["currentIndex"])), *range(1, len(history["entries"]))]:
+        back = reversed(range(history["currentIndex"]))
+        for index in [*back, *range(1, len(history["entries"]))]:
             self.go_to_entry(index)
             shown.append(self.browser.value("location.pathname"))
         return [path for path in shown if path.startswith("/T/")]
@@ -343,7 +344,8 @@ class NextUserTest(StageTest):
         folder = own.export()
         pathlib.Path(folder, own.id, "talk.yaml").write_text(CONFIDENTIAL, "utf-8")
         for file in pathlib.Path(folder, own.id).glob("*.yaml"):
-            file.write_text(re.sub(r"ref: message\b", "ref: talk", file.read_text("utf-8")), "utf-8")
+            file.write_text(re.sub(r"ref: message\b", "ref: talk", file.read_text("utf-8")),
+                            "utf-8")
         own.hub.ctl("load", folder)
         self.kiosk.wait_revision()
         for control in "menu.message", "item.go", "想聊聊", "form.next", "field.agree", "submit":

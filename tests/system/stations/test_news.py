@@ -216,7 +216,8 @@ class ListTest(NewsTest):
             for path in paths:
                 browser.open(f"{self.hub.url}/counter{path}?lang={language}")
                 browser.wait_for("main")
-                browser.screenshot(os.path.join(folder, f"news-{path.split('/')[1]}-{language}.png"))
+                name = f"news-{path.split('/')[1]}-{language}.png"
+                browser.screenshot(os.path.join(folder, name))
 
     def test_a_deaf_resident_is_texted(self):
         link = self.file_repair(**{"phone": "+86 138 0037 2222", "f.notify": "text"})

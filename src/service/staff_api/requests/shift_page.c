@@ -245,10 +245,10 @@ static void put_form(struct shift *shift, const struct member *whose, bool is_ti
         ask_residents(shift, WORK_FILE);
         ask_residents(shift, WORK_DAY_OFF);
     }
-    if (shift->to != nullptr) {
-        const char *obstacle = shift->deed == nullptr
-                                   ? say(call, MSG_SHIFT_NONE_TICKED)
-                                   : posts_find_obstacle(call, shift->to, shift->given);
+    if (shift->to != nullptr && shift->deed == nullptr) {
+        ledger_field_error(call, "to", say(call, MSG_SHIFT_NONE_TICKED));
+    } else if (shift->to != nullptr) {
+        const char *obstacle = posts_find_obstacle(call, shift->to, shift->given);
         if (obstacle != nullptr) {
             ledger_field_error(call, "to", obstacle);
         } else {
