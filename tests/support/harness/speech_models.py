@@ -39,7 +39,8 @@ def prepare_python():
         python, record = folder / 'bin/python', folder / 'packages.txt'
         if not record.exists() or record.read_text().split() != packages:
             if not (folder / 'bin/pip').exists():
-                subprocess.run([sys.executable, '-m', 'venv', folder], check=True)
+                # Kiosks run the recogniser on Debian's Python, and misaki refuses a newer one.
+                subprocess.run(['/usr/bin/python3', '-m', 'venv', folder], check=True)
             subprocess.run([python, '-m', 'pip', 'install', '-q', '--no-compile', *packages],
                            check=True, stdout=sys.stderr)
             record.write_text('\n'.join(packages))
