@@ -213,7 +213,6 @@ struct option {
     struct text name;
     int32_t urgency;     /* index into the request's urgencies, -1: does not matter */
     struct text warning; /* what whoever chooses it has to do at once, such as ring 119 */
-    bool has_default_warning; /* Show it through features/emergency/warning.h. */
     /* Which, how much, up to what price: one of them is picked after it. They have id and name. */
     const struct option *details;
     size_t details_len;
