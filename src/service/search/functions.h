@@ -2,16 +2,6 @@
 #ifndef SERVICE_SEARCH_FUNCTIONS_H
 #define SERVICE_SEARCH_FUNCTIONS_H
 
-#include "core/i18n/msg/bookings.h"
-#include "core/i18n/msg/common.h"
-#include "core/i18n/msg/errands.h"
-#include "core/i18n/msg/kiosk.h"
-#include "core/i18n/msg/lending.h"
-#include "core/i18n/msg/privacy.h"
-#include "core/i18n/msg/riders.h"
-#include "core/i18n/msg/search.h"
-#include "core/i18n/msg/tickets.h"
-
 /* The name in C, the id, the message of the title, and the icon. The message `search.words_ID` has
  * the words that it is found by. */
 #define FUNCTION_LIST(X)                                                                           \
