@@ -131,7 +131,7 @@ static void test_common_questions_get_an_answer_first(struct world *world)
     static const char *const lacking[] = {"parcel", "post office", "ladder", "electric drill"};
     for (size_t i = 0; i < sizeof lacking / sizeof lacking[0]; i++) {
         finder_set(&world->app, lacking[i]);
-        CHECK(shows(world, "Nothing was found"));
+        CHECK(shows(world, "Nothing found"));
     }
     begin(world, SCREEN_PAGE, "residence");
     CHECK(shows(world, "24 小时内到派出所"));

@@ -144,7 +144,7 @@ static void test_nothing_is_promised_that_may_not_be_there(void)
         CHECK_INT(description_count_run(&page, 0, ROLES_STATE), 1);
     }
     CHECK_STR(read_note(offers, january(14, 15), "amenity.wc1", &arena),
-              "Ask there whether it works now.");
+              "Check with them that it's working.");
 }
 
 static void test_what_is_kept_off_phones(void)

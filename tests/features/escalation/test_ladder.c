@@ -237,7 +237,7 @@ static void test_a_lapsed_link_resumes_it(void)
     submit_at_hub(&stage, OP_ALARM_TAKE_BY_LINK, body);
     stage_pass(&stage, 9 * MINUTE_S);
     CHECK_SENT(&stage, "robot alarm.taken");
-    CHECK(stage_has_said(&stage, "Liu took it by its link"));
+    CHECK(stage_has_said(&stage, "Liu took it by link"));
     stage_pass(&stage, MINUTE_S);
     CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", " CALL(HEAD_MOBILE) ", robot alarm.escalated, " TEXT(
                            HEAD_MOBILE));
@@ -249,7 +249,7 @@ static void test_a_lapsed_link_resumes_it(void)
     stage_clear(&stage);
     stage_pass(&stage, 3 * MINUTE_S);
     CHECK(strstr(stage_take_routes(&stage), CALL(NEXT_MOBILE)) != nullptr);
-    CHECK(stage_has_said(&stage, "Liu took it by its link. The calls go on"));
+    CHECK(stage_has_said(&stage, "Liu took it by link. The calls will continue"));
     stage_move(&stage, &stage.liu, OP_ALARM_TAKE, id);
     stage_sync(&stage);
     stage_pass(&stage, 9 * MINUTE_S);

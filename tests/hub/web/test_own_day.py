@@ -227,7 +227,7 @@ class OwnDay(Station):
         self.assertRegex(self.open_her_page(ticket), "谁在办</dt><dd>chen")
         tomorrow = day_of(int(self.stage.clocks.now().timestamp())) + 1
         self.move(self.chen, ticket, "agree", "/agree", day=str(tomorrow), time="1", note="不用在家等")
-        self.assertIn("You need not be at home", self.open_her_page(ticket, "?lang=en"))
+        self.assertIn("need to be at home", self.open_her_page(ticket, "?lang=en"))
         self.assertRegex(main_part(self.chen.get("/counter")), "约好 明天 [0-9:–]+ 上门")
 
     def test_her_list_has_the_visit_and_then_what_needs_her(self):

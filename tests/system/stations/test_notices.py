@@ -43,7 +43,7 @@ class Notices(test_programmes.StationTest):
                          (*sentence.rsplit("，", 1), "2027-01-15"))
         self.kiosk.wait(lambda tree: "修路" in tree.text(), "the notice")
         self.assertIn("Notice in Chinese", self.kiosk.tap("nav.lang").text())
-        self.assertIn("written only in Chinese", self.kiosk.tap("home.notices").text())
+        self.assertIn("only available in Chinese", self.kiosk.tap("home.notices").text())
         self.kiosk.end_visit()
         self.take_back(outcome)
         self.assertEqual(self.read_notices(), [])

@@ -40,8 +40,8 @@ const char *own_time_say_moment(instant comes_at, instant starts_at, instant now
                                 struct arena *arena)
 {
     return comes_at != 0 ? text_moment(arena, lang, comes_at, now)
-                         : arena_printf(arena, "%s %s", text_day_near(arena, lang, starts_at, now),
-                                        text_get(lang, MSG_OWN_TIME_OPEN));
+                         : text_fmt(arena, lang, MSG_OWN_TIME_OPEN_ON,
+                                    text_day_near(arena, lang, starts_at, now));
 }
 
 const char *own_time_say_open(struct booked_time booked, enum lang lang, struct arena *arena)

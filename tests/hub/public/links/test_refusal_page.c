@@ -47,7 +47,7 @@ static void test_pages(unsigned port)
         {"/counter/in?status=503", FORM, "token=1&new_pin=908172", 503, "Reload", "908172"},
         {"/counter/in?status=429", FORM, "badge=YZB", 429, "30 seconds", "YZB"},
         {"/counter/jot?status=0", FORM, NONCE NONCE NONCE, 413, "内容太长", "bare"},
-        {"/typo?status=404", "Accept: text/html\r\n", nullptr, 404, "cannot find", "bare"},
+        {"/typo?status=404", "Accept: text/html\r\n", nullptr, 404, "find this page", "bare"},
         /* Programs, the technician, and the script that uploads a picture read the text. */
         {"/typo?status=404", "", nullptr, 404, "bare", "<html"},
         {"/healthz?status=503", "Accept: text/html\r\n", nullptr, 503, "bare", "<html"},
