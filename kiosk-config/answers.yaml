@@ -13,9 +13,9 @@ pages:
       - heading: {zh: 今天就想看, en: To be seen today}
         body: {zh: 小病去社区卫生服务中心，夜里去医院急诊。带上身份证和医保卡。急病马上打 120。, en: "Go to a community health centre, or at night to a hospital's emergency department. Bring your ID. For an ambulance, call 120."}
       - heading: {zh: 去药店, en: Pharmacies}
-        body: {zh: 常用药在药店就能买。处方药要先请医生开方。, en: "A pharmacy sells common medicines. For the others, you need a doctor's prescription."}
-      - heading: {zh: 最近的医院和药店, en: The closest clinic or pharmacy}
-        body: {zh: 请问驿站工作人员。没人值班时，可以打 12345 问。, en: "Ask our staff the way. If nobody is in, call the city helpline, 12345."}
+        body: {zh: 常用药在药店就能买。处方药要先请医生开方。, en: "Pharmacies sell everyday medicines. For anything else, you need a prescription."}
+      - heading: {zh: 最近的医院和药店, en: The nearest clinic or pharmacy}
+        body: {zh: 请问驿站工作人员。没人值班时，可以打 12345 问。, en: "Ask our staff for directions. If nobody is in, call the city helpline, 12345."}
   - id: lost-and-found
     also_in: [spaces]
     icon: box
@@ -77,7 +77,7 @@ pages:
       - heading: {zh: 找谁, en: Who to ask}
         body: {zh: 只有自家停了，先看看电闸、阀门，是不是欠了费。邻居也停了，请问物业，或打账单上的电话。找不到号码就打 12345。, en: "If only your home is cut off, check the fuses, the valves and your balance. If the neighbours are too, ask the property manager or call the number on your bill. 12345 can give you the number."}
       - heading: {zh: 闻到燃气味, en: If you smell gas}
-        body: {zh: 关阀、开窗，别开灯、别点火。到屋外再打燃气公司或 119。, en: "Close the valve and open the windows. Use no switch or flame. Go outside, and call the gas company or 119."}
+        body: {zh: 关阀、开窗，别开灯、别点火。到屋外再打燃气公司或 119。, en: "Close the valve and open the windows. Don't touch any switches or light a flame. Go outside, and call the gas company or 119."}
   - id: odd-jobs
     icon: toolbox
     name: {zh: 自家要请师傅, en: Finding a tradesperson}
@@ -103,7 +103,7 @@ pages:
     line: {zh: 别转钱，打 96110 问问, en: "Do not pay, and call 96110"}
     sections:
       - heading: {zh: 拿不准, en: If you are unsure}
-        body: {zh: 别转钱，别说验证码，别点陌生的链接。先问问家里人，或打 96110。, en: "Send no money, tell nobody a code and open no strange link. Ask your family, or call 96110."}
+        body: {zh: 别转钱，别说验证码，别点陌生的链接。先问问家里人，或打 96110。, en: "Don't send money, share any codes or open strange links. Ask your family, or call 96110."}
       - heading: {zh: 已经转了钱, en: If you have paid}
         body: {zh: 马上打 110，再告诉银行。留好聊天和转账记录。, en: "Call 110 at once, and then your bank. Keep the messages and the payment record."}
   - id: feeling-low
@@ -112,4 +112,4 @@ pages:
     line: {zh: 想找人说说，打 12356, en: Call 12356}
     sections:
       - heading: {zh: 找谁, en: Who to ask}
-        body: {zh: 可以打 12356，夜里不一定有人接。难受了很久的，请去医院的心理科看看。有生命危险，马上打 120 或 110。, en: "Call 12356, which may not answer at night. If it has lasted a long time, see a doctor. If a life is in danger, call 120 or 110."}
+        body: {zh: 可以打 12356，夜里不一定有人接。难受了很久的，请去医院的心理科看看。有生命危险，马上打 120 或 110。, en: "Call 12356 (there may be no answer at night). If you've felt this way for a long time, see a doctor. If a life is in danger, call 120 or 110."}

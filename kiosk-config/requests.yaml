@@ -139,7 +139,7 @@ requests:
     by_phone: true
     icon: cone
     name: {zh: 路坏了, en: Damaged road}
-    line: {zh: 坑、井盖、水洼，24 小时内有人来, en: "Potholes, manholes: we come within 24 hours"}
+    line: {zh: 坑、井盖、水洼，24 小时内有人来, en: "Potholes, manholes: we'll come in 24 hours"}
     found_by: {zh: 路面破损, en: roads pavement}
     whom: {zh: 谁看到都可以说, en: Anyone who sees it}
     when: {zh: 随时, en: Any time}
@@ -258,7 +258,7 @@ requests:
     whom: {zh: 骑手·快递·环卫, en: "Riders, street cleaners"}
     when: {zh: 随时, en: "Any time"}
     who: {zh: 驿站去找管这件事的部门。工钱的事也可打工会 12351, en: "We take it to the office in charge. Union help with pay: 12351"}
-    not_done: {zh: 不会通知您的站点和平台，也不问是哪家，不看身份证, en: "We do not tell your depot or platform, or ask for its name or your ID"}
+    not_done: {zh: 不会通知您的站点和平台，也不问是哪家，不看身份证, en: "We won't tell your depot or platform, or ask for its name or your ID"}
     fields:
       - id: words
         kind: text
@@ -283,7 +283,7 @@ requests:
           - {id: charging, name: {zh: 充电换电, en: Charging}}
           - {id: rights, name: {zh: 工钱和保障, en: Pay and rights}}
           - {id: other, name: {zh: 其他, en: Something else}}
-      - {id: place, kind: place, place: spot, class: open, asked_unless: about.rights, label: {zh: 哪个小区或路段, en: "Which estate or road?"}, hint: {zh: 用不着就不选, en: Skip this if it does not matter}}
+      - {id: place, kind: place, place: spot, class: open, asked_unless: about.rights, label: {zh: 哪个小区或路段, en: "Which estate or road?"}, hint: {zh: 用不着就不选, en: Skip this if it doesn't apply}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 12 小时内回话，7 天内办好, en: "Reply in 12 hours, resolved in 7 days"}, within: {unit: hours, n: 168}}
     contact: {phone: optional, name: surname}
@@ -339,7 +339,7 @@ requests:
     by_phone: true
     icon: letter
     name: {zh: 给工作人员留言, en: Leave a message}
-    line: {zh: 不用打电话，写下来，我们会回话, en: "Write to us, and we reply"}
+    line: {zh: 不用打电话，写下来，我们会回话, en: "Write to us and we'll reply"}
     not_done: {zh: 有危险请打 110，或发短信到 12110, en: "In danger? Call 110, or text 12110"}
     fields:
       - id: words
@@ -350,7 +350,7 @@ requests:
         options:
           - {id: machine, name: {zh: 请帮我用这台机器, en: Help me with this kiosk}}
           - {id: slip, name: {zh: 想问我办过的事, en: About my request}}
-          - {id: deaf, name: {zh: 我听不见，请写给我看, en: "I cannot hear, please write"}}
+          - {id: deaf, name: {zh: 我听不见，请写给我看, en: "I can't hear, please write"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内回话, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: optional, name: surname}
@@ -387,12 +387,12 @@ requests:
           - id: danger
             name: {zh: 有危险，如燃气味、漏电, en: "Danger, such as gas or a live wire"}
             urgency: danger
-            warning: {zh: 先让人离开现场，到室外打 119, en: "Leave the place first, then call 119 from outside"}
+            warning: {zh: 先让人离开现场，到室外打 119, en: "Get out first, then call 119 from outside"}
           - {id: soon, name: {zh: 要尽快, en: Soon}, urgency: soon}
           - {id: usual, name: {zh: 一般, en: Normal}}
       - {id: place, kind: place, place: spot, class: staff, label: {zh: 在哪里, en: "Where?"}}
     urgencies:
-      - {id: danger, name: {zh: 紧急, en: Urgent}, promise: {zh: 30 分钟内有人到场, en: Someone comes within 30 minutes}, within: {unit: minutes, n: 30}, arrival: true, danger_to_life: true}
+      - {id: danger, name: {zh: 紧急, en: Urgent}, promise: {zh: 30 分钟内有人到场, en: We'll come within 30 minutes}, within: {unit: minutes, n: 30}, arrival: true, danger_to_life: true}
       - {id: soon, name: {zh: 尽快, en: Soon}, promise: {zh: 工作时间 4 小时内联系, en: Contact within 4 hours in the daytime}, within: {unit: desk-hours, n: 4}, days_after_contact: 5}
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}, days_after_contact: 5}
     contact: {phone: optional, name: none}

@@ -10,7 +10,7 @@ texts:
   - id: emergency
     text:
       zh: "着火打 119，伤病打 120，遇险打 110。\n听不见，发短信到 12110 报警。"
-      en: Fire 119, ambulance 120, police 110. Cannot hear? Text the police at 12110.
+      en: "Fire 119, ambulance 120, police 110. Can't hear? Text the police on 12110."
   - id: slip-end
     text:
       zh: 没办好？拿这张小票到任何一台驿站机扫一下，就能查进度、重办或打分。

@@ -32,11 +32,11 @@ pages:
     sections: ""
     card:
       topic: {zh: 户口和证件, en: ID and permits}
-      whom: {zh: 户口在外地、在这里住满半年的中国公民，有稳定工作、稳定住处，或在连续上学, en: "Chinese citizens from elsewhere who have lived here for half a year and have steady work, a steady home or a school place"}
+      whom: {zh: 户口在外地、在这里住满半年的中国公民，有稳定工作、稳定住处，或在连续上学, en: "Chinese citizens from elsewhere who have lived here for six months and have steady work, a steady home or a school place"}
       bring: {zh: "身份证\n本人照片\n住处、工作或上学的材料\n家人代办的，另带代办人的身份证件", en: "ID card\nA photo of yourself\nProof of your home, work or studies\nIf a relative applies for you, their ID too"}
       where: {zh: 居住地的派出所，或它委托的社区服务点, en: "The police station where you live, or a community office that acts for it"}
       phone: "12345"
-      note: {zh: 每住满一年的前一个月内要去签注，不然证会停用。丢了、坏了到办证的地方补换。外国人不办这个证，要到派出所登记住址。, en: "Have it endorsed in the month before each full year, or it is suspended. The same office replaces a lost card. Foreign nationals register their address with the police instead."}
+      note: {zh: 每住满一年的前一个月内要去签注，不然证会停用。丢了、坏了到办证的地方补换。外国人不办这个证，要到派出所登记住址。, en: "Have it endorsed every year, in the month before its anniversary, or it will be suspended. The same office replaces a lost card. Foreign nationals register their address with the police instead."}
   - id: residence-registration # 出境入境管理法, article 39
     with: menus/demo-resident
     icon: pin
@@ -45,7 +45,7 @@ pages:
     card:
       topic: {zh: 户口和证件, en: ID and permits}
       where: {zh: 居住地的派出所, en: The police station where you live}
-      note: {zh: 外国人住进旅馆以外的地方，本人或留宿的人要在 24 小时内登记。请带护照和租房合同，别的材料请问派出所。, en: "A foreign national or her host must register within 24 hours of moving in, except at a hotel. Bring your passport and lease, and ask the police what else they need."}
+      note: {zh: 外国人住进旅馆以外的地方，本人或留宿的人要在 24 小时内登记。请带护照和租房合同，别的材料请问派出所。, en: "Foreign nationals or their hosts must register within 24 hours of moving in, except at a hotel. Bring your passport and lease, and ask the police what else they need."}
   - id: hukou-move # 户口登记条例, articles 3, 10 and 13
     with: menus/demo-resident
     icon: swap
@@ -53,7 +53,7 @@ pages:
     found_by: {zh: 迁户口 转户口 落户, en: household-registration}
     card:
       topic: {zh: 户口和证件, en: ID and permits}
-      whom: {zh: 要把户口迁来或迁走的人, en: People who move their household registration}
+      whom: {zh: 要把户口迁来或迁走的人, en: People moving their household registration}
       where: {zh: 派出所或公安办证点。先问要迁入的地方, en: "A police station or police service hall. Ask at the new place first"}
       phone: "12345"
       note: {zh: 由本人或户主去办。领了迁移证的，到迁入地要带上，并尽快落户。, en: "You or the head of the household must apply. If you were given a transfer certificate, take it to the new place soon."}
@@ -74,7 +74,7 @@ pages:
     found_by: {zh: 出入境证件, en: passport}
     card:
       topic: {zh: 户口和证件, en: ID and permits}
-      whom: {zh: 要出境的中国公民，由本人申请, en: "Chinese citizens who travel abroad; you apply in person"}
+      whom: {zh: 要出境的中国公民，由本人申请, en: "Chinese citizens travelling abroad; apply in person"}
       bring: {zh: "身份证\n近期免冠照片\n未满 16 周岁另带：监护人的身份证、监护关系的证明，如户口簿或出生医学证明", en: "ID card\nA recent photo without a hat\nUnder 16, also a guardian's ID and proof of guardianship, such as the household register or birth certificate"}
       where: {zh: 公安局的出入境窗口, en: The Exit and Entry office of the police}
       phone: "12367"
@@ -110,7 +110,7 @@ pages:
     found_by: {zh: 住址证明 常住证明 社区证明 开证明 盖章, en: certificate}
     card:
       topic: {zh: 开证明, en: Certificates}
-      where: {zh: 请先问服务台，各地做法不同, en: "Ask at our desk first, because places differ"}
+      where: {zh: 请先问服务台，各地做法不同, en: "Ask at our desk first, as it varies locally"}
   - id: proof-of-kinship # 民发〔2020〕20号, and the police's list of the certificates that they issue
     with: menus/demo-resident
     icon: users
@@ -164,7 +164,7 @@ pages:
       bring: {zh: "身份证件\n要公证的文书和有关证明，如房产证\n代办的另带委托书", en: "Your ID\nThe document and its evidence, such as a title deed\nIf you act for someone, their written authority"}
       where: {zh: 请问公证处, en: Ask a notary office}
       phone: "12348"
-      note: {zh: 遗嘱、赠与、委托和声明要本人办，不能代办。继承房子，找房子所在地的公证处。当事人之间有争议的，公证处不受理。, en: "Nobody can apply in your place for a will, gift, power of attorney or declaration. To inherit a home, ask a notary where the home is. A notary takes no disputed matter."}
+      note: {zh: 遗嘱、赠与、委托和声明要本人办，不能代办。继承房子，找房子所在地的公证处。当事人之间有争议的，公证处不受理。, en: "Nobody can apply in your place for a will, gift, power of attorney or declaration. To inherit a home, ask a notary where the home is. Notaries don't handle anything in dispute."}
 
   # ---- 医保和健康 ----
   - id: resident-health-cover # 医疗保障法, articles 11, 13, 20 and 30; quotations of 国办发〔2024〕38号
@@ -261,7 +261,7 @@ pages:
     found_by: {zh: 城乡居民基本养老保险 居民养老保险 新农保, en: rural-pension}
     card:
       topic: {zh: 社保, en: Social insurance}
-      whom: {zh: 年满 16 周岁、不在上学、没有参加职工养老保险的居民, en: Residents from 16 who are neither students nor in the employees' scheme}
+      whom: {zh: 年满 16 周岁、不在上学、没有参加职工养老保险的居民, en: Residents aged 16 or over who aren't students or in the employees' scheme}
       where: {zh: 请问户口所在地的街道、乡镇或社保经办机构, en: Ask the street office or social insurance office where your hukou is}
       phone: "12333"
   - id: self-employed-cover # 社会保险法 and 医疗保障法, article 10 of each
@@ -271,7 +271,7 @@ pages:
     found_by: {zh: 自己交社保 社保缴费, en: freelancer}
     card:
       topic: {zh: 社保, en: Social insurance}
-      whom: {zh: 没有单位给交社保的人，如骑手、个体户、打零工的人, en: "People whom no employer insures, such as riders, traders and casual workers"}
+      whom: {zh: 没有单位给交社保的人，如骑手、个体户、打零工的人, en: "People not insured by an employer, such as riders, traders and casual workers"}
       where: {zh: 养老保险问社保经办机构，医保问医保经办机构, en: "Ask the social insurance office about pensions, and the health insurance office about health cover"}
       phone: "12333"
       note: {zh: 可以自己参加职工养老保险和职工医保。, en: "You can join the employees' pension and health schemes on your own."}
@@ -293,7 +293,7 @@ pages:
     found_by: {zh: 基本养老金申领 退休手续 退休金, en: retire}
     card:
       topic: {zh: 社保, en: Social insurance}
-      whom: {zh: 到了退休年龄、缴费年限也够的参保人, en: Insured people who have reached the age and have paid for long enough}
+      whom: {zh: 到了退休年龄、缴费年限也够的参保人, en: Insured people who have reached pension age and paid in for long enough}
       where: {zh: 社保经办机构。有单位的先问单位, en: "The social insurance office. If you have an employer, ask there first"}
       phone: "12333"
       note: {zh: 要累计交满 15 年，职工从 2030 年起逐步提高到 20 年。不够的，先问怎么接着交。职工想弹性提前退休，至少提前 3 个月书面告诉单位。, en: "You need 15 years of contributions. For employees, this rises gradually to 20 from 2030. If you have fewer, ask how to go on paying. To retire early by choice, tell your employer in writing at least 3 months ahead."}
@@ -307,7 +307,7 @@ pages:
       whom: {zh: 正在领养老金的人, en: People who draw a pension}
       where: {zh: 手机上的“掌上12333”或“电子社保卡”，也可以问社保经办机构, en: "The apps 掌上12333 and 电子社保卡, or the social insurance office"}
       phone: "12333"
-      note: {zh: 不用居委会开健在证明。年纪大、出门难的，可以申请上门。, en: "You need no letter from the residents' committee. If you cannot get out, ask for a home visit."}
+      note: {zh: 不用居委会开健在证明。年纪大、出门难的，可以申请上门。, en: "You don't need a letter from the residents' committee. If you cannot get out, ask for a home visit."}
   - id: survivors-benefit # 社会保险法, article 17; 社会保险经办条例, articles 19 and 25
     with: menus/demo-resident
     icon: letter
@@ -344,7 +344,7 @@ pages:
       bring: {zh: 身份证件或社保卡, en: Your ID or social security card}
       where: {zh: 参保地的失业保险经办机构，或手机上的“掌上12333”, en: "The unemployment insurance office where you are insured, or the app 掌上12333"}
       phone: "12333"
-      note: {zh: 不用另开离职证明。还没办失业登记的，请问能不能一起办。, en: "You need no letter from your last employer. If you are not registered as unemployed, ask whether you can do both at once."}
+      note: {zh: 不用另开离职证明。还没办失业登记的，请问能不能一起办。, en: "You don't need a letter from your last employer. If you are not registered as unemployed, ask whether you can do both at once."}
   - id: job-help # 社会保险经办条例, article 24
     with: menus/demo-resident
     icon: search
@@ -365,7 +365,7 @@ pages:
     sections: ""
     card:
       topic: {zh: 工作就业, en: Work}
-      whom: {zh: 因工作受伤的职工。跑单受伤的骑手，请先问平台, en: "Employees who were hurt at work. Riders should ask their platform first"}
+      whom: {zh: 因工作受伤的职工。跑单受伤的骑手，请先问平台, en: "Employees injured at work. Riders should ask their platform first"}
       bring: {zh: "诊断证明\n劳动关系的材料，如劳动合同", en: "The doctor's diagnosis\nProof of employment, such as your contract"}
       where: {zh: 先找单位；单位不申请的，自己找人社部门, en: "Your employer, or the labour office if your employer does not apply"}
       phone: "12333"
@@ -424,9 +424,9 @@ pages:
     sections: ""
     card:
       topic: {zh: 老人, en: Seniors}
-      whom: {zh: 到了当地规定年龄的老人, en: People who have reached the age that their city sets}
+      whom: {zh: 到了当地规定年龄的老人, en: People who have reached the age set by their city}
       where: {zh: 请问户口所在地的社区或街道, en: Ask the community or street office where the hukou is}
-      note: {zh: 多大年纪能领、领多少，各地自己定。, en: Each place sets its own age and amount.}
+      note: {zh: 多大年纪能领、领多少，各地自己定。, en: The age and amount vary from place to place.}
   - id: senior-card # 老年人权益保障法, article 53
     with: menus/demo-resident
     icon: ticket
@@ -435,7 +435,7 @@ pages:
     card:
       topic: {zh: 老人, en: Seniors}
       whom: {zh: 到了当地规定年龄的老人，常住的外地老人也可以来问, en: "People who have reached the local age, including long-term residents from elsewhere"}
-      where: {zh: 请先问服务台，各地做法不同, en: "Ask at our desk first, because places differ"}
+      where: {zh: 请先问服务台，各地做法不同, en: "Ask at our desk first, as it varies locally"}
   - id: elder-meals
     with: menus/demo-resident
     icon: bowl
@@ -465,7 +465,7 @@ pages:
     name: {zh: 老年大学报名, en: Enrolling at a seniors' college}
     card:
       topic: {zh: 老人, en: Seniors}
-      where: {zh: 请问当地的老年大学或社区学校。不知道在哪里，可以问服务台, en: "Ask the local seniors' college or community school. Ask at our desk for the way"}
+      where: {zh: 请问当地的老年大学或社区学校。不知道在哪里，可以问服务台, en: "Ask the local seniors' college or community school. Ask at our desk for directions"}
 
   # ---- 婚育和孩子 ----
   - id: marriage # 婚姻登记条例 of 2025, article 8; 民法典, article 1077
@@ -475,11 +475,11 @@ pages:
     found_by: {zh: 婚姻登记 结婚证 离婚证, en: marry}
     card:
       topic: {zh: 婚育和孩子, en: Family}
-      whom: {zh: 要结婚或协议离婚的内地居民，两人都要到场, en: "Mainland residents who marry or agree to divorce; both must attend"}
+      whom: {zh: 要结婚或协议离婚的内地居民，两人都要到场, en: "Mainland residents getting married or divorcing by agreement; both must attend"}
       bring: {zh: "两人的身份证\n离婚另带：结婚证、离婚协议", en: "Both ID cards\nFor a divorce, also the marriage certificate and your agreement"}
       where: {zh: 婚姻登记处，全国都能办, en: Any marriage registry in the country}
       phone: "12345"
-      note: {zh: 不用带户口簿。离婚要去两次：申请后的第 31 到 60 天，两人再一起去领证，不去就算撤回。, en: "You need no household register. A divorce takes two visits: both must return for the certificate between days 31 and 60, or the application lapses."}
+      note: {zh: 不用带户口簿。离婚要去两次：申请后的第 31 到 60 天，两人再一起去领证，不去就算撤回。, en: "You don't need a household register. A divorce takes two visits: both must return for the certificate between days 31 and 60, or the application lapses."}
   - id: childbirth-register # a report of the national guidance of 2021
     with: menus/demo-resident
     icon: calendar
@@ -487,7 +487,7 @@ pages:
     found_by: {zh: 准生证 生育服务证, en: birth-permit}
     card:
       topic: {zh: 婚育和孩子, en: Family}
-      whom: {zh: 准备生孩子，或孩子已经出生的夫妻, en: Couples who expect a child or have had one}
+      whom: {zh: 准备生孩子，或孩子已经出生的夫妻, en: Couples who are expecting or have had a baby}
       bring: {zh: 两人的身份证或户口簿, en: Both ID cards or household registers}
       where: {zh: 一方户口所在地或现居住地的街道、乡镇, en: The street or township office where one of you lives or has a hukou}
   - id: birth-registration # 户口登记条例, article 7; a reprint of 国办发〔2015〕96号
@@ -522,7 +522,7 @@ pages:
       whom: {zh: 有 3 周岁以下孩子、符合规定的家庭，由父母一方或监护人申请, en: "Eligible families with a child under 3; one parent or guardian applies"}
       bring: {zh: "孩子的出生医学证明\n户口簿", en: "The child's birth certificate\nThe household register"}
       where: {zh: 孩子户口所在地的街道、乡镇，或支付宝、微信里的“育儿补贴”, en: "The street or township office of the child's hukou, or 育儿补贴 in Alipay or WeChat"}
-      note: {zh: 每年要申请一次。, en: You apply again each year.}
+      note: {zh: 每年要申请一次。, en: You need to reapply each year.}
   - id: only-child
     with: menus/demo-resident
     icon: star
@@ -538,7 +538,7 @@ pages:
     card:
       topic: {zh: 婚育和孩子, en: Family}
       bring: {zh: 孩子的预防接种证, en: "The child's vaccination record"}
-      where: {zh: 入园问幼儿园或区县教育部门；托育问卫生健康部门, en: "Ask the kindergarten or the education office. The health office knows the nurseries"}
+      where: {zh: 入园问幼儿园或区县教育部门；托育问卫生健康部门, en: "Ask the kindergarten or the education office. For nurseries, ask the health office"}
       phone: "12345"
       note: {zh: 幼儿园一般收满 3 周岁的孩子。入园前的体检在哪里做，请先问幼儿园。, en: "Kindergartens usually take children from 3. Ask first where to have the health check for admission."}
   - id: school-entry # 义务教育法, articles 11 and 12; 疫苗管理法, article 48
@@ -584,7 +584,7 @@ pages:
       topic: {zh: 救助和助残, en: Hardship and disability}
       whom: {zh: 突然遇到难处、基本生活一时过不下去的人，外地户口也可以, en: "Anyone who suddenly cannot meet basic needs, wherever their hukou is"}
       where: {zh: 遇到难处那个地方的街道、乡镇，可以请居委会代交, en: "The street or township office where it happened; the residents' committee can hand it in"}
-      note: {zh: 情况紧急、数额不大的，先救助，后补说明。, en: "In an urgent case, a small sum is paid first and explained later."}
+      note: {zh: 情况紧急、数额不大的，先救助，后补说明。, en: "In urgent cases, a small sum is paid first and the paperwork follows."}
   - id: medical-relief # 社会救助法, articles 24 and 37
     with: menus/demo-resident
     icon: medkit
@@ -630,12 +630,12 @@ pages:
     found_by: {zh: 免费律师, en: free-lawyer}
     card:
       topic: {zh: 救助和助残, en: Hardship and disability}
-      whom: {zh: 经济困难，或符合其他法定条件的人, en: People on a low income and others whom the law names}
-      bring: {zh: "身份证件\n和这件事有关的材料\n代办的另带有权代理的证明", en: "Your ID\nThe papers about your case\nIf you act for someone, proof that you may"}
+      whom: {zh: 经济困难，或符合其他法定条件的人, en: "People on a low income, and others who qualify by law"}
+      bring: {zh: "身份证件\n和这件事有关的材料\n代办的另带有权代理的证明", en: "Your ID\nThe papers about your case\nIf you act for someone, proof of your authority"}
       where: {zh: 办案机关所在地或事情发生地的法律援助机构, en: The legal aid office where the case is heard or where it arose}
       cost: {zh: 免费, en: Free}
       phone: "12348"
-      note: {zh: 不是每类案子都能援助，请先打电话问。进城务工的人讨薪或要工伤赔偿，有材料证明的，不查经济状况。, en: "Not every kind of case qualifies, so call first. Migrant workers who show that they claim wages or compensation for a work injury need no means test."}
+      note: {zh: 不是每类案子都能援助，请先打电话问。进城务工的人讨薪或要工伤赔偿，有材料证明的，不查经济状况。, en: "Not every kind of case qualifies, so call first. There is no means test for migrant workers who can show they are claiming wages or work injury compensation."}
 
   # ---- 住房和生活 ----
   - id: public-housing # 公共租赁住房管理办法, article 7
@@ -645,7 +645,7 @@ pages:
     found_by: {zh: 公共租赁住房 廉租房 租房补贴, en: social-housing}
     card:
       topic: {zh: 住房和生活, en: Housing}
-      whom: {zh: 公租房给在本地没房或住得挤，收入、财产也低于当地标准的人。外来务工的，还要在本地稳定工作满规定的年限, en: "Public rentals are for people with no home here or too small a one, whose income and assets are below the local limits. Migrant workers also need steady work here for a set time"}
+      whom: {zh: 公租房给在本地没房或住得挤，收入、财产也低于当地标准的人。外来务工的，还要在本地稳定工作满规定的年限, en: "Public rentals are for people who have no home here, or one that is too small, and whose income and assets are below the local limits. Migrant workers also need steady work here for a set time"}
       where: {zh: 请问当地的住房保障部门或街道窗口, en: Ask the housing office or the street office}
       phone: "12345"
   - id: housing-fund # 住房公积金管理条例, article 24

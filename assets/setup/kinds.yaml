@@ -76,7 +76,7 @@ bundles:
   - id: facilities
     icon: cup
     name: {zh: 驿站设施, en: Facilities}
-    line: {zh: 不登记，不收钱，谁来都能用, en: "Free for everyone, without a name"}
+    line: {zh: 不登记，不收钱，谁来都能用, en: "Free for everyone, no name needed"}
     of: [amenities.water, amenities.seats, amenities.toilet, amenities.phone-charge, amenities.wifi, amenities.medkit,
          amenities.microwave, amenities.battery]
 

@@ -198,7 +198,7 @@ content:
   menus:
     - id: demo-resident
       items:
-        - {id: book, with: series, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
+        - {id: book, with: series, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what's on}, target: activities}
         - {id: services, size: large, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
         - {id: report, icon: trouble, name: {zh: 反映问题, en: Problems}, line: {zh: 哪里坏了、脏了, en: Report a fault}, target: requests, ref: report}
         - {id: request, icon: megaphone, name: {zh: 意见建议, en: Feedback}, line: {zh: 有事跟我们说, en: Have your say}, target: requests, ref: voice}
@@ -219,7 +219,7 @@ content:
         - {id: supplies, with: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, seasonal"}, target: supplies}
         - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 谁来都能用, en: For everyone}, target: page, ref: facilities}
         - {id: nearby, icon: pin, name: {zh: 附近有什么, en: Nearby}, line: {zh: 换电柜、修车铺, en: "Batteries, repairs"}, target: page, ref: rider-info}
-        - {id: book, with: series, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
+        - {id: book, with: series, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what's on}, target: activities}
         - {id: services, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
         - {id: request, icon: letter, name: {zh: 留言, en: Message}, line: {zh: 有问题，问驿站, en: Ask us}, target: request, ref: message}
         - {id: rooms, with: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 借间屋子用, en: By the hour}, target: rooms}
@@ -266,7 +266,7 @@ content:
       found_by: {zh: 换电柜 修车铺, en: battery swap}
       sections:
         - heading: {zh: 最近的换电柜, en: Nearest battery swap}
-          body: {zh: 各家的电池不通用。请打开您租电池的那家的软件，它会显示最近的柜子还有没有满电的。, en: "Each firm has its own batteries. Its app shows the closest locker that has a full one."}
+          body: {zh: 各家的电池不通用。请打开您租电池的那家的软件，它会显示最近的柜子还有没有满电的。, en: "Each company has its own batteries. Its app shows the nearest locker with a charged one."}
         - heading: {zh: 最近的修车铺, en: Nearest repair shop}
           body: {zh: 请在手机地图里搜“电动车维修”。, en: "Search your phone's map for e-bike repairs."}
         - heading: {zh: 充电桩, en: Chargers}
@@ -287,7 +287,7 @@ content:
       found_by: {zh: 社会实践 实习, en: internship}
       sections.2: ""
       sections.1: ""
-      sections.0.body: {zh: 欢迎同学来陪孩子写作业、教老人用手机。来过的可以开社会实践证明。, en: "Students are welcome to help with homework and teach seniors to use a phone. We certify the placement."}
+      sections.0.body: {zh: 欢迎同学来陪孩子写作业、教老人用手机。来过的可以开社会实践证明。, en: "Students are welcome to help with homework and teach seniors to use a phone. We give you a certificate for your placement."}
     - id: teams
       line: {zh: 社区的队伍, en: Our teams}
       found_by: {zh: 队伍 志愿者, en: teams volunteers}
@@ -310,7 +310,7 @@ content:
     - {id: legal, when: "", who: {zh: 志愿律师, en: A volunteer lawyer}}
     - id: steward-call
       name: {zh: 请网格员联系我或上门, en: Please contact or visit me}
-      line: {zh: 有事要问、有难处，留个话, en: For a question or a worry}
+      line: {zh: 有事要问、有难处，留个话, en: With any question or worry}
       when: ""
       fields:
         - id: about
@@ -327,7 +327,7 @@ content:
           kind: choice
           required: true
           label: {zh: 要不要上门, en: "Shall we visit you?"}
-          hint: {zh: 上门的日子和门牌号，联系时再约, en: We agree the day and the flat when we get in touch}
+          hint: {zh: 上门的日子和门牌号，联系时再约, en: We'll confirm the day and address when we get in touch}
           options:
             - {id: contact, name: {zh: 不用，联系我就行, en: "No, just contact me"}}
             - {id: visit, name: {zh: 请来我家, en: "Yes, please visit"}}
@@ -336,16 +336,16 @@ content:
       urgencies.morning: ""
       urgencies.afternoon: ""
       urgencies.evening: ""
-      urgencies.usual.promise: {zh: 工作时间 2 小时内，或按您选的时间联系, en: "Within 2 working hours, or when you chose"}
+      urgencies.usual.promise: {zh: 工作时间 2 小时内，或按您选的时间联系, en: "Within 2 working hours, or when you ask"}
       urgencies.usual.as_chosen: true
     - id: errand-shop
-      line: {zh: 买好送到家，照小票付钱, en: We shop and deliver; you pay as on the receipt}
+      line: {zh: 买好送到家，照小票付钱, en: We shop and deliver; you pay what's on the receipt}
       who: {zh: 网格员, en: A community worker}
       not_done: {zh: 处方药和烟酒不能代买, en: "No prescription medicine, tobacco or alcohol"}
       fields.day: ""
       fields.when: {id: when, kind: halfdays, min: 1, max: 10, working: true, required: true, label: {zh: 什么时候送, en: "When shall we deliver?"}}
-      fields.goods.hint: {zh: 哪种、多少，买之前先问您, en: We ask about kinds and amounts before we buy}
-      urgencies: [{id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间送到, en: Delivered at a time that you chose}, within: {unit: working-days, n: 3}, as_chosen: true}]
+      fields.goods.hint: {zh: 哪种、多少，买之前先问您, en: We'll check types and amounts before we buy}
+      urgencies: [{id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间送到, en: Delivered at the time you choose}, within: {unit: working-days, n: 3}, as_chosen: true}]
       fields.goods.options.rice.details: [{id: small, name: {zh: 5 斤, en: 2.5 kg}}, {id: plain, name: {zh: 10 斤, en: 5 kg}}, {id: large, name: {zh: 20 斤, en: 10 kg}}]
       fields.goods.options.flour.details: [{id: small, name: {zh: 2 斤, en: 1 kg}}, {id: plain, name: {zh: 5 斤, en: 2.5 kg}}, {id: large, name: {zh: 10 斤, en: 5 kg}}]
       fields.goods.options.noodles.details: ""
@@ -392,7 +392,7 @@ content:
     - {id: doctor-home, like: home-service, name: {zh: 约医生上门, en: Ask for a home doctor}, line: {zh: 下不了楼，家庭医生来看, en: If you cannot get downstairs}, subjects: [home-doctor], found_by: "", who: {zh: 家庭医生, en: A family doctor}}
     - {id: nursing-home, like: home-service, name: {zh: 约上门护理, en: Ask for nursing at home}, line: {zh: 第一次上门先看看情况, en: "The first visit is to see what is needed"}, subjects: [nursing-care], found_by: "", who: {zh: 养老服务机构的护理员, en: A carer from a care provider}, cost: {zh: 先说好价钱再做，到驿站交, en: "Agreed beforehand, paid at the station"}}
     - {id: bath-home, like: nursing-home, name: {zh: 约上门洗澡, en: Ask for help with bathing}, subjects: [bathing]}
-    - {id: child-mind, line: {zh: 临时有事，帮您看一会儿, en: "For when something comes up"}, where: {zh: 驿站, en: "At the station"}, who: {zh: 值班员, en: "Staff on duty"}, fields.minded.hint: {zh: 几点到几点，联系时再商量, en: "We agree the hours when we get in touch"}}
+    - {id: child-mind, line: {zh: 临时有事，帮您看一会儿, en: "For when something comes up"}, where: {zh: 驿站, en: "At the station"}, who: {zh: 值班员, en: "Staff on duty"}, fields.minded.hint: {zh: 几点到几点，联系时再商量, en: "We'll agree the hours when we get in touch"}}
     - {id: child-mind, fields.age.options.small.name: {zh: 还没上小学, en: Not yet at school}, fields.age.options.school.name: {zh: 上小学了, en: At primary school}}
     - {id: look-after, whom: {zh: 一个人住的老人, en: "Older people who live alone"}, found_by: {zh: 探访 探望 结对 报平安, en: "visits"}}
     - {id: curtain-watch, like: look-after, name: {zh: 请每天看看窗帘, en: Request daily safety checks}, line: {zh: 两天没拉开，我们来敲门, en: We knock if curtains stay shut 2 days}, subjects: "", found_by: "", fields.how: ""}
@@ -426,7 +426,7 @@ content:
     - {id: [child-mind, law-advice, heart-station, fair-25, elder-univ-7, half-past-four, live-room], when: ""}
     - {id: jobs-board, when: {zh: 随时, en: Any time}}
     - {id: care-bed, when: {zh: 服务台开着的时候, en: "When the desk is open"}}
-    - {id: errand-shop, line: {zh: 买好送到家，照小票付钱, en: "We shop and deliver; you pay as on the receipt"}, who: {zh: 网格员, en: "A community worker"}, not_done: {zh: 处方药和烟酒不能代买, en: "No prescription medicine, tobacco or alcohol"}}
+    - {id: errand-shop, line: {zh: 买好送到家，照小票付钱, en: "We shop and deliver; you pay what's on the receipt"}, who: {zh: 网格员, en: "A community worker"}, not_done: {zh: 处方药和烟酒不能代买, en: "No prescription medicine, tobacco or alcohol"}}
     - {id: home-repair, line: {zh: 漏水、下水堵、暖气、电、家电, en: "Leaks, drains, heating, wiring"}, who: {zh: 志愿者或师傅, en: Volunteers or a tradesperson}}
     - {id: escort, line: {zh: 到家接送，陪您挂号看病, en: "We go with you, door to door"}}
     - {id: elder-fit, who: {zh: 驿站的工作人员, en: "Station staff"}}

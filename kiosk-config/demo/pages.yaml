@@ -60,7 +60,7 @@ pages:
       where: {zh: 一楼服务台, en: The ground-floor desk}
       questions:
         - label: {zh: 老人多大年纪了？, en: How old are they?}
-          hint: {zh: 80 岁是举例，各地不一样, en: 80 is an example; places differ}
+          hint: {zh: 80 岁是举例，各地不一样, en: 80 is an example; it varies locally}
           options:
             - {name: {zh: 满 80 岁了, en: 80 or older}}
             - {name: {zh: 下个月满 80 岁, en: 80 next month}}
@@ -186,7 +186,7 @@ pages:
       whom: {zh: 领养老金的人，每年一次, en: "People who draw a pension, once a year"}
       bring: {zh: 身份证, en: ID card}
       where: {zh: 一楼服务台, en: The ground-floor desk}
-      note: {zh: 出门不方便，我们上门。, en: "If you cannot get out, we visit you."}
+      note: {zh: 出门不方便，我们上门。, en: "If you can't get out, we'll come to you."}
   - id: self-employed-cover
     icon: umbrella
     name: {zh: 灵活就业人员参保, en: Insurance for the self-employed}
@@ -255,7 +255,7 @@ pages:
     found_by: {zh: 吃饭 订饭, en: food eat}
     sections:
       - heading: {zh: 在哪儿, en: Where and when}
-        body: {zh: 在菜市场旁边，11:00–13:00、17:00–19:00 开饭，谁都能去。, en: "It is by the market, and serves everybody at 11:00–13:00 and 17:00–19:00."}
+        body: {zh: 在菜市场旁边，11:00–13:00、17:00–19:00 开饭，谁都能去。, en: "It is by the market, and is open to everyone 11:00–13:00 and 17:00–19:00."}
       - heading: {zh: 多少钱, en: Prices}
         body: {zh: 一份 12 元，60 岁以上 8 元。, en: "A meal costs 12 yuan, or 8 yuan from the age of 60."}
       - heading: {zh: 要送到家, en: Delivery}

@@ -181,7 +181,7 @@ requests:
       - {id: door, kind: place, place: door, required: true, label: {zh: 送到哪里, en: Where to?}}
     urgencies:
       - {id: morning, name: {zh: 10 点前说, en: "Before 10:00"}, promise: {zh: 上午送到, en: Delivered in the morning}, within: {unit: same-day, hour: 12, cutoff: 10}}
-      - {id: later, name: {zh: 别的日子, en: Another day}, promise: {zh: 按您选的时间送到, en: Delivered at a time that you chose}, within: {unit: working-days, n: 1}, as_chosen: true}
+      - {id: later, name: {zh: 别的日子, en: Another day}, promise: {zh: 按您选的时间送到, en: Delivered at the time you choose}, within: {unit: working-days, n: 1}, as_chosen: true}
       - {id: usual, name: {zh: 15 点前说, en: "Before 15:00"}, promise: {zh: 下午送到, en: Delivered in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 15}}
     contact: {phone: required, name: surname}
 
@@ -267,7 +267,7 @@ requests:
       - {id: when, kind: halfdays, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 可以点好几个, en: Tap as many as you like}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间上门, en: We come at a time that you chose}, within: {unit: working-days, n: 5}, as_chosen: true, arrival: true}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间上门, en: We'll come at the time you choose}, within: {unit: working-days, n: 5}, as_chosen: true, arrival: true}
     contact: {phone: required, name: surname}
     follow_up_days: 2
 
@@ -294,7 +294,7 @@ requests:
             urgency: leak
             warning: {zh: 先关家里的总水阀, en: Shut the main water valve first}
           - {id: tap, name: {zh: 水龙头、马桶、下水, en: "Tap, toilet, drain"}}
-          - {id: heating, name: {zh: 暖气不热, en: Heating is cold}}
+          - {id: heating, name: {zh: 暖气不热, en: No heating}}
           - {id: power, name: {zh: 插座、线路, en: "Socket, wiring"}}
           - {id: light, name: {zh: 灯, en: Light}}
           - {id: appliance, name: {zh: 家电, en: Appliance}}
@@ -304,7 +304,7 @@ requests:
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
       - {id: leak, name: {zh: 漏水, en: Leak}, promise: {zh: 4 小时内上门, en: We'll come within 4 hours}, within: {unit: hours, n: 4}, arrival: true}
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间上门, en: We come at a time that you chose}, within: {unit: working-days, n: 3}, as_chosen: true, arrival: true}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间上门, en: We'll come at the time you choose}, within: {unit: working-days, n: 3}, as_chosen: true, arrival: true}
     contact: {phone: required, name: surname}
     follow_up_days: 3
 
@@ -330,8 +330,8 @@ requests:
           - {id: stairs, name: {zh: 扶我下楼, en: Help with stairs}}
           - {id: other, name: {zh: 别的, en: Something else}}
       - {id: words, kind: text, required: true, max: 500, asked_if: what.other, label: {zh: 是什么事, en: "What do you need?"}}
-      - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 哪天办，联系时再约定, en: We agree the day with you}}
-      - {id: house, kind: place, place: building, required: true, label: {zh: 您住哪栋楼, en: "Which building is yours?"}, hint: {zh: 门牌号联系时再问, en: We will ask which flat when we ring you}}
+      - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 哪天办，联系时再约定, en: We'll agree a day with you}}
+      - {id: house, kind: place, place: building, required: true, label: {zh: 您住哪栋楼, en: "Which building is yours?"}, hint: {zh: 门牌号联系时再问, en: We'll ask for your flat number when we call}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}, days_after_contact: 5}
     contact: {phone: required, name: surname}
@@ -371,7 +371,7 @@ requests:
     line: {zh: 每周上门，或每天问个平安, en: Weekly visits or a daily check}
     found_by: {zh: 探访 探望 结对 银发管家 智慧托管 报平安 常来看看, en: visits check}
     whom: {zh: 老人、孩子、有难处的人；家里人、邻居也能替他们说, en: "Anyone who needs it; family and neighbours may ask, too"}
-    when: {zh: 2 个工作日内上门商量, en: We come to talk within 2 working days}
+    when: {zh: 2 个工作日内上门商量, en: We'll come for a chat within 2 working days}
     cost: {zh: 免费, en: Free}
     who: {zh: 那一片的网格员, en: The community worker for that area}
     not_done: {zh: 本人或家里人同意了才开始，随时可以说不要, en: "It starts only with consent, and stops when you say so"}
@@ -384,7 +384,7 @@ requests:
         options:
           - {id: visit, name: {zh: 每周上门, en: A weekly visit}}
           - {id: call, name: {zh: 每天平安电话, en: A daily call}}
-          - {id: curtain, name: {zh: 每天看窗帘拉开没有, en: See that curtains are opened}}
+          - {id: curtain, name: {zh: 每天看窗帘拉开没有, en: Check the curtains are open}}
           - {id: unsure, name: {zh: 见面再商量, en: Let's talk first}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
@@ -421,9 +421,9 @@ requests:
       - id: leave
         kind: choice
         required: true
-        label: {zh: 几点出门, en: "When to leave?"}
+        label: {zh: 几点出门, en: "Leaving when?"}
         options: [{id: seven, name: {zh: 7 点, en: "7:00"}}, {id: eight, name: {zh: 8 点, en: "8:00"}}, {id: nine, name: {zh: 9 点, en: "9:00"}}, {id: thirteen, name: {zh: 下午 1 点, en: "13:00"}}]
-      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里接, en: "Where to meet?"}}
+      - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里接, en: "Meeting where?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内回话, en: Answered within 1 working day}, within: {unit: working-days, n: 1}, days_after_contact: 10}
     contact: {phone: required, name: surname}
@@ -482,7 +482,7 @@ requests:
             name: {zh: 公共区域漏水、堵了, en: Shared leak or drain}
             warning: {zh: 别碰湿的电线。自家漏水不在这里报，请先关总阀, en: "Avoid wet wires. At home? Shut the valve"}
           - id: heating
-            name: {zh: 暖气不热, en: Heating is cold}
+            name: {zh: 暖气不热, en: No heating}
             warning: {zh: 等不及，请同时打供热公司或 12345, en: "If it cannot wait, also call 12345"}
           - {id: rail, name: {zh: 扶手松了, en: Loose handrail}}
           - {id: clean, name: {zh: 卫生, en: Cleaning}}
@@ -534,7 +534,7 @@ requests:
         required: true
         label: {zh: 想怎么聊, en: "How shall we talk?"}
         options: [{id: alone, name: {zh: 先单独聊, en: Alone first}}, {id: together, name: {zh: 一起聊, en: Join in}}, {id: phone, name: {zh: 先电话或短信, en: By phone or text first}}]
-      - {id: when, kind: halfdays, class: staff, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 哪天办，联系时再约定, en: We agree the day with you}}
+      - {id: when, kind: halfdays, class: staff, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 哪天办，联系时再约定, en: We'll agree a day with you}}
       - id: words
         kind: text
         max: 500
@@ -579,7 +579,7 @@ requests:
     category: talks
     icon: scales
     name: {zh: 替我约律师, en: Book a lawyer for me}
-    line: {zh: 留个电话，律师约好了告诉您, en: "Leave your number, and we arrange a lawyer"}
+    line: {zh: 留个电话，律师约好了告诉您, en: "Leave your number and we'll find a lawyer"}
     subjects: [wages, tenancy, family-law]
     found_by: {zh: 律师 欠薪 法律问题, en: legal lawyer}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
@@ -644,7 +644,7 @@ requests:
     found_by: {zh: 预约 面谈, en: book meet}
     whom: {zh: 所有人, en: Everyone}
     when: {zh: 1 个工作日内联系您, en: Contact within 1 working day}
-    where: {zh: 联系时告诉您, en: We tell you when we get in touch}
+    where: {zh: 联系时告诉您, en: We'll tell you when we get in touch}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
     fields:
@@ -654,7 +654,7 @@ requests:
         required: true
         label: {zh: 想聊什么, en: "What is it about?"}
         options: [{id: form, name: {zh: 帮我填表, en: Filling in a form}}, {id: phone, name: {zh: 学用手机, en: Using my phone}}, {id: policy, name: {zh: 问政策, en: Benefits}}, {id: other, name: {zh: 见面再说, en: I'll say when we meet}}]
-      - {id: when, kind: halfdays, class: staff, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 哪天办，联系时再约定, en: We agree the day with you}}
+      - {id: when, kind: halfdays, class: staff, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 哪天办，联系时再约定, en: We'll agree a day with you}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}, days_after_contact: 10}
     contact: {phone: required, name: surname}
@@ -703,7 +703,7 @@ requests:
     bring: {zh: 钥匙、身份证（只看一眼，不复印）, en: The key and your ID card (we only look at it)}
     not_done: {zh: 钥匙上不写门牌，只交给您或您说好的人, en: The key carries no address and goes only to you or someone you name}
     fields:
-      - {id: when, kind: halfdays, max: 5, working: true, required: true, label: {zh: 哪些半天能来服务台, en: When can you come by?}, hint: {zh: 哪天来，联系时再约定, en: We agree the day with you}}
+      - {id: when, kind: halfdays, max: 5, working: true, required: true, label: {zh: 哪些半天能来服务台, en: When can you come by?}, hint: {zh: 哪天来，联系时再约定, en: We'll agree a day with you}}
       - {id: house, kind: place, place: building, required: true, label: {zh: 是哪栋楼的钥匙, en: "Which building is it for?"}, hint: {zh: 门牌号当面再说, en: Tell us the flat in person}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}, days_after_contact: 10}
@@ -724,7 +724,7 @@ requests:
     bring: {zh: 水杯、接孩子的人的电话, en: "A water bottle, and a phone number for pickup"}
     not_done: {zh: 生病的孩子请在家休息, en: "If your child is ill, please keep them at home"}
     fields:
-      - {id: minded, kind: halfdays, max: 5, weekdays: [tue, wed, thu, fri, sat, sun], required: true, label: {zh: 哪些半天要人看, en: When do you need it?}, hint: {zh: 一次最多 2 小时，几点再商量, en: Up to 2 hours; we agree the time}}
+      - {id: minded, kind: halfdays, max: 5, weekdays: [tue, wed, thu, fri, sat, sun], required: true, label: {zh: 哪些半天要人看, en: When do you need it?}, hint: {zh: 一次最多 2 小时，几点再商量, en: Up to 2 hours; we'll agree a time}}
       - id: age
         kind: choice
         class: personal

@@ -153,7 +153,7 @@ rooms:
     line: {zh: 8 人，周末做饭, en: "8 people, weekends"}
     found_by: {zh: 做饭 聚餐, en: cooking}
     whom: {zh: 邻里小组、社团, en: Neighbour groups and clubs}
-    when: {zh: 周六、周日 9:00–17:00，2 小时起, en: "Sat and Sun 9:00–17:00, from two hours"}
+    when: {zh: 周六、周日 9:00–17:00，2 小时起, en: "Sat and Sun 9:00–17:00, two hours or more"}
     where: {zh: 一楼后院, en: "Ground floor, back yard"}
     cost: {zh: 水电免费，菜请自己带, en: Water and power are free; bring your own food}
     who: {zh: 值班员在场, en: Staff are on hand}

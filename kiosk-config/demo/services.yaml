@@ -254,7 +254,7 @@ services:
     name: {zh: 保管钥匙, en: Spare-key storage}
     line: {zh: 当面封好，只写编号, en: "Sealed in front of you, with a number"}
     whom: {zh: 一个人住的老人、白天家里没人的, en: "Older people living alone, families out at work"}
-    when: {zh: 先说一声，我们和您约时间, en: "Tell us first, and we arrange a time"}
+    when: {zh: 先说一声，我们和您约时间, en: "Tell us first and we'll arrange a time"}
     where: {zh: 一楼服务台, en: The desk}
     cost: {zh: 免费, en: Free}
     who: {zh: 服务台两人在场, en: "Two of our staff, together"}
@@ -371,7 +371,7 @@ services:
     name: {zh: 共享空间, en: Shared rooms}
     line: {zh: 借间屋子开会、排练，按小时约, en: "For meetings and rehearsals, by the hour"}
     whom: {zh: 居民、社团、商户, en: "Residents, clubs, shops"}
-    when: {zh: 各间不一样，都从整点开始, en: "It depends on the room; always from the full hour"}
+    when: {zh: 各间不一样，都从整点开始, en: "It depends on the room; bookings start on the hour"}
     where: {zh: 驿站和剧团小院, en: Station and Theatre Court}
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员, en: Duty staff}
@@ -400,7 +400,7 @@ services:
     whom: {zh: 居民、骑手、单位, en: "Residents, riders, firms"}
     when: {zh: 随时, en: Any time}
     where: {zh: 驿站机或服务台, en: Kiosk or desk}
-    cost: {zh: 不花钱，也没有报酬, en: "It costs nothing, and is unpaid"}
+    cost: {zh: 不花钱，也没有报酬, en: "Free to join, and unpaid"}
     who: {zh: 社区工作者, en: Community workers}
     not_done: {zh: 没空了说一声就行, en: You can stop whenever you like}
     target: request
@@ -416,7 +416,7 @@ services:
     found_by: {zh: 心理 心烦 睡不着 舒心驿站, en: counselling stress}
     whom: {zh: 妇女、儿童和家庭, en: "Women, children, families"}
     when: {zh: 周二、周六，一次 50 分钟, en: "Tue and Sat, 50 minutes"}
-    where: {zh: 联系时告诉您, en: We tell you when we get in touch}
+    where: {zh: 联系时告诉您, en: We'll tell you when we get in touch}
     cost: {zh: 免费, en: Free}
     who: {zh: 心理咨询师志愿者, en: Volunteer counsellors}
     not_done: {zh: 这里陪您聊，看病开药请去医院, en: "We listen; for a diagnosis or medicine, please see a doctor"}

@@ -237,7 +237,7 @@ requests:
     wording:
       filed: {name: {zh: 等社区核实, en: To be checked}, line: {zh: 核实以后才上墙，墙上不写您的名字。, en: "Once checked, it goes on the board without your name."}}
       taken: {name: {zh: 社区在核实, en: Being checked}, line: {zh: 核实以后才上墙，墙上不写您的名字。, en: "Once checked, it goes on the board without your name."}}
-      posted: {name: {zh: 上墙了, en: On the board}, line: {zh: 心愿靠邻居认领，说不准哪天。有消息会写在这里。, en: "It depends on a neighbour, so we cannot name a day. Any news will appear here."}}
+      posted: {name: {zh: 上墙了, en: On the board}, line: {zh: 心愿靠邻居认领，说不准哪天。有消息会写在这里。, en: "It depends on a neighbour, so we can't promise a date. Any news will appear here."}}
       done: {name: {zh: 心愿圆了, en: Wish granted}}
       refused: {name: {zh: 这次没能圆, en: Not granted}, line: {zh: 对不起。有疑问，请问服务台。, en: We are sorry. Please ask at the desk if you have questions.}}
 
@@ -261,8 +261,8 @@ requests:
     contact: {phone: required, name: surname}
     wording:
       unrated: true
-      filed: {name: {zh: 您认领了, en: Claimed by you}, line: {zh: 社区会联系您。有东西请送到驿站，由我们转交。, en: "We will contact you. Bring any item to the station, and we pass it on."}}
-      taken: {name: {zh: 社区知道了, en: Claim noted}, line: {zh: 东西请送到驿站；出时间的，社区和您约。, en: "Bring any item to the station. If you give time, we arrange it with you."}}
+      filed: {name: {zh: 您认领了, en: Claimed by you}, line: {zh: 社区会联系您。有东西请送到驿站，由我们转交。, en: "We'll contact you. If it's an item, bring it to the station and we'll pass it on."}}
+      taken: {name: {zh: 社区知道了, en: Claim noted}, line: {zh: 东西请送到驿站；出时间的，社区和您约。, en: "If it's an item, bring it to the station. If you're giving your time, we'll arrange it with you."}}
       done: {name: {zh: 心意收到了, en: Help received}, line: {zh: 谢谢您，好邻居。, en: Thank you for being a good neighbour.}}
       refused: {name: {zh: 认领已结束, en: Claim ended}, line: {zh: 谢谢您的心意。还想帮忙，请到心愿墙看看。, en: "Thank you for offering. To help again, please see the wish board."}}
 
