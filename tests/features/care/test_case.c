@@ -651,7 +651,7 @@ static void test_a_sensor_rings_at_both_stations_after_a_transfer(struct play *p
         struct ledger_page page =
             open_path(scene, asker.member, TEXT("alarm/one/%s", query_text(alarms, 0)));
         struct sensor_door door = {"", "", ""};
-        CHECK(says(page, "The other home belongs to") && page.has_opened);
+        CHECK(says(page, "The other home is covered by") && page.has_opened);
         CHECK_INT(says(page, "9Z9"), is_new);
         CHECK(sensor_alarm_find_door(&asker, query_text(alarms, 0), &scene->arena, &door));
         CHECK_STR(door.phone, is_new ? "13900001111" : "13900005678");

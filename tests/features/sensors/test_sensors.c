@@ -216,7 +216,7 @@ static void test_a_stay_in_hospital_names_its_limit(void)
     CHECK_INT(find_alert(&stage), CARE_CALM);
     CHECK(shows(&stage, &stage.manager,
                 arena_printf(&stage.arena, "care/enter/%s/visit", stage.person),
-                "staff will be rung"));
+                "staff will be called"));
     pass(&stage, DAY_S);
     CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
     stop(&stage);

@@ -127,7 +127,7 @@ static void begin(struct stage *stage)
     read_after(stage->wang.location, "/admin/badge/", stage->id, sizeof stage->id);
     follow(&stage->wang);
     link_phone(stage, &stage->zhou);
-    CHECK(says(&stage->zhou, "has not given you a building"));
+    CHECK(says(&stage->zhou, "assigned you a building"));
     assign(stage, "place=e%2F1");
     CHECK(says(&stage->wang, "Stranger"));
     assign(stage, TEXT(stage, "place=e%%2F1&elder.%s=on", stage->mine));
