@@ -13,7 +13,7 @@
 #                       even in the quiet hours. Without this key, that waits until the morning
 #   mute                kinds of news that the robots leave out
 #   texts               kinds of news for which the responsible member also gets a text
-#   lang                the language of the robots' messages: zh or en
+#   lang                the language of the robots' messages and of the desk's printer: zh or en
 escalation:
   id: demo-escalation
   head_minutes: 3

@@ -10,6 +10,7 @@
 #include "features/order_slips/desk_order.h"
 #include "features/order_slips/desk_slip.h"
 #include "kiosk/paper.h"
+#include "kiosk/screens/order_slips/order_lang.h"
 #include "kiosk/screens/screens.h"
 #include "kiosk/state.h"
 
@@ -313,7 +314,8 @@ void desk_turn(struct shell *shell)
             settle(shell, order, 0);
             continue;
         }
-        order->slip.reprint = order->tries > 0 ? text_get(LANG_ZH, MSG_SLIP_REPRINT) : NULL;
+        order->slip.reprint =
+            order->tries > 0 ? text_get(order_slip_find_lang(&shell->app), MSG_SLIP_REPRINT) : NULL;
         enum status status = paper_put(&order->slip, &station->desk_printer, shell->render,
                                        desk->printer, order->job);
         if (status != OK) {

@@ -7,6 +7,7 @@
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/str.h"
+#include "core/i18n/msg/tickets.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/screens/dump.h"
@@ -367,6 +368,28 @@ static void test_confidential_meanwhile(void)
     free(world);
 }
 
+/* The desk's slips follow the station's content, and not the language that the visitor reads. */
+static void test_language_of_orders(void)
+{
+    static const char small[] = "tests/kiosk/screens/content";
+    struct world *world = xalloc(sizeof *world);
+    struct order chinese = {.event = OP_CALL}, english = {.event = OP_CALL};
+    world_open(world, small, &world_measure, 1080, 1920);
+    CHECK(world_tap(world, "#nav.lang"));
+    CHECK(order_slip_finish(&world->app, nullptr, &chinese));
+    CHECK_STR(chinese.slip.station, text_get(LANG_ZH, MSG_ORDER_CALLED));
+    CHECK(world_tap(world, "#nav.end"));
+    world_publish_changed(world, small, "escalation", "demo-escalation",
+                          "{\"station\":\"demo\",\"lang\":\"en\"}");
+    CHECK(order_slip_finish(&world->app, nullptr, &english));
+    CHECK_STR(english.slip.station, text_get(LANG_EN, MSG_ORDER_CALLED));
+    CHECK_STR(english.slip.destroy, text_get(LANG_EN, MSG_ORDER_DESTROY));
+    arena_fini(&chinese.arena);
+    arena_fini(&english.arena);
+    world_close(world);
+    free(world);
+}
+
 /* A terminal that runs alone hears of new content when a minute is over. The old one is gone then.
  */
 static void test_with_the_minute(struct world *world)
@@ -398,5 +421,6 @@ int main(void)
     world_close(&world);
     test_session_moved_meanwhile();
     test_confidential_meanwhile();
+    test_language_of_orders();
     return check_done();
 }

@@ -1,5 +1,5 @@
 /* The day's sheet at the counter: who is on duty, who comes to what, which requests are due. It is
- * for the day on which there is no power. Chinese, like all that is for staff at the counter. */
+ * for the day on which there is no power. It is in the language of the order slips. */
 #include <string.h>
 
 #include <jansson.h>
@@ -13,6 +13,7 @@
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/tickets.h"
 #include "kiosk/layout/canvas.h"
+#include "kiosk/screens/order_slips/order_lang.h"
 #include "kiosk/screens/screens.h"
 
 /* Names in one entry; those of a large session go on below it. */
@@ -179,7 +180,7 @@ static void put_matters(struct day_slip *sheet)
 
 bool day_slip_fill(const struct app *app, const char *day, struct order *order)
 {
-    struct canvas canvas = {.app = app, .arena = &order->arena, .lang = LANG_ZH};
+    struct canvas canvas = {.app = app, .arena = &order->arena, .lang = order_slip_find_lang(app)};
     struct slip_data *out = &order->slip;
     char kiosk[META_VALUE_MAX] = "";
     json_t *json = json_loads(day, 0, NULL);

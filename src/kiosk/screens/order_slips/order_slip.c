@@ -1,6 +1,6 @@
 /* The order slip: what staff at the counter need to know of something that was just done here, in
- * Chinese whatever the visitor reads. What is confidential has its number and times only: whoever
- * passes the counter can read the rest. */
+ * their language whatever the visitor reads. What is confidential has its number and times only:
+ * whoever passes the counter can read the rest. */
 #include <string.h>
 
 #include "base/str.h"
@@ -19,16 +19,23 @@
 #include "core/staff/complaint.h"
 #include "core/store/records/query.h"
 #include "features/emergency/press.h"
+#include "features/escalation/content.h"
 #include "features/riders/content.h"
 #include "features/tickets/description.h"
 #include "kiosk/app/staff.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/booked.h"
+#include "kiosk/screens/order_slips/order_lang.h"
 #include "kiosk/screens/screens.h"
+
+enum lang order_slip_find_lang(const struct app *app)
+{
+    return catalogue_find_escalation(app->setup.catalogue, app->setup.station)->lang;
+}
 
 static struct canvas canvas_for(const struct app *app, struct order *order)
 {
-    return (struct canvas){.app = app, .arena = &order->arena, .lang = LANG_ZH};
+    return (struct canvas){.app = app, .arena = &order->arena, .lang = order_slip_find_lang(app)};
 }
 
 static const char *moment_words(const struct canvas *canvas, instant at)
@@ -165,25 +172,25 @@ static void begin_rebook(const struct canvas *canvas, const struct intent *inten
     }
 }
 
-static const char *heading(enum op_kind kind)
+static const char *heading(const struct canvas *canvas, enum op_kind kind)
 {
     switch (kind) {
     case OP_REBOOK:
-        return text_get(LANG_ZH, MSG_ORDER_REBOOKED);
+        return T(canvas, MSG_ORDER_REBOOKED);
     case OP_BOOK:
-        return text_get(LANG_ZH, MSG_ORDER_BOOKED);
+        return T(canvas, MSG_ORDER_BOOKED);
     case OP_CANCEL:
-        return text_get(LANG_ZH, MSG_ORDER_CANCELLED);
+        return T(canvas, MSG_ORDER_CANCELLED);
     case OP_WITHDRAW:
-        return text_get(LANG_ZH, MSG_ORDER_WITHDRAWN);
+        return T(canvas, MSG_ORDER_WITHDRAWN);
     case OP_REOPEN:
-        return text_get(LANG_ZH, MSG_ORDER_REOPENED);
+        return T(canvas, MSG_ORDER_REOPENED);
     case OP_CALL:
-        return text_get(LANG_ZH, MSG_ORDER_CALLED);
+        return T(canvas, MSG_ORDER_CALLED);
     case OP_SOS:
-        return text_get(LANG_ZH, MSG_SOS_TITLE);
+        return T(canvas, MSG_SOS_TITLE);
     default:
-        return text_get(LANG_ZH, MSG_ORDER_FILED);
+        return T(canvas, MSG_ORDER_FILED);
     }
 }
 
@@ -202,8 +209,8 @@ void order_slip_begin(const struct app *app, const struct intent *intent, struct
     if (intent->kind == OP_FILE && str_starts(intent->file.spot, AMENITY_SPOT)) { /* by no form */
         const struct amenity *amenity =
             catalogue_find_amenity(app->setup.catalogue, intent->file.spot + strlen(AMENITY_SPOT));
-        order->slip.asked[0] =
-            (struct slip_field){T(&canvas, MSG_AMENITY_WHICH), amenity ? amenity->name.zh : NULL};
+        order->slip.asked[0] = (struct slip_field){
+            T(&canvas, MSG_AMENITY_WHICH), amenity ? canvas_text(&canvas, amenity->name) : NULL};
     } else if (intent->kind == OP_FILE) {
         begin_request(&canvas, intent->file.request, order);
     } else if (intent->kind == OP_BOOK) {
@@ -355,7 +362,7 @@ bool order_slip_finish(struct app *app, const struct intent_answer *answer, stru
         put_ticket(&canvas, &ticket, order);
         out->qr = order->is_bare ? NULL : make_code(app, order->ref, canvas.arena);
     }
-    out->station = heading((enum op_kind)order->event);
+    out->station = heading(&canvas, (enum op_kind)order->event);
     put_remark(&canvas, answer, order);
     /* One that was left says when it was made, as far as that is known. */
     instant at = answer && !app->setup.has_lost_time ? app->setup.now : ticket.view.created_at;
@@ -393,7 +400,7 @@ void order_slip_elsewhere(struct app *app, const struct lookup_ticket *ticket, c
         out->asked[0] =
             (struct slip_field){T(&canvas, MSG_ORDER_PARTY), TN(&canvas, ticket->view.seats)};
     }
-    out->station = heading((enum op_kind)order->event);
+    out->station = heading(&canvas, (enum op_kind)order->event);
     const char *moment = moment_words(&canvas, ticket->view.created_at);
     /* An order from the hub may come from a phone, so the slip must not name the desk's PC. */
     out->printed_at = str_equal(from, "hub")
