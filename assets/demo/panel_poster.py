@@ -73,7 +73,8 @@ class PosterPanel(Panel):
 def print_poster(page: StaffPage) -> str:
     """Returns the path in the code of a poster. It makes one if the station has none."""
     page.open(POSTERS)
-    poster = page.find(r"/posters/one/(\w+)")
+    # The list begins with the whole station's poster, which names no place.
+    poster = page.find(r"\A.*/posters/one/(\w+)")
     if poster is None:
         page.open(POSTERS + "/new")
         page.open(POSTERS + page.need(r'/posters(/new/estate/[^"]+)', "estate"))

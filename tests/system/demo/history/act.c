@@ -36,7 +36,11 @@ static enum status seal(struct history *history, const struct act *act, unsigned
                         struct envelope *out)
 {
     SCOPED_BUF plain = {};
-    buf_puts(&plain, act->sealed);
+    if (act->photo != nullptr) {
+        buf_append(&plain, act->photo->data, act->photo->len);
+    } else {
+        buf_puts(&plain, act->sealed);
+    }
     enum status status =
         envelope_seal(history->data.store, &history->env, nullptr, &plain, "", box, out);
     out->erase_days = act->erase_days;
@@ -78,10 +82,10 @@ struct outcome act_submit(struct history *history, struct act act, const char *b
     struct op op = {.body = mark_as_printed(history, act.kind, body),
                     .revision = history->catalogue->revision};
     str_copy(op.kind, sizeof op.kind, op_kind_word(act.kind));
-    enum status status = act.sealed != nullptr ? seal(history, &act, &box, &envelope) : OK;
+    bool is_sealed = act.sealed != nullptr || act.photo != nullptr;
+    enum status status = is_sealed ? seal(history, &act, &box, &envelope) : OK;
     if (status == OK) {
-        status =
-            send(history, &act, &op, act.sealed != nullptr ? &envelope : nullptr, &outcome.verdict);
+        status = send(history, &act, &op, is_sealed ? &envelope : nullptr, &outcome.verdict);
     }
     if (status != OK) {
         history_warn("the op %s could not be stored: %s", op.kind, status_text(status));

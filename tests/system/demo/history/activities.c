@@ -210,6 +210,9 @@ static void write_record(struct history *history, struct event *event)
                   event->session, date, came, event->n, act_escape(history, words),
                   team_of(history, series, occasion))
             .is_done;
+    if (is_noted && series != nullptr) {
+        record_photos_add(history, series, event->session);
+    }
     size_t first = chance_index(history, history->volunteers_n);
     size_t helpers = is_noted && occasion != nullptr ? 1 + chance_index(history, 3) : 0;
     for (size_t i = 0; i < helpers && i < history->volunteers_n; i++) {

@@ -1,5 +1,5 @@
-/* What happens only now and then: offers and jobs, alarms, checks of the emergency stock, and
- * amounts that staff enter by hand. */
+/* What happens only now and then: offers and jobs, alarms, checks of the emergency stock,
+ * posters, and amounts that staff enter by hand. */
 #include "base/str.h"
 #include "features/emergency/content.h"
 #include "features/stats/indicators/content.h"
@@ -150,8 +150,19 @@ static void plan_dated(struct history *history, const struct dated *all, size_t 
     }
 }
 
+/* The first opens the station's forms to residents' phones, and the demo page scans the second. */
+static void make_posters(struct history *history)
+{
+    ACT_STAFF(history, MEMBER_HEAD, OP_POSTER_ADD, "'station':'" HISTORY_STATION "'");
+    ACT_STAFF(history, MEMBER_HEAD, OP_POSTER_ADD,
+              "'station':'" HISTORY_STATION "','spot':'estate/%s/1'", pins[0].estate);
+}
+
 void community_plan_day(struct history *history)
 {
+    if (history->now == history->start) {
+        make_posters(history);
+    }
     for (size_t i = 0; history->now == history->start && i < LENGTH(pins); i++) {
         ACT_STAFF(history, MEMBER_HEAD, OP_MAP_PIN,
                   "'station':'" HISTORY_STATION "','map':'whole-map','thing':'%s','x':%d,'y':%d",

@@ -11,6 +11,7 @@
 #include "core/crypto/member.h"
 #include "core/fleet/name.h"
 #include "core/staff/member.h"
+#include "core/store/ops/fleet.h"
 #include "lib/sqlite/db.h"
 #include "service/engine/step.h"
 #include "service/registry/features.h"
@@ -237,6 +238,7 @@ static void plan_day(struct history *history, struct event *event)
     care_plan_day(history);
     roster_plan_day(history);
     requests_plan_day(history);
+    orders_plan_day(history);
     activities_plan_day(history);
     riders_plan_day(history);
     drill_plan_day(history);
@@ -276,7 +278,9 @@ static void live(struct history *history)
         instant midnight = history->now + DAY_S;
         live_until(history, midnight < history->end ? midnight : history->end);
     }
-    /* Staff would be warned about a kiosk that has gone silent. Its receipts stay valid. */
+    /* Staff would be warned about a kiosk that has gone silent, and reports would be called
+     * incomplete if it had not delivered everything first. Its receipts stay valid. */
+    fleet_contact(history->data.store, history->kiosk.id, history->now);
     submit_as_operator(history, OP_RETIRE,
                        arena_printf(&history->arena, "{\"kiosk\":\"%s\"}", history->kiosk.id));
 }

@@ -11,6 +11,7 @@
 #include <jansson.h>
 
 #include "base/arena.h"
+#include "base/buf.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/calendar.h"
@@ -140,6 +141,7 @@ struct act {
     enum op_kind kind;
     const struct member *by;      /* NULL: a visitor at the kiosk */
     const char *sealed;           /* the personal part as a JSON object, or NULL */
+    const struct buf *photo;      /* a JPEG that is sealed in its place, or NULL */
     const unsigned char *contact; /* HASH_SIZE bytes; NULL: one that nobody else has */
     int32_t erase_days;
     bool may_be_refused; /* for example, because an activity is full */
@@ -182,6 +184,7 @@ void residents_plan_day(struct history *history);
 void care_plan_day(struct history *history);
 void roster_plan_day(struct history *history);
 void requests_plan_day(struct history *history);
+void orders_plan_day(struct history *history);
 void activities_plan_day(struct history *history);
 void riders_plan_day(struct history *history);
 void drill_plan_day(struct history *history);
@@ -190,7 +193,9 @@ void community_plan_day(struct history *history);
 
 /* The cards and items of the handout, which a demo without history has too. */
 void riders_hand_out(struct history *history);
-/* Closes the event's request, and schedules the rating or the call that follows. */
+/* Adds a photo to the record of a recent session, if there is one for its series. */
+void record_photos_add(struct history *history, const struct series *series, const char *session);
+/* Closes the event's request, and schedules the calls or the rating that follow. */
 event_step requests_settle;
 /* When the work on the event's request will be finished. */
 instant requests_choose_end(struct history *history, const struct event *event);

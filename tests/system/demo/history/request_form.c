@@ -6,6 +6,7 @@
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/text.h"
+#include "core/staff/stead.h"
 #include "service/intent/body.h"
 #include "service/intent/compose.h"
 
@@ -205,18 +206,58 @@ static bool send(struct form *form, struct event *event)
     return outcome.is_done;
 }
 
-bool request_form_send(struct history *history, const struct request_kind *kind,
-                       const struct request_case *one, struct event *event)
+/* The hub gives the number, and the body names a kiosk of the station (features/requests/jot.h). */
+static bool enter_order(struct form *form, const struct work_order *order, struct event *event)
+{
+    struct history *history = form->history;
+    const struct member *head = &history->staff[MEMBER_HEAD];
+    struct op_id unused;
+    SCOPED_BUF body = {};
+    stead_make_ids(history->data.store, &history->env, OP_FILE, order->number, &unused, event->id);
+    str_copy(form->intent.helper, sizeof form->intent.helper, head->id);
+    intent_put_body(&form->intent, event->id, "hub", &body);
+    work_order_add_to_body(order, &body);
+    struct act act = {.kind = OP_FILE,
+                      .by = head,
+                      .sealed = with_phone(form),
+                      .erase_days = form->intent.person.erase_days};
+    struct outcome outcome = act_submit(
+        history, act,
+        arena_printf(&history->arena, "{\"kiosk\":\"%s\",%s", history->kiosk.id, body.data + 1));
+    event->due_at = outcome.verdict.due_at;
+    event->by = MEMBER_HEAD;
+    return outcome.is_done;
+}
+
+/* Returns a form that the caller frees, or NULL. */
+static struct form *make_filled(struct history *history, const struct request_kind *kind,
+                                const struct request_case *one)
 {
     bool is_for_oneself_at_home = strstr(one->answers, "for-whom.me") != nullptr;
-    SCOPED_FREE struct form *form = xalloc(sizeof *form);
+    struct form *form = xalloc(sizeof *form);
     form->history = history;
     form->kind = kind;
     form->one = one;
     form->visitor = residents_pick(history, is_for_oneself_at_home ? 65 : 25, 120);
-    bool is_filled = form->visitor != nullptr && fill_in(form);
-    if (!is_filled) {
+    if (form->visitor == nullptr || !fill_in(form)) {
         history_warn("left out a request %s, because its form could not be filled in", kind->id);
+        free(form);
+        return nullptr;
     }
-    return is_filled && send(form, event);
+    return form;
+}
+
+bool request_form_send(struct history *history, const struct request_kind *kind,
+                       const struct request_case *one, struct event *event)
+{
+    SCOPED_FREE struct form *form = make_filled(history, kind, one);
+    return form != nullptr && send(form, event);
+}
+
+bool request_form_enter_order(struct history *history, const struct request_kind *kind,
+                              const struct request_case *one, const struct work_order *order,
+                              struct event *event)
+{
+    SCOPED_FREE struct form *form = make_filled(history, kind, one);
+    return form != nullptr && enter_order(form, order, event);
 }

@@ -35,6 +35,17 @@ static void close_request(struct history *history, struct event *event)
               text_in(case_of(event)->result, history->lang));
 }
 
+static void tell(struct history *history, struct event *event)
+{
+    ACT_STAFF(history, event->by, OP_TELL, "'ticket':'%s','note':'told'", event->id);
+}
+
+/* Staff ring the resident as soon as they have an answer for her. */
+static void plan_telling(struct history *history, const struct event *event)
+{
+    history_schedule(history, event, tell, history->now + 3 * (instant)MINUTE_S);
+}
+
 void requests_settle(struct history *history, struct event *event)
 {
     instant call_at = history->now + kind_of(event)->follow_up_days * (instant)DAY_S;
@@ -43,14 +54,12 @@ void requests_settle(struct history *history, struct event *event)
         ACT_STAFF(history, MEMBER_HEAD, OP_CONCERN_WORDS, "'ticket':'%s','zh':'%s'", event->id,
                   text_in(case_of(event)->result, history->lang));
     }
-    if (kind_of(event)->follow_up_days > 0) {
-        history_schedule(history, event, follow_up,
-                         chance_at_work(history, call_at, call_at + DAY_S));
-    } else if (chance_percent(history, 75)) {
-        history_schedule(
-            history, event, rate,
-            chance_at_work(history, history->now + HOUR_S, history->now + 3 * (instant)DAY_S));
-    }
+    plan_telling(history, event);
+    /* Most residents confirm by themselves. Staff ask the others, and those without a receipt. */
+    bool is_asked = kind_of(event)->follow_up_days > 0 || kind_of(event)->visitors == 0 ||
+                    chance_percent(history, 25);
+    history_schedule(history, event, is_asked ? follow_up : rate,
+                     chance_at_work(history, call_at + HOUR_S, call_at + DAY_S));
 }
 
 static void start_work(struct history *history, struct event *event)
@@ -84,6 +93,7 @@ static void take(struct history *history, struct event *event)
                   event->id,
                   history_say(history, "这段路归邻区管，请打 12345 反映。",
                               "This road belongs to the next district. Please call 12345."));
+        plan_telling(history, event);
     } else if (!jobs_pass_on(history, event)) {
         start_work(history, event);
         history_schedule(history, event, requests_settle, requests_choose_end(history, event));
@@ -126,6 +136,7 @@ static void file_in_progress(struct history *history, struct event *event)
     }
 }
 
+/* Nobody has told her yet, so that the staff have one person to notify. */
 static void file_to_rate(struct history *history, struct event *event)
 {
     if (file(history, event)) {
@@ -147,6 +158,7 @@ static void file_to_follow_up(struct history *history, struct event *event)
     if (file(history, event)) {
         history_schedule(history, event, start_work, history->now + 15 * (instant)MINUTE_S);
         history_schedule(history, event, close_request, history->now + 2 * (instant)HOUR_S);
+        history_schedule(history, event, tell, history->now + 3 * (instant)HOUR_S);
     }
 }
 

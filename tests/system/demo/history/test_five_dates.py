@@ -9,6 +9,7 @@ import ending
 from clocks import BEIJING
 from members import MemberTest
 from pages import Form
+from well_run import check_well_run
 
 
 class DemoAtDate:
@@ -108,6 +109,7 @@ class DemoAtDate:
     def test_the_demo_is_current_and_lived_in(self):
         self.hub, handout = sample.start_demo_hub(self.stage)
         self.check_history()
+        check_well_run(self, self.hub, handout)
         kiosk = self.stage.start_kiosk(content=self.hub.content)
         self.check_booking(kiosk)
         kiosk.end_visit()
