@@ -16,6 +16,7 @@ from pathlib import Path
 
 import yaml
 
+import errands
 import festivals
 from festivals import Span
 from yaml_file import Value, YamlFile
@@ -150,6 +151,12 @@ def renew_season(file: YamlFile, entry: Value, month: date) -> None:
         set_span(file, entry, next_span(span, month, move))
 
 
+def renew_poster(file: YamlFile, notice: Value, month: date) -> None:
+    """Keeps its days of the month, which lead up to a monthly event."""
+    first, last = (month.replace(day=day.day) for day in span_of(notice))
+    set_span(file, notice, Span(first, last))
+
+
 def renew_cancellation(file: YamlFile, notice: Value, month: date) -> None:
     """Moves a notice about cancelled sessions by whole weeks, so that they keep their weekday."""
     old = span_of(notice)
@@ -247,8 +254,12 @@ def renew_file(path: Path, month: date, holidays: list[Span]) -> None:
     file = YamlFile(path)
     root = file.root
     for notice in root.items("notices"):
-        renew = renew_cancellation if "sessions" in notice else renew_season
-        renew(file, notice, month)
+        if "sessions" in notice:
+            renew_cancellation(file, notice, month)
+        elif "photo" in notice and "series" in notice:
+            renew_poster(file, notice, month)
+        else:
+            renew_season(file, notice, month)
     for entry in (*root.items("gifts"), *root.items("supplies")):
         renew_season(file, entry, month)
     for series in root.items("series"):
@@ -295,6 +306,7 @@ def write_current(source: Path, target: Path, today: date) -> None:
     shutil.copytree(source, target, dirs_exist_ok=True, copy_function=shutil.copyfile)
     shutil.copytree(SAMPLE_LOOK, target / STATION, dirs_exist_ok=True,
                     copy_function=shutil.copyfile)
+    errands.add_shipped(target / STATION)
     month = today.replace(day=1)
     holidays = write_calendars(target, month)
     write_sample_notices(target, month)

@@ -40,7 +40,7 @@ class CheckoutTest(unittest.TestCase):
         shutil.copy(ROOT / "yizhan", self.folder)
         for name in ("src/kiosk/remote", "assets/demo"):
             shutil.copytree(ROOT / name, self.folder / name)
-        for name in ("kiosk-config", "assets/icons"):
+        for name in ("kiosk-config", "assets/icons", "assets/setup"):
             (self.folder / name).symlink_to(ROOT / name)
         (self.folder / "CMakeLists.txt").write_text(CMAKE)
         for name, text in self.PROGRAMS.items():

@@ -11,13 +11,15 @@ import subprocess
 
 from demo_browser import LAPTOP, DemoBrowserTest
 
+import sample  # It knows where the module errands is.
 import ending
+import errands
 from clocks import BEIJING
 from stage import PATIENCE_S, ROOT, StageTest
 
 README = pathlib.Path(ROOT, "assets/pictures")
 MANUAL = pathlib.Path(ROOT, "assets/manual/pictures")
-EXAMPLE = str(pathlib.Path(ROOT, "kiosk-config"))
+PHONE = (390, 694)  # as upright as the kiosk, beside which the README shows it
 ENGLISH = ("--lang", "en")
 REPORT = ("place.street", "place.wutong-road", "place.station", "field.what.flickers")
 FRAME = ("-bordercolor", "#999", "-border", "1")
@@ -43,7 +45,7 @@ def find_haircut(tree):
 
 
 class KioskPictures(StageTest):
-    begins = datetime.datetime(2026, 11, 24, 14, 30, tzinfo=BEIJING)  # a Tuesday in term
+    begins = datetime.datetime(2026, 11, 3, 14, 30, tzinfo=BEIJING)  # a Tuesday in term
     wakes = True
     shots = 0
 
@@ -65,11 +67,14 @@ class KioskPictures(StageTest):
 
     def take_the_errands(self):
         home, topics = self.shoot(), self.shoot("menu.policy")
-        self.kiosk.tap("Social insurance")
-        errand = self.shoot("item.pension-check")
+        errand = self.shoot("topic.residence", "item.id-card")
         store(README, "home", home, "-scale", "50%")
         store(README, "errand", errand, "-scale", "50%")
         self.store_screens("errands", home, topics, errand)
+
+    def take_the_events(self):
+        store(README, "events", self.shoot("menu.book"), "-scale", "50%")
+        self.kiosk.end_visit()
 
     def take_the_booking(self):
         kiosk = self.kiosk
@@ -77,10 +82,6 @@ class KioskPictures(StageTest):
         kiosk.tap(find_haircut(kiosk.tree()))
         times = self.shoot(kiosk.settled().ids("turn.")[-1])
         result = self.shoot("session.book", "contact.none", "submit")
-        kiosk.wait(lambda tree: any(slip.is_cut for slip in kiosk.slips()), "the slip")
-        slip = pathlib.Path(self.stage.folder, "slip.pbm")
-        slip.write_bytes(kiosk.slips()[0].pbm(margin_dots=24))
-        store(README, "receipt", slip, "-bordercolor", "#CCC", "-border", "2")
         self.store_screens("haircut", days, times, result)
 
     def take_the_report(self):
@@ -91,7 +92,6 @@ class KioskPictures(StageTest):
         """Handwriting is for Chinese, so its screen is in Chinese."""
         kiosk = self.kiosk
         large = self.shoot("nav.large")
-        store(README, "large", large, "-scale", "50%")
         kiosk.end_visit()
         contrast = self.shoot("nav.large", "nav.tools", "nav.theme")
         kiosk.end_visit()
@@ -113,12 +113,15 @@ class KioskPictures(StageTest):
         store(README, "attract", self.shoot(), "-scale", "50%")
 
     def test_take_them(self):
-        content = shutil.copytree(EXAMPLE, self.stage.folder + "/content")
+        content = shutil.copytree(sample.SOURCE, self.stage.folder + "/content")
         shutil.copytree(pathlib.Path(ROOT, "assets/demo/look"), content + "/demo",
                         dirs_exist_ok=True)
+        errands.add_shipped(pathlib.Path(content, "demo"))
         self.stage.start_hub(content=content)
-        self.kiosk = self.stage.start_kiosk(content=EXAMPLE, options=ENGLISH)
+        self.kiosk = self.stage.start_kiosk(content=sample.SOURCE, options=ENGLISH,
+                                            stays_home=False)
         self.take_the_errands()
+        self.take_the_events()
         self.take_the_booking()
         self.take_the_aids()  # It comes first, because the form would offer to join the report.
         self.take_the_report()
@@ -141,8 +144,8 @@ class DemoPictures(DemoBrowserTest):
         self.browser.run("new Promise(done => setTimeout(done, 2000))")
         return self.browser.value("document.getElementById('silence').hidden")
 
-    def take_the_first_task(self):
-        """The demo's first task is to book a haircut."""
+    def take_the_page(self):
+        """The kiosk is back on its home screen, and the printer has a haircut's receipt."""
         self.tap("menu.haircut")
         self.tap(find_haircut(self.wait_kiosk(lambda tree: tree.ids("session."), "the days")))
         times = self.wait_kiosk(lambda tree: tree.ids("turn."), "the times").ids("turn.")
@@ -152,6 +155,15 @@ class DemoPictures(DemoBrowserTest):
         self.tap("nav.end")
         self.wait_synced()
         self.take(README, "demo")
+
+    def take_the_phone(self):
+        phone = self.open_browser("http://127.0.0.1:%d/S/demo?lang=en" % self.port)
+        phone.ask("Emulation.setDeviceMetricsOverride", width=PHONE[0], height=PHONE[1],
+                  deviceScaleFactor=2, mobile=True)
+        phone.wait("[...document.images].every(one => one.complete || one.loading === 'lazy')")
+        phone.run("new Promise(done => setTimeout(done, 1000))")
+        phone.screenshot(self.folder / "phone.png")
+        store(README, "phone", self.folder / "phone.png", "-resize", "x960")
 
     def take_the_staff_pages(self):
         self.browser.click("#badges [data-role=head] .sign-in")
@@ -164,11 +176,14 @@ class DemoPictures(DemoBrowserTest):
             self.browser.go(path)
             self.wait_until(self.turn_the_sound_on, "the sound")
             self.take(MANUAL, name, *FRAME)
+            if name == "today":
+                store(README, "staff", self.folder / "shot.png", *FRAME)
 
     def test_take_them(self):
         self.start_demo(*ENGLISH)
         self.open_page()
-        self.take_the_first_task()
+        self.take_the_page()
+        self.take_the_phone()
         self.take_the_staff_pages()
 
     def test_take_the_wizard(self):

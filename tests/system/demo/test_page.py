@@ -21,6 +21,7 @@ HOLIDAY_NIGHT = datetime.datetime(2027, 2, 13, 2, 30, tzinfo=BEIJING)
 TOMORROW = {"zh": "明天", "en": "tomorrow"}
 WATER_CUT = {"zh": "8:00–16:00 3号楼停水", "en": "8:00–16:00: building 3"}
 NEW_NAME = "借房间"
+PAGES_MAX = 10  # of the list of events
 PHONE = "document.querySelector('dialog iframe')?.contentDocument"
 TOO_WIDE = """[...document.querySelectorAll(
     "html, .column, .card, .tray, .groups, .messages, button")]
@@ -67,7 +68,7 @@ class PageTest(DemoBrowserTest):
         """Leads to the home screen, whatever the kiosk has done while the user was elsewhere."""
         tree = self.wait_kiosk(lambda tree: True, "a settled screen")
         if tree.screen == "attract":
-            self.click_at(*self.on_page(540, 1700))
+            self.tap("attract.start")
         elif tree.has("idle.end"):
             self.tap("idle.end")
         else:
@@ -90,9 +91,72 @@ class PageTest(DemoBrowserTest):
     def follow_label(self, label):
         self.browser.follow(self.find_label(label))
 
+    def finish(self, label):
+        self.tap_label(label)
+        self.wait_screen("home")
+
+    def count_slips(self, tray="receipts"):
+        return self.browser.value(
+            "document.querySelectorAll('#%s button.paper img').length" % tray)
+
+    def submit_and_read(self):
+        """Returns the code on the screen, which the new receipt must have too."""
+        before = self.count_slips()
+        code = self.submit()
+        self.assertEqual(self.read_slip("receipts", before + 1), code)
+        return code
+
+    def check_nothing_is_left(self):
+        """The next step can begin, also if the idle screen has come meanwhile."""
+        self.browser.use_tab(self.demo_tab)
+        self.browser.wait_for("#network[data-link=connected]")
+        self.assertIsNone(self.browser.value("document.querySelector('dialog')"))
+        self.wait_synced()
+        self.assertIn(self.tree.screen, ("home", "attract"))
+
     # ---- the five things ----
 
-    def book(self, haircut):
+    def wait_for_the_idle_screen(self):
+        """A newcomer reads the page first, and then finds the station's scene on the kiosk."""
+        self.clocks.pass_s(90)
+        tree = self.wait_screen("attract")
+        self.assertFalse(tree.has("attract.poster"))
+        self.keep_picture("idle")
+
+    def look_up_an_errand(self, guide, print_page, finish):
+        """Only the shipped guide has the identity card."""
+        self.tap_label(guide)
+        self.tap("topic.residence", "item.id-card")
+        self.tap_label(print_page)
+        self.browser.wait("document.querySelector('#receipts img')?.naturalWidth")
+        self.keep_picture("errand")
+        self.finish(finish)
+
+    def switch_network(self, label):
+        self.assertEqual(self.browser.value("document.getElementById('network-title').innerText"),
+                         label)
+        self.browser.click("#network [role=switch]")
+
+    def book_without_a_network(self, network, events, finish):
+        self.switch_network(network)
+        self.wait_kiosk(lambda tree: tree.link["state"] == "offline", "the cut")
+        self.tap_label(events)
+        tree = self.wait_screen("activities")
+        for _ in range(PAGES_MAX):
+            if tree.ids("session.micro-class"):
+                break
+            tree = self.tap("nav.next")
+        self.tap(tree.ids("session.micro-class")[0], "session.book")
+        ticket = ticket_of(self.submit_and_read())
+        self.keep_picture("offline")
+        self.finish(finish)
+        state = "SELECT state FROM booking WHERE ticket = ?"
+        self.assertEqual(self.rows(state, ticket), [])
+        self.switch_network(network)
+        self.wait_synced()
+        self.assertEqual(self.rows(state, ticket), [("booked",)])
+
+    def book(self, haircut, finish):
         """Takes the last time on the next day with haircuts. Returns the receipt's code."""
         self.tap_label(haircut)
         today = self.clocks.now().astimezone(BEIJING).date().isoformat()
@@ -100,12 +164,12 @@ class PageTest(DemoBrowserTest):
         self.tap(next(one for one in tree.ids("session.haircut-") if one[-len(today):] > today))
         turn = self.wait_kiosk(lambda tree: tree.ids("turn."), "the times").ids("turn.")[-1]
         self.tap(turn, "session.book")
-        code = self.submit()
-        self.assertEqual(self.read_slip("receipts", 1), code)
+        code = self.submit_and_read()
         self.assertTrue(code.startswith("HTTP://127.0.0.1:%d/T/" % self.port), code)
         self.wait_synced()
         self.assertEqual(self.booked_time(code).strftime("turn.%H%M"), turn)
         self.keep_picture("booked")
+        self.finish(finish)
         return code
 
     def booked_time(self, code):
@@ -126,24 +190,19 @@ class PageTest(DemoBrowserTest):
         self.browser.click("dialog button")
         self.assertIn(self.booked_time(code).strftime("%-H:%M"), self.read_phone("#phone-page"))
 
-    def report_without_a_network(self, report, street_light):
-        self.begin_visit()
-        self.browser.click("#network [role=switch]")
-        self.wait_kiosk(lambda tree: tree.link["state"] == "offline", "the cut")
+    def report(self, report, street_light, finish):
+        orders = self.count_slips("orders")
         self.tap_label(report)
         self.tap_label(street_light)
         self.tap("place.street", "place.wutong-road", "place.station",
                  "field.what.flickers")
-        code = self.submit()
-        self.assertEqual(self.read_slip("receipts", 2), code)
+        code = self.submit_and_read()
         self.browser.click("#orders-tab")
-        self.assertEqual(ticket_of(self.read_slip("orders", 1)), ticket_of(code))
-        self.keep_picture("offline")
+        self.assertEqual(ticket_of(self.read_slip("orders", orders + 1)), ticket_of(code))
+        self.keep_picture("work-order")
         self.browser.click("#receipts-tab")
-        self.assertEqual(self.request_state(code), None)
-        self.browser.click("#network [role=switch]")
+        self.finish(finish)
         self.wait_synced()
-        self.browser.wait_for("#network[data-link=connected]")
         self.assertEqual(self.request_state(code), "filed")
         return code
 
@@ -159,8 +218,7 @@ class PageTest(DemoBrowserTest):
         self.wait_until(lambda: self.rows(count) == [(before + 1,)], "the check-in at the hub")
 
     def handle_request(self, code, staff_page, requests, accept, done):
-        """Returns the tab of the staff web page."""
-        tab = self.open_staff_page(self.find_label(staff_page))
+        self.open_staff_page(self.find_label(staff_page))
         self.keep_picture("staff")
         self.follow_label(requests)
         self.browser.follow("#results a[href*='%s']" % ticket_of(code))
@@ -171,7 +229,6 @@ class PageTest(DemoBrowserTest):
         self.browser.type("灯泡换好了")
         self.browser.follow(".dock .primary")
         self.assertEqual(self.request_state(code), "done")
-        return tab
 
     def see_the_result(self):
         self.assertIn("灯泡换好了", self.read_phone("#receipts .phone-link"))
@@ -179,8 +236,9 @@ class PageTest(DemoBrowserTest):
         self.browser.click("#receipts .paper")
         self.wait_kiosk(lambda tree: "灯泡换好了" in tree.text(), "what staff have done")
 
-    def post_notice(self, today, post, water, publish):
-        self.follow_label(today)
+    def post_notice(self, staff_page, post, water, publish):
+        """Returns the tab of the staff web page."""
+        tab = self.open_staff_page(self.find_label(staff_page))
         self.follow_label(post)
         self.browser.click(self.find_label(water))
         for field, typed in (("day", TOMORROW[self.lang]), ("starts", "8:00"), ("ends", "16:00"),
@@ -192,21 +250,26 @@ class PageTest(DemoBrowserTest):
         self.assertIn(publish, self.browser.value("document.querySelector(%r).innerText" % button))
         self.browser.follow(button)
         self.browser.use_tab(self.demo_tab)
-        self.begin_visit()
         self.wait_kiosk(lambda tree: WATER_CUT[self.lang] in tree.text(), "the notice")
         self.keep_picture("notice")
+        return tab
 
     def follow_the_guide(self):
         """Returns the tab of the staff web page."""
-        booking, reporting, checking_in, handling, posting = self.read_guide()
-        self.change_the_booking(self.book(booking[0]), *booking[1:])
-        code = self.report_without_a_network(*reporting)
-        self.check_in(*checking_in)
-        staff_tab = self.handle_request(code, *handling)
-        self.browser.use_tab(self.demo_tab)
+        errand, offline, haircut, problem, posting = self.read_guide()
+        self.wait_for_the_idle_screen()
+        self.look_up_an_errand(*errand)
+        self.check_nothing_is_left()
+        self.book_without_a_network(*offline)
+        self.check_nothing_is_left()
+        self.change_the_booking(self.book(*haircut[:2]), *haircut[2:])
+        self.check_nothing_is_left()
+        self.handle_request(self.report(*problem[:3]), *problem[3:])
+        self.check_nothing_is_left()
+        staff_tab = self.post_notice(*posting)
+        self.check_nothing_is_left()
         self.see_the_result()
-        self.browser.use_tab(staff_tab)
-        self.post_notice(*posting)
+        self.check_in()
         return staff_tab
 
     def test_the_five_things(self):
@@ -388,7 +451,9 @@ class PageTest(DemoBrowserTest):
             row => row.textContent)""")
         self.assertRegex("\n".join(warnings), r"\ANobody has checked the recovery code.*\n"
                                               r"No recent backup is on another machine.*\Z")
-        for path, words, fault in (("", "Hall kiosk", "broken"),
+        for path, words, fault in (("", "Hall kiosk", "broken|Make the poster"),
+                                   ("", "12345", None),
+                                   ("/figures", "Dashboard", "Incomplete"),
                                    ("/alarm_chain", "OK", "Failed|Untested|needs? attention"),
                                    ("/ledger/rota", "Mr Li", "Nobody"),
                                    ("/ledger/care", "Weekly visit", "No visits due"),

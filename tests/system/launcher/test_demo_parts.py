@@ -54,8 +54,9 @@ class GuideTest(unittest.TestCase):
         files = [*ROOT.glob("assets/lang/**/*.po"), ROOT / "kiosk-config/requests.yaml",
                  ROOT / "kiosk-config/demo/menus.yaml"]
         texts = "".join(file.read_text(encoding="utf-8") for file in files)
-        own_links = (ROOT / "assets/demo/page/panels/links.js").read_text(encoding="utf-8")
-        labels = [label for label in labels if '"%s"' % label not in own_links]
+        own = "".join((ROOT / "assets/demo/page/panels" / name).read_text(encoding="utf-8")
+                      for name in ("links.js", "network.js"))
+        labels = [label for label in labels if '"%s"' % label not in own]
         self.assertEqual([label for label in labels if not re.search(
             r'(msgstr|zh:|en:) "?%s( \(\{1\}\))?[",}]' % re.escape(label), texts)], [])
 

@@ -5,21 +5,26 @@ export const column = "guide";
 
 // Each step is a title and a sentence. Words between asterisks are labels on a screen, in the
 // order in which they are pressed. tests/system/demo/test_page.py presses them by these words.
+// No step needs another one, and each leaves the kiosk free and the network on.
 const STEPS = [
-  { zh: ["预约，再改时间", "点*理发*，挑好日子和钟点约上。再打开*手机上的小票*，点*改时间*。"],
-    en: ["Book a time, then change it",
-         "Tap *Haircut* and book a day and time. Then open *Receipt on a phone* and press *Change time*."] },
-  { zh: ["反映一个问题", "点*反映问题*，比如*室外路灯坏了*。服务台会收到一张接单条。"],
-    en: ["Report a problem", "Tap *Problems*, then *Street light*. The desk gets a work order."] },
-  { zh: ["骑手签到", "点一张骑手卡，就签好到了。"],
-    en: ["Check in as a rider", "Click a rider's card to scan it."] },
-  { zh: ["当一回工作人员", "打开*值班台*，在*居民的事*里找到刚才的事，点*我来接单*、*办好了*。再点小票看结果。"],
-    en: ["Handle the request as staff",
-         "On the *Staff web page*, find your report in *Requests*. Press *Accept* and *Complete*, then click its receipt."] },
-  { zh: ["发一条停水公告", "在*今天*点*发公告*，选*停水*，填好再*发布*。驿站机没人用时就会显示。"],
+  { zh: ["查办事要带什么", "点*办事指南*，挑一类、一件事，再点*打印带走*、*结束*。"],
+    en: ["Look up which papers to bring",
+         "Tap *How to apply*, a topic and an errand. Then *Print page* and *Finish*."] },
+  { zh: ["断了网也能预约", "关掉*网络*，点*预约活动*约一场，点*结束*。再把网络打开，预约就自己送到服务器。"],
+    en: ["Book without a network",
+         "Switch the *Network* off. Book one of the *Events* and *Finish*. Switch it on to sync."] },
+  { zh: ["预约，再用手机改时间", "点*理发*，约个钟点，点*结束*。再打开*手机上的小票*，点*改时间*。"],
+    en: ["Change a booking on a phone",
+         "Book a *Haircut* and *Finish*. Open *Receipt on a phone* and *Change time*."] },
+  { zh: ["反映问题，再把它办了",
+         "点*反映问题*、*室外路灯坏了*，交了点*结束*。到*值班台*的*居民的事*里找到它，点*我来接单*、*办好了*。"],
+    en: ["Report a problem, then fix it",
+         "Under *Problems*, report a *Street light* and *Finish*. On the *Staff web page*, "
+         + "open it in *Requests*, then *Accept* and *Complete* it."] },
+  { zh: ["发一条停水公告", "在*值班台*点*发公告*，选*停水*，填好再*发布*。驿站机上就有了。"],
     en: ["Announce a water cut",
-         "On *Today*, click *Post a notice* and *No water*, fill it in and *Publish*. "
-         + "The kiosk shows it between visits."] },
+         "On the *Staff web page*, *Post a notice* of *No water* and *Publish* it. "
+         + "The kiosk then shows it."] },
 ];
 
 function withLabels(sentence) {
@@ -34,8 +39,8 @@ export function step([title, sentence]) {
 function intro(demo) {
   if (demo.lang === demo.kioskLang) {
     return el("p", { class: "intro hint" }, demo.text(
-      "居民和骑手用驿站机，工作人员用值班台。这里都可以试，还能演练一次报警。",
-      "Residents and riders use the kiosk, and staff use a web page. Try both, and an alarm drill."));
+      "居民和骑手用驿站机，工作人员用值班台。驿站机没人用会待机，点一下就醒。",
+      "Residents use the kiosk, and staff a web page. Click an idle kiosk to wake it."));
   }
   return el("p", { id: "kiosk-lang", role: "note" },
     withLabels(demo.text(

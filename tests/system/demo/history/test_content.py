@@ -11,6 +11,7 @@ import yaml
 import sample  # It knows where the modules below are.
 import content
 import ending
+import errands
 from stage import StageTest
 
 
@@ -73,6 +74,22 @@ class ContentTest(StageTest):
         self.assertEqual(notice["sessions"], ["choir.2030-12-17"])
         self.assertIn("12 月 17 日", notice["title"]["zh"])
         self.assertIn("17", notice["title"]["en"])
+
+    def test_it_has_the_whole_shipped_guide(self):
+        self.write(date(2027, 1, 12))
+        pages = {page["id"]: page for path in self.target.glob("demo/*.yaml")
+                 for page in read(path).get("pages", [])}
+        shipped = {page["id"]: page for page in read(errands.SHIPPED)["pages"]}
+        self.assertGreater(len(shipped), 60)
+        self.assertEqual(shipped.keys() - pages.keys(), set())
+        for name in ("id-card", "pension-check"):
+            self.assertEqual(pages[name]["card"], shipped[name]["card"])
+        self.assertIn("questions", pages["old-age"]["card"])
+
+    def test_a_poster_hangs_only_before_its_event(self):
+        self.write(date(2028, 2, 12))
+        poster = self.entry("posters.yaml", "notices", "poster-fair")
+        self.assertEqual((poster["from"], poster["until"]), ("2028-02-23", "2028-02-25"))
 
     def test_it_says_when_it_does_not_know_the_festivals(self):
         self.assertRegex(self.write(date(2060, 8, 1)), "2060, 2061 .*approximate")
