@@ -12,6 +12,7 @@
 #include "features/signups/cells.h"
 #include "features/signups/comparison.h"
 #include "features/signups/numbers.h"
+#include "features/signups/run_on.h"
 #include "features/signups/words.h"
 
 #define BLANKS " \t"
@@ -305,8 +306,8 @@ enum status signups_read(const char *text, bool is_for_children, struct arena *a
         return ERR_LIMIT;
     }
     struct pasted_line *lines = arena_array(arena, LINES_MAX + 1, sizeof *lines);
-    struct pasted_list list = {lines, split(normalise_text(text, arena), lines), .arena = arena,
-                               .out = out};
+    char *broken = signup_break_run_on(normalise_text(text, arena), arena);
+    struct pasted_list list = {lines, split(broken, lines), .arena = arena, .out = out};
     if (list.n > LINES_MAX) {
         return ERR_LIMIT;
     }

@@ -129,6 +129,15 @@ static const struct example {
              "4. 张伟 13800370103 3栋501 2\n5. 刘洋 3栋 13800370104 2",
      "?party|?party|王芳 13800370101 2|张伟 13800370103 2|刘洋 13800370104 2"},
     {"姓名\t电话\t楼栋\t人数\n周明\t13800370108\t3栋\t2", "周明 13800370108 2"},
+    {"1. 张桂芳 13900002222 2. 李建国 2人 13700003333 3. 刘阿姨 4. 陈明 13600004444",
+     "张桂芳 13900002222 1|李建国 13700003333 2|刘阿姨  1|陈明 13600004444 1"},
+    {"#接龙 1.16写春联，限20人 1.王芳2.李明 3人；4.张伟 5.\n6. 刘洋",
+     "王芳  1|李明  3|张伟  1|刘洋  1"},
+    {"1、王芳 2、李明 13800370102", "王芳  1|李明 13800370102 1"},
+    {"1、王芳 2、13800370101", "王芳 13800370101 2"},
+    {"1、王芳、2、李明", "?name"},
+    {"1、王芳 2、李明\n2、张伟", "?name|张伟  1"},
+    {"注意 1.带水 2.带笔\n1. 王芳\n2. 李明", "王芳  1|李明  1"},
     {"王芳 13800370101\n李明 2人", "王芳 13800370101 1|李明  2"},
 };
 
@@ -296,6 +305,32 @@ static void test_generated(bool may_spoil)
     }
 }
 
+/* A chain without its line breaks is read as with them, or else as one doubtful line. */
+static size_t test_run_on()
+{
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF text = {};
+    size_t n = 2 + draw(8);
+    const char *chain = "", *mark = draw(2) == 0 ? ". " : "、";
+    for (size_t i = 0; i < n; i++) {
+        text.len = 0;
+        (void)put_line(i, false, &arena, &text);
+        struct signups one;
+        CHECK_INT(signups_read(text.data, false, &arena, &one), OK);
+        chain = arena_printf(&arena, "%s%zu%s%s\n", chain, i + 1, mark, one.all[0].text);
+    }
+    char *joined = arena_strdup(&arena, chain);
+    for (char *at = joined; (at = strpbrk(at, "\n\t")) != nullptr;) {
+        *at = ' ';
+    }
+    const char *read = summarise(joined, false, &arena);
+    if (read[0] == '?' && strchr(read, '|') == nullptr) {
+        return 0;
+    }
+    CHECK_STR(read, summarise(chain, false, &arena));
+    return 1;
+}
+
 /* Whatever is pasted, a clear line has a name and a party. */
 static void test_any_bytes()
 {
@@ -347,6 +382,11 @@ int main(int argc, char **argv)
         test_generated(i % 3 != 0);
         test_any_bytes();
     }
+    size_t broken = 0;
+    for (int i = 0; i < LISTS; i++) {
+        broken += test_run_on();
+    }
+    CHECK(broken > LISTS / 2);
     test_limits();
     return check_done();
 }
