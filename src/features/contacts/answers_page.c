@@ -402,7 +402,7 @@ static void show_form(struct answers_page *page)
     ask_answers(page);
     ask_noted_words(page);
     /* A request for a call may have nothing else to correct. */
-    page->asked += call->is_browser && row_text(page->person, "phone")[0] != '\0';
+    page->asked += call->is_browser && contact_takes_phone(page->person);
     if (page->has_unread_part || page->asked == 0) {
         ledger_note(call, OUTLINE_INFO,
                     say(call, page->has_unread_part ? MSG_AMEND_UNREAD : MSG_AMEND_NO_ANSWERS),

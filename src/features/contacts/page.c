@@ -204,11 +204,15 @@ static void ask_about_card(struct ledger_call *call, struct slip_holder *holder,
     }
 }
 
+bool contact_takes_phone(const json_t *person)
+{
+    return row_text(person, "phone")[0] != '\0' || row_text(person, "name")[0] != '\0';
+}
+
 struct ledger_deed *contact_ask_phone(struct ledger_call *call, const char *ticket, json_t *person)
 {
     struct slip_holder holder = {.is_request = true, .person = person};
-    if (row_text(person, "phone")[0] == '\0' ||
-        !contact_may_correct(call->store, call->member, ticket)) {
+    if (!contact_takes_phone(person) || !contact_may_correct(call->store, call->member, ticket)) {
         return nullptr;
     }
     holder.changes = json_object();

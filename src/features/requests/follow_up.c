@@ -93,6 +93,14 @@ bool follow_up_awaits_contact(struct store *store, const char *ticket)
     return find_days(store, ticket) > 0;
 }
 
+bool follow_up_takes_order_contact(struct store *store, const char *ticket)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM request r WHERE r.ticket = ?1 AND " REQUEST_IS_OPEN
+                  " AND " PROMISED_BY_ORDER " AND NOT " IS_CONTACTED,
+                  "s", ticket) != 0;
+}
+
 static void judge_contact(struct application *a, const struct station *station)
 {
     struct term term = {.unit = TERM_WORKING_DAYS, .n = find_days(a->store, a->body.ticket)};
@@ -130,7 +138,8 @@ void follow_up_judge(struct application *a, enum request_state state, const stru
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
     } else if (is_satisfied && state != REQUEST_DONE) {
         verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
-    } else if (is_contact && is_hub(a->store)) {
+    } else if (is_contact && is_hub(a->store) &&
+               !follow_up_takes_order_contact(a->store, a->body.ticket)) {
         judge_contact(a, station);
     } else if (is_satisfied && is_hub(a->store)) {
         a->verdict.rules = RULES_LATEST;

@@ -16,6 +16,9 @@ struct station;
 
 /* Whether the request is open, its promise is only a contact, and staff have yet to make it. */
 bool follow_up_awaits_contact(struct store *store, const char *ticket);
+/* The same for an open request whose time limit is an order's deadline. The contact is only noted,
+ * and its verdict has no due time. */
+bool follow_up_takes_order_contact(struct store *store, const char *ticket);
 /* Whether staff have reached a resident of the request's group, or agreed a visit with her. */
 bool follow_up_is_contacted(struct store *store, const char *ticket);
 

@@ -437,6 +437,9 @@ static void put_filing(const struct reading *r, struct query *request,
     struct query *row =
         db_query(r->store->db,
                  "SELECT " REQUEST_BODY ", " REQUEST_FIRST_KIND ", " PROMISED_URGENCY
+                 ", o.kiosk = 'hub' AND (o.body ->> 'helper') IS NOT NULL AND NOT EXISTS"
+                 " (SELECT 1 FROM envelope e WHERE e.op = r.op"
+                 " AND (e.contact IS NOT NULL OR e.box IS NULL))"
                  " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
                  "s", r->ticket);
     bool is_told = query_next(row) && r->is_told;
@@ -446,6 +449,10 @@ static void put_filing(const struct reading *r, struct query *request,
                 !work_order_is_binding(r->store, r->ticket)
             ? promised_read(of, query_text(request, URGENCY), query_text(row, 2), &arena)
             : NULL;
+    /* Staff cannot promise a call to somebody who has given them no number. */
+    if (urgency != nullptr && urgency->days_after_contact > 0 && query_int(row, 3) != 0) {
+        urgency = nullptr;
+    }
     const struct station *station = catalogue_find_station(catalogue, query_text(request, STATION));
     instant filed_at = query_int(request, FILED_AT);
     put_text(out, "promise", promise_words_say(station, urgency, filed_at, LANG_ZH, &arena));

@@ -80,7 +80,7 @@ json_t *api_answers_json(struct store *store, const char *ticket, const json_t *
 static bool is_internal(const char *step)
 {
     return str_equal(step, op_kind_word(OP_REQUEST_NOTE)) ||
-           str_equal(step, op_kind_word(OP_REPRINT)) ||
+           str_equal(step, REQUEST_STEP_DETAILS) || str_equal(step, op_kind_word(OP_REPRINT)) ||
            str_equal(step, op_kind_word(OP_VOID_SLIP)) ||
            str_equal(step, op_kind_word(OP_JOB_REMIND)) || str_equal(step, JOB_STEP_TOLD) ||
            str_equal(step, op_kind_word(OP_JOB_SHOW)) ||

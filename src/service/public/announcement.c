@@ -45,7 +45,8 @@ static const char *add_line(const struct announcer *by, const char *text, const 
     return line[0] != '\0' ? arena_printf(by->arena, "%s\n%s", text, line) : text;
 }
 
-const char *announcement_write_message(const struct announcer *by, const struct announcement *told)
+const char *announcement_write_message(const struct announcer *by, const struct announcement *told,
+                                       const char *places)
 {
     const struct description *event = &told->event;
     const char *text =
@@ -57,6 +58,10 @@ const char *announcement_write_message(const struct announcer *by, const struct 
             add_line(by, text,
                      line->label != nullptr ? say(by, MSG_ANNOUNCE_FACT, line->label, line->value)
                                             : line->value);
+        if (line->role == SAYS_REMARK) {
+            text = add_line(by, text, places);
+            places = "";
+        }
     }
     return told->link != nullptr ? add_line(by, text, say(by, MSG_ANNOUNCE_LINK, told->link))
                                  : text;

@@ -23,7 +23,9 @@ struct describer announcement_make_describer(const struct announcer *by);
 /* Returns false if no session will be held within a year. */
 bool announcement_make(const struct announcer *by, const struct series *event,
                        struct announcement *out);
-const char *announcement_write_message(const struct announcer *by, const struct announcement *told);
+/* `places` says how many are left, or is "". */
+const char *announcement_write_message(const struct announcer *by, const struct announcement *told,
+                                       const char *places);
 /* Returns the address of the station's events, or NULL if phones cannot open it. */
 const char *announcement_link_events(const struct announcer *by);
 

@@ -7,6 +7,7 @@
 #include "core/store/records/retired.h"
 #include "features/jobs/job_sql.h"
 #include "lib/db/db.h"
+#include "service/staff_api/marked.h"
 #include "service/staff_api/requests/coming_visits.h"
 #include "service/staff_api/requests/request_list.h"
 
@@ -28,8 +29,20 @@ enum {
 struct found {
     const char *tickets[URGENCY_URGENT + 1][OFFICER_LIST_MAX];
     size_t n[URGENCY_URGENT + 1];
-    struct visit_tickets visits; /* These are shown even if the list is full. */
+    struct visit_tickets visits;             /* These are shown even if the list is full. */
+    const char *marked[MARKED_REQUESTS_MAX]; /* So are these. */
+    size_t marked_n;
 };
+
+static bool is_among(const char *const *tickets, size_t n, const char *ticket)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal(tickets[i], ticket)) {
+            return true;
+        }
+    }
+    return false;
+}
 
 /* OFFICER_LISTS: the request is not hers. A discreet request must not give its grid away. */
 static enum officer_list choose_list(const struct request_reader *reader, struct query *row,
@@ -59,6 +72,9 @@ static void find_tickets(const struct request_reader *reader, struct found found
 {
     const struct catalogue *catalogue = store_catalogue(reader->store);
     struct coming_visits visits = coming_visits_find(reader);
+    const char *marked[MARKED_REQUESTS_MAX];
+    size_t marked_n = marked_list_requests(
+        &(struct desk){.store = reader->store, .member = *reader->member}, reader->arena, marked);
     found[OFFICER_HELD].visits = visits.held;
     day->lists[OFFICER_HELD].total = visits.held.n;
     struct query *row = db_query(
@@ -85,7 +101,12 @@ static void find_tickets(const struct request_reader *reader, struct found found
         if (list == OFFICER_LISTS || visit_tickets_have(&visits.held, ticket)) {
             continue;
         }
+        bool is_marked = is_among(marked, marked_n, ticket);
+        list = is_marked && list == OFFICER_LATER ? OFFICER_TODAY : list;
         struct found *into = &found[list];
+        if (is_marked) {
+            into->marked[into->marked_n++] = ticket;
+        }
         day->lists[list].total++;
         if (into->n[urgency] < OFFICER_LIST_MAX) {
             into->tickets[urgency][into->n[urgency]++] = ticket;
@@ -134,16 +155,16 @@ static void find_withdrawn(const struct request_reader *reader, struct found *fo
 }
 
 /* Nothing of these is decrypted, because one record of a reading has only so much room. */
-static void add_visits(struct request_reader reader, const struct visit_tickets *visits,
-                       struct officer_requests *out)
+static void add_beyond_limit(struct request_reader reader, const char *const *tickets, size_t n,
+                             struct officer_requests *out)
 {
     reader.keys = nullptr;
-    for (size_t i = 0; i < visits->n; i++) {
+    for (size_t i = 0; i < n; i++) {
         bool is_shown = false;
         for (size_t k = 0; k < out->n; k++) {
-            is_shown = is_shown || str_equal(out->items[k].ticket, visits->all[i]);
+            is_shown = is_shown || str_equal(out->items[k].ticket, tickets[i]);
         }
-        out->n += !is_shown && request_summary_read(&reader, visits->all[i], &out->items[out->n]);
+        out->n += !is_shown && request_summary_read(&reader, tickets[i], &out->items[out->n]);
     }
 }
 
@@ -156,15 +177,17 @@ struct officer_day officer_day_read(const struct request_reader *reader)
     find_withdrawn(reader, &found[OFFICER_WITHDRAWN], &day);
     for (size_t list = 0; list < OFFICER_LISTS; list++) {
         struct officer_requests *out = &day.lists[list];
-        out->items =
-            arena_array(reader->arena, OFFICER_LIST_MAX + found[list].visits.n, sizeof *out->items);
+        out->items = arena_array(reader->arena,
+                                 OFFICER_LIST_MAX + found[list].visits.n + found[list].marked_n,
+                                 sizeof *out->items);
         for (int urgency = URGENCY_URGENT; urgency >= URGENCY_USUAL; urgency--) {
             for (size_t i = 0; i < found[list].n[urgency] && out->n < OFFICER_LIST_MAX; i++) {
                 out->n += request_summary_read(reader, found[list].tickets[urgency][i],
                                                &out->items[out->n]);
             }
         }
-        add_visits(*reader, &found[list].visits, out);
+        add_beyond_limit(*reader, found[list].visits.all, found[list].visits.n, out);
+        add_beyond_limit(*reader, found[list].marked, found[list].marked_n, out);
     }
     return day;
 }

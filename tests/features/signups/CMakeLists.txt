@@ -1,6 +1,6 @@
 yizhan_test(test_signups SOURCES test_signups.c LINKS features)
 
-foreach(name browser month pasting)
+foreach(name browser chat_texts month pasting)
   add_test(NAME signups_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

@@ -377,11 +377,12 @@ static void compare(struct walk *walk, int slip)
 int main(int argc, char **argv)
 {
     /* Photos and consents do not move a request, and have tests of their own. The shortcut makes
-     * the same op as "take". The sheet is only read and makes no op, so check_sheet opens it. */
+     * the same op as "take", and "chased" that of a note. The sheet is only read and makes no op,
+     * so check_sheet opens it. */
     static const struct walk_table table = {content,
                                             moves,
                                             starts,
-                                            " photo visitor_photo consent shortcut sheet ",
+                                            " photo visitor_photo consent shortcut chased sheet ",
                                             begin,
                                             compare,
                                             .days = 1,

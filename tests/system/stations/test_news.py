@@ -168,7 +168,8 @@ class ListTest(NewsTest):
             self.ring(self.manager, "unreached")
             shown, _, folded = self.read("/tell").partition('id="folded"')
             self.assertIn(ticket, folded if is_folded else shown)
-        self.assertRegex(self.read("/participants/" + session), "还不知道有变动.*三次都没打通")
+        self.assertRegex(self.read("/participants/" + session),
+                         'on-screen">还不知道有变动.*on-screen">三次都没打通')
         self.assertIn("三次都没打通", self.read("/sessions/tell/" + session))
         self.assertRegex(self.read("/ledger/shift"), "(?s)^(?!.*没有要交接).*还有 1 人没通知到")
         self.look("/tell", "/participants/" + session, "/ledger/shift", "/slip/" + ticket)

@@ -124,7 +124,7 @@ class Orders(Centre):
         self.assertEqual((row["order_number"], row["due_at"], row["first_due"]),
                          ("SG2027-0112", at(18, 17), at(18, 17)))
         for words in plain(self.page(self.zhao, ticket)), self.residents_page(ticket):
-            self.assertNotRegex(words, "工作日内联系|联系上了")
+            self.assertNotRegex(words, "工作日内联系|办好的期限从这时算起")
         self.assertNotIn("记一笔", self.residents_page(ticket))
         self.assertIn("报修", self.residents_page(ticket))
         self.note(self.zhao, "楼道灯坏了")

@@ -13,7 +13,6 @@
 #include "core/i18n/booking_words.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/counter.h"
-#include "core/i18n/msg/events.h"
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/phone.h"
 #include "core/i18n/msg/privacy.h"
@@ -38,6 +37,7 @@
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/sessions/session.h"
 #include "hub/web/shell/booking_tag.h"
+#include "hub/web/shell/chat_text.h"
 #include "service/public/short_code.h"
 #include "service/public/slip_use.h"
 #include "service/public/switch.h"
@@ -202,25 +202,20 @@ static void put_message(struct html *html, const json_t *slip, enum lang lang)
     public_ticket_link_language(qr, lang);
     bool has_link = token[0] != '\0' && public_switch_reaches_tickets(html->store);
     const char *phone = found.station->phone;
-    struct web_button copy = {html_say(html, MSG_ANNOUNCE_COPY), .classes = "copies",
-                              .more =
-                                  html_attributes(html, " type=\"button\" hidden data-done=\"%s\"",
-                                                  html_say(html, MSG_JOB_PAGE_SLIP_COPIED))};
-    html_card_begin(html, (struct web_card){.title = html_say(html, MSG_NOTED_CALL_SEND)});
-    html_write(
-        html,
-        "<div class=\"body stack close\"><p id=\"resident-message\">%s%s%s</p>%s"
-        "<p class=\"small\">%s</p></div>",
-        text_fmt(arena, lang, MSG_NOTED_CALL_MESSAGE, text_in(found.station->name, lang), code),
-        html_some(html, "\n%s",
-                  has_link ? text_fmt(arena, lang, MSG_NOTED_CALL_MESSAGE_LINK, (const char *)qr)
-                           : nullptr),
-        html_some(html, "\n%s",
-                  phone != nullptr && phone[0] != '\0'
-                      ? text_fmt(arena, lang, MSG_NOTED_CALL_MESSAGE_PHONE, phone)
-                      : nullptr),
-        markup_button(html, copy), html_say(html, MSG_NOTED_CALL_SEND_HINT));
-    html_card_end(html);
+    const char *text =
+        text_fmt(arena, lang, MSG_NOTED_CALL_MESSAGE, text_in(found.station->name, lang), code);
+    if (has_link) {
+        text = chat_text_add(html, text,
+                             text_fmt(arena, lang, MSG_NOTED_CALL_MESSAGE_LINK, (const char *)qr));
+    }
+    if (phone != nullptr && phone[0] != '\0') {
+        text =
+            chat_text_add(html, text, text_fmt(arena, lang, MSG_NOTED_CALL_MESSAGE_PHONE, phone));
+    }
+    chat_text_put(html, (struct chat_text){.title = MSG_NOTED_CALL_SEND,
+                                           .id = "resident-message",
+                                           .text = text,
+                                           .hint = html_say(html, MSG_NOTED_CALL_SEND_HINT)});
 }
 
 /* ---- what else can be done for them ---- */
@@ -404,7 +399,7 @@ void page_slip(struct html *html, const struct session *session, const struct me
     /* Staff also come here to cancel a booking or to change it. */
     bool is_request = row_int(guest, "is_request") != 0;
     begin(html, session,
-          text_get(html->lang, is_request ? MSG_STAFF_PRINT_AGAIN : MSG_SESSIONS_BOOKING_TITLE),
+          text_get(html->lang, is_request ? MSG_NOTED_CALL_CODE_LINK : MSG_SESSIONS_BOOKING_TITLE),
           text_get(html->lang, MSG_COUNTER_SLIP_HINT));
     html_write(html, "<div class=\"cols\">");
     enum lang staffs = html->lang;

@@ -246,6 +246,9 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
         counter_redirect(answer,
                          arena_printf(arena, COUNTER_ROOT "%s&refused=%s", job->onward,
                                       has_verdict ? reason_word(job->verdict.reason) : "failed"));
+    } else if (job->page != nullptr) {
+        counter_redirect(
+            answer, arena_printf(arena, COUNTER_ROOT "/matter/%s/%s", job->jot.ticket, job->page));
     } else {
         counter_go_to(arena, answer, job->jot.ticket, "");
         if (session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
@@ -312,6 +315,10 @@ bool intake_send(struct intake *intake)
     if (job->status == OK && intake_may_take(intake) &&
         intake_value(intake, INTAKE_TAKE)[0] != '\0') {
         sign_taking(turn);
+        if (str_equal(intake_value(intake, INTAKE_TAKE), INTAKE_DONE) &&
+            !life_is_reported(intake->catalogue, job->jot.body.data)) {
+            job->page = op_kind_word(OP_DONE);
+        }
     }
     job->steps = &steps;
     job->kind = OP_FILE;

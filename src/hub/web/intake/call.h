@@ -12,8 +12,10 @@ struct turn;
 
 #define INTAKE_NOTE_PATH "/jot"
 #define INTAKE_FOUND_PATH "/new/found"
-/* The name of the button that files a request and takes it for the member. */
+/* The name of the button that files a request and takes it for the member. With the value
+ * INTAKE_DONE, it goes on to the page that completes the request. */
 #define INTAKE_TAKE "take"
+#define INTAKE_DONE "done"
 
 struct intake_staff {
     struct turn *turn;

@@ -3,6 +3,7 @@
 #include "core/content/catalogue/fact_table.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/desk_work.h"
 #include "core/i18n/msg/forms.h"
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/intake.h"
@@ -171,9 +172,13 @@ void intake_end_form(struct intake *intake, const struct contact_policy *policy,
     intake_put_readers(intake);
     struct web_button take = {html_say(html, MSG_INTAKE_AND_TAKE), .name = INTAKE_TAKE,
                               .value = "1"};
-    html_write(html, "</div><footer>%s%s<p class=\"small grow text\">%s %s</p></footer></form>\n",
+    struct web_button done = {html_say(html, MSG_DONE_AT_ONCE_BUTTON), .name = INTAKE_TAKE,
+                              .value = INTAKE_DONE};
+    bool may_complete = intake_may_take(intake) && intake->call.kind->visitors == 0;
+    html_write(html, "</div><footer>%s%s%s<p class=\"small grow text\">%s %s</p></footer></form>\n",
                markup_button(html, (struct web_button){button, .classes = "primary main"}),
                intake_may_take(intake) ? markup_button(html, take) : MARKUP(""),
+               may_complete ? markup_button(html, done) : MARKUP(""),
                html_say(html, MSG_STAFF_ASK_ALOUD), intake_say_consent(intake));
 }
 

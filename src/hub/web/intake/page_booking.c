@@ -1,12 +1,17 @@
 /* The pages on which staff book a session for a caller. */
 #include "base/scope.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/domain/number.h"
 #include "core/i18n/booking_words.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/desk_work.h"
+#include "core/i18n/msg/events.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/timetable.h"
+#include "core/i18n/msg/work_orders.h"
 #include "core/staff/member.h"
 #include "core/store/records/query.h"
 #include "features/booking/double.h"
@@ -17,8 +22,10 @@
 #include "hub/web/frame.h"
 #include "hub/web/intake/call.h"
 #include "hub/web/intake/intake.h"
+#include "hub/web/shell/chat_text.h"
 #include "lib/db/db.h"
 #include "service/public/short_code.h"
+#include "service/public/ticket.h"
 #include "service/staff_api/participants.h"
 #include "service/staff_api/session_offers.h"
 
@@ -161,15 +168,84 @@ static bool put_dates(struct html *html, const struct ticket_view *view)
 }
 
 /* Other members get the code only with a reprint, which is recorded. */
-static void put_code(struct turn *turn, struct html *html, const char *ticket)
+static const char *find_code(struct turn *turn, const char *ticket)
 {
     char code[NUMBER_SHORT_SIZE];
     if (db_int(store_db(turn->store), 0, "SELECT 1 FROM booking WHERE ticket = ?1 AND helper = ?2",
-               "ss", ticket, turn->member.id) != 0) {
-        slip_code_write(turn->store, (struct slip_keys){.hub = turn->counter->keys}, ticket,
-                        COPY_STAFF, code);
-        html_fact(html, html_say(html, MSG_READ_OUT_CODE), short_code_show(html->arena, code));
+               "ss", ticket, turn->member.id) == 0) {
+        return nullptr;
     }
+    slip_code_write(turn->store, (struct slip_keys){.hub = turn->counter->keys}, ticket, COPY_STAFF,
+                    code);
+    return short_code_show(turn->arena, code);
+}
+
+static const char *add_fact(struct html *html, const char *text, const char *label,
+                            const char *value)
+{
+    return value != nullptr && value[0] != '\0'
+               ? chat_text_add(html, text, html_say(html, MSG_ANNOUNCE_FACT, label, value))
+               : text;
+}
+
+/* For a resident who has asked in a chat. Others may see her phone, so a discreet event has none.
+ */
+static void put_message(struct html *html, const struct series *series,
+                        const struct ticket_view *view, const char *code)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    struct desk_date dates[BOOKING_DATES_MAX];
+    if (series == nullptr || code == nullptr || series_is_discreet(catalogue, series)) {
+        return;
+    }
+    const char *text = chat_text_begin(html, series->station, text_in(series->name, html->lang));
+    size_t n = slip_dates_list(html->store, view->ticket, html->now, html->arena, dates);
+    for (const struct desk_date *date = dates; date < dates + n; date++) {
+        struct booked_time time = {date->session, date->starts_at, date->ends_at, date->turn_at,
+                                   view->seats};
+        text =
+            chat_text_add(html, text,
+                          arena_printf(html->arena, "%s %s · %s",
+                                       text_day(html->arena, html->lang, date->starts_at),
+                                       own_time_say_hours(catalogue, time, html->lang, html->arena),
+                                       booking_say(html->lang, date->status)));
+    }
+    text = add_fact(html, text, html_say(html, MSG_SESSION_PARTY_SHORT),
+                    series->is_room ? nullptr : text_number(html->arena, view->seats));
+    struct ticket_reading reading =
+        public_ticket_read(html->store, view, html->lang, html->now, html->arena);
+    const struct ticket_description *told = ticket_describe(&reading);
+    for (const struct ticket_line *line = told->lines; line < told->lines + told->lines_n; line++) {
+        text = add_fact(html, text, line->label, line->role == LINE_GUIDE ? line->value : nullptr);
+    }
+    chat_text_put(html, (struct chat_text){
+                            .title = MSG_NOTED_CALL_SEND,
+                            .id = "resident-message",
+                            .text = add_fact(html, text, html_say(html, MSG_READ_OUT_CODE), code),
+                            .hint = html_say(html, MSG_CHAT_TEXT_BOOKED_HINT)});
+}
+
+static void put_buttons(struct intake *intake, const struct ticket_view *view, bool has_dates,
+                        bool has_lost_turn)
+{
+    struct html *html = &intake->html;
+    html_button(html,
+                (struct web_button){html_say(html, MSG_COUNTER_SLIP_PRINT), .classes = "primary",
+                                    .href = html_address(html->arena, COUNTER_ROOT "/slip/%s#print",
+                                                         view->ticket)});
+    html_button(html, (struct web_button){
+                          html_say(html, MSG_INTAKE_BOOK_ANOTHER),
+                          .href = intake_link(
+                              intake, arena_printf(html->arena, "/new/book/%s", view->programme))});
+    if (has_lost_turn || has_dates) {
+        html_button(html, (struct web_button){
+                              html_say(html, has_dates ? MSG_COURSE_DROP : MSG_REBOOK_DATE),
+                              .href = html_address(html->arena, COUNTER_ROOT "/slip/%s#%s",
+                                                   view->ticket, has_dates ? "dates" : "change")});
+    }
+    html_button(html, (struct web_button){html_say(html, MSG_INTAKE_SLIP),
+                                          .href = html_address(html->arena, COUNTER_ROOT "/slip/%s",
+                                                               view->ticket)});
 }
 
 enum counter_next intake_show_booked(struct turn *turn)
@@ -210,27 +286,13 @@ enum counter_next intake_show_booked(struct turn *turn)
                   text_number(turn->arena, view.guests > 0 ? view.guests : view.seats));
     }
     (void)told_put_facts(html, &view);
-    put_code(turn, html, view.ticket);
+    const char *code = find_code(turn, view.ticket);
+    html_fact(html, html_say(html, MSG_READ_OUT_CODE), code);
     html_write(html, "</dl><p class=\"small\">%s</p></div><footer>",
                html_say(html, view.rank > 0 ? MSG_INTAKE_READ_OUT_WAITING : MSG_INTAKE_READ_OUT));
-    html_button(html,
-                (struct web_button){
-                    html_say(html, MSG_COUNTER_SLIP_PRINT), .classes = "primary",
-                    .href = html_address(html->arena, COUNTER_ROOT "/slip/%s#print", view.ticket)});
-    html_button(html, (struct web_button){
-                          html_say(html, MSG_INTAKE_BOOK_ANOTHER),
-                          .href = intake_link(
-                              &intake, arena_printf(html->arena, "/new/book/%s", view.programme))});
-    if (has_lost_turn || has_dates) {
-        html_button(html, (struct web_button){
-                              html_say(html, has_dates ? MSG_COURSE_DROP : MSG_REBOOK_DATE),
-                              .href = html_address(html->arena, COUNTER_ROOT "/slip/%s#%s",
-                                                   view.ticket, has_dates ? "dates" : "change")});
-    }
-    html_button(html, (struct web_button){
-                          html_say(html, MSG_INTAKE_SLIP),
-                          .href = html_address(html->arena, COUNTER_ROOT "/slip/%s", view.ticket)});
+    put_buttons(&intake, &view, has_dates, has_lost_turn);
     html_write(html, "</footer>");
     html_card_end(html);
+    put_message(html, series, &view, code);
     return frame_end(turn, html);
 }

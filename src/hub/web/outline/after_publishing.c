@@ -4,16 +4,22 @@
 
 #include "base/str.h"
 #include "core/content/diff/edit.h"
+#include "core/i18n/msg/desk_work.h"
 #include "core/i18n/msg/events.h"
 #include "core/i18n/msg/lending.h"
 #include "core/i18n/msg/public_board.h"
 #include "core/i18n/msg/setup.h"
 #include "core/i18n/msg/timetable.h"
 #include "features/publishing/publication.h"
+#include "hub/web/shell/chat_text.h"
 #include "hub/web/shell/erase_button.h"
 #include "hub/web/shell/poster_button.h"
+#include "service/describe/notice.h"
+#include "service/public/announcement.h"
 
 #define RECORD_PATH "record/_/"
+
+constexpr size_t OFFERED_MAX = 3;
 
 static const struct publishing_step {
     enum content_kind kind;
@@ -42,7 +48,6 @@ static bool is_needed(const struct publishing_step *step, const json_t *edits)
 /* Offers the poster of each event that is new or has changed, unless there are many. */
 static void put_posters(struct html *html, const char *station, const json_t *edits)
 {
-    constexpr int POSTERS_MAX = 3;
     const struct catalogue *catalogue = store_catalogue(html->store);
     size_t mark = html_mark(html), n = 0;
     for (size_t i = 0; i < catalogue->series_len; i++) {
@@ -62,7 +67,7 @@ static void put_posters(struct html *html, const char *station, const json_t *ed
             n++;
         }
     }
-    if (n > POSTERS_MAX) {
+    if (n > OFFERED_MAX) {
         (void)html_cut(html, mark);
     }
 }
@@ -75,6 +80,41 @@ static bool edits_notice(const json_t *edits, const char *id)
         does = thing_kind(&edit.thing) == CONTENT_NOTICE && str_equal(edit.thing.id, id);
     }
     return does;
+}
+
+static void put_message(struct html *html, const struct station *station,
+                        const struct notice *notice)
+{
+    const struct describer by =
+        announcement_make_describer(&(struct announcer){.store = html->store,
+                                                        .station = station,
+                                                        .lang = html->lang,
+                                                        .now = html->now,
+                                                        .arena = html->arena});
+    const struct description_line told = describe_notice_state(&by, notice);
+    const char *text = chat_text_begin(html, station->id, told.label);
+    chat_text_put(html, (struct chat_text){.title = MSG_CHAT_TEXT_FOR_GROUP,
+                                           .id = arena_printf(html->arena, "chat-%s", notice->id),
+                                           .text = chat_text_add(html, text, told.value)});
+}
+
+/* Offers the words of each notice that is new or has changed, unless there are many. */
+static void put_messages(struct html *html, const char *station, const json_t *edits)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    const struct station *found = catalogue_find_station(catalogue, station);
+    size_t mark = html_mark(html), n = 0;
+    for (size_t i = 0; found != nullptr && i < catalogue->notices_len; i++) {
+        const struct notice *notice = &catalogue->notices[i];
+        if (!notice->is_poster && notice->until >= day_of_instant(html->now) &&
+            edits_notice(edits, notice->id)) {
+            put_message(html, found, notice);
+            n++;
+        }
+    }
+    if (n > OFFERED_MAX) {
+        (void)html_cut(html, mark);
+    }
 }
 
 /* A sheet that was posted by mistake may name residents, and taking it down does not erase it. */
@@ -99,6 +139,7 @@ static void put_steps(struct html *html, const struct publication *publication)
 {
     json_auto_t *edits = json_loads(publication->edits, 0, nullptr);
     put_posters(html, publication->station, edits);
+    put_messages(html, publication->station, edits);
     put_taken_pictures(html, publication->station, edits);
     for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
         if (is_needed(&steps[i], edits)) {

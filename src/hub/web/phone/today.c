@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/correcting.h"
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/register.h"
@@ -25,6 +26,7 @@
 #include "hub/web/phone/phone.h"
 #include "hub/web/requests/parts.h"
 #include "hub/web/requests/rows.h"
+#include "service/staff_api/marked.h"
 #include "service/staff_api/officer_day.h"
 #include "service/staff_api/requests/next_step.h"
 
@@ -299,6 +301,22 @@ static void put_care_reminders(struct html *html, const json_t *overview)
     }
 }
 
+static void put_marked_sessions(const struct turn *turn, struct html *html)
+{
+    const struct desk desk = {.store = turn->store,
+                              .now = html->now,
+                              .keys = turn->counter->keys,
+                              .member = turn->member};
+    for (const struct marked_session *one = marked_list_sessions(&desk, html->arena);
+         one != nullptr; one = one->next) {
+        struct markup link = html_format(
+            html, "<a href=\"" COUNTER_ROOT "/participants/%s\">%s</a>", one->id,
+            html_say(html, MSG_CORRECTING_MARKED_SESSION, text_in(one->series->name, html->lang),
+                     text_moment(html->arena, html->lang, one->starts_at, html->now)));
+        html_notice_box(html, (struct web_notice){"warn", .content = link});
+    }
+}
+
 /* A phone has no side bar that would count them. */
 static void put_untold(struct html *html, int64_t people)
 {
@@ -321,6 +339,7 @@ static void put_banners(const struct officer_page *page, const json_t *overview)
     findings_put_banners(page->html, &health);
     (void)alarm_chain_put_banners(page->turn, page->html);
     put_untold(page->html, row_int(overview, "to_tell"));
+    put_marked_sessions(page->turn, page->html);
     size_t mark = html_mark(page->html);
     review_put_rows(page->html, &page->turn->member);
     struct markup rows = html_cut(page->html, mark);

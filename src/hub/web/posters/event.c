@@ -1,5 +1,6 @@
 /* An event's poster as a picture, with the message for the residents' chat group beside it. */
 #include "base/str.h"
+#include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/look.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/i18n/msg/counter.h"
@@ -12,6 +13,8 @@
 #include "hub/web/pictures/pictures.h"
 #include "hub/web/posters/paper.h"
 #include "hub/web/posters/posters.h"
+#include "hub/web/shell/chat_text.h"
+#include "service/staff_api/session_offers.h"
 
 static const char *link_photo(struct html *html, const struct photo *photo)
 {
@@ -57,12 +60,25 @@ static void put_picture_buttons(struct html *html)
                               .more = ATTRIBUTES(" id=\"picture-shortened\" hidden")});
 }
 
-static void put_message(struct html *html, const struct announcer *by,
+/* Speaks of the next session that takes bookings, once somebody has booked it. */
+static const char *say_places(const struct html *html, const struct series *event)
+{
+    struct session_offer *next = nullptr;
+    if (series_is_discreet(store_catalogue(html->store), event) ||
+        session_offers_list(html->store, event, html->now, html->arena, &next) == 0 ||
+        next->offer.left == next->series->bookable.capacity) {
+        return "";
+    }
+    return arena_printf(html->arena, "%s %s", text_day(html->arena, html->lang, next->starts_at),
+                        chat_text_say_places(html, next));
+}
+
+static void put_message(struct html *html, const struct announcer *by, const struct series *event,
                         const struct announcement *told)
 {
     html_card_begin(html, (struct web_card){.title = html_say(html, MSG_STATION_LINKS_TITLE)});
     html_write(html, "<p class=\"body\" id=\"group-message\">%s</p><footer>",
-               announcement_write_message(by, told));
+               announcement_write_message(by, told, say_places(html, event)));
     html_button(html, (struct web_button){
                           html_say(html, MSG_ANNOUNCE_COPY),
                           .more = html_attributes(
@@ -109,7 +125,7 @@ enum counter_next posters_show_event(struct turn *turn)
     put_picture(&html, &by, &told);
     html_write(&html, "<div class=\"stack\">");
     put_picture_buttons(&html);
-    put_message(&html, &by, &told);
+    put_message(&html, &by, event, &told);
     html_write(&html, "</div></div>\n");
     return frame_end(turn, &html);
 }

@@ -1,5 +1,6 @@
 /* The card on which staff note what the resident says on the phone (features/requests/caller.h). */
 #include "features/requests/caller.h"
+#include "core/i18n/msg/desk_work.h"
 
 #include <stdlib.h>
 
@@ -74,6 +75,11 @@ void request_put_follow_up(const struct request_view *view)
     const char *title = html_say(html, is_to_ring ? MSG_STAFF_WHY_TO_RING : MSG_CALLER_TITLE);
     html_card_begin(html, (struct web_card){title, .classes = "caller"});
     html_write(html, "<div class=\"body stack close\">");
+    if (request_is_open(view->summary.status.state) && request_view_allows(view, OP_REQUEST_NOTE)) {
+        request_view_begin_form(view, OP_KIND_COUNT, "line");
+        html_hidden(html, "move", REQUEST_CHASED);
+        html_submit(html, html_say(html, MSG_CHASED_BUTTON), "little wraps");
+    }
     if (offers(view, OP_CONFIRM)) {
         put_form(view, OP_CONFIRM, MSG_CALLER_CONFIRM);
     } else if (offers(view, OP_WITHDRAW)) {

@@ -23,6 +23,7 @@
 #include "features/contacts/contact.h"
 #include "features/notifications/channel.h"
 #include "features/requests/english.h"
+#include "features/requests/follow_up.h"
 #include "features/requests/withheld.h"
 #include "features/riders/card_errands.h"
 #include "features/sensors/device.h"
@@ -63,6 +64,11 @@ static void put_phone(const struct request_view *view, const char *phone)
     if (request_is_open(view->summary.status.state) && request_view_allows(view, OP_FOLLOW_UP)) {
         request_view_put_button(view, OP_FOLLOW_UP, "unreached", "",
                                 text_get(html->lang, MSG_STAFF_MOVE_UNREACHED));
+        if (view->summary.order.due_at != 0 &&
+            follow_up_takes_order_contact(html->store, view->summary.ticket)) {
+            request_view_put_button(view, OP_FOLLOW_UP, "reached", "",
+                                    html_say(html, MSG_CONTACTED_BUTTON));
+        }
     }
     html_write(html, "</div>");
     if (row_int(view->details, "awaits_contact") != 0 && request_view_allows(view, OP_FOLLOW_UP)) {

@@ -14,6 +14,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/desk_work.h"
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/requests.h"
@@ -160,6 +161,10 @@ static bool sign_form(struct turn *turn, struct draft *move)
         (void)str_copy(move->move, sizeof move->move, op_kind_word(OP_REQUEST_NOTE));
         text = phrase_get(turn->lang, MSG_PHOTOS_ADDED);
         job->page = op_kind_word(OP_PHOTO);
+    }
+    if (str_equal(move->move, REQUEST_CHASED)) {
+        (void)str_copy(move->move, sizeof move->move, op_kind_word(OP_REQUEST_NOTE));
+        text = phrase_get(turn->lang, MSG_CHASED_NOTE);
     }
     if (!is_ours(op_kind_parse(move->move))) {
         return false;

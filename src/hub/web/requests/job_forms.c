@@ -1,17 +1,20 @@
 /* The forms by which staff pass a request on, and enter the steps of its job. Their fields are:
  *
  *   job      the id of the job that the page has shown
- *   desk, words, release0 …, note, until      as the op needs them */
+ *   desk, place, words, release0 …, note, until      as the op needs them */
 #include <string.h>
 
 #include "base/scope.h"
 #include "base/str.h"
+#include "core/i18n/msg/desk_work.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/requests.h"
+#include "core/i18n/phrase.h"
 #include "features/jobs/route.h"
 #include "features/matching/need.h"
 #include "features/requests/photos.h"
+#include "features/requests/withheld.h"
 #include "hub/form/form.h"
 #include "hub/web/requests/job_parts.h"
 #include "hub/web/requests/job_slip.h"
@@ -85,6 +88,22 @@ static void put_sheet(const struct request_view *view, const struct job_sheet *s
     job_slip_put_place_offer(view->turn, html, view->summary.ticket, sheet);
 }
 
+/* A typed place may name a door, so the party gets it only if staff tick it. */
+static void put_typed_place(const struct request_view *view, const struct job_sheet *sheet,
+                            const struct web_draft *draft, const char *words)
+{
+    struct html *html = view->html;
+    const char *place = view->summary.where;
+    if (view->summary.is_place_typed && strstr(sheet->place, place) == nullptr &&
+        strstr(words, place) == nullptr && !withheld_is(html->store, view->summary.ticket)) {
+        html_write(html,
+                   "<label class=\"check\"><input type=\"checkbox\" name=\"place\" value=\"%s\"%a>"
+                   "%s</label>",
+                   place, html_flag(draft_field(draft, "place", html->arena)[0] != '\0', "checked"),
+                   html_say(html, MSG_TYPED_PLACE_RELEASE, place));
+    }
+}
+
 static void put_released(const struct request_view *view, const struct job *job,
                          const struct web_draft *draft)
 {
@@ -95,9 +114,10 @@ static void put_released(const struct request_view *view, const struct job *job,
     const struct job planned = {.ticket = view->summary.ticket, .kind = "", .name = {"", ""}};
     struct job_sheet sheet = job_sheet_read(&reader, &planned);
     put_sheet(view, &sheet);
-    put_words(html, "words",
-              words[0] == '\0' && job != nullptr ? request_job_read(view, job->words) : words,
-              (struct web_field){.label = html_say(html, MSG_PASSED_WORDS)}, false);
+    words = words[0] == '\0' && job != nullptr ? request_job_read(view, job->words) : words;
+    put_typed_place(view, &sheet, draft, words);
+    put_words(html, "words", words, (struct web_field){.label = html_say(html, MSG_PASSED_WORDS)},
+              false);
     put_photos(view, job);
     html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_PASSED_SHOWN_HINT));
 }
@@ -219,6 +239,22 @@ static const char *take_photos(const struct turn *turn)
     return all;
 }
 
+/* A ticked place is the first line of the words for the party. */
+static const char *take_released_words(const struct turn *turn)
+{
+    const char *place = request_take_words(turn, "place"),
+               *words = request_take_words(turn, "words");
+    if (place == nullptr || words == nullptr) {
+        return nullptr;
+    }
+    if (place[0] == '\0') {
+        return words;
+    }
+    return arena_printf(turn->arena, "%s%s%s",
+                        phrase_fill(turn->arena, LANG_ZH, MSG_TYPED_PLACE_LINE, place, ""),
+                        words[0] != '\0' ? "\n" : "", words);
+}
+
 bool request_sign_job(struct turn *turn, enum op_kind kind, const char *party)
 {
     bool releases = kind == OP_JOB_PASS || kind == OP_JOB_SHOW;
@@ -231,7 +267,7 @@ bool request_sign_job(struct turn *turn, enum op_kind kind, const char *party)
         .party = party,
         .has_told = kind == OP_JOB_REMIND && told != nullptr && told[0] != '\0',
         .desk = kind == OP_JOB_PASS && party[0] == '\0' ? request_take_words(turn, "desk") : "",
-        .words = releases ? request_take_words(turn, "words") : "",
+        .words = releases ? take_released_words(turn) : "",
         .photos = releases ? take_photos(turn) : "",
         .note = has_note ? request_take_words(turn, "note") : ""};
     if (until == nullptr || body.job == nullptr || body.desk == nullptr || body.words == nullptr ||

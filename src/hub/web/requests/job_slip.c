@@ -1,8 +1,13 @@
 #include "hub/web/requests/job_slip.h"
 
+#include <string.h>
+
+#include "base/str.h"
 #include "core/domain/charge.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/desk_work.h"
 #include "core/i18n/msg/jobs.h"
+#include "core/i18n/phrase.h"
 #include "core/staff/member.h"
 #include "core/store/envelopes/typed.h"
 #include "features/escalation/job_standing.h"
@@ -150,6 +155,20 @@ static void put_slip(struct html *html, const struct job *job, const struct job_
                html_say(html, MSG_JOB_PAGE_SLIP_PRINTED, say_moment(html, html->now)));
 }
 
+/* Moves a place that staff have released from their words into the sheet. Returns the rest. */
+static const char *take_place(struct arena *arena, const char *words, struct job_sheet *sheet)
+{
+    const char *label = phrase_fill(arena, LANG_ZH, MSG_TYPED_PLACE_LINE, "", "");
+    if (!sheet->lacks_place || !str_starts(words, label)) {
+        return words;
+    }
+    words += strlen(label);
+    size_t len = strcspn(words, "\n");
+    sheet->place = arena_strndup(arena, words, len);
+    sheet->lacks_place = sheet->is_vague = false;
+    return words + len + (words[len] != '\0');
+}
+
 static void put_sharing(struct html *html, const char *link)
 {
     if (link == nullptr) {
@@ -185,7 +204,9 @@ enum counter_next job_slip_show(struct turn *turn)
     }
     struct request_reader staff = request_rows_begin(turn);
     const struct job_reader reader = {turn->store, staff.keys, turn->arena, turn->lang, staff.now};
-    const struct job_sheet sheet = job_sheet_read(&reader, &job);
+    struct job_sheet sheet = job_sheet_read(&reader, &job);
+    const char *words = take_place(
+        turn->arena, typed_read(turn->store, staff.keys, job.words, turn->arena).text, &sheet);
     const char *link = job_link_make(turn->store, staff.keys, job.id, turn->arena);
     const char *title = text_get(turn->lang, MSG_JOB_PAGE_SLIP);
     frame_begin(turn, &html, title, "column job-slip-page");
@@ -200,8 +221,7 @@ enum counter_next job_slip_show(struct turn *turn)
     put_hold(&html, &job);
     job_slip_put_place_offer(turn, &html, ticket, &sheet);
     put_sharing(&html, link);
-    put_slip(&html, &job, &sheet, typed_read(turn->store, staff.keys, job.words, turn->arena).text,
-             link);
+    put_slip(&html, &job, &sheet, words, link);
     access_add_shown(staff.shown, ticket);
     request_rows_record(turn, &staff, arena_printf(turn->arena, "job_slip/%s", ticket));
     return frame_end(turn, &html);

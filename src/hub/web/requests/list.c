@@ -6,6 +6,7 @@
 #include "core/i18n/msg/administration.h"
 #include "core/i18n/msg/content_keys.h"
 #include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/desk_work.h"
 #include "core/i18n/msg/requests.h"
 #include "core/i18n/msg/tables.h"
 #include "core/i18n/msg/work_orders.h"
@@ -349,9 +350,15 @@ static void put_row(struct html *html, enum request_tab tab, const struct reques
     struct markup urgency = request_row_format_urgency(html, summary);
     struct markup link = request_row_format_link(html, summary);
     struct markup due = request_row_format_due(html, summary);
-    struct markup about = html_format(
-        html, "%s%s%s", format_cell(html, "small kind", summary->kind),
-        format_cell(html, "where", summary->where), format_cell(html, "small", summary->grid));
+    /* Typed words may name a door, so a list has them only for those who work on the request. */
+    bool is_hidden =
+        summary->where[0] == '\0' && summary->is_place_typed && summary->main_move == OP_TAKE;
+    struct markup where =
+        is_hidden ? format_cell(html, "small", html_say(html, MSG_TYPED_PLACE_AFTER_TAKING))
+                  : format_cell(html, "where", summary->where);
+    struct markup about =
+        html_format(html, "%s%s%s", format_cell(html, "small kind", summary->kind), where,
+                    format_cell(html, "small", summary->grid));
     if (!is_of_settled(tab)) {
         html_write(
             html,

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/neighbours.h"
@@ -43,17 +44,16 @@ static void put_read_out(const struct request_view *view)
     html_write(html, "<p>%s</p><dl class=\"facts across\">", html_say(html, MSG_READ_OUT_TITLE));
     request_put_fact(html, MSG_READ_OUT_CODE, short_code_show(html->arena, code));
     const bool lacks_phone = view->person != nullptr && row_text(view->person, "phone")[0] == '\0';
-    const struct urgency *promised = view->summary.promised;
-    /* Nobody can promise a call to somebody who has left no number. */
-    if (!lacks_phone || promised == nullptr || promised->days_after_contact == 0) {
-        request_put_fact(html,
-                         view->summary.status.role == REQUEST_ROLE_CLAIM ? MSG_WALL_DESK_ASKED
-                                                                         : MSG_STAFF_PROMISED,
-                         row_text(view->details, html->lang == LANG_EN ? "promise_en" : "promise"));
-    }
+    request_put_fact(html,
+                     view->summary.status.role == REQUEST_ROLE_CLAIM ? MSG_WALL_DESK_ASKED
+                                                                     : MSG_STAFF_PROMISED,
+                     row_text(view->details, html->lang == LANG_EN ? "promise_en" : "promise"));
     request_put_fact(html, MSG_REQUESTS_WHAT, view->summary.what);
-    html_write(html, "</dl><p><a href=\"" COUNTER_ROOT "/slip/%s\">%s</a></p>",
-               view->summary.ticket, html_say(html, MSG_NOTED_CALL_SEND_LINK));
+    html_write(html,
+               "</dl><p class=\"line\"><a href=\"" COUNTER_ROOT "/slip/%s#print\">%s</a>"
+               " <a href=\"" COUNTER_ROOT "/slip/%s\">%s</a></p>",
+               view->summary.ticket, html_say(html, MSG_COUNTER_SLIP_PRINT), view->summary.ticket,
+               html_say(html, MSG_NOTED_CALL_SEND_LINK));
     if (lacks_phone) {
         html_write(html, "<p>%s</p>", html_say(html, MSG_READ_OUT_NO_PHONE));
     }

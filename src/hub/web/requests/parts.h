@@ -62,6 +62,8 @@ const char *request_take_words(const struct turn *turn, const char *name);
  * residents of a merged group, and taking back a closing. */
 #define REQUEST_REPLY_ALL "reply_all"
 #define REQUEST_UNDO "undo"
+/* The `move` that saves a ready internal note: the resident has asked about progress. */
+#define REQUEST_CHASED "chased"
 
 /* What the forms call `why`: 1 … READY_WORDS for the ready sentences of core/i18n/ready.h, or this
  * one for a transfer that gives no reason. */

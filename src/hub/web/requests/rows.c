@@ -204,10 +204,10 @@ struct markup request_row_format_urgency(struct html *html, const struct request
 /* The member of staff, and the party that does the work. */
 static const char *name_handlers(const struct html *html, const struct request_summary *summary)
 {
-    return summary->status.passed == PASSED_NO || summary->status.has_system ||
-                   summary->party[0] == '\0'
+    const char *party = summary->party[0] != '\0' ? summary->party : summary->desk;
+    return summary->status.passed == PASSED_NO || summary->status.has_system || party[0] == '\0'
                ? summary->handler
-               : arena_printf(html->arena, "%s → %s", summary->handler, summary->party);
+               : arena_printf(html->arena, "%s → %s", summary->handler, party);
 }
 
 static const char *say_state(const struct html *html, const struct request_summary *summary)

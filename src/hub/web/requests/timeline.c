@@ -1,6 +1,7 @@
 /* Renders a request's history for staff, newest step first, below the form for a note or a
  * reply. */
 #include "base/str.h"
+#include "core/i18n/msg/desk_work.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/requests.h"
@@ -48,7 +49,7 @@ static const struct step_look {
     {"job_finish", "wrench", BY_PARTY},      {"job_look", "eye", BY_PARTY},
     {"job_stop", "close", BY_PARTY},         {"job_not_mended", "redo", BY_RESIDENT},
     {"posting_lapse", "clock", BY_NOBODY},   {"door_word", "key", BY_NOBODY},
-    {"reminder", "bell", BY_STAFF_MEMBER},
+    {"reminder", "bell", BY_STAFF_MEMBER},   {REQUEST_STEP_DETAILS, "pencil", BY_STAFF_MEMBER},
 };
 
 static struct step_look find_look(const char *kind)
@@ -100,6 +101,9 @@ static const char *choose_step_word(const struct request_step *step)
  * its raw name. */
 static const char *say_step(enum lang lang, const struct request_step *step)
 {
+    if (str_equal(step->kind, REQUEST_STEP_DETAILS)) {
+        return text_get(lang, MSG_DETAILS_STEP_CORRECTED);
+    }
     const char *words = text_word(lang, "requests_step", choose_step_word(step));
     words = words != nullptr ? words : text_word(lang, "counter_event", step->kind);
     words = words != nullptr ? words : text_word(lang, "told_step", step->kind);

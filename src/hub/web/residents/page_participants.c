@@ -13,6 +13,7 @@
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/correcting.h"
 #include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/desk_work.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/neighbours.h"
 #include "core/i18n/msg/news.h"
@@ -26,12 +27,14 @@
 #include "features/booking/free_places.h"
 #include "features/booking/guest.h"
 #include "features/contacts/contact.h"
+#include "features/publishing/publication.h"
 #include "features/stats/manual_entry/session_total.h"
 #include "features/stats/manual_entry/supplement.h"
 #include "features/tickets/description.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/page_answers.h"
+#include "hub/web/residents/participants_chat.h"
 #include "hub/web/residents/parts.h"
 #include "hub/web/residents/residents.h"
 #include "hub/web/sessions/session.h"
@@ -391,8 +394,9 @@ static struct markup markup_unaware(struct html *html, const struct guest_unawar
         return MARKUP("");
     }
     return html_format(
-        html, " <span class=\"tag yellow\">%s</span>%s", html_say(html, MSG_UNTOLD_UNAWARE),
-        html_some(html, " <small>%s</small>",
+        html, " <span class=\"tag yellow on-screen\">%s</span>%s",
+        html_say(html, MSG_UNTOLD_UNAWARE),
+        html_some(html, " <small class=\"on-screen\">%s</small>",
                   unaware->is_given_up ? html_say(html, MSG_UNTOLD_GIVEN_UP) : nullptr));
 }
 
@@ -444,7 +448,26 @@ static void put_participant(struct html *html, const struct listed_session *sess
                                                             html->arena))));
 }
 
-static void put_table(struct html *html, const struct participants *list,
+/* Staff learn here that an event needs more places. */
+static struct markup markup_edit(const struct turn *turn, struct html *html,
+                                 const struct session_plan *plan)
+{
+    const struct series *series = plan->series;
+    if (series->bookable.capacity == 0 || plan->ends_at <= html->now || plan->is_withdrawn ||
+        series->station[0] == '\0' ||
+        catalogue_find_series(store_catalogue(html->store), series->id) == nullptr ||
+        !publication_may(html->store, &turn->member, series->station)) {
+        return MARKUP("");
+    }
+    const char *href =
+        html_address(html->arena, COUNTER_ROOT COUNTER_CONTENT "/series/edit/%s?station=%s",
+                     series->id, series->station);
+    return markup_button(html, (struct web_button){.label = html_say(html, MSG_EDIT_EVENT_LINK),
+                                                   .classes = "little plain on-screen",
+                                                   .href = href});
+}
+
+static void put_table(const struct turn *turn, struct html *html, const struct participants *list,
                       const struct row_marks *marks)
 {
     static const enum msg columns[] = {MSG_PARTICIPANTS_NTH,    MSG_PEOPLE_NAME,
@@ -453,8 +476,10 @@ static void put_table(struct html *html, const struct participants *list,
     size_t lines = list->n > 0 ? list->n + SPARE_LINES : OPEN_LINES;
     const struct guest_unaware *unaware =
         guest_list_unaware(html->store, list->session.id, html->arena);
-    html_card_begin(
-        html, (struct web_card){count_words(html, &list->session), "people", .is_live = true});
+    struct markup links = html_format(html, "%s%s", markup_edit(turn, html, &list->session.plan),
+                                      participants_chat_format_link(html, list));
+    html_card_begin(html, (struct web_card){count_words(html, &list->session), "people",
+                                            .beside = links, .is_live = true});
     if (list->n == 0) {
         html_write(html, "<p class=\"body muted on-screen\">%s</p>",
                    html_say(html, MSG_PARTICIPANTS_NOBODY));
@@ -640,9 +665,12 @@ enum counter_next residents_show_participants(struct turn *turn)
     }
     put_silent(turn, &html, plan);
     warn_of_crowding(&html, &list.session);
+    if (turn_query(turn, PARTICIPANTS_CHAT) != nullptr) {
+        participants_chat_put(&html, &list);
+    }
     put_export(&html, &list);
     bool is_asking = ask_about_typed(turn, &html, &list.session, query);
-    put_table(&html, &list,
+    put_table(turn, &html, &list,
               &(struct row_marks){choose_ticked_mark(ticked, is_asking), turn_query(turn, "resize"),
                                   turn_query(turn, "cancel"), list.n > FOLDED_ROWS_MAX});
     return frame_end(turn, &html);

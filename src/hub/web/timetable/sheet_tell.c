@@ -4,6 +4,7 @@
 #include "core/domain/phone.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/desk_work.h"
 #include "core/i18n/msg/news.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/timetable.h"
@@ -15,6 +16,7 @@
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/residents/parts.h"
+#include "hub/web/shell/chat_text.h"
 #include "hub/web/shell/ready_reasons.h"
 #include "hub/web/timetable/parts.h"
 #include "hub/web/timetable/timetable.h"
@@ -345,6 +347,45 @@ static const char *say_calls_title(const struct html *html, struct told_count co
     return html_say(html, MSG_SESSIONS_NOBODY_TO_TELL);
 }
 
+/* Paper stays on the door for days, so it never says "today". */
+static const char *say_date(struct html *html, instant at)
+{
+    return arena_printf(html->arena, "%s %s", text_day(html->arena, html->lang, at),
+                        text_clock(html->arena, at));
+}
+
+static const char *say_notice_time(struct html *html, const struct session_plan *plan)
+{
+    const char *is = say_date(html, plan->starts_at);
+    if (plan->is_withdrawn) {
+        return html_say(html, MSG_STAFF_CALLED_OFF, is);
+    }
+    if (plan->was_at != 0) {
+        return html_say(html, MSG_STAFF_MOVED, say_date(html, plan->was_at), is);
+    }
+    return is;
+}
+
+static const char *say_notice_place(struct html *html, const struct session_plan *plan)
+{
+    return plan->is_elsewhere && !plan->is_withdrawn
+               ? html_say(html, MSG_SESSIONS_NOW_IN, text_in(plan->where, html->lang))
+               : nullptr;
+}
+
+static void put_message(struct timetable *page, const struct session_plan *plan, const char *why)
+{
+    struct html *html = &page->html;
+    const char *text =
+        chat_text_begin(html, page->station, text_in(plan->series->name, html->lang));
+    text = chat_text_add(html, text, say_notice_time(html, plan));
+    text = chat_text_add(html, text, say_notice_place(html, plan));
+    chat_text_put(html, (struct chat_text){.title = MSG_CHAT_TEXT_FOR_GROUP,
+                                           .id = "chat-change",
+                                           .text = chat_text_add(html, text, why),
+                                           .is_live = true});
+}
+
 void timetable_put_calls(struct timetable *page, const struct listed_session *session)
 {
     struct html *html = &page->html;
@@ -367,33 +408,18 @@ void timetable_put_calls(struct timetable *page, const struct listed_session *se
     residents_put_button(html, "plain little end",
                          arena_printf(html->arena, "/participants/%s", session->id),
                          html_say(html, MSG_SESSIONS_WHOLE_LIST));
-    if (!plan->series->is_confidential &&
-        (plan->is_withdrawn || plan->is_elsewhere || plan->was_at != 0)) {
+    bool has_notice = !plan->series->is_confidential &&
+                      (plan->is_withdrawn || plan->is_elsewhere || plan->was_at != 0);
+    if (has_notice) {
         residents_put_button(html, "little",
                              arena_printf(html->arena, "/sessions/notice/%s", session->id),
                              html_say(html, MSG_SESSIONS_PRINT_NOTICE));
     }
     html_write(html, "%s</footer>", timetable_markup_close(page, MSG_SESSIONS_CLOSE));
     html_card_end(html);
-}
-
-/* Paper stays on the door for days, so it never says "today". */
-static const char *say_date(struct html *html, instant at)
-{
-    return arena_printf(html->arena, "%s %s", text_day(html->arena, html->lang, at),
-                        text_clock(html->arena, at));
-}
-
-static const char *say_notice_time(struct html *html, const struct session_plan *plan)
-{
-    const char *is = say_date(html, plan->starts_at);
-    if (plan->is_withdrawn) {
-        return html_say(html, MSG_STAFF_CALLED_OFF, is);
+    if (has_notice) {
+        put_message(page, plan, why);
     }
-    if (plan->was_at != 0) {
-        return html_say(html, MSG_STAFF_MOVED, say_date(html, plan->was_at), is);
-    }
-    return is;
 }
 
 enum counter_next timetable_show_notice(struct turn *turn, const struct listed_session *session)
@@ -402,16 +428,12 @@ enum counter_next timetable_show_notice(struct turn *turn, const struct listed_s
     const struct session_plan *plan = &session->plan;
     const char *title = text_get(turn->lang, MSG_SESSIONS_NOTICE);
     frame_begin(turn, &html, title, "timetable door-notice");
-    bool has_place = plan->is_elsewhere && !plan->is_withdrawn;
     html_begin_head(&html, title);
     html_button(&html, (struct web_button){html_say(&html, MSG_SESSIONS_PRINT_NOTICE), "print",
                                            "primary print end", .more = ATTRIBUTES(" hidden")});
     html_write(&html, "</div><div class=\"card\"><h2>%s</h2><p>%s</p>%s%s</div>",
                plan->series->name, say_notice_time(&html, plan),
-               html_some(&html, "<p>%s</p>",
-                         has_place
-                             ? html_say(&html, MSG_SESSIONS_NOW_IN, text_in(plan->where, html.lang))
-                             : nullptr),
+               html_some(&html, "<p>%s</p>", say_notice_place(&html, plan)),
                html_some(&html, "<p>%s</p>",
                          text_in(catalogue_session_why(store_catalogue(turn->store), session->id),
                                  html.lang)));

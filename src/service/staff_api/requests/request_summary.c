@@ -21,6 +21,7 @@
 #include "core/staff/twin.h"
 #include "core/store/body.h"
 #include "core/store/envelopes/open_envelope.h"
+#include "core/store/envelopes/typed.h"
 #include "core/store/records/filing.h"
 #include "core/store/records/promised.h"
 #include "core/store/records/request_status.h"
@@ -427,8 +428,11 @@ static void describe(const struct request_reader *reader, const struct request_k
     bool is_author =
         form->visitors == 0 && str_equal(row_text(answers.open, "helper"), reader->member->id);
     answers.may_decrypt = may_open || is_author;
-    answers.hides_door =
-        !is_author && !charge_allows(reader->member->role, RIGHT_OPEN_REQUEST, rights);
+    /* Only a request that was made at the hub has a kiosk in its body. */
+    bool has_typed_it = row_text(answers.open, "kiosk")[0] != '\0' &&
+                        str_equal(row_text(answers.open, "helper"), reader->member->id);
+    answers.hides_door = !is_author && !(has_typed_it && may_open) &&
+                         !charge_allows(reader->member->role, RIGHT_OPEN_REQUEST, rights);
     out->what = say_what(&answers, kind, form, out->filed_at);
     /* If the encrypted text of a building warden's report was not opened for this reader, the title
      * is the generic one that is also sent to the staff's group chat. So it is where doors are
@@ -479,6 +483,7 @@ static struct request_summary take_facts(const struct request_reader *reader, st
         .op = query_int(row, AT_OP),
         .typed = "",
         .where = "",
+        .desk = "",
         .awaited = "",
         .hand_over_note = "",
         .grid = "",
@@ -501,10 +506,25 @@ static struct request_summary take_facts(const struct request_reader *reader, st
         .was_called_back = was_called_back};
 }
 
+/* Staff have typed the name of an office that is no partner, so it is personal. */
+static const char *read_desk(const struct request_reader *reader, const struct job *job)
+{
+    bool is_listed = reader->keys != nullptr && strstr(reader->shown->ids, job->ticket) != nullptr;
+    if (job->party[0] != '\0' || reader->keys == nullptr ||
+        (!is_listed && reader->shown->n == ACCESS_SHOWN_MAX)) {
+        return "";
+    }
+    const char *desk = typed_read(reader->store, reader->keys, job->desk, reader->arena).text;
+    if (desk[0] != '\0' && !is_listed) {
+        access_add_shown(reader->shown, job->ticket);
+    }
+    return desk;
+}
+
 /* Fills in the outside party that handles the request. A partner's name is withheld for a
  * confidential request, as it could reveal the subject. */
 static void read_party(const struct request_reader *reader, struct query *row,
-                       struct request_summary *out)
+                       const struct right_matter *rights, struct request_summary *out)
 {
     struct job job;
     const char *owner = query_text(row, AT_OWNER);
@@ -513,6 +533,9 @@ static void read_party(const struct request_reader *reader, struct query *row,
         job_find_current(reader->store, out->ticket, reader->arena, &job)) {
         name = job.name;
         out->back = job_find_why(&job, reader->now);
+        if (!out->is_discreet && member_may(reader->member->role, RIGHT_OPEN_REQUEST, rights)) {
+            out->desk = read_desk(reader, &job);
+        }
     }
     if (out->status.has_system) {
         out->party = arena_strndup(reader->arena, owner, passed_measure_system(owner));
@@ -682,7 +705,7 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
         read_order(reader, out);
     }
     judge(reader, &rights, urgency, out);
-    read_party(reader, row, out);
+    read_party(reader, row, &rights, out);
     if (query_int(row, AT_HAS_VISIT) != 0) {
         read_visits(reader, &rights, out);
     }

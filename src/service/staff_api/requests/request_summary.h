@@ -51,6 +51,7 @@ struct request_summary {
     struct request_status status;
     struct work_order order;
     const char *party; /* the partner of its current job, or the system that has it */
+    const char *desk;  /* the office of its current job, if that is no partner */
     enum job_why back; /* why its job needs the responsible member now */
     enum request_urgency urgency;
     instant filed_at, closed_at;

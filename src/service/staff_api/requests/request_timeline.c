@@ -197,8 +197,8 @@ static bool are_photos_of_one_form(const struct request_step *step, const struct
 }
 
 /* The events, the notes that came without an event, the resident's photos, the steps of jobs, the
- * tries to tell her, and the filing. An op's turn is 1024 times its row, unless it had to wait for
- * its ticket. */
+ * tries to tell her, the corrections of her contact details, and the filing. An op's turn is 1024
+ * times its row, unless it had to wait for its ticket. */
 static struct query *find_steps(struct db *db, const char *ticket)
 {
     return db_query(
@@ -223,6 +223,10 @@ static struct query *find_steps(struct db *db, const char *ticket)
         " UNION ALL SELECT g.at, '" HEARD_STEP
         "' || g.result, '', o.n, o.kind, o.body, FALSE, FALSE,"
         " '', o.turn FROM telling g JOIN op o ON o.n = g.op WHERE g.ticket = ?1"
+        " UNION ALL SELECT o.judged_at, '" REQUEST_STEP_DETAILS "', '', o.n, o.kind, o.body, FALSE,"
+        " FALSE, '', o.turn FROM request r CROSS JOIN typed_text x CROSS JOIN op o"
+        " WHERE r.ticket = ?1 AND x.record = r.op AND o.n = x.op AND o.kind = 'contact'"
+        " AND o.code = 'accepted' AND (o.body ->> 'amends') IS NULL"
         " UNION ALL SELECT r.filed_at, 'file', '', o.n, o.kind, o.body, FALSE, FALSE, r.kiosk, 0"
         " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1 ORDER BY place DESC",
         "s", ticket);
@@ -252,6 +256,8 @@ size_t request_timeline_read(const struct request_reader *reader, const char *ti
                                  "SELECT 1 + (SELECT count(*) FROM ticket_event WHERE ticket = ?1)"
                                  " + (SELECT count(*) FROM request_note WHERE ticket = ?1)"
                                  " + (SELECT count(*) FROM telling WHERE ticket = ?1)"
+                                 " + (SELECT count(*) FROM request r JOIN typed_text x"
+                                 "  ON x.record = r.op WHERE r.ticket = ?1)"
                                  " + (SELECT count(*) FROM request_photo WHERE ticket = ?1)",
                                  "s", ticket);
     *out = arena_array(reader->arena, room, sizeof **out);

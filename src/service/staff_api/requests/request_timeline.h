@@ -5,6 +5,10 @@
 #include "features/requests/words.h"
 #include "service/staff_api/requests/request_summary.h"
 
+/* The step in which staff have corrected the phone number. It has neither the old nor the new one.
+ */
+#define REQUEST_STEP_DETAILS "contact_details"
+
 /* Texts are in the reader's arena, and "" where there is none. */
 struct request_step {
     instant at;

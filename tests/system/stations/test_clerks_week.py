@@ -1,0 +1,102 @@
+"""The small steps of a clerk's week with requests, on an ordinary account at a new centre."""
+
+import re
+
+import ending
+from hub.public.report.test_report import scan
+from plain_client import Client
+from system.stations import test_work_orders
+from system.stations.test_work_orders import PHONE, at, order, plain
+from system.upgrade.users import expect, submit, text
+
+MANHOLE = {"f.a.place.words": "8号楼门口"}
+
+
+class Week(test_work_orders.Centre):
+    def read_history(self, ticket):
+        page = text(self.page(self.zhao, ticket))
+        return page.partition('id="timeline"')[2].partition("</ol>")[0]
+
+    def correct_phone(self, ticket, phone):
+        form = self.zhao.get(f"/counter/ledger/contact/{ticket}/answers")
+        return submit(self.zhao, form, 'name="phone"', {"part": "contact.save", "phone": phone})
+
+    def test_a_corrected_number_is_a_step(self):
+        ticket = self.note(self.zhao, "噪音", {"take": "1"})
+        self.assertNotIn("改了联系方式", self.read_history(ticket))
+        expect(self.correct_phone(ticket, "13500005556"), "135 0000 5556")
+        history = self.read_history(ticket)
+        self.assertEqual(history.count("<b>小赵</b> 改了联系方式"), 1)
+        self.assertNotRegex(history, "5556|" + PHONE[-4:])
+
+    def test_a_resident_without_a_phone_gives_one_later(self):
+        page = self.send_note(self.zhao, "井盖松了", {"phone": "", "f.name": "孙德福", "take": "1"})
+        self.assertNotIn("内联系", plain(expect(page, "请念给对方听")))
+        link, = re.findall(r'href="([^"]+)">打印小票', text(page))
+        self.assertRegex(link, "#print$")
+        expect(self.zhao.get(link.partition("#")[0]), "<h1>查询码和小票")
+        ticket = self.hub.rows("SELECT ticket FROM request")[0]["ticket"]
+        self.assertRegex(plain(self.correct_phone(ticket, PHONE)), "1 个工作日内联系.*138 0037 6021")
+        anonymous = self.note(self.zhao, "灯不亮", {"phone": "", "take": "1"})
+        form = self.zhao.get(f"/counter/ledger/contact/{anonymous}/answers")
+        self.assertNotIn('name="phone"', text(expect(form, "灯不亮")))
+
+    def test_a_contact_is_noted_on_an_order(self):
+        ticket = self.note(self.zhao, "噪音", {**order("7", "1月15日", "12:00"), "take": "1"})
+        page = submit(self.zhao, self.page(self.zhao, ticket), "联系上了")
+        self.assertEqual(plain(page).count("联系上了"), 1)
+        self.assertIn("联系上了", plain(self.page(self.zhao, ticket, "/sheet")))
+        row = self.row(ticket)
+        self.assertEqual((row["due_at"], row["first_due"]), (at(15, 12), at(15, 12)))
+        self.go_to(at(18, 10))
+        self.move(self.zhao, ticket, "done")
+        self.assertIn("逾期办好", plain(self.page(self.zhao, ticket, "/sheet")))
+
+    def test_a_typed_place_and_a_typed_office(self):
+        ticket = self.note(self.zhao, "井盖松了", MANHOLE)
+        self.assertIn("8号楼门口", plain(self.zhao.get("/counter/requests")))
+        listed = plain(self.qian.get("/counter/requests"))
+        self.assertEqual(("8号楼门口" in listed, "接单后显示" in listed), (False, True))
+        other = self.note(self.zhao, "路灯不亮", MANHOLE)
+        for one, ticks in (ticket, {"place": "8号楼门口"}), (other, {}):
+            expect(self.page(self.zhao, one, "/transfer"), 'name="place" value="8号楼门口">')
+            self.move(self.zhao, one, "transfer",
+                      {"to": "job:", "desk": "北苑物业", "words": "请今天去", **ticks})
+            slip = plain(self.zhao.get("/counter/job_slip/" + one))
+            self.assertEqual(("地点 8号楼门口" in slip, "派工单上没有地点" in slip, "请今天去" in slip),
+                             (bool(ticks), not ticks, True))
+        self.assertIn("小赵 → 北苑物业", plain(self.zhao.get("/counter/requests")))
+        self.assertNotIn("北苑物业", plain(self.qian.get("/counter/requests")))
+
+    def test_a_resident_asks_again(self):
+        ticket = self.note(self.zhao, "噪音", {"take": "1"})
+        for clerk in self.zhao, self.qian:
+            submit(clerk, self.page(clerk, ticket), "居民来催了，记一笔")
+        self.assertEqual(self.read_history(ticket).count("居民来催了一次。"), 2)
+        self.assertNotIn("催", self.residents_page(ticket))
+
+    def test_done_on_the_spot(self):
+        expect(self.zhao.get("/counter/new"), "当场办好了")
+        page = self.send_note(self.zhao, "问高龄津贴", {"take": "done"})
+        submit(self.zhao, page, "确认办好了")
+        self.assertEqual([(row["state"], row["owner"]) for row in self.hub.rows(
+            "SELECT state, owner FROM request")], [("done", "zhao")])
+
+    def test_an_officers_day_has_her_marked_requests(self):
+        grid = self.hub.rows("SELECT id FROM content WHERE kind = 'grid'")[0]["id"]
+        officer = Client(self.hub.port)
+        officer.sign_in(self.hub.ctl("staff", "add", "--id", "sun", "--name", "小孙", "--role",
+                                     "officer", "--station", self.own.id, "--grids", grid))
+        tickets = [self.note(officer, "灯不亮", {**order(str(n), f"1月{20 + n}日"), "take": "1"})
+                   for n in range(7)]
+        self.assertNotIn(tickets[-1], text(expect(officer.get("/counter"), "column officer")))
+        link = scan(text(self.client.get("/counter/slip/" + tickets[-1])))
+        resident = Client(self.hub.port)
+        submit(resident, resident.get("/" + link.split("/", 3)[3]), 'value="add_words"',
+               {"note": "是二楼的灯"})
+        jobs = text(officer.get("/counter")).partition('id="jobs"')[2].partition('id="waiting"')[0]
+        self.assertRegex(jobs, tickets[-1] + ".*有补充")
+
+
+if __name__ == "__main__":
+    ending.main()
