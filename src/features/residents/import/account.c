@@ -1,6 +1,7 @@
 #include "features/residents/import/account.h"
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "core/i18n/msg/register.h"
 #include "features/residents/lookup.h"
 
@@ -157,8 +158,8 @@ void account_remark(struct import *import, size_t row, int column, enum msg rema
 /* The cells after the group's first, such as C5, C8–C20. */
 static const char *other_cells(struct account *account, const struct group *group)
 {
-    struct arena scratch = {};
-    struct buf cells = {};
+    SCOPED_ARENA scratch = {};
+    SCOPED_BUF cells = {};
     const struct run *run = group->first;
     for (size_t shown = 0; run != nullptr && shown < RUNS_SHOWN; run = run->next, shown++) {
         size_t first = run->first + (run == group->first);
@@ -171,10 +172,7 @@ static const char *other_cells(struct account *account, const struct group *grou
         }
     }
     buf_puts(&cells, run != nullptr ? " …" : "");
-    const char *text = arena_strndup(&account->arena, cells.data, cells.len);
-    buf_fini(&cells);
-    arena_fini(&scratch);
-    return text;
+    return arena_strndup(&account->arena, cells.data, cells.len);
 }
 
 static void tell_row(struct import *import, const struct group *group, size_t row)

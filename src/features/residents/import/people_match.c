@@ -247,15 +247,25 @@ static struct import_entry *find_former(const struct people_planner *p,
     return nullptr;
 }
 
+/* Each likeness has a round. Two more rounds follow, for residents whose details have changed. */
+static struct import_entry *find_in_round(struct people_planner *p, struct import_entry *one,
+                                          size_t round)
+{
+    if (round < ENTRY_LIKENESSES) {
+        return entry_find_like(one, &p->in_register, round);
+    }
+    if (round == ENTRY_LIKENESSES) {
+        return find_at_door(p, one, had_name);
+    }
+    return one->is_unsure ? nullptr : find_former(p, one);
+}
+
 void people_match_rows(struct people_planner *p)
 {
     for (size_t i = 0; i < ENTRY_LIKENESSES + 2; i++) {
         for (struct import_entry *one = p->file; one < p->file + p->n; one++) {
             if (one->match == nullptr) {
-                one->match = i < ENTRY_LIKENESSES    ? entry_find_like(one, &p->in_register, i)
-                             : i == ENTRY_LIKENESSES ? find_at_door(p, one, had_name)
-                             : one->is_unsure        ? nullptr
-                                                     : find_former(p, one);
+                one->match = find_in_round(p, one, i);
             }
             if (one->match != nullptr) {
                 one->match->match = one;

@@ -225,11 +225,19 @@ static void plan_one(struct people_planner *p, struct import_entry *one)
     import->plan.last_step->person = was != nullptr ? was->id : nullptr;
 }
 
+static void end_planner(struct people_planner *p)
+{
+    quick_reader_fini(&p->reader);
+    arena_wipe(&p->arena);
+    arena_fini(&p->arena);
+    arena_fini(&p->scratch);
+}
+
 void people_plan(struct import *import, const struct listed_person *listed, size_t n)
 {
     struct store *store = import->request->store;
-    struct people_planner p = {.import = import,
-                               .file = arena_array(import->arena, n, sizeof *p.file)};
+    [[gnu::cleanup(end_planner)]] struct people_planner p = {
+        .import = import, .file = arena_array(import->arena, n, sizeof *p.file)};
     p.in_file = lookup_make(&p.arena, 3 * n);
     p.in_register = lookup_make(&p.arena, 3 * n);
     p.homes = lookup_make(&p.arena, n);
@@ -265,8 +273,4 @@ void people_plan(struct import *import, const struct listed_person *listed, size
         arena_wipe(&p.scratch);
     }
     import->plan.left_out = left_out_end(&p.left_out, import->arena);
-    quick_reader_fini(&p.reader);
-    arena_wipe(&p.arena);
-    arena_fini(&p.arena);
-    arena_fini(&p.scratch);
 }

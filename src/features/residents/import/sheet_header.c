@@ -3,6 +3,7 @@
  * to the person named last before it. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/register.h"
 #include "features/residents/import/grammar.h"
@@ -344,7 +345,7 @@ static size_t end_of_table(struct finding *f, size_t left, size_t right, struct 
 bool people_header_read(struct import *import, const struct sheet *sheet, size_t row, bool tells,
                         struct people_header *out)
 {
-    struct arena scratch = {};
+    SCOPED_SECRET_ARENA scratch = {};
     struct finding f = {.import = import, .sheet = sheet, .scratch = &scratch};
     struct people_table trial;
     bool has_two_rows = headings_have_two_rows(&f, row);
@@ -383,7 +384,5 @@ bool people_header_read(struct import *import, const struct sheet *sheet, size_t
         n++;
         left = end;
     }
-    arena_wipe(&scratch);
-    arena_fini(&scratch);
     return n > 0;
 }

@@ -228,7 +228,11 @@ void headings_read_two_rows(struct finding *f, size_t row)
         struct heading *heading = &f->headings[i];
         bool is_single = lower.text[0] == '\0' || lower.text == upper.text;
         /* A CSV has no merged cells, so there a group reaches over the empty cells to its right. */
-        group = is_single ? "" : upper.text[0] != '\0' ? upper.text : group;
+        if (is_single) {
+            group = "";
+        } else if (upper.text[0] != '\0') {
+            group = upper.text;
+        }
         *heading = heading_read(f, is_single ? upper.text : lower.text);
         if (is_phone_of(f, group, heading->word)) {
             *heading = heading_read(f, arena_printf(f->scratch, "%s%s", heading->word, group));

@@ -123,7 +123,11 @@ static const char *find_parting_blank(const char *text)
             return blank;
         }
         has_dot = is_gap && (has_dot || *text != ' ');
-        blank = *text != ' ' ? nullptr : blank != nullptr ? blank : text;
+        if (*text != ' ') {
+            blank = nullptr;
+        } else if (blank == nullptr) {
+            blank = text;
+        }
     }
     return nullptr;
 }

@@ -1,5 +1,6 @@
 #include "hub/public/confirm/confirm.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/phone_code.h"
 #include "core/i18n/msg/phone.h"
@@ -232,6 +233,7 @@ void confirm_put(const struct confirm *confirm, struct public_visit *visit, enum
     /* A form with a mistake elsewhere keeps the code that it has. */
     struct html *html = &visit->html;
     struct confirm shown = *confirm;
+    SCOPED_WIPE(shown);
     if (confirm->phone[0] == '\0') {
         read_asked(&shown, visit);
     }
@@ -249,7 +251,6 @@ void confirm_put(const struct confirm *confirm, struct public_visit *visit, enum
     } else if (confirm->error == nullptr) {
         put_warning(visit, need);
     }
-    keys_wipe(&shown, sizeof shown);
 }
 
 void confirm_put_skipped(struct public_visit *visit)

@@ -122,10 +122,8 @@ static enum crisis find_posted(const struct phone_form *form)
 
 bool public_crisis_is_cry(const struct intent *intent)
 {
-    json_t *person = json_loads(intent->person.json, 0, nullptr);
-    bool is_cry = crisis_is_danger(crisis_form_find_in_answers(person));
-    json_decref(person);
-    return is_cry;
+    json_auto_t *person = json_loads(intent->person.json, 0, nullptr);
+    return crisis_is_danger(crisis_form_find_in_answers(person));
 }
 
 static void begin_help(struct public_visit *visit, const char *station, const char *kind,

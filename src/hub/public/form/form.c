@@ -149,12 +149,9 @@ static void reword_errors(struct phone_in *call)
 /* An event's questions have a consent of their own. */
 static bool has_personal_answers(const struct intent *intent)
 {
-    json_t *person = json_loads(intent->person.json, 0, nullptr);
-    bool has_some =
-        (intent->kind == OP_FILE && json_object_size(json_object_get(person, "fields")) > 0) ||
-        row_text(person, "children")[0] != '\0';
-    json_decref(person);
-    return has_some;
+    json_auto_t *person = json_loads(intent->person.json, 0, nullptr);
+    return (intent->kind == OP_FILE && json_object_size(json_object_get(person, "fields")) > 0) ||
+           row_text(person, "children")[0] != '\0';
 }
 
 static void check_readers(struct phone_form *form)

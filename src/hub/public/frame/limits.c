@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/buf.h"
+#include "base/scope.h"
 #include "hub/route/rate.h"
 
 constexpr int HOUR_MS = 3600 * 1000;
@@ -47,13 +48,12 @@ void public_limits_destroy(struct public_limits *limits)
 static uint64_t make_tag(const struct public_limits *limits, const char *key)
 {
     unsigned char hash[HASH_SIZE];
-    struct buf text = {};
+    SCOPED_SECRET_BUF text = {};
     uint64_t tag = 0;
     buf_reserve(&text, sizeof limits->secret + strlen(key));
     buf_append(&text, limits->secret, sizeof limits->secret);
     buf_puts(&text, key);
     limits->env->hash(limits->env->ctx, text.data, text.len, hash);
-    buf_wipe(&text);
     memcpy(&tag, hash, sizeof tag);
     return tag;
 }
@@ -88,13 +88,22 @@ int public_limits_peek(struct public_limits *limits, struct public_use use)
     return weigh(limits, &use, 1, false);
 }
 
+static enum public_limit find_own_limit(enum own_use use)
+{
+    switch (use) {
+    case OWN_USE_LIST:
+        return LIMIT_PHONE_LOOKUPS;
+    case OWN_USE_ADVICE:
+        return LIMIT_PHONE_GUESSES;
+    default:
+        return LIMIT_PHONE_TRIES;
+    }
+}
+
 int public_limits_weigh_own(void *limits, enum own_use use, const char *phone, const char *kiosk)
 {
     const struct public_use text[] = {{LIMIT_PHONE_CODES, phone}, {LIMIT_ADDRESS_CODES, kiosk}};
-    const struct public_use one = {use == OWN_USE_LIST     ? LIMIT_PHONE_LOOKUPS
-                                   : use == OWN_USE_ADVICE ? LIMIT_PHONE_GUESSES
-                                                           : LIMIT_PHONE_TRIES,
-                                   phone};
+    const struct public_use one = {find_own_limit(use), phone};
     return use == OWN_USE_TEXT ? weigh(limits, text, sizeof text / sizeof text[0], true)
                                : weigh(limits, &one, 1, use != OWN_USE_TRY);
 }

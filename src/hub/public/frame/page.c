@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/url.h"
 #include "core/content/catalogue/look.h"
@@ -31,9 +32,10 @@ constexpr int SEE_OTHER = 303;
 static const char *link_in(const struct public_visit *visit, const char *path, enum lang lang)
 {
     size_t len = strcspn(path, "#");
-    const char *choice = lang == LANG_ZH                     ? ""
-                         : memchr(path, '?', len) != nullptr ? "&lang=en"
-                                                             : "?lang=en";
+    const char *choice = "";
+    if (lang != LANG_ZH) {
+        choice = memchr(path, '?', len) != nullptr ? "&lang=en" : "?lang=en";
+    }
     return arena_printf(visit->html.arena, "%s%.*s%s%s", visit->root, (int)len - 1, path + 1,
                         choice, path + len);
 }
@@ -67,7 +69,7 @@ const char *public_own_path(const struct public_visit *visit)
     struct arena *arena = visit->html.arena;
     const char *path = url_encode(arena, visit->path, "/");
     char separator = '?';
-    struct buf query = {};
+    SCOPED_SECRET_BUF query = {};
     for (const struct route_value *one = visit->call->query; one != nullptr; one = one->next) {
         if (!str_equal(one->name, "lang") && !str_equal(one->name, SENT)) {
             buf_printf(&query, "%c%s=%s", separator, url_encode(arena, one->name, ""),
@@ -75,9 +77,7 @@ const char *public_own_path(const struct public_visit *visit)
             separator = '&';
         }
     }
-    path = arena_printf(arena, "%s%s", path, query.len > 0 ? query.data : "");
-    buf_wipe(&query);
-    return path;
+    return arena_printf(arena, "%s%s", path, query.len > 0 ? query.data : "");
 }
 
 enum route_next public_redirect(struct public_visit *visit, const char *path)

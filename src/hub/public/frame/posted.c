@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "hub/form/form.h"
 #include "hub/form/multipart.h"
@@ -22,12 +23,12 @@ static bool split(const char *body, size_t len, struct arena *arena, struct publ
                                                    PUBLIC_FORM_MAX};
     struct multipart parts;
     bool is_split = multipart_parse(body, len, &limits, &parts);
+    SCOPED_SECRET_BUF fields = parts.fields;
     if (is_split) {
-        out->fields = arena_strndup(arena, parts.fields.data, parts.fields.len);
+        out->fields = arena_strndup(arena, fields.data, fields.len);
         out->files_n = parts.n;
         memcpy(out->files, parts.files, parts.n * sizeof *parts.files);
     }
-    buf_wipe(&parts.fields);
     return is_split;
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/ctl.h"
@@ -91,19 +92,35 @@ static void put_in_both(struct html *html, enum msg first, enum msg second)
                has_second ? text_get(LANG_EN, second) : "");
 }
 
+static enum msg choose_hint(int status)
+{
+    switch (status) {
+    case NOT_FOUND:
+    case WRONG_METHOD:
+        return MSG_PHONES_NOT_FOUND_HINT;
+    case TOO_LARGE:
+        return MSG_TURNED_AWAY_TOO_LONG;
+    case TOO_OFTEN:
+        return MSG_COUNTER_TOO_OFTEN;
+    default:
+        return MSG_TURNED_AWAY_BUSY;
+    }
+}
+
 static void explain_in_both(struct public_visit *visit, int status, const char *form)
 {
     struct html *html = &visit->html;
     bool is_missing = status == NOT_FOUND || status == WRONG_METHOD;
     bool may_repeat = visit->is_post && status == UNAVAILABLE;
     bool is_kept = may_repeat && can_send_again(visit, form);
-    enum msg title = is_missing       ? MSG_PHONES_NOT_FOUND
-                     : visit->is_post ? MSG_PHONES_NOT_SENT
-                                      : MSG_STANDBY_TITLE;
-    enum msg hint = is_missing            ? MSG_PHONES_NOT_FOUND_HINT
-                    : status == TOO_LARGE ? MSG_TURNED_AWAY_TOO_LONG
-                    : status == TOO_OFTEN ? MSG_COUNTER_TOO_OFTEN
-                                          : MSG_TURNED_AWAY_BUSY;
+    enum msg title = MSG_PHONES_NOT_FOUND;
+    if (!is_missing) {
+        title = visit->is_post ? MSG_PHONES_NOT_SENT : MSG_STANDBY_TITLE;
+    }
+    enum msg hint = choose_hint(status), advice = hint;
+    if (may_repeat) {
+        advice = is_kept ? MSG_TURNED_AWAY_ANSWERS_KEPT : MSG_PHONES_RELOAD;
+    }
     const struct public_head head = {
         .title = text_get(LANG_ZH, title),
         .subtitle_html =
@@ -113,10 +130,7 @@ static void explain_in_both(struct public_visit *visit, int status, const char *
         html, &head,
         &(struct public_banner){.name = html_say(html, MSG_PHONES_STATION), .icon = "home"});
     html_write(html, "<div class=\"card\"><div class=\"body stack why\">");
-    put_in_both(html, hint,
-                is_kept      ? MSG_TURNED_AWAY_ANSWERS_KEPT
-                : may_repeat ? MSG_PHONES_RELOAD
-                             : hint);
+    put_in_both(html, hint, advice);
     if (is_kept) {
         public_put_resend(html, form,
                           arena_printf(html->arena, "%s · %s", text_get(LANG_ZH, MSG_PHONES_RETRY),
@@ -157,10 +171,8 @@ bool public_explain_refusal(struct http_request *request, int status, struct are
 
 void public_refuse_large(struct http_request *request)
 {
-    struct arena arena = {};
+    SCOPED_SECRET_ARENA arena = {};
     struct http_answer page = {.status = TOO_LARGE};
     (void)public_explain_refusal(request, TOO_LARGE, &arena, &page);
     http_answer(request, &page);
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }

@@ -16,18 +16,31 @@ constexpr int BAD_FORM = 400;
 constexpr int FORBIDDEN = 403;
 constexpr int REFUSED = 409;
 
+/* Reads the job into `work` if the link is genuine. */
+static enum job_access check_access(struct job_work *work, const struct hub_keys *keys)
+{
+    const struct html *html = &work->visit.html;
+    char id[JOB_ID_SIZE];
+    if (!job_link_check(keys, work->visit.call->rest, id)) {
+        return JOB_ACCESS_FORGED;
+    }
+    if (!job_find(html->store, id, html->arena, &work->job)) {
+        return JOB_ACCESS_LOST;
+    }
+    if (!job_is_live(html->store, &work->job)) {
+        return JOB_ACCESS_ENDED;
+    }
+    return job_sheet_is_held(html->store, &work->job, html->now) ? JOB_ACCESS_HELD
+                                                                 : JOB_ACCESS_LIVE;
+}
+
 static struct job_work *find_job(struct public_visit *visit)
 {
     struct job_work *work = (struct job_work *)visit;
     const struct html *html = &visit->html;
     const struct hub_keys *keys = visit->call->host->keys;
-    char id[JOB_ID_SIZE];
     work->reader = (struct job_reader){html->store, keys, html->arena, html->lang, html->now};
-    work->access = !job_link_check(keys, visit->call->rest, id)            ? JOB_ACCESS_FORGED
-                   : !job_find(html->store, id, html->arena, &work->job)   ? JOB_ACCESS_LOST
-                   : !job_is_live(html->store, &work->job)                 ? JOB_ACCESS_ENDED
-                   : job_sheet_is_held(html->store, &work->job, html->now) ? JOB_ACCESS_HELD
-                                                                           : JOB_ACCESS_LIVE;
+    work->access = check_access(work, keys);
     if (work->access >= JOB_ACCESS_HELD) {
         visit->station = catalogue_find_station(store_catalogue(html->store), work->job.station);
     }
@@ -159,7 +172,12 @@ static enum route_next prepare_step(struct job_work *work)
         return public_notice(visit, NOTICE_BAD_FORM);
     }
     work->op.kind = (enum op_kind)kind;
-    work->error = has_time ? take_time(work, &body) : has_note ? take_note(work, &body) : nullptr;
+    work->error = nullptr;
+    if (has_time) {
+        work->error = take_time(work, &body);
+    } else if (has_note) {
+        work->error = take_note(work, &body);
+    }
     if (work->error != nullptr) {
         return job_page_write(work, BAD_FORM);
     }
@@ -188,10 +206,13 @@ static enum route_next read_job(struct public_visit *visit)
         public_count_guess(visit);
         return public_notice_with(visit, FORBIDDEN, MSG_JOB_PAGE_FORGED, MSG_JOB_PAGE_FORGED_HINT);
     }
-    return work->access != JOB_ACCESS_LIVE ? job_page_write_closed(work)
-           : visit->is_post                ? prepare_step(work)
-           : photo[0] != '\0'              ? send_photo(work, photo)
-                                           : job_page_write(work, SHOWN);
+    if (work->access != JOB_ACCESS_LIVE) {
+        return job_page_write_closed(work);
+    }
+    if (visit->is_post) {
+        return prepare_step(work);
+    }
+    return photo[0] != '\0' ? send_photo(work, photo) : job_page_write(work, SHOWN);
 }
 
 static bool is_accepted(const struct outside_op *op)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "core/i18n/msg/phone.h"
 #include "hub/public/files.h"
 
@@ -68,17 +69,15 @@ void kept_put_removal(struct public_visit *visit, const char *number, struct mar
 enum route_next kept_send_row(struct public_visit *visit, const struct kept_ticket *ticket,
                               const char *date, const char *state)
 {
-    json_t *row = ticket == nullptr
-                      ? json_object()
-                      : json_pack("{s:s, s:I, s:s, s:s}", "title", ticket->title, "rank",
-                                  (json_int_t)ticket->rank, "date", date, "state", state);
+    json_auto_t *row = ticket == nullptr
+                           ? json_object()
+                           : json_pack("{s:s, s:I, s:s, s:s}", "title", ticket->title, "rank",
+                                       (json_int_t)ticket->rank, "date", date, "state", state);
     if (ticket != nullptr && !markup_is_empty(ticket->code)) {
         json_object_set_new(row, "code", json_string(ticket->code.html));
     }
-    char *text = json_dumps(row, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(row, JSON_COMPACT);
     const char *body = arena_printf(visit->html.arena, "%s", text != nullptr ? text : "{}");
-    free(text);
-    json_decref(row);
     (void)route_answer(visit->call, SHOWN, "application/json", body);
     return ROUTE_ANSWERS;
 }

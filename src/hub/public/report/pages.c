@@ -1,6 +1,7 @@
 #include <jansson.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/services.h"
@@ -109,13 +110,13 @@ static void put_own_report(struct html *html, const json_t *row)
 static void put_own_reports(struct report *report)
 {
     struct html *html = &report->visit.html;
-    struct buf text = {};
+    SCOPED_BUF text = {};
     if (!report->origin.is_card) {
         return;
     }
     rider_put_reports(html->store, report->visit.call->host->keys, report->origin.code.id,
                       RIDER_ALL_OPEN, html->now, &text);
-    json_t *answer = json_loads(text.data, 0, nullptr);
+    json_auto_t *answer = json_loads(text.data, 0, nullptr);
     const json_t *rows = json_object_get(answer, "reports");
     html_card_begin(html, (struct web_card){html_say(html, MSG_REPORTS_TITLE), .id = "own"});
     html_write(html, "<ul class=\"rows\">");
@@ -130,8 +131,6 @@ static void put_own_reports(struct report *report)
     }
     html_write(html, "</ul>");
     html_card_end(html);
-    json_decref(answer);
-    buf_fini(&text);
 }
 
 static void put_kinds(struct report *report)
@@ -253,14 +252,16 @@ static struct markup make_send_button(struct report *report, bool is_hidden)
     struct html *html = &report->visit.html;
     bool is_own = report->alike_n > 0 ||
                   str_equal(phone_form_value(&report->form, REPORT_JOIN_FIELD), REPORT_OWN);
-    return markup_button(
-        html, (struct web_button){
-                  html_say(html, report->alike_n > 0                   ? MSG_REPORT_SEND_OWN
-                                 : poster_is_report(report->form.kind) ? MSG_REPORT_SEND
-                                                                       : MSG_REPORT_SEND_OTHER),
-                  "send", .classes = is_hidden ? nullptr : "primary large full",
-                  .name = is_own ? REPORT_JOIN_FIELD : nullptr,
-                  .value = is_own ? REPORT_OWN : nullptr, .more = html_flag(is_hidden, "hidden")});
+    enum msg label = MSG_REPORT_SEND_OWN;
+    if (report->alike_n == 0) {
+        label = poster_is_report(report->form.kind) ? MSG_REPORT_SEND : MSG_REPORT_SEND_OTHER;
+    }
+    return markup_button(html,
+                         (struct web_button){html_say(html, label), "send",
+                                             .classes = is_hidden ? nullptr : "primary large full",
+                                             .name = is_own ? REPORT_JOIN_FIELD : nullptr,
+                                             .value = is_own ? REPORT_OWN : nullptr,
+                                             .more = html_flag(is_hidden, "hidden")});
 }
 
 enum route_next report_show_form(struct report *report, int status)

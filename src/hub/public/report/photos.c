@@ -1,6 +1,7 @@
 #include <string.h>
 
 #include "base/base64.h"
+#include "base/scope.h"
 #include "core/i18n/msg/phone.h"
 #include "hub/html/components.h"
 #include "hub/public/report/report.h"
@@ -45,14 +46,13 @@ void report_put_photos(struct report *report)
     struct html *html = &report->visit.html;
     const struct public_photos *photos = &report->photos;
     for (size_t i = 0; i < photos->n; i++) {
-        struct buf text = {};
+        SCOPED_SECRET_BUF text = {};
         base64_put(photos->jpegs[i].data, photos->jpegs[i].len, &text);
         html_write(html,
                    "<label class=\"check kept\">"
                    "<input type=\"checkbox\" checked name=\"" PUBLIC_PHOTO_FIELD "\" value=\"%s\">"
                    "<img alt=\"\" src=\"data:image/jpeg;base64,%s\"><span>%s</span></label>\n",
                    text.data, ENCODED(text.data), html_say(html, MSG_REPORT_PHOTO_KEPT));
-        buf_wipe(&text);
     }
     if (photos->n < PUBLIC_FILES_MAX) {
         public_put_photo_field(&report->visit, MSG_REPORT_PHOTOS, PUBLIC_FILES_MAX - photos->n,

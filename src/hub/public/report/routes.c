@@ -1,6 +1,7 @@
 /* Checks the code, and turns a posted form into a new request or joins an open one. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/phone.h"
@@ -248,15 +249,14 @@ static enum route_next read_report(struct public_visit *visit)
     if (!visit->is_post) {
         return report_show_form(report, SHOWN);
     }
-    struct intent *intent = arena_alloc(visit->html.arena, sizeof *intent);
+    SCOPED_SECRET_ARENA secrets = {};
+    struct intent *intent = arena_alloc(&secrets, sizeof *intent);
     bool is_complete = phone_form_compose(&report->form, intent);
     report_decode_kept_photos(visit);
-    enum route_next next = !public_photos_encode(visit, &report->photos)
-                               ? refuse(report, HAS_MISTAKES, report->photos.error)
-                           : is_complete ? prepare(report, intent)
-                                         : report_show_form(report, HAS_MISTAKES);
-    keys_wipe(intent, sizeof *intent);
-    return next;
+    if (!public_photos_encode(visit, &report->photos)) {
+        return refuse(report, HAS_MISTAKES, report->photos.error);
+    }
+    return is_complete ? prepare(report, intent) : report_show_form(report, HAS_MISTAKES);
 }
 
 /* ---- the change ---- */
@@ -293,6 +293,18 @@ static const char *make_ticket_path(const struct report *report)
                               report->confirm.is_skipped ? "&" CONFIRM_SKIPPED_QUERY "=1" : "");
 }
 
+static const char *explain_refusal(const struct html *html, const struct outside_op *op)
+{
+    const char *reason = op->status == OK
+                             ? text_word(html->lang, "reason", reason_word(op->verdict.reason))
+                             : nullptr;
+    if (reason == nullptr) {
+        return html_say(html, MSG_REPORT_TRY_AGAIN);
+    }
+    return op->kind == OP_JOIN ? html_say(html, MSG_REPORT_JOIN_GONE)
+                               : html_say(html, MSG_REPORT_REFUSED, reason);
+}
+
 static void finish_report(struct public_visit *visit)
 {
     struct report *report = (struct report *)visit;
@@ -309,13 +321,7 @@ static void finish_report(struct public_visit *visit)
                                          ? arena_printf(html->arena, "%s?joined=1", report->home)
                                          : make_ticket_path(report));
     } else if (begin(report)) {
-        const char *reason = op->status == OK
-                                 ? text_word(html->lang, "reason", reason_word(op->verdict.reason))
-                                 : nullptr;
-        (void)refuse(report, HAS_MISTAKES,
-                     reason == nullptr ? text_get(html->lang, MSG_REPORT_TRY_AGAIN)
-                     : is_join ? text_get(html->lang, MSG_REPORT_JOIN_GONE)
-                               : text_fmt(html->arena, html->lang, MSG_REPORT_REFUSED, reason));
+        (void)refuse(report, HAS_MISTAKES, explain_refusal(html, op));
     }
 }
 

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/phone.h"
@@ -104,10 +105,9 @@ bool entry_take(struct station_visit *page, struct phone_form *form, enum route_
     if (!page->visit.is_post || page->is_shown_again) {
         return false;
     }
-    struct intent *intent = arena_alloc(page->visit.html.arena, sizeof *intent);
-    bool is_taken = phone_form_compose(form, intent) && prepare(page, form, intent, next);
-    keys_wipe(intent, sizeof *intent);
-    return is_taken;
+    SCOPED_SECRET_ARENA secrets = {};
+    struct intent *intent = arena_alloc(&secrets, sizeof *intent);
+    return phone_form_compose(form, intent) && prepare(page, form, intent, next);
 }
 
 static const char *explain(const struct station_visit *page)

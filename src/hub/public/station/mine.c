@@ -124,7 +124,8 @@ enum route_next station_show_mine(struct station_visit *page)
         return show_form(page, typed, SAY(page, MSG_MINE_NOT_MOBILE));
     }
     enum confirm_next next = confirm_check(&page->confirm, visit, phone, CONFIRM_FOR_LOOKUP);
-    return next == CONFIRM_PASSED  ? show_list(page)
-           : next == CONFIRM_SENDS ? ROUTE_CHANGES
-                                   : show_form(page, typed, nullptr);
+    if (next == CONFIRM_PASSED) {
+        return show_list(page);
+    }
+    return next == CONFIRM_SENDS ? ROUTE_CHANGES : show_form(page, typed, nullptr);
 }

@@ -2,6 +2,7 @@
  * the photos that its events show. No other picture of the content is public. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/cover.h"
 #include "core/content/catalogue/look.h"
@@ -55,7 +56,7 @@ static bool is_public(struct station_visit *page, const char *hash)
 enum route_next station_show_picture(struct station_visit *page)
 {
     struct public_visit *visit = &page->visit;
-    struct buf bytes = {};
+    SCOPED_BUF bytes = {};
     int64_t size = 0;
     if (is_public(page, page->args[0]) &&
         picture_get(visit->html.store, page->args[0], 0, PICTURE_PACKED_MAX, &bytes, &size) &&
@@ -69,7 +70,6 @@ enum route_next station_show_picture(struct station_visit *page)
     } else {
         (void)public_notice(visit, NOTICE_NOT_FOUND);
     }
-    buf_fini(&bytes);
     return ROUTE_ANSWERS;
 }
 

@@ -1,6 +1,7 @@
 /* Finds the page for an address, and takes a posted form through the steps of its route. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "hub/public/station/station.h"
 
@@ -99,11 +100,10 @@ static void finish(struct public_visit *visit)
         const char *path = public_ticket_path(visit, op->jot.ticket,
                                               op->kind == OP_BOOK ? TICKET_BOOKING : TICKET_REQUEST,
                                               op->verdict.code);
-        struct buf losses = {};
+        SCOPED_BUF losses = {};
         outside_put_losses(op, &losses);
         (void)public_redirect(visit,
                               arena_printf(visit->html.arena, "%s?new=1%s", path, losses.data));
-        buf_fini(&losses);
     } else {
         page->is_shown_again = true;
         (void)show(visit);

@@ -146,10 +146,9 @@ static enum route_next show_posting(struct station_visit *page, const struct wal
                     SAY_WITH(page, MSG_MATCHING_PAIR, SAY(page, MSG_WALL_DROPPED),
                              describe(page, wall, posting)));
     } else if (posting->ended_at == 0 && page->op.verdict.reason != REASON_POSTING_CLAIMED) {
+        enum msg how = has_kiosk ? MSG_STATION_PAGE_ANSWER_THERE : MSG_STATION_PAGE_ANSWER_BY_CALL;
         html_notice(&page->visit.html, "",
-                    SAY(page, posting->claim[0] != '\0' ? MSG_WALL_CLAIM_UNTIL
-                              : has_kiosk               ? MSG_STATION_PAGE_ANSWER_THERE
-                                                        : MSG_STATION_PAGE_ANSWER_BY_CALL));
+                    SAY(page, posting->claim[0] != '\0' ? MSG_WALL_CLAIM_UNTIL : how));
     }
     put_support(page, wall, posting);
     put_steps(page, wall, posting);

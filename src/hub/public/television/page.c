@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/look.h"
 #include "core/i18n/msg/television.h"
@@ -178,7 +179,7 @@ static struct http_answer answer_picture(const struct television_page *page, con
 {
     struct arena *arena = page->html.arena;
     struct http_answer answer = television_refuse(arena, NOT_FOUND, MSG_TELEVISION_UNKNOWN);
-    struct buf bytes = {};
+    SCOPED_BUF bytes = {};
     int64_t size = 0;
     if (shows_picture(&page->hall, hash) &&
         picture_get(page->html.store, hash, 0, PICTURE_PACKED_MAX, &bytes, &size) &&
@@ -190,7 +191,6 @@ static struct http_answer answer_picture(const struct television_page *page, con
             .body_len = bytes.len,
             .is_immutable = true};
     }
-    buf_fini(&bytes);
     return answer;
 }
 

@@ -94,6 +94,21 @@ static struct markup make_times(struct html *html, const char *name, const char 
     return html_cut(html, mark);
 }
 
+/* Returns the buttons that choose this date, or a tag that says why it cannot be chosen. */
+static struct markup make_date_choice(struct html *html, const struct held_date *date,
+                                      const char *day)
+{
+    const struct session_info *info = date->info;
+    if (date->turns_n > 0) {
+        return make_times(html, "session", info->id, date->turns, date->turns_n, day);
+    }
+    if (date->is_free) {
+        return make_button(html, html_say(html, MSG_REBOOK_TO_DATE), "session", info->id, day);
+    }
+    return make_tag(html,
+                    info->mark == SESSION_WITHDRAWN ? MSG_SESSION_WITHDRAWN : MSG_REBOOK_NO_ROOM);
+}
+
 static void put_dates(struct ticket_work *work, const struct held_choices *choices)
 {
     struct html *html = &work->visit.html;
@@ -105,20 +120,26 @@ static void put_dates(struct ticket_work *work, const struct held_choices *choic
         const struct session_info *info = date->info;
         const char *day = text_day(html->arena, html->lang, info->starts_at);
         bool is_other = !str_equal(info->series->id, work->ticket.view.programme);
-        struct markup times = date->turns_n > 0 ? make_times(html, "session", info->id, date->turns,
-                                                             date->turns_n, day)
-                                                : MARKUP("");
         html_write(
             html, "<li><span class=\"grow\">%s<small>%s%s</small></span>%s</li>", day,
             text_span(html->arena, info->starts_at, info->ends_at),
             html_some(html, " · %s", is_other ? text_in(info->series->shown, html->lang) : nullptr),
-            date->turns_n > 0 ? times
-            : date->is_free
-                ? make_button(html, html_say(html, MSG_REBOOK_TO_DATE), "session", info->id, day)
-                : make_tag(html, info->mark == SESSION_WITHDRAWN ? MSG_SESSION_WITHDRAWN
-                                                                 : MSG_REBOOK_NO_ROOM));
+            make_date_choice(html, date, day));
     }
     html_write(html, "</ul>");
+}
+
+/* Returns the buttons that choose this number of people, or a tag that says why it is refused. */
+static struct markup make_party_choice(struct html *html, const struct held_party *party,
+                                       const char *number, const char *people)
+{
+    if (party->turns_n > 0) {
+        return make_times(html, "seats", number, party->turns, party->turns_n, people);
+    }
+    if (party->reason != REASON_NONE) {
+        return make_tag(html, held_say_refusal(party->reason));
+    }
+    return make_button(html, html_say(html, MSG_REBOOK_TO_PARTY, number), "seats", number, nullptr);
 }
 
 static void put_parties(struct ticket_work *work, const struct held_choices *choices)
@@ -129,19 +150,11 @@ static void put_parties(struct ticket_work *work, const struct held_choices *cho
         const char *number = text_number(html->arena, seats);
         const struct held_party *party = &choices->parties[seats - 1];
         const char *people = html_say(html, MSG_SESSION_PARTY_COUNT, number);
-        enum reason reason = party->reason;
-        bool moves = party->turns_n > 0;
-        struct markup times =
-            moves ? make_times(html, "seats", number, party->turns, party->turns_n, people)
-                  : MARKUP("");
         html_write(html, "<li><span class=\"grow\">%s%s</span>%s</li>", people,
-                   moves ? make_tag(html, MSG_OWN_TIME_TOO_SHORT) : MARKUP(""),
-                   seats == work->ticket.view.seats ? make_tag(html, MSG_REBOOK_AS_NOW)
-                   : moves                          ? times
-                   : reason != REASON_NONE
-                       ? make_tag(html, held_say_refusal(reason))
-                       : make_button(html, html_say(html, MSG_REBOOK_TO_PARTY, number), "seats",
-                                     number, nullptr));
+                   party->turns_n > 0 ? make_tag(html, MSG_OWN_TIME_TOO_SHORT) : MARKUP(""),
+                   seats == work->ticket.view.seats
+                       ? make_tag(html, MSG_REBOOK_AS_NOW)
+                       : make_party_choice(html, party, number, people));
     }
     html_write(html, "</ul>");
 }

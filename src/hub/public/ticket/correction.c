@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/additions.h"
 #include "core/i18n/msg/bookings.h"
@@ -255,7 +256,8 @@ static bool take_answers(struct correction_page *page, struct intent *intent)
 {
     struct public_visit *visit = &page->work->visit;
     struct phone_in *call = &page->form.intake.call;
-    struct draft *draft = arena_alloc(visit->html.arena, sizeof *draft);
+    SCOPED_SECRET_ARENA secrets = {};
+    struct draft *draft = arena_alloc(&secrets, sizeof *draft);
     phone_in_read_request(call, draft);
     if (call->errors == nullptr && find_terms(page) != nullptr &&
         get_posted(visit, "agree")[0] != '1') {
@@ -266,7 +268,6 @@ static bool take_answers(struct correction_page *page, struct intent *intent)
         !correction_compose(&page->work->reading, &page->item, draft, intent)) {
         phone_in_refuse(call, PHONE_IN_WHOLE, MSG_PHONE_FORM_TOO_MUCH);
     }
-    draft_wipe(draft);
     return call->errors == nullptr;
 }
 

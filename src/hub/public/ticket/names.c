@@ -1,5 +1,6 @@
 /* Correcting a name on a phone (features/contacts/rename.h), and naming a child who was added. The
  * fields begin empty, because a link can be forwarded and the page must show no stored name. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/bookings.h"
@@ -38,10 +39,11 @@ static bool was_posted(const struct ticket_work *work, const struct name_form *f
 
 static int32_t count_names(const struct ticket_work *work, const struct name_form *form)
 {
+    if (form->move != HOLDER_RENAME_CHILDREN) {
+        return 1;
+    }
     int32_t children = ticket_count_children(&work->reading);
-    return form->move != HOLDER_RENAME_CHILDREN ? 1
-           : children < DRAFT_CHILDREN_MAX      ? children
-                                                : DRAFT_CHILDREN_MAX;
+    return children < DRAFT_CHILDREN_MAX ? children : DRAFT_CHILDREN_MAX;
 }
 
 static const char *name_field(const struct ticket_work *work, int32_t i)
@@ -80,7 +82,8 @@ static enum msg read_draft(const struct ticket_work *work, const struct name_for
 bool ticket_take_names(struct ticket_work *work, struct intent *intent)
 {
     struct html *html = &work->visit.html;
-    struct draft *draft = arena_alloc(html->arena, sizeof *draft);
+    SCOPED_SECRET_ARENA secrets = {};
+    struct draft *draft = arena_alloc(&secrets, sizeof *draft);
     enum msg error = MSG_PHONES_CHANGED_SINCE;
     for (const struct name_form *form = forms; form < forms + FORMS; form++) {
         if (was_posted(work, form) && ticket_offers(&work->reading, form->move)) {
@@ -90,7 +93,6 @@ bool ticket_take_names(struct ticket_work *work, struct intent *intent)
     if (error == MSG_COUNT && !intent_compose(draft, work->reading.catalogue, 0, nullptr, intent)) {
         error = MSG_PHONE_FORM_TOO_MUCH;
     }
-    draft_wipe(draft);
     work->error = error != MSG_COUNT ? html_say(html, error) : nullptr;
     return error == MSG_COUNT;
 }

@@ -56,6 +56,21 @@ static bool is_new(const struct ticket_work *work)
            now < work->ticket.view.created_at + HOUR_S && public_ticket_is_open(&work->ticket, now);
 }
 
+/* Returns MSG_COUNT if `did` names no change of a booking. */
+static enum msg find_words_of_change(const char *did)
+{
+    switch (op_kind_parse(did)) {
+    case OP_REBOOK:
+        return MSG_REBOOK_DONE;
+    case OP_RENAME:
+        return MSG_RENAME_DONE;
+    case OP_ENTRUST:
+        return MSG_NAMED_DONE;
+    default:
+        return str_equal(did, TICKET_CANCEL_SOME) ? MSG_COURSE_DROPPED : MSG_COUNT;
+    }
+}
+
 /* Returns the message that confirms the action `did` (such as a rebooking) if that is the latest
  * change made from the visitor's phone, or else MSG_COUNT. These actions leave no event in the
  * ticket's history, so they are checked against the list of changes by phone. */
@@ -63,18 +78,15 @@ static enum msg find_change(const struct ticket_work *work, const char *did)
 {
     const struct html *html = &work->visit.html;
     struct phone_change *changes = nullptr;
-    enum msg words = str_equal(did, op_kind_word(OP_REBOOK))    ? MSG_REBOOK_DONE
-                     : str_equal(did, op_kind_word(OP_RENAME))  ? MSG_RENAME_DONE
-                     : str_equal(did, op_kind_word(OP_ENTRUST)) ? MSG_NAMED_DONE
-                     : str_equal(did, TICKET_CANCEL_SOME)       ? MSG_COURSE_DROPPED
-                                                                : MSG_COUNT;
+    enum msg words = find_words_of_change(did);
     size_t n = words != MSG_COUNT
                    ? by_phone_list_changes(html->store, work->ticket.number, html->arena, &changes)
                    : 0;
     int kind = words == MSG_COURSE_DROPPED ? OP_CANCEL : op_kind_parse(did);
-    return n == 0 || (int)changes[n - 1].kind != kind ? MSG_COUNT
-           : changes[n - 1].is_number                 ? MSG_RENUMBER_DONE
-                                                      : words;
+    if (n == 0 || (int)changes[n - 1].kind != kind) {
+        return MSG_COUNT;
+    }
+    return changes[n - 1].is_number ? MSG_RENUMBER_DONE : words;
 }
 
 /* Returns the message that confirms the visitor's last action, or NULL. The URL parameter `did`
@@ -355,9 +367,10 @@ static int64_t rank_ticket(const struct ticket_work *work)
         return -view->created_at;
     }
     if (view->is_request) {
-        return view->agreed_until > now
-                   ? view->agreed_at
-                   : (public_ticket_is_open(&work->ticket, now) ? 2 : 3) * band - view->created_at;
+        if (view->agreed_until > now) {
+            return view->agreed_at;
+        }
+        return (public_ticket_is_open(&work->ticket, now) ? 2 : 3) * band - view->created_at;
     }
     const struct slip_date *next = find_held(work);
     instant at = next != nullptr ? next->starts_at : view->starts_at;

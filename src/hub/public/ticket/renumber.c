@@ -1,5 +1,6 @@
 /* Correcting a mistyped phone number on the page that confirms a new booking
  * (features/contacts/rename.h). It takes the same texted code and limits as the booking did. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/forms.h"
@@ -31,18 +32,25 @@ static bool is_offered(const struct ticket_work *work)
                                     work->visit.html.now);
 }
 
+/* Fills the intent from the posted number. Returns the error, or MSG_COUNT if there is none. */
+static enum msg compose_change(struct ticket_work *work, struct intent *intent)
+{
+    if (!is_offered(work) || !ticket_is_from_sender(work)) {
+        return MSG_RENUMBER_TOO_LATE;
+    }
+    SCOPED_SECRET_ARENA secrets = {};
+    struct draft *draft = arena_alloc(&secrets, sizeof *draft);
+    draft_begin_renaming(draft, RENAME_PHONE, work->ticket.view.programme, 1);
+    draft->contact.choice = PHONE_CHOICE_GIVEN;
+    bool is_composed = phone_dial(get_posted(work, "phone"), draft->contact.phone) &&
+                       intent_compose(draft, work->reading.catalogue, 0, nullptr, intent);
+    return is_composed ? MSG_COUNT : MSG_PHONE_FORM_BAD_PHONE;
+}
+
 bool ticket_take_number(struct ticket_work *work, struct intent *intent, enum route_next *next)
 {
     struct public_visit *visit = &work->visit;
-    struct draft *draft = arena_alloc(visit->html.arena, sizeof *draft);
-    draft_begin_renaming(draft, RENAME_PHONE, work->ticket.view.programme, 1);
-    draft->contact.choice = PHONE_CHOICE_GIVEN;
-    enum msg error = !is_offered(work) || !ticket_is_from_sender(work) ? MSG_RENUMBER_TOO_LATE
-                     : !phone_dial(get_posted(work, "phone"), draft->contact.phone) ||
-                             !intent_compose(draft, work->reading.catalogue, 0, nullptr, intent)
-                         ? MSG_PHONE_FORM_BAD_PHONE
-                         : MSG_COUNT;
-    draft_wipe(draft);
+    enum msg error = compose_change(work, intent);
     if (error != MSG_COUNT) {
         work->error = html_say(&visit->html, error);
         *next = ticket_write_page(work, BAD_FORM);
@@ -50,10 +58,11 @@ bool ticket_take_number(struct ticket_work *work, struct intent *intent, enum ro
     }
     enum confirm_next step =
         confirm_check(&work->confirm, visit, intent->person.phone, CONFIRM_FOR_ENTRY);
-    *next = step == CONFIRM_SENDS ? ROUTE_CHANGES
-            : step == CONFIRM_ASKS
-                ? ticket_write_page(work, confirm_has_error(&work->confirm) ? BAD_FORM : SHOWN)
-                : ROUTE_ANSWERS;
+    if (step == CONFIRM_ASKS) {
+        *next = ticket_write_page(work, confirm_has_error(&work->confirm) ? BAD_FORM : SHOWN);
+    } else {
+        *next = step == CONFIRM_SENDS ? ROUTE_CHANGES : ROUTE_ANSWERS;
+    }
     return step == CONFIRM_PASSED &&
            public_allow_entry(
                visit, visit->station->id, (struct public_use){.key = ""},

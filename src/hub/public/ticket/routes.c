@@ -2,6 +2,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/url.h"
 #include "core/domain/booking_status.h"
@@ -216,13 +217,13 @@ static enum route_next prepare_ops(struct ticket_work *work, bool is_for_all)
 {
     struct public_visit *visit = &work->visit;
     const struct public_ticket *ticket = &work->ticket;
-    struct intent *intent = arena_array(visit->html.arena, 1, sizeof *intent);
+    SCOPED_SECRET_ARENA secrets = {};
+    struct intent *intent = arena_alloc(&secrets, sizeof *intent);
     intent->kind = work->kind;
-    struct intent *words = arena_array(visit->html.arena, 1, sizeof *words);
+    struct intent *words = arena_alloc(&secrets, sizeof *words);
     enum route_next next = ROUTE_ANSWERS;
     bool is_number = ticket_is_renumbering(work);
     if (is_number && !ticket_take_number(work, intent, &next)) {
-        keys_wipe(intent, sizeof *intent);
         return next;
     }
     /* The words are read also after a mistake in the verdict, so that they come back. */
@@ -242,8 +243,6 @@ static enum route_next prepare_ops(struct ticket_work *work, bool is_for_all)
         is_made =
             !is_dropped(work, &ticket->dates[i]) || add_op(work, intent, ticket->dates[i].ticket);
     }
-    keys_wipe(intent, sizeof *intent);
-    keys_wipe(words, sizeof *words);
     if (work->is_for_some && work->ops_n == 0) {
         return send_back(work, BAD_FORM, MSG_COURSE_DROP_NONE);
     }
@@ -252,14 +251,14 @@ static enum route_next prepare_ops(struct ticket_work *work, bool is_for_all)
 
 static enum route_next prepare_correction(struct ticket_work *work)
 {
-    struct intent *intent = arena_array(work->visit.html.arena, 1, sizeof *intent);
+    SCOPED_SECRET_ARENA secrets = {};
+    struct intent *intent = arena_alloc(&secrets, sizeof *intent);
     enum route_next next = ROUTE_ANSWERS;
     work->kind = OP_ADD_WORDS;
     if (ticket_take_correction(work, intent, &next)) {
         next = add_op(work, intent, work->about) ? ROUTE_CHANGES
                                                  : public_notice(&work->visit, NOTICE_NOT_STORED);
     }
-    keys_wipe(intent, sizeof *intent);
     return next;
 }
 
@@ -274,6 +273,23 @@ static bool take_look(struct ticket_work *work, const char *ticket)
     return public_allow(visit, LIMIT_TICKET, work->ticket.number);
 }
 
+/* `kind` is an op kind, or negative if the posted word is none. */
+static bool is_known_move(struct ticket_work *work, int kind)
+{
+    switch (kind) {
+    case OP_VISITOR_PHOTO:
+    case OP_PHOTO_REMOVE:
+        return work->has_photos;
+    case OP_REBOOK:
+    case OP_RENAME:
+    case OP_ENTRUST:
+        return !work->ticket.view.is_request;
+    default:
+        return kind >= 0 &&
+               ticket_describe_move(&work->reading, (enum op_kind)kind).done != MSG_COUNT;
+    }
+}
+
 static enum route_next prepare_move(struct ticket_work *work)
 {
     struct public_visit *visit = &work->visit;
@@ -285,13 +301,7 @@ static enum route_next prepare_move(struct ticket_work *work)
     if (ticket->access != ACCESS_CODE) {
         return public_notice_with(visit, FORBIDDEN, MSG_PHONES_NOT_SENT, MSG_PHONES_NUMBER_ONLY);
     }
-    bool is_known =
-        kind == OP_VISITOR_PHOTO || kind == OP_PHOTO_REMOVE ? work->has_photos
-        : kind == OP_REBOOK || kind == OP_RENAME || kind == OP_ENTRUST
-            ? !ticket->view.is_request
-            : kind >= 0 &&
-                  ticket_describe_move(&work->reading, (enum op_kind)kind).done != MSG_COUNT;
-    if ((!is_known && !work->is_receipt && !ticket_is_correcting(work)) ||
+    if ((!is_known_move(work, kind) && !work->is_receipt && !ticket_is_correcting(work)) ||
         (ticket->dates_n > 1 &&
          !str_equal(route_query(visit->call, "date"), ticket->view.ticket))) {
         return public_notice(visit, NOTICE_BAD_FORM);
@@ -306,9 +316,14 @@ static enum route_next prepare_move(struct ticket_work *work)
         return prepare_correction(work);
     }
     work->kind = (enum op_kind)kind;
-    return work->kind == OP_VISITOR_PHOTO  ? prepare_photos(work)
-           : work->kind == OP_PHOTO_REMOVE ? prepare_removal(work)
-                                           : prepare_ops(work, is_for_all);
+    switch (work->kind) {
+    case OP_VISITOR_PHOTO:
+        return prepare_photos(work);
+    case OP_PHOTO_REMOVE:
+        return prepare_removal(work);
+    default:
+        return prepare_ops(work, is_for_all);
+    }
 }
 
 /* ---- the steps ---- */
@@ -374,10 +389,13 @@ static enum route_next read_ticket(struct public_visit *visit)
     if (!visit->is_post && ticket_is_correcting(work)) {
         return ticket_write_correction(work, SHOWN);
     }
-    return visit->is_post               ? prepare_move(work)
-           : photo[0] != '\0'           ? send_photo(work, photo)
-           : ticket_send_calendar(work) ? ROUTE_ANSWERS
-                                        : ticket_write_page(work, SHOWN);
+    if (visit->is_post) {
+        return prepare_move(work);
+    }
+    if (photo[0] != '\0') {
+        return send_photo(work, photo);
+    }
+    return ticket_send_calendar(work) ? ROUTE_ANSWERS : ticket_write_page(work, SHOWN);
 }
 
 static void change_ticket(struct public_visit *visit, struct store *store)

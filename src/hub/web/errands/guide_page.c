@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/errands.h"
 #include "core/content/diff/edit.h"
@@ -97,9 +98,8 @@ static enum counter_next send_op(struct turn *turn, enum op_kind kind, json_t *b
     json_object_update_new(body, json_pack("{s:s, s:s, s:I}", "station", turn->station, "by",
                                            turn->member.id, "seen_revision",
                                            (json_int_t)revision_in_force(turn->store)));
-    char *text = json_dumps(body, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     signed_whole(turn, kind, text);
-    free(text);
     json_decref(body);
     job->steps = &steps;
     (void)str_copy(job->link, sizeof job->link, link_list(turn, word));
@@ -144,26 +144,21 @@ enum counter_next errands_take_form(struct turn *turn)
                                      make_stamp(errand, turn->arena)))) {
         return errands_return(turn, "refused");
     }
-    json_t *before = publication_read_content(turn->store, turn->station),
-           *after = json_copy(before);
+    json_auto_t *before = publication_read_content(turn->store, turn->station);
+    json_auto_t *after = json_copy(before);
     if (errand != nullptr) {
         const struct thing thing = {"page", id, "", "card"};
-        json_t *card = json_deep_copy(json_object_get(copy_holder(before, &thing), "card"));
+        json_auto_t *card = json_deep_copy(json_object_get(copy_holder(before, &thing), "card"));
         json_object_set_new(card, "checked", json_make_day(find_today(turn)));
         (void)copy_set(after, &thing, card);
-        json_decref(card);
     } else if (form_take_pasted(form, "tile", false, turn->arena)[0] != '\0') {
         (void)errand_tile_add(after, turn->station);
     }
-    json_t *edits = edits_between(store_mechanisms(turn->store), before, after);
-    enum counter_next next =
-        errand == nullptr && json_array_size(edits) == 0
-            ? errands_return(turn, "home_full")
-            : errands_publish(turn, edits, errand != nullptr ? "confirmed" : "tile");
-    json_decref(edits);
-    json_decref(after);
-    json_decref(before);
-    return next;
+    json_auto_t *edits = edits_between(store_mechanisms(turn->store), before, after);
+    if (errand == nullptr && json_array_size(edits) == 0) {
+        return errands_return(turn, "home_full");
+    }
+    return errands_publish(turn, edits, errand != nullptr ? "confirmed" : "tile");
 }
 
 /* ---- the page ---- */

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/edit.h"
 #include "core/content/diff/release.h"
@@ -46,20 +47,17 @@ static void check_plan(struct list_preview *preview, const json_t *content, day_
     const struct mechanism *const *features = store_mechanisms(turn->store);
     preview->adds_tile = errand_tile_add(preview->plan.after, turn->station);
     preview->edits = edits_between(features, content, preview->plan.after);
-    char *text = json_dumps(preview->edits, JSON_COMPACT | JSON_SORT_KEYS);
+    SCOPED_FREE char *text = json_dumps(preview->edits, JSON_COMPACT | JSON_SORT_KEYS);
     preview->digest = text_number(turn->arena, (int64_t)(hash_text(HASH_BEGIN, text) >> 1));
     if (strlen(text) > EDITS_OF_LIST_BYTES_MAX) {
         preview->list.failure = text_get(turn->lang, MSG_ERRAND_PAGE_TOO_MUCH);
     } else {
-        json_t *after = json_copy(preview->plan.after);
-        json_t *whole = release_complete(features, content, after, today);
+        json_auto_t *after = json_copy(preview->plan.after);
+        json_auto_t *whole = release_complete(features, content, after, today);
         struct content_problems problems =
             edits_check(features, after, whole, today, turn->lang, turn->arena);
         preview->list.failure = problems.errors > 0 ? problems.all[0].text : nullptr;
-        json_decref(whole);
-        json_decref(after);
     }
-    free(text);
 }
 
 static void make_plan(struct list_preview *preview)
@@ -86,12 +84,11 @@ static void make_plan(struct list_preview *preview)
     if (preview->list.failure == nullptr && preview->list.open == 0) {
         const char *station = preview->is_for_all ? "" : turn->station;
         day_number today = day_of_instant(env->wall(env->ctx));
-        json_t *content = publication_read_content(turn->store, station);
+        json_auto_t *content = publication_read_content(turn->store, station);
         preview->plan = errand_plan_make(&preview->list, content, station, today);
         if (preview->plan.counts[ERRAND_LEFT_OUT] < preview->list.n || preview->plan.removed > 0) {
             check_plan(preview, content, today);
         }
-        json_decref(content);
     }
 }
 
@@ -129,6 +126,12 @@ static enum counter_next publish(const struct list_preview *preview)
     return next;
 }
 
+static void end_preview(struct list_preview *preview)
+{
+    json_decref(preview->edits);
+    json_decref(preview->plan.after);
+}
+
 enum counter_next errands_take_import(struct turn *turn)
 {
     struct upload file = upload_field(turn->request->form, turn->request->form_len, "table");
@@ -145,14 +148,14 @@ enum counter_next errands_take_import(struct turn *turn)
     }
     json_auto_t *answers = take_answers(turn);
     json_auto_t *remembered = errand_memory_read(turn->store, turn->station);
-    struct list_preview preview = {.turn = turn,
-                                   .is_for_all = errands_may_share(turn) &&
-                                                 str_equal(take_word(turn, "for"), "all"),
-                                   .opened = take_word(turn, "edit"),
-                                   .list = {.arena = turn->arena,
-                                            .lang = turn->lang,
-                                            .answers = answers,
-                                            .remembered = remembered}};
+    [[gnu::cleanup(end_preview)]] struct list_preview preview = {
+        .turn = turn,
+        .is_for_all = errands_may_share(turn) && str_equal(take_word(turn, "for"), "all"),
+        .opened = take_word(turn, "edit"),
+        .list = {.arena = turn->arena,
+                 .lang = turn->lang,
+                 .answers = answers,
+                 .remembered = remembered}};
     make_plan(&preview);
     const char *seen = take_word(turn, "plan");
     bool is_sent = preview.list.failure == nullptr && seen[0] != '\0';
@@ -168,7 +171,5 @@ enum counter_next errands_take_import(struct turn *turn)
     if (preview.list.columns == nullptr && preview.list.open == 0) {
         buf_wipe(table);
     }
-    json_decref(preview.edits);
-    json_decref(preview.plan.after);
     return next;
 }

@@ -285,7 +285,7 @@ static void preview(struct turn *turn, const struct ledger_page *page, struct im
 {
     struct buf *table = &turn->session->table;
     view.file = name_file(table, turn->arena);
-    struct arena arena = {};
+    SCOPED_SECRET_ARENA arena = {};
     struct import_plan plan = import_plan(
         &(struct import_request){turn->store, turn->counter->keys, &turn->member, page->station,
                                  turn->lang, table->data, table->len, view.choices},
@@ -302,8 +302,6 @@ static void preview(struct turn *turn, const struct ledger_page *page, struct im
     view.plan = &plan;
     view.unshown = unshown;
     show_import(turn, page, &view);
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 /* The outcome of an import that is still to be shown says more. */
