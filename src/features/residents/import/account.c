@@ -3,6 +3,7 @@
 #include "base/buf.h"
 #include "base/scope.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "features/residents/lookup.h"
 
 enum {
@@ -181,10 +182,11 @@ static void tell_row(struct import *import, const struct group *group, size_t ro
     struct sheet_row view = {
         .import = import, .sheet = account->sheet, .at = &group->column, .row = row};
     const char *text = sheet_cell(account->sheet, row, (size_t)group->column).text;
-    text = IF(import, group->remark, sheet_quote(text, &account->arena));
+    text = say(import, group->remark, sheet_quote(text, &account->arena));
     if (group->n > SINGLE_MOST) {
-        text = IF(import, MSG_CELL_ALIKE, text, text_number(&account->arena, (int64_t)group->n - 1),
-                  other_cells(account, group));
+        text =
+            say(import, MSG_CELL_ALIKE, text, text_number(&account->arena, (int64_t)group->n - 1),
+                other_cells(account, group));
     }
     import_tell(import, IMPORT_REMARK, row_place(&view, 0), text);
 }
@@ -206,8 +208,8 @@ static void tell_group(struct import *import, const struct group *group, size_t 
             }
             if (is_doubtful && doubts[row] == nullptr) {
                 doubts[row] =
-                    IF(import, MSG_CELL_DOUBT,
-                       sheet_cell_name(row, (size_t)group->column, &import->account->arena));
+                    say(import, MSG_CELL_DOUBT,
+                        sheet_cell_name(row, (size_t)group->column, &import->account->arena));
             }
         }
     }

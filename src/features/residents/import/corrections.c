@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/import_choices.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/store/internal.h"
 
 /* How a resident came by the value that she has now. */
@@ -91,18 +92,18 @@ static bool keeps(struct entry_comparison *comparison, int value,
                        (value == DETAIL_CLASSES && was_stored(comparison, value, merged));
     if (origin == CORRECTED && is_outdated) {
         const char *label = value < DETAILS ? detail_label((enum detail)value, import->lang)
-                                            : IT(import, MSG_PEOPLE_ADDRESS);
+                                            : say(import, MSG_PEOPLE_ADDRESS);
         if (comparison->kept_len == 0 || comparison->kept[comparison->kept_len - 1] != label) {
             comparison->kept[comparison->kept_len++] = label;
         }
         return true;
     }
     if (origin == CORRECTED) {
-        comparison->doubt = IT(import, MSG_IMPORT_CHOICE_DOUBT_CORRECTED);
+        comparison->doubt = say(import, MSG_IMPORT_CHOICE_DOUBT_CORRECTED);
     } else if (comparison->doubt == nullptr && is_outdated && replaces) {
-        comparison->doubt = IT(import, MSG_IMPORT_CHOICE_DOUBT_OLDER);
+        comparison->doubt = say(import, MSG_IMPORT_CHOICE_DOUBT_OLDER);
     } else if (comparison->doubt == nullptr && origin == TYPED && replaces) {
-        comparison->doubt = IT(import, MSG_IMPORT_DOUBT_REPLACED);
+        comparison->doubt = say(import, MSG_IMPORT_DOUBT_REPLACED);
     }
     return false;
 }
@@ -150,8 +151,8 @@ const char *corrections_keep(struct corrections *corrections, struct listed_pers
     if (comparison.kept_len > 0) {
         import_tell(
             import, IMPORT_REMARK, row_place(listed->row, listed->name_column),
-            IF(import, MSG_IMPORT_CHOICE_KEPT, stored->name,
-               text_join(import->arena, import->lang, comparison.kept, comparison.kept_len)));
+            say(import, MSG_IMPORT_CHOICE_KEPT, stored->name,
+                text_join(import->arena, import->lang, comparison.kept, comparison.kept_len)));
     }
     return comparison.doubt;
 }

@@ -3,6 +3,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/parse/person_name.h"
 
 static void tell_mistake(const struct import_entry *one, const char *expected)
@@ -14,7 +15,7 @@ static void tell_mistake(const struct import_entry *one, const char *expected)
 void people_file_tell_unsure(const struct import_entry *one)
 {
     tell_mistake(
-        one, IT(one->row->import, one->has_duplicates ? MSG_CELL_DUPLICATES : MSG_CELL_NAMESAKES));
+        one, say(one->row->import, one->has_duplicates ? MSG_CELL_DUPLICATES : MSG_CELL_NAMESAKES));
 }
 
 static void tell_differences(const struct import_entry *first, const struct import_entry *later)
@@ -26,9 +27,9 @@ static void tell_differences(const struct import_entry *first, const struct impo
                                     : entry_values_agree(detail_get(&first->details, detail),
                                                          detail_get(&later->details, detail)))) {
             import_tell(import, IMPORT_REMARK, row_place(later->row, later->name_column),
-                        IF(import, MSG_CELL_SHEETS_DIFFER, later->details.name,
-                           row_place(first->row, first->name_column),
-                           detail_label(detail, import->lang)));
+                        say(import, MSG_CELL_SHEETS_DIFFER, later->details.name,
+                            row_place(first->row, first->name_column),
+                            detail_label(detail, import->lang)));
         }
     }
 }
@@ -45,8 +46,8 @@ static void tell_two_doors(struct people_planner *p, struct import_entry *one)
         if (other != nullptr && entry_has_moved(one, other)) {
             const char *place = row_place(other->row, other->name_column);
             import_tell(p->import, IMPORT_REMARK, row_place(one->row, one->name_column),
-                        IF(p->import, MSG_CELL_TWO_DOORS, one->details.name, place));
-            one->doubt = IF(p->import, MSG_CELL_DOUBT, place);
+                        say(p->import, MSG_CELL_TWO_DOORS, one->details.name, place));
+            one->doubt = say(p->import, MSG_CELL_DOUBT, place);
             return;
         }
     }
@@ -56,7 +57,7 @@ void people_file_tell_twice(const struct import_entry *one, const struct import_
 {
     struct import *import = one->row->import;
     tell_mistake(
-        one, IF(import, MSG_CELL_TWICE, text_number(import->arena, (int64_t)first->row->row + 1)));
+        one, say(import, MSG_CELL_TWICE, text_number(import->arena, (int64_t)first->row->row + 1)));
 }
 
 /* Adds a person from the imported workbook to `p->file`. A person who is listed on several

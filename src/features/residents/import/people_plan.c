@@ -11,6 +11,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/import_choices.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/store/internal.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"
@@ -128,33 +129,33 @@ static const char *doubt_of(struct people_planner *p, const struct import_entry 
         for (const struct lookup_link *at = nullptr;
              (at = lookup_next(&p->in_register, entry_make_namesake_key(one), at)) != nullptr;) {
             if (((const struct import_entry *)at->item)->match == nullptr) {
-                return IT(p->import, MSG_IMPORT_DOUBT_NAMESAKE);
+                return say(p->import, MSG_IMPORT_DOUBT_NAMESAKE);
             }
         }
         const struct import_entry *alike = people_match_find_misspelt(p, one);
         if (alike != nullptr) {
-            return IF(p->import, MSG_IMPORT_DOUBT_MISSPELT, alike->details.name);
+            return say(p->import, MSG_IMPORT_DOUBT_MISSPELT, alike->details.name);
         }
         alike = people_match_find_namesake(p, one);
         if (alike != nullptr) {
-            return IF(p->import, MSG_IMPORT_CHOICE_DOUBT_ELSEWHERE, address_words(p, alike));
+            return say(p->import, MSG_IMPORT_CHOICE_DOUBT_ELSEWHERE, address_words(p, alike));
         }
         if (people_match_is_former_name(p, one)) {
-            return IT(p->import, MSG_IMPORT_DOUBT_FORMER);
+            return say(p->import, MSG_IMPORT_DOUBT_FORMER);
         }
         return lookup_has(&p->gone, entry_make_building_key(one->estate, one->building))
-                   ? IT(p->import, MSG_IMPORT_DOUBT_GONE)
+                   ? say(p->import, MSG_IMPORT_DOUBT_GONE)
                    : nullptr;
     }
     if (!entry_shares_building(one, was) ||
         !entry_values_agree(one->details.room, was->details.room) ||
         !entry_values_agree(one->details.unit, was->details.unit)) {
-        return IT(p->import, MSG_IMPORT_DOUBT_MOVED);
+        return say(p->import, MSG_IMPORT_DOUBT_MOVED);
     }
     /* A phone number can change, but another birth date or sex may be another person's. */
     return entry_births_agree(one, was) && entry_values_agree(one->details.sex, was->details.sex)
                ? nullptr
-               : IT(p->import, MSG_IMPORT_DOUBT_REPLACED);
+               : say(p->import, MSG_IMPORT_DOUBT_REPLACED);
 }
 
 /* Returns true, and adds a remark to the import's preview, if the imported person is a resident who
@@ -168,25 +169,25 @@ static bool tell_if_gone(struct people_planner *p, struct import_entry *one)
     if (was != nullptr) {
         if (person_has_ended(was)) {
             import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
-                        IF(import, MSG_IMPORT_ENDED, one->details.name,
-                           people_say_state(p->reader.store, was, import->lang)));
+                        say(import, MSG_IMPORT_ENDED, one->details.name,
+                            people_say_state(p->reader.store, was, import->lang)));
         }
         return person_has_ended(was);
     }
     if (lookup_has(&p->merged, merged_make_key(one->estate->id, one->building, &one->details))) {
         import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
-                    IF(import, MSG_REGISTER_IMPORT_MERGED, one->details.name));
+                    say(import, MSG_REGISTER_IMPORT_MERGED, one->details.name));
         return true;
     }
     const struct listed_person listed = get_listed(one);
     struct departed_match found = departed_find(&p->departed, &listed);
     if (found.is_sure) {
         import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
-                    IF(import, MSG_IMPORT_ENDED_ERASED, one->details.name,
-                       text_date_year(import->arena, import->lang, found.person->state_at),
-                       people_say_state(p->reader.store, found.person, import->lang)));
+                    say(import, MSG_IMPORT_ENDED_ERASED, one->details.name,
+                        text_date_year(import->arena, import->lang, found.person->state_at),
+                        people_say_state(p->reader.store, found.person, import->lang)));
     } else if (found.person != nullptr) {
-        one->doubt = IT(import, MSG_IMPORT_CHOICE_DOUBT_GONE);
+        one->doubt = say(import, MSG_IMPORT_CHOICE_DOUBT_GONE);
     }
     return found.is_sure;
 }
@@ -206,7 +207,7 @@ static void plan_one(struct people_planner *p, struct import_entry *one)
     const char *doubt = doubt_of(p, one);
     doubt = doubt != nullptr ? doubt : one->doubt;
     if (one->left_out != nullptr) {
-        const char *before = IT(import, MSG_IMPORT_CHOICE_DOUBT_LEFT_OUT);
+        const char *before = say(import, MSG_IMPORT_CHOICE_DOUBT_LEFT_OUT);
         doubt = doubt != nullptr ? arena_printf(import->arena, "%s · %s", before, doubt) : before;
     }
     news = doubt != nullptr && !import_vouches_for(one->row) ? IMPORT_LEFT_OUT : news;

@@ -6,6 +6,7 @@
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "features/residents/import/grammar.h"
 #include "features/residents/import/sheet_heading.h"
 
@@ -305,7 +306,7 @@ static void tell_table(struct finding *f, struct people_table *table)
                                             .sheet = f->sheet,
                                             .at = &name,
                                             .row = f->headings[name].row},
-                        0, IT(f->import, MSG_CELL_WHOSE_NAME));
+                        0, say(f->import, MSG_CELL_WHOSE_NAME));
         }
     }
     const char *words[SPREADSHEET_COLUMNS_MAX];
@@ -324,8 +325,8 @@ static void tell_table(struct finding *f, struct people_table *table)
     }
     if (n > 0) {
         import_tell(f->import, IMPORT_REMARK, f->sheet->name,
-                    IF(f->import, MSG_IMPORT_UNREAD,
-                       text_join(f->import->arena, f->import->lang, words, n)));
+                    say(f->import, MSG_IMPORT_UNREAD,
+                        text_join(f->import->arena, f->import->lang, words, n)));
     }
 }
 

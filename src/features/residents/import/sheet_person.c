@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/parse/person_name.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"
@@ -46,7 +47,7 @@ static const char *classes_expected(struct import *import)
         names[n] = text_in(one->name, import->lang);
         n += catalogue_is_for(one->station, import->request->station);
     }
-    return IF(import, MSG_CELL_CLASS, text_join(import->arena, import->lang, names, n));
+    return say(import, MSG_CELL_CLASS, text_join(import->arena, import->lang, names, n));
 }
 
 static const char *take_classes(const struct sheet_row *row)
@@ -104,7 +105,7 @@ static const char *add_ticks(const struct sheet_row *row, const struct people_ta
             (named != nullptr && str_equal(named->id, table->columns[i].class_id))) {
             classes = classes_with(classes, table->columns[i].class_id, true, row->import->arena);
         } else {
-            row_mistake(&view, 0, IT(row->import, MSG_CELL_TICK));
+            row_mistake(&view, 0, say(row->import, MSG_CELL_TICK));
         }
     }
     return classes;
@@ -158,11 +159,11 @@ static const char *take_name(const struct sheet_row *row)
         return "";
     }
     if (cell_at(row, row->at[FIELD_NAME]).has_struck) {
-        row_mistake(row, FIELD_NAME, IT(row->import, MSG_CELL_UNSTRUCK_NAME));
+        row_mistake(row, FIELD_NAME, say(row->import, MSG_CELL_UNSTRUCK_NAME));
         return "";
     }
     if (has_several_names(row_cell(row, FIELD_NAME), word)) {
-        row_mistake(row, FIELD_NAME, IT(row->import, MSG_CELL_ONE_NAME));
+        row_mistake(row, FIELD_NAME, say(row->import, MSG_CELL_ONE_NAME));
         return "";
     }
     if (bracket != nullptr) {
@@ -177,7 +178,7 @@ static const char *take_name(const struct sheet_row *row)
     }
     if (sheet_find(word, MSG_CELL_MASKED) != nullptr || sheet_ends(word, MSG_CELL_KIN) > 0 ||
         ((unsigned char)word[0] >= 0x80 && people_class_called(row->import, word) != nullptr)) {
-        row_mistake(row, FIELD_NAME, IT(row->import, MSG_CELL_REAL_NAME));
+        row_mistake(row, FIELD_NAME, say(row->import, MSG_CELL_REAL_NAME));
         return "";
     }
     const char *name = row_name(row, FIELD_NAME);
@@ -224,7 +225,7 @@ static const char *take_sex(const struct sheet_row *row)
         return sheet_is_among(word, MSG_CELL_MALE) ? "m" : "f";
     }
     if (word[0] != '\0') {
-        row_mistake(row, FIELD_SEX, IT(row->import, MSG_CELL_SEX));
+        row_mistake(row, FIELD_SEX, say(row->import, MSG_CELL_SEX));
     }
     return "";
 }
@@ -271,10 +272,10 @@ static void take_birth_and_sex(const struct sheet_row *row, struct person_detail
     understand(row, FIELD_BORN);
     out->sex = take_sex(row);
     if (born[0] != '\0' && !str_starts(born, out->born)) {
-        row_mistake(row, FIELD_BORN, IT(row->import, MSG_CELL_UNLIKE_IDENTITY));
+        row_mistake(row, FIELD_BORN, say(row->import, MSG_CELL_UNLIKE_IDENTITY));
     }
     if (sex[0] != '\0' && !str_starts(sex, out->sex)) {
-        row_mistake(row, FIELD_SEX, IT(row->import, MSG_CELL_UNLIKE_IDENTITY));
+        row_mistake(row, FIELD_SEX, say(row->import, MSG_CELL_UNLIKE_IDENTITY));
     }
     out->born = born[0] != '\0' ? born : out->born;
     out->sex = sex[0] != '\0' ? sex : out->sex;
@@ -519,7 +520,7 @@ static bool tell_nameless(const struct sheet_row *row, const struct people_table
     int door = row_cell(row, COLUMN_ROOM)[0] != '\0' ? COLUMN_ROOM : COLUMN_ADDRESS;
     if (has_details || (door == COLUMN_ADDRESS &&
                         sheet_longest_number(sheet_word_in(&word, row_cell(row, door))) < 3)) {
-        row_mistake(row, FIELD_NAME, IT(row->import, MSG_CELL_NAME));
+        row_mistake(row, FIELD_NAME, say(row->import, MSG_CELL_NAME));
     } else {
         row_remark(row, door, MSG_CELL_NO_NAME);
     }

@@ -6,6 +6,7 @@
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/store/internal.h"
 #include "features/residents/import/account.h"
 #include "features/residents/import/grammar.h"
@@ -125,8 +126,8 @@ void people_left_out_tell(struct import *import)
         if (link != nullptr) {
             const char *place = row_place(link->item, FIELD_NAME);
             import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
-                        IF(import, MSG_CELL_ALSO_LEFT_OUT, one->details.name, place));
-            one->doubt = IF(import, MSG_CELL_DOUBT, place);
+                        say(import, MSG_CELL_ALSO_LEFT_OUT, one->details.name, place));
+            one->doubt = say(import, MSG_CELL_DOUBT, place);
         }
     }
 }
@@ -255,7 +256,7 @@ void people_rest_tell(struct import *import, const struct sheet *sheet)
     if (!grammar_is_title(import, sheet_word_in(&word, sheet->name)) &&
         find_own_text(word.word, MSG_REGISTER_TICKED) != word.word) {
         import_tell(import, IMPORT_REMARK, sheet->name,
-                    IF(import, MSG_CELL_UNKNOWN_LINE, sheet->name));
+                    say(import, MSG_CELL_UNKNOWN_LINE, sheet->name));
     }
     for (size_t row = 0; row < sheet->rows; row++) {
         bool has_people = false;

@@ -34,7 +34,7 @@ static void read_asked(struct confirm *confirm, const struct public_visit *visit
 static enum confirm_next complain(struct confirm *confirm, const struct public_visit *visit,
                                   enum msg error)
 {
-    confirm->error = text_get(visit->html.lang, error);
+    confirm->error = html_say(&visit->html, error);
     return CONFIRM_ASKS;
 }
 
@@ -42,7 +42,7 @@ static enum confirm_next ask_to_wait(struct confirm *confirm, const struct publi
                                      int wait_s)
 {
     const struct html *html = &visit->html;
-    confirm->error = text_fmt(html->arena, html->lang, MSG_CONFIRM_TOO_OFTEN,
+    confirm->error = html_say(html, MSG_CONFIRM_TOO_OFTEN,
                               text_number(html->arena, (wait_s + MINUTE_S - 1) / MINUTE_S));
     return CONFIRM_ASKS;
 }
@@ -96,7 +96,7 @@ static enum confirm_next provide_code(struct confirm *confirm, struct public_vis
     if (supply != CODES_READY || (is_lost && html->now < codes->at[0] + AGAIN_AFTER_S)) {
         bool is_probe = supply == CODES_FAILING &&
                         sent_codes_may_probe(html->store, visit->station->id, html->now);
-        const char *none = text_get(html->lang, MSG_CONFIRM_CANNOT_SEND);
+        const char *none = html_say(html, MSG_CONFIRM_CANNOT_SEND);
         confirm->error = confirm->error != nullptr
                              ? arena_printf(html->arena, "%s %s", confirm->error, none)
                              : none;
@@ -152,7 +152,7 @@ static enum confirm_next check(struct confirm *confirm, struct public_visit *vis
             return CONFIRM_PASSED;
         }
         (void)public_limits_take(visit->call->ctx, &attempt, 1);
-        confirm->error = is_changed ? nullptr : text_get(html->lang, MSG_CONFIRM_WRONG);
+        confirm->error = is_changed ? nullptr : html_say(html, MSG_CONFIRM_WRONG);
     }
     return provide_code(confirm, visit, need, was_asked_at);
 }

@@ -10,6 +10,7 @@
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/phone.h"
 #include "core/i18n/msg/privacy.h"
+#include "core/i18n/say.h"
 #include "core/store/body.h"
 #include "service/intent/answer_text.h"
 #include "service/intent/outside.h"
@@ -140,7 +141,7 @@ static void reword_errors(struct phone_in *call)
     for (struct phone_in_error *error = call->errors; error != nullptr; error = error->next) {
         for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
             if (error->msg == pairs[i][0]) {
-                error->text = text_get(call->lang, pairs[i][1]);
+                error->text = say(call, pairs[i][1]);
             }
         }
     }
@@ -207,8 +208,7 @@ void phone_form_put_errors(struct phone_form *form)
         text = phone_in_find_error(call, PHONE_IN_SESSION);
     }
     if (call->errors != nullptr) {
-        html_outcome(form->html, "bad",
-                     text != nullptr ? text : text_get(call->lang, MSG_PHONE_FORM_NOT_YET));
+        html_outcome(form->html, "bad", text != nullptr ? text : say(call, MSG_PHONE_FORM_NOT_YET));
     }
 }
 
@@ -306,12 +306,11 @@ static void put_phone(struct intake *intake, const struct contact_policy *policy
 static void put_consent(struct intake *intake)
 {
     struct html *html = &intake->html;
-    intake_begin_group(intake,
-                       (struct intake_field){.name = PHONE_FORM_CONSENT,
-                                             .label = text_get(html->lang, MSG_CONTACT_PRIVACY),
-                                             .hint = intake_say_consent(intake),
-                                             .classes = "choices consent"});
-    intake_put_choice(intake, PHONE_FORM_CONSENT, nullptr, text_get(html->lang, MSG_CONTACT_AGREE),
+    intake_begin_group(intake, (struct intake_field){.name = PHONE_FORM_CONSENT,
+                                                     .label = html_say(html, MSG_CONTACT_PRIVACY),
+                                                     .hint = intake_say_consent(intake),
+                                                     .classes = "choices consent"});
+    intake_put_choice(intake, PHONE_FORM_CONSENT, nullptr, html_say(html, MSG_CONTACT_AGREE),
                       nullptr);
     intake_end_group(intake, PHONE_FORM_CONSENT);
 }

@@ -89,7 +89,7 @@ static enum route_next write_notice(struct public_visit *visit, int status, enum
         public_read_refused_form(visit, visit->call->body, visit->call->body_len);
     }
     visit->holds_answers = may_retry && can_resend(visit);
-    public_page_begin(visit, &(struct public_head){.title = text_get(html->lang, title)});
+    public_page_begin(visit, &(struct public_head){.title = html_say(html, title)});
     html_write(html, "<div class=\"card\"><div class=\"body stack\"><p>%s</p>", hint);
     if (may_retry) {
         put_retry(visit, may_reload);
@@ -102,7 +102,7 @@ static enum route_next write_notice(struct public_visit *visit, int status, enum
 enum route_next public_notice_with(struct public_visit *visit, int status, enum msg title,
                                    enum msg hint)
 {
-    return write_notice(visit, status, title, text_get(visit->html.lang, hint));
+    return write_notice(visit, status, title, html_say(&visit->html, hint));
 }
 
 enum route_next public_notice(struct public_visit *visit, enum public_notice notice)
@@ -118,9 +118,9 @@ enum route_next public_notice_too_large(struct public_visit *visit)
     if (type != nullptr && str_starts(type, "application/x-www-form-urlencoded")) {
         return public_notice_with(visit, TOO_LARGE, MSG_PHONES_TOO_LARGE, MSG_TURNED_AWAY_TOO_LONG);
     }
-    return write_notice(visit, TOO_LARGE, MSG_PHONES_TOO_LARGE,
-                        text_fmt(html->arena, html->lang, MSG_PHONES_TOO_LARGE_HINT,
-                                 text_number(html->arena, PUBLIC_UPLOAD_MB)));
+    return write_notice(
+        visit, TOO_LARGE, MSG_PHONES_TOO_LARGE,
+        html_say(html, MSG_PHONES_TOO_LARGE_HINT, text_number(html->arena, PUBLIC_UPLOAD_MB)));
 }
 
 enum route_next public_notice_too_often(struct public_visit *visit, int wait_s)
@@ -128,7 +128,7 @@ enum route_next public_notice_too_often(struct public_visit *visit, int wait_s)
     struct html *html = &visit->html;
     const char *minutes = text_number(html->arena, (wait_s + 59) / 60);
     (void)write_notice(visit, TOO_OFTEN, MSG_PHONES_TOO_OFTEN,
-                       text_fmt(html->arena, html->lang, MSG_PHONES_TOO_OFTEN_HINT, minutes));
+                       html_say(html, MSG_PHONES_TOO_OFTEN_HINT, minutes));
     visit->call->answer.retry_after_s = wait_s;
     return ROUTE_ANSWERS;
 }

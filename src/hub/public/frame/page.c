@@ -180,8 +180,8 @@ void public_put_loss(struct public_visit *visit)
     struct restore_loss loss;
     if (restore_loss_read(html->store, html->now, &loss)) {
         html_notice(html, "warn",
-                    text_fmt(html->arena, html->lang, MSG_HEALTH_LOSS_POSSIBLE,
-                             format_moment(html, loss.from), format_moment(html, loss.to)));
+                    html_say(html, MSG_HEALTH_LOSS_POSSIBLE, format_moment(html, loss.from),
+                             format_moment(html, loss.to)));
     }
 }
 

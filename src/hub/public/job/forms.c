@@ -131,7 +131,7 @@ void job_page_put_decline(struct job_work *work)
     for (int i = 0; i < JOB_PAGE_REASONS; i++) {
         const char *value = text_number(html->arena, i + 1);
         html_choose(html,
-                    (struct web_choice){text_get(html->lang, job_page_reason(i + 1)), "why", value,
+                    (struct web_choice){html_say(html, job_page_reason(i + 1)), "why", value,
                                         .is_chosen = str_equal(value, find_typed(work, "why"))});
     }
     html_write(html, "</div></fieldset>");

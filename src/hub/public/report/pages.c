@@ -101,7 +101,7 @@ static void put_own_report(struct html *html, const json_t *row)
                markup_icon(html, kind->icon), kind->name,
                what != nullptr ? html_some(html, "%s · ", what->name) : MARKUP(""),
                when[0] != '\0' ? when
-                               : text_fmt(html->arena, html->lang, MSG_REPORTS_FILED,
+                               : html_say(html, MSG_REPORTS_FILED,
                                           text_date(html->arena, html->lang, row_int(row, "at"))),
                html_some(html, "<span class=\"tag blue\">%s</span>", state));
 }
@@ -158,11 +158,10 @@ enum route_next report_show_kinds(struct report *report, int status, const char 
     struct public_visit *visit = &report->visit;
     struct html *html = &visit->html;
     struct phrasing as = {store_catalogue(html->store), html->arena, html->lang, html->now};
-    public_page_begin(visit,
-                      &(struct public_head){.title = text_get(html->lang, MSG_REPORT_ALL_TITLE),
-                                            .home = public_find_home(visit),
-                                            .subtitle_html = make_danger_line(html),
-                                            .css = public_report_css});
+    public_page_begin(visit, &(struct public_head){.title = html_say(html, MSG_REPORT_ALL_TITLE),
+                                                   .home = public_find_home(visit),
+                                                   .subtitle_html = make_danger_line(html),
+                                                   .css = public_report_css});
     html_outcome(html, status == 200 ? "" : "bad", notice);
     if (status == 200 && notice != nullptr) { /* She has joined another report. */
         kept_note_arrival(visit);

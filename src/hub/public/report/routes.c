@@ -104,11 +104,11 @@ static bool begin(struct report *report)
         return true;
     }
     if (report->kind_id[0] != '\0' || visit->is_post) {
-        (void)report_show_kinds(report, NOT_FOUND, text_get(html->lang, MSG_REPORT_KIND_GONE));
+        (void)report_show_kinds(report, NOT_FOUND, html_say(html, MSG_REPORT_KIND_GONE));
     } else {
         bool has_joined = route_query(visit->call, "joined")[0] != '\0';
         (void)report_show_kinds(report, SHOWN,
-                                has_joined ? text_get(html->lang, MSG_REPORT_JOINED) : nullptr);
+                                has_joined ? html_say(html, MSG_REPORT_JOINED) : nullptr);
     }
     return false;
 }

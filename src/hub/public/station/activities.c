@@ -40,9 +40,10 @@ static void put_facts(struct station_visit *page, const struct description *even
     unsigned left = event->when != nullptr ? ROLES_FACTS & ~(1U << SAYS_TIME) : ROLES_FACTS;
     struct description facts = {};
     description_add(&by, &facts,
-                    (struct description_line){
-                        SAYS_TIME, .icon = "clock", .label = SAY(page, MSG_FIELD_WHEN),
-                        .value = event->when, .note = usual != nullptr ? usual->value : nullptr});
+                    (struct description_line){SAYS_TIME, .icon = "clock",
+                                              .label = html_say(&page->visit.html, MSG_FIELD_WHEN),
+                                              .value = event->when,
+                                              .note = usual != nullptr ? usual->value : nullptr});
     const unsigned groups[] = {left & ROLES_FIRST, left & ~ROLES_FIRST};
     for (size_t k = 0; k < sizeof groups / sizeof groups[0]; k++) {
         for (size_t i = 0; i < event->n; i++) {
@@ -72,8 +73,8 @@ static void end_with_dock(struct station_visit *page, const struct series *event
     const char *poster = STATION_PATH(page, "activities/%s/" STATION_POSTER_WORD, event->id);
     size_t mark = html_mark(html);
     if (count_held(dates, "") > 0) {
-        html_button(html, (struct web_button){SAY(page, MSG_EVENT_PICTURE_KEEP), "camera", "large",
-                                              .href = public_link(&page->visit, poster)});
+        html_button(html, (struct web_button){html_say(html, MSG_EVENT_PICTURE_KEEP), "camera",
+                                              "large", .href = public_link(&page->visit, poster)});
     }
     if (next.label != nullptr) {
         next.classes = "primary large";
@@ -132,7 +133,7 @@ static void put_other_dates(struct station_visit *page, const struct session_inf
 {
     struct html *html = &page->visit.html;
     struct station_row row = {STATION_PATH(page, "activities/%s", info->series->id), "calendar",
-                              SAY(page, MSG_STATION_PAGE_OTHER_DATES), nullptr};
+                              html_say(html, MSG_STATION_PAGE_OTHER_DATES), nullptr};
     if (count_held(dates, info->id) == 0) {
         return;
     }
@@ -194,7 +195,8 @@ static enum route_next show_session(struct station_visit *page, const struct ses
         html_write(&page->visit.html, "</div>\n");
         public_add_script(&page->visit, public_dock_js);
     } else if (page->visit.is_post && !page->is_shown_again) {
-        html_notice(&page->visit.html, "bad", SAY(page, MSG_STATION_PAGE_NOT_BOOKED));
+        html_notice(&page->visit.html, "bad",
+                    html_say(&page->visit.html, MSG_STATION_PAGE_NOT_BOOKED));
     }
     return station_end(page);
 }

@@ -29,9 +29,10 @@ static const char *find_path(struct station_visit *page)
 void by_code_put_row(struct station_visit *page)
 {
     station_begin_rows(page, nullptr);
-    station_put_row(page, (struct station_row){find_path(page), "keyboard",
-                                               SAY(page, MSG_SHORT_CODE_OPEN),
-                                               SAY(page, MSG_SHORT_CODE_OPEN_LINE)});
+    station_put_row(page,
+                    (struct station_row){find_path(page), "keyboard",
+                                         html_say(&page->visit.html, MSG_SHORT_CODE_OPEN),
+                                         html_say(&page->visit.html, MSG_SHORT_CODE_OPEN_LINE)});
     station_end_rows(page);
 }
 
@@ -44,25 +45,25 @@ static enum route_next show_form(struct station_visit *page, struct code_errors 
 {
     struct public_visit *visit = &page->visit;
     struct html *html = &visit->html;
-    station_begin_form(page, SAY(page, MSG_SHORT_CODE_OPEN), nullptr);
+    station_begin_form(page, html_say(html, MSG_SHORT_CODE_OPEN), nullptr);
     html_outcome(html, "bad", errors.both);
     html_write(html, "<div class=\"card\">");
     public_put_form(visit, find_path(page), "ask body", false);
-    html_input(html, (struct web_field){.label = SAY(page, MSG_SHORT_CODE_FIELD),
+    html_input(html, (struct web_field){.label = html_say(html, MSG_SHORT_CODE_FIELD),
                                         .name = FIELD_CODE,
                                         .value = read_field(page, FIELD_CODE),
                                         .id = FIELD_CODE,
                                         .error = errors.code,
                                         .more = ATTRIBUTES(" required inputmode=\"numeric\""
                                                            " autocomplete=\"off\"")});
-    html_input(html, (struct web_field){.label = SAY(page, MSG_SHORT_CODE_SECOND),
+    html_input(html, (struct web_field){.label = html_say(html, MSG_SHORT_CODE_SECOND),
                                         .name = FIELD_SECOND,
                                         .value = read_field(page, FIELD_SECOND),
                                         .id = FIELD_SECOND,
                                         .error = errors.second,
-                                        .help = SAY(page, MSG_SHORT_CODE_SECOND_HELP),
+                                        .help = html_say(html, MSG_SHORT_CODE_SECOND_HELP),
                                         .more = ATTRIBUTES(" required autocomplete=\"off\"")});
-    html_submit(html, SAY(page, MSG_SHORT_CODE_GO), "primary large full");
+    html_submit(html, html_say(html, MSG_SHORT_CODE_GO), "primary large full");
     html_write(html, "</div>\n");
     public_put_home(visit);
     public_put_contact(visit);
@@ -110,8 +111,9 @@ static enum route_next open_ticket(struct station_visit *page, uint32_t code, co
     if (!short_code_find_with(visit->html.store, host->keys, code, second, visit->html.now, &hit)) {
         public_count_guess(visit);
         (void)public_limits_take(visit->call->ctx, &guess, 1);
-        return show_form(page, (struct code_errors){.both = SAY(page, MSG_SHORT_CODE_UNKNOWN)},
-                         NOT_FOUND);
+        return show_form(
+            page, (struct code_errors){.both = html_say(&page->visit.html, MSG_SHORT_CODE_UNKNOWN)},
+            NOT_FOUND);
     }
     return public_redirect(visit, arena_printf(visit->html.arena, "/T/%s%s%s", hit.number,
                                                hit.token[0] != '\0' ? "." : "", hit.token));
@@ -126,12 +128,14 @@ enum route_next by_code_show(struct station_visit *page)
         return show_form(page, errors, SHOWN);
     }
     if (!number_parse_short(read_digits(page, FIELD_CODE), &code)) {
-        errors.code = SAY(page, MSG_SHORT_CODE_BAD);
+        errors.code = html_say(&page->visit.html, MSG_SHORT_CODE_BAD);
     }
     const char *second = read_digits(page, FIELD_SECOND);
     if (!number_parse(second, number)) {
         number[0] = '\0';
-        errors.second = phone_dial(second, phone) ? nullptr : SAY(page, MSG_SHORT_CODE_SECOND_BAD);
+        errors.second = phone_dial(second, phone)
+                            ? nullptr
+                            : html_say(&page->visit.html, MSG_SHORT_CODE_SECOND_BAD);
     }
     return errors.code != nullptr || errors.second != nullptr
                ? show_form(page, errors, BAD_FORM)

@@ -105,7 +105,7 @@ void station_put_next_events(struct station_visit *page)
     html_write(html,
                "<div class=\"line heading\"><h2 class=\"grow\">%s</h2>"
                "<a class=\"all leads\" href=\"%s\">%s</a></div><ul class=\"events\">",
-               SAY(page, MSG_PHONE_HOME_EVENTS),
+               html_say(html, MSG_PHONE_HOME_EVENTS),
                public_link(&page->visit, STATION_PATH(page, "%s", "activities")),
                html_say(html, MSG_PHONE_HOME_ALL_EVENTS, held));
     for (size_t i = 0; i < n; i++) {
@@ -144,7 +144,7 @@ static void put_days(struct station_visit *page, const struct agenda *coming)
             heading = day;
             html_write(html, "%s", i > 0 ? MARKUP("</ul>\n") : MARKUP(""));
             if (day == later) {
-                html_write(html, "<h2>%s</h2>", SAY(page, MSG_STATION_PAGE_LATER));
+                html_write(html, "<h2>%s</h2>", html_say(html, MSG_STATION_PAGE_LATER));
             } else {
                 put_day_heading(page, day);
             }
@@ -181,14 +181,14 @@ enum route_next station_show_coming(struct station_visit *page)
     const struct agenda coming = load_coming(page, first, wanted != 0 ? 1 : DAYS_SEARCHED);
     const struct description news =
         describe_days(&by, first, wanted != 0 ? first : first + DAYS_LISTED - 1, &coming);
-    station_begin_with(page, (struct public_head){SAY(page, MSG_STATION_PAGE_ACTIVITIES),
+    station_begin_with(page, (struct public_head){html_say(html, MSG_STATION_PAGE_ACTIVITIES),
                                                   .icon = "calendar", .css = public_events_css});
     station_put_lines(page, &news, ROLES_ALL);
     put_days(page, &coming);
     if (coming.n == 0 && description_find(&news, ROLES_LIST) == nullptr) {
         html_notice(html, "",
                     wanted != 0 ? describe_empty_day(&by).label
-                                : SAY(page, MSG_STATION_PAGE_NO_DATES));
+                                : html_say(html, MSG_STATION_PAGE_NO_DATES));
         struct description elsewhere = {};
         describe_events_elsewhere(&by, &elsewhere);
         station_put_lines(page, &elsewhere, ROLES_ALL);
@@ -197,7 +197,7 @@ enum route_next station_show_coming(struct station_visit *page)
     if (wanted != 0) {
         station_put_row(page,
                         (struct station_row){STATION_PATH(page, "%s", "activities"), "calendar",
-                                             SAY(page, MSG_PHONE_HOME_EVENTS), nullptr});
+                                             html_say(html, MSG_PHONE_HOME_EVENTS), nullptr});
     }
     station_put_mine_row(page);
     station_end_rows(page);

@@ -70,7 +70,7 @@ static bool prepare(struct station_visit *page, struct phone_form *form, struct 
     if (attempt == ATTEMPT_NEW && has_moved) {
         const struct html *html = &visit->html;
         phone_form_complain(form, PHONE_IN_WHOLE,
-                            SAY_WITH(page, MSG_STATION_PAGE_MOVED,
+                            html_say(&page->visit.html, MSG_STATION_PAGE_MOVED,
                                      text_day(html->arena, html->lang, page->starts_at),
                                      text_span(html->arena, page->starts_at, page->ends_at),
                                      find_place(page, form, html->lang)));
@@ -116,10 +116,10 @@ static const char *explain(const struct station_visit *page)
     const struct verdict *verdict = &page->op.verdict;
     const char *text = losses_say_refusal(html, verdict->reason, verdict->limit);
     if (page->op.status != OK || text == nullptr) {
-        return SAY(page, MSG_STATION_PAGE_TRY_AGAIN);
+        return html_say(html, MSG_STATION_PAGE_TRY_AGAIN);
     }
     return verdict->reason == REASON_FULL && verdict->left > 0
-               ? SAY_WITH(page, MSG_STATION_PAGE_FEWER, text_number(html->arena, verdict->left))
+               ? html_say(html, MSG_STATION_PAGE_FEWER, text_number(html->arena, verdict->left))
                : text;
 }
 
@@ -135,7 +135,7 @@ void entry_put_refusal(struct station_visit *page)
         return;
     }
     if (page->op.verdict.reason == REASON_POSTING_CLAIMED) {
-        html_outcome(html, "warn", SAY(page, MSG_STATION_PAGE_CLAIM_HOLDS));
+        html_outcome(html, "warn", html_say(html, MSG_STATION_PAGE_CLAIM_HOLDS));
         return;
     }
     /* Anybody can type a number, so the page cannot lead to that number's ticket. */
@@ -143,11 +143,11 @@ void entry_put_refusal(struct station_visit *page)
     enum msg failure =
         page->op.kind == OP_BOOK ? MSG_STATION_PAGE_NOT_BOOKED : MSG_STATION_PAGE_NOT_CLAIMED;
     const char *other =
-        holds && page->op.verdict.limit == 1 ? SAY(page, MSG_LIMIT_SHARER_HOW) : nullptr;
+        holds && page->op.verdict.limit == 1 ? html_say(html, MSG_LIMIT_SHARER_HOW) : nullptr;
     struct markup words =
-        html_format(html, "<span><b>%s</b> %s%s</span>", holds ? explain(page) : SAY(page, failure),
-                    html_some(html, "%s ", other),
-                    holds ? SAY(page, MSG_STATION_PAGE_BOOKING_HOLDS) : explain(page));
+        html_format(html, "<span><b>%s</b> %s%s</span>",
+                    holds ? explain(page) : html_say(html, failure), html_some(html, "%s ", other),
+                    holds ? html_say(html, MSG_STATION_PAGE_BOOKING_HOLDS) : explain(page));
     html_notice_box(html, (struct web_notice){holds ? "warn" : "bad", words, .is_outcome = true});
     if (holds && station_has_mine(page)) {
         station_begin_rows(page, nullptr);

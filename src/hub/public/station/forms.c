@@ -49,13 +49,14 @@ void station_put_form_rows(struct station_visit *page)
     if (all != nullptr) {
         station_put_row(page, (struct station_row){
                                   arena_printf(page->visit.html.arena, "%s#" REPORT_OTHERS_ID, all),
-                                  "hand", SAY(page, MSG_STATION_PAGE_ASK),
-                                  SAY(page, MSG_STATION_PAGE_ASK_LINE)});
+                                  "hand", html_say(&page->visit.html, MSG_STATION_PAGE_ASK),
+                                  html_say(&page->visit.html, MSG_STATION_PAGE_ASK_LINE)});
     }
     const struct request_kind *message = catalogue_find_message(page->catalogue, station);
     const char *path = station_path_of_form(page, message);
     if (message != nullptr && path != nullptr) {
         station_put_row(page, (struct station_row){path, message->icon,
-                                                   SAY_TEXT(page, message->name), nullptr});
+                                                   text_in(message->name, page->visit.html.lang),
+                                                   nullptr});
     }
 }

@@ -19,10 +19,11 @@ void station_put_emergency_calls(struct station_visit *page)
     html_write(html, "<div class=\"choices three\">");
     for (size_t i = 0; i < sizeof calls / sizeof calls[0]; i++) {
         const char *number = calls[i].number;
-        html_button(html, (struct web_button){.classes = "danger urgent",
-                                              .href = html_address(html->arena, "tel:%s", number),
-                                              .after = html_format(html, "<b>%s</b> %s", number,
-                                                                   SAY(page, calls[i].purpose))});
+        html_button(html,
+                    (struct web_button){.classes = "danger urgent",
+                                        .href = html_address(html->arena, "tel:%s", number),
+                                        .after = html_format(html, "<b>%s</b> %s", number,
+                                                             html_say(html, calls[i].purpose))});
     }
     html_write(html, "</div>\n");
 }
@@ -30,9 +31,10 @@ void station_put_emergency_calls(struct station_visit *page)
 void station_put_errands_row(struct station_visit *page)
 {
     if (errands_exist(page->catalogue, page->visit.station->id)) {
-        station_put_row(page, (struct station_row){STATION_PATH(page, "%s", "services/errands"),
-                                                   "stamp", SAY(page, MSG_ERRANDS_TITLE),
-                                                   SAY(page, MSG_ERRANDS_LINE)});
+        station_put_row(page,
+                        (struct station_row){STATION_PATH(page, "%s", "services/errands"), "stamp",
+                                             html_say(&page->visit.html, MSG_ERRANDS_TITLE),
+                                             html_say(&page->visit.html, MSG_ERRANDS_LINE)});
     }
 }
 

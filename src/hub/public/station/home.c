@@ -32,7 +32,7 @@ static void begin(struct station_visit *page)
                      palette_write(scene.sky, by.arena), palette_write(scene.ink, by.arena),
                      palette_write(SCENE_GROUND, by.arena), public_home_css, public_events_css);
     const struct public_head head = {
-        .title = SAY(page, MSG_STATION_PAGE_WELCOME),
+        .title = html_say(html, MSG_STATION_PAGE_WELCOME),
         .subtitle = presence.label,
         .subtitle_html = html_some(html, "%s", presence.value),
         .picture = html_format(html, "<img class=\"scene\" src=\"%s\" alt=\"\">", drawing),
@@ -62,7 +62,7 @@ static void put_dock(struct station_visit *page)
                            : nullptr;
     struct markup call = public_make_call_button(&page->visit), alarm = {};
     if (help != nullptr) {
-        alarm = markup_button(html, (struct web_button){SAY(page, MSG_SOS_TITLE), "alert",
+        alarm = markup_button(html, (struct web_button){html_say(html, MSG_SOS_TITLE), "alert",
                                                         "danger large full",
                                                         .href = public_link(&page->visit, help)});
     }
@@ -111,7 +111,7 @@ static void put_tiles(struct station_visit *page)
         if (tiles[i].path != nullptr) {
             html_write(html, "<a class=\"tile %s\" href=\"%s\">%s%s</a>", tiles[i].tint,
                        public_link(&page->visit, tiles[i].path), markup_icon(html, tiles[i].icon),
-                       SAY(page, tiles[i].label));
+                       html_say(html, tiles[i].label));
         }
     }
     html_write(html, "</nav>\n");
@@ -138,15 +138,15 @@ static void put_more(struct station_visit *page)
     station_put_form_rows(page);
     if (station_offers(page, STATION_PAGE_NOTICES)) {
         station_put_row(page, (struct station_row){STATION_PATH(page, "%s", "notices"), "megaphone",
-                                                   SAY(page, MSG_STATION_PAGE_NOTICES),
-                                                   SAY(page, MSG_STATION_PAGE_NOTICES_LINE)});
+                                                   html_say(html, MSG_STATION_PAGE_NOTICES),
+                                                   html_say(html, MSG_STATION_PAGE_NOTICES_LINE)});
     }
     if (station_offers(page, STATION_PAGE_WALLS)) {
         put_walls(page);
     }
     struct markup rows = html_cut(html, mark);
     if (!markup_is_empty(rows)) {
-        html_write(html, "<h2>%s</h2>", SAY(page, MSG_PHONE_HOME_MORE));
+        html_write(html, "<h2>%s</h2>", html_say(html, MSG_PHONE_HOME_MORE));
         station_begin_rows(page, nullptr);
         html_write(html, "%s", rows);
         station_end_rows(page);

@@ -26,8 +26,9 @@ void station_put_mine_row(struct station_visit *page)
 {
     station_put_row(page, (struct station_row){
                               STATION_PATH(page, "%s", STATION_MINE_WORD), "ticket",
-                              SAY(page, MSG_MINE_TITLE),
-                              SAY(page, station_has_mine(page) ? MSG_MINE_LINE : MSG_KEPT_LINE)});
+                              html_say(&page->visit.html, MSG_MINE_TITLE),
+                              html_say(&page->visit.html,
+                                       station_has_mine(page) ? MSG_MINE_LINE : MSG_KEPT_LINE)});
 }
 
 static void put_booking(struct station_visit *page, const struct own_booking *booking)
@@ -43,8 +44,8 @@ static void put_booking(struct station_visit *page, const struct own_booking *bo
         own_time_say_hours(store_catalogue(html->store), BOOKED_TIME(booking), html->lang,
                            html->arena),
         booking_say(html->lang, status));
-    station_put_row(page,
-                    (struct station_row){path, "calendar", SAY_TEXT(page, booking->title), line});
+    station_put_row(
+        page, (struct station_row){path, "calendar", text_in(booking->title, html->lang), line});
 }
 
 static enum route_next show_list(struct station_visit *page)
@@ -60,16 +61,17 @@ static enum route_next show_list(struct station_visit *page)
         return public_notice(visit, NOTICE_BUSY);
     }
     const struct own_booking *all = own_bookings_find(html->store, contact, html->now, html->arena);
-    station_begin(page, SAY(page, MSG_MINE_TITLE), text_phone(html->arena, page->confirm.phone));
+    station_begin(page, html_say(html, MSG_MINE_TITLE),
+                  text_phone(html->arena, page->confirm.phone));
     if (all == nullptr) {
-        html_notice(html, "", SAY(page, MSG_MINE_NONE));
+        html_notice(html, "", html_say(html, MSG_MINE_NONE));
     } else {
         station_begin_rows(page, nullptr);
         for (const struct own_booking *one = all; one != nullptr; one = one->next) {
             put_booking(page, one);
         }
         station_end_rows(page);
-        html_write(html, "<p class=\"small\">%s</p>\n", SAY(page, MSG_MINE_OPEN));
+        html_write(html, "<p class=\"small\">%s</p>\n", html_say(html, MSG_MINE_OPEN));
     }
     public_put_loss(visit);
     kept_note_arrival(visit);
@@ -79,21 +81,21 @@ static enum route_next show_list(struct station_visit *page)
 static enum route_next show_form(struct station_visit *page, const char *typed, const char *error)
 {
     struct html *html = &page->visit.html;
-    station_begin_form(page, SAY(page, MSG_MINE_TITLE), nullptr);
+    station_begin_form(page, html_say(html, MSG_MINE_TITLE), nullptr);
     if (!page->visit.is_post) {
         kept_put_all(&page->visit);
         by_code_put_row(page);
     }
-    html_write(html, "<div class=\"card\"><p class=\"body\">%s</p>", SAY(page, MSG_MINE_HINT));
+    html_write(html, "<div class=\"card\"><p class=\"body\">%s</p>", html_say(html, MSG_MINE_HINT));
     public_put_form(&page->visit, STATION_PATH(page, "%s", STATION_MINE_WORD), "ask body", false);
-    html_input(html, (struct web_field){.label = SAY(page, MSG_MINE_PHONE),
+    html_input(html, (struct web_field){.label = html_say(html, MSG_MINE_PHONE),
                                         .name = FIELD_PHONE,
                                         .value = typed,
                                         .id = FIELD_PHONE,
                                         .error = error,
                                         .more = ATTRIBUTES(" type=\"tel\" autocomplete=\"tel\"")});
     confirm_put(&page->confirm, &page->visit, CONFIRM_FOR_LOOKUP);
-    html_submit(html, SAY(page, page->confirm.is_waiting ? MSG_MINE_SHOW : MSG_MINE_ASK),
+    html_submit(html, html_say(html, page->confirm.is_waiting ? MSG_MINE_SHOW : MSG_MINE_ASK),
                 "primary large full");
     html_write(html, "</div>\n");
     return station_end(page);
@@ -109,10 +111,10 @@ enum route_next station_show_mine(struct station_visit *page)
         return station_show_gone(page);
     }
     if (!station_has_mine(page)) {
-        station_begin(page, SAY(page, MSG_MINE_TITLE), nullptr);
+        station_begin(page, html_say(&page->visit.html, MSG_MINE_TITLE), nullptr);
         kept_put_all(visit);
         by_code_put_row(page);
-        html_notice(&visit->html, "", SAY(page, MSG_STATION_PAGE_MY_BOOKINGS));
+        html_notice(&visit->html, "", html_say(&page->visit.html, MSG_STATION_PAGE_MY_BOOKINGS));
         return station_end(page);
     }
     const char *typed = public_posted_text(&visit->form, FIELD_PHONE, visit->html.arena);
@@ -121,7 +123,7 @@ enum route_next station_show_mine(struct station_visit *page)
         return show_form(page, typed, nullptr);
     }
     if (!phone_dial(typed, phone) || !phone_is_mobile(phone)) {
-        return show_form(page, typed, SAY(page, MSG_MINE_NOT_MOBILE));
+        return show_form(page, typed, html_say(&page->visit.html, MSG_MINE_NOT_MOBILE));
     }
     enum confirm_next next = confirm_check(&page->confirm, visit, phone, CONFIRM_FOR_LOOKUP);
     if (next == CONFIRM_PASSED) {

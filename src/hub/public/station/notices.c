@@ -39,8 +39,9 @@ enum route_next station_show_notices(struct station_visit *page)
     if (page->args[0][0] != '\0') {
         return station_show_gone(page);
     }
-    station_begin_with(
-        page, (struct public_head){SAY(page, MSG_STATION_PAGE_NOTICES), .icon = "megaphone"});
+    station_begin_with(page,
+                       (struct public_head){html_say(&page->visit.html, MSG_STATION_PAGE_NOTICES),
+                                            .icon = "megaphone"});
     for (size_t i = 0; (notice = find_notice(page, i)) != nullptr; i++) {
         put_notice(page, notice);
     }

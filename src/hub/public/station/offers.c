@@ -28,7 +28,8 @@ enum route_next offers_end(struct station_visit *page, const struct description 
     for (size_t i = 0; i < description->actions_n; i++) {
         const struct description_action *action = &description->actions[i];
         if (action->is_main && station_link_to(page, &action->to) == nullptr) {
-            html_notice(&page->visit.html, "", SAY(page, MSG_STATION_PAGE_ASK_THERE));
+            html_notice(&page->visit.html, "",
+                        html_say(&page->visit.html, MSG_STATION_PAGE_ASK_THERE));
         }
     }
     station_put_lines(page, related, ROLES_ALL);

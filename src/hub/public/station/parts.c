@@ -54,7 +54,8 @@ static enum route_next end_with(struct station_visit *page, int status)
 {
     station_begin_rows(page, nullptr);
     station_put_row(page, (struct station_row){home_path(page), "home",
-                                               SAY(page, MSG_STATION_PAGE_HOME), nullptr});
+                                               html_say(&page->visit.html, MSG_STATION_PAGE_HOME),
+                                               nullptr});
     station_end_rows(page);
     public_put_contact(&page->visit);
     return public_page_end(&page->visit, status);
@@ -67,10 +68,10 @@ enum route_next station_end(struct station_visit *page)
 
 enum route_next station_show_gone(struct station_visit *page)
 {
-    station_begin(page, SAY(page, MSG_STATION_PAGE_GONE), nullptr);
-    html_notice(
-        &page->visit.html, "warn",
-        SAY(page, page->visit.is_post ? MSG_STATION_PAGE_GONE_UNSENT : MSG_STATION_PAGE_GONE_HINT));
+    station_begin(page, html_say(&page->visit.html, MSG_STATION_PAGE_GONE), nullptr);
+    html_notice(&page->visit.html, "warn",
+                html_say(&page->visit.html, page->visit.is_post ? MSG_STATION_PAGE_GONE_UNSENT
+                                                                : MSG_STATION_PAGE_GONE_HINT));
     return end_with(page, NOT_FOUND);
 }
 

@@ -14,21 +14,21 @@ enum route_next station_show_poster(struct station_visit *page, const struct ser
     const struct announcer by = {html->store, visit->station, html->lang, html->now, html->arena};
     struct announcement told;
     station_begin_with(
-        page, (struct public_head){SAY(page, MSG_ANNOUNCE_TITLE), .css = public_events_css});
+        page, (struct public_head){html_say(html, MSG_ANNOUNCE_TITLE), .css = public_events_css});
     if (announcement_make(&by, event, &told)) {
         const struct photo *logo = look_find_logo(page->catalogue, visit->station->id);
-        html_write(html, "<p>%s</p>", SAY(page, MSG_EVENT_PICTURE_BY_PRESS));
+        html_write(html, "<p>%s</p>", html_say(html, MSG_EVENT_PICTURE_BY_PRESS));
         event_picture_put(html, &by, &told,
                           (struct event_picture_links){station_link_cover(page, &told.event.cover),
                                                        public_picture_link(visit, logo)});
         event_picture_put_save_button(html, "primary large full");
         public_add_script(visit, public_event_picture_js);
     } else {
-        html_notice(html, "", SAY(page, MSG_STATION_PAGE_NO_DATES));
+        html_notice(html, "", html_say(html, MSG_STATION_PAGE_NO_DATES));
     }
     html_button(html,
                 (struct web_button){
-                    SAY(page, MSG_EVENT_PICTURE_BACK), .classes = "large full",
+                    html_say(html, MSG_EVENT_PICTURE_BACK), .classes = "large full",
                     .href = public_link(visit, STATION_PATH(page, "activities/%s", event->id))});
     return station_end(page);
 }

@@ -40,9 +40,9 @@ void station_put_search_form(struct station_visit *page, const char *typed)
     html_write(html,
                "<input type=\"search\" name=\"q\" aria-label=\"%s\""
                " autocomplete=\"off\" placeholder=\"%s\"%a>",
-               SAY(page, MSG_SEARCH_FIELD), SAY(page, MSG_SEARCH_HINT),
+               html_say(html, MSG_SEARCH_FIELD), html_say(html, MSG_SEARCH_HINT),
                html_attribute(html, "value", typed));
-    html_submit(html, SAY(page, MSG_SEARCH_TITLE), "primary");
+    html_submit(html, html_say(html, MSG_SEARCH_TITLE), "primary");
     html_write(html, "</div>");
 }
 
@@ -58,7 +58,7 @@ static void put_group(struct station_visit *page, const struct offer_news *news,
             continue;
         }
         if (listed++ == 0) {
-            station_begin_rows(page, SAY_TEXT(page, name));
+            station_begin_rows(page, text_in(name, page->visit.html.lang));
         }
         const struct description_line entry =
             describe_offer_entry(&by, news, thing->kind, thing->id);
@@ -142,12 +142,12 @@ static void put_nothing(struct station_visit *page, const char *typed)
     const char *phone = page->visit.station->phone;
     const char *form = station_path_of_form(
         page, catalogue_find_message(page->catalogue, page->visit.station->id));
-    html_notice_box(html,
-                    (struct web_notice){"warn", html_format(html, "%s", SAY(page, MSG_SEARCH_NONE)),
-                                        .more = html_attribute(html, "id", "nothing")});
+    html_notice_box(
+        html, (struct web_notice){"warn", html_format(html, "%s", html_say(html, MSG_SEARCH_NONE)),
+                                  .more = html_attribute(html, "id", "nothing")});
     html_button(html,
                 form != nullptr
-                    ? (struct web_button){SAY(page, MSG_SEARCH_SEND), "pencil", "large full",
+                    ? (struct web_button){html_say(html, MSG_SEARCH_SEND), "pencil", "large full",
                                           .href = public_link(
                                               &page->visit,
                                               arena_printf(html->arena, "%s?q=%s", form,
@@ -198,7 +198,8 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
         put_nothing(page, typed);
     }
     if (results.is_found || (lacks_it && results.n > 0)) {
-        station_begin_rows(page, SAY(page, lacks_it ? MSG_SEARCH_RELATED : MSG_STATION_PAGE_FOUND));
+        station_begin_rows(page,
+                           html_say(html, lacks_it ? MSG_SEARCH_RELATED : MSG_STATION_PAGE_FOUND));
         for (size_t i = 0; i < results.n; i++) {
             const struct description_line entry =
                 describe_search_result(&by, &news, &results.hits[i]);
@@ -209,12 +210,12 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     /* Crisis detection works by keywords and can miss an emergency, so a search without a direct
      * result also shows the emergency phone numbers. */
     if (lacks_it || (results.is_found && results.hits[0].kind == CONTENT_STATION)) {
-        html_write(html, "<h2>%s</h2>", SAY(page, MSG_SOS_TITLE));
+        html_write(html, "<h2>%s</h2>", html_say(html, MSG_SOS_TITLE));
         station_put_emergency_calls(page);
     }
     station_begin_rows(page, nullptr);
     station_put_row(page, (struct station_row){STATION_PATH(page, "%s", "services"), "list",
-                                               SAY(page, MSG_SEARCH_ALL), nullptr});
+                                               html_say(html, MSG_SEARCH_ALL), nullptr});
     station_end_rows(page);
 }
 
@@ -227,7 +228,7 @@ static enum route_next show_crisis(struct station_visit *page, const char *typed
     const struct public_use uses[] = {{LIMIT_ADDRESS_SEARCHES, public_address(visit)},
                                       {LIMIT_SEARCHES, "hub"}};
     visit->holds_answers = visit->is_post;
-    station_begin(page, SAY(page, MSG_STATION_PAGE_SERVICES), nullptr);
+    station_begin(page, html_say(&page->visit.html, MSG_STATION_PAGE_SERVICES), nullptr);
     if (visit->is_post) {
         /* The script replaces the tab's history entry, so that Back or Reload cannot reveal the
          * words that the visitor posted. */
@@ -247,11 +248,11 @@ static enum route_next show_too_long(struct station_visit *page, const char *typ
 {
     struct html *html = &page->visit.html;
     page->visit.holds_answers = page->visit.is_post;
-    station_begin(page, SAY(page, MSG_STATION_PAGE_SERVICES), nullptr);
+    station_begin(page, html_say(html, MSG_STATION_PAGE_SERVICES), nullptr);
     station_put_search_form(page, typed);
     html_notice(html, "warn",
                 html_say(html, MSG_LENGTH_TOO_LONG, utf8_count(typed), (size_t)SEARCH_TYPED_MAX));
-    html_write(html, "<h2>%s</h2>", SAY(page, MSG_SOS_TITLE));
+    html_write(html, "<h2>%s</h2>", html_say(html, MSG_SOS_TITLE));
     station_put_emergency_calls(page);
     return station_end(page);
 }
@@ -294,7 +295,7 @@ static enum route_next show_list(struct station_visit *page)
                               public_allow(visit, LIMIT_SEARCHES, "hub"))) {
         return ROUTE_ANSWERS;
     }
-    station_begin(page, SAY(page, MSG_STATION_PAGE_SERVICES), nullptr);
+    station_begin(page, html_say(&page->visit.html, MSG_STATION_PAGE_SERVICES), nullptr);
     station_put_search_form(page, typed);
     if (typed[0] != '\0') {
         put_hits(page, typed, false);
@@ -382,7 +383,8 @@ static enum route_next show_other(struct station_visit *page, enum content_kind 
     station_begin_description(page, &description);
     station_put_lines(page, &description, ROLES_ALL);
     html_notice(&page->visit.html, "",
-                SAY(page, is_to_read ? MSG_STATION_PAGE_MORE_THERE : MSG_STATION_PAGE_ASK_THERE));
+                html_say(&page->visit.html,
+                         is_to_read ? MSG_STATION_PAGE_MORE_THERE : MSG_STATION_PAGE_ASK_THERE));
     return station_end(page);
 }
 

@@ -38,10 +38,6 @@ struct station_visit {
     struct outside_op op;
 };
 
-#define SAY(page, msg) text_get((page)->visit.html.lang, (msg))
-#define SAY_WITH(page, msg, ...)                                                                   \
-    text_fmt((page)->visit.html.arena, (page)->visit.html.lang, (msg), __VA_ARGS__)
-#define SAY_TEXT(page, text) text_in((text), (page)->visit.html.lang)
 /* The path of one of this station's pages. */
 #define STATION_PATH(page, format, ...)                                                            \
     arena_printf((page)->visit.html.arena, STATION_PAGES_PATH "%s/" format,                        \

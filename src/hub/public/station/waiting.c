@@ -65,5 +65,6 @@ const char *waiting_put_answer(struct station_visit *page, const struct phone_fo
     bool has_agreed = page->asks_to_wait || has_posted(page, AGREED);
     html_hidden(&page->visit.html, FIELD_WAITING,
                 has_agreed || form->is_waiting ? AGREED : UNASKED);
-    return has_agreed && !form->is_waiting ? SAY(page, MSG_SESSION_BOOK_OR_WAIT) : nullptr;
+    return has_agreed && !form->is_waiting ? html_say(&page->visit.html, MSG_SESSION_BOOK_OR_WAIT)
+                                           : nullptr;
 }

@@ -19,21 +19,22 @@ static const char *describe(const struct station_visit *page, const struct wall 
     const struct html *html = &page->visit.html;
     size_t reached = posting_reached(posting, wall);
     if (posting->is_removed) {
-        return SAY_TEXT(page, posting_outcome(posting));
+        return text_in(posting_outcome(posting), page->visit.html.lang);
     }
     if (is_free(wall, posting)) {
-        return SAY(page, MSG_WALL_FREE);
+        return html_say(html, MSG_WALL_FREE);
     }
-    return SAY_WITH(page, MSG_WALL_STEP_ON,
+    return html_say(html, MSG_WALL_STEP_ON,
                     text_date(html->arena, html->lang, posting_step(posting, wall, reached).at),
-                    SAY_TEXT(page, wall->steps[reached].name));
+                    text_in(wall->steps[reached].name, html->lang));
 }
 
 static const char *find_heading(const struct station_visit *page, const struct posting *posting)
 {
     return posting->ended_at == 0
                ? nullptr
-               : SAY(page, posting->is_removed ? MSG_WALL_DROPPED : MSG_WALL_ENDED);
+               : html_say(&page->visit.html,
+                          posting->is_removed ? MSG_WALL_DROPPED : MSG_WALL_ENDED);
 }
 
 static enum route_next show_wall(struct station_visit *page, const struct wall *wall,
@@ -43,18 +44,19 @@ static enum route_next show_wall(struct station_visit *page, const struct wall *
     size_t n = 0;
     const struct posting *all =
         posting_list(html->store, wall->id, POSTING_FOR_VISITORS, html->now, html->arena, &n);
-    station_begin(page, SAY_TEXT(page, about->name), SAY_TEXT(page, about->line));
+    station_begin(page, text_in(about->name, html->lang), text_in(about->line, html->lang));
     if (n == 0) {
-        html_notice(&page->visit.html, "", SAY(page, MSG_WALL_NONE));
+        html_notice(&page->visit.html, "", html_say(html, MSG_WALL_NONE));
     }
     for (size_t i = 0; i < n; i++) {
         const char *heading = find_heading(page, &all[i]);
         if (i == 0 || heading != find_heading(page, &all[i - 1])) {
             station_begin_rows(page, heading);
         }
-        station_put_row(page, (struct station_row){
-                                  STATION_PATH(page, "walls/%s/%s", wall->id, all[i].id), nullptr,
-                                  SAY_TEXT(page, all[i].words), describe(page, wall, &all[i])});
+        station_put_row(page,
+                        (struct station_row){STATION_PATH(page, "walls/%s/%s", wall->id, all[i].id),
+                                             nullptr, text_in(all[i].words, html->lang),
+                                             describe(page, wall, &all[i])});
         if (i + 1 == n || heading != find_heading(page, &all[i + 1])) {
             station_end_rows(page);
         }
@@ -64,7 +66,7 @@ static enum route_next show_wall(struct station_visit *page, const struct wall *
     struct description below = {};
     if (kind != nullptr) {
         description_add_action(
-            &below, (struct description_action){.label = SAY(page, MSG_STATION_PAGE_FILE),
+            &below, (struct description_action){.label = html_say(html, MSG_STATION_PAGE_FILE),
                                                 .icon = "pencil",
                                                 .to = {LEADS_TO_FORM, .id = kind->id},
                                                 .is_main = true});
@@ -84,12 +86,12 @@ static void put_steps(struct station_visit *page, const struct wall *wall,
                       const struct posting *posting)
 {
     struct html *html = &page->visit.html;
-    station_begin_rows(page, SAY(page, MSG_WALL_STEPS));
+    station_begin_rows(page, html_say(html, MSG_WALL_STEPS));
     for (size_t i = 0; i < wall->steps_len; i++) {
         struct posting_step step = posting_step(posting, wall, i);
         if (step.at != 0 || (i > posting_reached(posting, wall) && !posting->is_removed)) {
             const char *when = step.at != 0 ? text_date(html->arena, html->lang, step.at)
-                                            : SAY(page, MSG_WALL_NOT_YET);
+                                            : html_say(html, MSG_WALL_NOT_YET);
             html_write(html, "<li><span class=\"grow\">%s%s</span><small>%s</small></li>",
                        wall->steps[i].name, html_some(html, "<small>%s</small>", step.words), when);
         }
@@ -104,11 +106,11 @@ static void put_support(struct station_visit *page, const struct wall *wall,
     if (wall->manner == WALL_SUPPORT) {
         html_notice(
             &page->visit.html, "",
-            SAY_WITH(page, MSG_WALL_SUPPORTERS, text_number(html->arena, posting->supporters)));
+            html_say(html, MSG_WALL_SUPPORTERS, text_number(html->arena, posting->supporters)));
     }
     if (!text_is_empty(posting->fund)) {
         html_write(html, "<div class=\"card\"><dl class=\"body facts\">");
-        html_fact(html, SAY(page, MSG_WALL_FUND), SAY_TEXT(page, posting->fund));
+        html_fact(html, html_say(html, MSG_WALL_FUND), text_in(posting->fund, html->lang));
         html_write(html, "</dl></div>\n");
     }
 }
@@ -132,29 +134,34 @@ static enum route_next show_posting(struct station_visit *page, const struct wal
             return next;
         }
     }
-    station_begin(page, SAY_TEXT(page, posting->words), SAY_TEXT(page, about->name));
+    station_begin(page, text_in(posting->words, page->visit.html.lang),
+                  text_in(about->name, page->visit.html.lang));
     entry_put_refusal(page);
     if (kind == nullptr && page->visit.is_post && !page->is_shown_again) {
-        html_notice(&page->visit.html, "bad", SAY(page, MSG_STATION_PAGE_NOT_CLAIMED));
+        html_notice(&page->visit.html, "bad",
+                    html_say(&page->visit.html, MSG_STATION_PAGE_NOT_CLAIMED));
     }
     if (kind != nullptr && is_free(wall, posting)) {
-        html_notice(&page->visit.html, "", SAY(page, MSG_STATION_PAGE_CLAIM_HOW));
+        html_notice(&page->visit.html, "", html_say(&page->visit.html, MSG_STATION_PAGE_CLAIM_HOW));
         put_form_facts(page, kind);
-        entry_put(page, &form, SAY(page, MSG_WALL_CLAIM));
+        entry_put(page, &form, html_say(&page->visit.html, MSG_WALL_CLAIM));
     } else if (posting->is_removed) {
         html_notice(&page->visit.html, "",
-                    SAY_WITH(page, MSG_MATCHING_PAIR, SAY(page, MSG_WALL_DROPPED),
+                    html_say(&page->visit.html, MSG_MATCHING_PAIR,
+                             html_say(&page->visit.html, MSG_WALL_DROPPED),
                              describe(page, wall, posting)));
     } else if (posting->ended_at == 0 && page->op.verdict.reason != REASON_POSTING_CLAIMED) {
         enum msg how = has_kiosk ? MSG_STATION_PAGE_ANSWER_THERE : MSG_STATION_PAGE_ANSWER_BY_CALL;
-        html_notice(&page->visit.html, "",
-                    SAY(page, posting->claim[0] != '\0' ? MSG_WALL_CLAIM_UNTIL : how));
+        html_notice(
+            &page->visit.html, "",
+            html_say(&page->visit.html, posting->claim[0] != '\0' ? MSG_WALL_CLAIM_UNTIL : how));
     }
     put_support(page, wall, posting);
     put_steps(page, wall, posting);
     station_begin_rows(page, nullptr);
-    station_put_row(page, (struct station_row){STATION_PATH(page, "walls/%s", wall->id),
-                                               about->icon, SAY_TEXT(page, about->name), nullptr});
+    station_put_row(page,
+                    (struct station_row){STATION_PATH(page, "walls/%s", wall->id), about->icon,
+                                         text_in(about->name, page->visit.html.lang), nullptr});
     station_end_rows(page);
     return station_end(page);
 }

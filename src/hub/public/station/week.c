@@ -22,7 +22,7 @@ void station_put_week(struct station_visit *page)
     const char *title = hours.title;
     unsigned said_above = 1U << SAYS_PLACE | 1U << SAYS_PRESENCE;
     if (!has_several_phones(&hours)) {
-        title = SAY(page, MSG_PHONE_HOME_HOURS);
+        title = html_say(html, MSG_PHONE_HOME_HOURS);
         said_above |= 1U << SAYS_CONTACT;
     }
     html_write(html, "<section class=\"stack\" id=\"hours\"><h2>%s</h2>%s", title,

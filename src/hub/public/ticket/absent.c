@@ -15,14 +15,14 @@ constexpr int GONE = 410;
 static void begin_page(struct public_visit *visit, enum msg title, const char *hint)
 {
     struct html *html = &visit->html;
-    public_page_begin(visit, &(struct public_head){.title = text_get(html->lang, title),
+    public_page_begin(visit, &(struct public_head){.title = html_say(html, title),
                                                    .is_personal = title != MSG_PAGE_UNKNOWN});
     html_write(html, "<div class=\"card\"><div class=\"body stack\"><p>%s</p></div></div>\n", hint);
 }
 
 enum route_next ticket_write_unknown(struct public_visit *visit)
 {
-    begin_page(visit, MSG_PAGE_UNKNOWN, text_get(visit->html.lang, MSG_PAGE_UNKNOWN_HINT));
+    begin_page(visit, MSG_PAGE_UNKNOWN, html_say(&visit->html, MSG_PAGE_UNKNOWN_HINT));
     public_put_loss(visit);
     return public_page_end(visit, NOT_FOUND);
 }
@@ -40,8 +40,7 @@ static enum route_next write_of_kiosk(struct ticket_work *work, int64_t enrolmen
         begin_page(visit, MSG_RESULT_REFUSED, ticket_say_refusal(visit->html.lang, refusal));
         ticket_put_seen(work, heard_find_news(visit->html.store, work->ticket.number));
     } else {
-        begin_page(visit, MSG_PAGE_ON_ITS_WAY,
-                   text_get(visit->html.lang, MSG_PAGE_ON_ITS_WAY_HINT));
+        begin_page(visit, MSG_PAGE_ON_ITS_WAY, html_say(&visit->html, MSG_PAGE_ON_ITS_WAY_HINT));
     }
     public_put_contact(visit);
     return public_page_end(visit, visit->is_post ? REFUSED : SHOWN);
@@ -76,7 +75,7 @@ static enum route_next write_lost(struct public_visit *visit, enum ticket_kind k
 {
     const struct catalogue *catalogue = store_catalogue(visit->html.store);
     begin_page(visit, MSG_PAGE_LOST,
-               text_get(visit->html.lang,
+               html_say(&visit->html,
                         kind == TICKET_BOOKING ? MSG_PAGE_LOST_BOOKING : MSG_PAGE_LOST_REQUEST));
     for (size_t i = 0; catalogue != nullptr && i < catalogue->stations_len; i++) {
         put_station(visit, &catalogue->stations[i]);

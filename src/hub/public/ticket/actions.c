@@ -8,6 +8,7 @@
 #include "core/i18n/msg/neighbours.h"
 #include "core/i18n/msg/phone.h"
 #include "core/i18n/msg/tickets.h"
+#include "core/i18n/say.h"
 #include "features/requests/photos.h"
 #include "hub/html/rating.h"
 #include "hub/public/ticket/corrected.h"
@@ -193,10 +194,9 @@ static void put_cancel_all(struct ticket_work *work)
     html_write(html, "<div class=\"stack\" id=\"other_dates\">");
     put_cancel_some(work);
     if (left > 1) {
-        const char *text =
-            text_fmt(html->arena, html->lang, MSG_DATES_SURE, text_number(html->arena, left));
+        const char *text = html_say(html, MSG_DATES_SURE, text_number(html->arena, left));
         put_question(work, &(struct question){TICKET_CANCEL_ALL, "close", MSG_DATES_ALL, text,
-                                              text_get(html->lang, MSG_TICKET_CANCEL_CONFIRM),
+                                              html_say(html, MSG_TICKET_CANCEL_CONFIRM),
                                               MSG_TICKET_YES_CANCEL});
     }
     html_write(html, "</div></details>\n");
@@ -207,7 +207,7 @@ static void put_ending(struct ticket_work *work, enum op_kind kind, const char *
 {
     struct ticket_move move = ticket_describe_move(&work->reading, kind);
     if (move.is_offered) {
-        const char *text = text_get(work->reading.lang, move.question);
+        const char *text = say(&work->reading, move.question);
         put_question(work, &(struct question){op_kind_word(kind), icon, move.label, text, hint,
                                               move.answer});
     }

@@ -117,9 +117,8 @@ static const char *find_news(const struct ticket_work *work)
                         : MSG_COUNT;
     done = done != MSG_COUNT ? done : find_change(work, did);
     if (done != MSG_COUNT) {
-        const char *said =
-            text_get(html->lang,
-                     done == MSG_PHONES_REOPENED && has_rated ? MSG_PHONES_RATED_REOPENED : done);
+        const char *said = html_say(
+            html, done == MSG_PHONES_REOPENED && has_rated ? MSG_PHONES_RATED_REOPENED : done);
         bool has_comment = n < view->events_len;
         return has_comment
                    ? arena_printf(html->arena, "%s %s", said, html_say(html, MSG_ADDITION_DONE))
@@ -127,19 +126,18 @@ static const char *find_news(const struct ticket_work *work)
     }
     if (str_equal(did, op_kind_word(OP_VISITOR_PHOTO)) && work->has_photos &&
         request_photos_list(html->store, view->ticket, html->arena, &photos) > 0) {
-        return text_get(html->lang, MSG_PHONES_PHOTOS_ADDED);
+        return html_say(html, MSG_PHONES_PHOTOS_ADDED);
     }
     if (str_equal(did, op_kind_word(OP_PHOTO_REMOVE)) && work->has_photos &&
         request_photos_were_removed(html->store, view->ticket)) {
-        return text_get(html->lang, MSG_PHOTO_REMOVE_DONE);
+        return html_say(html, MSG_PHOTO_REMOVE_DONE);
     }
-    return is_new(work) ? text_get(html->lang, MSG_PHONES_KEEP_PAGE) : nullptr;
+    return is_new(work) ? html_say(html, MSG_PHONES_KEEP_PAGE) : nullptr;
 }
 
 const char *ticket_explain_left_out(const struct html *html, int64_t count)
 {
-    return text_fmt(html->arena, html->lang, MSG_PHONES_PHOTOS_REFUSED,
-                    text_number(html->arena, count),
+    return html_say(html, MSG_PHONES_PHOTOS_REFUSED, text_number(html->arena, count),
                     text_number(html->arena, REQUEST_VISITOR_PHOTOS_MAX));
 }
 

@@ -76,7 +76,7 @@ static enum route_next send_photo(struct ticket_work *work, const char *id)
 
 static enum route_next send_back(struct ticket_work *work, int status, enum msg why)
 {
-    work->error = text_get(work->visit.html.lang, why);
+    work->error = html_say(&work->visit.html, why);
     return ticket_write_page(work, status);
 }
 
@@ -174,7 +174,7 @@ static bool take_reopening_words(struct ticket_work *work, struct intent *words)
         return false;
     }
     if (work->kind != OP_REOPEN) {
-        work->error = text_get(visit->html.lang, MSG_PHONES_CONFIRM_OR_REOPEN);
+        work->error = html_say(&visit->html, MSG_PHONES_CONFIRM_OR_REOPEN);
     }
     return work->error == nullptr;
 }
@@ -440,7 +440,7 @@ static const char *find_refusal(const struct ticket_work *work)
 {
     const struct html *html = &work->visit.html;
     if (is_outdated(work)) {
-        return text_get(html->lang, MSG_PHONES_CHANGED_SINCE);
+        return html_say(html, MSG_PHONES_CHANGED_SINCE);
     }
     if (work->photos_stored < work->photos.n) {
         return ticket_explain_left_out(html, (int64_t)(work->photos.n - work->photos_stored));
@@ -448,12 +448,12 @@ static const char *find_refusal(const struct ticket_work *work)
     for (size_t i = 0; i < work->ops_n; i++) {
         const struct verdict *verdict = &work->ops[i].verdict;
         if (work->kind == OP_ACCEPT && verdict->reason == REASON_FULL) {
-            return text_get(html->lang, MSG_PHONES_OFFER_GONE);
+            return html_say(html, MSG_PHONES_OFFER_GONE);
         }
         if (verdict->code != VERDICT_ACCEPTED && !is_as_wanted(work)) {
             const char *why = text_word(html->lang, "reason", reason_word(verdict->reason));
             if (verdict->reason == REASON_NOT_ALLOWED_NOW || why == nullptr) {
-                return text_get(html->lang, MSG_PHONES_CHANGED_SINCE);
+                return html_say(html, MSG_PHONES_CHANGED_SINCE);
             }
             return work->kind == OP_REBOOK
                        ? arena_printf(html->arena, "%s %s", why, html_say(html, MSG_REBOOK_STANDS))

@@ -15,6 +15,7 @@
 #include "core/i18n/msg/kiosk.h"
 #include "core/i18n/msg/setup.h"
 #include "core/i18n/msg/studio.h"
+#include "core/i18n/say.h"
 #include "core/store/revision.h"
 #include "features/errands/cells.h"
 #include "features/errands/plan.h"
@@ -319,7 +320,7 @@ enum counter_next errands_show_list(struct turn *turn)
     }
     const struct page **all =
         errands_list(store_catalogue(turn->store), turn->station, turn->arena, &n);
-    frame_begin(turn, &html, text_get(turn->lang, MSG_ERRANDS_TITLE), "editing column");
+    frame_begin(turn, &html, say(turn, MSG_ERRANDS_TITLE), "editing column");
     html_begin_head(&html, html_say(&html, MSG_ERRANDS_TITLE));
     html_write(&html, "<div class=\"line\">");
     html_button(&html, (struct web_button){
@@ -380,7 +381,7 @@ enum counter_next errands_export(struct turn *turn)
     /* A template has no ids and no stamp, so that it is checked like an office's own list. */
     bool is_template = turn_query(turn, "blank") != nullptr;
     struct paper_table *table = request_sheet_begin(
-        turn->job, &reader, text_get(turn->lang, MSG_ERRANDS_TITLE),
+        turn->job, &reader, say(turn, MSG_ERRANDS_TITLE),
         is_template ? "" : text_in(station->name, turn->lang), columns, COLUMNS - is_template);
     if (is_template) {
         turn->job->paper.made = "";

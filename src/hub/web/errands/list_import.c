@@ -14,6 +14,7 @@
 #include "core/i18n/msg/errand_import.h"
 #include "core/i18n/msg/errands.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "features/errands/memory.h"
 #include "features/publishing/publication.h"
 #include "hub/form/upload.h"
@@ -50,7 +51,7 @@ static void check_plan(struct list_preview *preview, const json_t *content, day_
     SCOPED_FREE char *text = json_dumps(preview->edits, JSON_COMPACT | JSON_SORT_KEYS);
     preview->digest = text_number(turn->arena, (int64_t)(hash_text(HASH_BEGIN, text) >> 1));
     if (strlen(text) > EDITS_OF_LIST_BYTES_MAX) {
-        preview->list.failure = text_get(turn->lang, MSG_ERRAND_PAGE_TOO_MUCH);
+        preview->list.failure = say(turn, MSG_ERRAND_PAGE_TOO_MUCH);
     } else {
         json_auto_t *after = json_copy(preview->plan.after);
         json_auto_t *whole = release_complete(features, content, after, today);

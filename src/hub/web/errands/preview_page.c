@@ -3,6 +3,7 @@
 #include "core/i18n/msg/errand_import.h"
 #include "core/i18n/msg/errands.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "features/errands/decision.h"
 #include "hub/web/errands/preview.h"
 #include "hub/web/frame.h"
@@ -160,7 +161,7 @@ enum counter_next errands_show_preview(const struct list_preview *preview, bool 
     const struct errand_list *list = &preview->list;
     bool has_rows = list->failure == nullptr && list->open == 0;
     struct html html;
-    frame_begin(turn, &html, text_get(turn->lang, MSG_ERRAND_PAGE_LOAD),
+    frame_begin(turn, &html, say(turn, MSG_ERRAND_PAGE_LOAD),
                 has_rows ? "editing list-preview" : "editing column list-preview");
     html_begin_head(&html, html_say(&html, MSG_ERRAND_PAGE_LOAD));
     html_write(&html, "</div>\n");

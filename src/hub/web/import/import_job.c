@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/import_choices.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "features/residents/import_runs/import_writer.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/page_studio.h"
@@ -56,7 +57,7 @@ static struct ledger_outcome outcome_of(const struct counter_job *job, bool is_s
         outcome.status = ERR_BUSY;
     }
     (void)str_copy(outcome.said, sizeof outcome.said,
-                   text_get(job->lang, is_outdated ? MSG_IMPORT_CHOICE_OUTDATED : MSG_IMPORT_DONE));
+                   say(job, is_outdated ? MSG_IMPORT_CHOICE_OUTDATED : MSG_IMPORT_DONE));
     return outcome;
 }
 

@@ -14,6 +14,7 @@
 #include "base/utf8.h"
 #include "core/i18n/msg/import_choices.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/spreadsheet/spreadsheet.h"
 #include "features/residents/import/import.h"
 #include "features/residents/pages.h"
@@ -231,8 +232,7 @@ static void show_import(struct turn *turn, const struct ledger_page *page,
         catalogue_find_station(store_catalogue(turn->store), page->station)->name, turn->lang);
     counter_begin_page(turn, &html);
     html_write(&html, "<main id=\"main\" class=\"studio ledger\">\n");
-    page_put_top(&html, ledger_link(turn->arena, page->up), text_get(turn->lang, MSG_IMPORT_TITLE),
-                 name);
+    page_put_top(&html, ledger_link(turn->arena, page->up), say(turn, MSG_IMPORT_TITLE), name);
     html_write(&html, "</div>\n");
     if (plan != nullptr) {
         view.outline = import_outline(plan, turn->lang, shown->most, turn->arena);
@@ -311,8 +311,7 @@ static void tell_preview_gone(struct turn *turn)
     if (!deed->is_there) {
         *deed = (struct ledger_outcome){
             .is_there = true, .status = OK, .verdict.code = VERDICT_ACCEPTED, .is_partial = true};
-        (void)str_copy(deed->said, sizeof deed->said,
-                       text_get(turn->lang, MSG_IMPORT_CHOICE_PREVIEW_GONE));
+        (void)str_copy(deed->said, sizeof deed->said, say(turn, MSG_IMPORT_CHOICE_PREVIEW_GONE));
     }
 }
 
