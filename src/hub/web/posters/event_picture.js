@@ -4,7 +4,7 @@ for (const figure of document.querySelectorAll("#event-picture")) {
   const WIDTH = 1080, HEIGHT = 1440;
   const CARD = {x: 40, y: 148, width: 1000, height: 1252, radius: 36};
   const LEFT = 96, TEXT_WIDTH = 888, CODE_WIDTH = 320, CODE_HEIGHT = 372;
-  const COVER_MOST = 600, COVER_LEAST = 500, ABOVE_TEXT = 34, BELOW_TEXT = 48;
+  const COVER_MOST = 562, COVER_LEAST = 500, ABOVE_TEXT = 34, BELOW_TEXT = 48;
   const INK = "#17211d", GOLD = "#f4b840", ON_GOLD = "#2b1608";
   const {head, page, deep, mid} = figure.dataset;
   const parts = name => [...figure.querySelectorAll(`[data-part=${name}]`)];
