@@ -207,6 +207,16 @@ void describe_events_elsewhere(const struct describer *by, struct description *o
     }
 }
 
+void describe_facilities_elsewhere(const struct describer *by, struct description *out)
+{
+    const struct elsewhere list = elsewhere_list(by);
+    for (size_t i = 0, added = 0; i < list.n; i++) {
+        if (list.offers[i].is_facility) {
+            add_entry(by, &list.offers[i], added++ == 0, out);
+        }
+    }
+}
+
 const char *elsewhere_say_essential(const struct describer *by, enum essential essential)
 {
     constexpr size_t NAMES_MAX = 2;

@@ -23,6 +23,8 @@ void describe_essential_elsewhere(const struct describer *by, enum essential ess
                                   struct description *out);
 /* Adds nothing at a station that has events of its own. */
 void describe_events_elsewhere(const struct describer *by, struct description *out);
+/* Adds all their facilities, for a rider who is not at the station yet. */
+void describe_facilities_elsewhere(const struct describer *by, struct description *out);
 /* Names the stations that have it in a few words, or returns NULL. */
 const char *elsewhere_say_essential(const struct describer *by, enum essential essential);
 

@@ -157,6 +157,7 @@ class PhonesTest(StageTest):
         form, services = self.find_form("amenity-repair"), f"/S/{own.id}/services"
         found = text(self.get(services + "?q=" + urllib.parse.quote("设施")))
         listed = services + re.search(r"/page/[\w-]*facilities", found)[0]
+        self.assertRegex(text(self.get("/S/" + own.id)), f'class="tile \\w+" href="[./]*{listed}"')
 
         def read_cell(amenity):
             return kiosk.settled().node("amenity." + amenity).value

@@ -4,6 +4,7 @@
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/phone_home.h"
 #include "hub/public/frame/page.h"
 
 /* The station's home has the week as a table, so the sentence is needed only without that page. */
@@ -38,9 +39,16 @@ struct markup public_make_call_button(struct public_visit *visit)
     if (phone.number == nullptr || phone.number[0] == '\0') {
         return MARKUP("");
     }
-    return markup_button(
-        html, (struct web_button){name_phone(html, phone), .classes = "large",
-                                  .href = html_address(html->arena, "tel:%s", phone.number)});
+    struct web_button call = {.label = name_phone(html, phone),
+                              .classes = "large",
+                              .href = html_address(html->arena, "tel:%s", phone.number)};
+    if (phone.is_unanswered) {
+        call.label = html_say(html, MSG_PHONES_CALL);
+        call.classes = "large noted";
+        call.after =
+            html_format(html, " <small>%s</small>", html_say(html, MSG_PHONE_HOME_UNANSWERED));
+    }
+    return markup_button(html, call);
 }
 
 void public_put_contact(struct public_visit *visit)

@@ -13,23 +13,26 @@
 
 #define FORM_ID "book"
 
-/* The facts that everybody looks for come first. */
+/* The facts that everybody looks for come first, and their icons stand for their labels. */
 constexpr unsigned ROLES_FIRST = 1U << SAYS_TIME | 1U << SAYS_PLACE | 1U << SAYS_COST;
 
 /* ---- what both pages have ---- */
 
-/* A form that comes back is not pushed down by the cover. */
+/* `next` is the dock's main button, and has no label if there is no next step. A form that comes
+ * back is neither pushed down by the cover nor hidden by the dock. */
 static void begin(struct station_visit *page, const struct description *event,
-                  struct description_tag tag)
+                  struct description_tag tag, struct web_button next)
 {
     struct html *html = &page->visit.html;
+    bool is_post = page->visit.is_post;
     station_begin_with(
-        page, (struct public_head){event->title, event->line,
-                                   .picture = page->visit.is_post
-                                                  ? MARKUP("")
-                                                  : station_make_cover(page, &event->cover),
-                                   .tag = station_make_tag(html, tag), .css = public_events_css});
-    html_write(html, "<div><div class=\"stack %s\">", page->visit.is_post ? "" : "above-dock");
+        page, (struct public_head){.title = event->title,
+                                   .subtitle = event->line,
+                                   .picture = is_post ? MARKUP("")
+                                                      : station_make_cover(page, &event->cover),
+                                   .tag = station_make_tag(html, tag),
+                                   .css = public_events_css,
+                                   .is_docked = next.label != nullptr && !is_post});
 }
 
 /* A session's own date takes the place of the usual time, which becomes its note. */
@@ -48,11 +51,13 @@ static void put_facts(struct station_visit *page, const struct description *even
     for (size_t k = 0; k < sizeof groups / sizeof groups[0]; k++) {
         for (size_t i = 0; i < event->n; i++) {
             if (description_line_is_in(&event->lines[i], groups[k])) {
-                description_add(&by, &facts, event->lines[i]);
+                struct description_line fact = event->lines[i];
+                fact.icon = fact.role == SAYS_COST ? "ticket" : fact.icon;
+                description_add(&by, &facts, fact);
             }
         }
     }
-    station_put_lines(page, &facts, ROLES_FACTS);
+    station_put_facts(page, &facts, ROLES_FIRST);
 }
 
 static size_t count_held(const struct agenda *dates, const char *but)
@@ -64,26 +69,37 @@ static size_t count_held(const struct agenda *dates, const char *but)
     return n;
 }
 
-/* Ends what `begin` has opened. The dock stays at the bottom of the window until that end is in
- * view, so it never hides the form. `next` has no label if there is no next step. */
-static void end_with_dock(struct station_visit *page, const struct series *event,
+static void put_lone_row(struct station_visit *page, struct station_row row)
+{
+    html_write(&page->visit.html, "<div class=\"card lip\"><ul class=\"rows\">");
+    station_put_row(page, row);
+    station_end_rows(page);
+}
+
+/* The way to the poster is beside the next step, or else a row of its own. */
+static void put_next_step(struct station_visit *page, const struct series *event,
                           const struct agenda *dates, struct web_button next)
 {
     struct html *html = &page->visit.html;
-    const char *poster = STATION_PATH(page, "activities/%s/" STATION_POSTER_WORD, event->id);
-    size_t mark = html_mark(html);
-    if (count_held(dates, "") > 0) {
-        html_button(html, (struct web_button){html_say(html, MSG_EVENT_PICTURE_KEEP), "camera",
-                                              "large", .href = public_link(&page->visit, poster)});
+    const struct station_row poster = {
+        .path = STATION_PATH(page, "activities/%s/" STATION_POSTER_WORD, event->id),
+        .icon = "camera",
+        .title = html_say(html, MSG_EVENT_PICTURE_KEEP)};
+    if (page->visit.is_post || count_held(dates, "") == 0) {
+        return;
     }
-    if (next.label != nullptr) {
-        next.classes = "primary large";
-        html_button(html, next);
+    if (next.label == nullptr) {
+        put_lone_row(page, poster);
+        return;
     }
-    struct markup buttons = html_cut(html, mark);
-    html_write(html, "</div>%s</div>\n",
-               html_some(html, "<div class=\"dock sticks\">%s</div>",
-                         page->visit.is_post ? MARKUP("") : buttons));
+    next.classes = "primary large";
+    html_write(
+        html, "<div class=\"dock\">%s%s</div>\n",
+        markup_button(html, (struct web_button){.label = poster.title,
+                                                .icon = poster.icon,
+                                                .classes = "large",
+                                                .href = public_link(&page->visit, poster.path)}),
+        markup_button(html, next));
 }
 
 static struct agenda load_dates(const struct station_visit *page, const struct series *event)
@@ -117,11 +133,12 @@ static enum route_next show_series(struct station_visit *page, const struct seri
     const struct agenda dates = load_dates(page, series);
     const struct description event = describe_event(&by, series, &dates, false);
     const struct description occasions = describe_occasions(&by, CONTENT_SERIES, series->id);
-    begin(page, &event, (struct description_tag){});
+    const struct web_button next = find_only_step(page, &dates);
+    begin(page, &event, (struct description_tag){}, next);
     put_facts(page, &event);
     station_put_lines(page, &event, ROLES_ALL & ~ROLES_FACTS);
     station_put_lines(page, &occasions, ROLES_ALL);
-    end_with_dock(page, series, &dates, find_only_step(page, &dates));
+    put_next_step(page, series, &dates, next);
     return station_end(page);
 }
 
@@ -144,32 +161,39 @@ static void put_other_dates(struct station_visit *page, const struct session_inf
                                 text_moment(html->arena, html->lang, other->starts_at, html->now));
         }
     }
-    html_write(html, "<div class=\"card lip\"><ul class=\"rows\">");
-    station_put_row(page, row);
-    station_end_rows(page);
+    put_lone_row(page, row);
 }
 
 static void put_session(struct station_visit *page, const struct session_info *info,
                         const struct description *session)
 {
+    struct html *html = &page->visit.html;
     const struct describer by = station_make_describer(page);
     const struct description_line *places = description_find(session, 1U << SAYS_PLACES_LEFT);
-    bool is_tag = places->mood == MOOD_GOOD && places->value == nullptr && info->reserved == 0;
+    bool is_tag = places->mood == MOOD_GOOD && places->value == nullptr;
+    /* The tag has only the phone's places, so small print below the facts explains the others. */
+    bool is_shared = is_tag && info->reserved > 0;
+    const char *tag = is_shared ? describe_places(&by, info) : places->label;
+    const struct web_button next = {
+        .label = session->actions_n > 0 ? session->actions[0].label : nullptr, .href = "#" FORM_ID};
     /* The refusal says that it is full, but not that the kiosk has places. */
     bool is_said = info->mark == SESSION_FULL && page->op.verdict.reason == REASON_FULL &&
                    !session_has_only_reserved(info);
     const struct description occasions = describe_occasions(&by, CONTENT_SERIES, info->series->id);
     const struct agenda dates = load_dates(page, info->series);
-    begin(page, session, (struct description_tag){is_tag ? places->label : nullptr, places->mood});
+    begin(page, session, (struct description_tag){is_tag ? tag : nullptr, places->mood}, next);
+    html_write(html, "<div class=\"stack %s\">",
+               next.label != nullptr && !page->visit.is_post ? "above-form" : "");
     entry_put_refusal(page);
     station_put_lines(page, session, is_tag || is_said ? 1U << SAYS_STATE : ROLES_STATE);
     put_facts(page, session);
+    html_write(html, "%s",
+               html_some(html, "<p class=\"small\">%s</p>\n", is_shared ? places->label : nullptr));
     station_put_lines(page, session, ROLES_ALL & ~ROLES_STATE & ~ROLES_FACTS);
     put_other_dates(page, info, &dates);
     station_put_lines(page, &occasions, ROLES_ALL);
-    end_with_dock(page, info->series, &dates,
-                  (struct web_button){session->actions_n > 0 ? session->actions[0].label : nullptr,
-                                      .href = "#" FORM_ID});
+    put_next_step(page, info->series, &dates, next);
+    html_write(html, "</div>\n");
 }
 
 static enum route_next show_session(struct station_visit *page, const struct session_info *info)

@@ -85,6 +85,19 @@ static void put_card(struct station_visit *page, const struct description_line *
                html_some(html, "<span class=\"tag\">%s</span>", entry->audience));
 }
 
+/* A card of half the width has one line for it, so it names either the weekday or the date. */
+static const char *say_start_briefly(const struct describer *by, instant at)
+{
+    day_number ahead = day_of_instant(at) - day_of_instant(by->now);
+    if (ahead <= 1) {
+        return text_moment(by->arena, by->lang, at, by->now);
+    }
+    return arena_printf(by->arena, "%s %s",
+                        ahead < WEEK ? text_weekday(by->lang, at)
+                                     : text_date(by->arena, by->lang, at),
+                        text_clock(by->arena, at));
+}
+
 void station_put_next_events(struct station_visit *page)
 {
     constexpr size_t SHOWN = 3;
@@ -110,9 +123,11 @@ void station_put_next_events(struct station_visit *page)
                html_say(html, MSG_PHONE_HOME_ALL_EVENTS, held));
     for (size_t i = 0; i < n; i++) {
         struct description_line entry = describe_session_entry(&by, &next[i], LISTED_IN_BRIEF);
-        entry.lead = text_moment(by.arena, by.lang, next[i].starts_at, by.now);
+        bool is_half = i > 0 && n == SHOWN;
+        entry.lead = is_half ? say_start_briefly(&by, next[i].starts_at)
+                             : text_moment(by.arena, by.lang, next[i].starts_at, by.now);
         entry.value = nullptr;
-        const char *smaller = n == SHOWN ? "half" : "row";
+        const char *smaller = is_half ? "half" : "row";
         put_card(page, &entry, i == 0 ? "wide" : smaller);
     }
     html_write(html, "</ul>\n");

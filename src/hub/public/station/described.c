@@ -133,22 +133,37 @@ static struct markup make_value(struct station_visit *page, const struct descrip
                : station_link_phones(html, line->value);
 }
 
-static void put_facts(struct station_visit *page, const struct description_line *lines, size_t n)
+/* Only a screen reader says the labels of the roles in `bare`. */
+static void put_facts(struct station_visit *page, const struct description_line *lines, size_t n,
+                      unsigned bare)
 {
     constexpr size_t SHORT_MOST = 30;
     struct html *html = &page->visit.html;
     html_write(html, "<div class=\"card\"><dl class=\"body facts pictured lines\">");
     for (const struct description_line *line = lines; line < lines + n; line++) {
+        struct markup icon = markup_icon(html, line->icon != nullptr ? line->icon : "info");
         struct markup value = make_value(page, line);
         if (utf8_count(line->value) <= SHORT_MOST) {
             value = html_format(html, "<b>%s</b>", value);
         }
-        html_fact_markup(html, line->label,
-                         html_format(html, "%s%s%s",
-                                     markup_icon(html, line->icon != nullptr ? line->icon : "info"),
-                                     value, html_some(html, "<br><small>%s</small>", line->note)));
+        value =
+            html_format(html, "%s%s", value, html_some(html, "<br><small>%s</small>", line->note));
+        if (description_line_is_in(line, bare)) {
+            html_write(html,
+                       "<dt class=\"unseen\">%s</dt><dd class=\"bare\">%s<span>%s</span></dd>",
+                       line->label, icon, value);
+        } else {
+            html_fact_markup(html, line->label, html_format(html, "%s%s", icon, value));
+        }
     }
     html_write(html, "</dl></div>\n");
+}
+
+void station_put_facts(struct station_visit *page, const struct description *facts, unsigned bare)
+{
+    if (facts->n > 0) {
+        put_facts(page, facts->lines, facts->n, bare);
+    }
 }
 
 static void put_days(struct html *html, const struct description_line *lines, size_t n)
@@ -231,7 +246,7 @@ static size_t put_run(struct station_visit *page, const struct description *desc
     const struct description_line *line = &description->lines[first];
     size_t n = description_count_run(description, first, roles & ROLES_FACTS);
     if (n > 0) {
-        put_facts(page, line, n);
+        put_facts(page, line, n, 0);
         return n;
     }
     n = description_count_run(description, first, ROLES_DAYS);

@@ -17,6 +17,8 @@ void station_begin_description(struct station_visit *page, const struct descript
 /* Writes the lines that have one of these roles, in their order. Phone numbers become links. */
 void station_put_lines(struct station_visit *page, const struct description *description,
                        unsigned roles);
+/* Writes a description that has only facts. Those with a role in `bare` show no label. */
+void station_put_facts(struct station_visit *page, const struct description *facts, unsigned bare);
 /* Writes a button for each action that has an address. */
 void station_put_actions(struct station_visit *page, const struct description *description);
 /* Writes one item of a list (station_begin_rows). It is a link if its destination has a page. */

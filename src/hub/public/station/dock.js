@@ -1,6 +1,6 @@
-/* The dock's button only leads to the form, so it gives way once the form is in view. */
-for (const button of document.querySelectorAll(".dock [href='#book']")) {
+/* The dock only leads to the form, so it gives way once the form is in view. */
+for (const dock of document.querySelectorAll(".dock")) {
   new IntersectionObserver(changes => {
-    button.hidden = changes.pop().isIntersecting;
+    dock.hidden = changes.pop().isIntersecting;
   }, {rootMargin: "0px 0px -30% 0px"}).observe(document.getElementById("book"));
 }

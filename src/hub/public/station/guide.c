@@ -6,6 +6,7 @@
 #include "features/emergency/content.h"
 #include "hub/public/station/described.h"
 #include "hub/public/station/offers.h"
+#include "service/describe/elsewhere.h"
 #include "service/describe/errand.h"
 #include "service/describe/page.h"
 
@@ -72,5 +73,9 @@ enum route_next offers_show_page(struct station_visit *page, const struct page *
     if (emergency != nullptr && str_equal(emergency->page, guide->id)) {
         station_put_emergency_calls(page);
     }
-    return offers_end(page, &whole, &(struct description){});
+    struct description elsewhere = {};
+    if (guide->lists == PAGE_LIST_AMENITIES) {
+        describe_facilities_elsewhere(&by, &elsewhere);
+    }
+    return offers_end(page, &whole, &elsewhere);
 }

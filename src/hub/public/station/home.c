@@ -19,6 +19,7 @@
 
 constexpr int FINE = 200;
 constexpr int TICKETS_AT_HOME = 3;
+constexpr size_t TILES_IN_TWO_ROWS = 6;
 
 static void begin(struct station_visit *page)
 {
@@ -72,17 +73,41 @@ static void put_dock(struct station_visit *page)
                                      html_some(html, "<div class=\"bay\">%s</div>", alarm))));
 }
 
-static const char *find_grids(const struct station_visit *page)
+/* Returns the station's page that lists its community workers or its facilities, or NULL. */
+static const struct page *find_list(const struct station_visit *page, enum page_list list)
 {
-    const char *path = nullptr;
-    for (size_t i = 0; path == nullptr && i < page->catalogue->pages_len; i++) {
+    for (size_t i = 0; i < page->catalogue->pages_len; i++) {
         const struct page *guide = &page->catalogue->pages[i];
-        path = guide->lists == PAGE_LIST_GRIDS ? find_guide(page, guide) : nullptr;
+        if (guide->lists == list && find_guide(page, guide) != nullptr) {
+            return guide;
+        }
     }
-    return path;
+    return nullptr;
 }
 
-static void put_tiles(struct station_visit *page)
+static struct station_row make_facilities_row(const struct station_visit *page)
+{
+    const struct page *list = find_list(page, PAGE_LIST_AMENITIES);
+    enum lang lang = page->visit.html.lang;
+    if (list == nullptr) {
+        return (struct station_row){};
+    }
+    return (struct station_row){.path = find_guide(page, list),
+                                .icon = list->icon,
+                                .title = text_in(list->name, lang),
+                                .line = text_in(list->line, lang)};
+}
+
+static void put_tile(struct station_visit *page, const char *tint, struct station_row tile)
+{
+    struct html *html = &page->visit.html;
+    html_write(html, "<a class=\"tile %s\" href=\"%s\">%s%s</a>", tint,
+               public_link(&page->visit, tile.path), markup_icon(html, tile.icon), tile.title);
+}
+
+/* The facilities get the first tile, unless the others fill their two rows. Returns whether they
+ * have got it. `facilities` has no path at a station without any. */
+static bool put_tiles(struct station_visit *page, struct station_row facilities)
 {
     struct html *html = &page->visit.html;
     const char *station = page->visit.station->id;
@@ -102,19 +127,29 @@ static void put_tiles(struct station_visit *page)
         {"peach", "trouble", MSG_REPORT_TITLE, station_path_of_reports(page)},
         {"sky", "stamp", MSG_ERRANDS_TITLE,
          has_errands ? STATION_PATH(page, "%s", "services/errands") : nullptr},
-        {"sky", "steward", MSG_PHONE_HOME_GRIDS, find_grids(page)},
+        {"sky", "steward", MSG_PHONE_HOME_GRIDS,
+         find_guide(page, find_list(page, PAGE_LIST_GRIDS))},
         {"straw", "doc", MSG_PUBLIC_BOARD_TITLE, station_path_of_public_board(page)},
         {"mint", "ticket", MSG_PHONE_HOME_MINE, STATION_PATH(page, "%s", STATION_MINE_WORD)},
     };
-    html_write(html, "<nav class=\"tiles\">");
+    size_t n = 0, mark = html_mark(html);
     for (size_t i = 0; i < sizeof tiles / sizeof tiles[0]; i++) {
         if (tiles[i].path != nullptr) {
-            html_write(html, "<a class=\"tile %s\" href=\"%s\">%s%s</a>", tiles[i].tint,
-                       public_link(&page->visit, tiles[i].path), markup_icon(html, tiles[i].icon),
-                       html_say(html, tiles[i].label));
+            put_tile(page, tiles[i].tint,
+                     (struct station_row){.path = tiles[i].path,
+                                          .icon = tiles[i].icon,
+                                          .title = html_say(html, tiles[i].label)});
+            n++;
         }
     }
-    html_write(html, "</nav>\n");
+    const struct markup others = html_cut(html, mark);
+    bool has_facilities = facilities.path != nullptr && n < TILES_IN_TWO_ROWS;
+    html_write(html, "<nav class=\"tiles\">");
+    if (has_facilities) {
+        put_tile(page, "sky", facilities);
+    }
+    html_write(html, "%s</nav>\n", others);
+    return has_facilities;
 }
 
 static void put_walls(struct station_visit *page)
@@ -131,10 +166,13 @@ static void put_walls(struct station_visit *page)
     }
 }
 
-static void put_more(struct station_visit *page)
+static void put_more(struct station_visit *page, struct station_row facilities)
 {
     struct html *html = &page->visit.html;
     size_t mark = html_mark(html);
+    if (facilities.path != nullptr) {
+        station_put_row(page, facilities);
+    }
     station_put_form_rows(page);
     if (station_offers(page, STATION_PAGE_NOTICES)) {
         station_put_row(page, (struct station_row){STATION_PATH(page, "%s", "notices"), "megaphone",
@@ -160,12 +198,13 @@ enum route_next station_show_home(struct station_visit *page)
     if (station_offers(page, STATION_PAGE_NOTICES)) {
         station_put_latest_notices(page);
     }
-    put_tiles(page);
+    const struct station_row facilities = make_facilities_row(page);
+    bool has_tile = put_tiles(page, facilities);
     kept_put_some(&page->visit, TICKETS_AT_HOME, STATION_PATH(page, "%s", STATION_MINE_WORD));
     if (station_offers(page, STATION_PAGE_ACTIVITIES)) {
         station_put_next_events(page);
     }
-    put_more(page);
+    put_more(page, has_tile ? (struct station_row){} : facilities);
     html_write(&page->visit.html, "%s",
                html_some(&page->visit.html, "<h2>%s</h2>", page->visit.station->area));
     public_put_contact(&page->visit);

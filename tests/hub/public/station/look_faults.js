@@ -30,5 +30,9 @@
   for (const image of document.querySelectorAll("img")) {
     if (image.complete && image.naturalWidth === 0) faults.add(`${image.getAttribute("src")} is no picture`);
   }
+  for (const cover of document.querySelectorAll("img.cover")) {
+    const {width, height} = cover.getBoundingClientRect();
+    if (height > width * 9 / 16 + 1) faults.add(`a cover of ${Math.round(width)}×${Math.round(height)} px is taller than 16:9`);
+  }
   return [...faults];
 })()

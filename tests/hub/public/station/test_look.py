@@ -109,7 +109,7 @@ class LookTest(StageTest):
     def book(self, prefix):
         self.open(self.home + "/activities/couplets.2027-01-13")
         self.browser.click(".dock .primary")
-        self.browser.wait("document.querySelector('.dock .primary').hidden")
+        self.browser.wait("document.querySelector('.dock').hidden")
         self.browser.follow("form.ask button.primary")
         self.assertIn("/T/", self.browser.value("location.pathname"))
         self.assertEqual(self.browser.value("document.querySelectorAll('img').length"), 0)
@@ -133,6 +133,18 @@ class LookTest(StageTest):
         wait_until(lambda: "--head:#8f1d17" in self.read(""), "the colour")
         self.visit("red-", "", main)
         self.book("red-")
+
+    def test_the_time_comes_before_the_phones_share_of_places(self):
+        self.begin()
+        self.load("shared", series=[make_event("tea", "茶话会", "2027-01-20", capacity=30,
+                                               kiosk_places=7)])
+        wait_until(lambda: "茶话会" in self.read("/activities"), "the event")
+        self.assertRegex(self.read("/activities/tea.2027-01-20"),
+                         "(?s)>还能约 23 位</span>.*1月20日 周三 9:00–11:00.*另外 7 位留给")
+
+    def test_the_facilities_are_on_the_first_page(self):
+        self.begin()
+        self.assertRegex(self.read(""), r'class="open" href="[^"]*facilities">驿站设施')
 
     def test_the_list_and_its_pictures(self):
         self.begin()
