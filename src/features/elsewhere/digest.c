@@ -88,6 +88,19 @@ static void set_changes(const struct neighbour_digest *digest, json_t *row,
     }
 }
 
+static void set_dates(json_t *row, const struct elsewhere_offer *offer)
+{
+    json_auto_t *dates = json_array();
+    for (size_t i = 0; i < offer->dates_len; i++) {
+        json_array_append_new(dates, json_pack("{s:I, s:s}", "day",
+                                               (json_int_t)instant_of_day(offer->dates[i].day, 0),
+                                               "hours", offer->dates[i].hours));
+    }
+    if (offer->dates_len > 0) {
+        json_object_set(row, "dates", dates);
+    }
+}
+
 /* `offer->id` is the object's own id. The fact `who` stays behind, because it may name a person.
  * `event` has the offer's sessions, and may be NULL. */
 static void add_offer(const struct neighbour_digest *digest, enum content_kind kind,
@@ -108,6 +121,7 @@ static void add_offer(const struct neighbour_digest *digest, enum content_kind k
     if (offer->essential != ESSENTIAL_COUNT) {
         json_object_set_new(row, "essential", json_string(essentials_get_word(offer->essential)));
     }
+    set_dates(row, offer);
     set_instant(row, "from", offer->from);
     set_instant(row, "until", offer->until);
     if (event != nullptr) {
@@ -142,25 +156,25 @@ static void add_service(const struct neighbour_digest *digest, const struct serv
         return;
     }
     struct facts facts = services_read_facts(catalogue, service, there);
-    if (series != nullptr) {
-        facts = offer_days_add(catalogue, series, facts, digest->now, digest->arena);
-    }
     if (service->action == SERVICE_ACTION_REQUEST) {
         facts = services_word_facts(digest->station, facts, digest->now, digest->arena);
     }
+    struct elsewhere_offer offer = {
+        .id = service->id,
+        .icon = service->icon,
+        .name = service->name,
+        .line = services_read_line(catalogue, service, there),
+        .found_by = service->found_by,
+        .facts = facts,
+        .way = series != nullptr ? find_way(series) : ELSEWHERE_ASK,
+        .essential = ESSENTIAL_COUNT,
+        .until = series != nullptr ? ended_find_end(catalogue, series, digest->now) : 0,
+        .is_private = disguise_find_for_service(catalogue, service, there) != nullptr};
+    if (series != nullptr) {
+        offer_days_add(catalogue, series, digest->now, digest->arena, &offer);
+    }
     add_offer(digest, CONTENT_SERVICE,
-              series != nullptr ? catalogue_find_series(catalogue, series->id) : nullptr,
-              &(struct elsewhere_offer){
-                  .id = service->id,
-                  .icon = service->icon,
-                  .name = service->name,
-                  .line = services_read_line(catalogue, service, there),
-                  .found_by = service->found_by,
-                  .facts = facts,
-                  .way = series != nullptr ? find_way(series) : ELSEWHERE_ASK,
-                  .essential = ESSENTIAL_COUNT,
-                  .until = series != nullptr ? ended_find_end(catalogue, series, digest->now) : 0,
-                  .is_private = disguise_find_for_service(catalogue, service, there) != nullptr});
+              series != nullptr ? catalogue_find_series(catalogue, series->id) : nullptr, &offer);
 }
 
 static void add_bookables(const struct neighbour_digest *digest, enum content_kind kind,
@@ -173,19 +187,19 @@ static void add_bookables(const struct neighbour_digest *digest, enum content_ki
             ended_is_object(digest->catalogue, kind, series->id, digest->now)) {
             continue;
         }
-        add_offer(digest, kind, kind == CONTENT_SERIES ? series : nullptr,
-                  &(struct elsewhere_offer){
-                      .id = series->id,
-                      .icon = series->icon,
-                      .name = series->name,
-                      .line = series->line,
-                      .found_by = series->found_by,
-                      .facts = offer_days_add(digest->catalogue, series, series->facts, digest->now,
-                                              digest->arena),
-                      .way = find_way(series),
-                      .essential = ESSENTIAL_COUNT,
-                      .until = ended_find_end(digest->catalogue, series, digest->now),
-                      .is_event = kind == CONTENT_SERIES});
+        struct elsewhere_offer offer = {.id = series->id,
+                                        .icon = series->icon,
+                                        .name = series->name,
+                                        .line = series->line,
+                                        .found_by = series->found_by,
+                                        .facts = series->facts,
+                                        .way = find_way(series),
+                                        .essential = ESSENTIAL_COUNT,
+                                        .until =
+                                            ended_find_end(digest->catalogue, series, digest->now),
+                                        .is_event = kind == CONTENT_SERIES};
+        offer_days_add(digest->catalogue, series, digest->now, digest->arena, &offer);
+        add_offer(digest, kind, offer.is_event ? series : nullptr, &offer);
     }
 }
 

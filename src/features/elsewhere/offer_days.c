@@ -16,8 +16,37 @@ static const char *join(struct arena *arena, enum lang lang, const char *first, 
 }
 
 /* Of a long list, only the first dates and the last one are named. */
-static const char *say_dates(const struct catalogue *catalogue, const struct bookable *bookable,
-                             day_number today, enum lang lang, struct arena *arena)
+static const char *say_dates(const struct elsewhere_date *dates, size_t n, enum lang lang,
+                             struct arena *arena)
+{
+    const char *words = "";
+    for (size_t i = 0; i < n && i < NAMED_DATES_MAX; i++) {
+        words =
+            join(arena, lang, words,
+                 text_fmt(arena, lang, MSG_RHYTHM_HOURS,
+                          text_day(arena, lang, instant_of_day(dates[i].day, 0)), dates[i].hours));
+    }
+    return n <= NAMED_DATES_MAX
+               ? words
+               : text_fmt(arena, lang, MSG_RHYTHM_UNTIL, arena_printf(arena, "%s\u2026", words),
+                          text_date_year(arena, lang, instant_of_day(dates[n - 1].day, 0)));
+}
+
+const char *offer_days_say(const struct elsewhere_offer *offer, instant now, enum lang lang,
+                           struct arena *arena)
+{
+    const char *when = text_is_empty(offer->facts.when) ? "" : text_in(offer->facts.when, lang);
+    for (size_t i = 0; i < offer->dates_len; i++) {
+        if (offer->dates[i].day >= day_of_instant(now)) {
+            return join(arena, lang, say_dates(&offer->dates[i], offer->dates_len - i, lang, arena),
+                        when);
+        }
+    }
+    return when;
+}
+
+static void add_dates(const struct catalogue *catalogue, const struct bookable *bookable,
+                      day_number today, struct arena *arena, struct elsewhere_offer *offer)
 {
     const struct recurrence *recurrence = &bookable->recurrence;
     size_t most = recurrence->dates_len + recurrence->also_len;
@@ -29,17 +58,14 @@ static const char *say_dates(const struct catalogue *catalogue, const struct boo
         last = recurrence->also[recurrence->also_len - 1];
     }
     size_t n = recurrence_days(recurrence, &catalogue->calendar, today, last, days, most);
-    const char *words = "";
-    for (size_t i = 0; i < n && i < NAMED_DATES_MAX; i++) {
-        words = join(arena, lang, words,
-                     text_fmt(arena, lang, MSG_RHYTHM_HOURS,
-                              text_day(arena, lang, instant_of_day(days[i], 0)),
-                              rhythm_say_hours(arena, session_find_hours(bookable, days[i]))));
+    struct elsewhere_date *dates = arena_array(arena, n, sizeof *dates);
+    for (size_t i = 0; i < n; i++) {
+        dates[i] = (struct elsewhere_date){
+            .day = days[i],
+            .hours = rhythm_say_hours(arena, session_find_hours(bookable, days[i]))};
     }
-    return n <= NAMED_DATES_MAX
-               ? words
-               : text_fmt(arena, lang, MSG_RHYTHM_UNTIL, arena_printf(arena, "%s\u2026", words),
-                          text_date_year(arena, lang, instant_of_day(days[n - 1], 0)));
+    offer->dates = dates;
+    offer->dates_len = n;
 }
 
 static const char *add_first_day(const struct bookable *bookable, const char *when, enum lang lang,
@@ -52,22 +78,20 @@ static const char *add_first_day(const struct bookable *bookable, const char *wh
     return is_told ? words : text_fmt(arena, lang, MSG_RHYTHM_FROM, words, first);
 }
 
-struct facts offer_days_add(const struct catalogue *catalogue, const struct series *series,
-                            struct facts facts, instant now, struct arena *arena)
+void offer_days_add(const struct catalogue *catalogue, const struct series *series, instant now,
+                    struct arena *arena, struct elsewhere_offer *offer)
 {
     const struct bookable *bookable = &series->bookable;
     day_number today = day_of_instant(now);
-    bool has_dates = bookable->recurrence.kind == RECUR_DATES;
-    if (!has_dates && bookable->recurrence.from <= today) {
-        return facts;
+    if (bookable->recurrence.kind == RECUR_DATES) {
+        add_dates(catalogue, bookable, today, arena, offer);
+    } else if (bookable->recurrence.from > today) {
+        const struct text when = offer->facts.when;
+        const char *words[LANG_COUNT];
+        for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+            words[lang] = add_first_day(bookable, text_is_empty(when) ? "" : text_in(when, lang),
+                                        lang, arena);
+        }
+        offer->facts.when = (struct text){.zh = words[LANG_ZH], .en = words[LANG_EN]};
     }
-    const char *words[LANG_COUNT];
-    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
-        const char *when = text_is_empty(facts.when) ? "" : text_in(facts.when, lang);
-        words[lang] =
-            has_dates ? join(arena, lang, say_dates(catalogue, bookable, today, lang, arena), when)
-                      : add_first_day(bookable, when, lang, arena);
-    }
-    facts.when = (struct text){.zh = words[LANG_ZH], .en = words[LANG_EN]};
-    return facts;
 }

@@ -1,13 +1,19 @@
 /* Says on which days a neighbour's event takes place. Its own station lists the sessions beside the
- * fact `when`. That list does not travel, so the fact itself must name the dates. Pure. */
+ * fact `when`. That list does not travel, so the offer itself has the dates. Pure. */
 #ifndef FEATURES_ELSEWHERE_OFFER_DAYS_H
 #define FEATURES_ELSEWHERE_OFFER_DAYS_H
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/elsewhere.h"
+#include "core/i18n/text.h"
 
-/* Returns `facts` with a `when` that also has the coming single dates and their hours, or the first
- * day if that lies ahead. It never says "tomorrow", because a kiosk may keep it for weeks. */
-struct facts offer_days_add(const struct catalogue *catalogue, const struct series *series,
-                            struct facts facts, instant now, struct arena *arena);
+/* Gives the offer the coming single dates of its event, or else adds the first day to its fact
+ * `when`, if that day lies ahead. */
+void offer_days_add(const struct catalogue *catalogue, const struct series *series, instant now,
+                    struct arena *arena, struct elsewhere_offer *offer);
+/* Returns the dates from today on, and then the fact `when`, or "". A kiosk may keep an offer for
+ * weeks, so the past dates are dropped only here. */
+const char *offer_days_say(const struct elsewhere_offer *offer, instant now, enum lang lang,
+                           struct arena *arena);
 
 #endif

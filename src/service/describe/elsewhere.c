@@ -4,6 +4,7 @@
 #include "core/i18n/msg/elsewhere.h"
 #include "core/i18n/say.h"
 #include "features/elsewhere/digest.h"
+#include "features/elsewhere/offer_days.h"
 
 struct elsewhere elsewhere_list(const struct describer *by)
 {
@@ -54,7 +55,7 @@ static const char *say_note(const struct describer *by, const struct elsewhere_o
     if (offer->is_facility) {
         return say(by, MSG_ELSEWHERE_MAY_BE_BROKEN);
     }
-    const char *when = describe_text(by, offer->facts.when);
+    const char *when = offer_days_say(offer, by->now, by->lang, by->arena);
     return offer->is_event && when[0] != '\0' ? when : nullptr;
 }
 
@@ -123,7 +124,10 @@ static void add_facts(const struct describer *by, const struct elsewhere_offer *
                                               .icon = "pin",
                                               .label = say(by, MSG_ELSEWHERE_ADDRESS),
                                               .value = describe_place(by, station->address)});
-    description_add_facts(by, out, &offer->facts, FACT_ON_PAGE);
+    struct facts facts = offer->facts;
+    const char *when = offer_days_say(offer, by->now, by->lang, by->arena);
+    facts.when = (struct text){.zh = when, .en = when};
+    description_add_facts(by, out, &facts, FACT_ON_PAGE);
     const struct description_line lines[] = {
         {.role = SAYS_FACT,
          .icon = "clock",

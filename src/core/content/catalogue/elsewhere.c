@@ -73,6 +73,19 @@ static void read_changes(struct reader *reader, const json_t *row, struct elsewh
     offer->changes = all;
 }
 
+static void read_single_dates(struct reader *reader, const json_t *row,
+                              struct elsewhere_offer *offer)
+{
+    const json_t *listed = read_array(reader, row, "dates", &offer->dates_len);
+    struct elsewhere_date *all = arena_array(reader->arena, offer->dates_len, sizeof *all);
+    for (size_t i = 0; i < offer->dates_len; i++) {
+        const json_t *one = json_array_get(listed, i);
+        all[i] = (struct elsewhere_date){.day = day_of_instant(read_instant(one, "day")),
+                                         .hours = read_string(reader, one, "hours")};
+    }
+    offer->dates = all;
+}
+
 static struct elsewhere_offer read_offer(struct reader *reader, const json_t *row)
 {
     struct elsewhere_offer offer = {
@@ -99,6 +112,7 @@ static struct elsewhere_offer read_offer(struct reader *reader, const json_t *ro
         .is_off_phone = read_bool(reader, row, "off_phone")};
     offer.subjects = read_strings(reader, row, "subjects", &offer.subjects_len);
     read_changes(reader, row, &offer);
+    read_single_dates(reader, row, &offer);
     return offer;
 }
 

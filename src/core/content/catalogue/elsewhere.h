@@ -34,6 +34,12 @@ struct elsewhere_change {
     instant until;    /* It is worth telling until then. */
 };
 
+/* One of the single dates on which an event takes place. */
+struct elsewhere_date {
+    day_number day;
+    const char *hours; /* "14:00–16:00" */
+};
+
 struct elsewhere_offer {
     const char *id; /* KIND.ID, such as "service.law-advice" */
     const struct elsewhere_station *station;
@@ -47,6 +53,8 @@ struct elsewhere_offer {
     instant from, until;      /* It is on offer in this time. 0 means no limit. */
     const struct elsewhere_change *changes;
     size_t changes_len;
+    const struct elsewhere_date *dates; /* in their order; `facts.when` does not name them */
+    size_t dates_len;
     bool is_event;
     bool is_facility;  /* Reports that it is broken do not travel, so nothing says that it works. */
     bool is_private;   /* Bystanders must not hear that a visitor asks for it. */
