@@ -1,6 +1,8 @@
 /* Tests which stations are neighbours, and what an offline kiosk shows of their offers later. */
 #include "support/check.h"
 
+#include <string.h>
+
 #include "base/scope.h"
 #include "core/content/catalogue/parsed.h"
 #include "features/elsewhere/digest.h"
@@ -147,6 +149,29 @@ static void test_nothing_is_promised_that_may_not_be_there(void)
               "Check with them that it's working.");
 }
 
+static void test_past_dates_are_dropped(void)
+{
+    constexpr int LAST = 24;
+    constexpr int NAMED_MOST = 4;
+    SCOPED_ARENA arena = {};
+    json_t *objects = make_stations(2, "", &arena);
+    add(objects, "series", "course",
+        "'station': 's1', 'starts': '14:00', 'ends': '16:00', 'repeat': {'every': 'date', 'dates':"
+        " ['2027-01-14', '2027-01-16', '2027-01-18', '2027-01-20', '2027-01-22', '2027-01-24']}");
+    const struct elsewhere offers = list_offers(objects, &arena);
+    for (int today = 12; today <= LAST; today++) {
+        struct description page = {};
+        CHECK(describe_at(offers, january(today, 10), "series.course", &arena, &page));
+        const char *note = read_note(offers, january(today, 10), "series.course", &arena);
+        CHECK_STR(description_find(&page, 1U << SAYS_TIME)->value, note);
+        for (int day = 14, coming = 0; day <= LAST; day += 2) {
+            coming += day >= today;
+            CHECK_INT(strstr(note, arena_printf(&arena, "%d Jan", day)) != nullptr,
+                      day >= today && (coming <= NAMED_MOST || day == LAST));
+        }
+    }
+}
+
 static void test_what_is_kept_off_phones(void)
 {
     SCOPED_ARENA arena = {};
@@ -164,6 +189,27 @@ static void test_what_is_kept_off_phones(void)
     CHECK_INT(list_offers(objects, &arena).n, 1);
 }
 
+static void test_a_phone_lists_the_neighbours_facilities(void)
+{
+    SCOPED_ARENA arena = {};
+    json_auto_t *objects = make_stations(3, "", &arena);
+    add(objects, "series", "choir",
+        "'station': 's1', 'starts': '14:00', 'ends': '16:00', 'repeat': {'every': 'day'}");
+    struct catalogue catalogue = {};
+    CHECK_INT(catalogue_load_objects(mechanisms, objects, 1, &arena, &catalogue), OK);
+    const struct describer by = {.catalogue = &catalogue,
+                                 .station = catalogue_find_station(&catalogue, "s0"),
+                                 .read_on = READ_ON_PHONE,
+                                 .now = january(12, 10),
+                                 .arena = &arena};
+    struct description list = {};
+    describe_facilities_elsewhere(&by, &list);
+    CHECK_INT(list.n, 3);
+    for (size_t i = 1; i < list.n; i++) {
+        CHECK_STR(list.lines[i].to.id, arena_printf(&arena, "amenity.wc%zu", i));
+    }
+}
+
 static void test_an_unreadable_digest_offers_nothing(void)
 {
     SCOPED_ARENA arena = {};
@@ -176,7 +222,9 @@ int main(void)
     test_who_is_a_neighbour();
     test_a_digest_ages();
     test_nothing_is_promised_that_may_not_be_there();
+    test_past_dates_are_dropped();
     test_what_is_kept_off_phones();
+    test_a_phone_lists_the_neighbours_facilities();
     test_an_unreadable_digest_offers_nothing();
     return check_done();
 }
