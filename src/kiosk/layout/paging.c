@@ -316,7 +316,8 @@ static int view_column(const struct canvas *canvas, struct box rest, struct box 
         return 0;
     }
     int page = app_location(canvas->app)->page;
-    page = page < 0 ? 0 : page >= pages ? pages - 1 : page;
+    page = page < pages ? page : pages - 1;
+    page = page > 0 ? page : 0;
     struct column how = {.wanted = page, .pages = pages, .id = id, .name = name, .tail = tail};
     struct column column = column_run(canvas, &layout, &how, body);
     page_scroll_end(&canvas->ui);

@@ -66,10 +66,9 @@ struct readout promise_text_figure_of(const struct canvas *canvas, bool is_unrea
                                 .value = say_return(canvas, staffed_at),
                                 .type = TYPE_TITLE};
     }
+    enum msg untold = is_nobody_there(phone) ? MSG_RESULT_UNTOLD_EMPTY : MSG_RESULT_UNTOLD;
     return (struct readout){.icon = "phone",
-                            .label = T(canvas, is_unreached             ? MSG_RESULT_UNREACHED
-                                               : is_nobody_there(phone) ? MSG_RESULT_UNTOLD_EMPTY
-                                                                        : MSG_RESULT_UNTOLD),
+                            .label = T(canvas, is_unreached ? MSG_RESULT_UNREACHED : untold),
                             .value = phone.number,
                             .type = TYPE_TITLE};
 }

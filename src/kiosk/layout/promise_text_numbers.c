@@ -7,9 +7,10 @@
 const char *promise_text_numbers(const struct canvas *canvas, bool is_spoken)
 {
     struct desk_phone phone = desk_phone(canvas->app);
-    return phone.is_unanswered
-               ? T(canvas, is_spoken ? MSG_HOURS_SOS_NUMBERS : MSG_HOURS_SOS_BAR)
-               : TF(canvas, is_spoken ? MSG_SOS_BAR_SPOKEN : MSG_SOS_BAR, phone.number);
+    if (phone.is_unanswered) {
+        return T(canvas, is_spoken ? MSG_HOURS_SOS_NUMBERS : MSG_HOURS_SOS_BAR);
+    }
+    return TF(canvas, is_spoken ? MSG_SOS_BAR_SPOKEN : MSG_SOS_BAR, phone.number);
 }
 
 const char *promise_text_numbers_and_address(const struct canvas *canvas, bool is_spoken)

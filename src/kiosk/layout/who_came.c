@@ -22,9 +22,10 @@ void who_came_put_answers(const struct canvas *canvas, struct column *column,
             shown++;
         }
     }
-    enum msg title = party->came != 0 && !party_is_unconfirmed(party) ? MSG_ARRIVE_CORRECT
-                     : party->named != 0                              ? MSG_ARRIVE_WHO
-                                                                      : MSG_ARRIVE_HOW_MANY;
+    enum msg title = party->named != 0 ? MSG_ARRIVE_WHO : MSG_ARRIVE_HOW_MANY;
+    if (party->came != 0 && !party_is_unconfirmed(party)) {
+        title = MSG_ARRIVE_CORRECT;
+    }
     if (shown > 0) {
         column_titled_rows(column, T(canvas, title), rows, shown);
     }

@@ -46,12 +46,12 @@ static const char *find_link(const struct canvas *canvas, enum station_page page
                                public_switch_reaches_tickets(setup->store)
                            ? station_page_link_home(setup->store, setup->station, canvas->arena)
                            : nullptr;
+    if (home == nullptr) {
+        return nullptr;
+    }
     int path_len = (int)strcspn(rest, "#");
-    return home != nullptr
-               ? arena_printf(canvas->arena, "%s/%s%.*s%s%s", home, station_page_word(page),
-                              path_len, rest, canvas->lang == LANG_EN ? "?lang=en" : "",
-                              rest + path_len)
-               : nullptr;
+    return arena_printf(canvas->arena, "%s/%s%.*s%s%s", home, station_page_word(page), path_len,
+                        rest, canvas->lang == LANG_EN ? "?lang=en" : "", rest + path_len);
 }
 
 static struct describer make_describer(const struct canvas *canvas)
@@ -235,12 +235,13 @@ static const struct handout *find_shared(const struct canvas *canvas)
 
 static const char *join_line(const struct canvas *canvas, const char *text, struct slip_field line)
 {
-    return line.text[0] == '\0'
-               ? text
-               : arena_printf(canvas->arena, "%s\n%s", text,
-                              line.label != nullptr
-                                  ? TF(canvas, MSG_NOTICE_DATES_TITLE, line.label, line.text)
-                                  : line.text);
+    if (line.text[0] == '\0') {
+        return text;
+    }
+    return arena_printf(canvas->arena, "%s\n%s", text,
+                        line.label != nullptr
+                            ? TF(canvas, MSG_NOTICE_DATES_TITLE, line.label, line.text)
+                            : line.text);
 }
 
 /* Returns the whole handout as plain text. It begins with the station's name, because it is read

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/wipe.h"
 #include "kiosk/layout/described.h"
@@ -82,6 +83,7 @@ void finder_follow(struct app *app, [[maybe_unused]] struct effects *effects)
 {
     struct finder *finder = &app->visit.finder;
     char now[FINDER_ASKED_SIZE];
+    SCOPED_WIPE(now);
     whole(app, now);
     /* What the visitor deletes was searched for all the same, and its beginning was not. */
     bool is_new_text = !str_starts(finder->asked, now);
@@ -99,7 +101,6 @@ void finder_follow(struct app *app, [[maybe_unused]] struct effects *effects)
     if (is_new_text) {
         missed_note_text(app);
     }
-    wipe_memory(now, sizeof now);
 }
 
 void finder_set(struct app *app, const char *text)

@@ -82,13 +82,24 @@ static void fit_width(const struct painter *painter, struct box box, struct text
     }
 }
 
+static struct status_colour find_colour(const struct style *style, enum tone tone)
+{
+    switch (tone) {
+    case TONE_RED:
+        return style->red;
+    case TONE_YELLOW:
+        return style->yellow;
+    case TONE_GOOD:
+        return style->good;
+    default:
+        return style->blue;
+    }
+}
+
 static int put_message(const struct painter *painter, struct box box, const struct banner *message)
 {
     const struct style *style = painter->ui.style;
-    struct status_colour tone = message->tone == TONE_RED      ? style->red
-                                : message->tone == TONE_YELLOW ? style->yellow
-                                : message->tone == TONE_GOOD   ? style->good
-                                                               : style->blue;
+    struct status_colour tone = find_colour(style, message->tone);
     struct card card = {{text_of(message->title, painter->sizes->title, FACE_BOLD, tone.ink),
                          text_of(message->line, painter->sizes->line, FACE_REGULAR, style->ink)},
                         tone.tint,

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "base/wipe.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/i18n/msg/additions.h"
 #include "core/i18n/msg/forms.h"
@@ -93,8 +93,10 @@ static const char *find_question(const struct canvas *canvas, bool is_roomy)
         (void)utf8_next(end, strlen(end), &bytes);
         end += bytes;
     }
-    return end[0] != '\0' ? arena_printf(canvas->arena, "%s%s", end != note ? "…" : "", end)
-                          : nullptr;
+    if (end[0] == '\0') {
+        return nullptr;
+    }
+    return arena_printf(canvas->arena, "%s%s", end != note ? "…" : "", end);
 }
 
 static bool is_discreet(const struct app *app)
@@ -110,9 +112,8 @@ static void put_field(const struct canvas *canvas, struct column *column)
     const struct field field = make_field();
     const char *question =
         find_question(canvas, form_text_has_title(canvas, column) && !chrome_is_low(canvas));
-    const char *hint = question != nullptr  ? question
-                       : is_for_ticket(app) ? T(canvas, MSG_ADDITION_HINT)
-                                            : T(canvas, MSG_ADDITION_NONE);
+    enum msg usual_hint = is_for_ticket(app) ? MSG_ADDITION_HINT : MSG_ADDITION_NONE;
+    const char *hint = question != nullptr ? question : T(canvas, usual_hint);
     if (canvas->has_keys && app->visit.draft_crisis != CRISIS_NONE &&
         draft_has_addition(&app->visit.draft)) {
         form_help_put_above_field(column);
@@ -176,6 +177,7 @@ static void send_words(struct app *app, struct effects *effects)
     const struct draft_answer *words = &app->visit.draft.addition;
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
     struct intent intent = {};
+    SCOPED_WIPE(intent);
     const char *text = words->text;
     if (words->note_s > 0) {
         text = phrase_get(LANG_ZH, MSG_ADDITION_SPOKEN);
@@ -193,7 +195,6 @@ static void send_words(struct app *app, struct effects *effects)
         app_location_mutable(app)->page = 0;
         app_send(app, &intent, effects);
     }
-    wipe_memory(&intent, sizeof intent);
 }
 
 static void go_on(struct app *app, struct effects *effects)

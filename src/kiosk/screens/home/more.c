@@ -12,9 +12,11 @@ static struct text_block name_later(const struct canvas *canvas,
     for (size_t i = 0; i < n; i++) {
         const char *name = canvas_text(canvas, later[i]->name);
         name = i == 0 ? TF(canvas, MSG_HOME_MORE, name) : name;
-        name = i + 1 < n ? TF(canvas, MSG_HOME_MORE_NEXT, name)
-               : !is_all ? TF(canvas, MSG_HOME_MORE_SOME, name)
-                         : name;
+        if (i + 1 < n) {
+            name = TF(canvas, MSG_HOME_MORE_NEXT, name);
+        } else if (!is_all) {
+            name = TF(canvas, MSG_HOME_MORE_SOME, name);
+        }
         text.utf8 = arena_printf(canvas->arena, "%s%s", line, name);
         if (i > 0 && widget_text_width(&canvas->ui, &text) > width_px) {
             done = arena_printf(canvas->arena, "%s%s\n", done, line);

@@ -75,7 +75,7 @@ static const struct request_kind *repeat_order(const struct app *app,
         !catalogue_is_for(kind->station, app->setup.station)) {
         return nullptr;
     }
-    json_t *choices = json_loads(repeat->choices, 0, nullptr);
+    json_auto_t *choices = json_loads(repeat->choices, 0, nullptr);
     bool fits = true;
     draft_begin_request(out, kind);
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
@@ -88,7 +88,6 @@ static const struct request_kind *repeat_order(const struct app *app,
             out->answers[i].is_settled = true;
         }
     }
-    json_decref(choices);
     return fits ? kind : nullptr;
 }
 

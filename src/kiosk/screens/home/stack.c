@@ -69,8 +69,8 @@ static void add_notices(struct stack *stack, enum stack_cut cut)
     for (size_t i = 0; i < news->notices_n && (i == 0 || cut < CUT_SECOND); i++) {
         struct strip strip = news->notices[i];
         strip.right = cut < CUT_COUNT ? strip.right : nullptr;
-        strip.title =
-            cut < (news->is_important ? CUT_TITLE : CUT_PLAIN_TITLE) ? strip.title : news->count;
+        enum stack_cut title_cut = news->is_important ? CUT_TITLE : CUT_PLAIN_TITLE;
+        strip.title = cut < title_cut ? strip.title : news->count;
         stack->strips[stack->strips_n++] = strip;
     }
 }

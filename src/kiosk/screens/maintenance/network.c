@@ -43,7 +43,12 @@ struct words {
 
 static void put_banner(struct column *column, enum tone tone, const char *says, enum msg remedy)
 {
-    const char *icon = tone == TONE_GOOD ? "check" : tone == TONE_BLUE ? "info" : "alert";
+    const char *icon = "alert";
+    if (tone == TONE_GOOD) {
+        icon = "check";
+    } else if (tone == TONE_BLUE) {
+        icon = "info";
+    }
     column_banner(column, &(struct banner){tone, icon, says,
                                            remedy != 0 ? T(column->canvas, remedy) : nullptr});
     column_space(column);
@@ -70,10 +75,11 @@ static void put_diagnosis(const struct canvas *canvas, struct column *column)
     };
     const struct link_news *link = &canvas->app->link;
     struct words words = of[network_diagnose(canvas->app)];
-    if (words.says == 0) {
-        words.says = link->is_refused                                ? MSG_MACHINE_HUB_REFUSED
-                     : link->has_content && link->problem == SYNC_OK ? MSG_ENROLL_TRYING
-                                                                     : entrance_words(link);
+    if (words.says == 0 && link->is_refused) {
+        words.says = MSG_MACHINE_HUB_REFUSED;
+    } else if (words.says == 0) {
+        words.says = link->has_content && link->problem == SYNC_OK ? MSG_ENROLL_TRYING
+                                                                   : entrance_words(link);
     }
     put_banner(column, words.tone, T(canvas, words.says), words.remedy);
 }
@@ -163,15 +169,26 @@ static int64_t name_number(const struct wifi_name *name)
     return (int64_t)(hash >> 1);
 }
 
+static enum msg name_signal(const struct wifi_network *one)
+{
+    if (one->signal >= SIGNAL_STRONG) {
+        return MSG_NETWORK_SIGNAL_STRONG;
+    }
+    return one->signal >= SIGNAL_FAIR ? MSG_NETWORK_SIGNAL_FAIR : MSG_NETWORK_SIGNAL_WEAK;
+}
+
+static enum msg name_security(const struct wifi_network *one)
+{
+    if (one->security == WIFI_OPEN) {
+        return MSG_NETWORK_IS_OPEN;
+    }
+    return one->security >= WIFI_WEP ? MSG_NETWORK_IS_UNSUPPORTED : MSG_NETWORK_IS_LOCKED;
+}
+
 static struct row wifi_row(const struct canvas *canvas, const struct wifi_network *one, size_t i)
 {
     const struct wifi_network *connected = network_connected(canvas->app);
-    const char *parts[] = {T(canvas, one->signal >= SIGNAL_STRONG ? MSG_NETWORK_SIGNAL_STRONG
-                                     : one->signal >= SIGNAL_FAIR ? MSG_NETWORK_SIGNAL_FAIR
-                                                                  : MSG_NETWORK_SIGNAL_WEAK),
-                           T(canvas, one->security == WIFI_OPEN  ? MSG_NETWORK_IS_OPEN
-                                     : one->security >= WIFI_WEP ? MSG_NETWORK_IS_UNSUPPORTED
-                                                                 : MSG_NETWORK_IS_LOCKED)};
+    const char *parts[] = {T(canvas, name_signal(one)), T(canvas, name_security(one))};
     struct row row = {.tap = {.id = arena_printf(canvas->arena, "network.%zu", i + 1),
                               .action = {ACT_CHOOSE, name_number(&one->name), nullptr}},
                       .icon = "wifi",
@@ -292,13 +309,14 @@ static struct input password_input(const struct canvas *canvas)
 {
     const struct wifi_join *draft = &canvas->app->network.draft;
     size_t len = strlen(draft->password);
+    enum msg when_empty =
+        draft->is_hidden ? MSG_NETWORK_PASSWORD_OPTIONAL : MSG_NETWORK_PASSWORD_HINT;
     return (struct input){
         .tap = {.id = "field.wifi-password", .secrecy = SECRECY_VALUE},
         .name = T(canvas, MSG_NETWORK_PASSWORD),
         .text = arena_printf(canvas->arena, "%.*s", (int)len, "************"),
         .hint = len > 0 ? TF(canvas, MSG_NETWORK_PASSWORD_COUNT, TN(canvas, (int64_t)len))
-                        : T(canvas, draft->is_hidden ? MSG_NETWORK_PASSWORD_OPTIONAL
-                                                     : MSG_NETWORK_PASSWORD_HINT),
+                        : T(canvas, when_empty),
         .is_trailing_hint = true};
 }
 

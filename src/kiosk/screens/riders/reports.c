@@ -53,9 +53,8 @@ struct row reports_row(const struct canvas *canvas, const struct card_errand *er
     }
     struct text title =
         lookup_programme(setup->catalogue, errand->kind, errand->programme, &errand->title);
-    return (struct row){.icon = kind     ? kind->icon
-                                : series ? series->icon
-                                         : "ticket",
+    const char *icon = series != nullptr ? series->icon : "ticket";
+    return (struct row){.icon = kind != nullptr ? kind->icon : icon,
                         .title = programme_words(canvas, title),
                         .line = text_join(canvas->arena, canvas->lang, parts, n),
                         .line2 = say(canvas, &errand->note),
@@ -68,7 +67,10 @@ static instant find_rank(const struct card_errand *errand)
     if (errand->needs == CARD_NEEDS_READING) {
         return 0;
     }
-    return !errand->is_open ? INT64_MAX : errand->next_at != 0 ? errand->next_at : INT64_MAX - 1;
+    if (!errand->is_open) {
+        return INT64_MAX;
+    }
+    return errand->next_at != 0 ? errand->next_at : INT64_MAX - 1;
 }
 
 constexpr int ROWS_MAX = RIDER_REPORTS_MAX + CARD_BOOKINGS_MAX;
@@ -234,10 +236,11 @@ static void body(const struct canvas *canvas, struct column *column)
     const struct rider *rider = &canvas->app->visit.rider;
     struct row *rows = arena_array(canvas->arena, ROWS_MAX, sizeof *rows);
     size_t n = reports_list(canvas, CARD_LIST_ALL, rows, ROWS_MAX);
-    column_title(column, T(canvas, rider->parts != 0 ? MSG_CARD_ERRANDS : MSG_REPORTS_TITLE),
-                 rider->accepted > 0 ? TF(canvas, MSG_PRESENT_ACCEPTED, TN(canvas, rider->accepted))
-                 : rider->is_confirmed ? T(canvas, MSG_REPORTS_CONFIRMED)
-                                       : nullptr);
+    const char *line = rider->is_confirmed ? T(canvas, MSG_REPORTS_CONFIRMED) : nullptr;
+    if (rider->accepted > 0) {
+        line = TF(canvas, MSG_PRESENT_ACCEPTED, TN(canvas, rider->accepted));
+    }
+    column_title(column, T(canvas, rider->parts != 0 ? MSG_CARD_ERRANDS : MSG_REPORTS_TITLE), line);
     column_content(column);
     struct list_page page = {rider->page, rider->next};
     more_put_previous(canvas, column, page);
@@ -265,8 +268,10 @@ static const char *say_on_paper(const struct canvas *canvas, const struct card_e
     struct arena *arena = canvas->arena;
     const char *when = arena_printf(arena, "%s %s", text_day(arena, canvas->lang, errand->next_at),
                                     text_clock(arena, errand->next_at));
-    return errand->kind == TICKET_BOOKING ? when
-           : errand->is_visit
+    if (errand->kind == TICKET_BOOKING) {
+        return when;
+    }
+    return errand->is_visit
                ? TF(canvas, MSG_STAFF_AT_DOOR, when)
                : TF(canvas, MSG_REPORTS_FILED, text_date(arena, canvas->lang, errand->at));
 }

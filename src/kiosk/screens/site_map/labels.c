@@ -5,7 +5,10 @@ constexpr int DOT_WIDTHS = 4;
 
 static int clamp(int value, int least, int most)
 {
-    return value < least ? least : value > most ? most : value;
+    if (value < least) {
+        return least;
+    }
+    return value > most ? most : value;
 }
 
 struct box labels_centre_box(struct box map, struct ink_point place, int w, int h)

@@ -68,9 +68,10 @@ static int put_field(const struct canvas *canvas, struct box box, const struct d
 static struct button find_main_button(const struct canvas *canvas, const struct digits_page *page)
 {
     const struct app *app = canvas->app;
-    enum tap_state state = app->visit.lookup.own.ask_id != 0 ? TAP_BUSY
-                           : app->link.state == LINK_ONLINE  ? TAP_NORMAL
-                                                             : TAP_DISABLED;
+    enum tap_state state = app->link.state == LINK_ONLINE ? TAP_NORMAL : TAP_DISABLED;
+    if (app->visit.lookup.own.ask_id != 0) {
+        state = TAP_BUSY;
+    }
     if (page->offers_another) {
         return (struct button){
             .tap = {.id = "own.again", .action = {.kind = ACT_NEXT}, .state = state},

@@ -125,9 +125,8 @@ void result_put_when(const struct canvas *canvas, struct column *column)
     const char *moment =
         own_time_say_moment(at, booked.starts_at, app->setup.now, canvas->lang, canvas->arena);
     bool is_named = result_find_outcome(&app->visit.submission).line == MSG_COUNT;
-    const char *label =
-        is_named ? T(canvas, booked.turn_at != 0 || at == 0 ? MSG_BOOKED_TURN : MSG_RESULT_STARTS)
-                 : result_name_subject(canvas);
+    enum msg name = booked.turn_at != 0 || at == 0 ? MSG_BOOKED_TURN : MSG_RESULT_STARTS;
+    const char *label = is_named ? T(canvas, name) : result_name_subject(canvas);
     if (is_booking && intent->book.extras.slots > 1) {
         moment = arena_printf(canvas->arena, "%s %s",
                               text_day_near(canvas->arena, canvas->lang, at, app->setup.now),

@@ -26,9 +26,11 @@ struct qr_panel result_make_panel(const struct canvas *canvas, bool is_tight)
     const struct intent_answer *answer = &canvas->app->visit.submission.answer;
     char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
     number_show(answer->ticket, number);
-    enum msg use = !ticket_qr_has_page(answer->qr)                           ? MSG_RESULT_SCAN_HERE
-                   : public_switch_reaches_tickets(canvas->app->setup.store) ? MSG_BY_PHONE_RESULT
-                                                                             : MSG_RESULT_SCAN;
+    enum msg use = MSG_RESULT_SCAN_HERE;
+    if (ticket_qr_has_page(answer->qr)) {
+        use = public_switch_reaches_tickets(canvas->app->setup.store) ? MSG_BY_PHONE_RESULT
+                                                                      : MSG_RESULT_SCAN;
+    }
     if (use == MSG_RESULT_SCAN && canvas->app->visit.submission.intent.kind == OP_BOOK) {
         use = MSG_SLIP_FOOTER_BOOKING;
     } else if (use == MSG_BY_PHONE_RESULT && canvas->app->visit.submission.intent.kind == OP_BOOK) {
