@@ -29,6 +29,7 @@ static const struct content_row rows[] = {
     EVENT("new", "arts", "calendar", "\"name\":\"G\""),
     EVENT("new-other", "other", "calendar", "\"name\":\"H\""),
     EVENT("named", "arts", "calendar", "\"name\":\"骑手免费理发\""),
+    EVENT("couplets", "arts", "calendar", "\"name\":\"写春联\""),
     EVENT("festive", "arts", "lantern", "\"name\":\"I\""),
     EVENT("by-default", "other", "box", "\"name\":\"C\""),
     EVENT("chosen", "arts", "scissors", "\"name\":\"D\"," CHOSEN),
@@ -44,12 +45,19 @@ static void test_order_of_choice(const struct catalogue *catalogue)
     static const struct {
         const char *event, *photo, *drawing, *icon;
     } cases[] = {
-        {"by-icon", "", "haircut", "scissors"}, {"by-category", "", "craft", "box"},
-        {"by-default", "", "general", "box"},   {"chosen", "own", "film", "scissors"},
-        {"newer", "", "haircut", "scissors"},   {"secret", "", "general", "calendar"},
-        {"twin", "", "general", "calendar"},    {"namesake", "", "legal", "scales"},
-        {"new", "", "craft", "calendar"},       {"new-other", "", "general", "calendar"},
-        {"festive", "", "general", "lantern"},  {"named", "", "haircut", "calendar"},
+        {"by-icon", "", "haircut", "scissors"},
+        {"by-category", "", "craft", "box"},
+        {"by-default", "", "general", "box"},
+        {"chosen", "own", "film", "scissors"},
+        {"newer", "", "haircut", "scissors"},
+        {"secret", "", "general", "calendar"},
+        {"twin", "", "general", "calendar"},
+        {"namesake", "", "legal", "scales"},
+        {"new", "", "craft", "calendar"},
+        {"new-other", "", "general", "calendar"},
+        {"festive", "", "general", "lantern"},
+        {"named", "", "haircut", "calendar"},
+        {"couplets", "", "calligraphy", "calendar"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct event_cover cover =

@@ -15,6 +15,7 @@ static const struct {
     const char *icons, *id;
 } covers[] = {COVER_LIST(ROW)};
 #undef ROW
+static const char *const name_words[] = {COVER_WORDS};
 
 size_t cover_count(void)
 {
@@ -54,11 +55,25 @@ const char *cover_find_by_icon(const char *icon)
     return nullptr;
 }
 
-/* Returns the cover whose Chinese name is a part of the event's, or NULL. */
+static bool has_word(const char *name, const char *words)
+{
+    while (words[0] != '\0') {
+        size_t len = strcspn(words, " ");
+        for (const char *at = name; *at != '\0'; at++) {
+            if (strncmp(at, words, len) == 0) {
+                return true;
+            }
+        }
+        words += len + strspn(words + len, " ");
+    }
+    return false;
+}
+
+/* Returns the first cover that lists a word of the event's Chinese name, or NULL. */
 static const char *find_by_name(const char *name)
 {
-    for (size_t i = 1; name != nullptr && i < cover_count(); i++) {
-        if (strstr(name, cover_say_name(LANG_ZH, covers[i].id)) != nullptr) {
+    for (size_t i = 0; name != nullptr && i < cover_count(); i++) {
+        if (has_word(name, name_words[i])) {
             return covers[i].id;
         }
     }
