@@ -121,29 +121,69 @@ static void test_every_page_leads_to_her_bookings(struct world *world)
     CHECK_INT(app_location(&world->app)->screen, SCREEN_TICKETS);
 }
 
-/* A centre from the wizard has two events. */
-static void test_two_events_fill_the_page(int width_px, int height_px)
+/* Leaves the list with these two sessions, which may be the same. */
+static void keep_sessions(struct world *world, const char *one, const char *other)
 {
-    static struct world world;
-    world_open(&world, "kiosk-config", &world_measure, width_px, height_px);
-    begin(&world, SCREEN_ACTIVITIES, "");
-    struct agenda *agenda = &world.app.model.agenda;
+    begin(world, SCREEN_ACTIVITIES, "");
+    struct agenda *agenda = &world->app.model.agenda;
     size_t n = 0;
     for (size_t i = 0; i < agenda->n; i++) {
-        if (str_equal(agenda->items[i].id, "calligraphy.2026-11-28") ||
-            str_equal(agenda->items[i].id, "rider-tea.2026-11-25")) {
+        if (str_equal(agenda->items[i].id, one) || str_equal(agenda->items[i].id, other)) {
             agenda->items[n++] = agenda->items[i];
         }
     }
     agenda->n = n;
-    world.app.is_stale = true;
-    const struct draw_list *list = app_frame(&world.app);
+    world->app.is_stale = true;
+}
+
+/* Counts the covers that take a sixth of the screen. None may be higher than 16:9. */
+static int count_large_covers(struct world *world)
+{
+    const struct style *style = &world->app.style;
+    const struct draw_list *list = app_frame(&world->app);
     int large = 0;
     for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
-        large += cmd->kind == DRAW_PICTURE && 6 * cmd->box.w * cmd->box.h > width_px * height_px;
+        if (cmd->kind == DRAW_PICTURE && str_starts(cmd->picture.drawing, "covers/")) {
+            CHECK(cmd->box.h <= cmd->box.w * 9 / 16 + 1);
+            large += 6 * cmd->box.w * cmd->box.h > style->width_px * style->height_px;
+        }
     }
-    CHECK_INT(large, 2);
+    return large;
+}
+
+/* A centre from the wizard has two events. */
+static void test_few_events_fill_the_page(int width_px, int height_px)
+{
+    static struct world world;
+    world_open(&world, "kiosk-config", &world_measure, width_px, height_px);
+    keep_sessions(&world, "calligraphy.2026-11-28", "rider-tea.2026-11-25");
+    CHECK_INT(count_large_covers(&world), 2);
+    CHECK(!has(&world, "days.all") && has(&world, "activities.mine") && has(&world, "by.kind"));
+    keep_sessions(&world, "calligraphy.2026-11-28", "calligraphy.2026-11-28");
+    CHECK_INT(count_large_covers(&world), 1);
+    CHECK(!has(&world, "days.all"));
+    /* Only its day leads to the second of these. */
+    keep_sessions(&world, "half-past-four.2026-11-24", "half-past-four.2026-11-25");
+    CHECK(has(&world, "day.1"));
     world_close(&world);
+}
+
+static void test_a_running_session_is_listed(struct world *world)
+{
+    keep_sessions(world, "half-past-four.2026-11-24", "half-past-four.2026-11-25");
+    struct session_info *today = world->app.model.agenda.items;
+    today->mark = SESSION_CLOSED;
+    today->starts_at = world->app.setup.now - MINUTE_S;
+    CHECK(has(world, "session.half-past-four.2026-11-24") && shows(world, "正在进行"));
+    CHECK(has(world, "session.half-past-four.2026-11-25") && shows(world, "1 项活动"));
+}
+
+static void test_the_result_names_a_party_of_one(struct world *world)
+{
+    begin(world, SCREEN_SESSION, "calligraphy.2026-11-28");
+    CHECK_INT(count_large_covers(world), 1);
+    touch(world, "session.book contact.none submit");
+    CHECK(find_size(world, "1 位") > 0);
 }
 
 int main(void)
@@ -157,6 +197,8 @@ int main(void)
     test_the_code_is_large_only_without_a_slip(&world, true);
     test_a_confidential_result_has_no_cover(&world);
     test_weeks_have_headings(&world);
+    test_a_running_session_is_listed(&world);
+    test_the_result_names_a_party_of_one(&world);
     test_several_dates_have_a_card(&world);
     test_waiting_has_a_card(&world);
     test_an_early_deadline_is_a_date(&world);
@@ -165,7 +207,7 @@ int main(void)
     world_open(&world, "kiosk-config", &world_measure, 1920, 1080);
     test_every_page_leads_to_her_bookings(&world);
     world_close(&world);
-    test_two_events_fill_the_page(1080, 1920);
-    test_two_events_fill_the_page(1920, 1080);
+    test_few_events_fill_the_page(1080, 1920);
+    test_few_events_fill_the_page(1920, 1080);
     return check_done();
 }

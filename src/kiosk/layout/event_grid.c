@@ -6,6 +6,9 @@
 #include "kiosk/layout/cover_fit.h"
 
 constexpr int ROWS_MAX = 12;
+/* Of a panel 1080 wide. */
+constexpr int AIR_PX = 100;
+constexpr int POSTER_AIR_PX = 320;
 
 /* Cards side by side. Their covers make them from `least_px` to `most_px` high. */
 struct grid_row {
@@ -13,6 +16,7 @@ struct grid_row {
     int n;
     enum event_card_form form;
     int words_px, least_px, most_px;
+    int air_px;     /* what the words can take of more height, once the covers have all theirs */
     int heading_px; /* above it; 0 without a heading */
 };
 
@@ -41,12 +45,16 @@ static struct grid_row measure_row(const struct canvas *canvas, struct box box,
     }
     if (event_card_has_cover_above(&canvas->ui, row.form)) {
         row.least_px = row.words_px + width / 2 + 1;
-        row.most_px = row.words_px + (row.n > 1 ? width * 3 / 4 : width * 7 / 10);
+        /* Narrow cards are alone on a wide page, which they fill only with higher covers. */
+        bool is_narrow = style->orientation == LANDSCAPE && row.n > 2;
+        row.most_px = row.words_px + (is_narrow ? width * 3 / 4 : width * 9 / 16);
+        row.air_px = style_px(style, row.form == EVENT_CARD_POSTER ? POSTER_AIR_PX : AIR_PX);
     } else {
+        int usual_px = row.form == EVENT_CARD_POSTER
+                           ? event_card_measure_cover_beside(&canvas->ui, width, row.form) * 9 / 16
+                           : style_px(style, EVENT_CARD_ROW_PX);
         row.least_px = max_int(row.words_px, style->touch_px);
-        row.most_px = row.form == EVENT_CARD_POSTER
-                          ? box.h
-                          : max_int(row.least_px, style_px(style, EVENT_CARD_ROW_PX));
+        row.most_px = max_int(row.least_px, usual_px);
     }
     if (row.form == EVENT_CARD_FIRST) {
         int reach_px = chrome_find_reach(canvas) - box.y;
@@ -226,8 +234,20 @@ int event_grid_count_pages(const struct canvas *canvas, struct box box,
     return n;
 }
 
+bool event_grid_keeps_cards(const struct canvas *canvas, struct box box, struct box lower,
+                            const struct event_grid *grid)
+{
+    const struct grid_page usual = plan_page(canvas, box, grid, &(struct grid_page){});
+    const struct grid_page low = plan_page(canvas, lower, grid, &(struct grid_page){});
+    bool is_same = is_last(grid, &low) && low.rows_n == usual.rows_n;
+    for (int i = 0; is_same && i < low.rows_n; i++) {
+        is_same = low.rows[i].form == usual.rows[i].form && low.rows[i].least_px <= low.box.h;
+    }
+    return is_same;
+}
+
 static void put_row(const struct canvas *canvas, struct box box, const struct event_grid *grid,
-                    const struct grid_row *row)
+                    const struct grid_row *row, int air_px)
 {
     const struct style *style = &canvas->app->style;
     unsigned corners =
@@ -235,7 +255,8 @@ static void put_row(const struct canvas *canvas, struct box box, const struct ev
     for (int i = 0; i < row->n; i++) {
         const struct event_grid_item *item = &grid->items[row->first + (size_t)i];
         struct box at = box_column(box, i, row->n, style->gap_px);
-        struct box cover = event_card_put(&canvas->ui, at, row->form, row->words_px, &item->card);
+        struct box cover =
+            event_card_put(&canvas->ui, at, row->form, row->words_px, air_px, &item->card);
         cover_fit_put(&canvas->ui, cover, &item->cover, corners);
     }
 }
@@ -243,7 +264,7 @@ static void put_row(const struct canvas *canvas, struct box box, const struct ev
 void event_grid_put(const struct canvas *canvas, struct box box, const struct event_grid *grid,
                     int page)
 {
-    int gap = canvas->app->style.gap_px, growth = 0;
+    int gap = canvas->app->style.gap_px, growth = 0, all_air = 0;
     struct grid_page plan = {};
     for (int i = 0; i <= page; i++) {
         plan = plan_page(canvas, box, grid, &plan);
@@ -254,16 +275,20 @@ void event_grid_put(const struct canvas *canvas, struct box box, const struct ev
     }
     for (int i = 0; i < plan.rows_n; i++) {
         growth += plan.rows[i].most_px - plan.rows[i].least_px;
+        all_air += plan.rows[i].air_px;
     }
     /* The rows share the spare height by how much each can grow. */
     int spare = plan.spare_px < growth ? plan.spare_px : growth;
+    int air = plan.spare_px - spare < all_air ? plan.spare_px - spare : all_air;
     box = plan.box;
     for (const struct grid_row *row = plan.rows; row < plan.rows + plan.rows_n; row++) {
         if (row->heading_px > 0) {
             box.y += put_heading(&canvas->ui, box, &grid->items[row->first]);
         }
         box.h = row->least_px + (spare > 0 ? spare * (row->most_px - row->least_px) / growth : 0);
-        put_row(canvas, box, grid, row);
+        int air_px = air > 0 ? air * row->air_px / all_air : 0;
+        box.h += air_px;
+        put_row(canvas, box, grid, row, air_px);
         box.y += box.h + gap;
     }
 }

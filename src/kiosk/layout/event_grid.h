@@ -22,6 +22,9 @@ struct event_grid {
 
 int event_grid_count_pages(const struct canvas *canvas, struct box box,
                            const struct event_grid *grid);
+/* Whether the lower box holds the whole list with the same cards as `box` does. */
+bool event_grid_keeps_cards(const struct canvas *canvas, struct box box, struct box lower,
+                            const struct event_grid *grid);
 /* Draws this page, which is counted from 0. */
 void event_grid_put(const struct canvas *canvas, struct box box, const struct event_grid *grid,
                     int page);

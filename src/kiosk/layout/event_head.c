@@ -14,6 +14,7 @@ constexpr int LONE_COVER_PERCENT = 55;
 constexpr int COVER_LEAST_PX = 340;
 constexpr int COVER_WIDE_LEAST_PX = 200;
 constexpr int SMALL_COVER_PX = 220;
+constexpr int AIR_MOST_PX = 56;
 
 struct fact *event_head_list_facts(const struct canvas *canvas, const struct description *event,
                                    unsigned roles, size_t *n)
@@ -126,7 +127,7 @@ static int put_words(const struct canvas *canvas, const struct ui *ui, struct bo
     int height = put_title(&dry, title, head);
     title.y += side_px > height ? (side_px - height) / 2 : 0;
     put_title(ui, title, head);
-    height = (side_px > height ? side_px : height) + style->gap_px * 3 / 4;
+    height = (side_px > height ? side_px : height) + style->gap_px * 3 / 4 + head->air_px;
     box.y += height;
     return height + put_facts(canvas, ui, box, head->event, roles);
 }
@@ -213,21 +214,27 @@ static void put_upright(const struct canvas *canvas, struct box *rest,
     struct box box = find_box(canvas, *rest);
     int cover_px = box.h - put_words(canvas, &dry, box, head, 0, roles) - style->gap_px -
                    measure_body(canvas, box, head->body);
-    int side_px = style_px(style, SMALL_COVER_PX), most_px = rest->w * 5 / 8;
+    int side_px = style_px(style, SMALL_COVER_PX), most_px = rest->w * 9 / 16;
+    struct event_head spaced = *head;
     if (!head->is_small && cover_px >= style_px(style, COVER_LEAST_PX)) {
-        cover_px = cover_px < most_px ? cover_px : most_px;
+        /* What the cover leaves of its room goes between the parts of the page. */
+        int air_px = cover_px > most_px ? (cover_px - most_px) / 4 : 0;
+        int air_most_px = style_px(style, AIR_MOST_PX);
+        spaced.air_px = air_px < air_most_px ? air_px : air_most_px;
         /* A cover that is too low for the whole width lies on the header's colour. */
-        struct box cover = box_cut_top(rest, cover_px);
+        struct box cover = box_cut_top(rest, cover_px < most_px ? cover_px : most_px);
         if (cover.w > 2 * cover.h) {
             draw_rect(canvas->ui.list, cover, 0, style->accent.head);
         }
         cover_fit_put(&canvas->ui, cover, &head->event->cover, 0);
+        box_cut_top(rest, spaced.air_px);
         box = find_box(canvas, *rest);
         side_px = 0;
     } else if (style->type_scale == SCALE_LARGE && cover_px < side_px) {
         side_px = 0;
     }
-    box_cut_top(rest, style->gap_px + put_words(canvas, &canvas->ui, box, head, side_px, roles));
+    box_cut_top(rest, style->gap_px + spaced.air_px +
+                          put_words(canvas, &canvas->ui, box, &spaced, side_px, roles));
 }
 
 bool event_head_put(const struct canvas *canvas, struct box *rest, const struct event_head *head)

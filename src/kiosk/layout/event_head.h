@@ -13,6 +13,7 @@ struct event_head {
     column_body *body; /* The cover gives up the room that this needs. */
     bool is_small;     /* The cover is beside the title, whatever the body needs. */
     struct box *spare; /* It gets the free room below a wide window's head, unless it is NULL. */
+    int air_px;        /* more room above the facts; callers leave it 0 */
 };
 
 /* Returns the roles of the facts that the head shows besides the description's `when`. */

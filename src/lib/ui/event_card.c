@@ -6,7 +6,7 @@
 /* Of a panel 1080 wide. */
 constexpr int PAD_PX = 20;
 constexpr int LEAF_PX = 104;
-constexpr int POSTER_WORDS_PERCENT = 44;
+constexpr int POSTER_WORDS_PERCENT = 40;
 
 /* A card whose words are being drawn or measured. */
 struct writing {
@@ -204,8 +204,7 @@ static int put_words(const struct writing *writing, struct box box, enum event_c
     return put_row(writing, box);
 }
 
-/* The width of a cover that is beside the words; 0 in other forms. */
-static int measure_cover_beside(const struct ui *ui, int width_px, enum event_card_form form)
+int event_card_measure_cover_beside(const struct ui *ui, int width_px, enum event_card_form form)
 {
     if (form == EVENT_CARD_ROW) {
         return part_px(ui, EVENT_CARD_ROW_PX);
@@ -216,7 +215,7 @@ static int measure_cover_beside(const struct ui *ui, int width_px, enum event_ca
 
 static struct box find_inner(const struct ui *ui, struct box box, enum event_card_form form)
 {
-    box_cut_left(&box, measure_cover_beside(ui, box.w, form));
+    box_cut_left(&box, event_card_measure_cover_beside(ui, box.w, form));
     int pad = part_px(ui, form == EVENT_CARD_POSTER ? 2 * PAD_PX : PAD_PX);
     return box_inset(box, form == EVENT_CARD_SMALL ? pad : pad * 6 / 5, pad * 3 / 4);
 }
@@ -242,7 +241,7 @@ static const char *say_value(const struct ui *ui, enum event_card_form form,
 }
 
 struct box event_card_put(const struct ui *ui, struct box box, enum event_card_form form,
-                          int words_px, const struct event_card *card)
+                          int words_px, int air_px, const struct event_card *card)
 {
     const struct card_face face = widget_touch_card(
         ui, box,
@@ -253,9 +252,10 @@ struct box event_card_put(const struct ui *ui, struct box box, enum event_card_f
     box = face.box;
     words_px -= ui->style->lip_px;
     struct box words = box;
-    struct box cover = {box.x, box.y, measure_cover_beside(ui, box.w, form), box.h};
+    struct box cover = {box.x, box.y, event_card_measure_cover_beside(ui, box.w, form), box.h};
     if (event_card_has_cover_above(ui, form)) {
-        cover = box_cut_top(&words, box.h - words_px);
+        cover = box_cut_top(&words, box.h - words_px - air_px);
+        words = centre(words, words_px);
     } else {
         words = centre(words, event_card_measure_words(ui, box.w, form, card) - ui->style->lip_px);
     }

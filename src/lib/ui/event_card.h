@@ -32,10 +32,12 @@ struct event_card {
 /* Returns the height that the words need in a card of this width. */
 int event_card_measure_words(const struct ui *ui, int width_px, enum event_card_form form,
                              const struct event_card *card);
+/* The width of a cover that is beside the words; 0 in other forms. */
+int event_card_measure_cover_beside(const struct ui *ui, int width_px, enum event_card_form form);
 bool event_card_has_cover_above(const struct ui *ui, enum event_card_form form);
 /* Fills the box, and returns the cover's part of it. Below a cover the words get `words_px`, so
- * that the covers of a row are equally high. */
+ * that the covers of a row are equally high, and `air_px` more around them. */
 struct box event_card_put(const struct ui *ui, struct box box, enum event_card_form form,
-                          int words_px, const struct event_card *card);
+                          int words_px, int air_px, const struct event_card *card);
 
 #endif

@@ -289,7 +289,7 @@ int input_stepper(const struct ui *ui, struct box box, const struct stepper *ste
                   .back = st->bg},
         .second = {
             .utf8 = stepper->line, .type = TYPE_BODY, .px = 30, .ink = st->ink2, .back = st->bg}};
-    struct box inner = box_inset(box, pad, 0);
+    struct box inner = box;
     int gap = part_px(ui, 20);
     if (widget_text_lines(ui, inner.w - 2 * button - number - gap, &texts.first).is_torn) {
         number = part_px(ui, 112); /* two digits, so that the label's word stays whole */

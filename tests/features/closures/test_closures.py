@@ -106,7 +106,7 @@ class Closures(PageTest):
         self.open_station(stations.CENTRE)
         self.tap("menu.lend", "雨伞", "submit")
         self.kiosk.end_visit()
-        session, = self.tap("menu.book", "day.3").ids("session.")
+        session, = (one for one in self.tap("menu.book").ids("session.") if "2027-01-15" in one)
         self.tap(session, "session.book", "contact.none", "submit")
         self.kiosk.end_visit()
         form = self.client.get(LEDGER + "closures/other")
@@ -248,7 +248,7 @@ class Closures(PageTest):
     def test_a_cancelled_class_is_moved_into_the_closure_and_out_of_it(self):
         self.open_station(stations.CENTRE)
         client = self.client
-        session, = self.tap("menu.book", "day.3").ids("session.")
+        session, = (one for one in self.tap("menu.book").ids("session.") if "2027-01-15" in one)
         self.tap(session, "session.book", "contact.none", "submit")
         review = fill(client, client.get(LEDGER + "closures/other"), "closure.next",
                       {"f.first": "明天", "f.last": "1-15"})
@@ -312,7 +312,7 @@ class Closures(PageTest):
     def test_the_studio_and_the_files_say_what_a_closure_cancels(self):
         self.open_station(stations.CENTRE)
         client, studio = self.client, f"/counter/studio/{self.own.id}/"
-        session, = self.tap("menu.book", "day.3").ids("session.")
+        session, = (one for one in self.tap("menu.book").ids("session.") if "2027-01-15" in one)
         self.tap(session, "session.book", "contact.none", "submit")
         review = fill(client, client.get(LEDGER + "closures/other"), "closure.next",
                       {"f.first": "1-14", "f.last": "1-15"})

@@ -142,8 +142,7 @@ class RestStop(WizardTest):
 class Centre(WizardTest):
     def test_a_resident_books_the_managers_own_day_and_place(self):
         kiosk = self.start_station(stations.CENTRE, "每周五 15:00–16:00，榕树厅", "预约活动")
-        kiosk.tap("menu.book")
-        session, = kiosk.tap("day.3").ids("session.")
+        session, = (one for one in kiosk.tap("menu.book").ids("session.") if "2027-01-15" in one)
         self.assertIn("榕树厅", kiosk.tap(session).text())
         result = self.get_slip(kiosk, "booking", "session.book", "contact.none", "submit")
         self.assertIn("周五 15:00", result)

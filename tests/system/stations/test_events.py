@@ -235,7 +235,7 @@ class Events(EventTest):
         self.kiosk.start()
         tree = self.kiosk.wait(lambda tree: "今天只办活动 9:30–15:00" in tree.text(), "the day's hours")
         self.assertNotIn("不开门", tree.text())
-        self.assertRegex(self.tap("home.all", "day.0").text(), "(?s)包饺子.*写春联")
+        self.assertRegex(self.tap("home.all").text(), "(?s)包饺子.*写春联")
         self.tap("nav.home")
         self.assertRegex(self.tap("home.hours").text(),
                          r"1月16日 周六\s只办活动 9:30–15:00\s9:00–16:00 有人\s"

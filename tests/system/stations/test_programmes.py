@@ -413,7 +413,7 @@ class Others(StationTest):
 class OpenWork(StationTest):
     def make_work(self):
         self.kiosk = self.own.start_kiosk()
-        session, = self.tap("menu.book", "day.3").ids("session.")
+        session, = (one for one in self.tap("menu.book").ids("session.") if "2027-01-15" in one)
         self.tap(session, "session.book", "contact.none", "submit")
         self.kiosk.end_visit()
         tree = self.tap("menu.lend", f"item.{self.own.id}-umbrellas")

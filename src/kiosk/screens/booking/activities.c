@@ -11,6 +11,7 @@
 #include "kiosk/layout/menu.h"
 #include "kiosk/screens/booking/coming.h"
 #include "kiosk/screens/booking/days.h"
+#include "lib/ui/card.h"
 #include "lib/ui/pills.h"
 #include "service/describe/elsewhere.h"
 #include "service/describe/event.h"
@@ -216,7 +217,8 @@ static const char *say_count(const struct canvas *canvas, const struct event_gri
         return nullptr;
     }
     if (!has_day(app)) {
-        return TF(canvas, MSG_EVENT_LIST_COMING, TN(canvas, (int64_t)grid->n));
+        return TF(canvas, MSG_EVENT_LIST_COMING,
+                  TN(canvas, (int64_t)(grid->n - coming_count_repeated(app))));
     }
     const char *day = text_day(canvas->arena, canvas->lang, instant_of_day(find_day(app), 0));
     size_t held = grid->n - coming_count_called_off(app, find_day(app));
@@ -273,6 +275,43 @@ static bool show_elsewhere(struct canvas *canvas, struct box rest, const char *t
     return events.n > 0;
 }
 
+/* The days would add nothing to a list that has all their sessions on one page. In normal type the
+ * bar's two buttons take their place below the cards. Returns false if the list is longer. */
+static bool show_short_list(const struct canvas *canvas, struct box whole, const char *title,
+                            const struct event_grid *grid)
+{
+    const struct app *app = canvas->app;
+    if (is_by_kind(app) || has_day(app) || grid->banners_n > 0 ||
+        !coming_lists_every_session(app)) {
+        return false;
+    }
+    struct canvas quiet = *canvas;
+    quiet.ui = widget_dry(&canvas->ui);
+    struct box rest = whole;
+    chrome_bottom(&quiet, &rest, nullptr, 0);
+    struct box box = put_field(&quiet, rest, title, grid), above = box;
+    if (event_grid_count_pages(canvas, box, grid) > 1) {
+        return false;
+    }
+    const struct button ways[] = {make_switch(canvas, true), make_mine(canvas)};
+    struct strip strips[2];
+    for (size_t i = 0; i < 2; i++) {
+        strips[i] =
+            (struct strip){.tap = ways[i].tap, .icon = ways[i].icon, .title = ways[i].label};
+    }
+    struct box below = box_cut_bottom(&above, app->style.inline_button_px + app->style.lip_px);
+    box_cut_bottom(&above, app->style.gap_px);
+    bool has_strips =
+        app->style.type_scale == SCALE_NORMAL && event_grid_keeps_cards(canvas, box, above, grid);
+    (void)put_field(canvas, rest, title, grid);
+    event_grid_put(canvas, has_strips ? above : box, grid, 0);
+    for (int i = 0; has_strips && i < 2; i++) {
+        card_strip(&canvas->ui, box_column(below, i, 2, app->style.gap_px), &strips[i]);
+    }
+    chrome_bottom(canvas, &whole, ways, has_strips ? 0 : 2);
+    return true;
+}
+
 static void view(const struct app *app, struct canvas *canvas)
 {
     const struct box whole = chrome_begin(canvas);
@@ -280,7 +319,9 @@ static void view(const struct app *app, struct canvas *canvas)
         menu_title(canvas, MENU_ACTIVITIES, find_category(app), T(canvas, MSG_ACTIVITIES_TITLE));
     const struct event_grid grid = has_day(app) ? coming_list_day(canvas, find_day(app))
                                                 : coming_list_events(canvas, !is_by_kind(app));
-    if (grid.n == 0 && grid.banners_n == 0 && show_elsewhere(canvas, whole, title)) {
+    bool is_empty = grid.n == 0 && grid.banners_n == 0;
+    if (is_empty ? show_elsewhere(canvas, whole, title)
+                 : show_short_list(canvas, whole, title, &grid)) {
         return;
     }
     /* The bottom bar is drawn last, because its buttons depend on the number of pages. */
@@ -309,7 +350,7 @@ static void view(const struct app *app, struct canvas *canvas)
     if (pages > 1) {
         add_list_node(canvas, box, title, page, pages);
     }
-    if (grid.n == 0 && grid.banners_n == 0) {
+    if (is_empty) {
         event_grid_put_empty(canvas, box, say_none(canvas), T(canvas, MSG_EVENT_LIST_NONE_HINT));
     } else {
         event_grid_put(canvas, box, &grid, page);

@@ -40,6 +40,17 @@ static const struct session_info *find_next(const struct agenda *agenda, const c
     return next;
 }
 
+static bool is_running(const struct app *app, const struct session_info *info)
+{
+    return info->mark == SESSION_CLOSED && info->starts_at <= app->setup.now;
+}
+
+/* The list has a session that is running, and also the next one of its event that can be joined. */
+static bool is_listed(const struct app *app, const struct session_info *info)
+{
+    return is_running(app, info) || find_next(&app->model.agenda, info->series->id) == info;
+}
+
 static void add_later_date(struct app *app, const struct agenda_source *source,
                            const struct agenda_range *week)
 {
@@ -95,6 +106,29 @@ bool coming_has_day(const struct canvas *canvas, day_number day)
     return hand_outs.n > 0;
 }
 
+bool coming_lists_every_session(const struct app *app)
+{
+    const struct agenda *agenda = &app->model.agenda;
+    for (const struct session_info *info = agenda->items; info < agenda->items + agenda->n;
+         info++) {
+        if (info->mark != SESSION_OVER && !is_listed(app, info)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+size_t coming_count_repeated(const struct app *app)
+{
+    const struct agenda *agenda = &app->model.agenda;
+    size_t n = 0;
+    for (const struct session_info *info = agenda->items; info < agenda->items + agenda->n;
+         info++) {
+        n += is_running(app, info) && find_next(agenda, info->series->id) != info;
+    }
+    return n;
+}
+
 size_t coming_count_called_off(const struct app *app, day_number day)
 {
     const struct agenda *agenda = &app->model.agenda;
@@ -115,13 +149,18 @@ static struct event_grid_item make_item(const struct description_line *entry)
         .cover = entry->cover};
 }
 
-/* A card that fills a page has the place and the cost. */
+/* A card that fills a page has the place and the cost, and an upright one has room for more. */
 static void add_facts(const struct canvas *canvas, const struct session_info *info,
                       struct event_card *card)
 {
     const struct describer by = described_by(canvas);
     const struct description session = describe_session(&by, info, (struct session_choice){});
     struct fact *facts = arena_array(canvas->arena, session.n + 1, sizeof *facts);
+    const struct style *style = &canvas->app->style;
+    if (style->orientation == PORTRAIT && style->type_scale == SCALE_NORMAL &&
+        session.line != nullptr && session.line[0] != '\0') {
+        facts[card->facts_n++] = (struct fact){.icon = "talk", .value = session.line};
+    }
     for (const struct description_line *line = session.lines; line < session.lines + session.n;
          line++) {
         if (description_line_is_in(line, 1U << SAYS_PLACE | 1U << SAYS_COST)) {
@@ -148,6 +187,7 @@ static struct event_grid_item make_session(const struct canvas *canvas,
     card->tag_in_full = entry.tag.label;
     card->is_main = entry.is_main;
     card->button = entry.is_main ? T(canvas, MSG_EVENT_LIST_BOOK) : entry.button;
+    card->button = card->button != nullptr ? card->button : T(canvas, MSG_EVENT_LIST_LOOK);
     return item;
 }
 
@@ -218,7 +258,7 @@ struct event_grid coming_list_events(const struct canvas *canvas, bool has_news)
         arena_array(canvas->arena, agenda->n + 1, sizeof *sessions);
     size_t n = 0;
     for (size_t i = 0; i < agenda->n; i++) {
-        if (find_next(agenda, agenda->items[i].series->id) == &agenda->items[i]) {
+        if (is_listed(canvas->app, &agenda->items[i])) {
             sessions[n++] = &agenda->items[i];
         }
     }

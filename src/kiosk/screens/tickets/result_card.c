@@ -45,18 +45,22 @@ static int max_int(int a, int b)
     return a > b ? a : b;
 }
 
-static void read_facts(const struct canvas *canvas, struct result_card *card)
+static void read_facts(const struct canvas *canvas, const struct series *event,
+                       struct result_card *card)
 {
     const struct submission *submission = &canvas->app->visit.submission;
     struct slip_data slip = {};
     (void)submission_slip(canvas->app, canvas->arena, &slip);
+    int32_t seats = submission->intent.book.seats;
+    /* A visitor who could have brought others is told that she has booked for one. */
+    bool is_party = seats > 1 || (seats == 1 && event != nullptr && !event->is_room &&
+                                  event->bookable.party_max > 1 &&
+                                  !series_is_discreet(canvas->app->setup.catalogue, event));
     const struct fact all[] = {
         {.icon = "pin", .label = slip.where.label, .value = slip.where.text},
         {.icon = "users",
          .label = T(canvas, MSG_SESSION_PARTY_SHORT),
-         .value = submission->intent.book.seats > 1 ? TF(canvas, MSG_SESSION_PARTY_COUNT,
-                                                         TN(canvas, submission->intent.book.seats))
-                                                    : nullptr},
+         .value = is_party ? TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, seats)) : nullptr},
         {.icon = "ticket", .label = slip.cost.label, .value = slip.cost.text}};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         if (all[i].value != nullptr && all[i].value[0] != '\0') {
@@ -97,7 +101,7 @@ static void read_booking(const struct canvas *canvas, struct result_card *card)
     if (event != nullptr && !series_is_discreet(catalogue, event)) {
         card->cover = cover_find(catalogue, event);
     }
-    read_facts(canvas, card);
+    read_facts(canvas, event, card);
 }
 
 static void read_request(const struct canvas *canvas, struct result_card *card)
