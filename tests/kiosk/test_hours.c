@@ -119,11 +119,23 @@ static void test_a_closure_in_two_months(struct world *world)
     CHECK(slip.remark != nullptr && strstr(slip.remark, "春节放假 · 2月5日") != nullptr);
 }
 
+static bool draws(struct world *world, const char *words)
+{
+    const struct draw_list *list = app_frame(&world->app);
+    for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
+        if (cmd->kind == DRAW_TEXT && strstr(cmd->text.utf8, words) != nullptr) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void test_a_rest_stop(struct world *world)
 {
     begin_at(world, SCREEN_ATTRACT, TUESDAY, 15);
     CHECK(shows(world, "驿站正门") && shows(world, "约剩"));
     CHECK(!shows(world, "急救药箱")); /* The station says nothing about one. */
+    CHECK(draws(world, "别处找") && !draws(world, "这里没有"));
     CHECK(world_tap(world, "#amenity.none.toilet"));
     CHECK(shows(world, "这里没有") && shows(world, "桥头的公厕"));
     CHECK_STR(find_first(world, "无线网"), "rs-facilities");

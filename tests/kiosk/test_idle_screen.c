@@ -28,7 +28,8 @@ static const char *find_scene(struct world *world)
 {
     const struct draw_list *list = app_frame(&world->app);
     for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
-        if (cmd->kind == DRAW_PICTURE && str_starts(cmd->picture.drawing, "scenes/")) {
+        if (cmd->kind == DRAW_PICTURE && str_starts(cmd->picture.drawing, "scenes/") &&
+            strcmp(cmd->picture.drawing, "scenes/logo") != 0) {
             return cmd->picture.drawing + strlen("scenes/");
         }
     }

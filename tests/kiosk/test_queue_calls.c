@@ -64,7 +64,8 @@ static void test_a_call_replaces_the_idle_scene(void)
     CHECK(shows("请 A2 A1 到服务窗口"));
     const struct draw_list *list = app_frame(&world.app);
     for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
-        CHECK(cmd->kind != DRAW_PICTURE || !str_starts(cmd->picture.drawing, "scenes/"));
+        CHECK(cmd->kind != DRAW_PICTURE || str_equal(cmd->picture.drawing, "scenes/logo") ||
+              !str_starts(cmd->picture.drawing, "scenes/"));
     }
     CHECK(world_tap(&world, "#attract.start"));
 }

@@ -24,7 +24,7 @@ struct viewer {
 static struct box find_map(const struct draw_list *list)
 {
     for (size_t i = 0; i < list->n; i++) {
-        if (list->cmds[i].kind == DRAW_PICTURE) {
+        if (list->cmds[i].kind == DRAW_PICTURE && list->cmds[i].picture.drawing[0] == '\0') {
             return list->cmds[i].box;
         }
     }

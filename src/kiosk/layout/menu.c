@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/groups.h"
+#include "core/i18n/msg/event_list.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/promise_text.h"
 
@@ -31,11 +32,16 @@ static const char *line_of(const struct canvas *canvas, const struct menu_item *
         item->target == MENU_REQUEST
             ? catalogue_find_request(canvas->app->setup.catalogue, item->ref)
             : NULL;
-    return !text_is_empty(item->line)
-               ? promise_text_line(canvas, kind, canvas_text(canvas, item->line))
-           : item->target == MENU_SERIES ? series_next_words(canvas, item->ref)
-           : service != NULL             ? service_next_words(canvas, service)
-                                         : NULL;
+    if (!text_is_empty(item->line)) {
+        return promise_text_line(canvas, kind, canvas_text(canvas, item->line));
+    }
+    if (item->target == MENU_SERIES) {
+        return series_next_words(canvas, item->ref);
+    }
+    if (item->target == MENU_ACTIVITIES && canvas->app->style.type_scale == SCALE_NORMAL) {
+        return T(canvas, MSG_EVENT_LIST_TILE_LINE);
+    }
+    return service != NULL ? service_next_words(canvas, service) : NULL;
 }
 
 struct tile menu_tile_of(const struct canvas *canvas, const struct menu_item *item)

@@ -182,10 +182,7 @@ static int cell_height(const struct ui *ui, int width_px, const struct cell *cel
         struct text_block label = cell_label(&cells[i]);
         text = part_max(text, widget_text(&dry, (struct box){0, 0, width_px, 0}, &label));
     }
-    int with_state = n > 0 && cells[0].state ? part_px(ui, 56 + 2 * 8) + ui->style->lip_px +
-                                                   ui->style->type[TYPE_TAG].title_line_px
-                                             : 0;
-    return part_max(text + part_max(with_state, part_px(ui, 64 + 8 + 2 * 18)), ui->style->touch_px);
+    return part_max(text + part_px(ui, 64 + 8 + 2 * 18), ui->style->touch_px);
 }
 
 int card_cell_columns(const struct ui *ui, struct box box, const struct cell *cells, size_t n,
@@ -194,8 +191,7 @@ int card_cell_columns(const struct ui *ui, struct box box, const struct cell *ce
     for (size_t i = 0; i < n && most > 1;) {
         struct text_block label = cell_label(&cells[i]);
         int room = box_column(box, 0, most, ui->style->key_gap_px).w - 2 * part_px(ui, 8);
-        struct text_block state = card_text(cells[i].state, TYPE_TAG, FACE_REGULAR);
-        if (widget_text_lines(ui, room, &label).is_torn || widget_text_width(ui, &state) > room) {
+        if (widget_text_lines(ui, room, &label).is_torn) {
             most--;
         } else {
             i++;
@@ -240,23 +236,14 @@ int card_cells(const struct ui *ui, struct box box, const struct cell *cells, si
         struct text_block label = cell_label(&cells[i]);
         label.ink = look.ink;
         label.back = look.fill;
-        int icon = part_px(ui, cells[i].state ? 56 : 64);
-        struct box inner = box_inset(at, pad, part_px(ui, cells[i].state ? 8 : 18));
-        inner.h -= cells[i].state ? st->lip_px : 0;
-        if (cells[i].state) {
-            struct text_block state = label;
-            state.utf8 = cells[i].state;
-            state.type = TYPE_TAG;
-            state.face = FACE_REGULAR;
-            state.line_height = LINES_TITLE;
-            widget_text(ui, box_cut_bottom(&inner, st->type[TYPE_TAG].title_line_px), &state);
-        }
+        int icon = part_px(ui, 64);
+        struct box inner = box_inset(at, pad, part_px(ui, 18));
         part_icon(ui, box_cut_top(&inner, icon), icon, cells[i].icon,
                   st->tints[find_cell_tint(&cells[i])].deep, cells[i].is_out ? 0 : look.icon_fill);
-        box_cut_top(&inner, cells[i].state ? 0 : part_px(ui, 8));
+        box_cut_top(&inner, part_px(ui, 8));
         widget_text(ui, inner, &label);
         part_tap_node(ui, at, cells[i].tap.id != nullptr ? ROLE_BUTTON : ROLE_TEXT, &cells[i].tap,
-                      cells[i].label, cells[i].state);
+                      cells[i].label, nullptr);
     }
     return rows > 0 ? box.h : 0;
 }

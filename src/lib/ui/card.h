@@ -26,7 +26,6 @@ int card_strip(const struct ui *ui, struct box box, const struct strip *strip);
 struct cell {
     struct tap tap;
     const char *icon, *label;
-    const char *state; /* below the label, of all cells or NULL of all */
     bool is_out;       /* of no use now: without its colour */
 };
 int card_cells(const struct ui *ui, struct box box, const struct cell *cells, size_t n,

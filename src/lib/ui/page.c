@@ -161,8 +161,18 @@ static void header_alarm(const struct ui *ui, struct box box, const struct page_
 
 int page_logo(const struct ui *ui, struct box box, struct draw_image logo)
 {
-    if (logo.hash == NULL || ui->style->theme == THEME_CONTRAST) {
+    enum audience audience = ui->style->audience;
+    if (ui->style->theme == THEME_CONTRAST ||
+        (logo.hash == NULL && (audience == AUDIENCE_STAFF || audience == AUDIENCE_ALARM))) {
         return 0;
+    }
+    if (logo.hash == NULL) {
+        draw_art(ui->list, (struct box){box.x, box.y, box.h, box.h},
+                 &(struct draw_art){.drawing = "scenes/logo",
+                                    .radius_px = box.h / 5,
+                                    .corners = CORNERS_ALL,
+                                    .fill = 0xFFFFFFFF});
+        return box.h + box.h / 6;
     }
     int pad = box.h / 14;
     struct box widest = {box.x, box.y, 2 * box.h, box.h};

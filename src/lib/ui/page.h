@@ -28,7 +28,8 @@ struct page_header {
     size_t n_tools;
 };
 /* Puts the logo on a white plate at the left of `box`, as high as that. Returns the width that it
- * takes with the gap after it, which is 0 without a logo and in high contrast. */
+ * takes with the gap after it, which is 0 in high contrast. Visitors of a station without a logo
+ * see the standard one. */
 int page_logo(const struct ui *ui, struct box box, struct draw_image logo);
 /* Style's header_px high. */
 int page_header(const struct ui *ui, struct box box, const struct page_header *header);

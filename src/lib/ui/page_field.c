@@ -73,8 +73,11 @@ void page_field_put_trim(const struct ui *ui, struct box field, int words_end_x)
         draw_art(ui->list, box_cut_top(&column, width * 3 / 5),
                  &(struct draw_art){.drawing = "scenes/trim-lanterns"});
     } else {
-        draw_art(ui->list, box_cut_bottom(&column, width * 3 / 5),
-                 &(struct draw_art){.drawing = "scenes/trim-leaves"});
+        /* The leaves' sun would vanish on the riders' amber. */
+        bool is_rider = style->audience == AUDIENCE_RIDER;
+        draw_art(
+            ui->list, box_cut_bottom(&column, width * 3 / 5),
+            &(struct draw_art){.drawing = is_rider ? "scenes/trim-scooter" : "scenes/trim-leaves"});
     }
 }
 

@@ -18,6 +18,17 @@ constexpr int SCENE_LEAST = 28;
 /* The column of cards beside the scene in a wide window. */
 constexpr int SIDE_PX = 960;
 
+/* What a low box cuts off a scene fades into the sky, so that no cloud gets a flat top. */
+static void put_haze(const struct ui *ui, struct box box, colour sky)
+{
+    constexpr int STEPS = 16;
+    int step_px = style_px(ui->style, 3);
+    for (int i = 0; i < STEPS; i++) {
+        colour alpha = (colour)(0xFF * (STEPS - i) / (STEPS + 1));
+        draw_rect(ui->list, box_cut_top(&box, step_px), 0, alpha << 24 | (sky & 0xFFFFFF));
+    }
+}
+
 /* The scene is drawn at the box's bottom. In a low box it loses its sky, or is left out. */
 static void put_scene(const struct canvas *canvas, struct box box,
                       const struct described_scene *scene)
@@ -33,6 +44,9 @@ static void put_scene(const struct canvas *canvas, struct box box,
     draw_clip_push(canvas->ui.list, box);
     draw_art(canvas->ui.list, (struct box){box.x, box.y + box.h - height, box.w, height}, &art);
     draw_clip_pop(canvas->ui.list);
+    if (box.h < whole) {
+        put_haze(&canvas->ui, box, scene->sky);
+    }
 }
 
 static void put_stage(const struct canvas *canvas, struct box box,

@@ -271,30 +271,29 @@ static bool has_room(const struct canvas *canvas, struct box box, int height_px)
            box.h;
 }
 
+/* Both counts are 0 except at a rest stop. */
+static struct amenity_keys make_amenities(const struct canvas *canvas, int width_px)
+{
+    struct amenity_keys keys = {};
+    if (visit_first(canvas->app) == VISITOR_RIDER) {
+        keys = amenities_make_keys(canvas, ESSENTIAL_COUNT);
+        amenity_keys_arrange(&canvas->ui, width_px, ESSENTIAL_COUNT, &keys);
+    }
+    return keys;
+}
+
 void attract_put_amenities(const struct canvas *canvas, struct box *box)
 {
     const struct ui dry = widget_dry(&canvas->ui);
-    struct cell *cells = nullptr;
-    size_t n = visit_first(canvas->app) == VISITOR_RIDER
-                   ? amenities_make_cells(canvas, ESSENTIAL_COUNT, &cells)
-                   : 0;
-    if (n == 0) {
-        return;
+    struct amenity_keys keys = make_amenities(canvas, box->w);
+    if (!has_room(canvas, *box, amenity_keys_put_card(&dry, *box, &keys))) {
+        keys.lacking_n = 0;
     }
-    struct box row = {box->x, 0, box->w, 0};
-    /* The column of a wide window has room for two rows, unless it has more to tell. */
-    int columns = card_cell_columns(&dry, row, cells, n, (int)(n + 1) / 2);
-    if (dry.style->orientation == PORTRAIT || attract_has_warnings(canvas) ||
-        card_cells(&dry, row, cells, n, columns) > box->h) {
-        columns = card_cell_columns(&dry, row, cells, n, (int)n);
+    int height = amenity_keys_put_card(&dry, *box, &keys);
+    if (keys.n + keys.lacking_n > 0 && has_room(canvas, *box, height)) {
+        amenity_keys_put_card(&canvas->ui, box_cut_bottom(box, height), &keys);
+        box_cut_bottom(box, dry.style->gap_px);
     }
-    int height = card_cells(&dry, row, cells, n, columns);
-    if (!has_room(canvas, *box, height)) {
-        return;
-    }
-    row.y = box_cut_bottom(box, height).y;
-    card_cells(&canvas->ui, row, cells, n, columns);
-    box_cut_bottom(box, dry.style->gap_px);
 }
 
 void attract_put_hours(const struct canvas *canvas, struct box *box)
@@ -326,17 +325,16 @@ static const char *join_lines(struct arena *arena, const char *text)
 static bool put_amenity_row(const struct canvas *canvas, struct box *box)
 {
     const struct ui dry = widget_dry(&canvas->ui);
-    size_t n = visit_first(canvas->app) == VISITOR_RIDER ? amenities_count(canvas) : 0;
-    if (n == 0) {
+    struct amenity_keys keys = make_amenities(canvas, box->w);
+    if (keys.n == 0) {
         return true;
     }
-    struct cell *cells = nullptr;
-    n = amenities_make_cells(canvas, n < ESSENTIAL_COUNT ? n : ESSENTIAL_COUNT, &cells);
-    int height = card_cells(&dry, *box, cells, n, (int)n);
-    if (height > box->h || card_cell_columns(&dry, *box, cells, n, (int)n) < (int)n) {
+    keys.lacking_n = 0;
+    int height = amenity_keys_put_card(&dry, *box, &keys);
+    if (height > box->h || keys.columns < (int)keys.n) {
         return false;
     }
-    card_cells(&canvas->ui, box_cut_bottom(box, height), cells, n, (int)n);
+    amenity_keys_put_card(&canvas->ui, box_cut_bottom(box, height), &keys);
     box->h -= dry.style->gap_px;
     return true;
 }

@@ -25,7 +25,7 @@ static void put_start(const struct canvas *canvas, struct box box)
     if (rider_present_button(canvas, &check_in)) {
         check_in.line = nullptr;
         check_in.icon = is_narrow || ui->style->type_scale == SCALE_LARGE ? nullptr : check_in.icon;
-        check_in.size = is_narrow ? BUTTON_BIG : BUTTON_HUGE;
+        check_in.size = is_narrow || box.h <= ui->style->button_px ? BUTTON_BIG : BUTTON_HUGE;
         start = (struct button){.tap = start.tap, .label = T(canvas, MSG_ATTRACT_OTHER)};
         int rest = box.w - widget_button_width(ui, &start) - ui->style->gap_px;
         int least = box.w * 35 / 100, most = box.w * 60 / 100;

@@ -168,17 +168,14 @@ static void view_check_in_above(const struct canvas *canvas, struct box *box, in
     box_cut_top(box, style->gap_px);
 }
 
-/* In a wide window it is a low bar in the station's colour, which stands out from the riders'
- * header. It takes its row off the top of *box. */
+/* In a wide window it is a low bar. It takes its row off the top of *box. */
 static void view_check_in_wide(const struct canvas *canvas, struct box *box, int rows)
 {
     constexpr int LINED_PX = 136;
     const struct style *style = &canvas->app->style;
-    const struct accent dark = style_accent(style, AUDIENCE_RESIDENT);
     struct button button = *(const struct button *)canvas->subject;
     int height = box->h / (rows > 2 ? rows + 2 : 4);
     height = height > style->button_px ? height : style->button_px;
-    button.accent = button.kind == BUTTON_FILLED ? &dark : nullptr;
     button.line = height >= style_px(style, LINED_PX) ? button.line : nullptr;
     widget_button(&canvas->ui, box_cut_top(box, height), &button);
     box_cut_top(box, style->gap_px);
@@ -547,6 +544,7 @@ static void view(const struct app *app, struct canvas *canvas)
         check_in->size = BUTTON_BIG;
         check_in->line = NULL;
         check_in->kind = BUTTON_OUTLINE; /* Emergency is the bar's only filled button. */
+        check_in->accent = nullptr;
         bar[n++] = *check_in;
     }
     /* Low tiles have no row to spare; a rider's bar has no room. */

@@ -88,22 +88,27 @@ static void add_hours(const struct canvas *canvas, bool is_read, struct home_new
     bool is_rider = visit_first(canvas->app) == VISITOR_RIDER;
     news->hours =
         (struct button){tap, staff, .line = news->when_alone == nullptr ? today : nullptr};
+    news->alone = (struct button){
+        .tap = tap,
+        .label = arena_printf(canvas->arena, "%s %s", staff, phone != nullptr ? phone : "")};
+    const char *scene = is_rider ? "scenes/riders" : "scenes/centre";
     news->station = (struct picture_card){.tap = tap,
                                           .cover = {.drawing = "general", .icon = "clock"},
-                                          .scene = is_rider ? "scenes/riders" : "scenes/centre",
+                                          .scene = scene,
                                           .eyebrow = today != nullptr ? today : "",
                                           .title = staff,
                                           .line = phone};
     const char *body = today != nullptr && phone != nullptr
                            ? arena_printf(canvas->arena, "%s\n%s", today, phone)
                            : phone;
-    news->side = (struct side_card){tap,
-                                    TINT_MINT,
-                                    "clock",
-                                    T(canvas, MSG_HOME_HOURS),
-                                    staff,
-                                    body,
-                                    T(canvas, MSG_OPENING_DAYS)};
+    news->side = (struct side_card){.tap = tap,
+                                    .tint = TINT_MINT,
+                                    .icon = "clock",
+                                    .heading = T(canvas, MSG_HOME_HOURS),
+                                    .title = staff,
+                                    .body = body,
+                                    .foot = T(canvas, MSG_OPENING_DAYS),
+                                    .scene = scene};
 }
 
 static void add_notices(const struct canvas *canvas, bool is_read, struct home_news *news)
@@ -128,8 +133,13 @@ static void add_notices(const struct canvas *canvas, bool is_read, struct home_n
             const char *body = entry.value != nullptr
                                    ? entry.value
                                    : notices_say_body(shown[i], canvas->lang, canvas->arena);
-            news->side = (struct side_card){
-                tap, TINT_STRAW, icon, T(canvas, MSG_HOME_NOTICE), entry.label, body, news->count};
+            news->side = (struct side_card){.tap = tap,
+                                            .tint = TINT_STRAW,
+                                            .icon = icon,
+                                            .heading = T(canvas, MSG_HOME_NOTICE),
+                                            .title = entry.label,
+                                            .body = body,
+                                            .foot = news->count};
         }
     }
     if (home.n > news->notices_n) {

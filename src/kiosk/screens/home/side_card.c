@@ -86,6 +86,20 @@ static void put_head_and_foot(const struct ui *ui, struct card_face face,
     widget_text(ui, foot, &words);
 }
 
+/* It keeps to the foot of the box, and is left out where it would be a mere strip. */
+static void put_scene(const struct ui *ui, struct box box, const char *scene)
+{
+    const struct style *style = ui->style;
+    box_cut_bottom(&box, style_px(style, 12));
+    if (scene != nullptr && style->theme != THEME_CONTRAST && box.h >= box.w * 2 / 5) {
+        draw_art(ui->list, box_cut_bottom(&box, box.h < box.w * 3 / 4 ? box.h : box.w * 3 / 4),
+                 &(struct draw_art){.drawing = scene,
+                                    .radius_px = style->radius_tag_px,
+                                    .corners = CORNERS_ALL,
+                                    .fill = style->hair});
+    }
+}
+
 void side_card_put(const struct ui *ui, struct box box, const struct side_card *card)
 {
     const struct style *style = ui->style;
@@ -104,7 +118,9 @@ void side_card_put(const struct ui *ui, struct box box, const struct side_card *
                                                .lip_tint = card->tint, .is_button = true});
     put_head_and_foot(ui, face, card);
     title.back = body.back = face.fill;
-    middle.h = 0;
-    middle.y += widget_text(ui, middle, &title) + gap;
-    widget_text(ui, middle, &body);
+    struct box at = {middle.x, middle.y, middle.w, 0};
+    at.y += widget_text(ui, at, &title) + gap;
+    at.y += widget_text(ui, at, &body) + gap;
+    box_cut_top(&middle, at.y - middle.y);
+    put_scene(ui, middle, card->scene);
 }

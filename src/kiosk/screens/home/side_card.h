@@ -9,8 +9,9 @@ struct side_card {
     enum tint tint; /* of its heading, foot and lip */
     const char *icon, *heading;
     const char *title;
-    const char *body; /* It is left out unless it fits whole; may be NULL. */
-    const char *foot; /* says where a touch leads */
+    const char *body;  /* It is left out unless it fits whole; may be NULL. */
+    const char *foot;  /* says where a touch leads */
+    const char *scene; /* a drawing for the room that the words leave; may be NULL */
 };
 /* Whether box holds the card's title. */
 bool side_card_fits(const struct ui *ui, struct box box, const struct side_card *card);

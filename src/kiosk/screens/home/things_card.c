@@ -1,39 +1,45 @@
 #include "kiosk/screens/home/things_card.h"
 
 #include "core/i18n/msg/kiosk.h"
-#include "features/riders/content.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/described.h"
 #include "kiosk/screens/riders/riders.h"
 
 /* Of a panel 1080 wide. */
 constexpr int PAD_PX = 18;
+constexpr int SIDE_PX = 8;    /* around the keys */
 constexpr int BROAD_PX = 800; /* A card of this width has all the essentials in one row. */
 constexpr int SCENE_LEAST_PX = 130;
 
+constexpr size_t KEYS_MOST = 6;
+
 struct things {
-    struct cell *cells;
-    size_t n;
-    int columns;
+    struct amenity_keys keys;
     bool has_head;
 };
 
+static bool is_empty(const struct things *things)
+{
+    return things->keys.n + things->keys.lacking_n == 0;
+}
+
+/* With one row, what the station lacks is left out unless it has nothing. */
 static struct things list_things(const struct canvas *canvas, int width_px, int rows)
 {
     const struct style *style = &canvas->app->style;
     bool is_large = style->type_scale == SCALE_LARGE;
-    int most = 3;
+    int most = is_large ? 3 : 4, inner_px = width_px - 2 * style_px(style, SIDE_PX);
     if (width_px >= style_px(style, BROAD_PX)) {
         most = is_large ? 5 : 6;
     }
-    struct things things = {.has_head = !is_large};
-    struct box inner = {.w = width_px - 2 * style_px(style, PAD_PX)};
-    size_t n = amenities_make_cells(canvas, (size_t)rows * (size_t)most, &things.cells);
-    most = card_cell_columns(&canvas->ui, inner, things.cells, n, most);
-    rows = most >= ESSENTIAL_COUNT ? 1 : rows;
-    things.n = amenities_make_cells(canvas, (size_t)rows * (size_t)most, &things.cells);
-    rows = ((int)things.n + most - 1) / most;
-    things.columns = rows > 0 ? ((int)things.n + rows - 1) / rows : 0;
+    struct things things = {.keys = amenities_make_keys(canvas, KEYS_MOST), .has_head = !is_large};
+    amenity_keys_arrange(&canvas->ui, inner_px, most, &things.keys);
+    int columns = things.keys.columns;
+    if (things.keys.n > (size_t)rows * (size_t)columns) {
+        things.keys = amenities_make_keys(canvas, (size_t)rows * (size_t)columns);
+        amenity_keys_arrange(&canvas->ui, inner_px, columns, &things.keys);
+    }
+    things.keys.lacking_n = rows == 1 && things.keys.n > 0 ? 0 : things.keys.lacking_n;
     return things;
 }
 
@@ -60,23 +66,26 @@ static int put_head(const struct canvas *canvas, const struct ui *ui, struct box
         widget_text_width(ui, &title) + style->gap_px + widget_text_width(ui, &hint) < box.w) {
         widget_text(ui, box, &hint);
     }
-    return box.h + style_px(style, 12);
+    return box.h + style_px(style, 4);
 }
 
 /* Draws from box.y down, and returns the height. */
 static int put_things(const struct canvas *canvas, const struct ui *ui, struct box box,
                       const struct things *things)
 {
-    int pad = style_px(ui->style, PAD_PX);
-    struct box at = {box.x + pad, box.y + pad, box.w - 2 * pad, 0};
-    at.y += things->has_head ? put_head(canvas, ui, at) : 0;
-    return at.y + card_cells(ui, at, things->cells, things->n, things->columns) + pad - box.y;
+    int pad = style_px(ui->style, PAD_PX), side = style_px(ui->style, SIDE_PX);
+    struct box at = {box.x + side, box.y + side, box.w - 2 * side, 0};
+    if (things->has_head) {
+        at.y = box.y + pad;
+        at.y += put_head(canvas, ui, box_inset(at, pad - side, 0));
+    }
+    return at.y + amenity_keys_put(ui, at, &things->keys) + side + ui->style->lip_px - box.y;
 }
 
 static int measure(const struct canvas *canvas, int width_px, const struct things *things)
 {
     struct ui dry = widget_dry(&canvas->ui);
-    return things->n > 0 ? put_things(canvas, &dry, (struct box){.w = width_px}, things) : 0;
+    return is_empty(things) ? 0 : put_things(canvas, &dry, (struct box){.w = width_px}, things);
 }
 
 static int find_scene_most(const struct canvas *canvas, int width_px)
@@ -98,8 +107,9 @@ int things_card_least_px(const struct canvas *canvas, int width_px)
 int things_card_most_px(const struct canvas *canvas, int width_px)
 {
     struct things things = list_things(canvas, width_px, 2);
-    return things.n > 0 ? measure(canvas, width_px, &things) + find_scene_most(canvas, width_px)
-                        : 0;
+    return !is_empty(&things)
+               ? measure(canvas, width_px, &things) + find_scene_most(canvas, width_px)
+               : 0;
 }
 
 int things_card_bare_px(const struct canvas *canvas, int width_px)
@@ -127,14 +137,17 @@ int things_card_put(const struct canvas *canvas, struct box box, bool is_read)
 {
     const struct ui *ui = &canvas->ui;
     struct things things = choose_things(canvas, box);
-    for (size_t i = 0; is_read && i < things.n; i++) {
-        things.cells[i].tap = (struct tap){};
+    for (size_t i = 0; is_read && i < things.keys.n; i++) {
+        things.keys.keys[i].tap = (struct tap){};
+    }
+    for (size_t i = 0; is_read && i < things.keys.lacking_n; i++) {
+        things.keys.lacking[i].tap = (struct tap){};
     }
     int scene_px = box.h - measure(canvas, box.w, &things), most = find_scene_most(canvas, box.w);
     scene_px = scene_px < most ? scene_px : most;
     scene_px =
         scene_px >= style_px(ui->style, SCENE_LEAST_PX) && scene_px >= box.w / 5 ? scene_px : 0;
-    size_t mark = widget_card_begin(ui, box, CARD_RAISED);
+    size_t mark = widget_card_begin(ui, box, is_read ? CARD_RAISED : CARD_TOUCHABLE);
     struct box rest = box;
     if (scene_px > 0) {
         draw_art(ui->list, box_cut_top(&rest, scene_px),

@@ -18,13 +18,14 @@ constexpr int WEEK_DAYS = 7;
 constexpr int FURTHER_DAYS = 28;
 /* Of a panel 1080 wide: the two cards side by side, and the first card where they are rows. */
 constexpr int CARDS_LEAST_PX = 490;
-constexpr int CARDS_MOST_PX = 660;
+constexpr int CARDS_MOST_PX = 600;
 constexpr int SIDE_CARD_PX = 320;
 constexpr int HOURS_CARD_PX = 360;
 constexpr int SIDE_CARD_MOST_PX = 500;
 constexpr int ROW_SPARE_PX = 110;
 constexpr int OVERLAP_PX = 200;
 constexpr int GREETING_PX = 164;
+constexpr int LINK_END_PX = 48;
 /* Of a wide window: the greeting's field at its highest, and the share of the cards at the left. */
 constexpr int FIELD_MOST_PX = 300;
 constexpr int LEFT_PERMILLE = 315;
@@ -125,10 +126,18 @@ struct field_plan {
 };
 
 /* A visitor who finds nobody at the desk needs the phone number at once. */
-static void show_hours(struct field_plan *plan, bool is_shown)
+static void show_hours(const struct canvas *canvas, int width_px, struct field_plan *plan,
+                       bool is_shown)
 {
-    plan->hours = is_shown ? &plan->news->hours : nullptr;
-    plan->field.line = is_shown ? plan->news->when_alone : nullptr;
+    const struct home_news *news = plan->news;
+    const struct text_block alone = {.utf8 = news->alone.label, .type = TYPE_BODY};
+    int room_px = width_px - 2 * canvas->app->style.margin_px - plan->field.indent_px -
+                  style_px(&canvas->app->style, LINK_END_PX);
+    bool is_one_line = news->when_alone != nullptr && news->alone.tap.id != nullptr &&
+                       widget_text_width(&canvas->ui, &alone) <= room_px;
+    const struct button *hours = is_one_line ? &news->alone : &news->hours;
+    plan->hours = is_shown ? hours : nullptr;
+    plan->field.line = is_shown && !is_one_line ? news->when_alone : nullptr;
 }
 
 static int measure_greeting(const struct canvas *canvas, struct box box,
@@ -143,7 +152,7 @@ static void plan_column(const struct canvas *canvas, struct box box, bool is_rea
                         struct field_plan *plan)
 {
     const struct style *style = &canvas->app->style;
-    show_hours(plan, true);
+    show_hours(canvas, box.w, plan, true);
     plan->words_px = measure_greeting(canvas, box, plan);
     struct box cards = {.w = box.w - 2 * style->margin_px, .h = box.h - plan->words_px};
     plan->stack = stack_choose(canvas, plan->news, cards, is_read);
@@ -153,7 +162,7 @@ static void plan_column(const struct canvas *canvas, struct box box, bool is_rea
     bool is_cut = (plan->news->is_important && !has_notice) ||
                   (plan->news->is_running && stack->least_px == 0);
     if (plan->stack.lead == STACK_STATION || is_cut) {
-        show_hours(plan, false);
+        show_hours(canvas, box.w, plan, false);
         plan->words_px = measure_greeting(canvas, box, plan);
     }
     if (is_cut) {
@@ -203,7 +212,7 @@ static bool put_two_cards(const struct canvas *canvas, struct box *rest, int roo
     if ((!has_event && plan.stack.lead != STACK_STATION) || news->notices_n > 1) {
         return false;
     }
-    show_hours(&plan, has_event && news->notices_n > 0);
+    show_hours(canvas, rest->w, &plan, has_event && news->notices_n > 0);
     plan.field.least_px = style_px(style, GREETING_PX);
     int words_px = measure_greeting(canvas, *rest, &plan);
     struct box main = box_inset(*rest, style->margin_px, 0);
@@ -271,8 +280,8 @@ static void put_wide(const struct canvas *canvas, struct box *rest, struct tiles
                         rest->w * LEFT_PERMILLE / 1000, rest->h - 2 * style->gap_px};
     struct field_plan above = *plan;
     above.stack = stack_choose(canvas, plan->news, cards, false);
-    show_hours(&above, above.stack.lead != STACK_STATION);
     above.field.indent_px = cards.w + style->margin_px * 3 / 4;
+    show_hours(canvas, rest->w, &above, above.stack.lead != STACK_STATION);
     if (measure_greeting(canvas, *rest, &above) > rest->h - tiles.least_px) {
         struct box left = box_cut_left(rest, chrome_hero_box(canvas, *rest).w);
         draw_rect(canvas->ui.list, left, 0, style->accent.head);

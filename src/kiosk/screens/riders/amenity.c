@@ -55,43 +55,40 @@ const char *amenities_line(const struct canvas *canvas)
 }
 
 /* An amenity leads to its own page, or to the site map if it is outdoors and can be used now. */
-static struct cell make_cell(const struct listed_facility *facility)
+static struct amenity_key make_key(const struct listed_facility *facility)
 {
     const struct description_line *entry = &facility->entry;
     bool works = entry->tag.mood == MOOD_GOOD;
     enum screen_id screen = works && facility->is_outdoors ? SCREEN_PLAN : SCREEN_AMENITY;
-    return (struct cell){.tap = {.id = entry->id, .action = {ACT_GO, screen, entry->to.id}},
-                         .icon = entry->icon,
-                         .label = entry->label,
-                         .state = facility->state,
-                         .is_out = !works};
+    return (struct amenity_key){.tap = {.id = entry->id, .action = {ACT_GO, screen, entry->to.id}},
+                                .icon = entry->icon,
+                                .label = entry->label,
+                                .state = facility->state,
+                                .is_news = entry->tag.label != nullptr,
+                                .is_out = !works};
 }
 
-size_t amenities_make_cells(const struct canvas *canvas, size_t most, struct cell **out)
+struct amenity_keys amenities_make_keys(const struct canvas *canvas, size_t most)
 {
-    size_t len, n = 0;
+    size_t len = 0, n = 0, present = 0;
     const struct listed_facility *all = list_briefly(canvas, &len);
-    struct cell *cells = *out = arena_array(canvas->arena, len + 1, sizeof *cells);
+    struct amenity_key *keys = arena_array(canvas->arena, len + 1, sizeof *keys);
     for (; n < len && (!all[n].is_lacking || n < most); n++) {
-        cells[n] = make_cell(&all[n]);
+        keys[n] = make_key(&all[n]);
+        present += !all[n].is_lacking;
     }
-    for (size_t i = n; i > 0 && n > most; i--) {
+    size_t lacking_n = n - present;
+    for (size_t i = present; i > 0 && present > most; i--) {
         if (!all[i - 1].is_essential) {
-            memmove(&cells[i - 1], &cells[i], (n - i) * sizeof *cells);
-            n--;
+            memmove(&keys[i - 1], &keys[i], (present - i) * sizeof *keys);
+            present--;
         }
     }
-    return n < most ? n : most;
-}
-
-size_t amenities_count(const struct canvas *canvas)
-{
-    size_t len, n = 0;
-    const struct listed_facility *all = list_briefly(canvas, &len);
-    while (n < len && !all[n].is_lacking) {
-        n++;
-    }
-    return n;
+    return (struct amenity_keys){.keys = keys,
+                                 .n = present < most ? present : most,
+                                 .lacking = keys + present,
+                                 .lacking_n = lacking_n,
+                                 .lacking_label = T(canvas, MSG_AMENITY_FIND_ELSEWHERE)};
 }
 
 /* ---- its page; the location's arg counts what was said on it ---- */

@@ -42,6 +42,9 @@ bool rider_present_button(const struct canvas *canvas, struct button *out)
 {
     /* Beside a booking's check-in, this one must not look like it. */
     bool has_booking = reports_find_check_ins(canvas, out, 1) > 0;
+    /* It has the station's colour, which stands out from the riders' header and scene. */
+    struct accent *accent = arena_alloc(canvas->arena, sizeof *accent);
+    *accent = style_accent(&canvas->app->style, AUDIENCE_RESIDENT);
     *out = (struct button){.tap = {.id = "rider.present", .action = {.kind = ACT_PRESENT}},
                            .label = T(canvas, has_booking ? MSG_PRESENT_GO_REST : MSG_PRESENT_GO),
                            .line = T(canvas, MSG_PRESENT_LINE),
@@ -54,6 +57,7 @@ bool rider_present_button(const struct canvas *canvas, struct button *out)
         out->icon = "check";
         out->kind = BUTTON_OUTLINE;
     }
+    out->accent = out->kind == BUTTON_FILLED ? accent : nullptr;
     return canvas->app->visit.visitor == VISITOR_RIDER && rider_is_offered(canvas->app);
 }
 

@@ -5,6 +5,7 @@
 #include "features/riders/content.h"
 #include "kiosk/layout/chrome.h"
 #include "lib/printer/slip.h"
+#include "lib/ui/amenity_keys.h"
 
 /* One errand of the card's holder: what it is, the time that matters next, and its state. */
 struct row reports_row(const struct canvas *canvas, const struct card_errand *errand);
@@ -36,11 +37,9 @@ size_t rider_buttons(const struct canvas *canvas, struct button *buttons, size_t
 /* What home says to whoever scanned a card; NULL: nothing. */
 const char *rider_greeting(const struct canvas *canvas);
 
-/* Returns the cells of the station's amenities and of the essentials that it lacks. If there are
+/* Returns the keys of the station's amenities and of the essentials that it lacks. If there are
  * more than `most`, those that it lacks go first, and then those that are not essential. */
-size_t amenities_make_cells(const struct canvas *canvas, size_t most, struct cell **out);
-/* Returns how many amenities the station has. Those that it lacks do not count. */
-size_t amenities_count(const struct canvas *canvas);
+struct amenity_keys amenities_make_keys(const struct canvas *canvas, size_t most);
 /* For the street outside: what is free, full or broken; "": nothing is known. */
 const char *amenities_line(const struct canvas *canvas);
 
