@@ -3,7 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/groups.h"
-#include "core/i18n/msg/event_list.h"
+#include "core/i18n/msg/home_tile.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/promise_text.h"
 
@@ -39,7 +39,7 @@ static const char *line_of(const struct canvas *canvas, const struct menu_item *
         return series_next_words(canvas, item->ref);
     }
     if (item->target == MENU_ACTIVITIES && canvas->app->style.type_scale == SCALE_NORMAL) {
-        return T(canvas, MSG_EVENT_LIST_TILE_LINE);
+        return T(canvas, MSG_HOME_TILE_EVENTS);
     }
     return service != NULL ? service_next_words(canvas, service) : NULL;
 }

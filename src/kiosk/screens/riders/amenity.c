@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/home_tile.h"
 #include "core/i18n/msg/kiosk.h"
 #include "core/i18n/msg/lending.h"
 #include "core/i18n/msg/results.h"
@@ -88,7 +89,7 @@ struct amenity_keys amenities_make_keys(const struct canvas *canvas, size_t most
                                  .n = present < most ? present : most,
                                  .lacking = keys + present,
                                  .lacking_n = lacking_n,
-                                 .lacking_label = T(canvas, MSG_AMENITY_FIND_ELSEWHERE)};
+                                 .lacking_label = T(canvas, MSG_HOME_TILE_ELSEWHERE)};
 }
 
 /* ---- its page; the location's arg counts what was said on it ---- */
