@@ -150,6 +150,7 @@ class PhonesTest(StageTest):
         home = text(self.get("/S/" + self.own.id))
         self.assertEqual(home.count(">13900002222<"), 1)
         self.assertIn("<h2>开门时间</h2>", home)
+        self.assertIn("<p>现在开门，21:00 关门</p><p>现在没人值班</p>", home)
 
     def test_a_broken_facility_is_reported_from_a_phone_and_the_desk(self):
         kiosk, own = self.begin(stations.REST_STOP), self.own

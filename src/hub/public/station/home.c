@@ -1,12 +1,14 @@
 /* The station's first page. */
 #include "core/content/catalogue/errands.h"
 #include "core/content/catalogue/on_offer.h"
+#include "core/content/catalogue/presence.h"
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/errands.h"
 #include "core/i18n/msg/phone.h"
 #include "core/i18n/msg/phone_home.h"
 #include "core/i18n/msg/public_board.h"
+#include "core/i18n/say.h"
 #include "features/emergency/content.h"
 #include "features/wall/content.h"
 #include "hub/html/palette.h"
@@ -21,11 +23,27 @@ constexpr int FINE = 200;
 constexpr int TICKETS_AT_HOME = 3;
 constexpr size_t TILES_IN_TWO_ROWS = 6;
 
+/* Without staff a station would seem to be closed, so an open door is named first. */
+static struct description_line describe_now(const struct describer *by)
+{
+    struct description_line line = describe_presence(by);
+    const struct station_presence now = presence_find(by->catalogue, by->station, by->now);
+    if (now.is_there || now.door != STATION_DOOR_OPEN) {
+        return line;
+    }
+    instant shuts_at = presence_find_change(by->catalogue, by->station, PRESENCE_OPEN, by->now);
+    line.value = line.label;
+    line.label = day_of_instant(shuts_at) == day_of_instant(by->now)
+                     ? say(by, MSG_PHONE_HOME_OPEN_UNTIL, text_clock(by->arena, shuts_at))
+                     : say(by, MSG_PHONE_HOME_OPEN);
+    return line;
+}
+
 static void begin(struct station_visit *page)
 {
     struct html *html = &page->visit.html;
     const struct describer by = station_make_describer(page);
-    const struct description_line presence = describe_presence(&by);
+    const struct description_line presence = describe_now(&by);
     const struct described_scene scene = describe_scene(&by);
     const char *drawing = public_drawing_link(&page->visit, DRAWINGS_SCENES, scene.drawing);
     const char *css =
