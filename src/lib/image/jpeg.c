@@ -183,7 +183,7 @@ enum status picture_decode_jpeg(const void *bytes, size_t len, int least_px,
 
 /* ---- writing ---- */
 
-void picture_encode_jpeg(const struct picture *picture, int quality, struct buf *out)
+static void encode(const struct picture *picture, int quality, bool is_fast, struct buf *out)
 {
     struct jpeg_compress_struct jpeg;
     struct failure failure;
@@ -203,7 +203,7 @@ void picture_encode_jpeg(const struct picture *picture, int quality, struct buf 
     jpeg.in_color_space = JCS_EXT_BGRX;
     jpeg_set_defaults(&jpeg);
     jpeg_set_quality(&jpeg, quality, TRUE);
-    jpeg.optimize_coding = TRUE;
+    jpeg.optimize_coding = !is_fast;
     jpeg_start_compress(&jpeg, TRUE);
     while (jpeg.next_scanline < jpeg.image_height) {
         JSAMPROW row =
@@ -214,4 +214,14 @@ void picture_encode_jpeg(const struct picture *picture, int quality, struct buf 
     jpeg_destroy_compress(&jpeg);
     buf_append(out, bytes, len);
     free(bytes);
+}
+
+void picture_encode_jpeg(const struct picture *picture, int quality, struct buf *out)
+{
+    encode(picture, quality, false, out);
+}
+
+void picture_encode_jpeg_fast(const struct picture *picture, int quality, struct buf *out)
+{
+    encode(picture, quality, true, out);
 }

@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "lib/image/internal.h"
+#include "lib/image/photo.h"
 
 void picture_fini(struct picture *picture)
 {
@@ -92,6 +93,19 @@ static enum status decode(const void *bytes, size_t len, int side_px, struct dot
     return ERR_PARSE;
 }
 
+/* A JPEG is read much faster at a half, a quarter or an eighth of its size. Returns the longer side
+ * at which it still fills the place, however the camera was held. */
+static int find_needed_side(const void *bytes, size_t len, struct picture_fit fit)
+{
+    int w = 0, h = 0;
+    if (fit.part.w > 0 || !photo_measure(bytes, len, &w, &h)) {
+        return PICTURE_SIDE_PX;
+    }
+    int64_t place = fit.width_px > fit.height_px ? fit.width_px : fit.height_px;
+    int64_t side = w > h ? place * w / h : place * h / w;
+    return side < PICTURE_SIDE_PX ? (int)side : PICTURE_SIDE_PX;
+}
+
 enum status picture_read_to_fit(const void *bytes, size_t len, struct picture_fit fit,
                                 struct picture *out)
 {
@@ -99,8 +113,8 @@ enum status picture_read_to_fit(const void *bytes, size_t len, struct picture_fi
     struct samples samples = {};
     int turn = 1;
     *out = (struct picture){};
-    enum status status =
-        decode(bytes, len, PICTURE_SIDE_PX, limits, fit.keeps_alpha, &samples, &turn);
+    int side_px = find_needed_side(bytes, len, fit);
+    enum status status = decode(bytes, len, side_px, limits, fit.keeps_alpha, &samples, &turn);
     if (status == OK) {
         bool is_lying = turn >= 5;
         int w = is_lying ? fit.height_px : fit.width_px;

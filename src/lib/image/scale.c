@@ -1,4 +1,5 @@
 #include <assert.h>
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,28 +19,46 @@ static unsigned add_rows(const struct samples *samples, const struct span *down,
         unsigned share = span_share(down, y);
         all += share;
         for (size_t i = 0; i < len; i++) {
-            sums[i] += share * from[i];
+            sums[i] += (uint16_t)(share * from[i]); /* It fits, and is faster in vectors. */
         }
     }
     return all;
 }
 
-static uint32_t mean_of(const struct samples *samples, const uint32_t *sums, unsigned weight,
-                        const struct span *across)
+/* Returns the shares of all these spans, one after another. Those of each span make 1. */
+static double *list_shares(const struct span *spans, int n)
 {
-    uint64_t sum[4] = {}, all = 0;
-    int channels = samples->has_alpha ? 4 : 3;
-    const uint32_t *from = sums + (size_t)across->first * (size_t)samples->step;
-    for (int x = 0; x < across->n; x++, from += samples->step) {
-        uint64_t share = span_share(across, x);
-        all += share * weight;
-        for (int c = 0; c < channels; c++) {
-            sum[c] += share * from[c];
+    size_t len = 0;
+    for (int i = 0; i < n; i++) {
+        len += (size_t)spans[i].n;
+    }
+    double *shares = xalloc(len * sizeof *shares), *next = shares;
+    for (const struct span *span = spans; span < spans + n; span++) {
+        double all = 0;
+        for (int i = 0; i < span->n; i++) {
+            all += span_share(span, i);
+        }
+        for (int i = 0; i < span->n; i++) {
+            *next++ = span_share(span, i) / all;
         }
     }
-    uint32_t dot = samples->has_alpha ? 0 : 0xFF000000;
-    for (int c = 0; c < channels; c++) {
-        dot |= (uint32_t)((sum[c] + all / 2) / all) << (8 * c);
+    return shares;
+}
+
+/* Makes one dot from n dots of `sums`. It always takes four channels, so that the compiler can use
+ * vectors. A half is rounded up, whatever the last digit of a share is. */
+static uint32_t mean_of(const uint32_t *sums, int step, const double *shares, int n, double factor)
+{
+    constexpr double HALF = 0.5 + 1e-10;
+    double sum[4] = {};
+    for (int x = 0; x < n; x++, sums += step) {
+        for (int c = 0; c < 4; c++) {
+            sum[c] += (int32_t)sums[c] * shares[x];
+        }
+    }
+    uint32_t dot = 0;
+    for (int c = 0; c < 4; c++) {
+        dot |= (uint32_t)(int32_t)(sum[c] * factor + HALF) << (8 * c);
     }
     return dot;
 }
@@ -65,15 +84,22 @@ void samples_scale(const struct samples *samples, int width_px, int height_px, s
     for (int x = 0; x < width_px; x++) {
         across[x] = span_make(x, width_px, samples->width_px);
     }
-    uint32_t *sums = xalloc((size_t)samples->width_px * (size_t)samples->step * sizeof *sums);
+    double *shares = list_shares(across, width_px);
+    int step = samples->step;
+    uint32_t opaque = samples->has_alpha ? 0 : 0xFF000000;
+    /* With three channels, mean_of reads one sum beyond the last dot. */
+    uint32_t *sums = xalloc(((size_t)samples->width_px * (size_t)step + 1) * sizeof *sums);
     for (int y = 0; y < height_px; y++) {
         struct span down = span_make(y, height_px, samples->height_px);
-        unsigned weight = add_rows(samples, &down, sums);
+        double factor = 1.0 / add_rows(samples, &down, sums);
         uint32_t *row = out->dots + (size_t)y * (size_t)width_px;
-        for (int x = 0; x < width_px; x++) {
-            row[x] = mean_of(samples, sums, weight, &across[x]);
+        const double *share = shares;
+        for (int x = 0; x < width_px; share += across[x++].n) {
+            row[x] = opaque | mean_of(sums + (ptrdiff_t)across[x].first * step, step, share,
+                                      across[x].n, factor);
         }
     }
+    free(shares);
     free(sums);
     free(across);
 }

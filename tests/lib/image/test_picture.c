@@ -13,6 +13,7 @@
 #include "base/arena.h"
 #include "lib/image/internal.h"
 #include "lib/image/png.h"
+#include "lib/image/span.h"
 
 static const uint32_t red = 0xFFD02010, green = 0xFF20A040, blue = 0xFF2040C0, grey = 0xFFB0B0B0;
 
@@ -436,8 +437,83 @@ static void test_turned_png(void)
     picture_fini(&whole);
 }
 
+static unsigned find_exact_mean(const struct samples *samples, struct span across, struct span down,
+                                int channel)
+{
+    uint64_t sum = 0, all = 0;
+    for (int y = 0; y < down.n; y++) {
+        for (int x = 0; x < across.n; x++) {
+            uint64_t share = (uint64_t)span_share(&across, x) * span_share(&down, y);
+            int dot = (down.first + y) * samples->width_px + across.first + x;
+            sum += share * samples->bytes[dot * samples->step + channel];
+            all += share;
+        }
+    }
+    return (unsigned)((sum + all / 2) / all);
+}
+
+static int count_inexact(const struct samples *samples, const struct picture *scaled)
+{
+    int n = 0, w = scaled->width_px, h = scaled->height_px;
+    for (int i = 0; i < w * h; i++) {
+        struct span across = span_make(i % w, w, samples->width_px);
+        struct span down = span_make(i / w, h, samples->height_px);
+        for (int c = 0; c < 4; c++) {
+            unsigned exact =
+                c < 3 || samples->has_alpha ? find_exact_mean(samples, across, down, c) : 0xFF;
+            n += (scaled->dots[i] >> (8 * c) & 0xFF) != exact;
+        }
+    }
+    return n;
+}
+
+/* A picture is named after its bytes, so every release must scale a file to the same dots. */
+static void test_scaling_is_exact(void)
+{
+    constexpr int SIDE_MAX = 36;
+    uint8_t bytes[SIDE_MAX * SIDE_MAX * 4];
+    uint32_t chance = 1;
+    for (int round = 0; round < 900; round++) {
+        for (size_t i = 0; i < sizeof bytes; i++) {
+            chance = chance * 1664525 + 1013904223;
+            bytes[i] = (uint8_t)(chance >> 24);
+        }
+        struct samples samples = {.bytes = bytes,
+                                  .width_px = 1 + bytes[0] % SIDE_MAX,
+                                  .height_px = 1 + bytes[1] % SIDE_MAX,
+                                  .step = round % 3 == 0 ? 3 : 4,
+                                  .has_alpha = round % 3 == 1};
+        struct picture scaled;
+        samples_scale(&samples, 1 + bytes[2] % 12, 1 + bytes[3] % 12, &scaled);
+        CHECK_INT(count_inexact(&samples, &scaled), 0);
+        picture_fini(&scaled);
+    }
+}
+
+/* A JPEG is made smaller while it is read, but never smaller than its place. */
+static void test_a_fitted_photo_stays_sharp(void)
+{
+    static const int sides[] = {50, 100, 200, 400};
+    struct picture whole = quarters(1600, 400);
+    struct buf jpeg = {};
+    picture_encode_jpeg_fast(&whole, 95, &jpeg);
+    for (size_t i = 0; i < sizeof sides / sizeof sides[0]; i++) {
+        int side = sides[i];
+        struct picture_fit fit = {.width_px = side, .height_px = side, .is_cropped = true};
+        struct picture fitted;
+        CHECK_INT(picture_read_to_fit(jpeg.data, jpeg.len, fit, &fitted), OK);
+        check_quarters(&fitted, side, side, (const uint32_t[]){red, green, blue, grey});
+        CHECK(is_near(fitted.dots[side / 2 - 2], red) && is_near(fitted.dots[side / 2 + 1], green));
+        picture_fini(&fitted);
+    }
+    buf_fini(&jpeg);
+    picture_fini(&whole);
+}
+
 int main(void)
 {
+    test_scaling_is_exact();
+    test_a_fitted_photo_stays_sharp();
     test_both_kinds();
     test_spoilt();
     test_turned();
