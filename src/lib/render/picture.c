@@ -166,16 +166,27 @@ static uint32_t paint_dot(const struct picture_row *row, int x, uint32_t under)
                                 : pixel_blend(under, row->fill, row->fill >> 24);
 }
 
-/* `to` is the pixel of column `from`. */
-static void paint_run(const struct picture_row *row, uint32_t *to, int from, int end)
+/* `run` is one row high, and begins at the picture's column `from`. */
+static void paint_run(const struct picture_row *row, const struct canvas *canvas, struct box run,
+                      int from)
 {
-    if (row->dots != nullptr && row->is_opaque && row->step == 1 && from < end) {
-        memcpy(to, row->dots + from, (size_t)(end - from) * sizeof *to);
-        return;
+    uint32_t *to = canvas_at(canvas, run.x, run.y);
+    if (row->dots == nullptr) {
+        shape_fill(canvas, run, row->fill);
+    } else if (row->is_opaque && row->step == 1) {
+        memcpy(to, row->dots + from, (size_t)run.w * sizeof *to);
+    } else {
+        for (int x = 0; x < run.w; x++) {
+            to[x] = paint_dot(row, from + x, to[x]);
+        }
     }
-    for (int x = from; x < end; x++, to++) {
-        *to = paint_dot(row, x, *to);
-    }
+}
+
+/* Returns how many pixels at the beginning of a corner's row are not wholly covered. */
+static int measure_rim(const uint8_t *cover, int radius_px)
+{
+    const uint8_t *whole = memchr(cover, UINT8_MAX, (size_t)radius_px);
+    return whole != nullptr ? (int)(whole - cover) : radius_px;
 }
 
 static const struct decoded *look_up(const struct pictures *pictures, const struct draw_cmd *cmd)
@@ -206,22 +217,26 @@ void pictures_paint(const struct pictures *pictures, struct shapes *shapes,
     for (int y = at.y - box.y; y < at.y - box.y + at.h; y++) {
         int down = least(y, box.h - 1 - y), x = at.x - box.x, end = x + at.w;
         unsigned round = cmd->picture.corners & (y == down ? CORNERS_TOP : CORNERS_BOTTOM);
-        int left = down < radius && (round & CORNERS_LEFT) != 0 ? radius : 0;
-        int right = down < radius && (round & CORNERS_RIGHT) != 0 ? box.w - radius : box.w;
+        int rim = down < radius ? measure_rim(corner + (ptrdiff_t)down * radius, radius) : 0;
+        int left = (round & CORNERS_LEFT) != 0 ? rim : 0;
+        int right = (round & CORNERS_RIGHT) != 0 ? box.w - rim : box.w;
         if (decoded != nullptr) {
             row.dots =
                 decoded->picture.dots + (ptrdiff_t)(y / row.step) * decoded->picture.width_px;
         }
         while (x < end) {
-            uint32_t *to = canvas_at(canvas, box.x + x, box.y + y);
             if (x >= left && x < right) {
-                paint_run(&row, to, x, least(right, end));
-                x = least(right, end);
-            } else {
-                unsigned cover = corner[down * radius + least(x, box.w - 1 - x)];
-                *to = pixel_blend(*to, paint_dot(&row, x, *to), cover);
-                x++;
+                struct box run = {box.x + x, box.y + y, least(right, end) - x, 1};
+                paint_run(&row, canvas, run, x);
+                x += run.w;
+                continue;
             }
+            unsigned cover = corner[down * radius + least(x, box.w - 1 - x)];
+            if (cover != 0) {
+                uint32_t *to = canvas_at(canvas, box.x + x, box.y + y);
+                *to = pixel_blend(*to, paint_dot(&row, x, *to), cover);
+            }
+            x++;
         }
     }
 }

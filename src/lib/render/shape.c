@@ -204,12 +204,13 @@ static int row_begin(const struct round_rect *rect, int from_top, int rim)
     return at;
 }
 
-static int row_flat_from(const struct round_rect *rect, int from_top, int rim)
+static int row_flat_from(const struct round_rect *rect, int from_top, int begin, int rim)
 {
-    while (rim > 0 && is_flat_at(rect, rim - 1, from_top)) {
-        rim--;
+    int at = begin;
+    while (at < rim && !is_flat_at(rect, at, from_top)) {
+        at++;
     }
-    return rim;
+    return at;
 }
 
 /* One row: pixel by pixel where corner or border is, a plain span between. */
@@ -225,7 +226,7 @@ static void round_row(const struct round_rect *rect, const struct canvas *canvas
     }
     int begin = row_begin(rect, from_top, rim);
     if (rect->style == EDGE_SOLID) {
-        rim = row_flat_from(rect, from_top, rim);
+        rim = row_flat_from(rect, from_top, begin, rim);
     }
     struct box middle = {rect->box.x + rim, rect->box.y + y, w - 2 * rim, 1};
     round_span(rect, canvas, begin, rim, y);
@@ -401,19 +402,34 @@ void shape_dim(const struct canvas *canvas, const struct draw_cmd *cmd)
     shape_fill(canvas, cmd->box, cmd->dim);
 }
 
+static void mask_span(uint32_t *to, const uint8_t *from, int n, colour ink)
+{
+    for (int i = 0; i < n; i++) {
+        if (from[i] == 255) {
+            to[i] = ink;
+        } else if (from[i] != 0) {
+            to[i] = pixel_blend(to[i], ink, from[i]);
+        }
+    }
+}
+
+/* Most of a mask is empty, so it is tested a word at a time. */
 void shape_mask(const struct canvas *canvas, int x, int y, int w, int h, const uint8_t *mask,
                 colour ink)
 {
+    constexpr int WORD = sizeof(uint64_t);
     struct box at = box_intersect((struct box){x, y, w, h}, canvas->clip);
-    for (int row = at.y; row < at.y + at.h; row++) {
+    for (int row = at.y; at.w > 0 && row < at.y + at.h; row++) {
         const uint8_t *from = mask + (ptrdiff_t)(row - y) * w + (at.x - x);
         uint32_t *to = canvas_at(canvas, at.x, row);
-        for (int i = 0; i < at.w; i++) {
-            if (from[i] == 255) {
-                to[i] = ink;
-            } else if (from[i] != 0) {
-                to[i] = pixel_blend(to[i], ink, from[i]);
+        int i = 0;
+        for (; i + WORD <= at.w; i += WORD) {
+            uint64_t word;
+            memcpy(&word, from + i, WORD);
+            if (word != 0) {
+                mask_span(to + i, from + i, WORD, ink);
             }
         }
+        mask_span(to + i, from + i, at.w - i, ink);
     }
 }
