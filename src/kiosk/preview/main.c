@@ -10,7 +10,7 @@
 #include "kiosk/preview/scene.h"
 #include "lib/image/jpeg.h"
 
-enum { OPT_PAGE, OPT_LANG, OPT_LARGE, OPT_REPORT, OPT_COUNT };
+enum { OPT_PAGE, OPT_LANG, OPT_LARGE, OPT_REPORT, OPT_PNG, OPT_COUNT };
 
 static const struct program_option options[OPT_COUNT] = {
     [OPT_PAGE] = {"--page", "N",
@@ -20,6 +20,7 @@ static const struct program_option options[OPT_COUNT] = {
     [OPT_LARGE] = {"--large", nullptr, "draw that page in large type", OPTION_OPTIONAL},
     [OPT_REPORT] = {"--report", nullptr, "write the report too, on a line before that page",
                     OPTION_OPTIONAL},
+    [OPT_PNG] = {"--png", nullptr, "write a PNG even if there are pictures", OPTION_OPTIONAL},
 };
 
 static const struct program program = {
@@ -33,7 +34,7 @@ static const struct program program = {
 struct output {
     struct render *render;
     int64_t wanted; /* the page to draw, or 0 */
-    bool wants_report, has_pictures;
+    bool wants_report, is_png;
     struct scene_look look;
     int pages;
     enum status status;
@@ -98,8 +99,8 @@ static enum status write_jpeg(struct render *render, const struct draw_list *lis
     SCOPED_FREE uint32_t *dots = xalloc((size_t)w * (size_t)h * sizeof *dots);
     SCOPED_BUF jpeg = {};
     render_paint(render, list, dots, w, h, w);
-    picture_encode_jpeg(&(struct picture){.width_px = w, .height_px = h, .dots = dots}, QUALITY,
-                        &jpeg);
+    picture_encode_jpeg_fast(&(struct picture){.width_px = w, .height_px = h, .dots = dots},
+                             QUALITY, &jpeg);
     return jpeg.len > 0 && fwrite(jpeg.data, jpeg.len, 1, stdout) == 1 && fflush(stdout) == 0
                ? OK
                : ERR_IO;
@@ -110,15 +111,15 @@ static bool draw_if_wanted(void *ctx, int page, const struct draw_list *list)
     struct output *output = ctx;
     output->pages = page;
     if (page == output->wanted) {
-        output->status = output->has_pictures ? write_jpeg(output->render, list)
-                                              : render_write_png(output->render, list, stdout);
+        output->status = output->is_png ? render_write_png(output->render, list, stdout)
+                                        : write_jpeg(output->render, list);
     }
     return page < output->wanted;
 }
 
 static int write_picture(struct scene *scene, struct output *output)
 {
-    output->has_pictures = scene_has_pictures(scene);
+    output->is_png = output->is_png || !scene_has_pictures(scene);
     (void)scene_show(scene, output->look, draw_if_wanted, output);
     /* The report says how many pages there are. */
     if (output->pages < output->wanted && !output->wants_report) {
@@ -178,6 +179,7 @@ int main(int argc, char **argv)
                                       values[OPT_LARGE] != nullptr ? SCALE_LARGE : SCALE_NORMAL,
                                       false, false};
     output.wants_report = output.wanted == 0 || values[OPT_REPORT] != nullptr;
+    output.is_png = values[OPT_PNG] != nullptr;
     json_error_t error;
     json_auto_t *input = json_load_callback(read_input, nullptr, JSON_REJECT_DUPLICATES, &error);
     if (input == nullptr) {

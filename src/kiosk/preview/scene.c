@@ -291,7 +291,7 @@ void scene_close(struct scene *scene)
 
 bool scene_has_pictures(const struct scene *scene)
 {
-    return scene->has_pictures;
+    return scene->has_pictures || scene->input.kind == CONTENT_SERIES;
 }
 
 instant scene_moment(const struct scene *scene)

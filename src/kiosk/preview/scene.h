@@ -19,7 +19,7 @@ struct scene;
 enum status scene_open(const json_t *input, struct preview_database empty, struct render *render,
                        struct scene **out, char *why, size_t why_size) MUST_CHECK;
 void scene_close(struct scene *scene);
-/* Whether the input has pictures that staff have supplied. */
+/* Whether the input has pictures that staff have supplied, or is an event, which has a cover. */
 bool scene_has_pictures(const struct scene *scene);
 /* The moment that is shown, which may be later than the input's. */
 instant scene_moment(const struct scene *scene);

@@ -36,7 +36,7 @@ class PixelsTest(StageTest):
         def draw():
             given = make_input(read_content(self.hub.db), kind, name, width=WIDTH, height=HEIGHT,
                                at=int(self.stage.clocks.now().timestamp()))
-            result = run_preview(given, "--page", str(page), *options)
+            result = run_preview(given, "--png", "--page", str(page), *options)
             self.assertEqual(result.returncode, 0, result.stderr)
             return result.stdout
         self.compare(name, draw)

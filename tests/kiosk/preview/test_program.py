@@ -124,7 +124,7 @@ class PhotoTest(StageTest):
         pictures = [preview(own.client, event, 1, contextlib.nullcontext)]
         publish_photograph(own.client, event)
         pictures.append(preview(own.client, event, 1, contextlib.nullcontext))
-        self.assertEqual([one[:2] for one in pictures], [b"\x89P", b"\xff\xd8"])
+        self.assertEqual([one[:2] for one in pictures], [b"\xff\xd8"] * 2)
         covers = [subprocess.run(
             ["convert", "-", "-crop", "1000x500+40+180", "-scale", "10x5!", "-depth", "8", "rgb:-"],
             input=one, check=True, capture_output=True, timeout=PATIENCE_S).stdout
