@@ -200,8 +200,9 @@ static bool is_written(const json_t *written, const char *text)
  */
 static json_t *take_others(const struct drawn *drawn, json_t *misfits)
 {
-    json_auto_t *input =
-        json_object_size(misfits) > 0 ? json_loads(drawn->input, 0, nullptr) : nullptr;
+    json_auto_t *input = json_object_size(misfits) > 0
+                             ? json_loads(drawn->input, JSON_DISABLE_EOF_CHECK, nullptr)
+                             : nullptr;
     const json_t *written = json_object_get(input, PREVIEW_WRITTEN);
     json_t *others = json_object(), *sentence = nullptr;
     const char *text = nullptr;

@@ -58,6 +58,43 @@ struct preview_screen preview_find_screen(struct store *store, const char *stati
     return search.screen;
 }
 
+static bool is_errand(const json_t *page)
+{
+    return json_object_get(page, "card") != nullptr;
+}
+
+/* The pages of these kinds lead to an errand only if something, such as an occasion, names it. */
+static bool needs_errands(const struct preview_request *request)
+{
+    constexpr uint64_t WITHOUT =
+        KIND(SERIES) | KIND(ROOM) | KIND(LENDABLE) | KIND(SUPPLY) | KIND(QUEUE) | KIND(REQUEST);
+    bool needs = (WITHOUT >> request->kind & 1) == 0;
+    const char *name = nullptr;
+    json_t *object = nullptr;
+    json_object_foreach((json_t *)request->copy, name, object)
+    {
+        needs = needs || is_errand(copy_object(request->copy, "page", json_word(object, "page")));
+    }
+    return needs;
+}
+
+/* Returns the part of the content that the preview gets. The caller owns it. */
+static json_t *choose_content(const struct preview_request *request, struct arena *arena)
+{
+    bool keeps_errands = needs_errands(request);
+    json_t *chosen = json_object(), *object = nullptr;
+    const char *name = nullptr;
+    json_object_foreach((json_t *)request->copy, name, object)
+    {
+        int kind = content_kind_parse(arena_strndup(arena, name, strcspn(name, "/")));
+        if (kind >= 0 && (KINDS_LEFT_OUT >> kind & 1) == 0 &&
+            (keeps_errands || kind != CONTENT_PAGE || !is_errand(object))) {
+            json_object_set(chosen, name, object);
+        }
+    }
+    return chosen;
+}
+
 static void put_row(struct buf *out, const struct content_row *row)
 {
     buf_puts(out, out->data[out->len - 1] == '[' ? "[" : ",[");
@@ -76,9 +113,8 @@ static void put_picture(struct buf *out, const char *hash, struct store *store, 
     if (hash[0] != '\0' && picture_get(store, hash, 0, PICTURE_BYTES_MAX, &bytes, &size)) {
         char *hex = arena_alloc(arena, 2 * bytes.len + 1);
         hex_encode((const unsigned char *)bytes.data, bytes.len, hex);
-        put_row(out, &(struct content_row){
-                         content_kind_word(CONTENT_PICTURE), hash,
-                         arena_printf(arena, "{\"bytes\":\"%s\",\"id\":\"%s\"}", hex, hash)});
+        buf_putc(out, '\n');
+        buf_append(out, hex, 2 * bytes.len);
     }
 }
 
@@ -253,7 +289,8 @@ const char *preview_request_write(const struct preview_request *request,
 {
     SCOPED_BUF out = {};
     size_t n = 0;
-    const struct content_row *rows = copy_to_rows(request->copy, arena, &n);
+    json_auto_t *content = choose_content(request, arena);
+    const struct content_row *rows = copy_to_rows(content, arena, &n);
     buf_puts(&out, "{\"station\":");
     buf_put_json(&out, request->station);
     buf_puts(&out, ",\"id\":");
@@ -264,12 +301,8 @@ const char *preview_request_write(const struct preview_request *request,
                content_kind_word(request->kind), request->at, spell(request->may_wait),
                screen.width_px, screen.height_px);
     for (size_t i = 0; i < n; i++) {
-        int kind = content_kind_parse(rows[i].kind);
-        if (kind >= 0 && (KINDS_LEFT_OUT >> kind & 1) == 0) {
-            put_row(&out, &rows[i]);
-        }
+        put_row(&out, &rows[i]);
     }
-    put_pictures(&out, request, store, arena);
     buf_printf(&out, "],\"mute\":%s,\"deaf\":%s,\"recognises\":%s,\"no_printer\":%s,\"feed\":",
                spell(screen.is_mute), spell(screen.is_deaf), spell(screen.recognises),
                spell(screen.lacks_printer));
@@ -278,5 +311,6 @@ const char *preview_request_write(const struct preview_request *request,
         put_written(&out, request);
     }
     buf_putc(&out, '}');
+    put_pictures(&out, request, store, arena);
     return arena_strdup(arena, out.data);
 }

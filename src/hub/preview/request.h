@@ -30,8 +30,8 @@ struct preview_screen {
 
 /* Returns the screen of the station's kiosk that the hub has heard from last. */
 struct preview_screen preview_find_screen(struct store *store, const char *station);
-/* Returns the input as JSON in the arena. The store supplies the object's picture, and what else
- * the station's kiosks know, such as the free places. */
+/* Returns the input in the arena: JSON, and a line for each picture. The store supplies those, and
+ * what else the station's kiosks know, such as the free places. */
 const char *preview_request_write(const struct preview_request *request,
                                   struct preview_screen screen, struct store *store,
                                   struct arena *arena);

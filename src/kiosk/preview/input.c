@@ -6,7 +6,9 @@
  *   width height      the screen, in pixels
  *   content           the station's content, as a list of [kind, id, object]
  *   feed              optional: further rows of the station's feed, such as the free places
- *   mute deaf recognises no_printer   optional: what the kiosk reports of its devices */
+ *   mute deaf recognises no_printer   optional: what the kiosk reports of its devices
+ *
+ * Each line after it is a picture in hexadecimal. Inside the JSON, it would be slow to read. */
 #include "kiosk/preview/input.h"
 
 #include "base/str.h"

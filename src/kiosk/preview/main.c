@@ -129,7 +129,7 @@ static int write_picture(struct scene *scene, struct output *output)
     return output->status == OK ? 0 : fail(EXIT_FAILED, "the picture cannot be written");
 }
 
-static int answer(const json_t *input, struct output *output)
+static int answer(const json_t *input, const char *pictures, struct output *output)
 {
     char faces[PATH_MAX], icons[PATH_MAX], why[512];
     struct scene *scene = nullptr;
@@ -140,8 +140,8 @@ static int answer(const json_t *input, struct output *output)
                       &output->render) != OK) {
         return fail(EXIT_FAILED, "the fonts cannot be loaded; install fonts-noto-cjk");
     }
-    enum status status =
-        scene_open(input, preview_empty_database, output->render, &scene, why, sizeof why);
+    enum status status = scene_open(input, pictures, preview_empty_database, output->render, &scene,
+                                    why, sizeof why);
     int result = 0;
     if (status != OK) {
         result = fail(status == ERR_PARSE ? EXIT_USAGE : EXIT_FAILED, why);
@@ -156,9 +156,13 @@ static int answer(const json_t *input, struct output *output)
     return result;
 }
 
-static size_t read_input(void *buffer, size_t size, [[maybe_unused]] void *ctx)
+static void read_input(struct buf *out)
 {
-    return fread(buffer, 1, size, stdin);
+    char part[BUFSIZ];
+    buf_puts(out, "");
+    for (size_t len = 0; (len = fread(part, 1, sizeof part, stdin)) > 0;) {
+        buf_append(out, part, len);
+    }
 }
 
 int main(int argc, char **argv)
@@ -181,9 +185,12 @@ int main(int argc, char **argv)
     output.wants_report = output.wanted == 0 || values[OPT_REPORT] != nullptr;
     output.is_png = values[OPT_PNG] != nullptr;
     json_error_t error;
-    json_auto_t *input = json_load_callback(read_input, nullptr, JSON_REJECT_DUPLICATES, &error);
+    SCOPED_BUF text = {};
+    read_input(&text);
+    json_auto_t *input =
+        json_loadb(text.data, text.len, JSON_REJECT_DUPLICATES | JSON_DISABLE_EOF_CHECK, &error);
     if (input == nullptr) {
         return options_complain(&program, "the input is not JSON: %s", error.text);
     }
-    return answer(input, &output);
+    return answer(input, text.data + error.position, &output);
 }

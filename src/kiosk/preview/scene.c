@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/copy.h"
@@ -114,11 +115,23 @@ static bool read_picture(void *ctx, const char *hash, struct buf *out)
     return picture_get(scene->store, hash, 0, PICTURE_BYTES_MAX, out, &size);
 }
 
-static enum status take_picture(struct scene *scene, const char *hash, const char *hex)
+/* `lines` has one picture on each line. */
+static enum status take_pictures(struct scene *scene, const char *lines)
 {
-    size_t len = strlen(hex) / 2;
-    unsigned char *bytes = arena_alloc(&scene->arena, len + 1);
-    return hex_decode(hex, bytes, len) ? picture_take(scene->store, hash, bytes, len) : ERR_PARSE;
+    enum status status = OK;
+    while (status == OK && *(lines += strspn(lines, " \t\r\n")) != '\0') {
+        char hash[HASH_NAME_SIZE];
+        size_t digits = strcspn(lines, "\n"), len = digits / 2;
+        unsigned char *bytes = arena_alloc(&scene->arena, len + 1);
+        if (!hex_decode(arena_strndup(&scene->arena, lines, digits), bytes, len)) {
+            return ERR_PARSE;
+        }
+        hash_name(bytes, len, hash);
+        status = picture_take(scene->store, hash, bytes, len);
+        scene->has_pictures = true;
+        lines += digits;
+    }
+    return status;
 }
 
 /* Loads the previewed content into the in-memory store. It uses the replication code with which a
@@ -127,16 +140,12 @@ static enum status fill_store(struct scene *scene)
 {
     const struct scene_input *input = &scene->input;
     json_auto_t *rows = json_array();
-    enum status status = OK;
     json_array_extend(rows, (json_t *)input->feed);
-    for (size_t i = 0; status == OK && i < json_array_size(input->content); i++) {
+    for (size_t i = 0; i < json_array_size(input->content); i++) {
         const char *kind = read_word(input, i, 0), *id = read_word(input, i, 1);
         json_t *object = json_array_get(json_array_get(input->content, i), 2);
-        if (str_equal(kind, content_kind_word(CONTENT_PICTURE))) {
-            scene->has_pictures = true;
-            status = take_picture(scene, id, json_word(object, "bytes"));
-        } else if (str_equal(kind, content_kind_word(CONTENT_PLAN)) ||
-                   str_equal(kind, content_kind_word(CONTENT_PHOTO))) {
+        if (str_equal(kind, content_kind_word(CONTENT_PLAN)) ||
+            str_equal(kind, content_kind_word(CONTENT_PHOTO))) {
             /* These are inserted directly. Replication would hold a floor plan back until its
              * picture has arrived, and the preview's input does not include that picture. For a
              * photo, it would first delete the pictures that nothing names yet. */
@@ -148,13 +157,13 @@ static enum status fill_store(struct scene *scene)
                                                   "/", id, "b", object));
         }
     }
-    status = status == OK ? replica_stage(scene->store, rows, false) : status;
+    enum status status = replica_stage(scene->store, rows, false);
     return status == OK ? replica_merge(scene->store, nullptr, true, false, &(struct feed_cursor){})
                         : status;
 }
 
-static enum status open_store(struct scene *scene, struct preview_database empty, char *why,
-                              size_t why_size)
+static enum status open_store(struct scene *scene, const char *pictures,
+                              struct preview_database empty, char *why, size_t why_size)
 {
     struct store_options options = {.path = ":memory:",
                                     .role = STORE_KIOSK,
@@ -171,6 +180,11 @@ static enum status open_store(struct scene *scene, struct preview_database empty
     scene->env.wall = read_clock;
     status = store_open(&options, &scene->store, why, why_size);
     if (status != OK) {
+        return status;
+    }
+    status = take_pictures(scene, pictures);
+    if (status != OK) {
+        (void)snprintf(why, why_size, "a line after the JSON is not a picture in hexadecimal");
         return status;
     }
     status = fill_store(scene);
@@ -252,13 +266,14 @@ static instant find_offer(struct scene *scene)
                : 0;
 }
 
-enum status scene_open(const json_t *input, struct preview_database empty, struct render *render,
-                       struct scene **out, char *why, size_t why_size)
+enum status scene_open(const json_t *input, const char *pictures, struct preview_database empty,
+                       struct render *render, struct scene **out, char *why, size_t why_size)
 {
     struct scene *scene = xalloc(sizeof *scene);
     const char *wrong = check_input(scene, input);
     (void)snprintf(why, why_size, "%s", wrong != nullptr ? wrong : "");
-    enum status status = wrong != nullptr ? ERR_PARSE : open_store(scene, empty, why, why_size);
+    enum status status =
+        wrong != nullptr ? ERR_PARSE : open_store(scene, pictures, empty, why, why_size);
     if (status != OK) {
         scene_close(scene);
         return status;

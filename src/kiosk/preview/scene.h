@@ -14,10 +14,11 @@ enum { SCENE_PAGES_MAX = 60 };
 
 struct scene;
 
-/* The input and the renderer must outlive the scene. ERR_PARSE means that the input is wrong. On
- * any failure, `why` has a sentence for the caller. */
-enum status scene_open(const json_t *input, struct preview_database empty, struct render *render,
-                       struct scene **out, char *why, size_t why_size) MUST_CHECK;
+/* `pictures` is what follows the JSON. The input and the renderer must outlive the scene. ERR_PARSE
+ * means that the input is wrong. On any failure, `why` has a sentence for the caller. */
+enum status scene_open(const json_t *input, const char *pictures, struct preview_database empty,
+                       struct render *render, struct scene **out, char *why,
+                       size_t why_size) MUST_CHECK;
 void scene_close(struct scene *scene);
 /* Whether the input has pictures that staff have supplied, or is an event, which has a cover. */
 bool scene_has_pictures(const struct scene *scene);

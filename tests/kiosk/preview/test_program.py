@@ -109,7 +109,7 @@ class ProgramTest(unittest.TestCase):
                 (menu(kind="grid"), (), "no page to preview"),
                 (menu(kind="cake"), (), "not a kind of content"),
                 (menu(width=0), (), "between 480 and 4096"), (menu(at=-1), (), "Unix time"),
-                (menu(content=[["menu"]]), (), "row 1"),
+                (menu(content=[["menu"]]), (), "row 1"), (menu() + b"\nabc", (), "not a picture"),
                 (menu(), ("--page", "59"), "the last page is"),
                 (menu(), ("--lang", "fr"), "expected zh or en")):
             result = run_preview(given, *options)
