@@ -18,9 +18,10 @@ import sys
 import unittest
 import urllib.parse
 
+import hall_television
 import ledger_forms
 import stations
-from bench import kiosk_lists, office_work, phone_work
+from bench import hall_work, kiosk_lists, office_work, phone_work
 from bench.offers import QUESTIONS, write_events, write_offers
 from bench.phone_work import TOKEN
 from errand_lists import Guide, make_list
@@ -44,7 +45,8 @@ class Centre:
         self.events, self.round, self.requests = EVENTS * scale, 0, []
         self.numbers = iter(range(13900370000, 13900379999))
         self.hub.stop()
-        self.hub.options, self.hub.public_url = ["--phones", "on"], "https://yizhan.example"
+        self.hub.options = ["--phones", "on", *hall_television.make_options()]
+        self.hub.public_url = "https://yizhan.example"
         self.hub.start()
         self.own.start_kiosk().stop()  # Without one, phones can send nothing.
         self.accounts = {name: self.hub.ctl("staff", "add", "--id", name, "--name", name, "--role",
@@ -263,8 +265,9 @@ class HubBench(StageTest):
                     Centre.raise_alarm, Centre.hand_over)
         self.repeat(phone_work.read_offers, phone_work.come_back, office_work.paste_signups,
                     office_work.handle_order, office_work.merge_reports, office_work.read_records,
-                    office_work.edit_event)
-        self.take_turns(Centre.download_backup, Centre.call_off)
+                    office_work.edit_event, hall_work.watch_television)
+        self.take_turns(Centre.download_backup, Centre.call_off, hall_work.import_register,
+                        hall_work.open_second_station)
 
 
 class KioskBench(unittest.TestCase):

@@ -33,7 +33,9 @@ def read_offers(centre):
 
 
 def book_with_answers(centre, session):
-    phone, number = Client(centre.hub.port), next(centre.numbers)
+    # A new client may get the last one's addresses, which the hub would soon tell to wait.
+    phone, number = centre.phone, next(centre.numbers)
+    phone.cookies.clear()
     path = f"/S/{centre.id}/activities/{session}"
     form = centre.time("phone: a session with three questions", phone.get, path, says="几岁")
     typed = {**ANSWERS, "f.seats": 1, "phone": number, "f.name": "周", "f.consent": 1}
