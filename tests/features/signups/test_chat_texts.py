@@ -34,7 +34,7 @@ class ChatTexts(ClerkTest):
         self.assertNotIn("还剩", text(self.clerk.get(poster)))
         self.paste(session, "1. 张桂芳 13900002222 2. 李建国 2人 13700003333 3. 刘阿姨")
         booked = self.book(self.clerk, session, {"phone": "13600004444", "f.name": "陈５０１"})
-        code = re.search(r"\d\d \d\d \d\d \d\d", text(booked))[0]
+        code = re.search(r"查询码</dt><dd>([^<]*)", text(booked))[1]
         lines = read_lines(booked, "resident-message")
         self.assertEqual((lines[:3], lines[-1]), (
             [HEAD + "微课堂", "1月15日 周五 15:00–16:00 · 约好了", "人数：1"], "查询码：" + code))
@@ -80,9 +80,9 @@ class ChatTexts(ClerkTest):
         self.open_centre()
         page = submit(self.client, self.open("content/notice"), FORM,
                       {"do": "post", **{"f." + key: value for key, value in WATER.items()}})
-        title, body = read_lines(page, "chat-")
+        title, *body = read_lines(page, "chat-")
         self.assertRegex(title, f"^{HEAD}1月15日 8:00–16:00 1至5号楼停水")
-        self.assertIn("水", body)
+        self.assertIn("水", "".join(body))
 
 
 if __name__ == "__main__":

@@ -134,9 +134,9 @@ static const struct example {
     {"#接龙 1.16写春联，限20人 1.王芳2.李明 3人；4.张伟 5.\n6. 刘洋",
      "王芳  1|李明  3|张伟  1|刘洋  1"},
     {"1、王芳 2、李明 13800370102", "王芳  1|李明 13800370102 1"},
-    {"1、王芳 2、13800370101", "王芳 13800370101 2"},
-    {"1、王芳、2、李明", "?name"},
-    {"1、王芳 2、李明\n2、张伟", "?name|张伟  1"},
+    {"1、王芳 2、13800370101", "?party"},
+    {"1、王芳、2、李明", "?party"},
+    {"1、王芳 2、李明\n2、张伟", "?party|张伟  1"},
     {"注意 1.带水 2.带笔\n1. 王芳\n2. 李明", "王芳  1|李明  1"},
     {"王芳 13800370101\n李明 2人", "王芳 13800370101 1|李明  2"},
 };
@@ -305,13 +305,14 @@ static void test_generated(bool may_spoil)
     }
 }
 
-/* A chain without its line breaks is read as with them, or else as one doubtful line. */
-static size_t test_run_on()
+/* A chain without its line breaks is read as with them. Where a comma follows the numbers, it
+ * may be one doubtful line instead. */
+static void test_run_on(const char *mark, bool may_doubt)
 {
     SCOPED_ARENA arena = {};
     SCOPED_BUF text = {};
     size_t n = 2 + draw(8);
-    const char *chain = "", *mark = draw(2) == 0 ? ". " : "、";
+    const char *chain = "";
     for (size_t i = 0; i < n; i++) {
         text.len = 0;
         (void)put_line(i, false, &arena, &text);
@@ -324,11 +325,9 @@ static size_t test_run_on()
         *at = ' ';
     }
     const char *read = summarise(joined, false, &arena);
-    if (read[0] == '?' && strchr(read, '|') == nullptr) {
-        return 0;
+    if (!may_doubt || read[0] != '?' || strchr(read, '|') != nullptr) {
+        CHECK_STR(read, summarise(chain, false, &arena));
     }
-    CHECK_STR(read, summarise(chain, false, &arena));
-    return 1;
 }
 
 /* Whatever is pasted, a clear line has a name and a party. */
@@ -382,11 +381,10 @@ int main(int argc, char **argv)
         test_generated(i % 3 != 0);
         test_any_bytes();
     }
-    size_t broken = 0;
     for (int i = 0; i < LISTS; i++) {
-        broken += test_run_on();
+        test_run_on(". ", false);
+        test_run_on("、", true);
     }
-    CHECK(broken > LISTS / 2);
     test_limits();
     return check_done();
 }

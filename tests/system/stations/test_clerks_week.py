@@ -1,13 +1,14 @@
 """The small steps of a clerk's week with requests, on an ordinary account at a new centre."""
 
 import re
+import urllib.parse
 
 import ending
 from hub.public.report.test_report import scan
 from plain_client import Client
 from system.stations import test_work_orders
 from system.stations.test_work_orders import PHONE, at, order, plain
-from system.upgrade.users import expect, submit, text
+from system.upgrade.users import expect, read_form, submit, text
 
 MANHOLE = {"f.a.place.words": "8号楼门口"}
 
@@ -19,7 +20,7 @@ class Week(test_work_orders.Centre):
 
     def correct_phone(self, ticket, phone):
         form = self.zhao.get(f"/counter/ledger/contact/{ticket}/answers")
-        return submit(self.zhao, form, 'name="phone"', {"part": "contact.save", "phone": phone})
+        return submit(self.zhao, form, 'name="f.phone"', {"part": "contact.save", "f.phone": phone})
 
     def test_a_corrected_number_is_a_step(self):
         ticket = self.note(self.zhao, "噪音", {"take": "1"})
@@ -39,7 +40,7 @@ class Week(test_work_orders.Centre):
         self.assertRegex(plain(self.correct_phone(ticket, PHONE)), "1 个工作日内联系.*138 0037 6021")
         anonymous = self.note(self.zhao, "灯不亮", {"phone": "", "take": "1"})
         form = self.zhao.get(f"/counter/ledger/contact/{anonymous}/answers")
-        self.assertNotIn('name="phone"', text(expect(form, "灯不亮")))
+        self.assertNotIn('name="f.phone"', text(expect(form, "灯不亮")))
 
     def test_a_contact_is_noted_on_an_order(self):
         ticket = self.note(self.zhao, "噪音", {**order("7", "1月15日", "12:00"), "take": "1"})
@@ -91,9 +92,9 @@ class Week(test_work_orders.Centre):
                    for n in range(7)]
         self.assertNotIn(tickets[-1], text(expect(officer.get("/counter"), "column officer")))
         link = scan(text(self.client.get("/counter/slip/" + tickets[-1])))
-        resident = Client(self.hub.port)
-        submit(resident, resident.get("/" + link.split("/", 3)[3]), 'value="add_words"',
-               {"note": "是二楼的灯"})
+        resident, path = Client(self.hub.port), "/" + link.split("/", 3)[3]
+        _, values = read_form(resident.get(path), 'value="add_words"')
+        resident.send("POST", path, urllib.parse.urlencode({**values, "words": "是二楼的灯"}))
         jobs = text(officer.get("/counter")).partition('id="jobs"')[2].partition('id="waiting"')[0]
         self.assertRegex(jobs, tickets[-1] + ".*有补充")
 

@@ -224,8 +224,8 @@ static struct query *find_steps(struct db *db, const char *ticket)
         "' || g.result, '', o.n, o.kind, o.body, FALSE, FALSE,"
         " '', o.turn FROM telling g JOIN op o ON o.n = g.op WHERE g.ticket = ?1"
         " UNION ALL SELECT o.judged_at, '" REQUEST_STEP_DETAILS "', '', o.n, o.kind, o.body, FALSE,"
-        " FALSE, '', o.turn FROM request r CROSS JOIN typed_text x CROSS JOIN op o"
-        " WHERE r.ticket = ?1 AND x.record = r.op AND o.n = x.op AND o.kind = 'contact'"
+        " FALSE, '', o.turn FROM request r CROSS JOIN typed_text x ON x.record = r.op"
+        " CROSS JOIN op o ON o.n = x.op WHERE r.ticket = ?1 AND o.kind = 'contact'"
         " AND o.code = 'accepted' AND (o.body ->> 'amends') IS NULL"
         " UNION ALL SELECT r.filed_at, 'file', '', o.n, o.kind, o.body, FALSE, FALSE, r.kiosk, 0"
         " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1 ORDER BY place DESC",
