@@ -88,7 +88,7 @@ static const char *say_new_answer(const struct answer_revision *revision, const 
     struct answer_reader reader = {revision->call->catalogue, LANG_ZH, revision->call->arena};
     const json_t *value = answer_revision_find(changes, field);
     const json_t *part = answer_revision_find_part(revision, field);
-    if (!revision->keeps_chosen_words || field->options_len == 0) {
+    if (!revision->keeps_chosen_words || field->kind == FIELD_TEXT || field->options_len == 0) {
         return say_answer(revision, field, changes);
     }
     json_auto_t *list = json_is_array(value) ? json_deep_copy(value) : json_pack("[O]", value);

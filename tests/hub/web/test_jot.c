@@ -84,7 +84,7 @@ static void test_noted(void)
     CHECK_STR(li.location, first);
     CHECK_INT(jots(&home), 1);
     follow(&li);
-    CHECK(says(&li, "记下了") && says(&li, "</a> / JOT"));
+    CHECK(says(&li, "记下了") && says(&li, "</a> / 代记的事"));
     /* It goes by what she wrote; she can read the phone number back to the caller. */
     CHECK(says(&li, "<h1>&lt;b&gt;lamp&lt;/b&gt;，2</h1>"));
     CHECK(says(&li, "tel:13800138000"));
