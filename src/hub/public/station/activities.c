@@ -182,8 +182,6 @@ static void put_session(struct station_visit *page, const struct session_info *i
     const struct description occasions = describe_occasions(&by, CONTENT_SERIES, info->series->id);
     const struct agenda dates = load_dates(page, info->series);
     begin(page, session, (struct description_tag){is_tag ? tag : nullptr, places->mood}, next);
-    html_write(html, "<div class=\"stack %s\">",
-               next.label != nullptr && !page->visit.is_post ? "above-form" : "");
     entry_put_refusal(page);
     station_put_lines(page, session, is_tag || is_said ? 1U << SAYS_STATE : ROLES_STATE);
     put_facts(page, session);
@@ -193,7 +191,6 @@ static void put_session(struct station_visit *page, const struct session_info *i
     put_other_dates(page, info, &dates);
     station_put_lines(page, &occasions, ROLES_ALL);
     put_next_step(page, info->series, &dates, next);
-    html_write(html, "</div>\n");
 }
 
 static enum route_next show_session(struct station_visit *page, const struct session_info *info)

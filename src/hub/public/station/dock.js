@@ -1,6 +1,6 @@
-/* The dock only leads to the form, so it gives way once the form is in view. */
+/* The dock only leads to the form, so it gives way once the visitor has scrolled there. */
 for (const dock of document.querySelectorAll(".dock")) {
-  new IntersectionObserver(changes => {
-    dock.hidden = changes.pop().isIntersecting;
-  }, {rootMargin: "0px 0px -30% 0px"}).observe(document.getElementById("book"));
+  addEventListener("scroll", () => {
+    dock.hidden = scrollY > 0 && document.getElementById("book").getBoundingClientRect().top < .7 * innerHeight;
+  });
 }

@@ -136,14 +136,18 @@ class LookTest(StageTest):
 
     def test_the_time_comes_before_the_phones_share_of_places(self):
         self.begin()
-        self.load("shared", series=[make_event("tea", "茶话会", "2027-01-20", capacity=30,
+        self.load("shared", series=[make_event("tea", "茶话会", "2027-01-20", icon="cup", capacity=30,
                                                kiosk_places=7)])
         wait_until(lambda: "茶话会" in self.read("/activities"), "the event")
         self.assertRegex(self.read("/activities/tea.2027-01-20"),
                          "(?s)>还能约 23 位</span>.*1月20日 周三 9:00–11:00.*另外 7 位留给")
 
-    def test_the_facilities_are_on_the_first_page(self):
+    def test_the_facilities_get_a_tile_if_there_is_room(self):
+        """The tile for reports comes with the first kiosk, and is the sixth."""
         self.begin()
+        self.assertRegex(self.read(""), r'class="tile sky" href="[^"]*facilities">')
+        self.own.start_kiosk()
+        self.assertEqual(self.read("").count('class="tile '), 6)
         self.assertRegex(self.read(""), r'class="open" href="[^"]*facilities">驿站设施')
 
     def test_the_list_and_its_pictures(self):
