@@ -41,7 +41,9 @@ class BrowserTest(StationTest):
         browser.follow(f"a[href$='/{session}']")
         self.assertIn("还有 1 位", browser.text())
         kiosk.tap("menu.book")
-        kiosk.tap(kiosk.tap(f"day.{day}").ids("session.small.")[0])
+        if not kiosk.tap(f"day.{day}").ids("session.small."):
+            kiosk.tap("nav.next")  # Friday has more events than one page holds.
+        kiosk.tap("session." + session)
         self.assertEqual(kiosk.tap("session.book").screen, "review")
         tap = threading.Thread(target=kiosk.tap, args=("submit",))
         tap.start()
@@ -157,6 +159,7 @@ class BrowserTest(StationTest):
         self.assertRegex(read_row(),
                          r"^1月19日 周二 19:00，1月26日 19:00\S+ · 共 2 回 · 1 位 约好了$")
         self.assertIn("约着 2 回，取消了 1 回", browser.text())
+        browser.click("details:has(> #other_dates) > summary")
         browser.click("#cancel_all summary")
         browser.follow("#cancel_all form button")
         self.assertRegex(read_row(), "19:00 .*取消")
@@ -165,7 +168,7 @@ class BrowserTest(StationTest):
         self.open("/counter")
         PageTest.sign_in(self, browser, Clerk(self.hub, "li", "greeter"))
         self.open("/counter/guests")
-        self.assertIn("码要在现在这个浏览器里打开", browser.text())
+        browser.wait("document.cookie.includes('yizhan_staff_phone')")
         self.open(slip)
         self.assertEqual(browser.value("location.pathname"), "/counter/guests/found")
         self.assertIn(time, browser.text())
