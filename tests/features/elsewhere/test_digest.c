@@ -166,7 +166,7 @@ static void test_past_dates_are_dropped(void)
         CHECK_STR(description_find(&page, 1U << SAYS_TIME)->value, note);
         for (int day = 14, coming = 0; day <= LAST; day += 2) {
             coming += day >= today;
-            CHECK_INT(strstr(note, arena_printf(&arena, "%d Jan", day)) != nullptr,
+            CHECK_INT(strstr(note, text_date(&arena, LANG_EN, january(day, 0))) != nullptr,
                       day >= today && (coming <= NAMED_MOST || day == LAST));
         }
     }
