@@ -28,7 +28,7 @@ series:
     when: {zh: 每月 25 日, en: The 25th}
     where: {zh: 广场, en: Square}
     cost: {zh: 免费, en: Free}
-    repeat: {every: month-day, day: 25}
+    repeat: {every: month-day, day: 25, also: [2026-11-30]} # With this date the list offers its days.
     starts: 14:00
     ends: 17:00
     capacity: 0
