@@ -198,7 +198,6 @@ int main(void)
     test_a_confidential_result_has_no_cover(&world);
     test_weeks_have_headings(&world);
     test_a_running_session_is_listed(&world);
-    test_the_result_names_a_party_of_one(&world);
     test_several_dates_have_a_card(&world);
     test_waiting_has_a_card(&world);
     test_an_early_deadline_is_a_date(&world);
@@ -206,6 +205,9 @@ int main(void)
     world_close(&world);
     world_open(&world, "kiosk-config", &world_measure, 1920, 1080);
     test_every_page_leads_to_her_bookings(&world);
+    world_close(&world);
+    world_open(&world, "kiosk-config", &world_measure, 1080, 1920);
+    test_the_result_names_a_party_of_one(&world);
     world_close(&world);
     test_few_events_fill_the_page(1080, 1920);
     test_few_events_fill_the_page(1920, 1080);

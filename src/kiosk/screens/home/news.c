@@ -84,13 +84,13 @@ static void add_hours(const struct canvas *canvas, bool is_read, struct home_new
         news->when_alone = describe_presence(&by).mood == MOOD_WARNING
                                ? arena_printf(canvas->arena, "%s · %s", today, phone)
                                : nullptr;
+        news->alone = (struct button){
+            .tap = tap,
+            .label = arena_printf(canvas->arena, "%s · %s · %s", today, desk.title, phone)};
     }
     bool is_rider = visit_first(canvas->app) == VISITOR_RIDER;
     news->hours =
         (struct button){tap, staff, .line = news->when_alone == nullptr ? today : nullptr};
-    news->alone = (struct button){
-        .tap = tap,
-        .label = arena_printf(canvas->arena, "%s %s", staff, phone != nullptr ? phone : "")};
     const char *scene = is_rider ? "scenes/riders" : "scenes/centre";
     news->station = (struct picture_card){.tap = tap,
                                           .cover = {.drawing = "general", .icon = "clock"},

@@ -14,7 +14,7 @@ struct home_news {
     struct picture_card station; /* its hours and phone */
     struct button hours;         /* the same in one line */
     const char *when_alone; /* today's hours and the phone while no staff are there, else NULL */
-    struct button alone;    /* `hours` with the phone, in place of both where one line holds it */
+    struct button alone;    /* both in one line, without the time at which staff return */
     struct side_card side;  /* the first notice, or else the hours */
     struct strip notices[NEWS_NOTICES_MAX];
     size_t notices_n;

@@ -94,7 +94,7 @@ static int find_scene_most(const struct canvas *canvas, int width_px)
     if (style->theme == THEME_CONTRAST) {
         return 0;
     }
-    return width_px >= style_px(style, BROAD_PX) ? width_px * 2 / 5 : width_px * 3 / 4;
+    return width_px >= style_px(style, BROAD_PX) ? width_px * 2 / 5 : width_px;
 }
 
 int things_card_least_px(const struct canvas *canvas, int width_px)

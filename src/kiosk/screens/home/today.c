@@ -125,7 +125,8 @@ struct field_plan {
     struct stack stack;
 };
 
-/* A visitor who finds nobody at the desk needs the phone number at once. */
+/* A visitor who finds nobody at the desk needs the phone number at once. The riders' wide screen is
+ * the fullest, so it says that in one line. */
 static void show_hours(const struct canvas *canvas, int width_px, struct field_plan *plan,
                        bool is_shown)
 {
@@ -134,6 +135,8 @@ static void show_hours(const struct canvas *canvas, int width_px, struct field_p
     int room_px = width_px - 2 * canvas->app->style.margin_px - plan->field.indent_px -
                   style_px(&canvas->app->style, LINK_END_PX);
     bool is_one_line = news->when_alone != nullptr && news->alone.tap.id != nullptr &&
+                       canvas->app->style.orientation == LANDSCAPE &&
+                       canvas->app->visit.visitor == VISITOR_RIDER &&
                        widget_text_width(&canvas->ui, &alone) <= room_px;
     const struct button *hours = is_one_line ? &news->alone : &news->hours;
     plan->hours = is_shown ? hours : nullptr;

@@ -38,6 +38,7 @@ struct result_card {
     int when_px, modest_px; /* The second is that of a code which the slip has too. */
     struct fact facts[3];
     size_t facts_n;
+    const char *party_of_one; /* the value of that fact, which a low card does without */
 };
 
 static int max_int(int a, int b)
@@ -56,11 +57,11 @@ static void read_facts(const struct canvas *canvas, const struct series *event,
     bool is_party = seats > 1 || (seats == 1 && event != nullptr && !event->is_room &&
                                   event->bookable.party_max > 1 &&
                                   !series_is_discreet(canvas->app->setup.catalogue, event));
+    const char *party = is_party ? TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, seats)) : nullptr;
+    card->party_of_one = seats == 1 ? party : nullptr;
     const struct fact all[] = {
         {.icon = "pin", .label = slip.where.label, .value = slip.where.text},
-        {.icon = "users",
-         .label = T(canvas, MSG_SESSION_PARTY_SHORT),
-         .value = is_party ? TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, seats)) : nullptr},
+        {.icon = "users", .label = T(canvas, MSG_SESSION_PARTY_SHORT), .value = party},
         {.icon = "ticket", .label = slip.cost.label, .value = slip.cost.text}};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         if (all[i].value != nullptr && all[i].value[0] != '\0') {
@@ -144,9 +145,14 @@ static void shorten(struct result_card *card)
 {
     const struct canvas *canvas = card->canvas;
     const char *values[sizeof card->facts / sizeof card->facts[0]] = {};
+    size_t n = 0;
     for (size_t i = 0; i < card->facts_n; i++) {
-        values[i] = card->facts[i].value;
+        if (card->facts[i].value != card->party_of_one) {
+            card->facts[n] = card->facts[i];
+            values[n++] = card->facts[i].value;
+        }
     }
+    card->facts_n = n;
     card->facts[0].value = text_join(canvas->arena, canvas->lang, values, card->facts_n);
     card->facts[0].label = card->facts_n > 1 ? nullptr : card->facts[0].label;
     card->facts_n = card->facts_n > 0 ? 1 : 0;
