@@ -84,5 +84,5 @@ figures:
   - {id: wishes, name: {zh: 征集微心愿, en: Wishes collected}, unit: {zh: 个, en: items}, counts: posted, of: [wish-wall]}
   - {id: wishes-met, name: {zh: 实现微心愿, en: Wishes fulfilled}, unit: {zh: 个, en: items}, counts: fulfilled, of: [wish-wall]}
   - {id: works-done, name: {zh: 办成微实事, en: Improvements made}, unit: {zh: 件, en: items}, counts: fulfilled, of: [works-wall], found_by: {zh: 办成微实事, en: small works done}}
-  - {id: leaflets, name: {zh: 发放宣传资料, en: Leaflets given}, unit: {zh: 份, en: items}, counts: entered}
+  - {id: leaflets, name: {zh: 发放宣传资料, en: Leaflets given out}, unit: {zh: 份, en: items}, counts: entered}
   - {id: visitors, name: {zh: 来访人次, en: Visitors}, unit: {zh: 人次, en: times}, counts: entered, line: {zh: 照来访登记本补录, en: "Entered from the visitors' book"}}

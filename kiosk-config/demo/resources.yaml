@@ -73,7 +73,7 @@ helps:
       - {request: skill-offer, answers: [skill.hair]}
   - id: counsel
     icon: scales
-    name: {zh: 法律和手续, en: Law and papers}
+    name: {zh: 法律和手续, en: Law and paperwork}
     request: resource-need
     needs:
       - {request: resource-need, answers: [what.law]}
@@ -312,7 +312,7 @@ requests:
     line: {zh: 不收现金；送出去都有记录, en: "No cash; every delivery is recorded"}
     found_by: {zh: 捐衣服 捐书 旧衣服 捐物, en: clothes}
     whom: {zh: 单位和居民, en: Firms and residents}
-    when: {zh: 3 个工作日内和您约时间, en: We arrange a time within 3 working days}
+    when: {zh: 3 个工作日内和您约时间, en: We'll arrange a time within 3 working days}
     who: {zh: 社区工作者, en: Community workers}
     not_done: {zh: 现金、药和过期的食品，我们不能收, en: "No cash, medicine or expired food"}
     fields:
@@ -328,7 +328,7 @@ requests:
         options: [{id: new, name: {zh: 全新, en: New}}, {id: good, name: {zh: 很好, en: Good}}, {id: used, name: {zh: 能用, en: Usable}}]
       - {id: count, kind: number, min: 1, max: 200, required: true, label: {zh: 多少件, en: "How many?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内和您约时间, en: We arrange a time within 3 working days}, within: {unit: working-days, n: 3}, days_after_contact: 10}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内和您约时间, en: We'll arrange a time within 3 working days}, within: {unit: working-days, n: 3}, days_after_contact: 10}
     contact: {phone: required, name: surname}
     wording:
       unrated: true
@@ -358,8 +358,8 @@ requests:
           - {id: space, name: {zh: 场地, en: Space}}
           - {id: equipment, name: {zh: 设备工具, en: Equipment}}
           - {id: goods, name: {zh: 衣物图书, en: Clothes or books}}
-          - {id: law, name: {zh: 讲法律的人, en: A talk on law}}
-          - {id: talk, name: {zh: 讲安全的人, en: A talk on safety}}
+          - {id: law, name: {zh: 讲法律的人, en: A talk on the law}}
+          - {id: talk, name: {zh: 讲安全的人, en: A safety talk}}
           - {id: lessons, name: {zh: 教孩子的人, en: Lessons for children}}
           - {id: event, name: {zh: 办活动的帮手, en: Help with an event}}
           - {id: sponsor, name: {zh: 活动赞助, en: A sponsor}}
@@ -391,4 +391,4 @@ pages:
     found_by: {zh: 找工作 找活 招聘 招工 打工 兼职 零工, en: work vacancies}
     sections:
       - heading: {zh: 想找活, en: Looking for work}
-        body: {zh: 服务台有社区核实过的岗位。谁要押金、扣证件，都别给。, en: The desk has jobs that we have checked. Never pay a deposit or leave your ID.}
+        body: {zh: 服务台有社区核实过的岗位。谁要押金、扣证件，都别给。, en: Ask at the desk for jobs we've checked. Never pay a deposit or hand over your ID.}

@@ -70,7 +70,7 @@ requests:
         kind: choice
         required: true
         label: {zh: 想做什么, en: What would you like to do?}
-        options: [{id: building, name: {zh: 照应一栋楼, en: Help my building}}, {id: unit, name: {zh: 照应一个单元, en: Help my stairwell}}, {id: elders, name: {zh: 和老人结对, en: Help a senior}}, {id: roving, name: {zh: 跑单时随手报, en: Report on my rounds}}, {id: any, name: {zh: 都行, en: Anything}}]
+        options: [{id: building, name: {zh: 照应一栋楼, en: Help in my building}}, {id: unit, name: {zh: 照应一个单元, en: Help in my stairwell}}, {id: elders, name: {zh: 和老人结对, en: Help a senior}}, {id: roving, name: {zh: 跑单时随手报, en: Report on my rounds}}, {id: any, name: {zh: 都行, en: Anything}}]
       - {id: place, kind: place, place: building, class: staff, required: true, label: {zh: 您在哪栋楼, en: "Which building?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
@@ -80,4 +80,4 @@ requests:
       filed: {name: {zh: 等社区联系, en: Awaiting contact}}
       taken: {name: {zh: 社区在了解, en: Looking into it}}
       done: {name: {zh: 商量好了, en: Agreed}, line: {zh: 谢谢您愿意出这份力。, en: Thank you for helping.}}
-      refused: {name: {zh: 这次没排上, en: No vacancy for now}, line: {zh: 谢谢您的心意。有疑问，请问服务台。, en: Thank you for offering. Please ask at the desk if you have questions.}}
+      refused: {name: {zh: 这次没排上, en: No vacancies just now}, line: {zh: 谢谢您的心意。有疑问，请问服务台。, en: Thank you for offering. Please ask at the desk if you have questions.}}

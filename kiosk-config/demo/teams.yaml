@@ -20,7 +20,7 @@ teams:
     page: teams
     icon: fan
     name: {zh: 戏曲队, en: Opera troupe}
-    line: {zh: 从 40 多位戏迷唱起来的, en: Started by some forty opera lovers}
+    line: {zh: 从 40 多位戏迷唱起来的, en: Started by about forty opera lovers}
     performs: true
     members: 80
     works: {zh: 豫剧《花木兰》选段、曲剧《卷席筒》选段、自编小戏《楼道里的灯》等约 40 个节目, en: "About 40 works: Henan opera, Quju and short plays of their own"}
@@ -158,7 +158,7 @@ teams:
     page: teams
     icon: pill
     name: {zh: 用药队, en: Pharmacists}
-    line: {zh: 帮您理一理家里的药, en: They sort out your medicines}
+    line: {zh: 帮您理一理家里的药, en: Help sorting out your medicines}
     members: 5
     works: {zh: 看药有没有过期、能不能一起吃, en: Checks for expired or clashing medicines}
     meet: {series: [fair-25]}
@@ -207,7 +207,7 @@ teams:
     page: teams
     icon: scissors
     name: {zh: 理发队, en: Barbers}
-    line: {zh: 便民服务队里的理发师傅, en: "The barbers of the volunteer team"}
+    line: {zh: 便民服务队里的理发师傅, en: "Our volunteer barbers"}
     members: 6
     works: {zh: 给老人理发、修甲, en: Hair and nails for older people}
     meet: {series: [haircut-day, haircut-nails]}
@@ -318,7 +318,7 @@ occasions:
     name: {zh: 托管, en: Childcare}
     series: [half-past-four, holiday-care]
     sayings:
-      - {zh: 作业都写完了，还读了一本书, en: "Homework done, and a book read"}
+      - {zh: 作业都写完了，还读了一本书, en: "Finished homework and read a book"}
       - {zh: 大学生带孩子们做了手工, en: Students did crafts with the children}
 
 broadcasts:
@@ -378,7 +378,7 @@ requests:
       - {id: words, kind: text, required: true, max: 40, asked_unless: host.yard, label: {zh: 那里叫什么名字, en: "What is the place called?"}}
       - {id: day, kind: date, min: 7, max: 30, required: true, label: {zh: 想定在哪一天, en: "Which day?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内和您商量, en: We get in touch within 3 working days}, within: {unit: working-days, n: 3}, days_after_contact: 10}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内和您商量, en: We'll get in touch within 3 working days}, within: {unit: working-days, n: 3}, days_after_contact: 10}
     contact: {phone: required, name: surname}
 
   - id: invite-team
@@ -423,7 +423,7 @@ requests:
       - {id: words, kind: text, required: true, max: 40, asked_unless: host.yard, label: {zh: 那里叫什么名字, en: "What is the place called?"}}
       - {id: day, kind: date, min: 7, max: 30, required: true, label: {zh: 想定在哪一天, en: "Which day?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内和您商量, en: We get in touch within 3 working days}, within: {unit: working-days, n: 3}, days_after_contact: 10}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内和您商量, en: We'll get in touch within 3 working days}, within: {unit: working-days, n: 3}, days_after_contact: 10}
     contact: {phone: required, name: surname}
 
   - id: join-arts

@@ -39,7 +39,7 @@ pages:
   - id: rs-ideas
     icon: bulb
     name: {zh: 小哥点子, en: "Riders' ideas"}
-    line: {zh: 大家想要的，办到哪一步, en: "What riders ask for, and its progress"}
+    line: {zh: 大家想要的，办到哪一步, en: "What riders ask for, and how it's going"}
     sections:
       - heading: {zh: 有好点子, en: Got an idea?}
         body: {zh: 跟值班员说一声，有用的我们去办。, en: "Tell our staff. If it helps, we'll do it."}
@@ -59,6 +59,6 @@ requests:
     wording:
       filed: {name: {zh: 已提交, en: Submitted}}
       taken: {name: {zh: 驿站在了解, en: Looking into it}}
-      posted: {name: {zh: 上墙了, en: On the board}, line: {zh: 大家可以点“我支持”。每一步都会写在这里。, en: Others can support it. Each step will appear here.}}
+      posted: {name: {zh: 上墙了, en: On the board}, line: {zh: 大家可以点“我支持”。每一步都会写在这里。, en: Others can support it. Updates will appear here.}}
       done: {name: {zh: 有结果了, en: Concluded}}
       refused: {name: {zh: 这次办不了, en: Not this time}}
