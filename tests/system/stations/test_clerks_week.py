@@ -1,12 +1,15 @@
 """The small steps of a clerk's week with requests, on an ordinary account at a new centre."""
 
 import re
+import types
 import urllib.parse
 
 import ending
+import stations
 from hub.public.report.test_report import scan
+from pages import PageTest
 from plain_client import Client
-from system.stations import test_work_orders
+from system.stations import test_programmes, test_work_orders
 from system.stations.test_work_orders import PHONE, at, order, plain
 from system.upgrade.users import expect, read_form, submit, text
 
@@ -97,6 +100,21 @@ class Week(test_work_orders.Centre):
         resident.send("POST", path, urllib.parse.urlencode({**values, "words": "是二楼的灯"}))
         jobs = text(officer.get("/counter")).partition('id="jobs"')[2].partition('id="waiting"')[0]
         self.assertRegex(jobs, tickets[-1] + ".*有补充")
+
+
+class InBrowser(PageTest, test_programmes.StationTest):
+    begin = test_programmes.StationTest.begin
+
+    def test_an_order_hides_the_usual_time_limits(self):
+        self.begin(stations.CENTRE)
+        browser = self.open_browser()
+        browser.open(self.page + "/counter")
+        self.sign_in(browser, types.SimpleNamespace(badge=self.own.badge, pin=self.own.pin))
+        browser.go("/new")
+        usual = "document.querySelector('form.jot [value=usual]').closest('label').innerText"
+        self.assertIn("明天 17:00 前", browser.value(usual))
+        browser.click("[value=hotline]")
+        self.assertEqual(browser.value(usual).strip(), "一般")
 
 
 if __name__ == "__main__":
