@@ -21,6 +21,8 @@ target_compile_definitions(yizhan-bench PRIVATE
   BENCH_PYTHON="${Python3_EXECUTABLE}"
   BENCH_SCRIPT="${CMAKE_CURRENT_SOURCE_DIR}/screen.py"
   BENCH_HUB="$<TARGET_FILE:yizhan-hub>")
+# In `office`, the neighbours' digest of the tenfold station is one row of 400 kB.
+target_compile_definitions(yizhan-bench PRIVATE CLIENT_BODY_KB=1024)
 target_link_libraries(yizhan-bench PRIVATE flags life writers kiosk ${storm_links})
 add_dependencies(yizhan-bench yizhan-hub yizhan-kiosk yizhanctl score_search score_crisis)
 

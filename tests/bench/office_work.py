@@ -11,8 +11,8 @@ from hub.web.test_intake import send
 from plain_client import Form
 from system.upgrade.users import expect, find_content, publish, read_form, submit, text
 
-# At the usual size.
-SIGNUPS, REPORTS = 30, 3
+# At the usual size. The kiosk holds a fifth of a session's 30 places.
+SIGNUPS, REPORTS = 24, 3
 RECORD_PHOTOS = 6
 
 
@@ -71,7 +71,7 @@ def handle_order(centre):
                 says="13:45")
     centre.time("desk: closing an order with a photo", submit, clerk, clerk.get(path + "/done"),
                 'name="move" value="done"', {"note": "换好了", "photo": make_photo(0)},
-                "/counter/photos/matter/" + ticket, says="打印回复单")
+                "/counter/photos/matter/" + ticket, says=ticket + "/sheet")
     centre.desk("an order's reply sheet", f"/matter/{ticket}/sheet", "现场照片")
 
 

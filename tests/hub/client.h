@@ -6,8 +6,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#ifndef CLIENT_BODY_KB
+#define CLIENT_BODY_KB 256
+#endif
+
 /* PATIENCE_MS: how long what has to come may take on a busy machine. */
-enum { CLIENT_BODY_MAX = 256 * 1024, PATIENCE_MS = 120000 };
+enum { CLIENT_BODY_MAX = CLIENT_BODY_KB * 1024, PATIENCE_MS = 120000 };
 
 struct client {
     int fd;
