@@ -117,8 +117,8 @@ class PageTest(DemoBrowserTest):
     # ---- the five things ----
 
     def wait_for_the_idle_screen(self):
-        """A newcomer reads the page first, and then finds the station's scene on the kiosk."""
-        self.clocks.pass_s(90)
+        """A newcomer reads the page first, and then finds the station's scene on the kiosk. The
+        minute passes in real time, because the demo's Python would oversleep a faked one."""
         tree = self.wait_screen("attract")
         self.assertFalse(tree.has("attract.poster"))
         self.keep_picture("idle")
@@ -257,7 +257,6 @@ class PageTest(DemoBrowserTest):
     def follow_the_guide(self):
         """Returns the tab of the staff web page."""
         errand, offline, haircut, problem, posting = self.read_guide()
-        self.wait_for_the_idle_screen()
         self.look_up_an_errand(*errand)
         self.check_nothing_is_left()
         self.book_without_a_network(*offline)
@@ -276,7 +275,7 @@ class PageTest(DemoBrowserTest):
         self.start_demo()
         self.open_page()
         staff_tab = self.follow_the_guide()
-        self.rename_a_tile(staff_tab)
+        self.rename_a_tile()
         self.accept_as_the_repairer(self.report_by_poster(), staff_tab)
         self.hold_a_drill()
         self.take_an_alarm()
@@ -294,9 +293,8 @@ class PageTest(DemoBrowserTest):
 
     # ---- the rest of the page ----
 
-    def rename_a_tile(self, staff_tab):
-        self.browser.use_tab(staff_tab)
-        self.follow_label("今天")
+    def rename_a_tile(self):
+        self.open_staff_page("#staff-page")
         self.follow_label("改首页")
         self.browser.follow("[data-part='tile.rooms']")
         self.follow_label("改名")
@@ -452,7 +450,7 @@ class PageTest(DemoBrowserTest):
         self.assertRegex("\n".join(warnings), r"\ANobody has checked the recovery code.*\n"
                                               r"No recent backup is on another machine.*\Z")
         for path, words, fault in (("", "Hall kiosk", "broken|Make the poster"),
-                                   ("", "12345", None),
+                                   ("/requests", "12345", None),
                                    ("/figures", "Dashboard", "Incomplete"),
                                    ("/alarm_chain", "OK", "Failed|Untested|needs? attention"),
                                    ("/ledger/rota", "Mr Li", "Nobody"),
@@ -476,6 +474,7 @@ class PageTest(DemoBrowserTest):
         self.assertEqual(self.tree.lang, "en")
         self.assertIn("Five things to try", self.browser.text())
         self.check_first_impression()
+        self.wait_for_the_idle_screen()
         self.follow_the_guide()
         for role in ("greeter", "officer", "head"):
             badge = "#badges [data-role=%s] " % role

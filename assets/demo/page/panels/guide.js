@@ -12,10 +12,10 @@ const STEPS = [
          "Tap *How to apply*, a topic and an errand. Then *Print page* and *Finish*."] },
   { zh: ["断了网也能预约", "关掉*网络*，点*预约活动*约一场，点*结束*。再把网络打开，预约就自己送到服务器。"],
     en: ["Book without a network",
-         "Switch the *Network* off. Book one of the *Events* and *Finish*. Switch it on to sync."] },
+         "With the *Network* off, book one of the *Events*. *Finish*, and switch it on."] },
   { zh: ["预约，再用手机改时间", "点*理发*，约个钟点，点*结束*。再打开*手机上的小票*，点*改时间*。"],
     en: ["Change a booking on a phone",
-         "Book a *Haircut* and *Finish*. Open *Receipt on a phone* and *Change time*."] },
+         "Book a *Haircut* and *Finish*. Open *Receipt on a phone*, *Change time*."] },
   { zh: ["反映问题，再把它办了",
          "点*反映问题*、*室外路灯坏了*，交了点*结束*。到*值班台*的*居民的事*里找到它，点*我来接单*、*办好了*。"],
     en: ["Report a problem, then fix it",
@@ -23,8 +23,7 @@ const STEPS = [
          + "open it in *Requests*, then *Accept* and *Complete* it."] },
   { zh: ["发一条停水公告", "在*值班台*点*发公告*，选*停水*，填好再*发布*。驿站机上就有了。"],
     en: ["Announce a water cut",
-         "On the *Staff web page*, *Post a notice* of *No water* and *Publish* it. "
-         + "The kiosk then shows it."] },
+         "On the *Staff web page*, *Post a notice* of *No water* and *Publish* it."] },
 ];
 
 function withLabels(sentence) {

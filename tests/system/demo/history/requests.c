@@ -72,7 +72,8 @@ static void start_work(struct history *history, struct event *event)
     }
 }
 
-/* Nothing runs late in the last days, so the demo does not open with overdue requests. */
+/* Most work takes less than a day, whatever its limit. Nothing runs late in the last days, so the
+ * demo does not open with overdue requests. */
 instant requests_choose_end(struct history *history, const struct event *event)
 {
     instant left = event->due_at - history->now;
@@ -81,8 +82,9 @@ instant requests_choose_end(struct history *history, const struct event *event)
     if (left <= 0) { /* a second visit */
         return chance_at_work(history, history->now + HOUR_S, history->now + DAY_S);
     }
+    instant most = left - left / 8 < DAY_S ? left - left / 8 : DAY_S;
     return is_late ? chance_at_work(history, event->due_at + 1, event->due_at + DAY_S)
-                   : chance_at_work(history, history->now + left / 5, event->due_at - left / 8);
+                   : chance_at_work(history, history->now + most / 5, history->now + most);
 }
 
 /* Now and then a road belongs to another district. */
@@ -136,7 +138,6 @@ static void file_in_progress(struct history *history, struct event *event)
     }
 }
 
-/* Nobody has told her yet, so that the staff have one person to notify. */
 static void file_to_rate(struct history *history, struct event *event)
 {
     if (file(history, event)) {
@@ -153,12 +154,12 @@ static void file_due_soon(struct history *history, struct event *event)
     }
 }
 
+/* Nobody has told her yet, so that the staff have one person to notify. */
 static void file_to_follow_up(struct history *history, struct event *event)
 {
     if (file(history, event)) {
         history_schedule(history, event, start_work, history->now + 15 * (instant)MINUTE_S);
         history_schedule(history, event, close_request, history->now + 2 * (instant)HOUR_S);
-        history_schedule(history, event, tell, history->now + 3 * (instant)HOUR_S);
     }
 }
 

@@ -109,7 +109,7 @@ class DemoAtDate:
     def test_the_demo_is_current_and_lived_in(self):
         self.hub, handout = sample.start_demo_hub(self.stage)
         self.check_history()
-        check_well_run(self, self.hub, handout)
+        check_well_run(self, self.hub, handout, is_ordinary_week=False)
         kiosk = self.stage.start_kiosk(content=self.hub.content)
         self.check_booking(kiosk)
         kiosk.end_visit()

@@ -9,10 +9,11 @@ OPEN_MAX = 10
 TO_NOTIFY_MAX = 3
 TO_CALL_MAX = 3
 UNCONFIRMED_MAX = 8
-REMINDERS_MAX = 6
+REMINDERS_MAX = 8  # Before days off, two of them are about the care calls of those days.
 
 
-def check_well_run(test, hub, handout):
+def check_well_run(test, hub, handout, is_ordinary_week=True):
+    """A call is due a working day after its news, so there may be none in the holidays."""
     authority = re.findall(r"^    (\S+)$", hub.ctl("counter"), re.MULTILINE)[1]
     web = Form("https://" + hub.counter, authority)
     _, today = web.sign_in(types.SimpleNamespace(**handout["staff"][2]))
@@ -32,7 +33,8 @@ def check_well_run(test, hub, handout):
             ("unconfirmed requests", count("report_request", "state = 'done'"), UNCONFIRMED_MAX),
             ("reminders", reminders.count("<li"), REMINDERS_MAX)):
         with test.subTest(what):
-            test.assertIn(found, range(1, most + 1))
+            least = 0 if what == "people to notify" and not is_ordinary_week else 1
+            test.assertIn(found, range(least, most + 1), re.sub(r"<[^>]*>|\s+", " ", reminders))
     test.assertEqual(count("request", "order_source = 'hotline' AND state = 'taken'"), 1)
     test.assertGreater(count("request", "order_source = 'hotline' AND state = 'confirmed'"), 1)
     test.assertGreater(count("recap_photo", "1"), 3)
