@@ -14,15 +14,12 @@
 #include "core/store/ops/parts.h"
 #include "features/booking/free_turns.h"
 #include "features/publishing/forecast.h"
+#include "hub/preview/choice.h"
 #include "lib/db/db.h"
 
 constexpr int USUAL_WIDTH_PX = 1080;
 constexpr int USUAL_HEIGHT_PX = 1920;
 constexpr int PICTURE_BYTES_MAX = 4 << 20;
-
-/* The kinds of content that are not copied wholesale to the kiosk preview, which does not need
- * them. Staff entries are also left out because they hold the hashes of staff badges. */
-#define KINDS_LEFT_OUT (KIND(STAFF) | KIND(SUBJECT) | KIND(SOUNDS) | KIND(PICTURE))
 
 struct screen_search {
     struct store *store;
@@ -56,43 +53,6 @@ struct preview_screen preview_find_screen(struct store *store, const char *stati
         store, station, 0, {.width_px = USUAL_WIDTH_PX, .height_px = USUAL_HEIGHT_PX}};
     fleet_each(store, consider_kiosk, &search);
     return search.screen;
-}
-
-static bool is_errand(const json_t *page)
-{
-    return json_object_get(page, "card") != nullptr;
-}
-
-/* The pages of these kinds lead to an errand only if something, such as an occasion, names it. */
-static bool needs_errands(const struct preview_request *request)
-{
-    constexpr uint64_t WITHOUT =
-        KIND(SERIES) | KIND(ROOM) | KIND(LENDABLE) | KIND(SUPPLY) | KIND(QUEUE) | KIND(REQUEST);
-    bool needs = (WITHOUT >> request->kind & 1) == 0;
-    const char *name = nullptr;
-    json_t *object = nullptr;
-    json_object_foreach((json_t *)request->copy, name, object)
-    {
-        needs = needs || is_errand(copy_object(request->copy, "page", json_word(object, "page")));
-    }
-    return needs;
-}
-
-/* Returns the part of the content that the preview gets. The caller owns it. */
-static json_t *choose_content(const struct preview_request *request, struct arena *arena)
-{
-    bool keeps_errands = needs_errands(request);
-    json_t *chosen = json_object(), *object = nullptr;
-    const char *name = nullptr;
-    json_object_foreach((json_t *)request->copy, name, object)
-    {
-        int kind = content_kind_parse(arena_strndup(arena, name, strcspn(name, "/")));
-        if (kind >= 0 && (KINDS_LEFT_OUT >> kind & 1) == 0 &&
-            (keeps_errands || kind != CONTENT_PAGE || !is_errand(object))) {
-            json_object_set(chosen, name, object);
-        }
-    }
-    return chosen;
 }
 
 static void put_row(struct buf *out, const struct content_row *row)
@@ -240,25 +200,6 @@ static void put_feed(struct buf *out, const struct preview_request *request, str
     json_decref(read);
 }
 
-/* Adds each string within the value to the set, or with `removes` takes it out. */
-static void note_strings(json_t *set, json_t *value, bool removes)
-{
-    const char *key = nullptr;
-    json_t *inner = nullptr;
-    if (json_string_length(value) > 0 && removes) {
-        json_object_del(set, json_string_value(value));
-    } else if (json_string_length(value) > 0) {
-        json_object_set_new(set, json_string_value(value), json_true());
-    }
-    json_object_foreach(value, key, inner)
-    {
-        note_strings(set, inner, removes);
-    }
-    for (size_t i = 0; i < json_array_size(value); i++) {
-        note_strings(set, json_array_get(value, i), removes);
-    }
-}
-
 /* Writes the set of the strings that only the previewed content has. */
 static void put_written(struct buf *out, const struct preview_request *request)
 {
@@ -268,11 +209,11 @@ static void put_written(struct buf *out, const struct preview_request *request)
     json_object_foreach((json_t *)request->copy, name, object)
     {
         if (!json_equal(object, json_object_get(request->given, name))) {
-            note_strings(written, object, false);
+            preview_note_strings(written, object, false);
         }
     }
     if (json_object_size(written) > 0) {
-        note_strings(written, (json_t *)request->given, true);
+        preview_note_strings(written, (json_t *)request->given, true);
     }
     SCOPED_FREE char *text = json_dumps(written, JSON_COMPACT);
     buf_printf(out, ",\"" PREVIEW_WRITTEN "\":%s", text);
@@ -289,7 +230,7 @@ const char *preview_request_write(const struct preview_request *request,
 {
     SCOPED_BUF out = {};
     size_t n = 0;
-    json_auto_t *content = choose_content(request, arena);
+    json_auto_t *content = preview_choose_content(request, arena);
     const struct content_row *rows = copy_to_rows(content, arena, &n);
     buf_puts(&out, "{\"station\":");
     buf_put_json(&out, request->station);

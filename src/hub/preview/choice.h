@@ -1,0 +1,13 @@
+/* Chooses the part of a station's content that the preview program gets. The program's time grows
+ * with its input, so the preview of one event or form leaves out the offers that it cannot show. */
+#ifndef HUB_PREVIEW_CHOICE_H
+#define HUB_PREVIEW_CHOICE_H
+
+#include "hub/preview/request.h"
+
+/* Returns the chosen objects of `request->copy`, in the same form. The caller owns the result. */
+struct json_t *preview_choose_content(const struct preview_request *request, struct arena *arena);
+/* Adds each string within the value to the JSON object `set`, or with `removes` takes it out. */
+void preview_note_strings(struct json_t *set, struct json_t *value, bool removes);
+
+#endif
