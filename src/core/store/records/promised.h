@@ -88,10 +88,14 @@ void promised_merge(struct store *store, const char *key, const char *text,
     " ORDER BY (fo.body ->> 'found') IS NOT NULL, CAST(fo.data ->> 'due_at' AS BIGINT) NULLS LAST,"\
     " g.op LIMIT 1) AS terms) AND NOT " PROMISED_BY_ORDER
 /* The time of the first such event anywhere in the group, or NULL. It takes the place of the
- * completion in the comparison with PROMISED_DUE. */
+ * completion in the comparison with PROMISED_DUE. All replies keep that promise or none does, so
+ * only the earliest is tested. */
 #define PROMISED_CAME_AT                                                                           \
-    "(SELECT min(w.at) FROM ticket_event w WHERE w.ticket IN " MERGED_TICKETS                      \
-    " AND CASE WHEN w.kind IN('work', 'reply') THEN " PROMISED_KEEPS_FIRST " ELSE FALSE END)"
+    "(SELECT min(w.at) FROM (SELECT ticket, kind, turn, at FROM ticket_event"                      \
+    " WHERE ticket IN " MERGED_TICKETS " AND kind = 'work' UNION ALL"                              \
+    " SELECT * FROM (SELECT ticket, kind, turn, at FROM ticket_event"                              \
+    " WHERE ticket IN " MERGED_TICKETS " AND kind = 'reply' ORDER BY at LIMIT 1) AS earliest"      \
+    ") AS w WHERE " PROMISED_KEEPS_FIRST ")"
 
 /* The present time limit is still that of the first promise. */
 #define PROMISED_IS_FIRST_LIMIT                                                                    \
