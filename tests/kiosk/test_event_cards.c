@@ -176,6 +176,19 @@ static void test_a_running_session_is_listed(struct world *world)
     today->starts_at = world->app.setup.now - MINUTE_S;
     CHECK(has(world, "session.half-past-four.2026-11-24") && shows(world, "正在进行"));
     CHECK(has(world, "session.half-past-four.2026-11-25") && shows(world, "1 项活动"));
+    CHECK(shows(world, "1 场进行中"));
+}
+
+static void test_a_closed_session_leads_to_the_next(struct world *world)
+{
+    begin(world, SCREEN_SESSION, "law-thursday.2026-11-26");
+    world->app.model.session.mark = SESSION_CLOSED;
+    world->app.is_stale = true;
+    CHECK(!has(world, "session.book") && has(world, "which.other"));
+    CHECK_INT(count_large_covers(world), 1);
+    touch(world, "which.next");
+    CHECK_STR(world->app.model.session.id, "law-thursday.2026-12-03");
+    CHECK(has(world, "session.book"));
 }
 
 static void test_the_result_names_a_party_of_one(struct world *world)
@@ -198,6 +211,7 @@ int main(void)
     test_a_confidential_result_has_no_cover(&world);
     test_weeks_have_headings(&world);
     test_a_running_session_is_listed(&world);
+    test_a_closed_session_leads_to_the_next(&world);
     test_several_dates_have_a_card(&world);
     test_waiting_has_a_card(&world);
     test_an_early_deadline_is_a_date(&world);

@@ -8,6 +8,7 @@
 
 #define DRAWINGS_COVERS "covers"
 #define DRAWINGS_SCENES "scenes"
+#define DRAWINGS_LOGO "logo" /* the scene for a station without a logo of its own */
 
 bool drawing_is(const struct counter_file *file);
 /* Returns the drawing at a path such as "covers/film.svg", or NULL. */

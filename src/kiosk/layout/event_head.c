@@ -171,7 +171,7 @@ static bool put_beside_cover(const struct canvas *canvas, struct box *rest,
     cover = box_inset(cover, 0, spare_px > 0 ? spare_px / 2 : 0);
     box_cut_top(&words, cover.y - words.y);
     int words_px = put_words(canvas, &dry, words, head, 0, roles);
-    if (head->is_small || style->type_scale == SCALE_LARGE ||
+    if (style->type_scale == SCALE_LARGE ||
         words_px + 2 * style->gap_px + measure_body(canvas, words, head->body) > words.h) {
         return false;
     }
@@ -216,17 +216,19 @@ static void put_upright(const struct canvas *canvas, struct box *rest,
                    measure_body(canvas, box, head->body);
     int side_px = style_px(style, SMALL_COVER_PX), most_px = rest->w * 9 / 16;
     struct event_head spaced = *head;
-    if (!head->is_small && cover_px >= style_px(style, COVER_LEAST_PX)) {
+    if (cover_px >= style_px(style, COVER_LEAST_PX)) {
         /* What the cover leaves of its room goes between the parts of the page. */
         int air_px = cover_px > most_px ? (cover_px - most_px) / 4 : 0;
         int air_most_px = style_px(style, AIR_MOST_PX);
         spaced.air_px = air_px < air_most_px ? air_px : air_most_px;
-        /* A cover that is too low for the whole width lies on the header's colour. */
         struct box cover = box_cut_top(rest, cover_px < most_px ? cover_px : most_px);
-        if (cover.w > 2 * cover.h) {
+        if (2 * cover.w <= 5 * cover.h) {
+            cover_put(&canvas->ui, cover, &head->event->cover, 0, 0);
+        } else {
+            /* A cover that is too low for the whole width lies on the header's colour. */
             draw_rect(canvas->ui.list, cover, 0, style->accent.head);
+            cover_fit_put(&canvas->ui, cover, &head->event->cover, 0);
         }
-        cover_fit_put(&canvas->ui, cover, &head->event->cover, 0);
         box_cut_top(rest, spaced.air_px);
         box = find_box(canvas, *rest);
         side_px = 0;

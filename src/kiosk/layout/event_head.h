@@ -11,7 +11,6 @@ struct event_head {
     const struct description *event;
     struct tag tag;
     column_body *body; /* The cover gives up the room that this needs. */
-    bool is_small;     /* The cover is beside the title, whatever the body needs. */
     struct box *spare; /* It gets the free room below a wide window's head, unless it is NULL. */
     int air_px;        /* more room above the facts; callers leave it 0 */
 };

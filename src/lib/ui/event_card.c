@@ -174,7 +174,7 @@ static int put_poster(const struct writing *writing, struct box box)
 {
     const struct ui *ui = writing->ui;
     const struct event_card *card = writing->card;
-    int gap = part_px(ui, 12), top = box.y;
+    int gap = part_px(ui, part_is_large(ui) ? 12 : 18), top = box.y;
     box.y += put_when(writing, box, 40) + gap / 2;
     box.y += put_title(writing, box, 64) + gap;
     box.y += glance_facts_put_lines(ui, box, GLANCE_IN_CONTROL, writing->back, card->facts,

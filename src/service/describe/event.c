@@ -1,5 +1,7 @@
 #include "service/describe/event.h"
 
+#include <string.h>
+
 #include "base/str.h"
 #include "core/content/catalogue/cover.h"
 #include "core/content/catalogue/on_offer.h"
@@ -44,6 +46,17 @@ struct description describe_event(const struct describer *by, const struct serie
         describe_dates(by, say(by, MSG_ITEM_NEXT_TIMES), dates, &out);
     }
     return out;
+}
+
+const char *describe_find_usual_hours(const struct describer *by, const char *usual,
+                                      const struct session_info *info)
+{
+    const char *hours = text_span(by->arena, info->starts_at, info->ends_at);
+    const char *at = usual != nullptr ? strstr(usual, hours) : nullptr;
+    if (at == nullptr || (at > usual && at[-1] != ' ')) {
+        return nullptr;
+    }
+    return strchr(usual, ':') > at && strchr(at + strlen(hours), ':') == nullptr ? at : nullptr;
 }
 
 struct description_line describe_event_entry(const struct describer *by, const struct series *event)

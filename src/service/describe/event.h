@@ -14,6 +14,10 @@ struct description describe_event(const struct describer *by, const struct serie
 /* Adds the heading and an entry for each date, or says that there are none. */
 void describe_dates(const struct describer *by, const char *heading, const struct agenda *dates,
                     struct description *out);
+/* Returns where an event's usual time names the session's hours. It is NULL if the text lacks them
+ * or names other hours too. `usual` may be NULL. */
+const char *describe_find_usual_hours(const struct describer *by, const char *usual,
+                                      const struct session_info *info);
 struct description_line describe_event_entry(const struct describer *by,
                                              const struct series *event);
 /* Lists the pages of the occasions to which an event or a form belongs. `kind` says which it is. */

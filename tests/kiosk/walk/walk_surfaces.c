@@ -50,9 +50,11 @@ static void look_at_picture(struct walk *walk, const struct draw_cmd *cmd)
     if (drawing[0] != '\0' && walk->world->app.style.theme == THEME_CONTRAST) {
         walk_tell(walk, "a drawing in high contrast", drawing, cmd->box);
     }
+    /* A cover may be as flat as 2:1, or 5:2 if it spans the screen. */
+    int halves = cmd->box.w == walk->world->app.style.width_px ? 5 : 4;
     if (str_starts(drawing, "covers/") &&
-        (cmd->box.h > cmd->box.w + SLACK_PX || cmd->box.w > 2 * (cmd->box.h + SLACK_PX))) {
-        walk_tell(walk, "a cover is not between square and 2:1", drawing, cmd->box);
+        (cmd->box.h > cmd->box.w + SLACK_PX || 2 * cmd->box.w > halves * (cmd->box.h + SLACK_PX))) {
+        walk_tell(walk, "a cover is too high or too flat", drawing, cmd->box);
     }
 }
 

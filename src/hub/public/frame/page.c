@@ -12,6 +12,7 @@
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/phone.h"
 #include "core/staff/slip_code.h"
+#include "hub/html/drawings.h"
 #include "hub/html/limit.h"
 #include "hub/html/palette.h"
 #include "hub/public/files.h"
@@ -224,9 +225,7 @@ static void put_header(struct html *html, const struct public_head *head,
         html_write(html,
                    "<header class=\"front\"><div class=\"line\">%s<div class=\"grow\"><h1>%s</h1>"
                    "%s</div>%s</div>%s</header>\n",
-                   banner->logo != nullptr ? make_logo(html, banner)
-                                           : markup_icon_as(html, banner->icon, "i logo"),
-                   banner->name, subtitle, language, head->picture);
+                   make_logo(html, banner), banner->name, subtitle, language, head->picture);
         return;
     }
     html_write(html,
@@ -292,6 +291,9 @@ void public_page_begin(struct public_visit *visit, const struct public_head *hea
             visit->holds_answers ? nullptr : link_in(visit, public_own_path(visit), other)};
     if (visit->station != nullptr && html->store != nullptr) {
         add_look(visit, &banner);
+        if (head->is_front && banner.logo == nullptr) {
+            banner.logo = public_drawing_link(visit, DRAWINGS_SCENES, DRAWINGS_LOGO);
+        }
     }
     visit->is_stamped = head->is_personal || head->home != nullptr;
     if (visit->is_stamped) {

@@ -110,21 +110,75 @@ static struct agenda load_dates(const struct station_visit *page, const struct s
 
 /* ---- one event ---- */
 
-/* Only an event with one date has a button that books, because she has no date to choose. */
-static struct web_button find_only_step(const struct station_visit *page,
-                                        const struct agenda *dates)
+/* Leads to the form of the first date that has a free place. */
+static struct web_button find_next_step(struct station_visit *page, const struct agenda *dates)
 {
     const struct describer by = station_make_describer(page);
-    if (dates->n != 1) {
-        return (struct web_button){};
+    for (size_t i = 0; i < dates->n; i++) {
+        const struct session_info *info = &dates->items[i];
+        const struct description_line entry = describe_session_entry(&by, info, LISTED_BY_EVENT);
+        if (entry.is_main) {
+            const char *date = text_date(by.arena, by.lang, info->starts_at);
+            return (struct web_button){
+                .label = dates->n > 1 ? html_say(&page->visit.html, MSG_PHONE_HOME_BOOK_ON, date)
+                                      : entry.button,
+                .href = arena_printf(by.arena, "%s#" FORM_ID, station_link_to(page, &entry.to))};
+        }
     }
-    const struct description_line entry =
-        describe_session_entry(&by, dates->items, LISTED_BY_EVENT);
-    return entry.is_main
-               ? (struct web_button){entry.button,
-                                     .href = arena_printf(by.arena, "%s#" FORM_ID,
-                                                          station_link_to(page, &entry.to))}
-               : (struct web_button){};
+    return (struct web_button){};
+}
+
+/* A date has a second line only for hours or a place that the facts above do not tell. */
+static void put_date(struct station_visit *page, const struct session_info *info, const char *usual)
+{
+    struct html *html = &page->visit.html;
+    const struct describer by = station_make_describer(page);
+    const struct description_line entry = describe_session_entry(&by, info, LISTED_BY_EVENT);
+    const char *hours = describe_find_usual_hours(&by, usual, info) == nullptr
+                            ? text_span(by.arena, info->starts_at, info->ends_at)
+                            : nullptr;
+    html_write(html,
+               "<li class=\"leads\"><span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a>"
+               "%s%s%s</span></li>\n",
+               station_link_to(page, &entry.to), text_day(by.arena, by.lang, info->starts_at),
+               info->mark == SESSION_NOT_YET
+                   ? html_format(html, "<small>%s</small>", entry.tag.label)
+                   : station_make_tag(html, entry.tag),
+               html_some(html, "<small class=\"below\">%s</small>", hours),
+               html_some(html, "<small class=\"below\">%s</small>", entry.value));
+}
+
+/* Returns how many dates come before those that are not open yet. The first date always does, and
+ * so do those that are called off right after the open ones. */
+static size_t count_unfolded(const struct agenda *dates)
+{
+    size_t n = 1;
+    for (size_t i = 1; i < dates->n; i++) {
+        enum session_mark mark = dates->items[i].mark;
+        if (mark != SESSION_NOT_YET && (mark != SESSION_WITHDRAWN || i == n)) {
+            n = i + 1;
+        }
+    }
+    return n;
+}
+
+static void put_dates(struct station_visit *page, const struct description *event,
+                      const struct agenda *dates)
+{
+    struct html *html = &page->visit.html;
+    const struct description_line *usual = description_find(event, 1U << SAYS_TIME);
+    size_t unfolded = count_unfolded(dates);
+    html_write(html, "<div class=\"card dates\"><header><h2>%s</h2></header><ul class=\"rows\">\n",
+               description_find(event, 1U << SAYS_HEADING)->label);
+    for (size_t i = 0; i < dates->n; i++) {
+        if (i == unfolded) {
+            html_write(html, "</ul><details><summary><b>%s</b>%s</summary><ul class=\"rows\">\n",
+                       html_say(html, MSG_PHONE_HOME_LATER_DATES, (int64_t)(dates->n - unfolded)),
+                       markup_icon(html, "down"));
+        }
+        put_date(page, &dates->items[i], usual != nullptr ? usual->value : nullptr);
+    }
+    html_write(html, "</ul>%s</div>\n", unfolded < dates->n ? MARKUP("</details>") : MARKUP(""));
 }
 
 static enum route_next show_series(struct station_visit *page, const struct series *series)
@@ -133,10 +187,14 @@ static enum route_next show_series(struct station_visit *page, const struct seri
     const struct agenda dates = load_dates(page, series);
     const struct description event = describe_event(&by, series, &dates, false);
     const struct description occasions = describe_occasions(&by, CONTENT_SERIES, series->id);
-    const struct web_button next = find_only_step(page, &dates);
+    const struct web_button next = find_next_step(page, &dates);
     begin(page, &event, (struct description_tag){}, next);
     put_facts(page, &event);
-    station_put_lines(page, &event, ROLES_ALL & ~ROLES_FACTS);
+    station_put_lines(page, &event,
+                      ROLES_ALL & ~(ROLES_FACTS | 1U << SAYS_HEADING | 1U << SAYS_ENTRY));
+    if (dates.n > 0) {
+        put_dates(page, &event, &dates);
+    }
     station_put_lines(page, &occasions, ROLES_ALL);
     put_next_step(page, series, &dates, next);
     return station_end(page);

@@ -3,6 +3,7 @@
 #include "core/i18n/msg/event_picture.h"
 #include "core/i18n/msg/events.h"
 #include "core/i18n/msg/phone.h"
+#include "hub/html/drawings.h"
 #include "hub/html/event_picture.h"
 #include "hub/public/files.h"
 #include "hub/public/station/described.h"
@@ -17,10 +18,13 @@ enum route_next station_show_poster(struct station_visit *page, const struct ser
         page, (struct public_head){html_say(html, MSG_ANNOUNCE_TITLE), .css = public_events_css});
     if (announcement_make(&by, event, &told)) {
         const struct photo *logo = look_find_logo(page->catalogue, visit->station->id);
+        const char *logo_link = logo != nullptr
+                                    ? public_picture_link(visit, logo)
+                                    : public_drawing_link(visit, DRAWINGS_SCENES, DRAWINGS_LOGO);
         html_write(html, "<p>%s</p>", html_say(html, MSG_EVENT_PICTURE_BY_PRESS));
-        event_picture_put(html, &by, &told,
-                          (struct event_picture_links){station_link_cover(page, &told.event.cover),
-                                                       public_picture_link(visit, logo)});
+        event_picture_put(
+            html, &by, &told,
+            (struct event_picture_links){station_link_cover(page, &told.event.cover), logo_link});
         event_picture_put_save_button(html, "primary large full");
         public_add_script(visit, public_event_picture_js);
     } else {

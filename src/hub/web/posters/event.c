@@ -33,7 +33,9 @@ static void put_picture(struct html *html, const struct announcer *by,
     event_picture_put(html, by, told,
                       (struct event_picture_links){
                           cover->photo != nullptr ? link_photo(html, cover->photo) : drawing,
-                          link_photo(html, logo)});
+                          logo != nullptr ? link_photo(html, logo)
+                                          : COUNTER_ROOT "/" DRAWINGS_SCENES "/" DRAWINGS_LOGO
+                                                         ".svg"});
 }
 
 /* The script shows the buttons that work in this browser, and the notice if it applies. */

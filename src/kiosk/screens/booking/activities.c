@@ -217,8 +217,10 @@ static const char *say_count(const struct canvas *canvas, const struct event_gri
         return nullptr;
     }
     if (!has_day(app)) {
-        return TF(canvas, MSG_EVENT_LIST_COMING,
-                  TN(canvas, (int64_t)(grid->n - coming_count_repeated(app))));
+        int64_t running = (int64_t)coming_count_running(app), all = (int64_t)grid->n;
+        return running > 0 && running < all ? TF(canvas, MSG_EVENT_LIST_RUNNING,
+                                                 TN(canvas, running), TN(canvas, all - running))
+                                            : TF(canvas, MSG_EVENT_LIST_COMING, TN(canvas, all));
     }
     const char *day = text_day(canvas->arena, canvas->lang, instant_of_day(find_day(app), 0));
     size_t held = grid->n - coming_count_called_off(app, find_day(app));
@@ -293,22 +295,24 @@ static bool show_short_list(const struct canvas *canvas, struct box whole, const
     if (event_grid_count_pages(canvas, box, grid) > 1) {
         return false;
     }
-    const struct button ways[] = {make_switch(canvas, true), make_mine(canvas)};
-    struct strip strips[2];
-    for (size_t i = 0; i < 2; i++) {
-        strips[i] =
-            (struct strip){.tap = ways[i].tap, .icon = ways[i].icon, .title = ways[i].label};
-    }
-    struct box below = box_cut_bottom(&above, app->style.inline_button_px + app->style.lip_px);
+    /* One event needs no categories. */
+    const struct button both[] = {make_switch(canvas, true), make_mine(canvas)};
+    int n = grid->n > 1 ? 2 : 1;
+    const struct button *ways = both + 2 - n;
+    bool is_lone_and_wide = grid->n == 1 && app->style.orientation == LANDSCAPE;
+    int strip_px = is_lone_and_wide ? app->style.button_px : app->style.inline_button_px;
+    struct box below = box_cut_bottom(&above, strip_px + app->style.lip_px);
     box_cut_bottom(&above, app->style.gap_px);
     bool has_strips =
         app->style.type_scale == SCALE_NORMAL && event_grid_keeps_cards(canvas, box, above, grid);
     (void)put_field(canvas, rest, title, grid);
     event_grid_put(canvas, has_strips ? above : box, grid, 0);
-    for (int i = 0; has_strips && i < 2; i++) {
-        card_strip(&canvas->ui, box_column(below, i, 2, app->style.gap_px), &strips[i]);
+    for (int i = 0; has_strips && i < n; i++) {
+        card_strip(
+            &canvas->ui, box_column(below, i, n, app->style.gap_px),
+            &(struct strip){.tap = ways[i].tap, .icon = ways[i].icon, .title = ways[i].label});
     }
-    chrome_bottom(canvas, &whole, ways, has_strips ? 0 : 2);
+    chrome_bottom(canvas, &whole, ways, has_strips ? 0 : (size_t)n);
     return true;
 }
 

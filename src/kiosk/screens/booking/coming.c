@@ -118,13 +118,13 @@ bool coming_lists_every_session(const struct app *app)
     return true;
 }
 
-size_t coming_count_repeated(const struct app *app)
+size_t coming_count_running(const struct app *app)
 {
     const struct agenda *agenda = &app->model.agenda;
     size_t n = 0;
     for (const struct session_info *info = agenda->items; info < agenda->items + agenda->n;
          info++) {
-        n += is_running(app, info) && find_next(agenda, info->series->id) != info;
+        n += is_running(app, info);
     }
     return n;
 }

@@ -17,7 +17,7 @@ struct event_grid coming_list_events(const struct canvas *canvas, bool has_news)
 struct event_grid coming_list_day(const struct canvas *canvas, day_number day);
 /* Whether the list of events has all the sessions that the lists of the days have. */
 bool coming_lists_every_session(const struct app *app);
-/* Counts the running sessions whose event has a further card in the list of events. */
-size_t coming_count_repeated(const struct app *app);
+/* Counts the running sessions, each of which has a card in the list of events. */
+size_t coming_count_running(const struct app *app);
 
 #endif

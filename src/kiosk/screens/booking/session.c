@@ -2,9 +2,12 @@
 #include "kiosk/layout/column.h"
 #include "kiosk/screens/forms/flow.h"
 
+#include <string.h>
+
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/common.h"
+#include "core/i18n/msg/event_list.h"
 #include "kiosk/layout/described.h"
 #include "kiosk/layout/event_head.h"
 #include "kiosk/screens/booking/no_slip.h"
@@ -12,6 +15,7 @@
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"
 #include "lib/ui/glance_facts.h"
+#include "service/describe/event.h"
 #include "service/describe/session.h"
 
 /* One session: what, when, where, how many places are left, and for how many to book. */
@@ -21,7 +25,7 @@ struct session_page {
     struct description session;
     unsigned in_head; /* the roles of the facts that the head shows */
     bool has_head;    /* Otherwise the page has a plain hero. */
-    bool is_sizing;   /* The body leaves out what depends on the network. */
+    bool is_sizing;   /* The body takes the same room with and without the network. */
 };
 
 static const struct session_page *get_page(const struct canvas *canvas)
@@ -200,6 +204,8 @@ static void column_seats(const struct canvas *canvas, struct column *column)
         column_offline(column, find_places(canvas)->label, find_places(canvas)->value);
     } else if (info->mark == SESSION_WAITING) {
         described_put(column, &get_page(canvas)->session, 1U << SAYS_PLACES_LEFT);
+    } else if (get_page(canvas)->is_sizing && info->series->bookable.turn_s > 0) {
+        turns_put_all(canvas, column);
     } else if (!turns_put(canvas, column) && !session_is_whole(info)) {
         column_places(canvas, column);
     }
@@ -229,6 +235,14 @@ static struct row other_row(const struct canvas *canvas, const struct session_in
                         .end = ROW_CHEVRON};
 }
 
+/* In normal type, the way to all dates is one more row of the other sessions. */
+static bool has_dates_as_row(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    return has_no_place(&app->model.session) && !session_is_bookable(&app->model.session) &&
+           app->style.type_scale == SCALE_NORMAL;
+}
+
 /* The next with a place, else the next that will be open; the same a week later; another station's.
  */
 static void column_others(const struct canvas *canvas, struct column *column)
@@ -237,7 +251,7 @@ static void column_others(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     const struct session_info *own = &app->model.session;
     const struct lookup_advice *advice = &app->visit.lookup.advice;
-    struct row rows[3];
+    struct row rows[4];
     size_t n = 0;
     for (size_t i = 0; i < app->model.agenda.n && n < 2; i++) {
         const struct session_info *info = &app->model.agenda.items[i];
@@ -260,6 +274,9 @@ static void column_others(const struct canvas *canvas, struct column *column)
             .line = canvas_text(canvas, (struct text){advice->address.zh, advice->address.en}),
             .line2 = advice->phone};
     }
+    if (has_dates_as_row(canvas) && session_dates_make_row(canvas, &rows[n])) {
+        n++;
+    }
     if (n > 0) {
         column_rows(column, rows, n);
     }
@@ -267,47 +284,117 @@ static void column_others(const struct canvas *canvas, struct column *column)
 
 /* ---- the page ---- */
 
-struct fact_line {
+constexpr int CARD_PAD_PX = 24;
+
+/* Facts side by side, or all the facts of a card. */
+struct small_print {
     const struct fact *facts;
-    int n;
+    size_t n;
+    colour back;
 };
 
-static int put_fact_line(const struct ui *ui, struct box box, const struct fact_line *line)
+static int put_fact_line(const struct ui *ui, struct box box, const struct small_print *line)
 {
     int height = 0;
     box.h = 0;
-    for (int i = 0; i < line->n; i++) {
-        int own = glance_facts_put_lines(ui, box_column(box, i, line->n, ui->style->gap_px),
-                                         GLANCE_LABELLED, ui->style->bg, &line->facts[i], 1);
+    for (size_t i = 0; i < line->n; i++) {
+        struct box at = box_column(box, (int)i, (int)line->n, ui->style->gap_px);
+        int own = glance_facts_put_lines(ui, at, GLANCE_LABELLED, line->back, &line->facts[i], 1);
         height = own > height ? own : height;
     }
     return height;
 }
 
-/* Whether one line of text holds these two facts side by side. */
-static bool are_short(const struct column *column, const struct fact *two)
+/* Returns the fact at `first`, with the next one if one line of text holds both. */
+static struct small_print take_line(const struct ui *ui, struct box box,
+                                    const struct small_print *all, size_t first)
 {
-    return column_height(column, put_fact_line, (&(struct fact_line){two, 2})) <=
-           column->ui.style->type[TYPE_BODY].line_px;
+    const struct ui dry = widget_dry(ui);
+    struct small_print line = {.facts = all->facts + first, .n = 2, .back = all->back};
+    if (first + 1 == all->n ||
+        put_fact_line(&dry, box, &line) > ui->style->type[TYPE_BODY].line_px) {
+        line.n = 1;
+    }
+    return line;
+}
+
+static int put_fact_card(const struct ui *ui, struct box box, const struct small_print *all)
+{
+    int pad = style_px(ui->style, CARD_PAD_PX);
+    box.h = 0;
+    size_t card = widget_card_begin(ui, box, CARD_RAISED);
+    struct box at = {box.x + pad, box.y + pad, box.w - 2 * pad, 0};
+    for (size_t i = 0; i < all->n;) {
+        const struct small_print line = take_line(ui, at, all, i);
+        at.y += i > 0 ? style_px(ui->style, 10) : 0;
+        at.y += put_fact_line(ui, at, &line);
+        i += line.n;
+    }
+    widget_card_end(ui, card, at.y + pad);
+    return at.y + pad - box.y;
+}
+
+/* The head has the session's hours, so the usual time does not end in them again. */
+static struct small_print list_small_print(const struct canvas *canvas)
+{
+    const struct session_page *page = get_page(canvas);
+    const struct describer by = described_by(canvas);
+    const struct description_line *usual = description_find(&page->session, 1U << SAYS_TIME);
+    size_t n = 0;
+    struct fact *facts =
+        event_head_list_facts(canvas, &page->session, ROLES_FACTS & ~page->in_head, &n);
+    for (size_t i = 0; usual != nullptr && i < n; i++) {
+        const char *text = facts[i].value;
+        const char *hours = str_equal(facts[i].label, usual->label)
+                                ? describe_find_usual_hours(&by, text, &canvas->app->model.session)
+                                : nullptr;
+        if (hours != nullptr && hours > text && strlen(strrchr(hours, ':')) == strlen(":00")) {
+            size_t len = (size_t)(hours - text) - 1;
+            len -= len > 0 && text[len - 1] == ',' ? 1 : 0;
+            facts[i].value = arena_strndup(canvas->arena, text, len);
+        }
+    }
+    return (struct small_print){.facts = facts, .n = n, .back = canvas->app->style.surface};
+}
+
+static void put_further_ways(const struct canvas *canvas, struct column *column);
+
+/* The card is never worth another page, but it is worth the wide gaps. */
+static bool has_room_for_card(const struct column *column, const struct small_print *all)
+{
+    if (column->air == AIR_WIDE) {
+        return true;
+    }
+    struct column trial = column_trial(column);
+    column_space(&trial);
+    column_put(&trial, put_fact_card, all);
+    put_further_ways(column->canvas, &trial);
+    return trial.chunk == column->chunk;
 }
 
 /* Below a head, the facts that it lacks are small print. */
 static void put_facts(const struct canvas *canvas, struct column *column)
 {
     const struct session_page *page = get_page(canvas);
-    size_t n = 0;
+    const struct style *style = &canvas->app->style;
     if (!page->has_head) {
+        size_t n = 0;
         const struct fact *facts = described_make_facts(canvas, &page->session, &n);
         column_facts(column, FACTS_BESIDE, facts, n);
         return;
     }
-    const struct fact *facts =
-        event_head_list_facts(canvas, &page->session, ROLES_FACTS & ~page->in_head, &n);
-    for (size_t i = 0; i < n;) {
-        struct fact_line line = {facts + i, i + 1 < n && are_short(column, facts + i) ? 2 : 1};
-        column_gap(column, i == 0 ? canvas->app->style.gap_px : style_px(&canvas->app->style, 6));
+    struct small_print all = list_small_print(canvas);
+    if (all.n > 0 && style->type_scale == SCALE_NORMAL && has_room_for_card(column, &all)) {
+        column_space(column);
+        column_put(column, put_fact_card, &all);
+        return;
+    }
+    all.back = style->bg;
+    for (size_t i = 0; i < all.n;) {
+        const struct small_print line = take_line(&column->ui, column_natural(column), &all, i);
+        column_gap(column, i == 0 ? style->gap_px : style_px(style, 6));
         column_put(column, put_fact_line, &line);
-        i += (size_t)line.n;
+        i += line.n;
     }
 }
 
@@ -330,7 +417,9 @@ static void put_further_ways(const struct canvas *canvas, struct column *column)
     const struct session_info *info = &canvas->app->model.session;
     const struct description *session = &get_page(canvas)->session;
     bool has_head = get_page(canvas)->has_head;
-    if (!has_head || !session_is_bookable(info) || !session_dates_has_choice(canvas->app)) {
+    bool has_choice =
+        has_head && session_is_bookable(info) && session_dates_has_choice(canvas->app);
+    if (!has_choice && !has_dates_as_row(canvas)) {
         session_dates_put_row(canvas, column);
     }
     queues_put_during(canvas, column, info->series->id);
@@ -346,6 +435,24 @@ static void put_further_ways(const struct canvas *canvas, struct column *column)
     put_offline_last(canvas, column);
 }
 
+static bool is_running(const struct app *app)
+{
+    return app->model.session.mark == SESSION_CLOSED &&
+           app->model.session.starts_at <= app->setup.now;
+}
+
+/* A visitor who comes to check in taps her event on the home screen. */
+static bool can_check_in(const struct app *app)
+{
+    return app->model.session.mark != SESSION_WITHDRAWN &&
+           no_slip_is_in_time(app, app->model.session.id);
+}
+
+static struct tap make_check_in(const struct session_info *info)
+{
+    return (struct tap){.id = "session.check_in", .action = {ACT_GO, SCREEN_TICKETS, info->id}};
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct session_info *info = &canvas->app->model.session;
@@ -358,13 +465,11 @@ static void body(const struct canvas *canvas, struct column *column)
         column_banner(column, &banner);
     }
     described_put(column, session, ROLES_ALL & ~(ROLES_FACTS | 1U << SAYS_PLACES_LEFT));
-    /* A visitor who comes to check in taps her event on the home screen. */
-    if (info->mark != SESSION_WITHDRAWN && no_slip_is_in_time(canvas->app, info->id)) {
-        struct row check_in = {
-            .tap = {.id = "session.check_in", .action = {ACT_GO, SCREEN_TICKETS, info->id}},
-            .icon = "scan",
-            .title = T(canvas, MSG_SESSION_CHECK_IN_HERE),
-            .end = ROW_CHEVRON};
+    if (can_check_in(canvas->app) && session_is_bookable(info)) {
+        struct row check_in = {.tap = make_check_in(info),
+                               .icon = "scan",
+                               .title = T(canvas, MSG_SESSION_CHECK_IN_HERE),
+                               .end = ROW_CHEVRON};
         column_rows(column, &check_in, 1);
     }
     /* What a room is like stood on the page before; who gets no place wants to know what else.
@@ -375,9 +480,10 @@ static void body(const struct canvas *canvas, struct column *column)
     if (are_facts_first) {
         put_facts(canvas, column);
     }
+    bool is_in_tag = has_head && is_running(canvas->app);
     if (session_is_bookable(info)) {
         column_seats(canvas, column);
-    } else if (!is_lost || info->mark != SESSION_FULL) {
+    } else if (!is_in_tag && (!is_lost || info->mark != SESSION_FULL)) {
         described_put(column, session, 1U << SAYS_PLACES_LEFT);
     }
     if (has_no_place(info)) {
@@ -415,14 +521,43 @@ static bool put_head(const struct canvas *canvas, struct session_page *page, str
     struct event_head head = {.event = &page->session, .body = body, .spare = spare};
     if (info->mark == SESSION_OPEN) {
         head.tag = described_make_tag(describe_places_briefly(&by, info));
+    } else if (is_running(canvas->app)) {
+        head.tag = described_make_tag(
+            (struct description_tag){.label = describe_places(&by, info), .mood = MOOD_WARNING});
     }
-    /* The keys of the times come and go with the network, and must not move the rest. */
-    head.is_small = info->series->bookable.turn_s > 0;
     page->in_head = event_head_find_roles(canvas, *rest, &page->session);
     page->has_head = page->is_sizing = true;
     page->has_head = event_head_put(canvas, rest, &head);
     page->is_sizing = false;
     return page->has_head;
+}
+
+/* Makes the main button of a session that cannot be booked. It checks her in, or else leads to the
+ * next session with a free place. Returns false if there is neither. */
+static bool make_way_on(const struct canvas *canvas, struct button *out)
+{
+    const struct app *app = canvas->app;
+    const struct session_info *own = &app->model.session;
+    if (can_check_in(app)) {
+        *out = (struct button){.tap = make_check_in(own),
+                               .label = T(canvas, MSG_ARRIVE_TITLE),
+                               .line = T(canvas, MSG_EVENT_LIST_CHECK_IN_HOW),
+                               .icon = "scan",
+                               .kind = BUTTON_FILLED};
+        return true;
+    }
+    for (size_t i = 0; !own->series->is_room && has_no_place(own) && i < app->model.agenda.n; i++) {
+        const struct session_info *next = &app->model.agenda.items[i];
+        if (next->starts_at > own->starts_at && session_is_bookable(next) && !has_no_place(next)) {
+            *out = (struct button){
+                .tap = {.id = "which.next", .action = {ACT_GO, SCREEN_SESSION, next->id}},
+                .label = T(canvas, MSG_EVENT_LIST_BOOK_NEXT),
+                .line = text_moment(canvas->arena, canvas->lang, next->starts_at, app->setup.now),
+                .kind = BUTTON_FILLED};
+            return true;
+        }
+    }
+    return false;
 }
 
 static void view(const struct app *app, struct canvas *canvas)
@@ -455,6 +590,9 @@ static void view(const struct app *app, struct canvas *canvas)
             .tap = flow_next_tap("session.book", lacks_guests ? "guests" : "purpose"),
             .label = hours_missing(canvas),
             .kind = BUTTON_FILLED};
+    }
+    if (n == 0 && make_way_on(canvas, &buttons[0])) {
+        n = 1;
     }
     chrome_bottom(canvas, &rest, buttons, n);
     struct page_hero hero = described_make_hero(session);

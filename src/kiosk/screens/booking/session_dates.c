@@ -89,10 +89,22 @@ void session_dates_put_choice(const struct canvas *canvas, struct column *column
     }
 }
 
+static bool has_more_dates(const struct app *app)
+{
+    return app->model.agenda.n > 1 && may_lead_to_dates(app);
+}
+
+bool session_dates_make_row(const struct canvas *canvas, struct row *out)
+{
+    const struct button button = make_button(canvas);
+    *out =
+        (struct row){.tap = button.tap, .icon = "list", .title = button.label, .end = ROW_CHEVRON};
+    return has_more_dates(canvas->app);
+}
+
 void session_dates_put_row(const struct canvas *canvas, struct column *column)
 {
-    const struct app *app = canvas->app;
-    if (app->model.agenda.n < 2 || !may_lead_to_dates(app)) {
+    if (!has_more_dates(canvas->app)) {
         return;
     }
     const struct button button = make_button(canvas);

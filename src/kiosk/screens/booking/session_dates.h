@@ -10,6 +10,8 @@ bool session_dates_has_choice(const struct app *app);
 void session_dates_put_choice(const struct canvas *canvas, struct column *column);
 /* The way to all dates, for a page without that question. */
 void session_dates_put_row(const struct canvas *canvas, struct column *column);
+/* The same as a row of a list. Returns false if the page has no such way. */
+bool session_dates_make_row(const struct canvas *canvas, struct row *out);
 bool session_dates_act(struct app *app, const struct action *action);
 
 #endif

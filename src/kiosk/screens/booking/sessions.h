@@ -31,6 +31,8 @@ void turns_put_keys(const struct canvas *canvas, struct column *column, const ch
                     const instant *times, size_t n, instant chosen);
 /* The question on the session's page. False: there is none. */
 bool turns_put(const struct canvas *canvas, struct column *column);
+/* Puts a key for every time, free or not, to measure the most room that turns_put can need. */
+void turns_put_all(const struct canvas *canvas, struct column *column);
 bool turns_act(struct app *app, const struct action *action);
 
 /* ---- course.c: ways to several dates at once, of the series in model.agenda ---- */

@@ -5,7 +5,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 
-constexpr int KEY_PX = 220;
+constexpr int KEY_PX = 190;
 constexpr int KEY_LARGE_PX = 280;
 
 static bool has_turns(const struct app *app)
@@ -115,6 +115,18 @@ bool turns_put(const struct canvas *canvas, struct column *column)
         turns_put_keys(canvas, column, T(canvas, MSG_TURN_WHICH), times, n, chosen);
     }
     return n > 0;
+}
+
+void turns_put_all(const struct canvas *canvas, struct column *column)
+{
+    const struct session_info *info = &canvas->app->model.session;
+    instant times[TURNS_MAX];
+    size_t n = 0;
+    for (instant at = info->starts_at; at < info->ends_at && n < TURNS_MAX;
+         at += info->series->bookable.turn_s) {
+        times[n++] = at;
+    }
+    turns_put_keys(canvas, column, T(canvas, MSG_TURN_WHICH), times, n, info->starts_at);
 }
 
 bool turns_act(struct app *app, const struct action *action)

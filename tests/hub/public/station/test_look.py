@@ -142,6 +142,23 @@ class LookTest(StageTest):
         self.assertRegex(self.read("/activities/tea.2027-01-20"),
                          "(?s)>还能约 23 位</span>.*1月20日 周三 9:00–11:00.*另外 7 位留给")
 
+    def test_a_weekly_event_folds_its_later_dates(self):
+        self.begin()
+        weekly = make_event("tea", "茶话会", "2027-01-14", icon="cup", opens_days=14)
+        weekly["repeat"] = {"every": "week", "weekdays": ["thu"]}
+        self.load("weekly", series=[weekly])
+        wait_until(lambda: "茶话会" in self.read("/activities"), "the event")
+        shown, folded = self.read("/activities/tea").split("<details>")
+        self.assertEqual(re.findall(r'class="open" href="[^"]*tea\.2027-([\d-]+)"', shown),
+                         ["01-14", "01-21"])
+        self.assertRegex(folded, r'(?s)tea\.2027-01-28.*class="dock".*tea\.2027-01-14#book')
+        self.assertNotIn('class="below"', shown + folded)
+        self.start_browser()
+        for query in "", "?lang=en":
+            self.open(self.home + "/activities/tea" + query)
+            self.browser.click(".dates summary")
+            self.check("weekly" + query[-2:])
+
     def test_the_facilities_get_a_tile_if_there_is_room(self):
         """The tile for reports comes with the first kiosk, and is the sixth."""
         self.begin()
