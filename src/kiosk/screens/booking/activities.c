@@ -299,9 +299,7 @@ static bool show_short_list(const struct canvas *canvas, struct box whole, const
     const struct button both[] = {make_switch(canvas, true), make_mine(canvas)};
     int n = grid->n > 1 ? 2 : 1;
     const struct button *ways = both + 2 - n;
-    bool is_lone_and_wide = grid->n == 1 && app->style.orientation == LANDSCAPE;
-    int strip_px = is_lone_and_wide ? app->style.button_px : app->style.inline_button_px;
-    struct box below = box_cut_bottom(&above, strip_px + app->style.lip_px);
+    struct box below = box_cut_bottom(&above, app->style.inline_button_px + app->style.lip_px);
     box_cut_bottom(&above, app->style.gap_px);
     bool has_strips =
         app->style.type_scale == SCALE_NORMAL && event_grid_keeps_cards(canvas, box, above, grid);

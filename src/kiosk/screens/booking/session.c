@@ -601,6 +601,8 @@ static void view(const struct app *app, struct canvas *canvas)
     if (!put_head(canvas, page, &rest, &spare)) {
         chrome_hero(canvas, &rest, &hero);
     }
+    /* Two columns beside a head would be too narrow for the dates. */
+    canvas->is_one_column |= page->has_head;
     chrome_column_spare(canvas, rest, spare, "list.session", hero.title, body);
 }
 
