@@ -70,6 +70,13 @@ static bool is_news(const struct ticket_view *view, const struct ticket_event *e
     return (is_latest || is_unread) && !is_mute && !is_over;
 }
 
+/* Whether the event is a reply that another reply or a result has followed. */
+static bool is_overtaken(const struct ticket_event *event, int outdated)
+{
+    int topic = find_rule(event)->topic;
+    return topic == TOPIC_REPLY && (outdated & (TOPIC_REPLY | TOPIC_RESULT)) != 0;
+}
+
 static const char *name_event(const struct ticket_builder *b, const struct ticket_event *event)
 {
     const char *helped = nullptr;
@@ -120,6 +127,25 @@ static const char *say_note(const struct ticket_builder *b, const struct ticket_
     return wall_translate(b->reading->catalogue, b->arena, b->lang, event->note);
 }
 
+/* A reply that is still shown although staff have said more since is named as an earlier one. */
+static struct ticket_step make_step(const struct ticket_builder *b,
+                                    const struct ticket_event *event, int *outdated,
+                                    int32_t *unread)
+{
+    bool is_earlier = is_overtaken(event, *outdated);
+    bool is_shown = is_news(b->view, event, outdated, unread);
+    bool is_told = (find_rule(event)->topic & (TOPIC_REPLY | TOPIC_RESULT)) != 0;
+    return (struct ticket_step){.name = is_earlier && is_shown ? say(b, MSG_EARLIER_REPLY_NAME)
+                                                               : name_event(b, event),
+                                .note = say_note(b, event),
+                                .at = event->at,
+                                .is_news = is_shown,
+                                .is_reply = is_told && !is_earlier,
+                                .is_done = str_equal(event->kind, op_kind_word(OP_DONE)),
+                                .is_stock = phrase_is(event->note, MSG_STAFF_WORDS_DONE_1),
+                                .is_own = wording_find_event(b->wording, event->kind) != nullptr};
+}
+
 void ticket_build_history(struct ticket_builder *b)
 {
     const struct ticket_view *view = b->view;
@@ -137,15 +163,7 @@ void ticket_build_history(struct ticket_builder *b)
             seats = former;
         }
         if (!str_equal(event->kind, made)) {
-            steps[first--] = (struct ticket_step){
-                name_event(b, event),
-                say_note(b, event),
-                event->at,
-                .is_news = is_news(view, event, &outdated, &unread),
-                .is_reply = str_equal(event->kind, "reply"),
-                .is_done = str_equal(event->kind, op_kind_word(OP_DONE)),
-                .is_stock = phrase_is(event->note, MSG_STAFF_WORDS_DONE_1),
-                .is_own = wording_find_event(b->wording, event->kind) != nullptr};
+            steps[first--] = make_step(b, event, &outdated, &unread);
         }
     }
     /* A room that is booked as a whole has one seat, so "1 person" could be untrue. */

@@ -56,7 +56,7 @@ class ChatTexts(ClerkTest):
         link, = (one for one in self.client.get(path).links if "/edit/" in one)
         self.manager.publish(submit(self.client, self.client.get(link), FORM,
                                     {"f.capacity": "70", "do": "publish"}))
-        expect(self.clerk.get(path), "共 70 位")
+        expect(self.clerk.get(path), "名额 70 位")
 
     def test_children_are_not_named(self):
         self.open_centre()

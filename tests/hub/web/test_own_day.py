@@ -192,11 +192,22 @@ class OwnDay(Station):
         browser.type("2单元楼道")
         browser.click(".finding [formaction]")
         browser.wait("document.querySelectorAll('#photos img').length === 1")
-        browser.click(".add-photos summary")
+        browser.ask("Emulation.setDeviceMetricsOverride", width=390, height=700,
+                    deviceScaleFactor=1, mobile=False)
+        browser.run("document.querySelector('.add-photos').scrollIntoView({block: 'end'});"
+                    "document.querySelector('.add-photos summary').click()")
+        browser.wait("""(button => button.contains(document.elementFromPoint(
+            button.getBoundingClientRect().left + 20, button.getBoundingClientRect().bottom - 4)))
+            (document.querySelector('.add-photos [formaction]'))""")
         choose_photo()
         browser.click(".add-photos [formaction]")
         browser.wait("document.querySelectorAll('#photos img').length === 2")
         self.assertEqual(self.count("request"), 1)
+        ticket = self.hub.rows("SELECT ticket FROM request")[0]["ticket"]
+        browser.open(self.page + f"/counter/matter/{ticket}/done")
+        browser.wait("document.querySelectorAll('.saved-photos img').length === 2")
+        self.check_page(browser, "saved-photos")
+        browser.ask("Emulation.clearDeviceMetricsOverride")
         for path in ("my_month", "ledger/shift", "shelf?group=glove"):
             browser.open(self.page + "/counter/" + path)
             self.check_with_axe(browser, path)

@@ -173,7 +173,7 @@ static void test_slip_of_request(void)
     CHECK_STR(world_state(home.world.hub.store, home.ticket), "withdrawn");
     (void)snprintf(text, sizeof text, "/matter/%s", home.ticket);
     look(&li, text);
-    CHECK(says(&li, "<b>li</b> 补打小票") && says(&li, "<b>li</b> 替居民撤回了"));
+    CHECK(says(&li, "<b>li</b> 开了小票") && says(&li, "<b>li</b> 替居民撤回了"));
     CHECK(strstr(li.html, "<b>居民</b> 撤回") == NULL);
     close_browser(&li);
     stop(&home);

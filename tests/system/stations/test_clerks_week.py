@@ -63,14 +63,31 @@ class Week(test_work_orders.Centre):
         self.assertEqual(("8号楼门口" in listed, "接单后显示" in listed), (False, True))
         other = self.note(self.zhao, "路灯不亮", MANHOLE)
         for one, ticks in (ticket, {"place": "8号楼门口"}), (other, {}):
-            expect(self.page(self.zhao, one, "/transfer"), 'name="place" value="8号楼门口">')
+            form = expect(self.page(self.zhao, one, "/transfer"), 'name="place" value="8号楼门口">')
+            self.assertIn("打字写的，转的时候勾上才印", plain(form))
             self.move(self.zhao, one, "transfer",
                       {"to": "job:", "desk": "北苑物业", "words": "请今天去", **ticks})
             slip = plain(self.zhao.get("/counter/job_slip/" + one))
-            self.assertEqual(("地点 8号楼门口" in slip, "派工单上没有地点" in slip, "请今天去" in slip),
+            self.assertEqual(("地点 8号楼门口" in slip, "还没有地点" in slip, "请今天去" in slip),
                              (bool(ticks), not ticks, True))
         self.assertIn("小赵 → 北苑物业", plain(self.zhao.get("/counter/requests")))
         self.assertNotIn("北苑物业", plain(self.qian.get("/counter/requests")))
+
+    def test_the_newest_words_lead_the_residents_page(self):
+        for sentence, leads in ("1", []), ("2", ["已上门处理好。"]):
+            ticket = self.note(self.zhao, "灯不亮", {"take": "1"})
+            link = scan(text(self.zhao.get("/counter/slip/" + ticket)))
+            self.assertIn("<b>小赵</b> 开了小票", self.read_history(ticket))
+            submit(self.zhao, self.page(self.zhao, ticket), "回复居民",
+                   {"move": "reply", "text": "明天上午电工上门"})
+            self.move(self.zhao, ticket, "done", {"why": sentence})
+            page = text(Client(self.hub.port).get("/" + link.split("/", 3)[3]))
+            self.assertEqual(re.findall(r'class="body reply">.*?"lines">(.*?)</p>', page), leads)
+            self.assertRegex(page, r'(?s)class="steps".*之前的回复 · [^<]*</h2><p[^>]*>明天上午电工上门')
+        kiosk = self.own.start_kiosk()
+        kiosk.scan(link)
+        kiosk.wait(lambda tree: re.search("(?s)已上门处理好.*之前的回复：明天上午电工上门", tree.text()),
+                   "the result above the earlier reply")
 
     def test_a_resident_asks_again(self):
         ticket = self.note(self.zhao, "噪音", {"take": "1"})

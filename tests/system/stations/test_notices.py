@@ -49,7 +49,8 @@ class Notices(test_programmes.StationTest):
         self.assertEqual(self.read_notices(), [])
 
     def an_outage_is_posted_and_corrected(self):
-        page = self.post(self.open("content/notice"), **{**WATER, "outage_ends": "7:00"})
+        form = expect(self.open("content/notice"), "显示在首页上")
+        page = self.post(form, **{**WATER, "outage_ends": "7:00"})
         self.post(expect(page, "结束要比开始晚"), outage_ends="16:00")
         notice, = self.read_notices()
         self.assertEqual(notice["title"], {"zh": "1月15日 8:00–16:00 1至5号楼停水",

@@ -159,17 +159,37 @@ static void put_photos(struct ticket_work *work, const struct request_photo *pho
 }
 
 /* The heading and the steps say that a request is done, so only the words of staff are news. */
-static void put_news(struct html *html, const struct ticket_description *told, bool are_replies)
+static bool has_words(const struct ticket_step *step)
 {
-    for (size_t i = 0; i < told->history_n; i++) {
+    return step->is_news && !(step->is_done && step->is_stock);
+}
+
+/* Returns the latest thing that staff have told the holder, or nullptr if that has no words. */
+static const struct ticket_step *find_lead(const struct ticket_description *told)
+{
+    for (size_t i = told->history_n; i-- > 0;) {
         const struct ticket_step *step = &told->history[i];
-        if (step->is_news && step->is_reply == are_replies && !(step->is_done && step->is_stock)) {
-            html_write(
-                html, "<div%a><h2 class=\"small\">%s · %s</h2>%s</div>\n",
-                are_replies ? ATTRIBUTES(" class=\"body reply\"") : ATTRIBUTES(" class=\"body\""),
-                step->is_done && !step->is_own ? html_say(html, MSG_EVENT_REPLY) : step->name,
-                ticket_moment(html, step->at),
-                html_some(html, "<p class=\"lines\">%s</p>", step->note));
+        if (step->is_reply && step->is_news) {
+            return has_words(step) ? step : nullptr;
+        }
+    }
+    return nullptr;
+}
+
+static void put_news(struct html *html, const struct ticket_step *step, const char *classes)
+{
+    html_write(html, "<div class=\"%s\"><h2 class=\"small\">%s · %s</h2>%s</div>\n", classes,
+               step->is_done && !step->is_own ? html_say(html, MSG_EVENT_REPLY) : step->name,
+               ticket_moment(html, step->at),
+               html_some(html, "<p class=\"lines\">%s</p>", step->note));
+}
+
+static void put_other_news(struct html *html, const struct ticket_description *told,
+                           const struct ticket_step *lead)
+{
+    for (size_t i = told->history_n; i-- > 0;) {
+        if (&told->history[i] != lead && has_words(&told->history[i])) {
+            put_news(html, &told->history[i], "body");
         }
     }
 }
@@ -186,7 +206,10 @@ void ticket_put_description(struct ticket_work *work, const struct ticket_descri
                    html_some(html, "<h2 class=\"small\">%s</h2>", ticket->wall_name),
                    ticket->posting_words);
     }
-    put_news(html, told, true);
+    const struct ticket_step *lead = find_lead(told);
+    if (lead != nullptr) {
+        put_news(html, lead, "body reply");
+    }
     if (told->reached > 0) {
         put_steps(html, told);
     }
@@ -201,7 +224,7 @@ void ticket_put_description(struct ticket_work *work, const struct ticket_descri
     html_write(html, "%s", html_some(html, "<p>%s</p>", is_brief ? nullptr : told->next));
     struct markup lines = html_cut(html, mark);
     html_write(html, "%s", html_some(html, "<div class=\"body stack close\">%s</div>\n", lines));
-    put_news(html, told, false);
+    put_other_news(html, told, lead);
     if (work->has_photos) {
         struct request_photo *photos = nullptr;
         size_t n = request_photos_list(html->store, ticket->number, html->arena, &photos);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/additions.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/requests.h"
 #include "core/i18n/msg/written_lists.h"
@@ -43,20 +44,6 @@ void photos_end_field(const struct turn *turn, struct html *html)
                 arena_printf(html->arena, "%s%s", turn->request->path,
                              turn->query != nullptr ? turn->query : ""));
     html_write(html, "<p class=\"error\" role=\"alert\">%s</p></fieldset>", error);
-}
-
-void photos_put_field(const struct turn *turn, struct html *html, const char *ticket)
-{
-    html_write(html, "<div class=\"card\"><div class=\"body\">");
-    photo_field_begin(html, MSG_PHOTOS_AFTER, REQUEST_PHOTOS_MAX, COUNTER_PHOTOS_MB);
-    if (request_photos_may_be_shown(turn->store, ticket)) {
-        html_write(html,
-                   "<label class=\"check\"><input type=\"checkbox\" name=\"" PHOTOS_SHOWN_FIELD
-                   "\" value=\"1\">%s</label>",
-                   html_say(html, MSG_PHOTOS_SHOW_THEM));
-    }
-    photos_end_field(turn, html);
-    html_write(html, "</div></div>\n");
 }
 
 void photos_put_plain_field(const struct turn *turn, struct html *html)
@@ -172,6 +159,45 @@ void photos_put_card(const struct turn *turn, struct html *html, const char *tic
     }
     html_write(html, "</div>");
     html_card_end(html);
+}
+
+/* Staff who have added photos before they close a request would otherwise add them again. */
+static void put_saved(const struct turn *turn, struct html *html, const char *ticket)
+{
+    struct request_photo *photos = nullptr;
+    size_t n =
+        may_see(turn, ticket) ? request_photos_list(turn->store, ticket, turn->arena, &photos) : 0;
+    size_t mark = html_mark(html);
+    for (size_t i = 0; i < n; i++) {
+        if (!photos[i].is_visitors) {
+            html_write(html, "<li>%s",
+                       format_image(html, &photos[i], html_say(html, MSG_PHOTOS_NUMBER, i + 1)));
+            put_showing(html, &photos[i], false);
+            html_write(html, "</li>");
+        }
+    }
+    if (html_mark(html) != mark) {
+        struct markup tiles = html_cut(html, mark);
+        html_write(html,
+                   "<div class=\"saved-photos stack close\"><p><b>%s</b></p>"
+                   "<ul class=\"photos\">%s</ul></div>",
+                   html_say(html, MSG_SAVED_PHOTOS_TITLE), tiles);
+    }
+}
+
+void photos_put_field(const struct turn *turn, struct html *html, const char *ticket)
+{
+    html_write(html, "<div class=\"card\"><div class=\"body\">");
+    put_saved(turn, html, ticket);
+    photo_field_begin(html, MSG_PHOTOS_AFTER, REQUEST_PHOTOS_MAX, COUNTER_PHOTOS_MB);
+    if (request_photos_may_be_shown(turn->store, ticket)) {
+        html_write(html,
+                   "<label class=\"check\"><input type=\"checkbox\" name=\"" PHOTOS_SHOWN_FIELD
+                   "\" value=\"1\">%s</label>",
+                   html_say(html, MSG_PHOTOS_SHOW_THEM));
+    }
+    photos_end_field(turn, html);
+    html_write(html, "</div></div>\n");
 }
 
 static enum counter_next send_file(struct turn *turn, const struct request_photo *photo)

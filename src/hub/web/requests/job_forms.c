@@ -85,7 +85,6 @@ static void put_sheet(const struct request_view *view, const struct job_sheet *s
         html_fact(html, sheet->answers[i].question, sheet->answers[i].answer);
     }
     html_write(html, "</dl></fieldset>");
-    job_slip_put_place_offer(view->turn, html, view->summary.ticket, sheet);
 }
 
 /* A typed place may name a door, so the party gets it only if staff tick it. */
@@ -115,6 +114,9 @@ static void put_released(const struct request_view *view, const struct job *job,
     struct job_sheet sheet = job_sheet_read(&reader, &planned);
     put_sheet(view, &sheet);
     words = words[0] == '\0' && job != nullptr ? request_job_read(view, job->words) : words;
+    if (!view->summary.is_place_typed || strstr(words, view->summary.where) == nullptr) {
+        job_slip_put_place_offer(view->turn, html, view->summary.ticket, &sheet);
+    }
     put_typed_place(view, &sheet, draft, words);
     put_words(html, "words", words, (struct web_field){.label = html_say(html, MSG_PASSED_WORDS)},
               false);

@@ -129,9 +129,10 @@ function showPrintButtons() {
 }
 showPrintButtons();
 
-/* A menu that opens near the window's edge is scrolled into view. */
+/* A menu or the form for photos that opens near the window's edge is scrolled into view. */
 document.addEventListener("toggle", event => {
   if (event.target.matches("main .split .menu[open]")) event.target.querySelector("ul").scrollIntoView({block: "nearest"});
+  if (event.target.matches(".add-photos[open]")) event.target.scrollIntoView({block: "nearest"});
 }, true);
 
 /* A row of tabs that is wider than a phone shows its current tab, and marks the ends that hide more.
