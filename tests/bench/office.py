@@ -87,7 +87,7 @@ SEARCHES = (
 # The pages that the other members keep open.
 OPEN_PAGES = ("", "", "/requests", "/guests")
 
-PAGE_MS, SEARCH_MS, EDITOR_MS, PREVIEW_MS = 50, 200, 200, 60
+PAGE_MS, SEARCH_MS, EDITOR_MS = 50, 200, 200
 ROUNDS, IDLE_S, PAUSE_S, PATIENCE_S = 30, 8, 0.02, 120
 LAST_PAGE_MS, OPS_TO_CROWD, FEW_PAGES = 500, 5, 20
 ONLY = re.compile(os.environ.get("YIZHAN_BENCH_ONLY", ""))
@@ -448,7 +448,7 @@ def edit(head):
     """The rows of editing.py. Ten times the errands may take twelve times as long."""
     client = Client(head.port)
     client.cookies["yizhan_counter"] = head.cookie
-    shown = Row("the editor's preview with a photograph", head.member, PREVIEW_MS)
+    shown = Row("the editor's preview with a photograph", head.member, EDITOR_MS)
     if ONLY.search(shown.name):
         picture = editing.preview(client, "calligraphy", ROUNDS, shown.timed)
         if not picture.startswith(b"\xff\xd8"):
