@@ -115,3 +115,16 @@ json_t *preview_choose_content(const struct preview_request *request, struct are
     }
     return chosen;
 }
+
+bool preview_needs_row(const struct preview_request *request, const json_t *chosen,
+                       const char *table, const char *key, struct arena *arena)
+{
+    const char *name = "";
+    if (str_equal(table, "timeline")) {
+        name = key + strcspn(key, "/") + 1; /* The key ends in the object's KIND/ID. */
+    } else if (str_equal(table, "session") || str_equal(table, "recap")) {
+        name = arena_printf(arena, "series/%.*s", (int)strcspn(key, "."), key);
+    }
+    return json_object_get(request->copy, name) == nullptr ||
+           json_object_get(chosen, name) != nullptr;
+}

@@ -7,6 +7,9 @@
 
 /* Returns the chosen objects of `request->copy`, in the same form. The caller owns the result. */
 struct json_t *preview_choose_content(const struct preview_request *request, struct arena *arena);
+/* Returns false for a row of the feed that is about the dates of an event that `chosen` lacks. */
+bool preview_needs_row(const struct preview_request *request, const struct json_t *chosen,
+                       const char *table, const char *key, struct arena *arena);
 /* Adds each string within the value to the JSON object `set`, or with `removes` takes it out. */
 void preview_note_strings(struct json_t *set, struct json_t *value, bool removes);
 

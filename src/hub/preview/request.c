@@ -166,18 +166,23 @@ static void add_turns(json_t *row, const struct preview_request *request, struct
 
 /* Writes, as a JSON array, the replicated database rows that the kiosk preview needs to draw the
  * station's public pages. Only tables without residents' records are selected. */
-static void put_feed(struct buf *out, const struct preview_request *request, struct store *store,
-                     struct arena *arena)
+static void put_feed(struct buf *out, const struct preview_request *request, const json_t *chosen,
+                     struct store *store, struct arena *arena)
 {
+    /* The concatenation keeps SQLite from reading all the station's rows through their scope. */
     json_t *read = json_array(), *rows = json_array();
     struct query *query = db_query(
         store_db(store),
         "SELECT tbl, key, body FROM feed WHERE tbl IN ('board', 'former_post', 'member', 'posting',"
         " 'queue', 'reach', 'reach_ways', 'recap', 'roster', 'session', 'session_off', 'setting',"
-        " 'stock', 'timeline') AND deleted = 0 AND (scope = '*' OR scope = 'station:' || ?1)"
+        " 'stock', 'timeline') AND deleted = 0 AND (scope || '') IN ('*', 'station:' || ?1)"
         " ORDER BY tbl, key",
         "s", request->station);
     while (query_next(query)) {
+        if (!preview_needs_row(request, chosen, query_text(query, 0), query_text(query, 1),
+                               arena)) {
+            continue;
+        }
         json_array_append_new(read, json_pack("{s:s, s:s, s:o*}", "t", query_text(query, 0), "k",
                                               query_text(query, 1), "b",
                                               json_loads(query_text(query, 2), 0, nullptr)));
@@ -247,7 +252,7 @@ const char *preview_request_write(const struct preview_request *request,
     buf_printf(&out, "],\"mute\":%s,\"deaf\":%s,\"recognises\":%s,\"no_printer\":%s,\"feed\":",
                spell(screen.is_mute), spell(screen.is_deaf), spell(screen.recognises),
                spell(screen.lacks_printer));
-    put_feed(&out, request, store, arena);
+    put_feed(&out, request, content, store, arena);
     if (request->given != nullptr) {
         put_written(&out, request);
     }
