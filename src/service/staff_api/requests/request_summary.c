@@ -361,11 +361,12 @@ static const char *say_awaited(const struct request_reader *reader, const char *
                                const char *station)
 {
     const char *words = "";
-    struct query *row = db_query(
-        store_db(reader->store),
-        "SELECT min(name), count(*) FROM member WHERE is_active <> 0 AND " MEMBER_IS_STAFF_SQL
-        " AND station IN('', ?2) AND instr(' ' || grids || ' ', ' ' || ?1 || ' ') > 0",
-        "ss", grid, station);
+    struct query *row =
+        db_query(store_db(reader->store),
+                 "SELECT min(name), count(*) FROM member WHERE instr(grids, ?1) > 0"
+                 " AND is_active <> 0 AND " MEMBER_IS_STAFF_SQL
+                 " AND station IN('', ?2) AND instr(' ' || grids || ' ', ' ' || ?1 || ' ') > 0",
+                 "ss", grid, station);
     while (query_next(row)) {
         int64_t n = query_int(row, 1);
         if (n == 0) {
