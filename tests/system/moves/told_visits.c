@@ -329,7 +329,10 @@ static void check_visit(struct visits *visits, int slip)
             fail(visits, slip, "a visit is not on its owner's day");
         }
     }
-    check_call(visits, slip, word);
+    /* An outside party's visit may stand without a password, and then there is none to tell. */
+    if (!has_job || word != nullptr || visits->known[slip] != nullptr) {
+        check_call(visits, slip, word);
+    }
     visits->staff[DEPUTY].words[slip] = word;
     if (owner != nullptr) {
         owner->words[slip] = word;
