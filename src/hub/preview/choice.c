@@ -10,17 +10,17 @@
  * them. Staff entries are also left out because they hold the hashes of staff badges. */
 #define KINDS_LEFT_OUT (KIND(STAFF) | KIND(SUBJECT) | KIND(SOUNDS) | KIND(PICTURE))
 
+/* The screen of one of these things may have tabs for the others of its kind. */
+#define KINDS_WITH_TABS (KIND(ROOM) | KIND(LENDABLE) | KIND(SUPPLY))
 /* The kinds of which a station may have hundreds, and which this file calls offers. */
-#define KINDS_OFFERED (KIND(SERIES) | KIND(SERVICE) | KIND(REQUEST) | KIND(PAGE))
+#define KINDS_OFFERED (KIND(SERIES) | KIND(SERVICE) | KIND(REQUEST) | KIND(PAGE) | KINDS_WITH_TABS)
 /* The screens of these kinds show another offer only if one of the two refers to the other: by
  * its id, or by its Chinese name, under which a confidential event or form can hide. */
 #define KINDS_SHOWN_ALONE                                                                          \
     (KIND(SERIES) | KIND(ROOM) | KIND(LENDABLE) | KIND(SUPPLY) | KIND(QUEUE) | KIND(REQUEST))
 /* The offers that objects of these kinds name are needed too. Menus, teams and figures name nearly
  * every offer, but the screen of one offer does not show them. */
-#define KINDS_FOLLOWED                                                                             \
-    (KINDS_OFFERED | KIND(STATION) | KIND(OCCASION) | KIND(QUEUE) | KIND(ROOM) | KIND(LENDABLE) |  \
-     KIND(SUPPLY))
+#define KINDS_FOLLOWED (KINDS_OFFERED | KIND(STATION) | KIND(OCCASION) | KIND(QUEUE))
 
 void preview_note_strings(json_t *set, json_t *value, bool removes)
 {
@@ -100,8 +100,9 @@ json_t *preview_choose_content(const struct preview_request *request, struct are
         if (kind < 0 || is_among(KINDS_LEFT_OUT, kind)) {
             continue;
         }
-        if (is_alone && is_among(KINDS_OFFERED, kind) && !has_string(object, request->id) &&
-            !has_string(object, title)) {
+        bool is_tab = kind == (int)request->kind && is_among(KINDS_WITH_TABS, kind);
+        if (is_alone && is_among(KINDS_OFFERED, kind) && !is_tab &&
+            !has_string(object, request->id) && !has_string(object, title)) {
             json_object_set(offers, name, object);
             continue;
         }
@@ -116,15 +117,28 @@ json_t *preview_choose_content(const struct preview_request *request, struct are
     return chosen;
 }
 
+static bool is_left_out(const struct preview_request *request, const json_t *chosen,
+                        const char *name)
+{
+    return json_object_get(request->copy, name) != nullptr &&
+           json_object_get(chosen, name) == nullptr;
+}
+
 bool preview_needs_row(const struct preview_request *request, const json_t *chosen,
                        const char *table, const char *key, struct arena *arena)
 {
-    const char *name = "";
-    if (str_equal(table, "timeline")) {
-        name = key + strcspn(key, "/") + 1; /* The key ends in the object's KIND/ID. */
-    } else if (str_equal(table, "session") || str_equal(table, "recap")) {
-        name = arena_printf(arena, "series/%.*s", (int)strcspn(key, "."), key);
+    if (str_equal(table, "posting")) {
+        return request->kind == CONTENT_REQUEST || !is_among(KINDS_SHOWN_ALONE, request->kind);
     }
-    return json_object_get(request->copy, name) == nullptr ||
-           json_object_get(chosen, name) != nullptr;
+    if (str_equal(table, "timeline")) {
+        /* The key ends in the object's KIND/ID. */
+        return !is_left_out(request, chosen, key + strcspn(key, "/") + 1);
+    }
+    if (str_equal(table, "session") || str_equal(table, "recap")) {
+        /* The key begins with the id of an event or a room, and a full stop. */
+        int len = (int)strcspn(key, ".");
+        return !is_left_out(request, chosen, arena_printf(arena, "series/%.*s", len, key)) &&
+               !is_left_out(request, chosen, arena_printf(arena, "room/%.*s", len, key));
+    }
+    return true;
 }
