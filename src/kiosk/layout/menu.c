@@ -106,6 +106,9 @@ struct box menu_box(const struct style *style, struct box box, size_t large, siz
     if (columns < 3 && plain > 0 && box.h + gap < (rows + (large > 0)) * (style->touch_px + gap)) {
         columns = plain; /* Their rows would be too low for a finger. */
         rows = 1;
+    } else if (large == 0 && rows > 3 && style->orientation == LANDSCAPE &&
+               box.h + gap < rows * (style->touch_px + gap)) {
+        columns = (plain + 2) / 3; /* A wide window always has the height for three rows. */
     }
     if (large > 0) {
         /* The large ones have their icons beside the words, and so need a little less height. */

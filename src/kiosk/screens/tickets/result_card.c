@@ -1,5 +1,7 @@
 #include "kiosk/screens/tickets/result_card.h"
 
+#include <string.h>
+
 #include "core/content/catalogue/cover.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/timetable.h"
@@ -46,6 +48,15 @@ static int max_int(int a, int b)
     return a > b ? a : b;
 }
 
+/* The slip has the place in Chinese too, on a second line, for asking the way. The card repeats
+ * that line only when it stands in for the slip. */
+static const char *say_place(const struct canvas *canvas, const char *on_slip)
+{
+    return on_slip == nullptr || slip_is_missing(canvas->app)
+               ? on_slip
+               : arena_strndup(canvas->arena, on_slip, strcspn(on_slip, "\n"));
+}
+
 static void read_facts(const struct canvas *canvas, const struct series *event,
                        struct result_card *card)
 {
@@ -60,7 +71,7 @@ static void read_facts(const struct canvas *canvas, const struct series *event,
     const char *party = is_party ? TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, seats)) : nullptr;
     card->party_of_one = seats == 1 ? party : nullptr;
     const struct fact all[] = {
-        {.icon = "pin", .label = slip.where.label, .value = slip.where.text},
+        {.icon = "pin", .label = slip.where.label, .value = say_place(canvas, slip.where.text)},
         {.icon = "users", .label = T(canvas, MSG_SESSION_PARTY_SHORT), .value = party},
         {.icon = "ticket", .label = slip.cost.label, .value = slip.cost.text}};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
