@@ -256,6 +256,26 @@ static void test_slip_overtaken(void)
     stage_close(stage);
 }
 
+static void test_a_reprint_is_announced_once(void)
+{
+    struct stage *stage = stage_open();
+    struct app *app = &stage->world.app;
+    stage->world.prints = PRINTER_JOB_CONFIRMED;
+    world_event(&stage->world, (struct event){.kind = EVENT_PRINTER, .printer = PRINTER_OK});
+    file_hazard(stage);
+    const struct intent_answer filed = app->visit.submission.answer;
+    lookup_scan(app, filed.ticket, filed.token, &stage->world.effects);
+    CHECK(world_tap(&stage->world, "#print.again"));
+    CHECK(says(stage, "请取走小票"));
+    CHECK(world_tap(&stage->world, "#nav.home"));
+    lookup_scan(app, filed.ticket, filed.token, &stage->world.effects);
+    CHECK_STR(app_screen_name(app), "ticket");
+    CHECK(!says(stage, "请取走小票"));
+    CHECK(world_tap(&stage->world, "#print.again"));
+    CHECK(says(stage, "请取走小票"));
+    stage_close(stage);
+}
+
 /* Its page, opened by its number while the network is away, and still open when it is back. */
 static void test_ticket(void)
 {
@@ -351,6 +371,7 @@ int main(void)
     test_call_answered_late();
     test_result_and_slip();
     test_slip_overtaken();
+    test_a_reprint_is_announced_once();
     test_ticket();
     return check_done();
 }

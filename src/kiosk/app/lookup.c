@@ -326,11 +326,20 @@ static struct slip_keys find_keys(const struct app *app)
     return (struct slip_keys){app->setup.hub_keys, app->setup.kiosk_keys};
 }
 
+/* A reprint that has come out is no news on a page that is opened afterwards. */
+static void forget_reprint(struct submission *submission)
+{
+    if (submission->is_recalled && submission->job_state == PRINTER_JOB_CONFIRMED) {
+        submission->job = 0;
+    }
+}
+
 /* `code` is the short code that the visitor has typed, or "". */
 static void open_slip(struct app *app, const char *number, const char *token, const char *code,
                       instant code_issued_at, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
+    forget_reprint(&app->visit.submission);
     str_copy(lookup->slip, sizeof lookup->slip, number);
     str_copy(lookup->slip_token, sizeof lookup->slip_token, token);
     lookup->record_at_ms = lookup->dates_n = 0;
