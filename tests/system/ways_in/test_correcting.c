@@ -305,9 +305,13 @@ static void test_an_answer_brings_up_its_question(enum way way)
     (void)correct(way, &slip,
                   (struct change){"what", "field.what.other 窗户 form.next",
                                   "f.a.what=other&f.a.words=窗户"});
-    (void)correct(
+    const char *page = correct(
         way, &slip,
         (struct change){"count", "field.count.more field.count.more form.next", "f.a.count=3"});
+    /* The kiosk may list the answers on a later screen, so its banner has the new one. */
+    const char *banner = strstr(page, "改好了");
+    CHECK(way == PHONE ||
+          (banner != nullptr && HAS(TEXT("%.*s", (int)strcspn(banner, "\n"), banner), "：3")));
     CHECK(HAS(read_answers(&slip), "窗户") && HAS(read_matter(&slip), "原来是“1”，居民改成“3”"));
     CHECK_INT(
         db_int(world.store->db, 0, "SELECT count(*) FROM op WHERE instr(body, '窗户') > 0", ""), 0);

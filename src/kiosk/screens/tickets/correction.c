@@ -2,6 +2,8 @@
  * The form's own screens ask the question in between (kiosk/screens/forms/flow.h). */
 #include "kiosk/screens/tickets/correction.h"
 
+#include <stdlib.h>
+
 #include <jansson.h>
 
 #include "base/scope.h"
@@ -10,6 +12,7 @@
 #include "core/i18n/msg/correcting.h"
 #include "core/i18n/msg/forms.h"
 #include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/requests.h"
 #include "features/contacts/rename.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/layout/answers.h"
@@ -17,6 +20,7 @@
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/forms/flow.h"
 #include "kiosk/screens/forms/form.h"
+#include "kiosk/screens/tickets/ticket_asked.h"
 #include "kiosk/screens/tickets/ticket_home.h"
 #include "service/intent/correction.h"
 
@@ -373,6 +377,26 @@ static void send(struct app *app, struct effects *effects)
     app_send(app, &intent, effects);
 }
 
+/* Returns the new answers that the request's page shows too, or NULL. A place is left out, because
+ * a banner is read aloud. */
+static const char *say_new_answers(const struct canvas *canvas, const struct request_kind *kind,
+                                   const json_t *body)
+{
+    char *shown = json_dumps(json_object_get(body, "shown"), JSON_COMPACT);
+    struct fact facts[DRAFT_ANSWERS_MAX];
+    const char *pairs[DRAFT_ANSWERS_MAX];
+    size_t facts_n =
+        kind != nullptr && shown != nullptr ? asked_facts(canvas, kind, shown, facts) : 0;
+    size_t n = 0;
+    free(shown);
+    for (size_t i = 0; i < facts_n; i++) {
+        if (facts[i].secrecy == SECRECY_NONE) {
+            pairs[n++] = TF(canvas, MSG_REQUESTS_PAIR, facts[i].label, facts[i].value);
+        }
+    }
+    return n > 0 ? text_join(canvas->arena, canvas->lang, pairs, n) : nullptr;
+}
+
 struct banner correction_describe_outcome(const struct canvas *canvas)
 {
     const struct submission *sent = &canvas->app->visit.submission;
@@ -391,7 +415,8 @@ struct banner correction_describe_outcome(const struct canvas *canvas)
         correction_say_outcome(&reading, row_text(body, "corrects"), verdict->concerns_others);
     return verdict->concerns_others
                ? (struct banner){TONE_YELLOW, "clock", done, ticket_say_phone(canvas, nullptr)}
-               : (struct banner){TONE_GOOD, "check", done, nullptr};
+               : (struct banner){TONE_GOOD, "check", done,
+                                 say_new_answers(canvas, reading.kind, body)};
 }
 
 /* ---- the screen ---- */
