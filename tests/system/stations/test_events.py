@@ -78,6 +78,7 @@ class Events(EventTest):
                          [("booked", 2)] * 2)
 
     def the_defaults_fit_the_event(self):
+        expect(self.open("content/series/new"), "不填就是 14 天；日子更远的会自动加长")
         small = self.add({"name": "小班", "capacity": "2", "repeat.dates": "1月15日, 3月13日"})
         self.assertEqual([small[key] for key in ("party_max", "kiosk_places", "opens_days")],
                          [2, 0, 60])
