@@ -215,6 +215,27 @@ static void test_stamps_tell_an_age(void)
     CHECK(events[0].at_ms > world->mono_ms - minute - second);
 }
 
+/* The program loses the processor once, just before it reads this clock. */
+static int64_t read_clock_after_stall(void *stall_ms)
+{
+    SDL_Delay(*(Uint32 *)stall_ms);
+    *(Uint32 *)stall_ms = 0;
+    return (int64_t)SDL_GetTicks();
+}
+
+static void test_a_stall_does_not_date_a_key_later(void)
+{
+    Uint32 stall_ms = 150;
+    struct env env = {.ctx = &stall_ms, .mono_ms = read_clock_after_stall};
+    struct window stalled = window;
+    struct event events[WINDOW_EVENTS_MAX];
+    SDL_Event key = {.text = {.type = SDL_TEXTINPUT, .timestamp = SDL_GetTicks(), .text = "a"}};
+    stalled.env = &env;
+    stalled.drops_text = false;
+    CHECK_INT(window_events(&stalled, &key, events), 1);
+    CHECK(llabs(events[0].at_ms - (int64_t)key.text.timestamp) < BURST_GAP_MS);
+}
+
 static void press_at(SDL_Keycode sym, Time server_ms)
 {
     SDL_SysWMmsg raw = {.subsystem = SDL_SYSWM_X11};
@@ -338,6 +359,7 @@ int main(void)
     test_keys();
     test_a_keypad();
     test_stamps_tell_an_age();
+    test_a_stall_does_not_date_a_key_later();
     test_keys_are_stamped_when_pressed();
     test_nothing_stays_behind();
     test_the_pointer_follows_only_a_mouse();

@@ -351,11 +351,24 @@ static int changed(struct window *window, const SDL_Event *sdl, struct event *ou
 
 /* When it came, by the terminal's own clock. SDL stamps an event with the lower 32 bits of its
  * ticks: they begin at 0 again every 49 days, and time servers do not correct them, so that they
- * drift from that clock by seconds a day. Only how old the event is can be taken from them. */
+ * drift from that clock by seconds a day. Only how old the event is can be taken from them.
+ * A stall between the readings of the two clocks would date one key of a scan apart from the
+ * others, so they are then read again. */
 static int64_t came_at_ms(const struct window *window, const SDL_Event *sdl)
 {
-    Uint32 age_ms = SDL_GetTicks() - sdl->common.timestamp;
-    return window->env->mono_ms(window->env->ctx) - (int64_t)age_ms;
+    constexpr int READINGS_MAX = 4;
+    constexpr Uint32 STALL_MS = 2;
+    Uint32 ticks_ms = 0;
+    int64_t now_ms = 0;
+    for (int i = 0; i < READINGS_MAX; i++) {
+        ticks_ms = SDL_GetTicks();
+        now_ms = window->env->mono_ms(window->env->ctx);
+        if (SDL_GetTicks() - ticks_ms <= STALL_MS) {
+            break;
+        }
+    }
+    Uint32 age_ms = ticks_ms - sdl->common.timestamp;
+    return now_ms - (int64_t)age_ms;
 }
 
 /* SDL then tells that the window has another size. */
