@@ -258,7 +258,7 @@ requests:
     whom: {zh: 骑手·快递·环卫, en: "Riders, street cleaners"}
     when: {zh: 随时, en: "Any time"}
     who: {zh: 驿站去找管这件事的部门。工钱的事也可打工会 12351, en: "We take it to the office in charge. Union help with pay: 12351"}
-    not_done: {zh: 不会通知您的站点和平台，也不问是哪家，不看身份证, en: "We won't tell your depot or platform, or ask for its name or your ID"}
+    not_done: {zh: 不会通知您的站点和平台，也不问是哪家，不看身份证, en: "We don't ask who you work for or tell them. No ID needed"}
     fields:
       - id: words
         kind: text
