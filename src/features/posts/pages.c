@@ -201,10 +201,13 @@ static bool show_account(struct ledger_call *call, const struct member *account)
     }
     const struct mention *mentions =
         is_manager(call) ? mentions_list(&search, account->id) : nullptr;
+    /* All colleagues share these calls, so they stand apart from the work to hand over. */
+    bool has_untold = work_put_untold(call, account);
     (void)put_mentions(call, mentions, true, true);
     (void)put_mentions(call, mentions, false, true);
-    ledger_heading(call, say(call, MSG_POSTS_WORK));
-    bool has_untold = work_put_untold(call, account);
+    if (works.n > 0 || !has_untold) {
+        ledger_heading(call, say(call, MSG_POSTS_WORK));
+    }
     if (works.n > 0) {
         work_put_table(call, works, account);
     } else if (!has_untold) {

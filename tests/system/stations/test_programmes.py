@@ -30,7 +30,7 @@ def list_changes(before, after):
         name = body.get("name", "")
         return re.escape(name["zh"] if isinstance(name, dict) else name)
 
-    for old, new, verb in ((before, after, "[新加]"), (after, before, "[删去]")):
+    for old, new, verb in ((before, after, "[新加]"), (after, before, "(?:[删去]|停办：)")):
         for name, body in new.items():
             if name.startswith("origin/"):
                 if "stopped" in body and "stopped" not in old.get(name, {}):
@@ -401,6 +401,12 @@ class Returning(StationTest):
 
 
 class Others(StationTest):
+    def test_what_a_stop_keeps_is_not_listed_as_deleted(self):
+        self.begin(stations.CENTRE)
+        page = self.open("programmes/series.micro-class/stop")
+        review = submit(self.client, page, 'class="stop"')
+        self.assertNotIn("删掉：", text(expect(review, "停办：活动")))
+
     def test_edited_tiles_stay_at_the_centre(self):
         self.check_tiles(stations.CENTRE, ["supplies.masks"],
                          ["lendables.umbrellas", "supplies.masks"])

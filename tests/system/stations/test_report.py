@@ -307,6 +307,7 @@ class Report(StationTest):
         self.begin(stations.CENTRE)
         self.assertEqual(len(self.hub.rows("SELECT id FROM content WHERE kind = 'report'")), 1)
         self.check_everything()
+        self.assertIn("没有记录但有人签到的", self.check_page("the page")[1])
         self.request_by_each_way()
         self.lend_by_each_way("umbrellas", "umbr")
         self.hand_out_by_each_way()

@@ -346,6 +346,22 @@ static const char *words_of_order(const struct wording *wording, const struct ed
     return SAY(wording, MSG_EDIT_ORDER, words_of_list(wording, &edit->thing, edit->now, NULL));
 }
 
+/* Whether the object belongs to a stopped programme, which keeps it for a restart. */
+static bool is_stopped(const struct wording *wording, const struct thing *thing)
+{
+    char name[THING_NAME_SIZE];
+    thing_name(thing, name);
+    json_auto_t *records = copy_list(wording->copy, content_kind_word(CONTENT_ORIGIN));
+    for (size_t i = 0; i < json_array_size(records); i++) {
+        const json_t *record = json_array_get(records, i);
+        if (json_object_get(record, "stopped") != nullptr &&
+            json_place(json_object_get(record, "objects"), name) >= 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static struct edit_words words_of_whole(const struct wording *wording, const struct edit *edit)
 {
     const json_t *object = edit->now != NULL ? edit->now : edit->was;
@@ -353,6 +369,11 @@ static struct edit_words words_of_whole(const struct wording *wording, const str
     const char *name = editable_find(kind) != NULL && kind != CONTENT_GIFT && kind != CONTENT_NOTICE
                            ? words_with_kind(wording, edit->thing.kind, object)
                            : words_of_object(wording, edit->thing.kind, object);
+    if (edit->now == nullptr && is_stopped(wording, &edit->thing)) {
+        return (struct edit_words){.what = SAY(wording, MSG_CONTENT_UPDATE_MEMBER,
+                                               text_get(wording->lang, MSG_PROGRAMMES_STOP), name),
+                                   .where = words_of_span(wording, object)};
+    }
     if (kind != CONTENT_CHANGE) {
         return (struct edit_words){
             SAY(wording, edit->now != NULL ? MSG_EDIT_NEW : MSG_EDIT_DELETED, name),

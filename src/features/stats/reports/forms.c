@@ -345,6 +345,18 @@ static bool counts_requests(const struct making *making, const struct report *re
     return false;
 }
 
+/* A session without a record and without check-ins is not counted, and the reader has to know. */
+static void note_events(struct making *making, const struct report *report)
+{
+    for (size_t i = 0; i < report->rows_len; i++) {
+        const struct figure *figure = find_figure(making, report->rows[i].figure);
+        if (figure != nullptr && figure->measure == MEASURE_EVENTS) {
+            making_note(making, MT(making, MSG_MEASURE_EVENTS));
+            return;
+        }
+    }
+}
+
 /* The year's column may be smaller than the week's, if the week lies in two years. */
 static void note_new_year(struct making *making, const struct report *report)
 {
@@ -382,6 +394,7 @@ void form_add(struct making *making, const struct report *report)
         note_late(making, report->rows[i].figure, report->rows[i].name);
         note_ratings(making, report->rows[i].figure, report->rows[i].name);
     }
+    note_events(making, report);
     if (has_total(scopes)) {
         making_note(making, MT(making, MSG_PAPER_NOTE_TOTAL));
     }
