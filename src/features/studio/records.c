@@ -2,6 +2,7 @@
  * kiosks that have it, and let staff revert it. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
 #include "core/content/diff/repointed.h"
@@ -12,6 +13,8 @@
 #include "core/i18n/msg/setup.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/studio.h"
+#include "core/store/internal.h"
+#include "features/booking/guest.h"
 #include "features/studio/fold.h"
 #include "features/studio/pages.h"
 
@@ -341,6 +344,41 @@ static bool concerns_guests(const json_t *edits, bool is_back)
     return does;
 }
 
+/* Whether the edit may be the reason why the holder of this booking has to be told something. */
+static bool may_concern(const struct studio *studio, const struct edit *edit,
+                        const struct concerned_row *row)
+{
+    enum content_kind kind = thing_kind(&edit->thing);
+    if (kind != CONTENT_SERIES && kind != CONTENT_ROOM) {
+        return edit_may_cancel(edit);
+    }
+    /* An event also takes its hours from the bookings of a room. */
+    return str_equal(row->programme, edit->thing.id) ||
+           (edit_may_cancel(edit) && copy_object(studio->base, "room", row->programme) != nullptr);
+}
+
+/* Only the hub knows all bookings, so a kiosk goes by the edits alone. */
+static bool has_people_to_tell(const struct studio *studio, const json_t *edits, bool is_back)
+{
+    struct store *store = studio->back->world.store;
+    if (!is_hub(store)) {
+        return concerns_guests(edits, is_back);
+    }
+    SCOPED_FREE struct concerned_row *rows = nullptr;
+    size_t n = guest_changed(store, studio->station, studio->now, &rows);
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        edit =
+            is_back ? (struct edit){.thing = edit.thing, .was = edit.now, .now = edit.was} : edit;
+        for (const struct concerned_row *row = rows; row < rows + n; row++) {
+            if (!row->is_request && may_concern(studio, &edit, row)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* Whether the edit has made an object that was changed afterwards. A take-back removes it whole. */
 static bool was_built_on(const struct studio *studio, const struct edit *edit)
 {
@@ -464,7 +502,7 @@ static void put_record(struct maker *maker, const struct record *record, const j
                           words_of_day(&maker->wording, day_of_instant(publication->ends_at - 1))),
                        NULL);
     }
-    if (concerns_guests(edits, publication->state > PUBLICATION_IN_FORCE) &&
+    if (has_people_to_tell(maker->studio, edits, publication->state > PUBLICATION_IN_FORCE) &&
         (publication->revision != 0 || publication->state == PUBLICATION_PLANNED ||
          publication->state == PUBLICATION_BACK)) {
         maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
