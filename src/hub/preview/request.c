@@ -15,6 +15,7 @@
 #include "features/booking/free_turns.h"
 #include "features/publishing/forecast.h"
 #include "hub/preview/choice.h"
+#include "hub/preview/places.h"
 #include "lib/db/db.h"
 
 constexpr int USUAL_WIDTH_PX = 1080;
@@ -199,6 +200,7 @@ static void put_feed(struct buf *out, const struct preview_request *request, con
             json_array_append(rows, row);
         }
     }
+    preview_follow_capacity(rows, request, store, arena);
     SCOPED_FREE char *text = json_dumps(rows, JSON_COMPACT);
     buf_puts(out, text);
     json_decref(rows);
