@@ -5,12 +5,12 @@ pages:
   - id: find-doctor
     also_in: [health]
     icon: medkit
-    name: {zh: 去哪儿看病, en: Finding a doctor}
+    name: {zh: 去哪儿看病, en: Find a doctor}
     line: {zh: 小病去卫生服务中心，急病打 120, en: "In an emergency, call 120"}
     subjects: [illness]
     found_by: {zh: 医院 药店 买药, en: hospital pharmacy}
     sections:
-      - heading: {zh: 今天就想看, en: To be seen today}
+      - heading: {zh: 今天就想看, en: "Need a doctor today?"}
         body: {zh: 小病去社区卫生服务中心，夜里去医院急诊。带上身份证和医保卡。急病马上打 120。, en: "Go to a community health centre, or at night to a hospital's emergency department. Bring your ID. For an ambulance, call 120."}
       - heading: {zh: 去药店, en: Pharmacies}
         body: {zh: 常用药在药店就能买。处方药要先请医生开方。, en: "Pharmacies sell everyday medicines. For anything else, you need a prescription."}
@@ -20,7 +20,7 @@ pages:
     also_in: [spaces]
     icon: box
     name: {zh: 失物招领, en: Lost property}
-    line: {zh: 丢了、捡到东西，先问工作人员, en: Ask our staff first}
+    line: {zh: 丢了、捡到东西，先问工作人员, en: Ask at the desk}
     sections:
       - heading: {zh: 丢了东西, en: If you lost something}
         body: {zh: 先问驿站工作人员有没有人交来，再问问门卫和派出所。进不了家门，请找在公安备案的开锁师傅。, en: "Ask our staff whether it was handed in. Also try the gate guard and the police station. If you are locked out, use a registered locksmith."}
@@ -36,17 +36,18 @@ pages:
       - heading: {zh: 找谁, en: Who to ask}
         body: {zh: 本站的服务里有“小修”，就约它。没有，请找物业或水工师傅，电话可以问门卫。租的房子先告诉房东。, en: "Ask for small repairs if this station lists them. Otherwise call the property manager or a plumber; the gate guard has a number. Tell your landlord if you rent."}
   - id: sorting-waste
+    also_in: [spaces]
     icon: trash
     name: {zh: 垃圾怎么分类, en: Recycling}
     line: {zh: 可回收、厨余、有害、其他, en: "Where paper, food and batteries go"}
     found_by: {zh: 沙发 旧家具, en: sofa}
     sections:
-      - heading: {zh: 一般分四类, en: The usual four kinds}
+      - heading: {zh: 一般分四类, en: The four bins}
         body:
           zh: "可回收物：纸、塑料瓶、玻璃、金属\n厨余：剩饭菜、果皮\n有害：充电电池、纽扣电池、灯管、过期药\n其他：纸巾、普通干电池"
-          en: "Recyclable: paper, bottles, glass, metal\nFood waste: leftovers, peel\nHazardous: rechargeable and button batteries, old medicine\nOther: tissues, alkaline batteries"
+          en: "Blue bin (可回收物): paper, bottles, glass, metal\nGreen bin (厨余垃圾): food waste\nRed bin (有害垃圾): rechargeable and button batteries, old medicine\nGrey or black bin (其他垃圾): the rest, such as tissues and alkaline batteries"
       - heading: {zh: 扔在哪里, en: Where to take it}
-        body: {zh: 各地规定不一样，请看小区投放点的牌子。旧沙发这样的大件，请先问物业放哪儿、谁来收。, en: "Rules vary, so read the sign at your estate's bins. Ask the property manager who collects bulky items, such as a sofa."}
+        body: {zh: 各地规定不一样，请看小区投放点的牌子。旧沙发这样的大件，请先问物业放哪儿、谁来收。, en: "Rules and colours vary by city. For bulky items, such as a sofa, ask the property office."}
   - id: foreign-nationals
     also_in: [affairs]
     icon: globe
@@ -54,9 +55,9 @@ pages:
     line: {zh: 24 小时内到派出所登记, en: Register your address within 24 hours}
     sections:
       - heading: {zh: 登记住址, en: Your address}
-        body: {zh: 住下后 24 小时内，本人或留宿的人要到当地派出所登记。请带护照和租房合同。住旅馆的，由旅馆登记。, en: "You or your host must register at the local police station within 24 hours of arrival. Bring your passport and lease. A hotel does this for its guests."}
-      - heading: {zh: 居留许可, en: Permission to stay}
-        body: {zh: 驿站办不了。请找公安局出入境管理部门，或打 12367 问。, en: "We cannot issue visas or foreigners' residence permits. Ask the Exit and Entry office of the police, or call 12367."}
+        body: {zh: 住下后 24 小时内，本人或留宿的人要到当地派出所登记。请带护照和租房合同。住旅馆的，由旅馆登记。, en: "You or your host must register at the local police station (派出所) within 24 hours of arrival. Bring your passport and lease. Hotels do this for you."}
+      - heading: {zh: 居留许可, en: Visas and residence permits}
+        body: {zh: 驿站办不了。请找公安局出入境管理部门，或打 12367 问。, en: "We cannot issue visas or foreigners' residence permits. Ask the police Exit-Entry Administration, or call 12367."}
   - id: help-lines
     icon: phone
     name: {zh: 常用热线, en: Public helplines}

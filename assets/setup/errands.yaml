@@ -44,8 +44,9 @@ pages:
     found_by: {zh: 居住登记 暂住登记 租房登记, en: migrant}
     card:
       topic: {zh: 户口和证件, en: ID and permits}
-      where: {zh: 居住地的派出所, en: The police station where you live}
-      note: {zh: 外国人住进旅馆以外的地方，本人或留宿的人要在 24 小时内登记。请带护照和租房合同，别的材料请问派出所。, en: "Foreign nationals or their hosts must register within 24 hours of moving in, except at a hotel. Bring your passport and lease, and ask the police what else they need."}
+      bring: {zh: 外国人带护照和租房合同, en: "Foreign nationals: passport and lease"}
+      where: {zh: 居住地的派出所, en: Your local police station}
+      note: {zh: 外国人住进旅馆以外的地方，本人或留宿的人要在 24 小时内登记。, en: "Foreign nationals or their hosts must register within 24 hours of arrival, except at a hotel."}
   - id: hukou-move # 户口登记条例, articles 3, 10 and 13
     with: menus/demo-resident
     icon: swap

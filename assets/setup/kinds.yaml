@@ -76,7 +76,7 @@ bundles:
   - id: facilities
     icon: cup
     name: {zh: 驿站设施, en: Facilities}
-    line: {zh: 不登记，不收钱，谁来都能用, en: "Free for everyone, no name needed"}
+    line: {zh: 不收钱，谁来都能用, en: Free for everyone}
     of: [amenities.water, amenities.seats, amenities.toilet, amenities.phone-charge, amenities.wifi, amenities.medkit,
          amenities.microwave, amenities.battery]
 
@@ -92,7 +92,7 @@ names:
 # A form whose time limits are fitted to the station's hours gets a line that names none.
 lines:
   fire-risk: {zh: 堵通道、拉线充电, en: "Blocked exits, unsafe charging"}
-  flood: {zh: 路上、院里积了水, en: Water in a road or yard}
+  flood: {zh: 路上、院里积了水, en: Flooded road or courtyard}
   road: {zh: 坑、井盖、水洼, en: "Potholes, manholes, puddles"}
   street-light: {zh: 不亮、一直闪, en: Out or flickering}
   looks: {zh: 垃圾、乱停、噪音, en: "Litter, parking, noise"}

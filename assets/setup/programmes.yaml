@@ -309,8 +309,8 @@ content:
     - {id: rider-voice, when: {zh: 随时, en: Any time}}
     - {id: legal, when: "", who: {zh: 志愿律师, en: A volunteer lawyer}}
     - id: steward-call
-      name: {zh: 请网格员联系我或上门, en: Please contact or visit me}
-      line: {zh: 有事要问、有难处，留个话, en: With any question or worry}
+      name: {zh: 请网格员联系我或上门, en: Request a call or visit}
+      line: {zh: 有事要问、有难处，留个话, en: For any question or concern}
       when: ""
       fields:
         - id: about

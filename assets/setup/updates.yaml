@@ -62,7 +62,9 @@ superseded: [pages/policies]
 
 # A station reads the last reason whose edition it lacks. Editions are counted as in record_editions.py.
 reasons:
-  - {edition: 10, of: [pages/residence-registration, pages/proof-of-address, pages/resident-pension, pages/self-employed-cover, pages/pension-check, pages/old-age, pages/senior-card, pages/senior-college, pages/childbirth-register, pages/childcare-subsidy, pages/emergency-relief, pages/find-doctor, pages/outages, pages/scams, pages/feeling-low, pages/where-to-eat], why: {zh: 这一页的英文改顺了。, en: The page has clearer English.}}
+  - {edition: 10, of: [pages/residence-registration, pages/proof-of-address, pages/resident-pension, pages/self-employed-cover, pages/pension-check, pages/old-age, pages/senior-card, pages/senior-college, pages/childbirth-register, pages/childcare-subsidy, pages/emergency-relief, pages/find-doctor, pages/outages, pages/scams, pages/feeling-low, pages/where-to-eat, pages/lost-and-found, pages/foreign-nationals], why: {zh: 这一页的英文改顺了。, en: The page has clearer English.}}
+  - {edition: 10, of: [pages/facilities], why: {zh: 借东西、领物资可能要留手机号，所以标题不再写“不登记”。, en: "Loans and supplies may need a phone number, so the heading no longer says that there is no sign-up."}}
+  - {edition: 10, of: [pages/sorting-waste], why: {zh: 这一页列进了服务，英文写上了桶的颜色和桶上的字。, en: "The page is now listed under Services, and its English gives each bin's colour and label."}}
   - {edition: 10, of: [menus/demo-resident, menus/demo-elder, menus/demo-family, menus/demo-rider], why: {zh: 首页有几个格子的字改短了，按钮更好认。, en: Some tiles of the home screen get shorter words and are easier to read.}}
   - {edition: 10, of: [requests], why: {zh: 留言和说情况的地方，现在能写 500 个字了。有些表单的英文也改顺了。, en: "A message or a description can now have 500 characters, and some forms have clearer English."}}
   - {edition: 10, of: [requests/property], why: {zh: 名字里写上了楼里漏水，说情况的地方也能写 500 个字了。, en: "The name now mentions leaks, and a description can have 500 characters."}}

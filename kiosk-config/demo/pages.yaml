@@ -19,7 +19,7 @@ pages:
   - id: facilities
     icon: cup
     name: {zh: 驿站设施, en: Facilities}
-    line: {zh: 不登记、不收钱，谁来都能用, en: "Free for everyone, no sign-up"}
+    line: {zh: 不收钱，谁来都能用, en: Free for everyone}
     lists: amenities
     sections:
       - heading: {zh: 怎么用, en: How to use them}

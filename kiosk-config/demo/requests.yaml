@@ -313,7 +313,7 @@ requests:
     by_phone: true
     icon: hand
     name: {zh: 请人帮个忙, en: Ask a favour}
-    line: {zh: 搬点东西、换灯泡、扶您下楼, en: "Carrying, light bulbs, help with stairs"}
+    line: {zh: 搬点东西、换灯泡、扶您下楼, en: "Help with lifting, light bulbs or stairs"}
     subjects: [carrying, light-bulb]
     whom: {zh: 所有居民, en: All residents}
     when: {zh: 1 个工作日内联系, en: Contact within 1 working day}
@@ -513,7 +513,7 @@ requests:
     category: talks
     icon: talk
     name: {zh: 调解, en: Mediation}
-    line: {zh: 闹了矛盾，帮您说和，替您保密, en: "Help to settle a dispute, in confidence"}
+    line: {zh: 闹了矛盾，帮您说和，替您保密, en: "Confidential help with disputes"}
     whom: {zh: 居民、商户, en: "Residents, shops"}
     when: {zh: 工作日；想约晚上，联系时说一声, en: "Working days; for an evening, tell us when we get in touch"}
     where: {zh: 梧桐和事室, en: Mediation room}

@@ -283,7 +283,7 @@ services:
     also_in: [elder, spaces]
     icon: hand
     name: {zh: 搭把手, en: A helping hand}
-    line: {zh: 搬点东西、换灯泡、扶您下楼, en: "Carrying, light bulbs, help with stairs"}
+    line: {zh: 搬点东西、换灯泡、扶您下楼, en: "Help with lifting, light bulbs or stairs"}
     whom: {zh: 所有居民, en: All residents}
     when: {zh: 每天 9:00–20:00, en: "Daily 9:00–20:00"}
     where: {zh: 您家里或楼下, en: At home or downstairs}
@@ -297,7 +297,7 @@ services:
     also_in: [spaces, report]
     icon: talk
     name: {zh: 邻里调解, en: Mediation}
-    line: {zh: 闹了矛盾，帮您说和，替您保密, en: "Help to settle a dispute, in confidence"}
+    line: {zh: 闹了矛盾，帮您说和，替您保密, en: "Confidential help with disputes"}
     found_by: {zh: 吵架 纠纷, en: dispute quarrel}
     whom: {zh: 居民、商户, en: "Residents, shops"}
     when: {zh: 工作日；想约晚上，联系时说一声, en: "Working days; for an evening, tell us when we get in touch"}

@@ -3,7 +3,7 @@ pages:
   - id: rs-facilities
     icon: cup
     name: {zh: 驿站设施, en: Facilities}
-    line: {zh: 不登记、不收钱, en: "Free, no name needed"}
+    line: {zh: 不收钱, en: Free for everyone}
     found_by: {zh: 公厕 厕所 修车, en: toilet repairs}
     lists: amenities
     sections:

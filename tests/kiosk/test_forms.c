@@ -240,6 +240,7 @@ static void test_only_the_booking_is_disguised(struct world *world)
     check_only_speech_is_neutral(world, "法律咨询日");
     touch(world, "session.book contact.none");
     CHECK(shows(world, "小票上只写“约个时间”") && !shows(world, "几个人来"));
+    CHECK(!shows(world, "律师"));
     touch(world, "submit");
     CHECK(shows(world, "约个时间") && !shows(world, "法律"));
     CHECK(prints(world, "约个时间") && !prints(world, "法律"));

@@ -55,7 +55,7 @@ static bool may_repeat_number(const struct application *a, const struct supply *
 {
     enum { RETRY_S = 10 * MINUTE_S };
     if (!supply->is_signed) {
-        return day_of_instant(at) == day_of_instant(a->judged_at);
+        return day_of_instant(at) == day_of_instant(a->judged_at) || desk_loan_is_its(a);
     }
     return a->judged_at - at <= RETRY_S || card_is_key(a->envelope->contact) ||
            a->body.helper[0] != '\0';

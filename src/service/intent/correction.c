@@ -96,6 +96,12 @@ size_t correction_list(const struct ticket_reading *reading,
     return n;
 }
 
+bool correction_is_only_phone(const struct ticket_reading *reading)
+{
+    struct correction_item items[CORRECTION_ITEMS_MAX];
+    return correction_list(reading, items) == 1 && str_equal(items[0].id, CORRECTING_PHONE);
+}
+
 bool correction_find(const struct ticket_reading *reading, const char *id,
                      struct correction_item *out)
 {

@@ -21,6 +21,7 @@ const struct request_kind *correction_find_form(const struct ticket_reading *rea
  */
 size_t correction_list(const struct ticket_reading *reading,
                        struct correction_item out[CORRECTION_ITEMS_MAX]);
+bool correction_is_only_phone(const struct ticket_reading *reading);
 /* False: the ticket does not offer it now. */
 bool correction_find(const struct ticket_reading *reading, const char *id,
                      struct correction_item *out);

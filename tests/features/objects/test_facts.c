@@ -1,7 +1,9 @@
 /* A fact that the editor changes follows everywhere, or the review quotes the sentence that has it.
  */
+#include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/promise_words.h"
+#include "core/content/catalogue/rhythm_words.h"
 #include "core/content/facts/stale.h"
 #include "core/i18n/msg/content_checks.h"
 #include "core/i18n/text.h"
@@ -59,6 +61,13 @@ static void test_an_event_and_its_service(struct office *office)
         review_says(head, text_fmt(&office->arena, LANG_ZH, MSG_ON_SCREEN_OTHER_DAYS, "周五上午")));
     (void)office_publish(office, head);
     CHECK_STR(catalogue_find_series(read_kiosk(office), event)->facts.cost.zh, "8 元");
+
+    struct bookable once = catalogue_find_series(read_kiosk(office), event)->bookable;
+    once.recurrence.from = day_of_date((struct date){2027, 1, 12});
+    once.recurrence.until = once.recurrence.from + 3;
+    CHECK(str_starts(rhythm_say(&office->arena, &once).zh, "1月13日"));
+    once.recurrence.until += 7;
+    CHECK(str_starts(rhythm_say(&office->arena, &once).en, "Wednesdays"));
 }
 
 static void test_sentences_of_her_own(struct office *office)

@@ -34,6 +34,8 @@ class RestStopTest(MemberTest, NoteStage):
 
     def both_at_the_last_pair(self):
         kiosks = self.start_two()
+        taps(kiosks[0], "visitor.rider", "menu.supplies", "item.gloves")
+        reads(kiosks[0], "不能预留")
         self.ask_for(kiosks[0], "gloves", PHONES[2])
         kiosks[0].tap("submit")
         reads(kiosks[0], "请拿走")

@@ -356,6 +356,7 @@ class NextUserTest(StageTest):
         self.open("/T/" + link)
         self.open("/T/%s?lang=en" % link)
         self.assertFalse(browser.value("!!document.getElementById('keep')"))
+        self.assertIn("Close and clear this page", browser.text())
         self.remove()
         self.assertEqual(self.list_tickets_in_history(), [])
         self.assertEqual(browser.value(LISTED), [ordinary])

@@ -53,6 +53,18 @@ class TrueWords(test_programmes.StationTest):
                       {"part": "hide.request"})
         expect(expect(home, "隐藏“留言”"), "和别的格子重复")
 
+    def test_a_hand_out_that_ends_and_labels_of_several_groups(self):
+        self.begin(stations.REST_STOP)
+        self.manager.publish(self.edit("supply/new", {
+            "f.name": "暖冬礼包", "f.line": "服务台", "f.count": "5000", "f.unit": "份",
+            "f.quota.times": "1", "f.until": "2027-01-31", "f.homes.rider": "1"}))
+        gift, = (one for one in self.read_objects().values() if one.get("count") == 5000)
+        given = submit(self.client, self.client.get("/counter/shelf?group=" + gift["group"]),
+                       'name="phone"', {"phone": "13812345641", "move": "give"})
+        expect(given, "到结束")
+        labels = text(self.client.get("/counter/shelf/labels?numbers=3"))
+        self.assertEqual(("充电宝 3 号" in labels, "打气筒 3 号" in labels), (True, False))
+
     def test_the_centre(self):
         self.begin(stations.CENTRE)
         own = self.own.id

@@ -342,9 +342,19 @@ static const char *type_number(const char *programme, const char *number)
     return read_screen();
 }
 
+static void check_only_the_phone_is_offered(const char *session)
+{
+    const struct slip slip = holder_book_at_desk(session, 1, "");
+    holder_open_page(slip.link);
+    CHECK(phone_shows(&phone, "改手机号") && !phone_shows(&phone, "补充或更正"));
+    come(slip.qr);
+    CHECK(HAS(read_screen(), "改手机号") && !HAS(read_screen(), "补充或更正"));
+}
+
 /* The desk is staffed during the talk, and empty during the meal. */
 static void test_her_number_checks_in(void)
 {
+    check_only_the_phone_is_offered(name_session("lunch", take_day()));
     for (enum way way = 0; way < WAYS; way++) {
         const int day = take_day();
         const struct kept talk = book(way, name_session("talk", day));
@@ -364,6 +374,9 @@ static void test_her_number_checks_in(void)
         CHECK_STR(world.app.visit.lookup.phone, "");
 
         holder_set_time(day, 18, 0);
+        come(nullptr);
+        go("home.check_in");
+        CHECK(!HAS(read_screen(), "#arrive.call") && !HAS(read_screen(), "可以问工作人员"));
         screen = type_number("lunch", "13700009999");
         CHECK(HAS(screen, "没人值班") && HAS(screen, "#tickets.number") &&
               !HAS(screen, "#arrive.call"));

@@ -176,16 +176,36 @@ static const char *say_days_and_hours(struct arena *arena, enum lang lang,
                      : words;
 }
 
+/* Returns 0 unless the first and the last day leave a weekly rhythm a single date. */
+static day_number find_only_day(const struct bookable *bookable)
+{
+    const struct recurrence *days = &bookable->recurrence;
+    day_number found[2];
+    bool is_bounded = days->kind == RECUR_WEEKLY && days->from != 0 && days->until != 0 &&
+                      days->also_len == 0 && bookable->other_hours_len == 0;
+    return is_bounded && recurrence_days(days, &(struct calendar){}, days->from, days->until, found,
+                                         2) == 1
+               ? found[0]
+               : 0;
+}
+
 static const char *say_all(struct arena *arena, enum lang lang, const struct bookable *bookable)
 {
     const struct recurrence *days = &bookable->recurrence;
     if (rhythm_say_days(arena, lang, days)[0] == '\0') {
         return "";
     }
-    const char *words = say_days_and_hours(arena, lang, bookable);
+    day_number only = find_only_day(bookable);
+    const char *words =
+        only != 0 ? add_hours(arena, lang, "", text_day(arena, lang, instant_of_day(only, 0)),
+                              (struct session_hours){bookable->starts_s, bookable->ends_s})
+                  : say_days_and_hours(arena, lang, bookable);
     /* Each slot of a room closes at another time. */
     const char *eve = bookable->slot_s == 0 ? rhythm_say_eve(arena, bookable) : nullptr;
     words = eve != nullptr ? text_fmt(arena, lang, MSG_QUESTIONS_BOOK_BY, words, eve) : words;
+    if (only != 0) {
+        return words;
+    }
     /* A first day alone is soon history, and the list of dates shows it until then. */
     if (days->from != 0 && days->until != 0) {
         words = text_fmt(arena, lang, MSG_RHYTHM_FROM, words,

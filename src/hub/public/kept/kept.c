@@ -53,10 +53,10 @@ void kept_put_removal(struct public_visit *visit, const char *number, struct mar
 {
     struct html *html = &visit->html;
     html_write(html,
-               "<details class=\"card fold\" id=\"remove\" hidden data-number=\"%s\">"
-               "<summary>%s<b class=\"grow\">%s</b>%s</summary>",
-               number, markup_icon(html, "trash"), html_say(html, MSG_KEPT_REMOVE),
-               markup_icon_as(html, "down", "i caret"));
+               "<details class=\"card fold\" id=\"remove\" hidden data-number=\"%s\""
+               " data-unsaved=\"%s\"><summary>%s<b class=\"grow\">%s</b>%s</summary>",
+               number, html_say(html, MSG_KEPT_CLEAR), markup_icon(html, "trash"),
+               html_say(html, MSG_KEPT_REMOVE), markup_icon_as(html, "down", "i caret"));
     html_write(html,
                "<div class=\"body stack close\"><p>%s</p><div class=\"stack close centre\">%s</div>"
                "<p class=\"small\">%s</p>%s</div></details>\n",

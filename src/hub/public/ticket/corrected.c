@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/i18n/msg/additions.h"
+#include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/correcting.h"
 #include "features/contacts/correcting_op.h"
 #include "hub/public/ticket/correction.h"
@@ -21,9 +22,10 @@ void ticket_put_corrections(struct ticket_work *work)
     if (n == 0) {
         return;
     }
+    enum msg for_booking =
+        correction_is_only_phone(reading) ? MSG_RENUMBER_TITLE : MSG_ADDITION_OR_CORRECT;
     ticket_begin_ask(html, TICKET_CORRECT_QUERY, "pencil",
-                     reading->view.is_request ? MSG_CORRECTING_TITLE : MSG_ADDITION_OR_CORRECT,
-                     false);
+                     reading->view.is_request ? MSG_CORRECTING_TITLE : for_booking, false);
     html_write(html, "<div class=\"card\"><div class=\"body stack close\"><p>%s</p>",
                html_say(html, MSG_CORRECTING_WHICH));
     for (size_t i = 0; i < n; i++) {

@@ -27,6 +27,7 @@ struct order {
         int32_t number;
     } labels[LABELS_MOST];
     int32_t n;
+    const struct article *exceeded; /* It gets a label with a number above its count. */
 };
 
 /* Reads a list such as "2, 5-6". Clerks also type Chinese commas, dashes and digits. */
@@ -90,17 +91,31 @@ static bool is_ticked(const struct lending_place *place, const struct article *a
                       : article->count <= FEW_ITEMS;
 }
 
-static void add_labels(struct order *order, const struct article *article)
+static size_t count_ticked(const struct lending_place *place)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < catalogue_len(place->catalogue, CONTENT_LENDABLE); i++) {
+        const struct article *article = find_labelled(place, i);
+        n += article != nullptr && is_ticked(place, article);
+    }
+    return n;
+}
+
+/* An item may keep a number above the count after others were lost. Only a group that is ticked
+ * alone gets such a label, since the number may otherwise be meant for another group. */
+static void add_labels(struct order *order, const struct article *article, bool is_alone)
 {
     bool has_numbers = order->numbers[0] != '\0';
     for (int32_t number = 1; number <= LABEL_NUMBER_MOST; number++) {
-        if (has_numbers ? !order->is_wanted[number] : number > article->count) {
+        bool is_beyond = number > article->count;
+        if (has_numbers ? !order->is_wanted[number] || (is_beyond && !is_alone) : is_beyond) {
             continue;
         }
         if (order->n == LABELS_MOST) {
             order->is_cut = true;
             return;
         }
+        order->exceeded = is_beyond ? article : order->exceeded;
         order->labels[order->n++] = (struct label){article, number};
     }
 }
@@ -121,7 +136,7 @@ static const struct order *read_order(const struct lending_place *place)
     for (size_t i = 0; i < catalogue_len(place->catalogue, CONTENT_LENDABLE); i++) {
         const struct article *article = find_labelled(place, i);
         if (article != nullptr && !order->has_bad_numbers && is_ticked(place, article)) {
-            add_labels(order, article);
+            add_labels(order, article, count_ticked(place) == 1);
         }
     }
     return order;
@@ -177,6 +192,11 @@ static void put_form(struct lending_place *place, const struct order *order, str
     }
     html_notice(html, "warn",
                 order->is_cut ? html_say(html, MSG_LABELS_CUT, LABELS_MOST) : nullptr);
+    if (order->exceeded != nullptr) {
+        html_notice(html, "warn",
+                    html_say(html, MSG_LABELS_BEYOND, text_in(order->exceeded->name, html->lang),
+                             order->exceeded->count));
+    }
     html_write(html, "</footer></form>\n");
 }
 

@@ -37,6 +37,9 @@ static const char *say_outlook(struct lending_place *place, const struct supply 
     if (given <= 0) {
         return nullptr;
     }
+    if (supply->terms.until != 0 && day_of_instant(place->now) + days > supply->terms.until) {
+        return html_say(html, MSG_LOAN_DESK_LASTS_TO_END);
+    }
     if (days > LONG_DAYS) {
         return html_say(html, MSG_LOAN_DESK_LASTS_LONG);
     }

@@ -4,6 +4,7 @@
 #include "core/staff/envelope.h"
 #include "core/store/body.h"
 #include "core/store/records/query.h"
+#include "features/corrections/correction.h"
 #include "features/lending/hand_out.h"
 #include "hub/web/lending/parts.h"
 #include "lib/db/db.h"
@@ -68,10 +69,15 @@ void lending_make_hand_out(const struct lending_place *place, const struct suppl
 }
 
 static const char *say_refusal(const struct html *html, const struct verdict *verdict,
-                               const char *name)
+                               const struct supply *supply)
 {
+    const char *name = supply != nullptr ? text_in(supply->article.name, html->lang) : "";
     switch (verdict->reason) {
     case REASON_QUOTA:
+        if (supply == nullptr ||
+            !supply_is_in_season(&supply->terms, day_of_instant(verdict->until))) {
+            return html_say(html, MSG_DESK_SUPPLY_HAS_HAD_ALL, name);
+        }
         return html_say(html, MSG_DESK_SUPPLY_HAS_HAD, name,
                         text_day(html->arena, html->lang, verdict->until));
     case REASON_OUT_OF_STOCK:
@@ -83,12 +89,58 @@ static const char *say_refusal(const struct html *html, const struct verdict *ve
     }
 }
 
-static void put_refusal(struct html *html, const struct verdict *verdict, const char *name)
+static void end_with_undo(struct lending_place *place, const char *id)
 {
-    const char *why = say_refusal(html, verdict, name);
+    struct html *html = &place->html;
+    lending_begin_form(place, "");
+    html_hidden(html, "op", id);
+    html_button(html,
+                (struct web_button){html_say(html, MSG_LOAN_DESK_UNDO), .classes = "plain little",
+                                    .name = "move", .value = "take_back"});
+    html_write(html, "</form></footer>\n");
+}
+
+/* Offers to undo the hand-out that used up the share. The verdict has only its collection number,
+ * so nothing is offered if two hand-outs of the period have that number. */
+static void put_earlier(struct lending_place *place, const struct supply *supply,
+                        const struct verdict *verdict)
+{
+    struct html *html = &place->html;
+    struct supply_days days =
+        supply_period(&supply->terms, supply->terms.per, day_of_instant(verdict->judged_at));
+    struct query *rows = db_query(
+        store_db(html->store),
+        HAND_OUT_SQL
+        " AND h.station = ?1 AND h.grp = ?2 AND h.number = ?3 AND h.at >= ?4 AND h.at <= ?5",
+        "ssiii", place->station->id, supply->article.group, (int64_t)verdict->rank,
+        instant_of_day(days.first, 0), verdict->judged_at);
+    const char *id = nullptr;
+    instant at = 0;
+    int n = 0;
+    for (; query_next(rows); n++) {
+        id = arena_strdup(html->arena, query_text(rows, ENTRY_TARGET));
+        at = query_int(rows, ENTRY_AT);
+    }
+    query_end(rows);
+    if (n == 1 && day_of_instant(place->now) - day_of_instant(at) <= CORRECTION_DAYS) {
+        html_write(html, "<footer><p class=\"grow\">%s</p>",
+                   html_say(html, MSG_DESK_SUPPLY_EARLIER,
+                            text_moment(html->arena, html->lang, at, place->now)));
+        end_with_undo(place, id);
+    }
+}
+
+static void put_refusal(struct lending_place *place, const struct verdict *verdict,
+                        const struct supply *supply)
+{
+    struct html *html = &place->html;
+    const char *why = say_refusal(html, verdict, supply);
     html_write(html, "<div class=\"body\" id=\"outcome\">");
     html_outcome(html, "bad", why);
     html_write(html, "</div>\n");
+    if (verdict->reason == REASON_QUOTA && supply != nullptr) {
+        put_earlier(place, supply, verdict);
+    }
 }
 
 static void put_given(struct lending_place *place, const struct supply *supply,
@@ -106,12 +158,7 @@ static void put_given(struct lending_place *place, const struct supply *supply,
                                     : nullptr),
         html_say(html, MSG_DESK_SUPPLY_LEFT,
                  stock_left(html->store, article->station, article->group, article->count)));
-    lending_begin_form(place, "");
-    html_hidden(html, "op", id);
-    html_button(html,
-                (struct web_button){html_say(html, MSG_LOAN_DESK_UNDO), .classes = "plain little",
-                                    .name = "move", .value = "take_back"});
-    html_write(html, "</form></footer>\n");
+    end_with_undo(place, id);
 }
 
 void lending_put_hand_out(struct lending_place *place, const char *id)
@@ -136,8 +183,7 @@ void lending_put_hand_out(struct lending_place *place, const char *id)
     bool stands = query_int(row, 2) != 0;
     query_end(row);
     if (verdict.code != VERDICT_ACCEPTED) {
-        put_refusal(html, &verdict,
-                    supply != nullptr ? text_in(supply->article.name, html->lang) : "");
+        put_refusal(place, &verdict, supply);
     } else if (!stands) {
         html_write(html, "<footer id=\"outcome\"><p role=\"status\">%s %s</p></footer>\n",
                    markup_icon(html, "undo"), html_say(html, MSG_LOAN_DESK_DID_UNDO));

@@ -319,6 +319,10 @@ static instant find_turn(const struct app *app)
 static void add_facts(const struct canvas *canvas, struct lines *lines, const struct facts *facts)
 {
     const struct listed_facts list = fact_table_list(facts, FACT_ON_SLIP);
+    const struct draft *draft = &canvas->app->visit.draft;
+    /* The event's caution would tell bystanders what a confidential booking is for. */
+    bool is_disguised =
+        draft->kind == DRAFT_BOOKING && draft_is_confidential(draft, canvas->app->setup.catalogue);
     for (const struct listed_fact *one = list.all; one < list.all + list.n; one++) {
         enum msg label = one->row->label;
         struct fact fact = {.icon = one->row->icon,
@@ -327,7 +331,7 @@ static void add_facts(const struct canvas *canvas, struct lines *lines, const st
         if (label == MSG_FIELD_WHERE || label == MSG_FIELD_COST || label == MSG_FIELD_BRING) {
             lines->is_advice[lines->n] = label != MSG_FIELD_COST;
             add_line(canvas, lines, fact.icon, fact.label, fact.value, EDIT_NONE);
-        } else {
+        } else if (!is_disguised) {
             lines->further[lines->further_n++] = fact;
         }
     }

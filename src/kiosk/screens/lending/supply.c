@@ -112,15 +112,18 @@ static bool knows_card(const struct app *app)
 static void put_who(const struct canvas *canvas, struct column *column)
 {
     bool has_card = knows_card(canvas->app);
+    /* Signed goods wait at the desk for whoever says their number. */
+    const char *caution =
+        supply_of(canvas->app)->is_signed ? nullptr : T(canvas, MSG_SUPPLY_IS_TAKEN_NOW);
     struct row other = {.tap = {.id = "supply.other", .action = {.kind = ACT_NEXT}},
                         .icon = "users",
                         .title = T(canvas, MSG_SUPPLY_FOR_OTHER),
                         .line = T(canvas, MSG_SUPPLY_FOR_OTHER_LINE),
                         .end = ROW_CHEVRON};
     column_rows(column, &other, 1);
-    column_banner(
-        column, &(struct banner){has_card ? TONE_GOOD : TONE_BLUE, has_card ? "check" : "scan",
-                                 T(canvas, has_card ? MSG_SUPPLY_BY_CARD : MSG_SUPPLY_WHO), NULL});
+    column_banner(column, &(struct banner){
+                              has_card ? TONE_GOOD : TONE_BLUE, has_card ? "check" : "scan",
+                              T(canvas, has_card ? MSG_SUPPLY_BY_CARD : MSG_SUPPLY_WHO), caution});
 }
 
 void supply_put_empty_desk(const struct canvas *canvas, struct column *column,

@@ -6,6 +6,8 @@
 
 /* Whether the ticket that is looked at has anything to correct. */
 bool correction_is_offered(const struct app *app);
+/* Whether it is a booking of which only the phone number can be changed here. */
+bool correction_offers_only_phone(const struct app *app);
 /* Opens the list, or the box for a remark if there is nothing else. */
 void correction_open(struct app *app);
 /* Opens the box for a remark in any case. */

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/i18n/msg/additions.h"
+#include "core/i18n/msg/bookings.h"
 #include "kiosk/layout/form_help.h"
 #include "kiosk/screens/tickets/correction.h"
 #include "kiosk/screens/tickets/ticket_home.h"
@@ -9,10 +10,12 @@
 struct button ticket_words_button(const struct canvas *canvas, enum button_kind kind)
 {
     bool is_busy = canvas->app->visit.submission.state == SUBMISSION_SENT;
+    enum msg label =
+        correction_offers_only_phone(canvas->app) ? MSG_RENUMBER_TITLE : MSG_ADDITION_OR_CORRECT;
     return (struct button){.tap = {.id = "ticket.add",
                                    .action = {.kind = ACT_WRITE},
                                    .state = is_busy ? TAP_BUSY : TAP_NORMAL},
-                           .label = T(canvas, MSG_ADDITION_OR_CORRECT),
+                           .label = T(canvas, label),
                            .icon = "pencil",
                            .kind = kind};
 }

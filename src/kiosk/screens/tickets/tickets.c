@@ -39,7 +39,9 @@ static struct slip_sample sample_of(const struct canvas *canvas)
                                 .payload = CODE_PATTERN,
                                 .at_number = T(canvas, MSG_TICKETS_SAMPLE_NUMBER),
                                 .at_code = T(canvas, MSG_TICKETS_SAMPLE_CODE),
-                                .foot = T(canvas, MSG_TICKETS_SAMPLE_FOOT)};
+                                .foot = written_find_desk(app) != DESK_EMPTY
+                                            ? T(canvas, MSG_TICKETS_SAMPLE_FOOT)
+                                            : nullptr};
 }
 
 /* Below the ways there are, where a page has room for it. */
@@ -178,7 +180,8 @@ static void view(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
     struct button help;
-    bool has_help = is_to_check_in(app) && no_slip_make_button(canvas, &help);
+    bool has_help = is_to_check_in(app) && written_find_desk(app) != DESK_EMPTY &&
+                    no_slip_make_button(canvas, &help);
     chrome_bottom(canvas, &rest, &help, has_help ? 1 : 0);
     view_sample_beside(canvas, &rest);
     chrome_column(canvas, rest, "list.tickets", say_title(canvas), body);

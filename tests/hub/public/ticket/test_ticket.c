@@ -579,7 +579,7 @@ static void test_an_english_slip_opens_an_english_page(struct stage *stage)
     CHECK(phone_shows(phone, "<h1>Received") && phone_shows(phone, "value=\"withdraw\""));
 }
 
-static void test_a_confidential_booking_sends_her_to_the_desk(struct stage *stage)
+static void test_a_confidential_booking_names_no_room(struct stage *stage)
 {
     char ticket[TICKET_SIZE];
     fixture_publish_changed(
@@ -591,7 +591,7 @@ static void test_a_confidential_booking_sends_her_to_the_desk(struct stage *stag
     link_book(&stage->home.world.kiosks[0], small, 1, "hub", 1, ticket);
     world_settle(&stage->home.world);
     phone_get(&stage->phone, sign(stage, ticket, TICKET_BOOKING));
-    CHECK(phone_shows(&stage->phone, "到了请问服务台") && !phone_shows(&stage->phone, "Law room"));
+    CHECK(phone_shows(&stage->phone, "地点见活动介绍") && !phone_shows(&stage->phone, "Law room"));
 }
 
 static bool tells(const struct ticket_description *told, const char *words)
@@ -696,7 +696,7 @@ int main(void)
         test_an_offered_place,
         test_giving_up_dates,
         test_an_english_slip_opens_an_english_page,
-        test_a_confidential_booking_sends_her_to_the_desk,
+        test_a_confidential_booking_names_no_room,
         test_what_each_reader_is_told,
         test_the_steps_are_true,
         test_done_is_not_repeated,

@@ -440,6 +440,7 @@ static void test_labels(struct scene *s)
     } cases[] = {{"", "打印 4 张标签"},
                  {"", CHAIR_1},
                  {"?paper=large&g.chair=1&numbers=2、５–6", "打印 3 张标签"},
+                 {"?g.chair=1&numbers=5", "轮椅只有 4 件"},
                  {"?paper=large&g.chair=1&start=21", "共 1 页"},
                  {"?paper=large&g.chair=1&start=22", "共 2 页"},
                  {"?paper=small&g.chair=1&start=22", "共 1 页"},
