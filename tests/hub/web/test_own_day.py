@@ -365,6 +365,12 @@ class OwnDay(Station):
         self.assertEqual(self.count("hand_out"), 0)
         self.assertIn("发了一份防寒手套", text(give()))
 
+        refused = give()
+        self.assertRegex(text(refused), r"已经领过防寒手套了。(?s:.*)上次登记是.*\d:\d\d")
+        self.chen.fill(refused, "op", move="take_back")
+        self.assertEqual(self.count("hand_out"), 0)
+        self.assertIn("发了一份防寒手套", text(give()))
+
         self.chen.fill(self.chen.get("/counter/shelf?group=coat"), "group", move="name")
         row, = self.hub.rows("SELECT body FROM content WHERE id = 'raincoats'")
         self.assertIn('"scanned"', row["body"])

@@ -101,6 +101,13 @@ bool correction_is_offered(const struct app *app)
     return correction_list(&reading, items) > 0;
 }
 
+bool correction_offers_only_phone(const struct app *app)
+{
+    SCOPED_ARENA arena = {};
+    struct ticket_reading reading = read_ticket(app, app->visit.lang, &arena);
+    return !reading.view.is_request && correction_is_only_phone(&reading);
+}
+
 /* She has agreed already if a remark of hers was stored a moment ago. */
 static void begin_remark(struct app *app)
 {
