@@ -55,6 +55,36 @@ static const char *append(const struct merging *merging, const char *earlier, co
     return earlier[0] != '\0' ? say(merging, MSG_CORRECTING_JOINED, earlier, added) : added;
 }
 
+/* Returns where the last addition that `append` made in this language is joined on, or NULL. */
+static const char *find_last_joint(struct arena *arena, enum lang lang, const char *answer)
+{
+    constexpr size_t DATE_BYTES_MAX = 16;
+    const char *pattern = text_fmt(arena, lang, MSG_CORRECTING_JOINED, "",
+                                   text_fmt(arena, lang, MSG_CORRECTING_LATER, "\n", ""));
+    const char *before_date = arena_strndup(arena, pattern, strcspn(pattern, "\n"));
+    const char *after_date = pattern + strlen(before_date) + 1, *last = nullptr;
+    for (const char *at = answer; (at = strstr(at, before_date)) != nullptr; at++) {
+        const char *date = at + strlen(before_date), *end = strstr(date, after_date);
+        last = end != nullptr && (size_t)(end - date) <= DATE_BYTES_MAX ? at : last;
+    }
+    return last;
+}
+
+const char *correcting_lead_with_latest(struct arena *arena, const char *answer)
+{
+    const char *last = answer, *joint = nullptr;
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        const char *at = find_last_joint(arena, lang, answer);
+        if (at != nullptr && at > last) {
+            last = at;
+            joint = text_fmt(arena, lang, MSG_CORRECTING_JOINED, "", "");
+        }
+    }
+    return joint == nullptr ? answer
+                            : arena_printf(arena, "%s%s%.*s", last + strlen(joint), joint,
+                                           (int)(last - answer), answer);
+}
+
 static bool has_element(const json_t *list, const json_t *element)
 {
     for (size_t i = 0; i < json_array_size(list); i++) {

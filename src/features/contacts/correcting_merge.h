@@ -10,6 +10,8 @@
 /* `given` is the opened envelope of the op in the row `correction`. Merging a correction again
  * changes nothing. Returns whether `person` has changed. */
 bool correcting_merge(struct store *store, int64_t correction, const json_t *given, json_t *person);
+/* Returns a text answer with its latest addition moved to the front, for a title that is cut. */
+const char *correcting_lead_with_latest(struct arena *arena, const char *answer);
 /* Returns the phone number that the holder replaced first, or "". */
 const char *correcting_find_former_phone(const json_t *person);
 

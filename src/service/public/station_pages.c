@@ -61,6 +61,15 @@ static void add_walls(struct ledger_call *call, const char *home)
     }
 }
 
+/* An announcement has a line for each date, and a row has room for two. */
+static const char *say_first_and_last(struct ledger_call *call, const char *dates)
+{
+    const char *first_end = strchr(dates, '\n'), *last = strrchr(dates, '\n');
+    return last == nullptr ? dates
+                           : LP(call, "%.*s %s %s", (int)(first_end - dates), dates,
+                                last == first_end ? "·" : "…", last + 1);
+}
+
 /* A row leads to the page of hub/web/posters/event.c. */
 static void add_events(struct ledger_call *call, const struct station *station)
 {
@@ -76,8 +85,7 @@ static void add_events(struct ledger_call *call, const struct station *station)
         if (listed++ == 0) {
             ledger_heading(call, say(call, MSG_ANNOUNCE_EVENTS));
         }
-        const char *when = arena_strndup(call->arena, told.event.lines[0].value,
-                                         strcspn(told.event.lines[0].value, "\n"));
+        const char *when = say_first_and_last(call, told.event.lines[0].value);
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = LP(call, "event.%s", event->id),
                                                .icon = told.event.icon,

@@ -62,6 +62,19 @@ class PhoneReadersTest(StationTest):
             link.click(); JSON.stringify([{...localStorage}, {...sessionStorage}]) }""")
         self.assertEqual(("f.may_answer" in draft, ANSWER in draft), (True, False))
 
+    def correct_her_name(self, booking):
+        """The list takes the new name only if the hub has accepted it."""
+        for phone, listed in ("13800000000", NAME), (PHONE, "司马"):
+            self.open(booking)
+            self.browser.run("""{ const fold = document.getElementById("name_holder");
+                const fields = fold.querySelector("form").elements;
+                fold.open = true; fields["name.1"].value = "司马"; fields.phone.value = "%s"; }"""
+                             % phone)
+            self.browser.follow("#name_holder button.primary")
+            self.open("/S/demo/mine")
+            line = self.browser.value("document.querySelector('#kept li small').textContent")
+            self.assertEqual(line.split(" · ")[0], listed)
+
     def use_her_phone(self):
         """She reports a stair light, books, and complains about her pay."""
         browser = self.browser
@@ -97,6 +110,7 @@ class PhoneReadersTest(StationTest):
         booking = self.send()
         self.assertNotIn(ANSWER, self.read_storage())
         self.look("booked")
+        self.correct_her_name(booking)
 
         self.open("/S/demo/services/request/rider-voice")
         self.look("service")
@@ -138,11 +152,12 @@ class PhoneReadersTest(StationTest):
         browser.run(f"localStorage['yizhan.contact'] = '{contact}'")
         self.open(TOMORROW)
         self.assertEqual(self.get_value("f.name"), NAME)
-        # Booking for her father leaves her own name.
+        # The tick remembers the name that is sent, and nothing stays of the earlier one.
         browser.run("""{ const form = document.querySelector("form.ask");
             form.elements["f.name"].value = "张国庆"; form.dispatchEvent(new Event("submit")); }""")
         self.open(TOMORROW)
-        self.assertEqual(self.get_value("f.name"), NAME)
+        self.assertEqual(self.get_value("f.name"), "张国庆")
+        self.assertNotIn(NAME, self.read_storage())
         browser.run("localStorage.clear()")
 
         # The address of a confirmation may be in the history, or may have been forwarded.

@@ -52,7 +52,7 @@ set_tests_properties(stations_first_week PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YI
 yizhan_long_tests(stations_first_week)
 yizhan_test_seconds(30 stations_first_week)
 
-foreach(name attendance card claims clerks_week cries desk_day elsewhere english essentials event_list events january menus nearby news notices one_answer
+foreach(name attendance card claims clerks_week cries desk_day elsewhere english essentials event_list events january menus nearby new_form news notices one_answer
     one_form phones own_details own_words public_board searches second_station true_words two_stations unconfirmed)
   add_test(NAME stations_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py

@@ -8,11 +8,11 @@
 static const struct key_form forms[] = {
     {"series",
      "#what name | cover photo category #when repeat | starts ends | other_hours "
-     "#where room capacity | where",
+     "#where room capacity | where #questions collected | question | questions",
      "category=$only icon=calendar capacity=20 party_max=4 waiting_max=5 by_phone=1 "
      "repeat.every=week repeat.from=$today repeat.skip_holidays=1",
      .rest = "#facts line cost whom bring not_done who when "
-             "#booking closes_minutes party_max turn_minutes question questions collected "
+             "#booking closes_minutes party_max turn_minutes "
              "waiting_max answer_hours opens_days by_phone kiosk_places meals contact "
              "#day repeat overnight check_in no_show_minutes "
              "#shown icon audiences also_in found_by #rare",
@@ -35,7 +35,7 @@ static const struct key_form forms[] = {
      "category=$only icon=hand", .category = "services", .has_tile = true},
     {"request",
      "#what name line | whom cost | category icon grid? #questions fields #due urgencies "
-     "#privacy contact | confidential shown",
+     "#privacy contact | by_phone | confidential shown",
      "category=$only icon=doc fields=+ urgencies=+", .locked = "confidential=1",
      .category = "requests", .has_tile = true},
     {"field", "label kind | place min max required | class | options",

@@ -86,11 +86,12 @@ for (const form of document.querySelectorAll("form.ask")) {
     form.dispatchEvent(new Event("input"));
   };
   const save = () => {
-    const kept = read(), isSame = kept?.phone === field("phone").value, contact = isSame ? kept : {};
-    /* Another name on the same number is somebody for whom she books, so her own stays. */
-    const own = contact.name || contact.surname || "", isOther = !(field("f.name")?.value ?? "").startsWith(own);
+    const kept = read(), isSame = kept?.phone === field("phone").value, sent = field("f.name")?.value ?? "";
+    /* Another person's name replaces the full name, the surname and the title together. */
+    const fits = own => !own || sent.startsWith(own) || own.startsWith(sent);
+    const contact = isSame && fits(kept.name) && fits(kept.surname) ? kept : {};
     for (const [part, name] of Object.entries(parts)) {
-      if (field(name) && !(isOther && name !== "phone" && name !== "f.notify")) contact[part] = field(name).value;
+      if (field(name) && (sent || name === "phone" || name === "f.notify")) contact[part] = field(name).value;
     }
     if (tick.checked && contact.phone) localStorage.setItem(KEY, JSON.stringify(contact));
     else if (isSame) localStorage.removeItem(KEY);

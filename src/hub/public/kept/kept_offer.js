@@ -12,6 +12,13 @@ try {
   /* After Back or Reload, a secret ticket is there only because she has pressed the button. */
   if (isSecret && performance.getEntriesByType("navigation")[0]?.type === "navigate") write(others());
   if (own() || (!isSecret && "new" in offer.dataset && Date.now() - sentAt < SENT_MS)) keep();
+  /* The hub sends no name, so a corrected one waits in the tab until the hub has accepted it. */
+  const RENAMED = "yizhan.renamed." + number, renamed = sessionStorage.getItem(RENAMED);
+  sessionStorage.removeItem(RENAMED);
+  if (renamed && own() && /did=rename/.test(location.search)) write([...others(), {...own(), person: renamed}]);
+  document.querySelector("#name_holder form")?.addEventListener("submit", ({target}) => {
+    if (own()?.person) sessionStorage.setItem(RENAMED, target.elements["name.1"].value);
+  });
   asking.querySelector("button").onclick = () => { keep(); show(); keeping.focus(); };
   addEventListener("pageshow", show);
   keptHere.requireStorage();

@@ -136,7 +136,7 @@
       if (event.target.matches("[name='f.cover'], .cover-picker [name='f.picture']")) showCover(event.target);
       if (event.target.matches("[data-selects] > select")) addSelect(event.target);
       if (event.target.name === "f.room") followRoom();
-      if (event.target.name === "f.confidential" && event.target.checked && form.elements["f.kiosk_places"]) {
+      if (event.target.name === "f.confidential" && event.target.checked && form.elements["f.by_phone"]) {
         form.elements["f.by_phone"].checked = false;
       }
       followTurns(event.target.name);

@@ -5,8 +5,10 @@
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/copy.h"
+#include "features/posters/poster.h"
 #include "features/studio/object_batch.h"
 #include "hub/web/editor/sheet.h"
+#include "service/public/switch.h"
 
 constexpr int YEARS_AHEAD = 50;
 
@@ -134,6 +136,17 @@ static void suggest_home(struct sheet *sheet)
     }
 }
 
+static bool takes_forms_by_phone(const struct sheet *sheet)
+{
+    const struct catalogue *catalogue = store_catalogue(sheet->store);
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
+        if (poster_offers(catalogue, &catalogue->requests[i], sheet->station)) {
+            return public_switch_is_on(sheet->store);
+        }
+    }
+    return false;
+}
+
 void sheet_note_seen(struct sheet *sheet)
 {
     SCOPED_FREE char *seen = json_dumps(sheet->seen, JSON_COMPACT | JSON_ENSURE_ASCII);
@@ -150,6 +163,9 @@ void sheet_fill(struct sheet *sheet)
     }
     fill_defaults(sheet, sheet_top(sheet));
     suggest_home(sheet);
+    if (sheet->kind == CONTENT_REQUEST && takes_forms_by_phone(sheet)) {
+        values_set(sheet->values, "by_phone", "1");
+    }
     if (sheet->kind == CONTENT_CALENDAR) {
         values_set(sheet->values, "id", find_free_year(sheet));
     }

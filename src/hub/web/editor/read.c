@@ -285,6 +285,11 @@ json_t *sheet_read(struct sheet *sheet)
     if (sheet->kind == CONTENT_SERIES) {
         sheet_read_event(sheet, object);
     }
+    /* A new form may begin with this tick, which a confidential one must not keep. */
+    if (sheet->kind == CONTENT_REQUEST && sheet->is_new &&
+        json_is_true(json_object_get(object, "confidential"))) {
+        json_object_del(object, "by_phone");
+    }
     return object;
 }
 

@@ -26,6 +26,7 @@
 #include "core/store/records/promised.h"
 #include "core/store/records/request_status.h"
 #include "core/store/records/retired.h"
+#include "features/contacts/correcting_merge.h"
 #include "features/emergency/life.h"
 #include "features/escalation/content.h"
 #include "features/requests/additions.h"
@@ -231,7 +232,7 @@ static const char *say_what(struct answers *answers, const struct request_kind *
             choice = name_choice(answers, field, find_answer(answers, field));
         } else if (field->kind == FIELD_TEXT) {
             const char *typed = json_string_value(find_answer(answers, field));
-            words = typed != nullptr ? typed : "";
+            words = typed != nullptr ? correcting_lead_with_latest(arena, typed) : "";
         }
     }
     struct text topic = jot_find_topic(answers->reader->store, answers->open, arena);

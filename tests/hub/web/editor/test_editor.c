@@ -492,7 +492,9 @@ static void test_staff_say_where_a_thing_belongs(void)
     go(&head, link_to("page", "edit", "高龄津贴"));
     CHECK(is_in_front(&head, "card.bring") && is_in_front(&head, "found_by"));
     go(&head, "/content/request/new");
-    CHECK(is_in_front(&head, "grid"));
+    CHECK(is_in_front(&head, "grid") && is_in_front(&head, "by_phone"));
+    go(&head, "/content/series/new");
+    CHECK(is_in_front(&head, "collected") && is_in_front(&head, "question"));
     go(&head, link_to("request", "edit", "楼道灯、暖气、楼里漏水等"));
     CHECK(!is_in_front(&head, "grid"));
     go(&head, "/content/request/edit/message");

@@ -88,7 +88,7 @@ class LooksTest(PageTest):
                               "one.checkVisibility() && one.name.split('.')[1]")
         self.assertEqual([key for key in dict.fromkeys(shown) if key],
                          ["name", "category", "repeat", "starts", "ends", "room", "capacity",
-                          "where"])
+                          "where", "collected", "question"])
         self.look("new")
         self.fill(**CLASS)
         self.select("category", "learn")
