@@ -492,7 +492,10 @@ static void test_staff_say_where_a_thing_belongs(void)
     go(&head, link_to("page", "edit", "高龄津贴"));
     CHECK(is_in_front(&head, "card.bring") && is_in_front(&head, "found_by"));
     go(&head, "/content/request/new");
-    CHECK(is_in_front(&head, "grid") && is_in_front(&head, "by_phone"));
+    CHECK(is_in_front(&head, "grid"));
+    /* Each question has a fold too, so this tick is compared with the form's own. */
+    const char *tick = strstr(head.html, "name=\"f.by_phone\"");
+    CHECK(tick != nullptr && strstr(tick, "<summary>更多设置") != nullptr);
     go(&head, "/content/series/new");
     CHECK(is_in_front(&head, "collected") && is_in_front(&head, "question"));
     go(&head, link_to("request", "edit", "楼道灯、暖气、楼里漏水等"));
