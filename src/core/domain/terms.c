@@ -56,7 +56,7 @@ static unsigned compare_requests(const struct ticket_terms *known, const struct 
         known->visit_at != truth->visit_at || known->visit_until != truth->visit_until;
     return (has_result || is_reopened ? TERM_STATE : 0U) | (is_later ? TERM_DUE : 0U) |
            (has_other_visit ? TERM_VISIT : 0U) |
-           (has_visit && known->passwords < truth->passwords ? TERM_PASSWORD : 0U) |
+           (has_visit && known->passwords != truth->passwords ? TERM_PASSWORD : 0U) |
            (known->replies < truth->replies ? TERM_REPLIES : 0U);
 }
 

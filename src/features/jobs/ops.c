@@ -276,6 +276,18 @@ static void change_state(struct application *a, const struct job *job, instant u
     request_passed_update(a->store, job->ticket);
 }
 
+/* A party that uses its link reads the passwords there, so kiosks may now show them. */
+static void resend_visits(struct store *store, const char *ticket)
+{
+    struct query *row = db_query(store->db,
+                                 "SELECT v.ticket FROM request v WHERE v.agreed_at <> 0"
+                                 " AND v.ticket IN (" REQUEST_GROUP_TICKETS ") ORDER BY v.op",
+                                 "s", ticket);
+    while (query_next(row)) {
+        feed_mark_ticket(store, query_text(row, 0));
+    }
+}
+
 static void take_step(struct application *a, const struct job *job)
 {
     instant until = a->verdict.concerns_others ? 0 : row_int(a->body.json, "until");
@@ -295,7 +307,9 @@ static void take_step(struct application *a, const struct job *job)
         db_run(a->store->db,
                "UPDATE job SET reminded_at = ?2, reminders = reminders + 1 WHERE op = ?1", "ii",
                job->op, a->judged_at);
-    } else if (a->kind != OP_JOB_LOOK) {
+    } else if (a->kind == OP_JOB_LOOK) {
+        resend_visits(a->store, job->ticket);
+    } else {
         change_state(a, job, until);
     }
 }

@@ -6,6 +6,7 @@
 
 #include "base/scope.h"
 #include "base/str.h"
+#include "core/domain/request_sql.h"
 #include "core/staff/right.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
@@ -67,6 +68,9 @@ static void follow(struct application *a, const char *ticket, bool is_request)
         return;
     }
     if (is_request) {
+        /* A new visit that has no password takes none away. */
+        bool is_new_visit = a->kind == OP_AGREE && heard.known.visit_at == 0;
+        quiet |= is_new_visit && truth.passwords == TRUTH_NO_PASSWORD ? TERM_PASSWORD : 0;
         overlook(&heard, &truth, quiet | (a->kind == OP_MERGE ? TERM_DUE : 0), now);
     }
     heard_follow(a->store, ticket, &heard, &truth, now);
@@ -86,6 +90,20 @@ static bool has_just_rebooked(struct application *a, const char *ticket)
                   "si", ticket, a->judged_at) != 0;
 }
 
+/* A party's job decides whether a password is promised, for every visit of the request's group.
+ * That can change without an event in the history of the ticket that has the visit. */
+static void follow_visits(struct application *a, const char *ticket)
+{
+    SCOPED_ARENA arena = {};
+    struct query *row = db_query(a->store->db,
+                                 "SELECT v.ticket FROM request v WHERE v.agreed_at <> 0"
+                                 " AND v.ticket IN (" REQUEST_GROUP_TICKETS ") ORDER BY v.op",
+                                 "s", ticket);
+    while (query_next(row)) {
+        follow(a, arena_strdup(&arena, query_text(row, 0)), true);
+    }
+}
+
 /* Updates the stored state, times and location of each ticket whose history got an event from this
  * operation. The next history position, `turn + 1`, is included because an operation on a public
  * wall posting closes the linked requests there (features/wall/course.c). */
@@ -99,7 +117,11 @@ static void follow_events(struct application *a)
                                  "ii", a->turn, a->turn + 1);
     while (query_next(row)) {
         const char *ticket = arena_strdup(&arena, query_text(row, 0));
-        follow(a, ticket, str_equal(query_text(row, 1), "request"));
+        bool is_request = str_equal(query_text(row, 1), "request");
+        follow(a, ticket, is_request);
+        if (is_request && str_equal(ticket, a->body.ticket)) {
+            follow_visits(a, ticket);
+        }
         if (a->kind == OP_PROMOTE && has_just_rebooked(a, ticket)) {
             heard_record(a->store, ticket, TERMS_ALL, a->context->arrived_at);
         }
@@ -312,6 +334,8 @@ static void note_op(struct application *a)
         /* Giving a booking its first time slot adds no event to its history, so follow_events would
          * miss it. Update the booking's stored details here instead. */
         follow(a, row_text(a->body.json, "booking"), false);
+    } else if (a->kind == OP_JOB_LOOK) {
+        follow_visits(a, a->body.ticket);
     }
     if (has_events) {
         follow_events(a);

@@ -8,6 +8,7 @@
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
 #include "features/booking/change.h"
+#include "features/requests/agreed.h"
 #include "lib/db/columns.h"
 
 /* Copies the session's location into `terms`, but only for a new booking or after the session was
@@ -95,6 +96,14 @@ static enum terms_state find_request_state(const struct request_status *status)
     return status->passed == PASSED_FINISHED ? TERMS_FINISHED : TERMS_OPEN;
 }
 
+/* Nobody comes to a helper's door, so a claim never had a password to lose. */
+static bool lacks_password(struct store *store, const char *ticket, enum request_role role)
+{
+    struct agreed agreed;
+    agreed_read(store, ticket, &agreed);
+    return role != REQUEST_ROLE_CLAIM && !agreed.is_word_promised;
+}
+
 bool truth_read_request(struct store *store, const char *ticket, struct ticket_terms *terms,
                         unsigned *quiet)
 {
@@ -136,6 +145,9 @@ bool truth_read_request(struct store *store, const char *ticket, struct ticket_t
         *quiet = (!is_hers || can_look ? TERM_STATE : 0U) |
                  (!is_hers || limit.is_open_ended ? TERM_DUE : 0U);
         query_end(row);
+    }
+    if (terms->visit_at != 0 && lacks_password(store, ticket, view.status.role)) {
+        terms->passwords = TRUTH_NO_PASSWORD;
     }
     return true;
 }

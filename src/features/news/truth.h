@@ -5,6 +5,10 @@
 #include "core/domain/terms.h"
 #include "core/store/store.h"
 
+/* The term `passwords` has this value, and no count, while a visit stands without a password,
+ * because the one who comes does not get it (features/requests/agreed.h). It is stored. */
+constexpr int32_t TRUTH_NO_PASSWORD = -1;
+
 /* On entry `terms` has the former terms, or zeros. False: there is no such booking. */
 bool truth_read_booking(struct store *store, const char *ticket, struct ticket_terms *terms);
 /* `quiet` gets the terms that are never news to this request's holder. */

@@ -23,6 +23,7 @@
 #include "features/booking/change.h"
 #include "features/duplicates/merged.h"
 #include "features/lending/loan_list.h"
+#include "features/news/truth.h"
 #include "features/notifications/notification.h"
 #include "lib/db/columns.h"
 #include "lib/messaging/variable.h"
@@ -367,16 +368,24 @@ static struct news reword(const struct gathering *g, const struct asked *r, stru
     return r->wording->is_untimed ? (struct news){.happened_at = 0} : news;
 }
 
-/* Adds a message for the resident after staff reply to a request, replace the password for a home
- * visit, or change the request's kind. SMS providers send only registered templates, so the message
+/* A password that is withdrawn, or promised again, has no event of its own. */
+static instant find_password_change(const struct gathering *g, const struct asked *r)
+{
+    bool is_replaced = r->heard.known.passwords != TRUTH_NO_PASSWORD &&
+                       r->heard.truth.passwords != TRUTH_NO_PASSWORD;
+    return is_replaced ? last_event_at(g, r->subject.ticket, EVENT_DOOR_WORD) : r->heard.changed_at;
+}
+
+/* Adds a message for the resident after staff reply to a request or change its kind, or after the
+ * password for a home visit changes. SMS providers send only registered templates, so the message
  * says only that there is something to read. */
 static void gather_reply(struct gathering *g, const struct asked *r)
 {
     const char *ticket = r->subject.ticket;
-    const instant times[] = {
-        (r->heard.news & TERM_REPLIES) != 0 ? last_event_at(g, ticket, "reply") : 0,
-        (r->heard.news & TERM_PASSWORD) != 0 ? last_event_at(g, ticket, EVENT_DOOR_WORD) : 0,
-        last_event_at(g, ticket, op_kind_word(OP_RECLASSIFY))};
+    const instant times[] = {(r->heard.news & TERM_REPLIES) != 0 ? last_event_at(g, ticket, "reply")
+                                                                 : 0,
+                             (r->heard.news & TERM_PASSWORD) != 0 ? find_password_change(g, r) : 0,
+                             last_event_at(g, ticket, op_kind_word(OP_RECLASSIFY))};
     instant at = times[0] > times[1] ? times[0] : times[1];
     at = times[2] > at ? times[2] : at;
     if (at != 0 && (r->status.state != REQUEST_DONE || at > r->closed.at)) {

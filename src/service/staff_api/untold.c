@@ -21,6 +21,7 @@
 #include "core/store/records/retired.h"
 #include "core/store/records/ticket_refusal.h"
 #include "features/booking/guest.h"
+#include "features/news/truth.h"
 #include "features/requests/matter.h"
 #include "lib/db/rehearsal.h"
 #include "service/staff_api/guests.h"
@@ -160,6 +161,15 @@ static enum msg describe_new_state(const struct ticket_terms *truth)
     }
 }
 
+static enum msg describe_password(const struct ticket_terms *known,
+                                  const struct ticket_terms *truth)
+{
+    if (truth->passwords == TRUTH_NO_PASSWORD) {
+        return MSG_UNTOLD_PASSWORD_OFF;
+    }
+    return known->passwords == TRUTH_NO_PASSWORD ? MSG_UNTOLD_PASSWORD_ON : MSG_UNTOLD_PASSWORD;
+}
+
 static void add_request(struct sentence *s, const struct concerned_row *row)
 {
     const struct ticket_terms *known = &row->known, *truth = &row->truth;
@@ -173,7 +183,7 @@ static void add_request(struct sentence *s, const struct concerned_row *row)
         ADD(s, MSG_UNTOLD_VISIT, say_hours(s, truth->visit_at, truth->visit_until));
     }
     if ((row->news & TERM_PASSWORD) != 0) {
-        ADD_PLAIN(s, MSG_UNTOLD_PASSWORD);
+        ADD_PLAIN(s, describe_password(known, truth));
     }
     if ((row->news & TERM_DUE) != 0) {
         ADD(s, MSG_UNTOLD_LATER, text_day_near(s->arena, s->lang, truth->due_at - 1, s->desk->now));

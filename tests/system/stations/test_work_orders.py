@@ -317,6 +317,36 @@ class Colleagues(Centre):
         self.move(self.zhao, ticket, "agree", {**hours, "word_told": "1"})
         self.assertIn("来的人会说", self.residents_page(ticket))
 
+    def test_she_is_told_when_her_password_goes_and_returns(self):
+        lead, other, plain_visit = (self.note(self.zhao, "水管漏水", {"take": "1", "phone": phone})
+                                    for phone in (PHONE, "13800376022", "13800376023"))
+        hours = {"date": "1月23日", "starts": "12:20", "ends": "13:45"}
+        job = {"to": "job:", "desk": "北苑物业"}
+
+        def list_calls():
+            page = self.client.get("/counter/tell")
+            return [one for one in (lead, other, plain_visit) if one in text(page)], plain(page)
+        self.merge(self.zhao, other, [lead])
+        self.move(self.zhao, other, "agree", hours)
+        self.move(self.zhao, plain_visit, "agree", {**hours, "comer": "property_office"})
+        self.assertEqual(list_calls()[0], [])
+
+        for ticket in lead, plain_visit:
+            self.move(self.zhao, ticket, "transfer", job)
+        listed, words = list_calls()
+        self.assertEqual(listed, [other])
+        self.assertIn("原来的口令不用了", words)
+        self.move(self.zhao, lead, "job_recall")
+        self.assertEqual(list_calls()[0], [], "She never heard of it, and her password holds.")
+
+        self.move(self.zhao, lead, "transfer", job)
+        self.move(self.zhao, other, "agree", hours)
+        self.assertEqual(list_calls()[0], [])
+        self.move(self.zhao, lead, "job_recall")
+        listed, words = list_calls()
+        self.assertEqual(listed, [other])
+        self.assertIn("这次上门有口令了", words)
+
     def test_three_reports_are_merged_and_answered_at_once(self):
         tickets = [self.note(self.client, "电梯坏了", self.place()) for _ in range(3)]
         apart = self.note(self.client, "楼道灯坏了")
