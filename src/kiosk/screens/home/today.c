@@ -164,6 +164,8 @@ static void plan_column(const struct canvas *canvas, struct box box, bool is_rea
     bool has_notice = stack->strips_n > 0 && stack->strips[0].title == plan->news->notices[0].title;
     bool is_cut = (plan->news->is_important && !has_notice) ||
                   (plan->news->is_running && stack->least_px == 0);
+    /* A long greeting would push the hours against the bottom bar. */
+    is_cut = is_cut || plan->words_px > box.h;
     if (plan->stack.lead == STACK_STATION || is_cut) {
         show_hours(canvas, box.w, plan, false);
         plan->words_px = measure_greeting(canvas, box, plan);
