@@ -26,6 +26,7 @@
 #include "features/requests/answers.h"
 #include "features/requests/follow_up.h"
 #include "features/requests/jot.h"
+#include "features/requests/no_number.h"
 #include "features/requests/order_deadline.h"
 #include "features/requests/phone_visit.h"
 #include "features/requests/times.h"
@@ -434,14 +435,11 @@ static void put_filing(const struct reading *r, struct query *request,
 {
     struct arena arena = {0};
     const struct catalogue *catalogue = store_catalogue_locked(r->store);
-    struct query *row =
-        db_query(r->store->db,
-                 "SELECT " REQUEST_BODY ", " REQUEST_FIRST_KIND ", " PROMISED_URGENCY
-                 ", o.kiosk = 'hub' AND (o.body ->> 'helper') IS NOT NULL AND NOT EXISTS"
-                 " (SELECT 1 FROM envelope e WHERE e.op = r.op"
-                 " AND (e.contact IS NOT NULL OR e.box IS NULL))"
-                 " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
-                 "s", r->ticket);
+    struct query *row = db_query(r->store->db,
+                                 "SELECT " REQUEST_BODY ", " REQUEST_FIRST_KIND
+                                 ", " PROMISED_URGENCY ", " REQUEST_LACKS_NUMBER
+                                 " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
+                                 "s", r->ticket);
     bool is_told = query_next(row) && r->is_told;
     const struct urgency *urgency =
         is_told && of != NULL && !request_is_discreet(catalogue, of) &&
@@ -449,7 +447,6 @@ static void put_filing(const struct reading *r, struct query *request,
                 !work_order_is_binding(r->store, r->ticket)
             ? promised_read(of, query_text(request, URGENCY), query_text(row, 2), &arena)
             : NULL;
-    /* Staff cannot promise a call to somebody who has given them no number. */
     if (urgency != nullptr && urgency->days_after_contact > 0 && query_int(row, 3) != 0) {
         urgency = nullptr;
     }

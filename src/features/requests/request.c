@@ -25,6 +25,7 @@
 #include "features/requests/finding.h"
 #include "features/requests/follow_up.h"
 #include "features/requests/jot.h"
+#include "features/requests/no_number.h"
 #include "features/requests/order_deadline.h"
 #include "features/requests/passed.h"
 #include "features/requests/times.h"
@@ -560,7 +561,8 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
         " party_name, party_name_en, party_comes_at, " MERGED_FOLLOWS_JOB ", " PROMISED_URGENCY
         ", " ORDER_OR_PROMISED_DUE ", " ORDER_OR_PROMISED_CAME_AT ", (SELECT " REQUEST_BODY
         " FROM op o WHERE o.n = r.op AND r.kind = " REQUEST_FIRST_KIND ")"
-        ", r.order_due, " REQUEST_STATUS_COLUMNS " FROM request r WHERE ticket = ?1",
+        ", r.order_due, " REQUEST_LACKS_NUMBER ", " REQUEST_STATUS_COLUMNS
+        " FROM request r WHERE ticket = ?1",
         "s", ticket);
     if (!query_next(query)) {
         return false;
@@ -572,7 +574,7 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
     bool is_ordered = query_int(query, 16) != 0 && query_int(query, 16) == query_int(query, 13);
     put_text(out, "urgency", is_ordered ? "" : query_text(query, 2));
     bool is_discreet = retired_is_discreet(store, true, query_text(query, 0));
-    struct request_status status = request_status_read(store, query, 17);
+    struct request_status status = request_status_read(store, query, 18);
     if (is_discreet) {
         status.passed = PASSED_NO;
         status.has_system = false;
@@ -589,6 +591,7 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
     if (!is_discreet && !is_ordered && query_text(query, 12)[0] != '\0') {
         put_text(out, "promised", query_text(query, 12));
     }
+    buf_puts(out, query_int(query, 17) != 0 ? ",\"lacks_number\":1" : "");
     put_int(out, "closed_at", query_int(query, 6));
     if (query_int(query, 14) != 0) {
         put_int(out, "came_at", query_int(query, 14));

@@ -152,7 +152,7 @@ static const char *say_promise(const struct ticket_builder *b)
     if (!b->shows_programme || b->limit.is_replaced || b->limit.is_contacted ||
         promise_words_ask_to_ring(urgency) || has_promised_reply_come(b, urgency) ||
         (urgency != nullptr && urgency->days_after_contact > 0 &&
-         has_event(b->view, OP_MERGE, 0))) {
+         (b->view->lacks_number || has_event(b->view, OP_MERGE, 0)))) {
         return nullptr;
     }
     const char *words =

@@ -38,9 +38,11 @@ class Week(test_work_orders.Centre):
         self.assertNotIn("内联系", plain(expect(page, "请念给对方听")))
         link, = re.findall(r'href="([^"]+)">打印小票', text(page))
         self.assertRegex(link, "#print$")
-        expect(self.zhao.get(link.partition("#")[0]), "<h1>查询码和小票")
+        slip = link.partition("#")[0]
+        self.assertNotIn("内联系", plain(expect(self.zhao.get(slip), "<h1>查询码和小票")))
         ticket = self.hub.rows("SELECT ticket FROM request")[0]["ticket"]
         self.assertRegex(plain(self.correct_phone(ticket, PHONE)), "1 个工作日内联系.*138 0037 6021")
+        self.assertIn("内联系", plain(self.zhao.get(slip)))
         anonymous = self.note(self.zhao, "灯不亮", {"phone": "", "take": "1"})
         form = self.zhao.get(f"/counter/ledger/contact/{anonymous}/answers")
         self.assertNotIn('name="f.phone"', text(expect(form, "灯不亮")))

@@ -163,6 +163,7 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
                                .adults = (int32_t)member_int(object, "adults"),
                                .children = (int32_t)member_int(object, "children"),
                                .unnamed = (int32_t)member_int(object, "unnamed"),
+                               .lacks_number = member_int(object, "lacks_number") != 0,
                                .has_phone = member_int(object, "has_phone") != 0,
                                .status = request_status_parse(object),
                                .is_offered = member_int(object, "is_offered") != 0,
