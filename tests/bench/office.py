@@ -216,6 +216,17 @@ class Browser:
         self.reader = self.writer = self.token = None
 
     async def ask(self, path, form=None, is_refresh=False):
+        """Like a browser, it asks again if the hub has just closed an idle connection."""
+        is_reused = self.writer is not None
+        try:
+            return await self.ask_once(path, form, is_refresh)
+        except asyncio.IncompleteReadError as error:
+            if not is_reused or form or error.partial:
+                raise
+        self.hang_up()
+        return await self.ask_once(path, form, is_refresh)
+
+    async def ask_once(self, path, form, is_refresh):
         if self.writer is None or self.reader.at_eof():
             self.reader, self.writer = await asyncio.open_connection("127.0.0.1", self.port)
         body = urllib.parse.urlencode(form or {})
