@@ -23,9 +23,11 @@ from yaml_file import Value, YamlFile
 
 BEIJING = timezone(timedelta(hours=8))
 STATION = "demo"
-# The sample history needs calendars and events for the months that it covers.
+# How many months back the generated content reaches. The demo's sample history needs calendars and
+# events for the months that it covers.
 MONTHS_BEHIND = 6
-# This file shows that a folder is such a copy, and so may be replaced.
+# A file of this name shows that a folder is a generated copy of the sample content, which the demo
+# may replace.
 MARKER = ".sample-data"
 # Files are read in the order of their names, so these notices come before those of notices.yaml.
 SAMPLE_NOTICES = Path(__file__).with_name("demo-notices.yaml")
@@ -82,7 +84,7 @@ def write_estimate(path: Path, year: int) -> None:
 
 
 def complete_terms(file: YamlFile, year: int) -> None:
-    """Adds a typical term for each half of the year in which the calendar has none."""
+    """Adds a typical school term for each half of the year in which the calendar has none."""
     calendar = file.root["calendar"]
     terms = [span_of(term) for term in calendar.items("terms")]
     terms += [typical for typical in festivals.school_terms(year)
@@ -96,8 +98,10 @@ def complete_terms(file: YamlFile, year: int) -> None:
 
 
 def write_calendars(folder: Path, month: date) -> list[Span]:
-    """Returns the holidays of all the years that it wrote."""
-    # A shipped year that is still to come stays, or the station would be offered it as an update.
+    """Writes a calendar file for each year that the demo needs, and returns the holidays of all
+    those years."""
+    # The shipped calendars of future years are kept. Otherwise the hub would offer them to the
+    # station as updates.
     shipped = [int(path.stem.removeprefix("calendar-")) for path in folder.glob("calendar-*.yaml")]
     years = sorted({*years_around(month), *(year for year in shipped if year > month.year)})
     paths = {year: folder / f"calendar-{year}.yaml" for year in years}
@@ -131,7 +135,7 @@ def adopt_estimates(folder: Path) -> None:
 # ---- entries with dates ----
 
 def next_span(span: Span, month: date, move: Callable[[date, int], date]) -> Span:
-    """The first yearly repeat of the span that was not over when the month began."""
+    """Returns the first yearly repeat of the span that was not over when the month began."""
     years = month.year - span.last.year
     if move(span.last, month.year) < month:
         years += 1
@@ -152,7 +156,8 @@ def renew_season(file: YamlFile, entry: Value, month: date) -> None:
 
 
 def renew_poster(file: YamlFile, notice: Value, month: date) -> None:
-    """Keeps its days of the month, which lead up to a monthly event."""
+    """Moves a poster's display period into the given month. The days of the month stay the same,
+    because they lead up to a monthly event."""
     first, last = (month.replace(day=day.day) for day in span_of(notice))
     set_span(file, notice, Span(first, last))
 
@@ -196,9 +201,11 @@ def renew_series(file: YamlFile, series: Value, month: date) -> None:
 
 
 def renew_programme(file: YamlFile, broadcast: Value, month: date) -> None:
-    """Repeats the weekly subjects from last month to next month. Past ones can be watched again."""
+    """Rewrites a broadcast's weekly subjects so that they run from last month to next month. Those
+    before this month get a replay link."""
     shows = list(broadcast.items("programme"))
-    # A subject that mentions the year belongs to its end.
+    # A subject that mentions the year (年) suits only the end of a year, so it is left out of the
+    # weekly cycle.
     all_year = [show for show in shows if "年" not in show["subject"]["zh"].text] or shows
     entries = []
     weekday = shows[0]["date"].day.weekday()
@@ -213,7 +220,8 @@ def renew_programme(file: YamlFile, broadcast: Value, month: date) -> None:
 
 
 def cover_the_day(file: YamlFile, duty: Value) -> None:
-    """Gives a duty the desk's hours, because the staff's rota warns of a shift without anybody."""
+    """Makes a duty last for all of the desk's staffed hours, because the staff's rota would
+    otherwise warn of an unstaffed shift."""
     station = YamlFile(file.path.with_name("station.yaml")).root["station"]
     if "week" in station:
         clocks = re.findall(r"\d+:\d\d", station["week"]["mon"]["staffed"].text)
@@ -224,7 +232,8 @@ def cover_the_day(file: YamlFile, duty: Value) -> None:
 
 
 def renew_holiday_duty(file: YamlFile, duty: Value, month: date, holidays: list[Span]) -> None:
-    """Whoever is on duty on one holiday in the source is on duty on all of the coming year's."""
+    """Repeats a holiday duty on every holiday in the twelve months from `month`. The source content
+    has it on one holiday only."""
     cover_the_day(file, duty)
     days = {span.first + timedelta(n) for span in holidays
             for n in range((span.last - span.first).days + 1)}
@@ -233,14 +242,16 @@ def renew_holiday_duty(file: YamlFile, duty: Value, month: date, holidays: list[
 
 
 def mark_as_sample(file: YamlFile, station: Value) -> None:
-    """The station's name is on the kiosk's screens, on receipts and on the staff web page."""
+    """Renames the station so that its name says it is a demo. The name appears on the kiosk's
+    screens, on receipts and on the staff web page."""
     name = station["name"]
     file.replace(name, both("梧桐里演示驿站", "Wutongli Demo Station") if station["id"].text == STATION
                  else both(name["zh"].text + "（演示）", name["en"].text + " (demo)"))
 
 
 def write_sample_notices(folder: Path, month: date) -> None:
-    """The first of them says that this is a demo, and whether the holidays are an estimate."""
+    """Copies the demo's notices. The first notice says that this is a demo, and whether the
+    holidays are an estimate."""
     file = YamlFile(Path(shutil.copyfile(SAMPLE_NOTICES, folder / STATION / SAMPLE_NOTICES.name)))
     year = add_months(month, 1).year
     if YamlFile(folder / f"calendar-{year}.yaml").root["calendar"]["announced"].text != "true":
@@ -282,11 +293,12 @@ def renew_file(path: Path, month: date, holidays: list[Span]) -> None:
 
 
 def has_work(path: Path) -> bool:
-    """Parsing is slow, and most files have no date."""
+    """Returns whether the file may have dates to update. A text search decides, because parsing
+    YAML is slow and most files have no date."""
     return path.name == "station.yaml" or bool(DATE.search(path.read_text(encoding="utf-8")))
 
 
-# ---- the copy ----
+# ---- writing the copy of the content ----
 
 def write_current(source: Path, target: Path, today: date) -> None:
     """Replaces target by a copy of source that is current in today's month.

@@ -23,12 +23,14 @@ def kiosk_options(lang: str) -> list[str]:
 
 
 def choose_browser(profile: Path) -> list[str] | None:
-    """Returns a command that takes an address, or None if this machine has no browser."""
+    """Returns the command that opens a web address in a browser, or None if this machine has no
+    browser."""
     if chosen := shlex.split(os.environ.get("BROWSER", "").partition(":")[0]):
         return [word for word in chosen if word != "%s"]
     if os.geteuid() == 0 and shutil.which("chromium"):
-        # Chromium does not start as root with its sandbox, so the demo gets a profile of its own.
-        # Its offer to translate would cover the buttons at the top of the staff page.
+        # Chromium's sandbox does not work as root, so the demo runs it without one, in a separate
+        # profile. That profile turns off the offer to translate, which would cover the buttons at
+        # the top of the staff page.
         settings = profile / "Default/Preferences"
         if not settings.exists():
             settings.parent.mkdir(parents=True, exist_ok=True)

@@ -47,7 +47,8 @@ class Holiday(NamedTuple):
 
 
 def is_known(year: int) -> bool:
-    """Whether the year's movable festivals are exact, as opposed to approximated."""
+    """Returns whether the table has the exact dates of the year's movable festivals. Other years
+    are approximated."""
     return year in MOVABLE
 
 
@@ -63,7 +64,8 @@ def spring_festival(year: int) -> date:
 
 
 def holidays(year: int) -> list[Holiday]:
-    """The days off that the law gives. Bridge days are known only once they are announced."""
+    """Returns the year's statutory holidays. The extra days off that join them to weekends are left
+    out, because they are known only once announced."""
     spring, qingming, dragon_boat, mid_autumn = movable_days(year)
     found = [
         Holiday("元旦", "New Year", Span(date(year, 1, 1), date(year, 1, 1))),
@@ -82,7 +84,8 @@ def nearest_weekday(day: date, weekday: int) -> date:
 
 
 def school_terms(year: int) -> list[Span]:
-    """The two terms that begin in the year. The winter break surrounds the Spring Festival."""
+    """Returns the two school terms that begin in the year. The winter break surrounds the Spring
+    Festival."""
     monday, friday = 0, 4
     return [
         Span(nearest_weekday(spring_festival(year) + timedelta(18), monday),
@@ -109,7 +112,8 @@ def same_occasion(day: date, year: int) -> date:
 
 
 def same_date(day: date, year: int) -> date:
-    """The same month and day in another year. The end of February stays the end of February."""
+    """Returns the same month and day in another year. The end of February stays the end of
+    February."""
     if day.month == 2 and day.day >= 28:
         return date(year, 3, 1) - timedelta(1)
     return day.replace(year=year)

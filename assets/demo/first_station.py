@@ -12,7 +12,8 @@ from supervisor import DemoError
 
 class FirstStation(Station):
     def set_up(self, hub_url: str) -> None:
-        """Makes the database and its first manager. Later starts only record the hub's new port."""
+        """Creates the hub's database and its first manager. If the database exists, only records
+        the hub's new port."""
         if self.database.exists():
             self.ctl("address", hub_url)
             return
@@ -29,7 +30,8 @@ class FirstStation(Station):
         self._unfinished.unlink()
 
     def is_started(self) -> bool:
-        """Sets the id once the wizard has made a station. The kiosk stays with the first one."""
+        """Sets the station's id once the setup wizard has created a station. The id is saved, so
+        that the kiosk stays with the first station if more are created."""
         file = self.folder / "station"
         if not file.exists():
             uri = self.database.as_uri() + "?mode=ro"

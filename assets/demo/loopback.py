@@ -26,7 +26,7 @@ def port_of(listener: socket.socket) -> int:
 def serve_own_user(listener: socket.socket, talk: Callable[[socket.socket], None]) -> None:
     """Calls talk in a thread for each connection, and turns away other users of this machine."""
     def serve(connection: socket.socket) -> None:
-        with connection, contextlib.suppress(OSError):  # the other end may go at any time
+        with connection, contextlib.suppress(OSError):  # the peer may disconnect at any time
             if is_own_user(connection):
                 talk(connection)
 
@@ -42,12 +42,14 @@ def is_own_user(connection: socket.socket) -> bool:
 
 
 def _peer_user(connection: socket.socket) -> int | None:
-    """The owner of the other end, from the kernel's table of TCP sockets."""
+    """Returns the id of the user who owns the other end of the connection, from the kernel's table
+    of TCP sockets, or None."""
     ends = [f"{int.from_bytes(socket.inet_aton(host), sys.byteorder):08X}:{port:04X}"
             for host, port in (connection.getpeername(), connection.getsockname())]
     for line in Path("/proc/net/tcp").read_text().splitlines():
         fields = line.split()
-        # A socket that is already closed has no inode, and is listed as root's.
+        # Entries with inode 0 are skipped. They are sockets that are already closed, which the
+        # kernel lists as root's.
         if fields[1:3] == ends and fields[9] != "0":
             return int(fields[7])
     return None

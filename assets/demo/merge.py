@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 
 class Change(NamedTuple):
-    """The base's lines from start up to end are replaced by these lines."""
+    """One change: the lines of the base text from `start` up to `end` are replaced by `lines`."""
 
     start: int
     end: int
@@ -14,7 +14,8 @@ class Change(NamedTuple):
 
 
 def merge_folders(base: Path, edited: Path, target: Path) -> None:
-    """Repeats in target the changes that lead from base to edited. In a conflict, edited wins."""
+    """Applies to the folder `target` the changes that lead from `base` to `edited`. In a conflict,
+    `edited` wins."""
     names = {file.relative_to(folder) for folder in (base, edited)
              for file in folder.rglob("*") if file.is_file()}
     for name in names:
@@ -31,7 +32,8 @@ def merge_folders(base: Path, edited: Path, target: Path) -> None:
 
 
 def merge_text(base: bytes, preferred: bytes, other: bytes) -> bytes:
-    """Applies both sides' changes. Unlike diff3, it sees no conflict in neighbouring lines."""
+    """Returns the base text with both sides' changes applied. Unlike diff3, it sees no conflict in
+    changes to neighbouring lines."""
     lines = base.splitlines(keepends=True)
     changes = _changes(lines, preferred)
     changes += [change for change in _changes(lines, other)

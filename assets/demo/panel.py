@@ -6,23 +6,25 @@ Json = Mapping[str, object]
 
 
 class Refusal(Exception):
-    """A panel cannot do what the page asked for. The page shows the text."""
+    """Raised when a panel cannot do what the page asked for. The page shows the exception's
+    text."""
 
 
 class Panel:
-    """The server calls these methods from several threads, and only for a page with the secret."""
+    """The base class of all panels. The server calls its methods from several threads, and only for
+    a page that has the demo's secret."""
 
     def __init__(self, name: str) -> None:
         self.name = name  # the page loads page/panels/NAME.js
 
     def state(self) -> Json:
-        """What the panel shows. The page asks about twice a second."""
+        """Returns the data that the panel shows. The page asks for it about twice a second."""
         return {}
 
     def act(self, action: str, arguments: Json) -> None:
-        """Does what the page asked for with demo.act()."""
+        """Performs an action that the page requested with demo.act()."""
         raise Refusal(f"the {self.name} panel has no action '{action}'")
 
     def picture(self, name: str) -> bytes | None:
-        """The PNG that the page asked for with demo.picture(), or None if there is none."""
+        """Returns the PNG that the page asked for with demo.picture(), or None if there is none."""
         return None

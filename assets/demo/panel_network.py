@@ -15,7 +15,8 @@ class NetworkPanel(Panel):
         self._hub_port = hub_port
         self._lock = threading.Lock()
         self._is_on = True
-        self._has_answered = False  # the hub, since the network was last switched on
+        # Whether the hub has answered since the network was last switched on.
+        self._has_answered = False
         self._connections: set[socket.socket] = set()
         listener = loopback.listen()
         self.url = f"http://{loopback.HOST}:{loopback.port_of(listener)}"

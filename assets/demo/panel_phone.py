@@ -20,11 +20,14 @@ MESSAGES_KEPT = 30
 BODY_MAX = 1 << 16
 BEIJING = datetime.timezone(datetime.timedelta(hours=8))
 SIGN_NAME = "社区驿站"
-# The hub texts only mobile numbers. It never gives this example number to a real provider.
+# The number of the demo's phone. It has the form of a mobile number, because the hub sends texts to
+# no other kind. The hub never passes this well-known example number to a real provider.
 STAFF_PHONE = "13800138000"
-# Unlike a real provider, this phone takes any number of calls and texts.
+# These settings turn off the channel's rate limits. Unlike a real provider, the simulated phone
+# takes any number of calls and texts.
 NO_LIMITS = "calls_minute=0,calls_hour=0,calls_day=0,texts_day=0"
-# A provider keeps the wording of each template. This is the manual's, and the names serve as ids.
+# The message templates that a real SMS provider would store. Their wording is the manual's, and
+# their names serve as template ids.
 TEMPLATES = {
     "staff_alarm": "${station}在${time}有紧急情况：${what}。还没有人接，请马上到工作群或值班台接单。",
     "staff_alarm_short_call": "${station}有紧急情况，${what}。请马上到工作群或值班台接单。",
@@ -77,14 +80,16 @@ class PhonePanel(Panel):
         self._lock = threading.Lock()
         self._count = 0
         self._messages = collections.deque[Json](maxlen=MESSAGES_KEPT)
-        # A web page in the user's browser can reach this port too, but cannot know this path.
+        # The URL has a random path, because any web page in the user's browser can reach this port
+        # too, but cannot guess the path.
         self._path = "/" + secrets.token_hex(16)
         listener = loopback.listen()
         self._url = f"http://{loopback.HOST}:{loopback.port_of(listener)}{self._path}"
         loopback.serve_own_user(listener, self._talk)
 
     def connect(self, station: Station) -> None:
-        """Points the hub's demo channels at this phone, and gives the managers its number."""
+        """Points the hub's messaging channels at this simulated phone, and gives its phone number
+        to each manager who has none."""
         common = ("channel", "add", "--replace", "--url", self._url)
         station.ctl(*common, "--id", "demo-group", "--kind", "wecom", "--station", STATION_ID)
         station.ctl(*common, "--id", "demo-technician", "--kind", "wecom", "--technician")
@@ -93,12 +98,14 @@ class PhonePanel(Panel):
                     "--station", STATION_ID,
                     "--templates", ",".join(f"{name}={name}" for name in TEMPLATES))
         for line in station.ctl("staff", "list", "--station", STATION_ID).splitlines():
-            if re.search(r", head of [^,]+(, grids [^,]+)?$", line):  # active, without a number
+            # The pattern matches the line of an active manager who has no phone number yet.
+            if re.search(r", head of [^,]+(, grids [^,]+)?$", line):
                 station.ctl("staff", "phone", "--id", line.split()[0], "--phone", STAFF_PHONE)
         self._test_channels(station)
 
     def _test_channels(self, station: Station) -> None:
-        """Sends a test message each way, as a technician does. The hub warns until that is done."""
+        """Sends a test message through each channel, as a technician does. The hub warns about a
+        channel until it has been tested."""
         to_phone = ("demo-texts", "--phone", STAFF_PHONE, "--template")
         try:
             for way in (("demo-group",), ("demo-technician",), (*to_phone, "staff_alarm"),
@@ -114,7 +121,8 @@ class PhonePanel(Panel):
             return {"messages": list(self._messages)}
 
     def receive(self, target: str, body: bytes) -> Json:
-        """Returns the service's answer. Raises ValueError or LookupError for a bad request."""
+        """Returns the answer that the imitated messaging service would give. Raises ValueError or
+        LookupError for a bad request."""
         url = urlsplit(target)
         if url.path != self._path:
             raise LookupError(url.path)

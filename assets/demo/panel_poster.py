@@ -1,5 +1,5 @@
-"""A poster in a building. The manager makes it on the staff web page when it is scanned, so a
-poster that the user has revoked is replaced."""
+"""The panel of a QR poster in a building. When the user scans it, the panel signs in as the manager
+and creates a poster if there is none, so a revoked poster is replaced."""
 
 import html
 import http.client
@@ -16,7 +16,8 @@ ANSWER_LIMIT_S = 30
 
 
 class StaffPage:
-    """A browser of its own, which leaves the login in the user's browser alone."""
+    """A client of the staff web page with its own login, so that the login in the user's browser is
+    not disturbed."""
 
     def __init__(self, hub_port: int) -> None:
         self._hub = f"http://{loopback.HOST}:{hub_port}"
@@ -71,9 +72,11 @@ class PosterPanel(Panel):
 
 
 def print_poster(page: StaffPage) -> str:
-    """Returns the path in the code of a poster. It makes one if the station has none."""
+    """Returns the URL path in a poster's QR code. Creates a poster first if the station has
+    none."""
     page.open(POSTERS)
-    # The list begins with the whole station's poster, which names no place.
+    # Finds the last poster in the list, because the first is the whole station's poster, which
+    # names no place.
     poster = page.find(r"\A.*/posters/one/(\w+)")
     if poster is None:
         page.open(POSTERS + "/new")

@@ -28,7 +28,8 @@ class PrinterPanel(Panel):
     def __init__(self, receipt_file: Path, desk_listener: socket.socket | None) -> None:
         super().__init__("printer")
         self._receipt_file = receipt_file
-        self._receipt_offset = 0  # where the last whole receipt ended
+        # the position in the receipt file at which the last complete receipt ended
+        self._receipt_offset = 0
         self._lock = threading.Lock()
         self._count = 0
         self._trays = {"receipts": collections.deque[Printed](maxlen=SLIPS_KEPT)}
@@ -49,7 +50,8 @@ class PrinterPanel(Panel):
                          if str(slip.number) == name), None)
 
     def _read_receipts(self) -> None:
-        """Reads from the end of the last whole receipt, as the kiosk takes back a failed job."""
+        """Reads new receipts from the printer's file. Reading starts at the end of the last
+        complete receipt, because the kiosk removes a failed print job from the file again."""
         decoder = SlipDecoder()
         with contextlib.suppress(FileNotFoundError), open(self._receipt_file, "rb") as file:
             file.seek(self._receipt_offset)
@@ -63,7 +65,8 @@ class PrinterPanel(Panel):
 
     def _print_orders(self, kiosk: socket.socket) -> None:
         decoder = SlipDecoder(on_status_request=lambda: kiosk.sendall(PRINTER_IS_READY))
-        with contextlib.suppress(UnknownCommand):  # the sender is no kiosk
+        # An unknown command means that the sender is not a kiosk, so its data is ignored.
+        with contextlib.suppress(UnknownCommand):
             while data := kiosk.recv(1 << 16):
                 decoder.feed(data)
                 with self._lock:
@@ -71,7 +74,8 @@ class PrinterPanel(Panel):
                         self._add("orders", slip)
 
     def _add(self, tray: str, slip: Slip) -> None:
-        # A rider's card also carries the address of a web site, which the kiosk does not know.
+        # The kiosk's own QR codes are sorted first, because a rider's card also carries the address
+        # of a web site, which the kiosk would not recognise.
         codes = sorted(read_qr_codes(slip.width, slip.height, slip.grey()),
                        key=lambda code: not (code.startswith("YZ") or "/T/" in code))
         self._count += 1

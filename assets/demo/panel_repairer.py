@@ -1,5 +1,5 @@
-"""The phone of whoever got the latest job. The manager prints its slip on the staff web page, and
-the phone opens the link in the slip's code."""
+"""The panel of the phone of the repairer who got the latest job. It prints the job's slip as the
+manager on the staff web page, and opens the link in the slip's QR code."""
 
 import contextlib
 import http.client
@@ -33,7 +33,8 @@ class RepairerPanel(Panel):
             raise Refusal(f"the manager could not print the job slip: {error}") from None
 
     def _print_slip(self) -> str | None:
-        """Returns the path in its code, or None if no party has a job."""
+        """Returns the URL path in the QR code of the latest job's slip, or None if no outside party
+        has a job."""
         address = self._database.resolve().as_uri() + "?mode=ro"
         with contextlib.closing(sqlite3.connect(address, uri=True)) as database:
             job = database.execute(LATEST_JOB).fetchone()

@@ -14,7 +14,8 @@ CODE = re.compile(r"[ -~]{1,400}")
 
 
 def type_into_kiosk(line: str, kiosk_pid: int, kiosk_env: Mapping[str, str]) -> None:
-    """Also brings the kiosk to the front, which is all that an empty line does."""
+    """Types the line into the kiosk as a scanner would, and brings the kiosk's window to the front.
+    An empty line only raises the window."""
     typed = subprocess.run([sys.executable, "-B", keystrokes.__file__, str(kiosk_pid)], input=line,
                            env=kiosk_env, capture_output=True, text=True, check=False)
     if typed.returncode != 0:
@@ -27,7 +28,7 @@ class ScannerPanel(Panel):
         self._samples = samples
         self._kiosk_pid = kiosk_pid
         self._kiosk_env = kiosk_env
-        self._lock = threading.Lock()  # the keys of two scans must not mix
+        self._lock = threading.Lock()  # keeps the keystrokes of two scans from mixing
 
     def state(self) -> Json:
         return self._samples

@@ -7,7 +7,8 @@ from panel import Json, Panel, Refusal
 from panel_scanner import type_into_kiosk
 from supervisor import Process
 
-# A page in a hidden tab asks for the state about once a second.
+# The demo page counts as closed after this many seconds without an HTTP request from it. Even a
+# hidden tab polls the server about once a second.
 PAGE_SILENCE_S = 3
 
 
@@ -30,6 +31,6 @@ class ScreenPanel(Panel):
         if action == "show":
             type_into_kiosk("", self._kiosk.pid, self._kiosk_env)
         elif action == "end":
-            self._kiosk.terminate()  # The demo ends with its kiosk.
+            self._kiosk.terminate()  # The whole demo ends when the kiosk exits.
         else:
             raise Refusal("expected the action 'show' or 'end'")

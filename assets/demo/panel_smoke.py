@@ -18,7 +18,8 @@ PUSH_LIMIT_S = 30
 
 class SmokePanel(Panel):
     def __init__(self, station: Station, hub_port: int) -> None:
-        """The hub shows a secret only once, so every start gives the source a new one."""
+        """The hub shows a sensor source's secret only once, so every start revokes the source and
+        adds it again to get a new secret."""
         super().__init__("smoke")
         self._hub_port = hub_port
         if any(line.startswith(f"{SOURCE}  ") and not line.endswith("  revoked")
@@ -28,9 +29,11 @@ class SmokePanel(Panel):
         try:
             station.ctl("sensors", "attach", SOURCE, "--device", DEVICE, "--type", TYPE,
                         "--station", STATION_ID)
-        except DemoError as error:  # The content of an older demo lacks the type.
+        except DemoError as error:  # The content of an older demo lacks this sensor type.
             say(f"the smoke detector will not work until you start with --fresh: {error}")
-        with contextlib.suppress(Refusal):  # The hub then says that the detector is untried.
+        # A failure of this first report is harmless: the hub then only shows the detector as
+        # untested.
+        with contextlib.suppress(Refusal):
             self._report(has_smoke=False)
 
     def act(self, action: str, arguments: Json) -> None:

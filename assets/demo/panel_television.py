@@ -1,5 +1,5 @@
-"""The hall's television. The manager issues its address on the staff web page when it is switched
-on, so an address that the user has revoked is replaced."""
+"""The panel of the hall's television. When the user switches it on, the panel signs in as the
+manager and issues the television's web address, so a revoked address is replaced."""
 
 import http.client
 import re
@@ -45,7 +45,8 @@ class TelevisionPanel(Panel):
         self._wait_for_port()
 
     def _wait_for_port(self) -> None:
-        """The hub opens it a moment after it has stored the address."""
+        """Waits for the television's port, which the hub opens a moment after it has stored the
+        television's address."""
         for _ in range(OPENING_TRIES):
             with socket.socket() as probe:
                 if probe.connect_ex((loopback.HOST, self._television_port)) == 0:

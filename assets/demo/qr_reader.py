@@ -9,7 +9,8 @@ GREY_FORMAT = int.from_bytes(b"Y800", "little")
 
 
 def read_qr_codes(width: int, height: int, grey: bytes) -> list[str]:
-    """grey holds one byte per pixel, row by row."""
+    """Returns the texts of the QR codes in a picture. `grey` holds one byte per pixel, row by
+    row."""
     zbar = ctypes.CDLL("libzbar.so.0")
     for function in (zbar.zbar_image_scanner_create, zbar.zbar_image_create,
                      zbar.zbar_image_first_symbol, zbar.zbar_symbol_next):

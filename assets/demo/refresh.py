@@ -32,7 +32,8 @@ def generate(source: Path, target: Path, desk_printer_port: int, lang: str) -> N
     if not id_line:
         raise DemoError(f"{source / STATION_ID / file.name} needs the line '  id: {STATION_ID}'")
     file.write_text(before + id_line + settings + after, encoding="utf-8")
-    # The example's numbers cannot be dialled, so its alarms would ring nobody on duty.
+    # The phone numbers in the sample content are fictitious, so they are replaced by that of the
+    # demo's simulated phone. Otherwise an alarm would ring nobody on duty.
     _set_values(file, "phone", STAFF_PHONE)
     _set_values(file, "night_phone", STAFF_PHONE)
     _set_values(file.with_name("duties.yaml"), "phone", STAFF_PHONE)
@@ -47,7 +48,8 @@ def _set_values(file: Path, key: str, value: str) -> None:
 
 
 def refresh_content(station: Station, source: Path, desk_printer_port: int) -> None:
-    """Leaves today's content in station.content, and loads it if the database exists."""
+    """Writes today's content to station.content, and loads it into the hub's database if that
+    exists."""
     with tempfile.TemporaryDirectory(dir=station.folder) as scratch:
         today = Path(scratch, "today")
         generate(source, today, desk_printer_port, station.lang)
@@ -70,12 +72,14 @@ def refresh_content(station: Station, source: Path, desk_printer_port: int) -> N
 def _load(station: Station, source: Path, today: Path, scratch: Path) -> None:
     base = station.content
     if not base.exists():
-        # An earlier release loaded kiosk-config itself, in a version that is no longer known.
+        # Without a copy of the content last loaded there is no base for a merge, so a plain load is
+        # tried first. This is the case for a database from an older version of the demo, which
+        # loaded kiosk-config directly.
         try:
             station.ctl("load", today, "--yes")
             return
         except DemoError:
-            base = source  # the user has published something
+            base = source  # the load was refused because the user has published changes
     in_force, merged = scratch / "in-force", scratch / "merged"
     shutil.copytree(base, in_force)
     station.ctl("export", in_force, "--replace")

@@ -13,7 +13,7 @@ import tempfile
 import time
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[2]))  # for src.kiosk.remote
+sys.path.append(str(Path(__file__).resolve().parents[2]))  # lets Python import src.kiosk.remote
 
 import desktop  # noqa: E402
 import loopback  # noqa: E402
@@ -37,7 +37,7 @@ from supervisor import DemoError, Process, Stopped, Supervisor, say  # noqa: E40
 
 ROOT = Path(__file__).resolve().parents[2]
 BUILD = ROOT / "build"
-PAGE_PORT = 6080  # another one is used if it is taken
+PAGE_PORT = 6080  # another port is used if this one is taken
 HUB_START_LIMIT_S = 120
 
 
@@ -47,8 +47,9 @@ class Demo:
         self.cleanup = cleanup
         self.supervisor = Supervisor(cleanup)
         self.station = Station(BUILD / "run", BUILD / "demo/bin", self.supervisor, options.lang)
-        self.television_port = 0  # It is chosen when the hub starts.
-        self.services: dict[Process, str] = {}  # each with the error to report if it ends
+        self.television_port = 0  # The port is chosen when the hub starts.
+        # each running process, with the error to report if it ends
+        self.services: dict[Process, str] = {}
 
     def run(self) -> None:
         self._lock()
@@ -64,9 +65,12 @@ class Demo:
         printer = PrinterPanel(receipts, desk_printer)
         env, bridge = self._start_screen() if self.options.novnc else (dict(os.environ), None)
         kiosk = self._start_kiosk(env, network.url, receipts)
-        # The kiosk needs none of the following, so the user sees its screen meanwhile.
+        # The kiosk is started before the remaining panels, which it does not need, so that the user
+        # sees its screen sooner.
         phone = PhonePanel()
-        phone.connect(self.station)  # Only a database whose hub has run has the keys for this.
+        # Adding messaging channels needs the keys that the hub creates at its first start, so the
+        # hub must be running by now.
+        phone.connect(self.station)
         smoke = SmokePanel(self.station, hub_port)
         self.station.back_up()
         screen = ScreenPanel(bridge is not None, kiosk, env)
@@ -90,7 +94,8 @@ class Demo:
         self._wait_for(kiosk)
 
     def run_setup(self) -> None:
-        """Runs an empty hub, and adds the kiosk when the user has started a station."""
+        """Runs a hub without content, and starts the kiosk once the user has created a station in
+        the setup wizard."""
         station = self.station = FirstStation(BUILD / "run-setup", self.station.programs,
                                               self.supervisor, self.options.lang)
         self._lock()
@@ -125,7 +130,8 @@ class Demo:
             raise DemoError("it is running already; end that one first") from None
 
     def _listen_for_browser(self) -> socket.socket:
-        """A container's published port is fixed, and does not lead to its loopback address."""
+        """Opens the demo page's port. In a container it listens on all addresses and on the fixed
+        port, because a published port does not reach the container's loopback address."""
         if not self.options.container:
             return loopback.listen(PAGE_PORT)
         try:
@@ -134,7 +140,8 @@ class Demo:
             raise DemoError(f"the page cannot use port {PAGE_PORT}: {error.strerror}") from None
 
     def _listen_as_desk_printer(self) -> socket.socket:
-        """Keeps the port of the last start if it can, because the content names it."""
+        """Opens the desk printer's port. The port of the last start is reused if possible, because
+        the station's content names it."""
         file = self.station.folder / "desk-printer-port"
         last = file.read_text() if file.exists() else ""
         listener = loopback.listen(int(last) if last.isdigit() else 0)
@@ -179,8 +186,9 @@ class Demo:
         return port
 
     def _start_screen(self) -> tuple[dict[str, str], Bridge]:
-        """Returns the kiosk's environment and the browser's way to the screen."""
-        # X has a socket of its own in /tmp, whatever TMPDIR says.
+        """Starts the virtual screen. Returns the environment variables for the kiosk, and the
+        bridge through which the browser sees the screen."""
+        # The X server puts its socket in /tmp, whatever TMPDIR says.
         if not os.access("/tmp", os.W_OK):
             raise DemoError("the virtual screen needs /tmp, which cannot be written to")
         screen = VirtualScreen(Path(self.cleanup.enter_context(
@@ -203,7 +211,8 @@ class Demo:
 
     def _start_kiosk(self, env: dict[str, str], hub_url: str, receipts: Path) -> Process:
         token = self.station.enrolment_token()
-        # Inside the page, the browser has the pointer and the way out.
+        # A kiosk that is shown inside the demo page needs no pointer and no Quit button of its own,
+        # because the browser provides both.
         is_in_page = self.options.novnc is not None
         return self.supervisor.start(
             [self.station.programs / "yizhan-kiosk", "--data", self.station.kiosk_data,
@@ -250,7 +259,7 @@ def print_address(port: int, secret: str, is_in_container: bool) -> None:
         return
     try:
         user = getpass.getuser()
-    except KeyError:  # a number without a name, as containers have them
+    except KeyError:  # the user id has no name, as is common in containers
         user = "USER"
     say("if your browser is on another computer, first run there: "
         f"ssh -L {port}:{loopback.HOST}:{port} {user}@{socket.gethostname()}")

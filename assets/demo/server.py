@@ -30,7 +30,8 @@ from panel import Json, Panel, Refusal
 from src.kiosk.remote.bridge import Bridge
 
 SECRET_HEADER = "Yizhan-Demo-Secret"
-# Any other name means that a foreign site has pointed its own name at this machine.
+# The accepted values of the Host header. Any other name means that a foreign site has pointed its
+# own name at this machine (DNS rebinding).
 OWN_HOST = re.compile(r"(127\.0\.0\.1|localhost|\[::1\])(:\d+)?", re.IGNORECASE)
 HUB_PATH = re.compile(r"/counter($|[/?])|/[TtARSJ]/")
 TELEVISION_PATH = re.compile(r"/\d{12}($|[/?])")
@@ -46,7 +47,8 @@ POLICY = ("default-src 'self'; img-src 'self' blob: data:; connect-src 'self' ws
 
 @dataclass(frozen=True)
 class Site:
-    folders: Mapping[str, Path]  # by the start of the path; the first match is used
+    # The folders of static files, by the prefix of the URL path. The first match is used.
+    folders: Mapping[str, Path]
     panels: Sequence[Panel]
     hub_port: int
     television_port: int
@@ -57,7 +59,7 @@ class Site:
 
 
 def serve(listener: socket.socket, site: Site) -> None:
-    """Answers in background threads until the program ends."""
+    """Serves HTTP requests in background threads until the program ends."""
     server = ThreadingHTTPServer(listener.getsockname(), lambda *given: Handler(site, *given),
                                  bind_and_activate=False)
     server.socket.close()
@@ -73,7 +75,7 @@ class Handler(BaseHTTPRequestHandler):
     def __init__(self, site: Site, connection: socket.socket, address: tuple[str, int],
                  server: ThreadingHTTPServer) -> None:
         self.site = site
-        with contextlib.suppress(OSError):  # the browser has gone
+        with contextlib.suppress(OSError):  # the browser has disconnected
             super().__init__(connection, address, server)
 
     def log_message(self, format: str, *args: object) -> None:
@@ -112,7 +114,8 @@ class Handler(BaseHTTPRequestHandler):
         return is_right
 
     def _read_body(self) -> bytes | None:
-        """Returns None after sending an error."""
+        """Returns the request's body. If its length is invalid or too large, sends an error and
+        returns None."""
         length = self.headers.get("Content-Length", "0")
         if not re.fullmatch(r"[0-9]{1,9}", length) or int(length) > BODY_MAX:
             self.send_error(413)
@@ -167,7 +170,8 @@ class Handler(BaseHTTPRequestHandler):
         self.send_response(answer.status)
         for name, value in answer.getheaders():
             if name.lower() == "content-security-policy" and self.path.startswith("/A/"):
-                # The demo page shows it in a frame, as a phone.
+                # An alarm's page may be framed here, because the demo page shows it in a frame that
+                # imitates a phone.
                 value = value.replace("frame-ancestors 'none'", "frame-ancestors 'self'")
             if name.lower() not in HOP_HEADERS:
                 self.send_header(name, value)

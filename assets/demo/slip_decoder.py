@@ -7,7 +7,8 @@ from dataclasses import dataclass
 
 INITIALISE, STATUS, RASTER = b"\x1b@", b"\x10\x04", b"\x1dv"
 FEED, CUT, BEEP = b"\x1bd", b"\x1dV", b"\x1bB"
-# In bytes. The dots of a raster follow its command.
+# The size of each command in bytes. The pixels of a raster image follow its command, and are not
+# counted.
 COMMAND_SIZES = {INITIALISE: 2, STATUS: 3, RASTER: 8, FEED: 3, CUT: 4, BEEP: 4}
 
 _INVERTED = bytes(255 - byte for byte in range(256))
@@ -31,7 +32,7 @@ class Slip:
         return len(self.rows)
 
     def grey(self) -> bytes:
-        """One byte per dot."""
+        """Returns the slip's picture with one byte of grey per pixel."""
         return b"".join(_GREY[byte] for row in self.rows for byte in row)
 
     def png(self) -> bytes:
@@ -46,10 +47,11 @@ class Slip:
 
 
 class SlipDecoder:
-    """Takes bytes in pieces of any size. A slip ends where the paper is fed out or cut."""
+    """Decodes printer bytes, which may arrive in chunks of any size, into slips. A slip ends where
+    the paper is fed out or cut."""
 
     def __init__(self, on_status_request: Callable[[], None] = lambda: None) -> None:
-        self.finished_bytes = 0  # how many of the bytes fed lie before the end of the last slip
+        self.finished_bytes = 0  # the number of input bytes up to the end of the last complete slip
         self._on_status_request = on_status_request
         self._pending = bytearray()
         self._used_bytes = 0
@@ -69,7 +71,8 @@ class SlipDecoder:
         return slips
 
     def _next_size(self) -> int:
-        """The size of the next command, or 0 while a part of it is missing."""
+        """Returns the size of the next command in bytes, or 0 while a part of it has not
+        arrived."""
         name = bytes(self._pending[:2])
         if len(name) < 2:
             return 0

@@ -11,13 +11,15 @@ from typing import NotRequired, TypedDict
 from supervisor import DemoError, Supervisor, say
 
 STATION_ID = "demo"
-TOKEN_LIFETIME_S = 23 * 3600  # the hub accepts one for 24 hours
+TOKEN_LIFETIME_S = 23 * 3600  # the hub accepts an enrolment token for 24 hours
 
 
 class Samples(TypedDict):
-    """The codes that the page offers to scan, as yizhan-demo-history prints them."""
+    """The sample staff badges, rider cards, items and receipts that the demo page offers to scan,
+    as the program yizhan-demo-history prints them."""
 
-    lang: NotRequired[str]  # of the names and typed texts; an earlier release wrote Chinese
+    # The language of the sample names and typed texts. If the key is missing, they are Chinese.
+    lang: NotRequired[str]
     staff: list[dict[str, str]]
     rider_cards: list[dict[str, str]]
     items: list[dict[str, object]]
@@ -38,11 +40,12 @@ class Station:
         self._unfinished = folder / "unfinished"
 
     def open(self, is_fresh: bool) -> None:
-        """Makes the folder, and first removes it if asked to or if its creation was cut short."""
+        """Creates the station's folder. An existing one is removed first if `is_fresh` is set or if
+        its creation was cut short."""
         if (is_fresh or self._unfinished.exists()) and self.folder.exists():
             shutil.rmtree(self.folder)
         self.folder.mkdir(parents=True, exist_ok=True)
-        self.folder.chmod(0o700)  # it holds badges, PINs and receipts
+        self.folder.chmod(0o700)  # the folder holds badges, PINs and receipts
 
     def ctl(self, *arguments: str | Path) -> str:
         return self._supervisor.run(self.programs / "yizhanctl", *arguments, "--db", self.database)
@@ -54,7 +57,8 @@ class Station:
         self._unfinished.unlink()
 
     def back_up(self) -> None:
-        """Replaces the last start's backup. The hub must have run, so that it has its keys."""
+        """Backs up the hub's database, replacing the backup of the last start. The hub must have
+        run once, so that it has its keys."""
         if not Path(f"{self.database}.recovery").exists():
             (self.folder / "recovery-code.txt").write_text(self.ctl("recovery"))
         backups = self.folder / "backup"
@@ -70,7 +74,8 @@ class Station:
         return samples
 
     def enrolment_token(self) -> str | None:
-        """One token is kept until the hub knows the kiosk. An enrolled kiosk needs none."""
+        """Returns the token with which the kiosk enrols, or None if it is enrolled already. The
+        token is saved and reused until the hub knows the kiosk."""
         file = self.folder / "token"
         if self.kiosk_data.is_dir() and re.search(rf"kiosk {self.id}-\d+ +active",
                                                   self.ctl("status")):
@@ -87,7 +92,8 @@ class Station:
                                     *(["--empty"] if is_empty else []))
 
     def _add_staff(self) -> Samples:
-        """Gives a database of an earlier release the staff that a new, empty demo has."""
+        """Adds the demo's sample staff to a database that an older version of the demo created
+        without them."""
         say("adding the demo's staff to the station in build/run")
         with tempfile.TemporaryDirectory(dir=self.folder) as scratch:
             model: Samples = json.loads(self._make_history(Path(scratch, "hub.db"), True))

@@ -20,7 +20,7 @@ class DemoError(Exception):
 
 
 class Stopped(Exception):
-    """The user pressed Ctrl-C or closed the terminal."""
+    """Raised when the user has pressed Ctrl-C or closed the terminal."""
 
 
 def say(text: str) -> None:
@@ -29,19 +29,22 @@ def say(text: str) -> None:
 
 
 class Supervisor:
-    """For the main thread only. Signals are noticed in pause(), so none interrupts a clean-up."""
+    """Runs the demo's child processes, and is for the main thread only. Signals take effect only in
+    pause(), so none interrupts a clean-up."""
 
     def __init__(self, cleanup: contextlib.ExitStack) -> None:
         self._cleanup = cleanup
         self._is_stopped = False
-        # A signal that comes just before the main thread sleeps, or goes to another thread, does
-        # not wake it. The byte that Python writes into this pipe does.
+        # pause() sleeps on this pipe, into which Python writes a byte for every signal. The signal
+        # alone would not wake the main thread if it came just before the sleep, or went to another
+        # thread.
         self._wakeups, writer = os.pipe()
         os.set_blocking(writer, False)
         signal.set_wakeup_fd(writer, warn_on_full_buffer=False)
         signal.signal(signal.SIGCHLD, lambda *_: None)
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-            if signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
+            # a signal that is ignored, as under nohup, stays ignored
+            if signal.getsignal(number) != signal.SIG_IGN:
                 signal.signal(number, self._stop)
 
     def _stop(self, *_: object) -> None:
@@ -83,7 +86,8 @@ class Supervisor:
 
 
 def _end(process: Process) -> None:
-    """Repeats the signal, because an X server misses one that comes just before it sleeps."""
+    """Sends SIGTERM until the process ends, because an X server misses a signal that comes just
+    before it sleeps."""
     while process.poll() is None:
         process.terminate()
         with contextlib.suppress(subprocess.TimeoutExpired):

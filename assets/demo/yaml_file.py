@@ -8,7 +8,7 @@ import yaml
 
 
 class Value:
-    """A value in a file, with its position."""
+    """A value in a YAML file, with its position in the file's text."""
 
     def __init__(self, node: yaml.Node) -> None:
         self.node = node
@@ -30,7 +30,7 @@ class Value:
         return value
 
     def items(self, key: str) -> Iterator["Value"]:
-        """The entries of the list under the key, if there is one."""
+        """Yields the entries of the list under the key, or nothing if there is no such list."""
         value = self.get(key)
         if value is not None and isinstance(value.node, yaml.SequenceNode):
             yield from map(Value, value.node.value)
@@ -52,7 +52,8 @@ class Value:
 
     @property
     def end(self) -> int:
-        """Where its text ends. The parser's own mark for a block includes the comments after it."""
+        """Returns the position at which the value's text ends. The parser's own end mark is not
+        used for a block, because it includes the comments after the block."""
         node = self.node
         while isinstance(node, yaml.CollectionNode) and not node.flow_style:
             node = node.value[-1][1] if isinstance(node, yaml.MappingNode) else node.value[-1]
@@ -60,12 +61,13 @@ class Value:
 
 
 class YamlFile:
-    """Collects replacements and writes them all in save()."""
+    """Edits a YAML file: collects text replacements, and writes them all in save()."""
 
     def __init__(self, path: Path) -> None:
         self.path = path
         self.text = path.read_text(encoding="utf-8")
-        # The programs read content with libyaml, which accepts more than the pure Python parser.
+        # The file is parsed with libyaml, as in the kiosk and the hub, because libyaml accepts more
+        # than the pure Python parser.
         with path.open(encoding="utf-8") as stream:
             root = yaml.CSafeLoader(stream).get_single_node()
         if root is None:
@@ -80,7 +82,8 @@ class YamlFile:
         self.edits.append((value.node.start_mark.index, value.end, str(text)))
 
     def replace_list(self, value: Value, entries: list[str]) -> None:
-        """Writes the entries in the style of the list that they replace."""
+        """Replaces a YAML list with these entries, keeping its style: one entry a line, or all in
+        brackets."""
         if isinstance(value.node, yaml.SequenceNode) and not value.node.flow_style:
             indent = "\n" + " " * value.node.start_mark.column
             self.replace(value, indent.join(f"- {entry}" for entry in entries))

@@ -28,7 +28,8 @@ Json = dict[str, Any]
 
 TRIES = 5
 TIMEOUT_S = 30
-POLL_S = 300  # A lost webhook delays a request by no more than this.
+# The hub is polled at this interval, so a lost webhook delays a request by no more than this.
+POLL_S = 300
 WEBHOOK_AGE_S = 300
 WEBHOOK_BYTES = 65536
 
@@ -40,7 +41,8 @@ class Refused(Exception):
 
 
 def call(hub: str, path: str, body: Json | None = None, idempotency_key: str = "") -> Json:
-    """Sending a call again is safe, because its idempotency key stays the same."""
+    """Calls the hub's API. Sending a call again is safe, because its idempotency key stays the
+    same."""
     request = urllib.request.Request(f"{hub}/api/v1{path}")
     request.add_header("Authorization", "Bearer " + os.environ["YIZHAN_API_KEY"])
     if body is not None:
@@ -65,7 +67,9 @@ def save(path: Path, text: str) -> None:
 
 
 def forward(hub: str, folder: Path, kinds: list[str], request: Json) -> None:
-    """Taking a request changes it, so the list brings it again, and then it becomes an order."""
+    """Takes on a newly filed request that this platform wants, or saves one that it has already
+    taken as an order file. Taking changes the request, so the hub's list of changes delivers it a
+    second time, and then it is saved. Confidential requests are skipped."""
     if request["confidential"]:
         return
     number, history = request["number"], request["history"]
@@ -75,16 +79,19 @@ def forward(hub: str, folder: Path, kinds: list[str], request: Json) -> None:
             once = f"take/{number}/{len(history)}"
             call(hub, f"/requests/{number}/moves", {"move": "take"}, once)
         except Refused as refusal:
-            if refusal.code not in ("refused", "confidential"):  # Staff may have been quicker.
+            # These two refusals are normal, because staff may have acted on the request first.
+            if refusal.code not in ("refused", "confidential"):
                 raise
     elif request["state"] == "taken" and request["yours"]:
-        # A request that was reopened and taken again gets a new order.
+        # The file name counts how often the request was taken, so a request that was reopened and
+        # taken again gets a new order file.
         takes = sum(step["step"] == "take" for step in history)
         save(folder / f"{number}.{takes}.json", json.dumps(request, ensure_ascii=False, indent=2))
 
 
 def catch_up(hub: str, folder: Path, kinds: list[str]) -> None:
-    """The cursor is saved after its page has been dealt with, so a crash loses nothing."""
+    """Processes the hub's changed requests page by page. The cursor is saved only after its page is
+    done, so a crash loses nothing."""
     cursor = folder / "cursor"
     while True:
         query = "?cursor=" + cursor.read_text(encoding="utf-8") if cursor.exists() else ""

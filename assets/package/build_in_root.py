@@ -19,9 +19,10 @@ import root_folder
 from root_folder import SUITES, Failure, output_of
 
 CHECKOUT = Path(__file__).resolve().parents[2]
-# The same places as they are seen inside the root folder.
+# The paths of the source and of the build folder, as seen inside the Debian root folder (the
+# chroot).
 SOURCE, BUILD = "/usr/src/yizhan", "/usr/src/yizhan-build"
-# The launcher has fetched this CMake, because Debian's is too old.
+# The launcher ./yizhan has fetched this CMake, because Debian's is too old.
 CMAKE, CPACK = SOURCE + "/build/tools/bin/cmake", SOURCE + "/build/tools/bin/cpack"
 PROCESSORS = {"amd64": "x86_64", "arm64": "aarch64"}
 ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C.UTF-8", "HOME": "/root",
@@ -52,7 +53,8 @@ class Target:
 
 
 def run_as_root(target: Target, what: str, *command: str | Path) -> None:
-    """Runs one step in namespaces of its own, so that no mount and no process outlives it."""
+    """Runs one command of the package build in mount and PID namespaces of its own, so that no
+    mount and no process outlives it."""
     log = target.folder / "log"
     print(f"yizhan: {what} for {target.name}", file=sys.stderr, flush=True)
     settings = {**ENVIRONMENT, **root_folder.proxies()}
@@ -69,9 +71,9 @@ def run_as_root(target: Target, what: str, *command: str | Path) -> None:
 
 
 def shared_folders() -> dict[str, Path]:
-    """Returns the folders that the build may read, by their place inside the root folder."""
+    """Returns the host's folders that the build may read, keyed by their path inside the chroot."""
     folders = {SOURCE: CHECKOUT}
-    if (CHECKOUT / ".git").is_file():  # a worktree, whose history is in another folder
+    if (CHECKOUT / ".git").is_file():  # a git worktree keeps its history in another folder
         history = output_of("git", "--git-dir", CHECKOUT / ".git", "rev-parse",
                             "--path-format=absolute", "--git-common-dir").strip()
         folders[history] = Path(history)
@@ -93,7 +95,7 @@ def make_root(target: Target) -> None:
     unfinished = target.folder / "unfinished"
     shutil.rmtree(unfinished, ignore_errors=True)
     unfinished.mkdir()
-    # debootstrap cannot take a path with a space, so it sees the folder at a plain one.
+    # debootstrap cannot take a path with a space, so the folder is bind-mounted at /mnt for it.
     steps = [["mount", "--bind", str(unfinished), "/mnt"],
              ["debootstrap", "--variant=minbase", SUITES[target.release], "/mnt",
               root_folder.mirror()]]
@@ -102,7 +104,8 @@ def make_root(target: Target) -> None:
 
 
 def packages_for(target: Target, needs: list[str]) -> list[str]:
-    """The libraries must be for the target's processor, and the tools for this machine's."""
+    """Returns the Debian packages to install. In a cross build, the libraries must be for the
+    target's processor, and the tools for this machine's."""
     if not target.is_cross:
         return needs
     libraries = [name for name in needs
@@ -121,7 +124,8 @@ def install(target: Target, needs: list[str]) -> None:
     root_folder.share_name_lookup(target.root)
     (target.root / "etc/apt/sources.list.d/security.list").write_text(
         root_folder.security_source(SUITES[target.release]) + "\n", encoding="utf-8")
-    shutil.rmtree(f"{target.root}{BUILD}", ignore_errors=True)  # It may have another compiler.
+    # The old build folder is removed, because it may be configured for another compiler.
+    shutil.rmtree(f"{target.root}{BUILD}", ignore_errors=True)
     with root_folder.without_services(target.root):
         run_inside(target, "installing the compiler and the libraries",
                    ["dpkg", "--add-architecture", target.arch],
@@ -167,7 +171,8 @@ def read_arguments() -> tuple[Target, list[str]]:
     parser.add_argument("--debian", choices=SUITES, default=own_release,
                         required=own_release is None,
                         help="the release of Debian (default: this one)")
-    parser.add_argument("--needs", required=True, help=argparse.SUPPRESS)  # the launcher's list
+    # the Debian packages that the build needs, as listed by ./yizhan
+    parser.add_argument("--needs", required=True, help=argparse.SUPPRESS)
     arguments = parser.parse_args()
     return Target(arguments.debian, arguments.arch,
                   arguments.arch != own_arch), arguments.needs.split()
@@ -175,7 +180,7 @@ def read_arguments() -> tuple[Target, list[str]]:
 
 def main() -> None:
     target, needs = read_arguments()
-    # These are made before sudo, so that they belong to the user.
+    # The folders are created before sudo runs, so that they belong to the user.
     for folder in (target.folder, target.packages):
         folder.mkdir(parents=True, exist_ok=True)
     if os.geteuid() != 0:

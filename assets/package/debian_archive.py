@@ -11,7 +11,8 @@ KEYRING = "/usr/share/keyrings/debian-archive-keyring.gpg"
 
 
 def list_sources(suite: str) -> list[str]:
-    """Returns the main archive, and the archives of corrections that this machine uses itself."""
+    """Returns the addresses of Debian's main archive, and of the update archives that this machine
+    uses itself."""
     found = {suite: root_folder.mirror()}
     listing = output_of("apt-get", "indextargets", "--no-release-info", "--format",
                         "$(RELEASE) $(COMPONENT) $(REPO_URI)", "Identifier: Packages")
@@ -23,7 +24,8 @@ def list_sources(suite: str) -> list[str]:
 
 
 class Archive:
-    """apt keeps its state in the folder, so this machine's own packages are not involved."""
+    """Runs apt against a Debian archive. apt keeps its state in a separate folder, so this
+    machine's own packages are not involved."""
 
     def __init__(self, suite: str, arch: str, folder: Path) -> None:
         self.folder = folder
@@ -49,7 +51,7 @@ class Archive:
             raise Failure(f"apt-get {arguments[0]} failed: {done.stdout.strip()}")
 
     def fetch(self, packages: Iterable[str | Path]) -> list[Path]:
-        """Returns the files of these packages and their dependencies. A package that is given as a
-        file is not among them."""
+        """Downloads these packages and their dependencies, and returns the .deb files. A package
+        that is given as a file is not among them."""
         self._run_apt("install", "--download-only", "--no-install-recommends", *packages)
         return sorted(self.folder.glob("archives/*.deb"))

@@ -1,12 +1,13 @@
-# Protects the programs against memory errors, as far as the compiler and the processor can.
-# These options come before the builder's CFLAGS and LDFLAGS, so hers take precedence.
+# Protects the programs against memory errors, as far as the compiler and the processor can. These
+# options come before the builder's CFLAGS and LDFLAGS, so the builder's flags take precedence.
 include(CheckCCompilerFlag)
 include(CheckPIESupported)
 
 check_pie_supported()
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 
-# CMake compiles a static library with -fPIC, which would stop gcc from inlining its functions.
+# CMake compiles a static library with -fPIC. Without this option, that would stop gcc from inlining
+# the library's functions.
 set(hardening -fno-semantic-interposition)
 foreach(option -fstack-protector-strong -fstack-clash-protection -fcf-protection=full
     -mbranch-protection=standard)
@@ -16,7 +17,8 @@ foreach(option -fstack-protector-strong -fstack-clash-protection -fcf-protection
     string(APPEND hardening " ${option}")
   endif()
 endforeach()
-# Fortified calls need optimisation, and would hide errors from the sanitizers.
+# _FORTIFY_SOURCE is left off in unoptimised builds, where it does not work, and in sanitizer
+# builds, where it would hide errors.
 if(NOT YIZHAN_SANITIZE AND NOT CMAKE_C_FLAGS MATCHES "_FORTIFY_SOURCE|-O0")
   string(APPEND hardening " -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2")
 endif()

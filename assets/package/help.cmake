@@ -2,7 +2,8 @@
 # before installing or packing.
 add_custom_target(man-pages ALL)
 
-# install_help(PART PROGRAM SUMMARY): PROGRAM is a target, or a script in the folder PART.
+# install_help(PART PROGRAM SUMMARY) installs a program's man page and bash completion. PROGRAM is a
+# target, or a script in the folder PART.
 function(install_help part program summary)
   if(TARGET ${program})
     set(source ${program})

@@ -33,8 +33,9 @@ def parse_change(line: str) -> Change:
 
 
 def ask_git(source: Path) -> list[Change]:
-    # With --git-dir, git answers for a checkout that belongs to another user, whose build scripts
-    # are running anyway. It also never answers for some other repository around the source.
+    # Returns the latest commits, read with git log. --git-dir keeps git from finding some other
+    # repository above the source. It also makes git accept a checkout that another user owns, which
+    # is safe because that checkout's build scripts are running anyway.
     command = ["git", "--git-dir", str(source / ".git"), "log", "--first-parent",
                "--no-show-signature",
                f"--max-count={MOST_CHANGES}", "--format=%ct %s"]
@@ -50,7 +51,8 @@ def ask_git(source: Path) -> list[Change]:
 
 
 def read_changes(source: Path) -> list[Change]:
-    """Returns the commits, beginning with the one that is checked out."""
+    """Returns the commits, beginning with the one that is checked out. Without a .git, returns one
+    entry, from the file that git archive fills in or else from SOURCE_DATE_EPOCH."""
     if (source / ".git").exists():
         return ask_git(source)
     archived = (source / ARCHIVED).read_text(encoding="utf-8")
@@ -69,9 +71,11 @@ def version_of(number: str, change: Change) -> str:
 
 
 def changelog(changes: list[Change], version: str, package: str, maintainer: str) -> str:
-    """Returns one entry for each day, under the version of that day's last commit."""
+    """Returns the package's changelog. It has one entry for each day, under the version of that
+    day's last commit."""
     newest = changes[0].time
-    # A commit from a machine whose clock was ahead must not come before the package's own entry.
+    # Times are capped at that of the newest commit. A commit from a machine whose clock was ahead
+    # would otherwise be listed above the entry of the package's own version.
     changes = sorted((Change(min(time, newest), subject) for time, subject in changes),
                      key=lambda change: change.time, reverse=True)
     entries: list[str] = []

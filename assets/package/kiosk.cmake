@@ -1,4 +1,5 @@
-# What is installed only if the kiosk is built. The hub draws its previews with the kiosk's screens.
+# The files that are installed only if the kiosk is built. That includes the hub's previews, because
+# they are drawn with the kiosk's screen code.
 install(TARGETS yizhan-preview DESTINATION lib/yizhan-hub COMPONENT hub)
 install(FILES ${built}/icons.bin DESTINATION lib/yizhan-hub COMPONENT hub)
 
@@ -14,7 +15,7 @@ install(PROGRAMS kiosk/yizhan-kiosk-check kiosk/yizhan-kiosk-screen kiosk/yizhan
   DESTINATION bin COMPONENT kiosk)
 install(FILES kiosk/yizhan-kiosk-update.service kiosk/yizhan-kiosk-update.path
   DESTINATION lib/systemd/system COMPONENT kiosk)
-# yizhan-kiosk-update needs the unedited settings to make the installed package again.
+# yizhan-kiosk-update needs an unedited copy of kiosk.conf to rebuild the installed package.
 install(FILES kiosk/kiosk.conf DESTINATION share/yizhan-kiosk COMPONENT kiosk)
 install(FILES kiosk/72-yizhan-kiosk.rules DESTINATION lib/udev/rules.d COMPONENT kiosk)
 install(FILES kiosk/alsa-postinit DESTINATION share/alsa/init RENAME postinit COMPONENT kiosk)
@@ -25,7 +26,7 @@ install(FILES kiosk/yizhan-kiosk-network.socket kiosk/yizhan-kiosk-network@.serv
 install(FILES kiosk/rejoin.conf
   DESTINATION lib/systemd/system/yizhan-kiosk-network@rejoin.service.d COMPONENT kiosk)
 install(FILES kiosk/network.conf DESTINATION lib/systemd/system/yizhan-kiosk.service.d COMPONENT kiosk)
-# It is only suggested, because installing it may take over a network that works.
+# NetworkManager is only suggested, because installing it may take over a network that works.
 set(CPACK_DEBIAN_KIOSK_PACKAGE_SUGGESTS "network-manager, wpasupplicant")
 
 install(PROGRAMS kiosk/yizhan-kiosk-recogniser DESTINATION bin COMPONENT kiosk)
@@ -41,7 +42,8 @@ install_help(kiosk yizhan-kiosk-screen "start a Yizhan kiosk on its screen, or s
 install_help(kiosk yizhan-kiosk-network "join a Wi-Fi network on behalf of a Yizhan kiosk")
 install_help(kiosk yizhan-kiosk-update "install the update that a Yizhan kiosk has downloaded")
 
-# libpinyin must not write to this dictionary. A package's files belong to root, so the usual mode is enough.
+# libpinyin must not write to this dictionary. In a package the files belong to root, so the usual
+# mode 644 is enough to prevent that.
 install(CODE [[
   if(CMAKE_INSTALL_PREFIX STREQUAL "/usr")
     file(CHMOD_RECURSE "$ENV{DESTDIR}/usr/lib/yizhan-kiosk/pinyin-empty"

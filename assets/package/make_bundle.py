@@ -23,26 +23,32 @@ from sign_update import PACKAGE, read_field, run
 SUITE = "bookworm"
 SOURCES = Path(__file__).resolve().with_name("bundle")
 HOME = Path("/usr/lib", PACKAGE)
-# The programs look for their files beside /proc/self/exe, which is the loader.
+# The bundled dynamic loader lies in the programs' folder, because they look for their files beside
+# /proc/self/exe, which is the loader.
 LOADER = HOME / "yizhan-kiosk-ld"
-BUNDLED = HOME / "bundled"  # src/base/bundled.h
+BUNDLED = HOME / "bundled"  # src/base/bundled.h looks for files here
 DOCUMENTS = Path("/usr/share/doc", PACKAGE, "bundled")
 TRIPLETS = {"amd64": "x86_64-linux-gnu", "arm64": "aarch64-linux-gnu"}
-# These are bundled beside the libraries and the fonts. {} is the folder of the libraries.
+# The data files that are bundled in addition to the libraries and the fonts. {} stands for the
+# folder of the libraries.
 DATA = ("{}/gconv", "{}/espeak-ng-data", "{}/libpinyin/data", "{}/libime",
         "/usr/share/libime/sc.dict", "/usr/share/alsa",
         "/usr/share/tegaki/models/zinnia/handwriting-zh_CN.model")
-SYLLABLES = "usr/share/gcin-voice/ogg/*/3.ogg"  # The kiosk uses one of the two speakers.
-# A dependency that matches neither of these patterns is left to the system, as certificates are.
+# gcin-voice has recordings of two speakers, and the kiosk uses only one of them.
+SYLLABLES = "usr/share/gcin-voice/ogg/*/3.ogg"
+# Debian dependencies that match IS_BUNDLED are copied into the package, and those that match
+# IS_REPLACED give way to XORG_NEEDS. Any other, such as the certificates, stays a dependency on the
+# system.
 IS_BUNDLED = re.compile(r"lib(?!pam-|nss-)|fonts-|tegaki-|gcin-voice")
 IS_REPLACED = re.compile(r"(cage|xwayland|seatd|systemd)( |$)")
-# The units need systemd 243 for ExecCondition=; the drop-in makes up for that in 241.
+# The dependencies for running the kiosk under Xorg. The systemd units need version 243 for
+# ExecCondition=, but a drop-in file makes them work with 241.
 XORG_NEEDS = ("systemd (>= 241)", "xserver-xorg-core", "xserver-xorg-input-libinput",
               "x11-xserver-utils", "xauth")
 ADDED = {"yizhan-kiosk-xorg.service": "/usr/lib/systemd/system",
          "self-contained.conf": "/usr/lib/systemd/system/yizhan-kiosk.service.d",
          "cage": f"{HOME}/xorg", "serve": f"{HOME}/xorg", "README": str(DOCUMENTS)}
-# These words show a licence in a copyright file that is only prose.
+# Phrases that identify a licence in a copyright file that is not machine-readable.
 WORDINGS = {"MIT-style terms": "Permission is hereby granted, free of charge",
             "X11-style terms": "Permission to use, copy, modify",
             "BSD-style terms": "Redistribution and use in source and binary forms"}
@@ -78,7 +84,8 @@ def split_dependencies(field: str) -> tuple[list[str], list[str]]:
 
 
 def name_licences(text: str) -> str:
-    """Debian's file covers the whole source, also the parts that are not bundled."""
+    """Returns the licences that a Debian copyright file names. The file covers the whole source
+    package, including the parts that are not bundled."""
     names = re.findall(r"^Files:.*(?:\n(?!License:).+)*\nLicense: *(\S.*)", text, re.MULTILINE)
     if names:
         return "; ".join(sorted({name.strip() for name in names}))
@@ -130,7 +137,7 @@ class Bundle:
 
     def add_syllables(self) -> None:
         part = self.parts.get("gcin-voice")
-        if part is None:  # The packages of earlier releases do not depend on it.
+        if part is None:  # Older versions of the kiosk package do not depend on gcin-voice.
             return
         files = list(part.root.glob(SYLLABLES))
         if not files:
@@ -154,8 +161,9 @@ class Bundle:
         return {name: path for path in files for name in read_dynamic(path, "SONAME")}
 
     def add_libraries(self, programs: list[Path], dependencies: list[str]) -> None:
-        """Every library of a direct dependency is taken, because the kiosk loads some of them late.
-        With libc6 come the empty libraries that the system's name service modules ask for."""
+        """Copies the shared libraries into the bundle. Every library of a direct dependency is
+        taken, because the kiosk loads some only at run time. That also brings libc6's empty stub
+        libraries, which the system's name service (NSS) modules link against."""
         offered = {name: (part, path) for part in self.parts.values()
                    for name, path in self.list_libraries(part).items()}
         waiting = [name for name, (part, _) in offered.items() if part.name in dependencies]
@@ -175,7 +183,8 @@ class Bundle:
             done.add(name)
 
     def add_starter(self, program: Path) -> None:
-        """A program in lib has a link in bin. The link becomes a script that runs the loader."""
+        """Replaces a program's link in /usr/bin with a script that starts the program through the
+        bundled dynamic loader."""
         link = self.tree / "usr/bin" / program.name
         if program.parent != below(self.tree, HOME) or not link.is_symlink():
             raise Failure(f"{program.name} is not in {HOME} with a link in /usr/bin")
@@ -187,7 +196,8 @@ class Bundle:
 
     def read_copyright(self, part: Part) -> str:
         folder = part.root / "usr/share/doc" / part.name
-        if folder.is_symlink():  # to the documents of another package of the same source
+        # the link leads to the documents of another package from the same source
+        if folder.is_symlink():
             return self.read_copyright(self.parts[folder.readlink().name])
         return (folder / "copyright").read_text(encoding="utf-8", errors="surrogateescape")
 
@@ -269,7 +279,7 @@ def make_bundle(package: Path, folder: Path) -> Path:
     sources = sorted({f"{part.source} (= {part.source_version})" for part in bundle.used})
     write_control(tree, {"Depends": ", ".join(needs), "Built-Using": ", ".join(sources),
                          "Yizhan-Platform": f"self-contained-{arch}"})
-    # Signing packs it again, and then with xz.
+    # The fastest compression is enough here, because signing packs the package again with xz.
     run("dpkg-deb", "--root-owner-group", "-Zgzip", "-z1", "--build", tree, folder / "bundle.deb")
     return (folder / "bundle.deb").replace(
         package.with_name(f"{PACKAGE}-self-contained_{read_field(package, 'Version')}_{arch}.deb"))

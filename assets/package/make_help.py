@@ -23,7 +23,7 @@ class Help:
     name: str
     usage: str  # the rest of the usage line after the name
     purpose: str
-    options: list[tuple[str, str, str]]  # the name, its value or "", and its description
+    options: list[tuple[str, str, str]]  # each option's name, its value or "", and its description
 
 
 def run_help(command: list[str]) -> str:
@@ -41,7 +41,7 @@ def parse(name: str, text: str) -> Help:
 
 
 def roff(text: str) -> str:
-    """Escapes text, so that options and quotes can be copied from the page."""
+    """Escapes text for a man page, so that options and quotes can be copied from the page."""
     text = text.replace("\\", r"\e").replace("-", r"\-").replace("'", r"\(aq")
     text = re.sub(r"[^\x00-\x7f]", lambda found: rf"\[u{ord(found[0]):04X}]", text)
     return re.sub(r"^\.", r"\\&.", text, flags=re.MULTILINE)
@@ -83,7 +83,8 @@ def man_page(name: str, package: str, summary: str, sections: list[str]) -> str:
 
 
 def completion_cases(page: Help, indent: str) -> str:
-    """An empty list of words leaves it to bash, which completes file names."""
+    """Returns a program's bash completion. Where the list of words is empty, bash completes file
+    names."""
     lines = ["case $previous in"]
     lines += [f"{name}) words='{value.replace('|', ' ') if CHOICES.fullmatch(value) else ''}' ;;"
               for name, value, _ in page.options if value]

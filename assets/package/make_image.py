@@ -27,12 +27,14 @@ APT = ("apt-get", "-q", "-y", "--no-install-recommends", "-o", "Acquire::Languag
 BASE = ("systemd-sysv udev dbus kmod initramfs-tools zstd e2fsprogs fdisk mtools iproute2 tzdata "
         "systemd-timesyncd unattended-upgrades ca-certificates python3 alsa-utils network-manager "
         "wpasupplicant wireless-regdb").split()
-# A pattern, because each release of Debian divides the firmware differently.
+# The firmware packages are chosen by an apt pattern, because each release of Debian divides the
+# firmware differently.
 FIRMWARE = ('?name("^((intel|amd64)-microcode|firmware-(linux-free|misc-nonfree|amd-graphics|'
             "intel-graphics|intel-sound|sof-signed|iwlwifi|realtek|atheros|brcm80211|libertas|"
             'mediatek))$")')
-# Debian 12's usual kernel has no driver for Intel's N150 or the RTL8852BE. This one comes with the
-# security updates. Mesa can stay old, because the kiosk's unit draws without OpenGL.
+# Debian 12's usual kernel has no driver for Intel's N150 or the RTL8852BE, so the image gets a
+# newer kernel from the security updates. Mesa can stay old, because the kiosk's unit draws without
+# OpenGL.
 NEWER_KERNELS = {"bookworm": "linux-image-6.12-amd64"}
 # Debian's signed boot loaders, by their name on the EFI partition.
 LOADERS = {"BOOTX64.EFI": "usr/lib/shim/shimx64.efi.signed",
@@ -52,13 +54,14 @@ FAT_MIB, SPARE_MIB = 64, 400
 
 
 class Build:
-    """A working folder with the root folder, and the log of the commands that fill it."""
+    """One build of the image: a working folder that holds the image's root folder, and the log of
+    the commands that fill it."""
 
     def __init__(self, folder: Path, log: Path) -> None:
         self.folder, self.root, self.log = folder, folder / "root", log
 
     def run(self, *command: str | Path, given: str = "") -> None:
-        """No mount and no process outlives the command."""
+        """Runs a command in its own namespaces, so that no mount and no process outlives it."""
         with self.log.open("a", encoding="utf-8") as file:
             done = subprocess.run(
                 ["unshare", "--mount", "--pid", "--kill-child", "--mount-proc", *command],
@@ -83,7 +86,8 @@ def say(text: str) -> None:
 
 
 def suite_of(package: Path) -> str:
-    """Refuses a package that could not take the hub's updates on this image."""
+    """Returns the Debian suite, such as bookworm, for which the kiosk package was built. Raises
+    Failure for a package that could not take the hub's updates on this image."""
     done = subprocess.run(["dpkg-deb", "--show", "--showformat=${Yizhan-Platform}", package],
                           capture_output=True, text=True, check=False)
     suite, _, arch = done.stdout.partition("-")
@@ -94,7 +98,8 @@ def suite_of(package: Path) -> str:
 
 
 def public_mirror(own: str) -> str:
-    """This machine's mirror may be private or have a password, so only Debian's own is kept."""
+    """Returns the Debian mirror that the image will use. This machine's mirror may be private or
+    have a password, so it is accepted only if it is one of Debian's own."""
     address = urllib.parse.urlsplit(own)
     if not (address.hostname or "").endswith(".debian.org") or address.username:
         raise Failure("this machine's Debian mirror is not one of Debian's public ones. Say where "
@@ -162,7 +167,8 @@ def choose_kernel(build: Build, suite: str) -> str:
 
 
 def install_kernel(build: Build, suite: str) -> None:
-    """The loaders are only unpacked. Their packages would set up the firmware of this machine."""
+    """Installs the kernel and the boot loaders. The loaders' packages are only unpacked, because
+    installing them would set up the firmware of the build machine."""
     say("installing the kernel and the boot loader")
     build.run_inside(*APT, "install", choose_kernel(build, suite))
     build.run_inside("env", "--chdir=/tmp", *APT, "download", *LOADER_PACKAGES)
@@ -174,7 +180,8 @@ def install_kernel(build: Build, suite: str) -> None:
 
 
 def forget_builder(build: Build, text: str) -> None:
-    """Removes this machine's mirror and names, and all that each kiosk must make for itself."""
+    """Removes the build machine's traces from the image, such as its apt mirror and host name, and
+    every file that each kiosk must generate for itself."""
     build.run_inside("sh", "-c", "rm -rf /tmp/* /run/* /var/lib/apt/lists/* /var/cache/apt/*.bin "
                      "/var/cache/apt/archives/*.deb /var/log/apt/* /var/log/*.log /etc/resolv.conf "
                      "/etc/apt/sources.list /etc/apt/sources.list.d/* /var/lib/dbus/machine-id "
@@ -197,7 +204,8 @@ def make_fat(build: Build, label: str, files: dict[str, bytes]) -> Path:
 
 
 def make_disk(build: Build, text: str, disk: Path) -> None:
-    """Windows hides an EFI partition, so the settings have an ordinary one, which comes first."""
+    """Writes the disk image. Windows hides an EFI partition, so the settings file gets an ordinary
+    partition, which comes first."""
     say("writing the disk")
     loader = {"EFI/BOOT/" + name: (build.folder / "loaders" / place).read_bytes()
               for name, place in LOADERS.items()}
@@ -256,7 +264,8 @@ def main() -> None:
         return
     if arguments.package is None:
         parser.error("--package is missing")
-    output.parent.mkdir(parents=True, exist_ok=True)  # before sudo, so that it is the user's
+    # created before sudo runs, so that the folder belongs to the user
+    output.parent.mkdir(parents=True, exist_ok=True)
     if os.geteuid() != 0:
         if not shutil.which("sudo"):
             raise Failure("an image needs root; run this as root, or install sudo")

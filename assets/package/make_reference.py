@@ -66,7 +66,7 @@ def describe(level: str, program: Path, *command: str) -> list[str]:
     parts = list(filter(None, map(format_block, blocks)))
     for name in re.findall(r"^\| `(--[a-z-]+)", "\n".join(parts), re.MULTILINE):
         usage = re.sub(rf" \[{name}( [^][]*)?\]", "", usage)
-    # A line may break only before an option.
+    # Wraps a usage line for the manual. A line may break only before an option.
     joined = re.sub(r" (?!\[?--)", "\0", usage.removeprefix("Usage: "))
     lines = textwrap.fill(joined, WIDTH, initial_indent=" " * 4, subsequent_indent=" " * 8,
                           break_long_words=False, break_on_hyphens=False)

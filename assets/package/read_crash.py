@@ -33,7 +33,8 @@ def list_programs(path: Path, scratch: str) -> list[Path]:
 
 
 def print_reports(text: str, programs: dict[str, Path]) -> bool:
-    """Returns whether any frame was looked up."""
+    """Prints a crash report with its stack frames looked up. Returns whether any frame could be
+    looked up."""
     has_found = False
     for line in text.splitlines():
         if heading := HEADING.search(line):

@@ -1,4 +1,5 @@
-"""Root folders of Debian, made from the same source as this machine's own packages."""
+"""Helps to make Debian root folders (chroots) from the same package mirror that this machine
+uses."""
 
 import os
 import platform
@@ -12,7 +13,7 @@ SUITES = {"12": "bookworm", "13": "trixie"}
 
 
 class Failure(Exception):
-    """Its text says what failed, and what to do."""
+    """An error whose text tells the user what failed, and what to do."""
 
 
 def output_of(*command: str | Path) -> str:
@@ -34,14 +35,16 @@ def mirror(ending: str = "") -> str:
         raise Failure(f"apt has no source of {suite} main on this machine; add Debian's archive")
     uri = next((uri for uri in found if uri.rstrip("/").endswith("/debian" + ending)),
                found[0])
-    if uri.startswith("mirror+file:"):  # a list of them, as Debian's cloud images have it
+    # the address names a file with a list of mirrors, as on Debian's cloud images
+    if uri.startswith("mirror+file:"):
         words = Path(uri.removeprefix("mirror+file:")).read_text(encoding="utf-8").split()
         uri = next(word for word in words if "://" in word)
     return uri
 
 
 def security_source(suite: str) -> str:
-    """Returns a line for apt. Debian 12 has its new compiler only in this archive."""
+    """Returns apt's source line for the security archive. Debian 12 has the newer compiler that the
+    build needs only in this archive."""
     return f"deb {mirror('-security')} {suite}-security main"
 
 
@@ -65,7 +68,8 @@ def share_name_lookup(root: Path) -> None:
 
 
 def share_certificates(root: Path) -> None:
-    """Lets programs in the root folder trust this machine's own authorities, such as a proxy's."""
+    """Lets programs in the root folder trust this machine's locally installed certificate
+    authorities, such as a proxy's."""
     folder = Path("usr/local/share/ca-certificates")
     if ("/" / folder).exists():
         shutil.copytree("/" / folder, root / folder, dirs_exist_ok=True)
@@ -73,7 +77,7 @@ def share_certificates(root: Path) -> None:
 
 @contextmanager
 def without_services(root: Path) -> Iterator[None]:
-    """Packages that are installed meanwhile do not start their services."""
+    """Keeps packages that are installed inside this `with` block from starting their services."""
     rule = root / "usr/sbin/policy-rc.d"
     rule.write_text("#!/bin/sh\nexit 101\n", encoding="utf-8")
     rule.chmod(0o755)

@@ -22,7 +22,8 @@ from root_folder import Failure
 
 PACKAGE = "yizhan-kiosk"
 KEYRING = "usr/share/keyrings/yizhan-kiosk-updates.gpg"
-# The key is dated back, and signatures get its date, because a kiosk's clock may be far behind.
+# The creation time given to the signing key and to its signatures. It lies in the past, because a
+# kiosk whose clock is far behind would reject a key or signature from its future.
 KEY_TIME = "20200101T000000!"
 
 
@@ -63,7 +64,7 @@ def find_key() -> Path:
 
 
 def describe_key(key: Path) -> tuple[str, str]:
-    """Returns its fingerprint and the time at which it was made."""
+    """Returns the signing key's fingerprint and the time at which the key was made."""
     listing = run_gpg(key, "--with-colons", "--list-secret-keys").decode()
     found = re.findall(r"^sec:(?:[^:]*:){4}(\d+):.*\nfpr:+(\w+):", listing, re.MULTILINE)
     if len(found) != 1:
@@ -91,7 +92,8 @@ def unpack_with_key(package: Path, key: Path, tree: Path) -> None:
         raise Failure(f"{package} is not the package {PACKAGE}")
     run("dpkg-deb", "--raw-extract", package, tree)
     suite = re.search(r'here" != "(\w+)"', (tree / "DEBIAN/preinst").read_text(encoding="utf-8"))
-    # A self-contained package is for no release in particular, and already names its platform.
+    # The platform is the Debian release and the architecture. A self-contained package is for no
+    # release in particular, and already names its platform.
     platform = (f"{suite[1]}-{read_field(package, 'Architecture')}" if suite
                 else read_field(package, "Yizhan-Platform"))
     if not platform or not (tree / "usr/bin/yizhan-kiosk-update").exists():
@@ -135,7 +137,9 @@ def main() -> None:
     if len(sys.argv) != 2 or sys.argv[1].startswith("-"):
         sys.exit(__doc__)
     os.umask(0o022)
-    os.environ.setdefault("DPKG_DEB_COMPRESSOR_TYPE", "xz")  # Debian 11 cannot read Ubuntu's zstd.
+    # Packages are compressed with xz, because Debian 11 cannot read zstd, which is Ubuntu's
+    # default.
+    os.environ.setdefault("DPKG_DEB_COMPRESSOR_TYPE", "xz")
     package, key = Path(sys.argv[1]), find_key()
     with tempfile.TemporaryDirectory(dir=package.parent) as folder:
         tree, pinned = Path(folder, "tree"), Path(folder, "pinned.deb")

@@ -26,7 +26,8 @@ from tokenizers import Tokenizer
 TESTED_REVISIONS = {'openai/whisper-base': 'e37978b90ca9030d5170a5c07aadb050351a65bb',
                     'openai/whisper-small': '973afd24965f72e36ca33b3055d56a652f456b4d'}
 WEIGHT_FILES = ['model.safetensors', 'model.bin', 'model.pt']
-# A repository may hold the same weights in several other formats.
+# Only these files are downloaded, because a model repository may hold the same weights in several
+# other formats.
 NEEDED_FILES = [*WEIGHT_FILES, '*.json', '*.txt', '*.yaml', '*.mvn', '*.model', 'README.md',
                 'LICENSE*']
 
@@ -41,7 +42,7 @@ class Weights:
         return Weights(self.arrays, f'{self.prefix}{name}.')
 
     def get(self, name: str) -> Any:
-        if name == 'k_proj.bias':  # Whisper's keys have no bias.
+        if name == 'k_proj.bias':  # Whisper's attention has no bias for its key projection.
             return numpy.zeros_like(self.get('v_proj.bias'))
         return self.arrays[self.prefix + name].astype(numpy.float32)
 
@@ -53,7 +54,8 @@ class Weights:
         spec.gamma, spec.beta = self.get(f'{name}.weight'), self.get(f'{name}.bias')
 
     def fill_attention(self, spec: Any, name: str, groups: list[str]) -> None:
-        """Each group names the projections that CTranslate2 computes as one."""
+        """Fills the weights of one attention block. Each entry of `groups` names the projections
+        that CTranslate2 fuses into one linear layer, such as 'q k v'."""
         self.fill_norm(spec.layer_norm, f'{name}_layer_norm')
         for linear, group in zip(spec.linear, groups):
             self.below(name).fill_linear(linear, *(f'{part}_proj' for part in group.split()))
@@ -89,7 +91,8 @@ def convert_whisper(source: Path, target: Path) -> None:
     spec.config.suppress_ids_begin = generation['begin_suppress_tokens']
     spec.config.lang_ids = sorted(generation['lang_to_id'].values())
     tokenizer = Tokenizer.from_file(str(source / 'tokenizer.json'))
-    # Older tokenizers lack the timestamps, which come last.
+    # Older tokenizers lack the timestamp tokens at the end of the vocabulary, so placeholders fill
+    # the gap.
     tokens = {number: token for token, number in tokenizer.get_vocab().items()}
     spec.register_vocabulary([tokens.get(number, f'<|{number}|>')
                               for number in range(config['vocab_size'])])
@@ -102,12 +105,14 @@ def convert_whisper(source: Path, target: Path) -> None:
 
 
 def find_detour(name: str, mirror: str) -> str:
-    """Returns a sentence if the mirror sends the download of the weights to another host."""
+    """Returns a sentence for the error message if the mirror redirects the download of the weights
+    to another host."""
     for file in WEIGHT_FILES:
         try:
             url = hf_hub_url(name, file, revision=TESTED_REVISIONS.get(name))
             host = urlsplit(get_hf_file_metadata(url).location).netloc
-        except Exception:  # A model has only one or two of these files.
+        # A failed look-up is normal, because a model has only one or two of the WEIGHT_FILES.
+        except Exception:
             continue
         if host not in ('', urlsplit(mirror).netloc):
             return (f'The mirror sends the download of {file} on to {host}, '
@@ -118,9 +123,11 @@ def find_detour(name: str, mirror: str) -> str:
 def download_model(name: str, scratch: str) -> Path:
     mirror = os.environ.get('HF_ENDPOINT')
     if mirror:
-        # Xet fetches the weights from Hugging Face's own storage, whatever the endpoint is.
+        # Xet, Hugging Face's transfer protocol, is turned off, because it would bypass the mirror
+        # and fetch the weights from Hugging Face's own storage.
         constants.HF_HUB_DISABLE_XET = True
-    # Some set this variable to years, meaning no limit, and the HTTP library then fails at once.
+    # The timeout is capped at a day. Some environments set it to years, meaning no limit, and the
+    # HTTP library then fails at once.
     constants.HF_HUB_ETAG_TIMEOUT = min(constants.HF_HUB_ETAG_TIMEOUT, 24 * 3600)
     try:
         return Path(snapshot_download(name, revision=TESTED_REVISIONS.get(name),
@@ -132,7 +139,9 @@ def download_model(name: str, scratch: str) -> Path:
 
 
 def limit_threads(config: Path) -> None:
-    """The server does not pass --cpu-threads to funasr, which would use four on any machine."""
+    """Sets the number of threads in a funasr model's configuration, unless it is set already. The
+    speech recognition server does not pass --cpu-threads to funasr, which would use four threads on
+    any machine."""
     text = config.read_text('utf-8')
     if not any(line.startswith('ncpu:') for line in text.splitlines()):
         threads = min(4, len(os.sched_getaffinity(0)))

@@ -28,7 +28,8 @@ from typing import Any
 
 import yaml
 
-# A new release goes at the end, because stations store the numbers of the editions.
+# The git commits of past releases of the sample content. A new release goes at the end, because
+# stations store edition numbers that depend on this order.
 RELEASES = ["6ec1134", "9652cf89", "78d5200c", "110ee341", "8f451ba1", "980583e1", "bcb53ca8",
             "e2723c1e", "eb97a5e2"]
 BEFORE_REPLY_MARKS = RELEASES[:RELEASES.index("e2723c1e")]
@@ -46,7 +47,8 @@ def git(*arguments: str) -> str:
 
 
 def read_tree(commit: str, path: str) -> Tree:
-    """Every scalar stays a string, as in the hub's own reader."""
+    """Reads a YAML file as it was in a commit. Every scalar stays a string, as in the hub's own
+    reader."""
     return yaml.load(git("show", f"{commit}:{path}"), yaml.CBaseLoader) or {}
 
 
@@ -61,7 +63,8 @@ def list_entries(root: Tree) -> Iterator[tuple[str, Tree]]:
 
 
 def change(node: Any, path: str, value: Any) -> None:
-    """Follows tree_change in src/service/setup/tree.c."""
+    """Changes the value at a dotted path, in the same way as tree_change in
+    src/service/setup/tree.c."""
     step, _, rest = path.partition(".")
     key: Any = step
     if isinstance(node, list):
@@ -89,7 +92,8 @@ def reword(node: Any, words: dict[str, str]) -> Any:
 
 
 def rename_first_menus(plan: Tree, objects: dict[str, Tree]) -> None:
-    """The first wizard had menus under ids of their own, and said `needs` for `with`."""
+    """Converts the menus in the plan of the setup wizard's first version to the current format.
+    They had different ids, and their tiles used the key `needs` instead of `with`."""
     for menu in plan["content"]["menus"]:
         if menu["id"] == menu.get("audience") and "edition" not in plan:
             menu["id"] = f"{plan['source']}-{menu['id']}"
@@ -100,7 +104,8 @@ def rename_first_menus(plan: Tree, objects: dict[str, Tree]) -> None:
 
 
 def apply_plan(plan: Tree, files: dict[str, Tree], folders: dict[str, str]) -> dict[str, Tree]:
-    """Returns the wizard's examples, as src/service/setup/examples.c makes them."""
+    """Returns the example content that the setup wizard makes from `plan` and the sample files, by
+    object name. It mirrors src/service/setup/examples.c."""
     objects = {}
     for name, tree in files.items():
         if folders[name] in ("", plan["source"]):
@@ -127,7 +132,8 @@ def read_kind_tiles(commit: str) -> dict[str, Tree]:
 
 
 def read_release(commit: str) -> Iterator[tuple[str, str, bool, Tree]]:
-    """Yields the way in which each object was shipped, its name, whether it is shared, and it."""
+    """Yields four values for each content object of a release: the way in which it was shipped, its
+    name (SECTION/ID), whether all stations share it, and the object."""
     paths = git("ls-tree", "-r", "--name-only", commit, "kiosk-config", PLAN).splitlines()
     files, folders = {}, {}
     for path in paths:

@@ -1,16 +1,20 @@
-// What several panels can do with a code: scan it, open it on a phone, or sign in with it.
+// Actions on a QR code that several panels share: scanning it, opening it on a phone, or signing in
+// with it.
 import { el } from "./dom.js";
 
 export async function scan(demo, code, name) {
-  // In a narrow window the kiosk is far above the scanner. Typing the code takes a moment.
+  // The kiosk's screen is scrolled into view first, because in a narrow window it is far above the
+  // scanner panel. Typing the scanned code into the kiosk takes a moment, so the user still sees
+  // the result.
   document.querySelector("#glass")?.scrollIntoView({ block: "nearest" });
   if (await demo.act("scanner", "scan", { code })) {
     demo.toast(demo.text(`已扫码：${name}`, `Scanned: ${name}`));
   }
 }
 
-// The path of a slip's page, or null if the code has none. The host in the code is left out,
-// because an earlier start or an ssh tunnel may have had another port.
+// Returns the path of the web page that a slip's QR code leads to, or null if it leads to none. The
+// host in the code is left out, because an earlier start or an ssh tunnel may have had another
+// port.
 export function phonePath(code) {
   const ticket = /(?:^|\/T\/)((?:EN\/T\/)?[0-9A-Z]+\.[0-9A-Z]+)$/.exec(code ?? "");
   return ticket && "/T/" + ticket[1];
@@ -34,17 +38,20 @@ export function phoneLink(demo, path, label) {
   } }, label);
 }
 
-// Opens the staff web page, after sending its sign-in form with the badge and PIN. It always uses
-// the same tab, because the browser has one login and an older tab would change its user unseen.
+// Signs the person in with badge and PIN, and opens the staff web page. The same tab is always
+// reused: all tabs share one login cookie, so an older tab would switch to the new user without
+// showing it.
 export async function openStaffPage(demo, person, path = "") {
   const address = `/counter${path}?lang=${demo.lang}`;
-  const tab = window.open("", "yizhan-staff"); // now, while the browser still allows it
+  // The tab is opened before any await, while the browser's pop-up blocker still allows it.
+  const tab = window.open("", "yizhan-staff");
   if (!tab) {
     demo.toast(demo.text("浏览器拦住了新标签页，请允许后再试。",
                          "The browser blocked the new tab. Allow it and try again."));
     return;
   }
-  // The old page would reload itself when its login ends, and that could cancel opening the new one.
+  // The tab is blanked first. The old page would reload itself when its login ends, and that could
+  // cancel opening the new page.
   tab.location = "about:blank";
   try {
     const page = new DOMParser().parseFromString(await (await fetch(address)).text(), "text/html");

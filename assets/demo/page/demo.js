@@ -9,7 +9,8 @@ const POLL_MS = 500;
 const TOAST_MS = 4000;
 
 const secret = location.hash.slice(1);
-// The chosen language is kept for every tab of this start. A new start follows its own --lang.
+// The first characters of the secret identify this run of the demo. They are stored with the chosen
+// language, so the choice applies to every tab of this run, and a new run follows its own --lang.
 const startMark = secret.slice(0, 4);
 const [storedMark, storedLang] = (localStorage.getItem("demo-lang") ?? "").split(" ");
 const panels = new Map();
@@ -21,16 +22,17 @@ function request(path, options = {}) {
   return fetch("/api/" + path, { ...options, headers: { "Yizhan-Demo-Secret": secret } });
 }
 
-// What a panel may use.
+// The state and the helper functions that every panel receives.
 const demo = {
   lang: storedMark === startMark ? storedLang : null,
-  kioskLang: null, // in which the kiosk begins each visit
-  state: {}, // of every panel, by its name
+  kioskLang: null, // the language in which the kiosk begins each visit
+  state: {}, // each panel's state, by the panel's name
   screenAddress: `ws://${location.host}/screen/${secret}`,
 
   text: (zh, en) => (demo.lang === "en" ? en : zh),
 
-  // Calls Panel.act on the server. Shows a refusal and returns false, or returns true.
+  // Calls Panel.act on the server. Returns true on success. If the server refuses, shows its reason
+  // and returns false.
   async act(panel, action, parameters) {
     try {
       const answer = await request(`${panel}/${action}`,
@@ -91,14 +93,17 @@ function updatePanels() {
 }
 
 async function loadState() {
-  // The demo may also end in the middle of an answer.
+  // The catch covers reading the body too, because the demo's server may exit in the middle of a
+  // response.
   const state = await request("state").then(answer => answer.ok && answer.json()).catch(() => null);
   document.getElementById("gone").hidden = Boolean(state);
   document.querySelector("main").inert = !state;
   if (!state) return;
   demo.state = state.panels;
   const names = Object.keys(state.panels);
-  if (panels.size !== names.length) { // With --setup, the kiosk's panels come later.
+  // The panels are loaded whenever their number changes, because with --setup the kiosk's panels
+  // appear later.
+  if (panels.size !== names.length) {
     demo.kioskLang = state.lang;
     demo.lang ??= state.lang;
     const modules = await Promise.all(names.map(name => import(`./panels/${name}.js`)));
@@ -108,13 +113,14 @@ async function loadState() {
   updatePanels();
 }
 
-// One request at a time, so that an older answer never replaces a newer one.
+// Reloads the panels' state from the server. Requests run one at a time, so that an older response
+// never replaces a newer one.
 function refresh() {
   lastRefresh = lastRefresh.then(loadState).catch(reportError);
   return lastRefresh;
 }
 
-// Another address in the same tab is another start of the station.
+// A changed URL fragment is the secret of another run of the demo, so the page starts afresh.
 addEventListener("hashchange", () => location.reload());
 
 (async function poll() {

@@ -1,6 +1,7 @@
 // Builds the page's elements. Text is always added as text, never as markup.
 
-// An attribute named on… is an event listener. Children that are null or false are left out.
+// Creates an element. An attribute whose name begins with "on" is an event listener. Children that
+// are null or false are left out.
 export function el(tag, attributes = {}, ...children) {
   const element = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes)) {
@@ -14,7 +15,7 @@ export function el(tag, attributes = {}, ...children) {
   return element;
 }
 
-// One of the kiosk's icons in assets/icons.
+// Returns an <img> of one of the kiosk's icons in assets/icons.
 export function icon(name) {
   return el("img", { class: "icon", src: `/icons/${name}.svg`, alt: "" });
 }

@@ -10,7 +10,7 @@ import re
 from pathlib import Path
 
 FILE = "yizhan.txt"
-STORED = "var/lib/yizhan-image/yizhan.txt"  # the last copy without a fault
+STORED = "var/lib/yizhan-image/yizhan.txt"  # the last copy of the settings file that had no error
 BOOT_COUNT = "boot/yizhan.grubenv"
 NO_FAILED_BOOTS = "# GRUB Environment Block\n".ljust(1024, "#")
 NEW_MARK = "00000000"  # The root partition's id begins with this until the first boot.
@@ -20,8 +20,9 @@ ROTATIONS = ("none", "left", "right", "upside-down", "0", "90", "180", "270")
 _WORD = r"[\w.:/@?=&%+,\[\]-]+"
 _IP = r"\d+\.\d+\.\d+\.\d+"
 _URL = r"https?://[\w.:/@%+~-]+"
-# No pattern allows a quote or a dollar sign, because shell scripts read kiosk.conf. The kiosk
-# judges ROTATE, and explains a wrong one on the screen.
+# The valid values of each setting. No pattern allows a quote or a dollar sign, because shell
+# scripts read kiosk.conf. ROTATE is checked by the kiosk, which explains a wrong value on the
+# screen.
 PATTERNS = {"ROTATE": r"[\w-]+", "PRINTER": rf"(dev|tcp|file):{_WORD}|none:",
             "OPTIONS": rf"--{_WORD}( +{_WORD})*", "CAGE_OPTIONS": r"-m +(last|extend)",
             "TOUCH_MATRIX": r"-?[\d.]+( +-?[\d.]+){5}",
@@ -32,7 +33,8 @@ PATTERNS = {"ROTATE": r"[\w-]+", "PRINTER": rf"(dev|tcp|file):{_WORD}|none:",
 
 
 def decode(content: bytes) -> str:
-    """Windows' Notepad saves UTF-8, UTF-16 or GBK. Only the comments differ in the last."""
+    """Decodes the settings file, which Windows' Notepad may have saved as UTF-8, UTF-16 or GBK. GBK
+    is read as UTF-8, which garbles only the comments."""
     is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     return content.decode("utf-16" if is_wide else "utf-8-sig", errors="replace")
 
@@ -48,7 +50,7 @@ def is_valid(name: str, value: str) -> bool:
 
 
 def parse(text: str) -> tuple[dict[str, str], list[str]]:
-    """Returns the settings that have a value, and the faults."""
+    """Parses the settings file. Returns the settings that have a value, and a list of errors."""
     values, faults = {}, []
     for number, line in enumerate(text.split("\n"), 1):
         name, equals, value = (part.strip() for part in line.partition("="))
@@ -89,7 +91,8 @@ def apt_sources(values: dict[str, str], suite: str) -> str:
 
 
 def wired_connection(values: dict[str, str]) -> str:
-    """NetworkManager must never give up on a DHCP server that starts later than the kiosk."""
+    """Returns NetworkManager's profile for the wired network. It retries for ever, because the DHCP
+    server may start later than the kiosk."""
     text = ("[connection]\nid=yizhan-wired\ntype=ethernet\nautoconnect-retries=0\n"
             f"multi-connect={0 if 'ADDRESS' in values else 3}\n[ipv6]\nmethod=auto\n[ipv4]\n")
     if "ADDRESS" not in values:
@@ -100,14 +103,16 @@ def wired_connection(values: dict[str, str]) -> str:
 
 
 def touch_rules(values: dict[str, str]) -> str:
-    """Many panels call themselves mice."""
+    """Returns the udev rules that calibrate the touch screen. They cover mice too, because many
+    touch panels report themselves as mice."""
     return "".join(f'KERNEL=="event*", ENV{{ID_INPUT_{kind}}}=="1", '
                    f'ENV{{LIBINPUT_CALIBRATION_MATRIX}}="{values["TOUCH_MATRIX"]}"\n'
                    for kind in ("TOUCHSCREEN", "MOUSE") if "TOUCH_MATRIX" in values)
 
 
 def alsa_conf(values: dict[str, str]) -> str:
-    """HDMI is a further device of a card. defaults.pcm.device would move the microphone too."""
+    """Returns the ALSA configuration. SOUND_DEVICE, such as a card's HDMI output, applies only to
+    playback. Setting defaults.pcm.device instead would move the microphone too."""
     card, device = values.get("SOUND_CARD", "0"), values.get("SOUND_DEVICE", "0")
     text = f"defaults.pcm.card {card}\ndefaults.ctl.card {card}\n"
     if device != "0":
@@ -117,7 +122,8 @@ def alsa_conf(values: dict[str, str]) -> str:
 
 
 def system_files(values: dict[str, str], suite: str) -> dict[str, str]:
-    """Returns their texts by their paths below the root folder."""
+    """Returns the system's configuration files for these settings, as texts by their paths below
+    the root folder."""
     files = {"etc/yizhan/kiosk.conf": kiosk_conf(values),
              "etc/udev/rules.d/99-yizhan-image.rules": touch_rules(values),
              "etc/asound.conf": alsa_conf(values),
@@ -131,7 +137,7 @@ def system_files(values: dict[str, str], suite: str) -> dict[str, str]:
 
 
 def write_file(path: Path, text: str) -> None:
-    """A power cut leaves either the old text or the new one."""
+    """Replaces a file atomically, so that a power cut leaves either the old text or the new one."""
     if path.is_file() and path.read_bytes() == text.encode():
         return
     path.parent.mkdir(parents=True, exist_ok=True)

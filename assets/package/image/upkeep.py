@@ -44,7 +44,8 @@ def run(*command: str, given: bytes = b"") -> bytes:
 
 
 def own_disk() -> Path:
-    """Returns its folder in /sys. Another disk with the same labels is never looked at."""
+    """Returns the /sys folder of the disk that holds the running system. Another disk with the same
+    labels is never looked at."""
     device = ROOT.stat().st_dev
     return Path(f"/sys/dev/block/{os.major(device)}:{os.minor(device)}").resolve().parent
 
@@ -65,7 +66,8 @@ def sfdisk(*arguments: str, given: bytes = b"") -> bytes:
 
 
 def grow_disk() -> None:
-    """Each step can be repeated after a power cut. /sys counts in blocks of 512 bytes."""
+    """Grows the root partition and its file system to fill the disk. Each command is safe to run
+    again after a power cut. The sizes in /sys are in blocks of 512 bytes."""
     disk, root = own_disk(), partition(ROOT_PART)
     size, start, length = (int(file.read_text("ascii"))
                            for file in (disk / "size", root / "start", root / "size"))
@@ -77,7 +79,8 @@ def grow_disk() -> None:
 
 
 def name_disk() -> None:
-    """The kernel finds the root partition by its id, which a second copy must not share."""
+    """Gives a freshly written disk and its partitions random ids. The kernel finds the root
+    partition by its id, which a second copy of the image must not share."""
     disk = device_of(own_disk())
     if sfdisk("--part-uuid", disk, str(ROOT_PART)).startswith(settings.NEW_MARK.encode()):
         sfdisk("--disk-id", disk, str(uuid.uuid4()))
@@ -93,7 +96,8 @@ def name_machine() -> None:
 
 
 def take_settings() -> None:
-    """A file with a fault changes nothing, because the rest of it may be damaged too."""
+    """Reads the settings file from its partition. A file with any error is rejected whole, because
+    the rest of it may be damaged too."""
     text = settings.decode(run("mtype", "-i", device_of(partition(SETTINGS_PART)),
                                "::" + settings.FILE))
     faults = settings.parse(text)[1] if "=" in text else ["it is empty"]
@@ -113,7 +117,8 @@ def apply_settings() -> None:
 
 
 def prepare() -> None:
-    """One failed step must not keep the others from running."""
+    """Runs the steps of the boot and collects their errors. One failed step must not keep the
+    others from running."""
     faults = []
     for step, words in (
             (grow_disk, "(I1) 没能用满整块磁盘 The disk could not be filled"),
@@ -132,7 +137,8 @@ def prepare() -> None:
 
 
 def report() -> None:
-    """mtools mounts nothing, so a power cut can harm the partition only during this one write."""
+    """Writes a diagnostic report to the settings partition. mtools mounts nothing, so a power cut
+    can harm the partition only during this one write."""
     text = "== 开机时的问题 Faults at boot\n" + (FAULTS.read_text("utf-8") or "无 none\n")
     for title, command in SECTIONS.items():
         done = subprocess.run(["timeout", "10", "sh", "-c", command], stdout=subprocess.PIPE,
@@ -149,7 +155,8 @@ def show_kiosk(name: str) -> str:
 
 
 def set_volume() -> None:
-    """A card on the board calls its main control Master, and one on USB either of the others."""
+    """Sets the configured volume. Several mixer controls are tried, because a built-in sound card
+    calls its main control Master, and a USB card uses one of the other names."""
     volume = stored_settings().get("VOLUME")
     if volume and not any(subprocess.run(
             ["amixer", "--quiet", "--mapped-volume", "sset", control, volume + "%", "unmute"],
@@ -159,7 +166,8 @@ def set_volume() -> None:
 
 
 def unmute_hdmi() -> None:
-    """Each digital output has a switch of its own, which can be off at first."""
+    """Unmutes the digital sound outputs (HDMI) if the settings choose a sound device. Each output
+    has a switch of its own, which can be off at first."""
     if "SOUND_DEVICE" not in stored_settings():
         return
     try:
@@ -171,11 +179,13 @@ def unmute_hdmi() -> None:
 
 
 def watch() -> None:
-    """Tells GRUB that this boot has worked (see grub.cfg), and writes the first report."""
+    """Waits up to two minutes for the kiosk to run, then tells GRUB that this boot has worked (see
+    grub.cfg) and sets up the sound. In any case, writes the first diagnostic report at the end."""
     has_worked = False
     for _ in range(24):
         if not has_worked and show_kiosk("ActiveState") == "active":
-            # GRUB reads no journal, so the file must keep its blocks.
+            # The file is overwritten in place and keeps its disk blocks, because GRUB does not read
+            # the file system's journal.
             with (ROOT / settings.BOOT_COUNT).open("r+b", buffering=0) as file:
                 file.write(settings.NO_FAILED_BOOTS.encode())
                 os.fsync(file.fileno())
@@ -187,7 +197,9 @@ def watch() -> None:
 
 
 def wait_for_idle_kiosk() -> bool:
-    """After a reload, the kiosk exits as soon as it has no visit, no staff member and no alarm."""
+    """Asks the kiosk to exit once it is idle, and returns whether it has stopped within an hour.
+    After `systemctl reload`, the kiosk exits as soon as no visitor or staff member is using it and
+    no alarm is active."""
     if show_kiosk("ActiveState") != "active":
         return True
     process = show_kiosk("MainPID")
@@ -200,7 +212,8 @@ def wait_for_idle_kiosk() -> bool:
 
 
 def restart() -> None:
-    """A new kernel or library protects only what is started after it."""
+    """Reboots after a system update, once the kiosk is idle. A new kernel or library protects only
+    the programs that start after it."""
     if not CHANGED.exists():
         return
     if not UPDATE_JOB.exists() and wait_for_idle_kiosk() and not UPDATE_JOB.exists():

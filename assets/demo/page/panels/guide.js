@@ -1,11 +1,11 @@
-// The page's head, and five things to try.
+// The guide panel: the demo page's heading, and five things for a newcomer to try.
 import { el, icon } from "../dom.js";
 
 export const column = "guide";
 
-// Each step is a title and a sentence. Words between asterisks are labels on a screen, in the
-// order in which they are pressed. tests/system/demo/test_page.py presses them by these words.
-// No step needs another one, and each leaves the kiosk free and the network on.
+// Each step is a title and a sentence. Words between asterisks are labels on a screen, in the order
+// in which they are pressed, and tests/system/demo/test_page.py presses them by these words. No
+// step depends on another, and each ends the kiosk visit and leaves the network on.
 const STEPS = [
   { zh: ["查办事要带什么", "点*办事指南*，挑一类、一件事，再点*打印带走*、*结束*。"],
     en: ["Look up which papers to bring",
@@ -34,7 +34,8 @@ export function step([title, sentence]) {
   return el("li", {}, el("h3", {}, title), el("p", {}, withLabels(sentence)));
 }
 
-// The steps quote the kiosk's labels, so the user has to know if the kiosk shows other ones.
+// Returns the guide's introduction. The steps quote the kiosk's labels, so it tells the user if the
+// kiosk is in another language than the page.
 function intro(demo) {
   if (demo.lang === demo.kioskLang) {
     return el("p", { class: "intro hint" }, demo.text(

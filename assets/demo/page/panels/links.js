@@ -1,4 +1,4 @@
-// The hub's web pages: the staff's, and those that residents open on a phone.
+// The panel of links to the hub's web pages: the staff's, and those that residents open on a phone.
 import { openStaffPage, phonePath, showPhone } from "../actions.js";
 import { el, icon } from "../dom.js";
 

@@ -9,7 +9,8 @@ const WAYS = {
   text: { icon: "sms", title: ["短信", "Text"] },
   call: { icon: "phone", title: ["语音电话", "Call"] },
 };
-// Only the path is used, because an ssh tunnel may have another port.
+// Finds the link at the end of an alarm message. Only its path is captured, because an ssh tunnel
+// may have another port.
 const ALARM_LINK = /\nhttps?:\/\/\S+(\/A\/[0-9a-f]+\.[0-9a-f]+)$/;
 
 function alarmLink(demo, path) {

@@ -1,4 +1,4 @@
-// What the two printers have printed, the newest slip first.
+// The panel that shows the slips from the two printers, the newest first.
 import { phoneLink, phonePath, scan } from "../actions.js";
 import { card, el, icon } from "../dom.js";
 

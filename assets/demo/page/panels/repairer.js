@@ -1,4 +1,5 @@
-// The repairer's phone. It scans the slip of the latest job.
+// The panel that imitates an outside repairer's phone. It scans the QR code on the slip of the
+// latest repair job.
 import { showPhone } from "../actions.js";
 import { el, icon } from "../dom.js";
 

@@ -6,7 +6,8 @@ export const column = "screen";
 const RECONNECT_MS = 2000;
 const LOOK_MS = 200;
 
-// The connection is kept when the language changes.
+// The element that shows the kiosk's screen. It is reused when the page's language changes, so that
+// its connection stays open.
 let glass;
 
 async function connect(address) {
@@ -17,7 +18,7 @@ async function connect(address) {
   open();
 }
 
-// The virtual screen is black until the kiosk has drawn its first frame.
+// Returns whether the kiosk has drawn its first frame. Until then, the virtual screen is black.
 function hasPicture() {
   const canvas = glass.querySelector("canvas");
   if (!canvas?.width || !canvas.height) return false;

@@ -1,4 +1,4 @@
-// The way into the wizard. Until a station exists, it is the only panel.
+// The panel that leads to the station setup wizard. Until a station exists, it is the only panel.
 import { openStaffPage } from "../actions.js";
 import { el, icon } from "../dom.js";
 import { brand, step } from "./guide.js";

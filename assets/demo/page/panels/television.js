@@ -5,7 +5,8 @@ export const column = "output";
 
 export function create(demo) {
   const onclick = async () => {
-    const tab = window.open("", "yizhan-television"); // now, while the browser still allows it
+    // The tab is opened before any await, while the browser's pop-up blocker still allows it.
+    const tab = window.open("", "yizhan-television");
     if (!tab) {
       demo.toast(demo.text("浏览器拦住了新标签页，请允许后再试。",
                            "The browser blocked the new tab. Allow it and try again."));
