@@ -21,14 +21,15 @@
 constexpr int LOOK_EVERY_MS = 100;
 constexpr int READ_BYTES = 64 * 1024;
 
-/* The input and the error output are files in memory, so only the output needs to be watched. */
+/* A running child process. Its input and error output are files in memory, so only its standard
+ * output needs to be watched. */
 struct child {
     pid_t pid;
     int input, errors, output[2];
-    int status; /* of waitpid */
+    int status; /* as returned by waitpid */
 };
 
-/* Returns 0 or an errno. */
+/* Opens the child's input, output and error files. Returns 0 or an errno. */
 static int open_files(struct child *child, const char *input, size_t len)
 {
     child->input = memfd_create("child-input", MFD_CLOEXEC);
@@ -54,7 +55,7 @@ static void close_file(int *fd)
     *fd = -1;
 }
 
-/* Returns 0 or an errno. */
+/* Starts the child process. Returns 0 or an errno. */
 static int start(struct child *child, const char *const *words)
 {
     char *const environment[] = {nullptr};
@@ -96,7 +97,8 @@ static void read_output(struct child *child, struct buf *out)
     }
 }
 
-/* Waits for the child's end. Returns NULL, or the reason why the child was killed. */
+/* Collects the child's output until it ends. Returns NULL, or the reason why the child was
+ * killed. */
 static const char *follow(struct child *child, const struct env *env, size_t most, struct buf *out)
 {
     int64_t until_ms = env->mono_ms(env->ctx) + CHILD_LIMIT_MS;

@@ -28,13 +28,13 @@ constexpr int STACK_SIZE = 64 << 10;
 constexpr int PATIENCE_S = 10;
 constexpr int FILE_MODE = 0600;
 
-/* A signal handler has no argument for its state. */
+/* The state is global, because a signal handler has no argument for it. */
 static struct {
-    char path[PATH_MAX]; /* "": crashes are not watched */
+    char path[PATH_MAX]; /* the report file, or "" if crashes are not watched */
     struct sigaction former[NSIG];
     pthread_key_t stack_key;
     atomic_bool is_reporting;
-    atomic_int watched_thread; /* 0: none */
+    atomic_int watched_thread; /* the id of the thread that the watchdog watches, or 0 */
     atomic_bool is_forwarded;
 } watch;
 static thread_local struct crash_place current_place;
@@ -63,7 +63,8 @@ static void add_number(struct line *line, uint64_t number, unsigned base)
     add_text(line, at);
 }
 
-/* Each line is written at once, because a spoilt stack can end the report at any frame. */
+/* Writes one line to the report and to stderr. Nothing is buffered, because a corrupt stack can end
+ * the report at any frame. */
 static void write_line(int fd, struct line *line)
 {
     add_text(line, "\n");
@@ -71,7 +72,7 @@ static void write_line(int fd, struct line *line)
     (void)!write(STDERR_FILENO, line->text, line->len);
 }
 
-/* ---- marks ---- */
+/* ---- marker files of work that has crashed ---- */
 
 static const char *name_mark(struct line *line, uint64_t mark)
 {
@@ -133,7 +134,8 @@ static void add_build_id(struct line *line, uintptr_t base, const ElfW(Phdr) * n
     }
 }
 
-/* Returns 1 if the frame's address is in this program or library. */
+/* A callback of dl_iterate_phdr. Writes the stack frame's line and returns 1 if its address is in
+ * this program or library. */
 static int write_frame(struct dl_phdr_info *module, [[maybe_unused]] size_t size, void *ctx)
 {
     const struct walk *walk = ctx;
@@ -159,7 +161,8 @@ static int write_frame(struct dl_phdr_info *module, [[maybe_unused]] size_t size
     return is_inside;
 }
 
-/* The handler's own frames are left out. A return address is moved back into its call. */
+/* Reports one frame of the stack, skipping the signal handler's own frames. A return address is
+ * moved back so that it points into the call instruction. */
 static _Unwind_Reason_Code take_frame(struct _Unwind_Context *context, void *ctx)
 {
     struct walk *walk = ctx;
@@ -202,8 +205,9 @@ void crash_note_watched_thread(void)
     atomic_store(&watch.watched_thread, gettid());
 }
 
-/* The watched thread reports and ends the process. This returns if that thread cannot take a
- * signal, for example while it waits for a broken disk. */
+/* Passes the watchdog's SIGABRT on to the watched thread, which then writes the report and ends the
+ * process. Returns if that thread cannot take a signal, for example while it waits for a broken
+ * disk. */
 static void forward_abort(void)
 {
     constexpr int WAIT_MS = 5000;
@@ -216,21 +220,25 @@ static void forward_abort(void)
 
 static void handle_signal(int number, siginfo_t *info, [[maybe_unused]] void *context)
 {
-    /* A signal from another process, such as the watchdog, hits a thread that is not to blame. */
+    /* The thread's current work is reported only if this process caused the signal. A signal from
+     * another process, such as the watchdog, hits a thread that is not to blame. */
     bool is_fault = info->si_code > 0;
     struct crash_place place =
         is_fault || info->si_pid == getpid() ? current_place : (struct crash_place){};
     if (number == SIGABRT && info->si_pid != getpid()) {
         forward_abort();
     }
-    /* A sanitizer's handler gets the fault itself, which happens again after the return. */
+    /* If a sanitizer had installed a signal handler, the fault is passed on to it: that handler is
+     * restored below, and the faulting instruction runs again when this one returns. */
     bool is_passed_on = is_fault && (watch.former[number].sa_flags & SA_SIGINFO) != 0;
     if (!is_passed_on) {
-        /* The kernel ignores LimitCORE=0 if it pipes core dumps to a program. */
+        /* Core dumps are turned off here too, because the kernel ignores LimitCORE=0 if it pipes
+         * them to a program. */
         (void)prctl(PR_SET_DUMPABLE, 0L, 0L, 0L, 0L);
     }
-    alarm(PATIENCE_S); /* It ends the process if the report gets stuck. */
-    /* A hang need not be the fault of the page, so it pauses none. */
+    alarm(PATIENCE_S); /* The alarm ends the process if the report gets stuck. */
+    /* Leaves a marker file, so that the next process stops serving the web page that crashed. A
+     * hang that the watchdog found leaves none, because it need not be that page's fault. */
     if (place.mark != 0 && !atomic_load(&watch.is_forwarded)) {
         (void)creat(name_mark(&(struct line){}, place.mark), FILE_MODE);
     }
@@ -257,7 +265,8 @@ static void free_signal_stack(void *memory)
     free(memory);
 }
 
-/* A sanitizer has given the thread such a stack already, and must find it again. */
+/* Gives the thread a separate stack for signal handlers, unless it has one. A sanitizer installs
+ * its own, and expects to find it again. */
 static void add_signal_stack(void)
 {
     stack_t former, stack = {.ss_sp = malloc(STACK_SIZE), .ss_size = STACK_SIZE};

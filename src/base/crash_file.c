@@ -20,7 +20,8 @@ bool crash_is_recent(instant at, instant now)
     return at > 0 && at > now - DAY_S && at < now + DAY_S;
 }
 
-/* A power cut may leave any bytes in the file. */
+/* Reads the crash file as text and cleans its unprintable bytes, because a power cut may leave any
+ * bytes in the file. */
 static const char *read_text(struct arena *arena, const char *path)
 {
     char *text = nullptr;

@@ -6,13 +6,16 @@
 #include "base/instant.h"
 
 struct crashes {
-    int64_t count; /* If it is 0, the rest is not set. The rest is about the last crash. */
+    /* The number of crashes. The other fields describe the last crash, and are not set if this is
+     * 0. */
+    int64_t count;
     instant at;
-    const char *summary; /* the signal, the version and the place */
+    /* the signal, the program's version, and the route or screen that crashed */
+    const char *summary;
     const char *report;
 };
 
-/* People are told of a crash for a day. */
+/* Returns whether a crash is less than a day old, which is how long users are told of it. */
 bool crash_is_recent(instant at, instant now);
 struct crashes crash_file_read_recent(struct arena *arena, const char *path, instant now);
 /* Drops the oldest reports of a file that has grown large. */

@@ -22,8 +22,8 @@ static const struct code_range in_font[] = {
     {0x2b05, 0x2b07},   {0x2b1a, 0x2b1a},   {0x2b95, 0x2b95},   {0x1f100, 0x1f10c},
     {0x1f110, 0x1f16c}, {0x1f170, 0x1f1ac}, {0x1f200, 0x1f202}, {0x1f210, 0x1f23b},
     {0x1f240, 0x1f248}, {0x1f250, 0x1f251}};
-/* These only change their neighbour: the joiner, the keycap, the choices of a look, skin tones and
- * the tags of flags. */
+/* These code points only modify the character before them: the joiner, the keycap, variation
+ * selectors, skin tones and the tags of flags. */
 static const struct code_range modifiers[] = {{0x200d, 0x200d},   {0x20e3, 0x20e3},
                                               {0xfe00, 0xfe0f},   {0x1f3fb, 0x1f3ff},
                                               {0xe0020, 0xe007f}, {0xe0100, 0xe01ef}};
@@ -71,8 +71,8 @@ const char *emoji_find_substitute(uint32_t point)
 
 const char *emoji_list_unshown(const char *text, struct arena *arena)
 {
-    /* Word's symbols lie among the private characters, which also serve for rare names. They are
-     * therefore drawn as boxes and not left out. */
+    /* Microsoft Word's symbols lie in the Private Use Area, which is also used for rare characters
+     * in names. They are therefore drawn as boxes rather than left out. */
     constexpr int WORD_FIRST = 0xf000;
     constexpr int WORD_LAST = 0xf0ff;
     const char *all = "";
@@ -91,7 +91,7 @@ const char *emoji_list_unshown(const char *text, struct arena *arena)
 const char *emoji_find_unshown_word(const char *text, struct arena *arena)
 {
     constexpr size_t LETTERS_MAX = 12;
-    constexpr unsigned char FIRST_LEAD = 0xd4; /* of U+0530 */
+    constexpr unsigned char FIRST_LEAD = 0xd4; /* The first UTF-8 byte of U+0530. */
     size_t first = 0, letters = 0, at = 0;
     for (size_t len = strlen(text), bytes = 0; at < len && letters < LETTERS_MAX; at += bytes) {
         bytes = 1;

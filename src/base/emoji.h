@@ -1,6 +1,6 @@
 /* Chooses the plain signs that screens and slips draw in place of emoji, which the kiosk's fonts
- * lack. The same choice decides the warnings for editors. A table is used, because the hub has no
- * fonts to ask. */
+ * lack. Content editors are warned of missing characters by the same rules. The rules are tables,
+ * because the hub has no fonts in which to look characters up. */
 #ifndef BASE_EMOJI_H
 #define BASE_EMOJI_H
 
@@ -11,7 +11,8 @@
 /* Returns the text that is drawn for this character: a plain sign, or "" if it is left out.
  * Returns NULL if the character is drawn as itself, as every letter is. */
 const char *emoji_find_substitute(uint32_t point);
-/* Returns each visible character of the text that cannot be shown, once, or "". */
+/* Returns the visible characters of the text that the kiosk cannot show, each listed once, or
+ * "". */
 const char *emoji_list_unshown(const char *text, struct arena *arena);
 /* Returns the text's first word in a script that the kiosk's fonts lack, such as Uyghur, Tibetan or
  * Mongolian, or "". It is drawn as boxes. */

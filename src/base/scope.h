@@ -42,7 +42,8 @@ static inline void scope_wipe_arena(struct arena *local)
     arena_fini(local);
 }
 
-/* `local` is the address of a pointer of any type. */
+/* Frees the memory of a local pointer variable when its scope ends. `local` is the address of that
+ * pointer, which may have any type. */
 static inline void scope_free(const void *local)
 {
     void *memory = nullptr;
