@@ -6,10 +6,11 @@ yizhan_library(postgres FOLDER postgres LINKS db)
 find_path(LIBPQ_INCLUDE_DIR libpq-fe.h PATH_SUFFIXES postgresql REQUIRED)
 target_include_directories(postgres SYSTEM PRIVATE ${LIBPQ_INCLUDE_DIR})
 yizhan_library(fonts FOLDER fonts LINKS base)
-# The programs look for the list of faces beside themselves.
+# The programs look for the list of font faces in their own directory.
 configure_file(${PROJECT_SOURCE_DIR}/fonts/faces ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/faces COPYONLY)
 
-# The Chinese words that a line break does not part. The dictionary is needed only for the build.
+# Generates the table of Chinese words that a line break must not split. The dictionary is needed
+# only for the build.
 set(dictionary ${YIZHAN_JIEBA_DICTIONARY})
 set(own_words ${PROJECT_SOURCE_DIR}/assets/lang/unbroken.txt)
 set(word_table ${PROJECT_BINARY_DIR}/generated/lib/ui/segment_table.c)
@@ -19,7 +20,8 @@ add_custom_command(OUTPUT ${word_table}
     ${dictionary} ${own_words} ${word_table}
   DEPENDS ui/segment_table.py ${embedding} ${dictionary} ${own_words}
   VERBATIM)
-# The search needs only the words, and the hub searches too.
+# Word segmentation is a separate library, because the hub's search needs it without the rest of the
+# UI.
 add_library(segment ui/segment.c ${word_table})
 target_link_libraries(segment PRIVATE flags PUBLIC base)
 yizhan_library(ui FOLDER ui EXCEPT "/segment.c$" LINKS base segment ${UNIBREAK_LIBRARY})
@@ -35,7 +37,8 @@ yizhan_library(image FOLDER image LINKS base PkgConfig::JPEG PkgConfig::PNG)
 # Scaling a photo gains from vector code that -O2 leaves out.
 target_compile_options(image PRIVATE $<$<NOT:$<CONFIG:Debug>>:-O3>)
 
-# The tones that libpinyin's data lacks. The search needs only this table, and the hub searches too.
+# Generates the table of tones that libpinyin's data lacks. It is separate because the hub's search
+# needs it without the input method.
 set(tone_table ${PROJECT_BINARY_DIR}/generated/lib/ime/tones.c)
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/generated/lib/ime)
 add_custom_command(OUTPUT ${tone_table}
@@ -47,7 +50,8 @@ add_library(tones ${tone_table})
 target_include_directories(tones PUBLIC ${PROJECT_SOURCE_DIR}/src)
 target_link_libraries(tones PRIVATE flags)
 
-# The hub checks the recordings in the content, but has no voice.
+# WAV handling is a separate library, because the hub checks the recordings in the content but has
+# no speech output.
 add_library(wave speech/wave.c)
 target_link_libraries(wave PRIVATE flags PUBLIC base)
 

@@ -65,7 +65,8 @@ void db_set_batch(struct db *db, bool is_batch)
     db->is_batch = is_batch;
 }
 
-/* Returns the link that points to the text's query, or else the end of its bucket. */
+/* Looks up a cached query by the address of its SQL text. Returns the link that points to it, or
+ * else the end of its hash bucket. */
 static struct query **find_link(struct db *db, const char *sql)
 {
     struct query **link = &db->buckets[(size_t)((uintptr_t)sql >> 3) * 2654435761U % DB_BUCKETS];
@@ -113,7 +114,8 @@ static struct query *start_listed(struct db *db, const char *sql, const char *ty
 {
     struct db_value values[DB_VALUES_MAX];
     int n = 0;
-    values[0] = (struct db_value){}; /* gcc otherwise takes an empty list for uninitialised */
+    /* Without this, gcc warns that an empty list is uninitialised. */
+    values[0] = (struct db_value){};
     for (; types[n] != '\0'; n++) {
         assert(n < DB_VALUES_MAX);
         struct db_value *value = &values[n];

@@ -10,16 +10,17 @@ enum db_rows { DB_ROWS_NONE, DB_ROWS_ALL, DB_ROWS_IN_PORTIONS };
 
 struct query {
     struct db *db;
-    const char *sql; /* the static text, also the key */
-    void *statement; /* the engine's */
+    const char *sql; /* the static SQL text, whose address is the cache key */
+    void *statement; /* the engine's prepared statement */
     bool is_active;
     bool has_given_row;
-    struct query *next; /* of the same bucket */
+    struct query *next; /* the next query in the same hash bucket */
 };
 
-/* A function that fails logs the reason and calls db_fail. */
+/* The functions that a database engine implements. One that fails logs the reason and calls
+ * db_fail. */
 struct db_engine {
-    void *(*prepare)(struct db *db, const char *sql); /* NULL: it failed */
+    void *(*prepare)(struct db *db, const char *sql); /* returns NULL on failure */
     void (*finalize)(struct query *query);
     void (*start)(struct query *query, const struct db_value *values, int n, enum db_rows rows);
     bool (*step)(struct query *query); /* whether there is another row */
@@ -34,30 +35,34 @@ struct db_engine {
     int64_t (*own_changes)(struct db *db);
     bool (*in_transaction)(const struct db *db);
     void (*interrupt_on)(struct db *db, atomic_bool *flag);
-    void (*close)(struct db *db); /* also frees it */
-    /* The rest may be NULL. */
-    void (*await)(struct db *db); /* the results of the statements that were started */
+    void (*close)(struct db *db); /* also frees `db` */
+    /* The functions from here on are optional, and may be NULL. */
+    void (*await)(struct db *db); /* waits for the results of the statements that were started */
     bool (*log_is_long)(struct db *db);
     bool (*empty_log)(struct db *db);
     void (*reuse_results)(struct db *db);
-    /* For lib/db/rehearsal.h. */
+    /* These batch the queries of a loop into one round trip to the server (lib/db/rehearsal.h). */
     bool (*takes_sets)(const struct db *db);
     bool (*run_sets)(struct db *db);
-    size_t (*seek)(struct query *query, int row); /* returns the number of rows */
+    /* moves the query to this row, and returns its number of rows */
+    size_t (*seek)(struct query *query, int row);
 };
 
 enum { DB_BUCKETS = 512 };
 
-/* The first member of an engine's own struct. */
+/* The state that all engines share. It is the first member of an engine's own struct. */
 struct db {
     const struct db_engine *engine;
     enum status status;
     bool is_batch;
     bool is_reading_ahead; /* only in an engine that has `await` */
     bool is_rehearsing;
-    bool has_missed; /* The rehearsed row has asked for a result that is not known yet. */
+    /* During a dry run that collects a loop's queries (rehearsal.h), the current iteration has
+     * asked for a result that is not fetched yet. */
+    bool has_missed;
     int64_t failures, errors;
-    struct query *buckets[DB_BUCKETS]; /* by the address of the text */
+    /* the cached queries, hashed by the address of their SQL text */
+    struct query *buckets[DB_BUCKETS];
 };
 
 void db_fail(struct db *db, enum status status);

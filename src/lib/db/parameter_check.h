@@ -11,7 +11,7 @@
     DB_TYPE(a), DB_TYPE(b), DB_TYPE(c), DB_TYPE(d), DB_TYPE(e), DB_TYPE(f), DB_TYPE(g),            \
         DB_TYPE(h), DB_TYPE(i), DB_TYPE(j)
 
-/* The list is padded, so that each step finds ten arguments. */
+/* The argument list is padded with zeros, so that each macro below always finds ten arguments. */
 #define DB_PADDING 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L
 #define DB_REST(a, b, c, d, e, f, g, h, i, j, ...) __VA_ARGS__, DB_PADDING
 #define DB_CHECK_10(...) DB_TEN(__VA_ARGS__)

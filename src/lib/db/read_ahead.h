@@ -13,7 +13,7 @@
 
 #include "lib/db/db.h"
 
-/* False on SQLite, and outside a transaction. */
+/* Begins to read ahead. Returns false on SQLite, and outside a transaction. */
 bool db_read_ahead_begin(struct db *db);
 void db_read_ahead_end(struct db *db);
 

@@ -5,7 +5,8 @@
 #include "base/arena.h"
 #include "lib/db/engine.h"
 
-/* A row that needs more statements runs the rest by itself. */
+/* The most passes that a rehearsal makes over its loop to collect queries. An iteration that needs
+ * more successive statements than that runs the rest unbatched. */
 constexpr int ROUNDS_MAX = 16;
 
 struct rehearsal db_rehearse(struct db *db, size_t n)
@@ -58,7 +59,8 @@ static bool find_incomplete(struct rehearsal *self)
     return self->i < self->n;
 }
 
-/* A nested rehearsal has one round, because the outer one repeats it. */
+/* Runs the statements that were collected, and returns whether another round begins. A nested
+ * rehearsal has one round, because the outer one repeats it. */
 static bool begin_round(struct rehearsal *self)
 {
     if (self->is_nested || !self->has_missed || !self->db->engine->run_sets(self->db) ||

@@ -17,24 +17,27 @@
 
 struct rehearsal {
     size_t i;
-    /* private */
+    /* The remaining fields are private to rehearsal.c. */
     struct db *db;
     struct query *query;
     size_t n;
-    bool *is_complete; /* of each row; NULL before the first */
+    bool *is_complete; /* one flag for each row; NULL before the first row */
     int round;
     bool is_nested, has_missed;
 };
 
 struct rehearsal db_rehearse(struct db *db, size_t n);
-/* The same for the rows of a db_query that has not been read yet. The body reads the row's columns
- * from the query, which afterwards is before its first row again. */
+/* Works like db_rehearse, for the rows of a db_query that has not been read yet. The loop's body
+ * reads the row's columns from the query. Afterwards the query is before its first row again. */
 struct rehearsal query_rehearse(struct query *query);
 bool rehearsal_next(struct rehearsal *rehearsal);
-/* For code that must not draw conclusions from a missing row, or that can skip costly work. */
+/* Returns whether a rehearsal is running: a dry run of a loop that collects its queries to send
+ * them together. Queries may then lack their rows, so code can skip costly work, and must not draw
+ * conclusions from a missing row. */
 bool db_is_rehearsing(const struct db *db);
 
-/* Queries between these two calls get their real rows, so their results may be remembered. */
+/* Suspends a rehearsal (a dry run that collects queries). Queries between db_pause_rehearsal and
+ * db_resume_rehearsal get their real rows, so their results may be cached. */
 struct rehearsal_pause {
     bool was_rehearsing, had_missed;
 };

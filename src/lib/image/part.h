@@ -6,7 +6,8 @@
 
 constexpr int PICTURE_PART_WHOLE = 10000;
 
-/* A whole side of the picture counts as PICTURE_PART_WHOLE. Zeroed, it is the whole picture. */
+/* Coordinates are fractions of the picture, in which PICTURE_PART_WHOLE is a whole side. A zeroed
+ * struct means the whole picture. */
 struct picture_part {
     uint16_t x, y, w, h;
 };

@@ -15,7 +15,8 @@ static void erase(struct picture *picture)
     picture_fini(picture);
 }
 
-/* Leaves `jpeg` empty if the picture does not fit at a decent quality. */
+/* Encodes the picture into `jpeg` at the best quality that fits in PHOTO_BYTES_MAX. Leaves `jpeg`
+ * empty if it does not fit even at LEAST_QUALITY. */
 static enum status encode_small(const struct picture *picture, struct buf *jpeg)
 {
     for (int quality = BEST_QUALITY; quality >= LEAST_QUALITY; quality -= QUALITY_STEP) {
@@ -43,7 +44,8 @@ enum status photo_encode(const void *file, size_t len, struct buf *out)
     struct picture picture;
     SCOPED_SECRET_BUF jpeg = {};
     enum status status = picture_read_within(file, len, PHOTO_SIDE_PX, limits, &picture);
-    /* Gravel and leaves pack badly. Such a photo looks better smaller than coarser. */
+    /* Fine detail, such as gravel or leaves, compresses badly. Shrinking such a photo looks better
+     * than lowering its quality further. */
     while (status == OK && (status = encode_small(&picture, &jpeg)) == OK && jpeg.len == 0) {
         shrink(&picture);
     }

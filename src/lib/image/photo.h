@@ -9,20 +9,24 @@
 #include "base/status.h"
 
 enum {
-    /* The pixels of the result are limited, so that a long screenshot stays wide enough to read. */
+    /* The result is limited by its number of pixels instead of its longer side, so that a long
+     * screenshot stays wide enough to read. */
     PHOTO_KEPT_PIXELS = 1280 * 960,
-    PHOTO_SIDE_PX = 16000,        /* Browsers can draw no more. */
-    PHOTO_BYTES_MAX = 150 * 1024, /* of the result */
-    /* Cameras write ordinary JPEGs, which are made smaller while they are read. */
+    PHOTO_SIDE_PX = 16000,        /* Browsers cannot draw a longer side. */
+    PHOTO_BYTES_MAX = 150 * 1024, /* the size limit of the result */
+    /* The most pixels accepted in a baseline JPEG, as cameras write it. The limit can be high
+     * because such a file is scaled down while it is read. */
     PHOTO_PIXELS_MAX = 210 * 1000 * 1000,
-    /* A PNG or a progressive JPEG, such as a screenshot, is in memory whole. */
+    /* The most pixels accepted in a PNG or a progressive JPEG, such as a screenshot, which must be
+     * decoded into memory whole. */
     PHOTO_WHOLE_PIXELS_MAX = 30 * 1000 * 1000,
 };
 
-/* Appends the JPEG. ERR_PARSE: the file is no whole JPEG or PNG. ERR_LIMIT: it has too many pixels,
- * which is known from its first bytes. */
+/* Converts the photo in `file` to a small JPEG, and appends that to `out`. Returns ERR_PARSE if the
+ * file is not a complete JPEG or PNG, and ERR_LIMIT if its header declares too many pixels. */
 enum status photo_encode(const void *file, size_t len, struct buf *out) MUST_CHECK;
-/* Reads the size of such a JPEG from its first bytes. False: it is none. */
+/* Reads the size of a JPEG that photo_encode made from its first bytes. Returns false for any other
+ * data. */
 bool photo_measure(const void *bytes, size_t len, int *width_px, int *height_px);
 
 #endif

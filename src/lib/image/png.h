@@ -4,8 +4,8 @@
 
 #include "lib/image/picture.h"
 
-/* Appends nothing if the file would have more than `bytes_max`, and stops as soon as it knows that.
- * Compressing a whole photograph takes about a second. */
+/* Appends the picture to `out` as a PNG. Appends nothing if the file would exceed `bytes_max`, and
+ * stops as soon as it knows that, because compressing a whole photograph takes about a second. */
 void picture_encode_png_within(const struct picture *picture, size_t bytes_max, struct buf *out);
 
 #endif

@@ -1,4 +1,5 @@
-/* A small JPEG of a kiosk's screen. No files, no clock; any thread. */
+/* Encodes a small JPEG of a kiosk's screen. It uses no files and no clock, and any thread may call
+ * it. */
 #ifndef LIB_IMAGE_SCREENSHOT_H
 #define LIB_IMAGE_SCREENSHOT_H
 

@@ -8,7 +8,8 @@ struct packing {
     void (*pack)(const struct picture *picture, struct buf *out);
 };
 
-/* Noise does not fit even at the lowest quality, so such a picture is made smaller. */
+/* Encodes the picture within bytes_max. A noisy picture may not fit even at the lowest quality, and
+ * is then scaled down until it does. */
 static void pack_to_fit(struct picture *picture, struct packing packing, struct buf *out)
 {
     packing.pack(picture, out);

@@ -6,7 +6,7 @@
 #include "base/hash.h"
 #include "base/utf8.h"
 
-/* The table stays half empty. Text beyond that is ignored. */
+/* The hash table is kept half empty, and any text that would fill it further is ignored. */
 constexpr int SLOTS = 1 << 13;
 constexpr int ANYWHERE = 0;
 /* The n-th entry of a list has the probability SHARE / (n + its offset), as in Zipf's law. */
@@ -19,7 +19,7 @@ static const float PAIR = 0.2F, DOUBLED = 0.05F, NO_SURNAME = 0.05F, BORROWED = 
 
 struct name_model {
     struct name_link {
-        uint32_t before, point; /* point 0: the slot is free */
+        uint32_t before, point; /* The slot is free if `point` is 0. */
         float probability;
     } links[SLOTS];
     int n;
@@ -35,7 +35,8 @@ static size_t find_slot(const struct name_model *model, uint32_t before, uint32_
     return at;
 }
 
-/* Only the first mention counts. */
+/* Stores the probability that the character `point` follows `before`. If the pair is already
+ * stored, the first value is kept. */
 static void add_link(struct name_model *model, uint32_t before, uint32_t point, float probability)
 {
     struct name_link *link = &model->links[find_slot(model, before, point)];

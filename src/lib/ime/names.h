@@ -8,11 +8,12 @@
 
 struct name_model;
 
-/* The history before a name's first character. Later it is the last character, or 0 if that is
- * unknown. */
+/* The value of `history` (see name_model_follow) before a name's first character. After that,
+ * `history` is the previous character, or 0 if that is unknown. */
 enum { NAME_MODEL_START = 1 };
 
-/* The text lists given names, then "=", then surnames. Earlier ones are more common. */
+/* Builds the model from a text that lists given names, then "=", then surnames. Earlier entries
+ * count as more common. */
 void name_model_create(const char *text, size_t len, struct name_model **out);
 void name_model_destroy(struct name_model *model);
 /* Returns the probability that the word follows *history, and moves *history past it. It is 0 if

@@ -11,17 +11,17 @@
 enum {
     ORDER = 5,
     ROOT = 0,
-    RUN_START = 1, /* stands for the beginning of a run, in place of a character */
+    RUN_START = 1, /* a pseudo-character that marks the beginning of a run of Chinese characters */
     FIRST_SLOTS = 1 << 10,
-    NODES_MAX = 1 << 19, /* 16 MB; text beyond it is ignored */
+    NODES_MAX = 1 << 19, /* 16 MB of nodes; any text that needs more is ignored */
 };
 static const float DISCOUNT = 0.8F;
 
 struct node {
     uint32_t parent, point;
-    uint32_t shorter; /* the same sequence without its first character */
-    /* How many different characters came before it. For a sequence that nothing can come before,
-     * how often it occurred. */
+    uint32_t shorter; /* the node of the same sequence without its first character */
+    /* How many different characters came before this node's sequence in the training text. For a
+     * sequence that nothing can come before, how often it occurred. */
     uint32_t count;
     uint32_t total; /* the sum of its children's counts */
     uint16_t children;
@@ -47,7 +47,7 @@ static uint32_t *slot_of(const struct wording *self, uint32_t parent, uint32_t p
     }
 }
 
-/* Returns 0 if there is none. */
+/* Returns the child of a trie node for this character, or 0 if there is none. */
 static uint32_t child_of(const struct wording *self, uint32_t parent, uint32_t point)
 {
     return *slot_of(self, parent, point);
@@ -77,14 +77,16 @@ static uint32_t add_node(struct wording *self, uint32_t parent, uint32_t point, 
     return self->n++;
 }
 
-/* A history is one character shorter than the longest sequence. */
+/* Returns the node to use as the history after this one. A history has at most ORDER - 1
+ * characters, so a full-length sequence drops its first. */
 static uint32_t history_of(const struct wording *self, uint32_t node)
 {
     return self->nodes[node].length == ORDER ? self->nodes[node].shorter : node;
 }
 
-/* Counts the character after the history, and after its shorter forms for as long as it is new
- * there. Returns the node of the longest sequence. */
+/* Counts one occurrence of the character `point` after the sequence `history`. If that combination
+ * is new, it is also counted after the history without its first character, and so on. Returns the
+ * node of the longest sequence. */
 static uint32_t count(struct wording *self, uint32_t history, uint32_t point)
 {
     uint32_t fresh[ORDER];
@@ -110,7 +112,8 @@ static uint32_t count(struct wording *self, uint32_t history, uint32_t point)
     return node;
 }
 
-/* The hashes of the runs that were learned. A text that the content repeats counts once. */
+/* The hashes of the character runs that were learned, so that a text that the content repeats
+ * counts only once. */
 struct seen {
     uint64_t *hashes;
     size_t len;
@@ -149,7 +152,8 @@ static size_t run_len(const char *text, size_t len)
 void wording_create(const char *text, size_t len, struct wording **out)
 {
     struct wording *self = xalloc(sizeof *self);
-    /* A run and what ends it take at least four bytes, so this table never fills. */
+    /* A run of characters and its terminator take at least four bytes, so this table never
+     * fills. */
     struct seen seen = {.len = len / 4 + 2};
     seen.hashes = xalloc(seen.len * sizeof *seen.hashes);
     *self = (struct wording){.n = 1};

@@ -13,7 +13,8 @@ struct wording;
 void wording_create(const char *text, size_t len, struct wording **out);
 void wording_destroy(struct wording *wording);
 
-/* The history at the beginning of a run. The history 0 means that nothing is known. */
+/* Returns the history at the beginning of a run of Chinese characters. The history 0 means that
+ * nothing is known. */
 uint32_t wording_start(const struct wording *wording);
 /* Returns the probability that the word follows *history, and moves *history past it. */
 float wording_follow(const struct wording *wording, uint32_t *history, const char *word,

@@ -11,8 +11,8 @@
 constexpr int CODE_DIGITS_MAX = 6;
 constexpr int CODE_NUMBER_MAX = 999999999;
 
-/* The first match counts. A code that is not listed may be about one message or about all, so the
- * outbox has to find that out. */
+/* Maps the services' error codes to outcomes; the first match counts. An unlisted code may concern
+ * one message or the whole account, and the outbox has to find out which. */
 static const struct known_code {
     enum messaging_kind kind;
     const char *codes;
@@ -21,17 +21,17 @@ static const struct known_code {
 } known_codes[] = {
     {MESSAGING_WECOM, "-1", MESSAGING_RETRY, 0},
     {MESSAGING_WECOM, "45009", MESSAGING_THROTTLED, MINUTE_S},
-    {MESSAGING_WECOM, "40058", MESSAGING_REJECTED, 0}, /* too long */
+    {MESSAGING_WECOM, "40058", MESSAGING_REJECTED, 0}, /* the message is too long */
     {MESSAGING_WECOM, "93000", MESSAGING_BROKEN, 0},
 
     {MESSAGING_DINGTALK, "-1", MESSAGING_RETRY, 0},
     {MESSAGING_DINGTALK, "410100 130101", MESSAGING_THROTTLED, 10 * MINUTE_S},
-    /* A link, the content or the length. */
+    /* DingTalk rejects a link, the content or the length of the message. */
     {MESSAGING_DINGTALK, "430101 430102 430103 430104 460101", MESSAGING_REJECTED, 0},
     {MESSAGING_DINGTALK, "310000 300005 400101 400102 400106 400013", MESSAGING_BROKEN, 0},
 
     {MESSAGING_FEISHU, "11232 9499.too_many", MESSAGING_THROTTLED, 5},
-    {MESSAGING_FEISHU, "9499", MESSAGING_REJECTED, 0}, /* the body */
+    {MESSAGING_FEISHU, "9499", MESSAGING_REJECTED, 0}, /* the request's body is invalid */
     {MESSAGING_FEISHU, "19001 19021 19022 19024", MESSAGING_BROKEN, 0},
 
     /* A limit for one phone must not pause the messages to all others. */
@@ -57,7 +57,8 @@ static const struct known_code {
     {MESSAGING_TENCENT, "LimitExceeded.DeliveryFrequencyLimit", MESSAGING_RETRY, MINUTE_S},
     {MESSAGING_TENCENT, "RequestLimitExceeded*", MESSAGING_THROTTLED, 5},
     {MESSAGING_TENCENT, "ServiceUnavailable", MESSAGING_RETRY, 0},
-    {MESSAGING_TENCENT, "InternalError.RequestTimeException", MESSAGING_BROKEN, 0}, /* the clock */
+    /* the hub's clock is wrong */
+    {MESSAGING_TENCENT, "InternalError.RequestTimeException", MESSAGING_BROKEN, 0},
     {MESSAGING_TENCENT, "InternalError*", MESSAGING_UNKNOWN, 0},
     {MESSAGING_TENCENT,
      "FailedOperation.PhoneNumberInBlacklist FailedOperation.PhoneNumberParseFail "
@@ -117,7 +118,8 @@ static bool read_number(enum messaging_kind kind, const json_t *value, struct me
     return true;
 }
 
-/* A code is logged and shown to staff, so it must be a plain name that holds no phone number. */
+/* Returns whether a service's error code is a plain name with too few digits to hold a phone
+ * number. Only such a code may be logged and shown to staff. */
 static bool is_plain_code(const char *code)
 {
     size_t digits = 0;
@@ -132,7 +134,8 @@ static bool is_plain_code(const char *code)
     return code[0] != '\0' && strlen(code) < MESSAGING_CODE_SIZE && digits <= CODE_DIGITS_MAX;
 }
 
-/* success is the code that means "sent", or NULL if none does. */
+/* Reads a result code that is a string. `success` is the code that means "sent", or NULL if none
+ * does. */
 static bool read_name(enum messaging_kind kind, const json_t *value, const char *success,
                       struct messaging_result *out)
 {
@@ -145,7 +148,8 @@ static bool read_name(enum messaging_kind kind, const json_t *value, const char 
     return true;
 }
 
-/* 9499 is both a wrong body and a burst. Only the words tell them apart. */
+/* Reads Feishu's answer. Its code 9499 means either an invalid body or too many requests, and only
+ * the message text tells them apart. */
 static bool read_feishu(const json_t *root, struct messaging_result *out)
 {
     const char *words = json_string_value(json_object_get(root, "msg"));
@@ -163,15 +167,16 @@ static const char *text_of(const json_t *object, const char *key)
     return text != nullptr ? text : "";
 }
 
-/* The record of a call is a JSON object inside a string. It is missing until the call has ended.
- * Aliyun's list of states is incomplete, so any other call that lasted no time has failed. */
+/* Reads from Aliyun's response how a call ended. The call's record is a JSON object inside a
+ * string, and is missing until the call has ended. Aliyun's list of states is incomplete, so a call
+ * with an unlisted state and no duration counts as failed. */
 static enum messaging_pickup read_aliyun_call(const json_t *root)
 {
     static const struct {
         const char *states;
         enum messaging_pickup pickup;
     } known[] = {
-        {"200000 200001", MESSAGING_ANSWERED}, /* to its end, or a part of it */
+        {"200000 200001", MESSAGING_ANSWERED}, /* the call was heard to its end, or in part */
         {"200002 200003 200005 200007 200010", MESSAGING_UNANSWERED},
         {"200004 200011", MESSAGING_DEAD_NUMBER},
         {"200006 200104 200117 200118 200119 200121 400 476 482 500 999999",
@@ -207,7 +212,8 @@ static enum messaging_pickup read_aliyun_text(const json_t *root)
     }
 }
 
-/* Tencent lists the reports of all recent texts to the phone. */
+/* Finds the delivery report of the text with this id. Tencent lists the reports of all recent texts
+ * to the phone. */
 static enum messaging_pickup read_tencent_text(const json_t *reports, const char *id)
 {
     for (size_t i = 0; i < json_array_size(reports); i++) {
@@ -303,7 +309,8 @@ static bool read_body(enum messaging_kind kind, enum messaging_way way,
 
 static enum messaging_outcome outcome_of_status(enum messaging_kind kind, int status)
 {
-    /* A webhook's receiver recognises a repeat by its id, so a doubt is as good as a failure. */
+    /* A webhook's receiver recognises a repeat by its id, so a delivery that is in doubt can be
+     * retried like a failed one. */
     bool is_webhook = kind == MESSAGING_WEBHOOK;
     switch (status) {
     case 408:
@@ -339,8 +346,8 @@ struct messaging_result messaging_answer_read(enum messaging_kind kind, enum mes
     }
     struct messaging_result result = {.outcome = outcome_of_status(kind, answer->status)};
     snprintf(result.code, sizeof result.code, "http_%d", answer->status);
-    /* The body's refusal says more than the status, unless the table lacks it. Status 400 says
-     * no more than that the request was refused. */
+    /* An error code in the body overrides the HTTP status, unless known_codes does not list it.
+     * Even an unlisted code overrides status 400, which says only that the request was refused. */
     if (has_code && told.outcome != MESSAGING_SENT) {
         bool is_unlisted = told.outcome == MESSAGING_REFUSED && answer->status != 400;
         told.outcome = is_unlisted ? result.outcome : told.outcome;

@@ -1,4 +1,5 @@
-/* Reads what a service has answered. Most refusals come as HTTP 200 with a code in the body. */
+/* Parses the HTTP response of a chat, SMS or voice call service. Most refusals come as HTTP 200
+ * with an error code in the body. */
 #ifndef LIB_MESSAGING_ANSWER_H
 #define LIB_MESSAGING_ANSWER_H
 
@@ -14,14 +15,17 @@ struct messaging_answer {
     int64_t retry_after_s; /* from the header Retry-After, or 0 */
     const char *body;      /* any bytes */
     size_t body_len;
-    const char *call_id; /* of the call or text that a question was about; else NULL or "" */
+    /* the id of the call or text whose outcome was queried; otherwise NULL or "" */
+    const char *call_id;
 };
 
 struct messaging_result messaging_answer_read(enum messaging_kind kind, enum messaging_way way,
                                               const struct messaging_answer *answer);
-/* Whether a provider refuses one message or number with this code, and not the whole account. */
+/* Whether this error code of an SMS or call provider refuses only one message or phone number, and
+ * not the whole account. */
 bool messaging_code_is_rejection(const char *code);
-/* The code must fit. */
+/* Makes a result from an outcome and an error code, which must be shorter than
+ * MESSAGING_CODE_SIZE. */
 struct messaging_result messaging_result_make(enum messaging_outcome outcome, const char *code);
 
 #endif

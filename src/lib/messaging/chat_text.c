@@ -11,7 +11,8 @@ constexpr int GROWTH_MAX = 3;
 constexpr int FULL_WIDTH_OFFSET = 0xFEE0;
 constexpr int CHAT_TEXT_SIZE_MIN = 16;
 
-/* Copies the text as valid UTF-8, with each of the signs in its full-width form. */
+/* Copies the text as valid UTF-8, with each character that is in `signs` replaced by its full-width
+ * form. */
 static char *rewrite(struct arena *arena, const char *text, const char *signs)
 {
     size_t len = strlen(text);
@@ -31,7 +32,8 @@ char *chat_text_clean(struct arena *arena, const char *text)
     return rewrite(arena, text, "");
 }
 
-/* The colon of a scheme, the dot before a domain's ending, or the first dot of an IP address. */
+/* Returns whether this character would make a chat see a link: the colon of a scheme, the dot
+ * before a domain's ending, or the first dot of an IP address. */
 static bool makes_link(const char *at)
 {
     if (*at != '.') {
@@ -63,7 +65,8 @@ const char *chat_text_make(struct arena *arena, const char *text, size_t size_ma
 {
     static const char ellipsis[] = "…";
     assert(size_max >= CHAT_TEXT_SIZE_MIN);
-    /* These make <@user>, <at …>, <a href=…>, @all, [words](link), [emoji], **bold** and so on. */
+    /* A chat would read these characters as markup: <@user>, <at …>, <a href=…>, @all,
+     * [words](link), [emoji], **bold** and so on. */
     const char *safe = rewrite(arena, text, "<>@[]*`~");
     if (strlen(safe) <= size_max) {
         return safe;

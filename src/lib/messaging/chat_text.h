@@ -9,13 +9,14 @@
 /* Returns valid UTF-8 without control characters, except for line breaks. */
 char *chat_text_clean(struct arena *arena, const char *text);
 
-/* Replaces the signs by which a chat recognises a web address with their full-width forms. The
- * sender applies it to words that people chose, before it appends a link of its own. */
+/* Replaces the punctuation by which a chat recognises a web address with its full-width forms, so
+ * that no link appears. The sender applies this to text that users wrote, before it appends its own
+ * link. */
 const char *chat_text_disarm_links(struct arena *arena, const char *text);
 
-/* Cleans the text, and replaces the signs with which a chat mentions or formats by their full-width
- * forms. A text of more than size_max bytes is cut between two characters; if its last line holds a
- * link, the cut is made before that line. size_max must be at least 16. */
+/* Cleans the text, and replaces the characters that a chat uses for mentions or formatting with
+ * their full-width forms. A text of more than size_max bytes is cut between two characters; if its
+ * last line holds a link, the cut is made before that line. size_max must be at least 16. */
 const char *chat_text_make(struct arena *arena, const char *text, size_t size_max);
 
 #endif

@@ -6,8 +6,8 @@
 #include "base/ascii.h"
 #include "base/str.h"
 
-/* The robots' rates are their makers'. The other three publish none, so theirs only keep a backlog
- * from arriving as a flood. */
+/* The rates of the three chat robots are those that their makers publish. The other three services
+ * publish none, so their rates only keep a backlog from arriving as a flood. */
 static const struct {
     const char *name, *url, *call_url;
     struct messaging_rate rate;

@@ -10,9 +10,9 @@
 #include "base/str.h"
 
 enum {
-    /* A request reaches the provider some time after it was counted here. */
+    /* The slack allows for a request reaching the provider some time after it was counted here. */
     SLACK_S = 5,
-    GAP_S = 15, /* between two calls, whatever the account allows */
+    GAP_S = 15, /* the least pause between two calls, whatever the account allows */
     RESERVE_PERCENT = 30,
     NIGHT_BEGINS_UTC_S = 22 * HOUR_S - STATION_OFFSET_S,
     NIGHT_LASTS_S = 10 * HOUR_S,
@@ -97,7 +97,8 @@ instant phone_limit_turn(const struct phone_limits *limits, enum phone_share sha
                          const instant *times, size_t n, instant now)
 {
     size_t most = (size_t)limits->most[PHONE_CALLS_MINUTE];
-    /* An alarm's first call has its turn a little before the others that are waiting. */
+    /* An alarm's first call waits a little less, so that it goes before other calls that are
+     * waiting. */
     int minute_s = share == PHONE_WHOLE ? MINUTE_S + SLACK_S : PHONE_TURN_S;
     instant at = n > 0 ? later_of(now, times[n - 1] + GAP_S) : now;
     return most > 0 && n >= most ? later_of(at, times[n - most] + minute_s) : at;
@@ -128,7 +129,8 @@ instant phone_limit_opens(const struct phone_limits *limits, enum messaging_way 
             continue;
         }
         if (i == PHONE_CALLS_NIGHT) {
-            at = night_opens(room, times, n, at); /* It is the last rule for calls. */
+            /* The night limit is applied last of the limits for calls. */
+            at = night_opens(room, times, n, at);
         } else if (room == 0) {
             at = later_of(at, now + DAY_S);
         } else if (n >= room) {

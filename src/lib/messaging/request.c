@@ -22,13 +22,15 @@ constexpr int PHONE_DIGITS_MAX = 15;
 constexpr int ALIYUN_CALL_ID_MAX = 15;
 constexpr int PLAY_TIMES = 2;
 
-/* Examples and the demo use this number, which is a carrier's. No real provider is given it. */
+/* Examples and the demo use this phone number, which belongs to a mobile carrier. It is never sent
+ * to a real provider. */
 static const char example_phone[] = "13800138000";
 static const char json_type[] = "content-type:application/json; charset=utf-8";
 
 struct builder {
     struct arena *arena;
-    struct messaging_account account; /* no field of these two is NULL, except for variables */
+    /* No field of `account` or `message` is NULL, except for the variables. */
+    struct messaging_account account;
     struct messaging_message message;
     const struct messaging_attempt *attempt;
     struct messaging_request *out;
@@ -47,7 +49,8 @@ static void add_header(struct builder *builder, const char *header)
     builder->out->headers[builder->out->headers_len++] = header;
 }
 
-/* A JSON string with its quotes. It is made in the arena, so that it is wiped with the rest. */
+/* Returns the text as a JSON string with its quotes. The result is allocated in the arena, so that
+ * it is wiped with the request's other secrets. */
 static const char *quote(struct arena *arena, const char *text)
 {
     const char *clean = chat_text_clean(arena, text);
@@ -76,7 +79,8 @@ static bool is_token(const char *text)
 
 /* ---- robots and webhooks ---- */
 
-/* The text as a JSON string. The robot's keyword comes first if the text lacks it. */
+/* Returns the chat message as a JSON string. If the message lacks the keyword that the chat robot
+ * demands, the keyword is put in front. */
 static const char *quote_chat_text(struct builder *builder, size_t size_max)
 {
     const char *keyword = chat_text_clean(builder->arena, builder->account.keyword);
@@ -127,7 +131,8 @@ static bool build_feishu(struct builder *builder)
     }
     const char *text = quote_chat_text(builder, TEXT_MAX);
     if (builder->message.mentions_all) {
-        /* Feishu has the mention in the text, so it is put in after that has been disarmed. */
+        /* Feishu expects the mention of everyone inside the text, so it is inserted after the
+         * text's own markup has been neutralised. */
         text = arena_printf(arena, "\"<at user_id=\\\"all\\\">all</at> %s", text + 1);
     }
     add_header(builder, json_type);
@@ -166,7 +171,8 @@ static bool build_webhook(struct builder *builder)
 
 /* ---- texts and calls ---- */
 
-/* The digits that are dialled inside China, or NULL if this is no phone number. */
+/* Returns the phone number as digits only, without a leading +86, spaces, hyphens or brackets.
+ * Returns NULL if it has other characters, or too few or too many digits. */
 static const char *national_digits(struct arena *arena, const char *phone)
 {
     char *digits = arena_alloc(arena, strlen(phone) + 1);
@@ -208,9 +214,10 @@ static const char *host_header(struct builder *builder)
     return arena_printf(builder->arena, "host:%.*s", (int)parts.host_len, parts.host);
 }
 
-/* Aliyun finds a record only under its own day, and a message that was accepted just after midnight
- * may be filed under the day before. Its documents also name two products for a call from a
- * template: voice notices and spoken codes. The questions therefore take turns. */
+/* Builds the query that asks Aliyun how a call or text ended. Successive queries alternate the day
+ * and the product. A message accepted just after midnight may be filed under the day before, and
+ * Aliyun's documents name two products for a call from a template: voice notices and spoken
+ * codes. */
 static const char *aliyun_question(struct builder *builder)
 {
     const struct messaging_message *message = &builder->message;
@@ -227,7 +234,8 @@ static const char *aliyun_question(struct builder *builder)
                         id, message->phone, day, day + 5, day + 8);
 }
 
-/* The parameters are written in the sorted order that the signature needs. */
+/* Builds the query string for sending an SMS or a call through Aliyun. The parameters are written
+ * in the sorted order that the signature needs. */
 static const char *aliyun_query(struct builder *builder)
 {
     struct arena *arena = builder->arena;
@@ -293,7 +301,8 @@ static const char *tencent_body(struct builder *builder)
     /* E.164 leaves out the zero before an area code. */
     const char *phone = message->phone + (message->phone[0] == '0' ? 1 : 0);
     if (message->call_id[0] != '\0') {
-        /* Tencent allows the two clocks to differ by five minutes. */
+        /* The search begins six minutes early, because Tencent allows its clock and the hub's to
+         * differ by five. */
         return arena_printf(arena,
                             "{\"PhoneNumber\":\"+86%s\",\"SmsSdkAppId\":%s,\"BeginTime\":%" PRId64
                             ",\"Offset\":0,\"Limit\":100}",

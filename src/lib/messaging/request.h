@@ -23,8 +23,9 @@ struct messaging_attempt {
     const char *nonce; /* random hexadecimal digits */
 };
 
-/* The arena then holds secrets and perhaps a phone number, so its owner must wipe it. False: the
- * account or the message cannot be used, and *refusal says why. */
+/* Builds the request in the arena, which then holds secrets and perhaps a phone number, so its
+ * owner must wipe it. Returns false if the account or the message cannot be used, and *refusal says
+ * why. */
 bool messaging_request_build(struct arena *arena, const struct messaging_account *account,
                              const struct messaging_message *message,
                              const struct messaging_attempt *attempt, struct messaging_request *out,

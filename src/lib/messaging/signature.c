@@ -15,7 +15,7 @@ constexpr int DIGEST_SIZE = 32;
 constexpr int WEBHOOK_KEY_MIN = 24;
 constexpr int WEBHOOK_KEY_MAX = 64;
 
-/* out may be the key. */
+/* Computes HMAC-SHA256. `out` may be the same buffer as `key`. */
 static void hmac(const void *key, size_t key_len, const char *text, unsigned char out[DIGEST_SIZE])
 {
     crypto_auth_hmacsha256_state state;
@@ -64,14 +64,15 @@ const char *signature_dingtalk(struct arena *arena, const char *secret, int64_t 
                        arena_printf(arena, "%" PRId64 "\n%s", now_ms, secret));
 }
 
-/* Unlike DingTalk, Feishu uses the time and the secret as the key, and signs nothing. */
+/* Unlike DingTalk, Feishu uses the time and the secret as the key, and signs an empty message. */
 const char *signature_feishu(struct arena *arena, const char *secret, instant now)
 {
     const char *key = arena_printf(arena, "%" PRId64 "\n%s", now, secret);
     return hmac_base64(arena, key, strlen(key), "");
 }
 
-/* Returns the key's length, or 0 if the secret is not valid. */
+/* Decodes a webhook's secret ("whsec_" and Base64) into `key`. Returns the key's length, or 0 if
+ * the secret is not valid. */
 static size_t decode_webhook_key(const char *secret, unsigned char key[WEBHOOK_KEY_MAX])
 {
     static const char prefix[] = "whsec_";
@@ -108,8 +109,8 @@ const char *signature_webhook(struct arena *arena, const char *secret, const cha
 }
 
 struct canonical {
-    const char *names;  /* of the signed headers, joined by semicolons */
-    const char *digest; /* of the canonical request */
+    const char *names;  /* the names of the signed headers, joined by semicolons */
+    const char *digest; /* the digest of the canonical request */
 };
 
 static struct canonical make_canonical(struct arena *arena, const struct signed_request *request)

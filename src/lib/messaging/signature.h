@@ -8,10 +8,10 @@
 #include "base/arena.h"
 #include "base/instant.h"
 
-/* These two return Base64. */
+/* These two return the signature for a DingTalk or Feishu chat robot, in Base64. */
 const char *signature_dingtalk(struct arena *arena, const char *secret, int64_t now_ms);
 const char *signature_feishu(struct arena *arena, const char *secret, instant now);
-/* "v1,BASE64"; NULL if the secret is not valid. */
+/* Returns a webhook's signature as "v1,BASE64", or NULL if the secret is not valid. */
 const char *signature_webhook(struct arena *arena, const char *secret, const char *id, instant now,
                               const char *body);
 
@@ -30,7 +30,7 @@ const char *signature_tencent(struct arena *arena, const struct signed_request *
 
 /* SHA-256 in lower-case hexadecimal. */
 const char *signature_digest(struct arena *arena, const char *text);
-/* "2023-10-26T10:22:32Z" */
+/* Formats a time in UTC, as in "2023-10-26T10:22:32Z". */
 const char *signature_utc(struct arena *arena, instant at);
 
 #endif

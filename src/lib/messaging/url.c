@@ -60,15 +60,15 @@ bool messaging_url_is_valid(const char *url)
     return url_split(url, &parts);
 }
 
-/* The last slash may be missing. */
+/* Returns whether the URL equals `root`, with or without its final slash. */
 static bool is_same_root(const char *url, const char *root)
 {
     size_t len = strlen(root) - 1;
     return strncmp(url, root, len) == 0 && (url[len] == '\0' || str_equal(url + len, "/"));
 }
 
-/* Each official URL includes the slash after its host, so comparing the start leaves no room for a
- * user name, a longer host or a port. */
+/* Returns whether the URL leads to the service's official API. Each official URL includes the slash
+ * after its host, so a matching prefix cannot hide a user name, a longer host or a port. */
 bool messaging_url_is_official(enum messaging_kind kind, const char *url)
 {
     const char *start = messaging_official_url(kind, MESSAGING_POST);

@@ -10,7 +10,8 @@ struct url_parts {
     const char *rest; /* the path and the query; it may be empty */
 };
 
-/* The parts point into url. False: messaging_url_is_valid refuses it. */
+/* Splits the URL into parts that point into it. Returns false if messaging_url_is_valid refuses the
+ * URL. */
 bool url_split(const char *url, struct url_parts *out);
 
 #endif

@@ -18,7 +18,7 @@ struct cache_entry {
     TAILQ_ENTRY(cache_entry) by_age;
     PGresult *result;
     void (*clear)(PGresult *result);
-    int holders; /* The cache is one of them. */
+    int holders; /* the reference count, which includes the cache's own reference */
     int64_t commits, added_ms;
     uint64_t statement;
     size_t bytes, len;
@@ -38,8 +38,9 @@ struct cache {
     TAILQ_HEAD(, cache_entry) by_age;
     size_t bytes;
     int64_t now_ms;
-    struct change *changes[CHANGE_BUCKETS]; /* by table */
-    int64_t known_from, known_to; /* `changes` has all that happened between these snapshots. */
+    struct change *changes[CHANGE_BUCKETS]; /* hashed by table */
+    /* `changes` is complete for all commits between these two values of the commit counter. */
+    int64_t known_from, known_to;
 };
 
 static void release(struct cache_entry *entry)
@@ -131,7 +132,8 @@ static struct cache_entry *find_entry(struct cache *cache, struct cache_question
     return entry;
 }
 
-/* Whether the statement is known to have the same result in both snapshots. */
+/* Whether a query with the footprint `read` is known to have the same result at the two values
+ * `one` and `other` of the commit counter. */
 static bool is_unchanged(const struct cache *cache, const struct footprint *read, int64_t one,
                          int64_t other)
 {

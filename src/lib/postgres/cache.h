@@ -11,7 +11,8 @@
 #include "lib/postgres/connection.h"
 #include "lib/postgres/footprint.h"
 
-/* An edit by hand counts no commit, so it shows only after CACHE_AGE_MAX_MS. */
+/* A manual edit of the database does not raise the commit counter, so cached results hide it for up
+ * to CACHE_AGE_MAX_MS. */
 enum {
     CACHE_AGE_MAX_MS = 60000,
     CACHE_BYTES_MAX = 32 << 20,
@@ -24,16 +25,17 @@ struct cache_entry;
 struct cache_question {
     const struct footprint *footprint;
     const struct buf *parameters;
-    int64_t commits; /* in the asker's snapshot */
+    int64_t commits; /* the commit counter in the snapshot of the caller */
 };
 
 struct cache *cache_create(void);
 void cache_destroy(struct cache *cache);
-/* Drops the results that are too old. Call it before a snapshot's first question. */
+/* Drops the results that are too old. Call it before the first query in a snapshot. */
 void cache_set_time(struct cache *cache, int64_t now_ms);
 void cache_empty(struct cache *cache);
 
-/* Returns NULL if the server must be asked. Otherwise *result lasts until cache_release. */
+/* Looks up a query's cached result, and returns NULL if the server must be asked. Otherwise *result
+ * is valid until the returned entry is passed to cache_release. */
 struct cache_entry *cache_find(struct cache *cache, struct cache_question question,
                                PGresult **result);
 void cache_release(struct cache *cache, struct cache_entry *entry);
@@ -41,9 +43,11 @@ void cache_release(struct cache *cache, struct cache_entry *entry);
 void cache_add(struct cache *cache, struct cache_question question, const struct libpq *pq,
                const PGresult *result);
 
-/* The writer has run this statement in the transaction that will be commit number `commit`. */
+/* Records that the writer has run this statement in the transaction that will be commit number
+ * `commit`. */
 void cache_note_write(struct cache *cache, const struct footprint *footprint, int64_t commit);
-/* The writer's transaction has raised the count from `before` to `after`. They may be equal. */
+/* Records that the writer's transaction has raised the commit counter from `before` to `after`.
+ * They may be equal. */
 void cache_note_commit(struct cache *cache, int64_t before, int64_t after);
 
 #endif

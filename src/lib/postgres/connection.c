@@ -9,7 +9,7 @@
 #include "base/str.h"
 #include "lib/postgres/postgres.h"
 
-/* The lease needs idle_session_timeout. */
+/* PostgreSQL 14 is the oldest with idle_session_timeout, which the leader's lease needs. */
 constexpr int OLDEST_VERSION = 14;
 constexpr int VERSION_UNIT = 10000;
 constexpr int LOOK_MS = 200;
@@ -22,7 +22,7 @@ static enum status load_library(struct connection *self)
     static const struct library_function functions[] = {LIBPQ_LIST(LIBPQ_ROW)};
     char reason[REASON_SIZE];
     void *library =
-        nullptr; /* It stays loaded, because its TLS library cannot be unloaded safely. */
+        nullptr; /* libpq is never unloaded, because its TLS library cannot be unloaded safely. */
     if (self->pq.clear == nullptr &&
         library_open("libpq.so.5", functions, sizeof functions / sizeof functions[0], &self->pq,
                      reason, sizeof reason, &library) != OK) {
@@ -34,7 +34,8 @@ static enum status load_library(struct connection *self)
     return OK;
 }
 
-/* libpq reports one line for each host that it tried. The first row that matches counts. */
+/* Turns libpq's connection error into a status and a remedy. libpq reports one line for each host
+ * that it tried, and the first entry of `causes` that matches counts. */
 static enum status explain_refusal(struct connection *self)
 {
     static const struct {
@@ -83,7 +84,8 @@ static enum status check_server(struct connection *self)
     return OK;
 }
 
-/* libpq's own complaint is left out, because it repeats the URL with any password. */
+/* Checks the URL's syntax. libpq's own error message is not shown, because it repeats the URL with
+ * any password. */
 static enum status check_url(struct connection *self, const char *url)
 {
     PQconninfoOption *parsed = self->pq.conninfoParse(url, nullptr);
@@ -103,8 +105,8 @@ static void ignore_notice([[maybe_unused]] void *ctx, [[maybe_unused]] const cha
 
 static enum status connect_to(struct connection *self, const char *url)
 {
-    /* The URL may override the settings before it. With them, a server that has vanished is
-     * noticed within five seconds. */
+    /* The URL may override the settings that are listed before it. With these defaults, a server
+     * that has vanished is noticed within five seconds. */
     const char *const settings[][2] = {{"fallback_application_name", "yizhan"},
                                        {"target_session_attrs", "read-write"},
                                        {"connect_timeout", "3"},
@@ -141,8 +143,9 @@ static int64_t ask_process(struct connection *self)
     return connection_run(self, "SELECT pg_backend_pid()", &process) == OK ? process : 0;
 }
 
-/* Every pooler announces a process id of its own. In transaction mode it also moves this connection
- * to another server process, or lends this one's process to the next connection. */
+/* Detects a connection pooler in transaction mode. Every pooler announces its own process id
+ * instead of the server's. In transaction mode it also moves this connection to another server
+ * process, or lends this one's process to the next connection. */
 static bool is_session_shared(struct connection *self, const char *url)
 {
     int64_t first = ask_process(self);
@@ -203,8 +206,9 @@ PGresult *connection_next_result(struct connection *self)
     return self->handle != nullptr ? self->pq.getResult(self->handle) : nullptr;
 }
 
-/* ERR_DB means that the statement itself is at fault, and the hub parks an op that causes it. Any
- * unknown failure therefore counts as one that may pass. */
+/* Maps an SQLSTATE to a status. ERR_DB means that the statement itself is at fault, and the hub
+ * then parks the op (stores it without effect). An unknown failure is therefore treated as
+ * temporary. */
 static enum status status_of_state(const char *state)
 {
     static const struct {

@@ -27,31 +27,37 @@ struct libpq {
 
 /* The keys of the advisory locks. Their first halves spell YIZH and YIZI. */
 #define LOCK_CLASS "1497979464"
-#define LOCK_WRITE LOCK_CLASS ", 1" /* held by the one transaction that may write */
-#define LOCK_LEADER_ID "2"          /* held by the lease */
+#define LOCK_WRITE LOCK_CLASS ", 1" /* the lock held by the one transaction that may write */
+#define LOCK_LEADER_ID "2"          /* the lock held by the leader's lease */
 #define LOCK_LEADER LOCK_CLASS ", " LOCK_LEADER_ID
-#define LOCK_FENCED_ID "3"            /* shared by the connections that write under a lease */
-#define LOCK_WAITING_ID "9"           /* shared by all who have tried to take the lease */
-#define LOCK_TOKEN_CLASS "1497979465" /* with its token, also held by the lease */
+/* the lock shared by the connections that write under a lease */
+#define LOCK_FENCED_ID "3"
+/* the lock shared by all processes that have tried to take the lease */
+#define LOCK_WAITING_ID "9"
+/* combined with a lease's token, this is a second lock that the lease holds */
+#define LOCK_TOKEN_CLASS "1497979465"
 
 enum { CONNECTION_PROBLEM_SIZE = 512 };
 
 struct connection {
     struct libpq pq;
-    PGconn *handle;                        /* NULL: not connected */
-    atomic_bool *interrupt;                /* may be NULL */
-    int patience_ms;                       /* for one answer; 0: for as long as the network holds */
-    char problem[CONNECTION_PROBLEM_SIZE]; /* the last one, as a sentence for the operator */
+    PGconn *handle;         /* NULL: not connected */
+    atomic_bool *interrupt; /* may be NULL */
+    /* how long to wait for one answer; 0 waits until the network fails */
+    int patience_ms;
+    char problem[CONNECTION_PROBLEM_SIZE]; /* the last failure, as a sentence for the operator */
 };
 
-/* ERR_IO: no server takes writes. ERR_AUTH, ERR_VERSION: the settings are wrong. */
+/* Connects to the server in `url`. Returns ERR_IO if no server that accepts writes can be reached,
+ * and ERR_AUTH or ERR_VERSION if the settings are wrong. */
 enum status connection_open(struct connection *self, const char *url) MUST_CHECK;
 void connection_close(struct connection *self);
 
 /* Waits for the next result, as PQgetResult does. If the network fails or the wait is given up, it
  * closes the connection and returns NULL. */
 PGresult *connection_next_result(struct connection *self);
-/* Returns what a result means, and describes a failure in `problem`. The result may be NULL. */
+/* Returns the status that a result stands for, and describes a failure in `problem`. The result may
+ * be NULL. */
 enum status connection_check(struct connection *self, const PGresult *result);
 /* Runs a script in PostgreSQL's own SQL, as one transaction and outside pipeline mode. `number`,
  * unless it is NULL, gets the first value of the last result with a row. */

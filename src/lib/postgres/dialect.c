@@ -6,8 +6,8 @@
 
 #define FUNCTION "CREATE OR REPLACE FUNCTION "
 #define IN_SQL " LANGUAGE sql IMMUTABLE AS "
-/* The planner may apply a condition to rows that another one excludes, such as a parked op whose
- * body is not JSON. So the JSON functions give NULL for such a text. */
+/* The JSON functions return NULL for a text that is not JSON. The planner may apply them to rows
+ * that another condition excludes, such as a parked op with an invalid body. */
 #define ON_JSON(type, result)                                                                      \
     "(text, text) RETURNS " type " LANGUAGE plpgsql IMMUTABLE STRICT AS $$"                        \
     " DECLARE member json; BEGIN member := $1::json #> CASE WHEN left($2, 2) = '$.'"               \
@@ -25,7 +25,8 @@ const char dialect_functions[] =
         "$$ SELECT upper(coalesce(encode($1, 'hex'), '')) $$;"
     FUNCTION "datetime(bigint, text) RETURNS text LANGUAGE sql STABLE AS"
         " $$ SELECT to_char(to_timestamp($1) AT TIME ZONE 'UTC', 'YYYY-MM-DD HH24:MI:SS') $$;"
-    /* SQLite reads the digits at the start of a text, and takes 0 if there are none. */
+    /* Imitates SQLite's cast to integer, which reads the digits at the start of a text and gives 0
+     * if there are none. */
     FUNCTION "to_integer(text) RETURNS bigint" IN_SQL
         "$$ SELECT CASE WHEN $1 IS NOT NULL THEN least(9223372036854775807,"
         " greatest(-9223372036854775808,"
@@ -40,7 +41,7 @@ const char dialect_functions[] =
         " RETURN $1::json IS NOT NULL; EXCEPTION WHEN data_exception THEN RETURN false; END $$;"
     FUNCTION "json_elements(text) RETURNS TABLE(value text)" IN_SQL
         "$$ SELECT json_array_elements_text($1::json) $$;"
-    /* An object as SQLite writes it, without spaces. The operator @# calls it. */
+    /* Writes a JSON object without spaces, as SQLite does. The operator @# calls this function. */
     FUNCTION "json_compact(json) RETURNS text LANGUAGE sql STABLE AS $$ SELECT"
         " '{' || string_agg(to_json(key) || ':' || value, ',') || '}' FROM json_each($1) $$;"
     FUNCTION "json_member" ON_JSON("json", "member")
@@ -53,7 +54,8 @@ const char dialect_functions[] =
     " END IF; END $$;";
 /* clang-format on */
 
-/* A pattern is a list of tokens, in which * stands for any one. The first match counts. */
+/* The replacements from SQLite's SQL to PostgreSQL's. A pattern is a list of tokens, in which *
+ * stands for any one. The first match counts. */
 static const struct spelling {
     const char *pattern, *replacement;
 } spellings[] = {
@@ -71,7 +73,8 @@ static const struct spelling {
     {"group_concat (", "string_agg("},
     {"json_object (", "@# json_build_object("},
     {"json_each (", "json_elements("},
-    /* These only steer SQLite's planner. A CROSS JOIN must therefore have an ON. */
+    /* These hints only steer SQLite's planner, so they are removed. A CROSS JOIN becomes a plain
+     * JOIN, and must therefore have an ON. */
     {"INDEXED BY *", ""},
     {"CROSS JOIN", "JOIN"},
     {"BY +", "BY "},
@@ -110,7 +113,8 @@ static bool is_in_word(char c)
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
 }
 
-/* A token is a word, a quoted text, or one sign. */
+/* Returns the length of the SQL token at `at`: a word, a quoted text, or one punctuation
+ * character. */
 static size_t token_len(const char *at)
 {
     const char *quote = at[0] == '\'' || at[0] == '"' ? strchr(at + 1, at[0]) : nullptr;
@@ -129,7 +133,8 @@ size_t dialect_token_len(const char *at)
     return token_len(at);
 }
 
-/* Returns the end of the pattern's tokens in the text, or NULL if others are there. */
+/* If the SQL at `at` begins with the pattern's tokens, returns the text after them, and otherwise
+ * NULL. */
 static const char *match(const char *at, const char *pattern)
 {
     while (pattern[0] != '\0') {
@@ -156,9 +161,9 @@ static bool is_cast_to_integer(const char *at)
     return false;
 }
 
-/* Finds "IN" with a list of the kiosks of one station or of all, or of the tickets that were merged
- * with a row. Returns the list's last bracket, or NULL. The planner tests each row of the large
- * table against such a list, and uses an index only if it is an array. */
+/* Finds an "IN" subquery that lists the kiosks of one station or of all, or the tickets that were
+ * merged with a row. Returns its closing bracket, or NULL. The caller turns it into an array,
+ * because the planner otherwise tests each row of the large table instead of using an index. */
 static const char *find_end_of_list(const char *at)
 {
     if (match(at, "kiosk IN ( SELECT id FROM kiosk WHERE ?") == nullptr &&
@@ -221,7 +226,7 @@ static void classify(const char *at, const char *end, struct translation *out)
             note_table(at + token_len(at), out);
         } else if (match(at, "INSERT") != nullptr || match(at, "UPDATE") != nullptr ||
                    match(at, "DELETE") != nullptr) {
-            out->kind = SQL_OTHER; /* after a WITH */
+            out->kind = SQL_OTHER; /* a write that follows a WITH clause */
         }
     }
 }

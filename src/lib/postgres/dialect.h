@@ -1,5 +1,5 @@
-/* Every difference between the project's SQL and PostgreSQL's: words that are spelt differently,
- * and functions that PostgreSQL lacks. Pure. */
+/* Translates the project's SQL into PostgreSQL's: it replaces words that are spelt differently, and
+ * defines the functions that PostgreSQL lacks. It does no I/O. */
 #ifndef LIB_POSTGRES_DIALECT_H
 #define LIB_POSTGRES_DIALECT_H
 
@@ -8,16 +8,17 @@
 enum sql_kind {
     SQL_EMPTY,
     SQL_READ,
-    SQL_WRITE, /* of rows in one table */
+    SQL_WRITE, /* changes rows in one table */
     SQL_BEGIN_READ,
     SQL_BEGIN_WRITE,
     SQL_COMMIT,
     SQL_ROLLBACK,
-    SQL_SAVEPOINT, /* sets or releases one */
+    SQL_SAVEPOINT, /* sets or releases a savepoint */
     SQL_OTHER,     /* may change anything */
 };
 
-/* Tables are known by the hash of their name. Two tables may share a slot. */
+/* A set of tables is an array of this many flags, indexed by the hash of a table's name. Two tables
+ * may share a slot. */
 enum { TABLE_SLOTS = 509 };
 
 struct translation {
@@ -31,10 +32,12 @@ struct translation {
  * out->sql. */
 const char *dialect_translate(const char *sql, struct translation *out);
 
-/* A token is a word, a quoted text, or one sign. */
+/* Returns the length of the SQL token at `at`: a word, a quoted text, or one punctuation
+ * character. */
 size_t dialect_token_len(const char *at);
 
-/* Defines the functions in PostgreSQL's own SQL. The script can be run again. */
+/* The script that defines the missing functions in PostgreSQL's own SQL. It can be run
+ * repeatedly. */
 extern const char dialect_functions[];
 
 #endif

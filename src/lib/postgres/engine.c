@@ -11,7 +11,7 @@
 #include "lib/postgres/set.h"
 
 constexpr int PORTION_ROWS = 256;
-/* The limits of what is remembered in case it is read again. */
+/* Limits on the results that are remembered within a transaction in case they are read again. */
 constexpr int KEPT_RESULTS_MAX = 64;
 constexpr int KEPT_BYTES_MAX = 16 * 1024;
 
@@ -24,9 +24,9 @@ struct statement {
     PGresult *result;       /* NULL: no rows */
     bool is_result_memos;
     struct footprint footprint;
-    struct cache_entry *cached; /* It owns the result, unless it is NULL. */
+    struct cache_entry *cached; /* If not NULL, this cache entry owns the result. */
     int row;
-    int64_t cursor; /* its number; 0: the statement has none */
+    int64_t cursor; /* the number of the statement's cursor, or 0 if it has none */
     bool is_cursor_held;
     char digits[DB_VALUES_MAX][CELL_DIGITS_SIZE];
 };
@@ -80,8 +80,9 @@ static void open_cursor(struct postgres *self, struct statement *statement,
     }
 }
 
-/* Returns the memo's place for the result, or NULL. Only while reading ahead may a result still be
- * on its way there. */
+/* Returns the slot in the statement's memo, its cache of results within this transaction, that
+ * holds the result for these parameters, or NULL. Only while reading ahead may that result still be
+ * in flight from the server. */
 static PGresult **recall(struct postgres *self, struct statement *statement, const struct buf *key)
 {
     bool is_stale = memo_is_stale(&statement->memo, &self->clock, &statement->translation);
@@ -110,7 +111,8 @@ static void read_ahead(struct postgres *self, struct statement *statement, struc
     }
 }
 
-/* Returns false if the statement has to be run by itself. */
+/* Tries to answer a read from the statement's batched results (set.h). Returns false if the
+ * statement has to be run by itself. */
 static bool read_from_set(struct postgres *self, struct statement *statement,
                           const struct parameters *parameters)
 {
@@ -158,7 +160,8 @@ static void run_write(struct postgres *self, struct statement *statement, struct
     command.writes = &statement->footprint;
     command.counts_changes = statement->translation.kind == SQL_WRITE;
     pipeline_send(&self->pipeline, command, parameters);
-    /* Only a lost connection fails a savepoint, and then the commit fails too. */
+    /* A savepoint needs no check of its own. Only a lost connection makes it fail, and then the
+     * commit fails too. */
     if (statement->translation.kind != SQL_SAVEPOINT) {
         memo_note_write(&self->clock, &statement->translation);
         self->has_unchecked = true;
@@ -190,7 +193,8 @@ static void run(struct postgres *self, struct statement *statement, struct prepa
         read_ahead(self, statement, command, parameters);
     } else if (kind == SQL_BEGIN_READ || kind == SQL_BEGIN_WRITE) {
         if (self->transaction != TRANSACTION_NONE) {
-            db_fail(&self->db, ERR_DB); /* as SQLite does */
+            /* SQLite also refuses to begin a transaction inside another. */
+            db_fail(&self->db, ERR_DB);
         } else {
             postgres_begin(self, kind == SQL_BEGIN_READ ? TRANSACTION_READ : TRANSACTION_WRITE);
         }
@@ -238,7 +242,8 @@ static void *prepare(struct db *db, const char *sql)
 static void finalize(struct query *query)
 {
     SCOPED_FREE struct statement *statement = query->statement;
-    postgres_await(postgres_of(query->db)); /* The pipeline may still point to it. */
+    /* Wait for pending results first, because the pipeline may still point to this statement. */
+    postgres_await(postgres_of(query->db));
     drop_result(postgres_of(query->db), statement);
     memo_empty(&statement->memo, libpq_of(query->db));
     sets_drop(&postgres_of(query->db)->sets, libpq_of(query->db));
@@ -277,7 +282,7 @@ static void reset(struct query *query)
     struct postgres *self = postgres_of(query->db);
     struct statement *statement = query->statement;
     drop_result(self, statement);
-    /* Any other cursor ends with its transaction. */
+    /* Only a held cursor must be closed. Any other cursor ends with its transaction. */
     if (statement->cursor != 0 && statement->is_cursor_held) {
         char sql[32];
         snprintf(sql, sizeof sql, "CLOSE c%" PRId64, statement->cursor);

@@ -77,13 +77,15 @@ static const char *skip_schema(const char *at)
     return next_token(at)[0] == '.' ? next_token(next_token(at)) : at;
 }
 
-/* The other stars are those of count(*) and of products. */
+/* Returns whether this token is the star that selects all columns, and not that of count(*) or of a
+ * multiplication. */
 static bool selects_all(const char *at)
 {
     return at[0] == '*' && (next_token(at)[0] == ',' || is_word(next_token(at), "FROM"));
 }
 
-/* Columns are often named after tables, so only a name's place tells that it is a table. */
+/* Collects the tables and columns that a read names. A table is recognised by its position in the
+ * statement, because columns are often named after tables. */
 static void scan_read(const char *at, const char *const *unknown_tables, struct footprint *out)
 {
     bool is_in_from[DEPTH_MAX] = {false}, expects_table = false;
@@ -121,7 +123,8 @@ static void scan_write(const char *at, struct footprint *out)
     for (int depth = 0; is_update && at[0] != '\0' && (depth > 0 || !is_word(at, "WHERE"));
          at = next_token(at)) {
         depth += (at[0] == '(') - (at[0] == ')');
-        if (!isupper((unsigned char)at[0]) || next_token(at)[0] == '=') { /* not a keyword */
+        /* A word in capitals is a keyword, unless it is assigned to. */
+        if (!isupper((unsigned char)at[0]) || next_token(at)[0] == '=') {
             add_name(&out->columns, at);
         }
     }
@@ -136,7 +139,8 @@ struct footprint footprint_make(const struct translation *sql, const char *const
     } else if (sql->kind == SQL_WRITE) {
         scan_write(sql->sql.data, &footprint);
     } else if (sql->kind == SQL_OTHER) {
-        footprint.is_unknown = !is_word(sql->sql.data, "ROLLBACK"); /* to a savepoint */
+        /* A ROLLBACK here goes to a savepoint, and adds no change. */
+        footprint.is_unknown = !is_word(sql->sql.data, "ROLLBACK");
     }
     return footprint;
 }

@@ -14,15 +14,15 @@ struct footprint_names {
 };
 
 struct footprint {
-    uint64_t statement;             /* the hash of its text */
-    struct footprint_names tables;  /* A write has one. */
-    struct footprint_names columns; /* of any of these tables */
-    bool has_every_column;          /* It selects *, or adds or deletes rows. */
-    bool is_unknown;                /* It may read or change anything. */
+    uint64_t statement;             /* the hash of the statement's text */
+    struct footprint_names tables;  /* A write has exactly one table. */
+    struct footprint_names columns; /* the columns, each of which may belong to any of the tables */
+    bool has_every_column;          /* The statement selects *, or adds or deletes rows. */
+    bool is_unknown;                /* The statement may read or change anything. */
 };
 
-/* A read is unknown if it asks about the server, or if a table's name begins with one of
- * `unknown_tables`. That list ends with NULL, and may be NULL. */
+/* Works out a statement's footprint. A read is marked as unknown if it asks about the server, or if
+ * a table's name begins with one of `unknown_tables`. That list ends with NULL, and may be NULL. */
 struct footprint footprint_make(const struct translation *sql, const char *const *unknown_tables);
 void footprint_fini(struct footprint *footprint);
 bool footprint_has_column(const struct footprint *footprint, uint64_t column);

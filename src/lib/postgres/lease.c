@@ -16,9 +16,9 @@ constexpr int PATIENCE_MS = 4000;
 
 struct lease {
     char *url;
-    struct connection connection; /* the thread's, once it runs */
+    struct connection connection; /* used only by the lease's thread once that runs */
     struct thread thread;
-    int64_t token; /* 0: not taken */
+    int64_t token; /* 0 until the lease is taken */
     atomic_bool is_lost;
     struct cache *cache;
 };
@@ -45,7 +45,8 @@ static void *renew(void *ctx)
         }
         bool is_stopping = lease->thread.is_stopping;
         thread_unlock(&lease->thread);
-        /* Closing the connection would free the lock only a moment later. */
+        /* Unlock explicitly when stopping, because closing the connection would free the lock only
+         * after a delay. */
         const char *sql = is_stopping ? "SELECT pg_advisory_unlock_all()" : "SELECT 1";
         if (connection_run(&lease->connection, sql, nullptr) != OK) {
             LOG_ERR("this process no longer leads: %s", lease->connection.problem);

@@ -1,6 +1,7 @@
-/* The right to lead on one database: an advisory lock on a connection of its own. A thread uses the
- * connection twice a second. The server ends it after five silent seconds, so a process that is
- * frozen or cut off loses the lease, and no machine's clock is involved. */
+/* The lease is a hub's right to be the leader on one database: an advisory lock on a connection of
+ * its own. A thread uses the connection twice a second, and the server ends it after five silent
+ * seconds. A process that is frozen or cut off therefore loses the lease, and no machine's clock is
+ * involved. */
 #ifndef LIB_POSTGRES_LEASE_H
 #define LIB_POSTGRES_LEASE_H
 
@@ -13,20 +14,24 @@
 struct lease;
 
 struct lease *lease_create(const char *url);
-/* Tries once, and may be called again until it succeeds. ERR_BUSY: another process leads. On
- * success it ends the former leader's writing connections, which may hold the write lock. */
+/* Tries once to take the lease, and may be called again until it succeeds. Returns ERR_BUSY if
+ * another process is the leader. On success it ends the former leader's writing connections, which
+ * may hold the write lock. */
 enum status lease_take(struct lease *lease, char *why, size_t why_size) MUST_CHECK;
-/* For struct postgres_options. NULL gives 0. */
+/* Returns the lease's token, for struct postgres_options. Returns 0 if `lease` is NULL. */
 int64_t lease_token(const struct lease *lease);
-/* The flag is set for good when the lease is lost, or must be given up. NULL gives NULL. */
+/* Returns a flag that is set permanently when the lease is lost or must be given up. Returns NULL
+ * if `lease` is NULL. */
 atomic_bool *lease_lost_flag(struct lease *lease);
-/* The results that the leader's connections share. They end with the lease, because the next one
- * may be on a server with another history. NULL gives NULL. */
+/* Returns the cache of query results that the leader's connections share, or NULL if `lease` is
+ * NULL. The cache ends with the lease, because the next lease may be on a server with another
+ * history. */
 struct cache *lease_cache(struct lease *lease);
-/* Gives it up, and returns whether it had been lost. Takes NULL. */
+/* Releases the lease, and returns whether it had already been lost. `lease` may be NULL. */
 bool lease_destroy(struct lease *lease);
 
-/* The processes that hold the lease or keep trying to, and the servers that copy this one. */
+/* Counts of the processes that hold the lease or wait for it, and of the standby servers that
+ * replicate this one. */
 struct lease_census {
     int64_t leaders, waiting, standby_servers;
 };

@@ -7,7 +7,9 @@
 #include "base/hash.h"
 #include "base/scope.h"
 
-constexpr int ENTRIES_MAX = 2304; /* one for each request of the largest batch */
+/* enough to remember one result for each request of the largest batch that one transaction
+ * handles */
+constexpr int ENTRIES_MAX = 2304;
 
 struct memo_entry {
     struct memo_entry *next;

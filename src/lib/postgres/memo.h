@@ -8,27 +8,30 @@
 #include "lib/postgres/connection.h"
 #include "lib/postgres/dialect.h"
 
-/* One for each connection. It ticks with every write. */
+/* A counter of one connection's writes, with the value that it had when each table was last
+ * written. */
 struct memo_clock {
     int64_t now, all_written_at, written_at[TABLE_SLOTS];
 };
 
 enum { MEMO_BUCKETS = 64 };
 
-/* One for each statement. */
+/* The remembered results of one statement, by their parameters. */
 struct memo {
     int64_t begun_at;
     int len;
     struct memo_entry *buckets[MEMO_BUCKETS];
 };
 
-/* With `sql` NULL, anything may have changed. */
+/* Records a write, which makes remembered results from its table stale. If `sql` is NULL, anything
+ * may have changed. */
 void memo_note_write(struct memo_clock *clock, const struct translation *sql);
 bool memo_is_stale(const struct memo *memo, const struct memo_clock *clock,
                    const struct translation *sql);
-/* Returns the place of the result for these parameters, or NULL. */
+/* Returns the slot that holds the result for these parameters, or NULL. */
 PGresult **memo_find(struct memo *memo, const struct buf *parameters);
-/* Returns a new, empty place, or NULL if the memo is full. The memo owns what is put there. */
+/* Returns a new, empty slot for a result, or NULL if the memo is full. The memo owns the result
+ * that is put there. */
 PGresult **memo_add(struct memo *memo, const struct memo_clock *clock,
                     const struct buf *parameters);
 void memo_empty(struct memo *memo, const struct libpq *pq);

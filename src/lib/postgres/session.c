@@ -12,7 +12,7 @@ constexpr int RETRY_PAUSE_MS = 500;
 static const char settings[] =
     "SET search_path = " POSTGRES_SCHEMA "; SET standard_conforming_strings = on;"
     "SET lock_timeout = '5s'; SET idle_session_timeout = 0;"
-    /* The server soon frees the locks of a machine that has vanished. */
+    /* Short keepalives make the server soon free the locks of a machine that has vanished. */
     "SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 1; SET tcp_keepalives_count = 5;"
     /* The statements were written for nested loops over indexes. Without these settings, a plan
      * that is made while a table is small goes on reading the whole table as it grows. */
@@ -22,8 +22,9 @@ static const char settings[] =
     "SELECT set_config('synchronous_commit', 'on', false)"
     " WHERE current_setting('synchronous_commit') = 'off';";
 
-/* count_commit is the last statement of every transaction that holds the write lock. If it can get
- * the lock of the lease's token, then the lease is gone. */
+/* Creates the table database_state and the function count_commit, which is the last statement of
+ * every transaction that holds the write lock. The leader's lease holds an advisory lock named by
+ * its token, so if count_commit can take that lock, the lease is gone and the commit is refused. */
 static const char own_objects[] =
     "CREATE TABLE IF NOT EXISTS database_state(one boolean PRIMARY KEY DEFAULT true CHECK(one),"
     " format bigint NOT NULL, commits bigint NOT NULL);"
@@ -48,7 +49,8 @@ static enum status need_schema(struct postgres *self)
     int64_t is_there = 0;
     enum status status = connection_run(
         connection, "SELECT count(to_regclass('" POSTGRES_SCHEMA ".database_state'))", &is_there);
-    if (status != OK || is_there) { /* The second statement tries the user's rights. */
+    /* If the table exists, reading it tests that the user has the rights to it. */
+    if (status != OK || is_there) {
         return status == OK ? connection_run(connection, "TABLE database_state", nullptr) : status;
     }
     if (!self->options.may_create || self->pipeline.session > 0) {
@@ -76,8 +78,8 @@ enum status postgres_connect(struct postgres *self)
         status = connection_run(connection, "SET default_transaction_read_only = on", nullptr);
     }
     if (status == OK && !self->options.is_read_only && self->options.lease_token == 0) {
-        /* A suspended yizhanctl must not keep the write lock. A frozen leader is evicted instead.
-         */
+        /* A timeout stops a suspended yizhanctl from keeping the write lock. A leader needs none,
+         * because its successor ends its connections if it freezes. */
         status =
             connection_run(connection, "SET idle_in_transaction_session_timeout = '1min'", nullptr);
     }
@@ -91,7 +93,9 @@ enum status postgres_connect(struct postgres *self)
         return status;
     }
     pipeline_begin(&self->pipeline);
-    self->commits = -1; /* Another server may have another history. */
+    /* Forget the commit counter, because the new connection may be to another server with another
+     * history. */
+    self->commits = -1;
     self->pipeline.cache = self->options.cache;
     if (self->options.cache != nullptr && self->pipeline.session > 1) {
         cache_empty(self->options.cache);
@@ -111,7 +115,8 @@ void postgres_reconnect(struct postgres *self)
     if (self->transaction != TRANSACTION_NONE || self->pipeline.sent_len > 0) {
         return;
     }
-    /* A server that has ended an idle connection has sent its reason and then closed the socket. */
+    /* Read twice, because a server that has ended an idle connection first sends its reason and
+     * then closes the socket. */
     for (int reads = 0; reads < 2 && connection->handle != nullptr; reads++) {
         struct pollfd input = {.fd = connection->pq.socket(connection->handle), .events = POLLIN};
         if (poll(&input, 1, 0) <= 0) {
@@ -157,7 +162,7 @@ static void send_plain(struct postgres *self, const char *sql)
     pipeline_send(&self->pipeline, (struct command){.sql = sql}, nullptr);
 }
 
-/* Frees the result. Returns -1 if there is none. */
+/* Returns the number in the result's first cell, or -1 if it has no row, and frees the result. */
 static int64_t take_number(struct postgres *self, PGresult *result)
 {
     const struct libpq *pq = &self->pipeline.connection.pq;
@@ -205,7 +210,9 @@ bool postgres_begin(struct postgres *self, enum transaction kind)
     if (self->options.cache != nullptr) {
         cache_set_time(self->options.cache, now_ms());
     }
-    if (is_new) { /* A writer must see what was committed while it waited for the lock. */
+    /* A writer uses READ COMMITTED, because it must see what was committed while it waited for the
+     * lock. */
+    if (is_new) {
         send_plain(self, kind == TRANSACTION_WRITE ? "BEGIN ISOLATION LEVEL READ COMMITTED"
                                                    : "BEGIN ISOLATION LEVEL REPEATABLE READ");
     }
@@ -234,7 +241,8 @@ void postgres_commit(struct postgres *self)
     bool is_at_stake =
         self->transaction == TRANSACTION_WRITE && self->pipeline.connection.handle != nullptr;
     if (self->transaction == TRANSACTION_WRITE) {
-        /* This also fails after an earlier error, where COMMIT would silently roll back. */
+        /* count_commit also fails after an earlier error in the transaction, whereas COMMIT would
+         * silently roll back. */
         struct parameters token;
         parameters_encode(&(struct db_value){.type = 'i', .number = self->options.lease_token}, 1,
                           &token);
@@ -261,7 +269,9 @@ void postgres_commit(struct postgres *self)
 
 void postgres_rollback(struct postgres *self)
 {
-    postgres_await(self); /* The server would skip a ROLLBACK that follows a failure. */
+    /* Wait for the results first, because the server would skip a ROLLBACK that follows a failure
+     * in the same pipeline. */
+    postgres_await(self);
     if (self->pipeline.connection.handle != nullptr) {
         send_plain(self, "ROLLBACK");
         postgres_await(self);

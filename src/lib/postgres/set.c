@@ -16,7 +16,7 @@ constexpr int TYPE_INT8_ARRAY = 1016;
 /* One list of parameters, and its part of a result. */
 struct element {
     struct element *next_in_bucket, *next_in_run;
-    const PGresult *result; /* NULL: it has not arrived */
+    const PGresult *result; /* NULL until the result has arrived */
     int first_row, rows;
     size_t len;
     char parameters[];
@@ -33,9 +33,9 @@ struct run {
 };
 
 struct set_rows {
-    int n; /* parameters */
+    int n; /* the number of parameters */
     Oid types[DB_VALUES_MAX];
-    struct run *run; /* the latest */
+    struct run *run; /* the latest run */
     struct element *buckets[BUCKETS];
 };
 
@@ -78,8 +78,9 @@ PGresult *set_find(const struct set *set, const struct libpq *pq,
     return copy;
 }
 
-/* OFFSET 0 keeps the planner from merging the statement into the join. So it runs once for each
- * element, in their order and with its own plan. The last column is the element's number. */
+/* Wraps the statement in a join with the parameter arrays. OFFSET 0 keeps the planner from merging
+ * it into the join, so it runs once for each element, in order and with its own plan. The last
+ * column is the element's number. */
 static void write_sql(const char *sql, int n, struct buf *out)
 {
     buf_puts(out, "SELECT found.*, set_place FROM unnest($1");
@@ -169,7 +170,8 @@ static void encode_arrays(const struct set_rows *rows, struct parameters *out)
 {
     *out = (struct parameters){.n = rows->n};
     for (int i = 0; i < rows->n; i++) {
-        /* One dimension, NULLs allowed, the type, the length and the first index. */
+        /* The header of a binary array: one dimension, NULLs allowed, the element type, the length
+         * and the first index. */
         const uint32_t header[] = {1, 1, rows->types[i], rows->run->len, 1};
         for (size_t k = 0; k < sizeof header / sizeof header[0]; k++) {
             buf_put_u32(&out->bytes, header[k]);

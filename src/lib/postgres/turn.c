@@ -10,8 +10,8 @@ struct postgres_turn {
     struct connection connection;
 };
 
-/* The connection is idle for as long as the job runs. The server notices a machine that has died
- * within minutes, instead of keeping its turn for hours. */
+/* The connection is idle while the job runs, so timeouts are off. Keepalives let the server notice
+ * a dead machine within minutes, instead of keeping its lock for hours. */
 static const char open_sql[] =
     "SET idle_session_timeout = 0; SET statement_timeout = 0; SET lock_timeout = 0;"
     "SET tcp_keepalives_idle = 60; SET tcp_keepalives_interval = 10;"

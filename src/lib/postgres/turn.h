@@ -14,10 +14,11 @@ enum postgres_job { POSTGRES_JOB_BACKUP, POSTGRES_JOB_JOURNAL };
  * case. */
 enum status postgres_turn_open(const char *url, struct postgres_turn **out, bool *has_leader,
                                char *why, size_t why_size) MUST_CHECK;
-/* Waits until nobody else does this job. The turn lasts until it is closed. */
+/* Waits until no other process does this job. The caller then holds the lock until
+ * postgres_turn_close. */
 enum status postgres_turn_wait(struct postgres_turn *turn, enum postgres_job job, char *why,
                                size_t why_size) MUST_CHECK;
-/* Takes NULL. */
+/* Closes the connection, which releases the job's lock. `turn` may be NULL. */
 void postgres_turn_close(struct postgres_turn *turn);
 
 #endif

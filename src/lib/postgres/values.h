@@ -16,8 +16,9 @@ struct parameters {
     struct buf bytes; /* holds the values, and is equal only for equal parameters */
 };
 
-/* A byte of a text that is not UTF-8 becomes U+FFFD. The server would refuse it, and that would
- * fail the whole batch. The caller frees out->bytes. */
+/* Encodes the values as a statement's parameters. In a text, each byte that is not valid UTF-8
+ * becomes U+FFFD, because the server would refuse it and so fail the whole batch. The caller frees
+ * out->bytes. */
 void parameters_encode(const struct db_value *values, int n, struct parameters *out);
 
 struct cell {
@@ -28,7 +29,7 @@ struct cell {
 
 enum { CELL_DIGITS_SIZE = 24 };
 int64_t cell_int(struct cell cell);
-/* A number is written into `digits`. NULL becomes "". */
+/* Returns the cell as text. A number is formatted into `digits`, and NULL becomes "". */
 const char *cell_text(struct cell cell, char digits[CELL_DIGITS_SIZE]);
 
 #endif

@@ -9,7 +9,8 @@
 #include <time.h>
 #include <unistd.h>
 
-/* A printer must have room for one portion after it has signalled "busy". */
+/* Data is sent in portions, small enough that a printer still has room for one after it has
+ * signalled "busy". */
 constexpr int PORTION_BYTES = 32;
 constexpr int BUSY_NAP_US = 2000;
 constexpr int USUAL_BAUD = 9600;
@@ -28,8 +29,9 @@ static void choose_handshake(struct termios *settings, enum printer_flow flow)
     }
 }
 
-/* A line begins in line mode: it makes two bytes of each 0x0A in a picture, keeps answers back
- * until a newline comes, and may echo them. Parity stays as it is set. */
+/* Switches the terminal to raw mode, leaving parity as it is. The default line mode would turn each
+ * 0x0A in a picture into two bytes, hold answers back until a newline comes, and perhaps echo
+ * them. */
 static void make_raw(struct termios *settings)
 {
     settings->c_iflag &=
@@ -59,7 +61,7 @@ enum status serial_line_set_up(int fd, const struct printer_uri *uri, struct ser
         return ERR_IO;
     }
     *out = (struct serial_line){printer_uri_find_baud(cfgetospeed(&settings)), uri->flow};
-    /* Bytes that are already there answer an earlier program. */
+    /* Discard pending input, which holds the printer's answers to an earlier program. */
     return tcsetattr(fd, TCSANOW, &settings) == 0 && tcflush(fd, TCIFLUSH) == 0 ? OK : ERR_IO;
 }
 
@@ -81,8 +83,8 @@ static void nap(int64_t us)
     (void)nanosleep(&(struct timespec){.tv_nsec = (long)(us * 1000)}, nullptr);
 }
 
-/* Linux has no DSR/DTR handshake. It also does not count the bytes inside a USB adapter, so the
- * next portion waits until this one has had the time to travel. */
+/* Writes one portion with the DSR/DTR handshake, which Linux lacks. Linux also does not count the
+ * bytes inside a USB adapter, so the next portion waits until this one has had time to travel. */
 static ssize_t write_portion(int fd, int32_t baud, const void *data, size_t len)
 {
     int signals = 0, queued = 0;
@@ -114,8 +116,8 @@ ssize_t serial_line_write(int fd, const struct serial_line *line, const void *da
         !use_handshake(fd, is_request ? PRINTER_FLOW_NONE : line->flow)) {
         return -1;
     }
-    /* A slow line needs so long for the kernel's whole buffer that it would seem to have stalled.
-     */
+    /* Write at most one second of data. A slow line would take so long for the kernel's whole
+     * buffer that it would seem to have stalled. */
     size_t per_second = (size_t)baud / SERIAL_BITS_PER_BYTE;
     return write(fd, data, len < per_second ? len : per_second);
 }

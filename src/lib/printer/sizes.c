@@ -2,7 +2,8 @@
 
 #include <assert.h>
 
-/* Small type is at least 3 mm high. The title, the time and the number have 4 mm of ink. */
+/* Small type is at least 3 mm high. The glyphs of the title, the time and the number are at least 4
+ * mm high. */
 constexpr int SMALL_LEAST_PX = 24;
 constexpr int LARGE_LEAST_PX = 36;
 constexpr int STEP_PX = 2;
@@ -78,8 +79,9 @@ struct slip_sizes slip_sizes_make(enum slip_paper paper, int step)
     return sizes;
 }
 
-/* The number keeps its least size, because it must stay on one line. So do the labels of a plan,
- * which would cover each other. */
+/* Returns the sizes for a slip in large type. The ticket number's least size is not enlarged,
+ * because it must stay on one line. Nor are the labels of a floor plan, which would cover each
+ * other. */
 struct slip_sizes slip_sizes_make_large(enum slip_paper paper)
 {
     struct slip_sizes sizes = slip_sizes_make(paper, 0);

@@ -43,8 +43,8 @@ int slip_symbol_px(const struct slip_symbol *symbol)
     return (symbol->n + 2 * QUIET_MODULES) * symbol->module_px;
 }
 
-/* The modules are rectangles of the list itself, so that each is a whole number of dots wide
- * whoever paints them. */
+/* Each module is added to the display list as a rectangle, so that it is a whole number of dots
+ * wide with any painter. */
 void slip_put_symbol(struct draw_list *list, const struct slip_symbol *symbol, int x, int y)
 {
     int n = symbol->n, px = symbol->module_px;

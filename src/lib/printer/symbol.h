@@ -7,16 +7,18 @@
 
 struct slip_symbol {
     const char *payload;
-    const unsigned char *modules; /* n rows of n; bit 0 is set in a black one */
-    int n;                        /* 0: the slip has no code */
+    /* n by n modules (the code's squares); bit 0 is set in a black one */
+    const unsigned char *modules;
+    int n; /* 0 if the slip has no QR code */
     int module_px;
 };
 
-/* The payload has at most SLIP_QR_MAX characters; NULL or "" gives a symbol of no size. */
+/* Encodes `payload`, of at most SLIP_QR_MAX characters, as a QR code for paper of this width. NULL
+ * or "" gives a symbol of no size. */
 struct slip_symbol slip_symbol_make(struct arena *arena, const char *payload, int paper_px);
-/* Its width and height, with the blank border that a scanner needs. */
+/* Returns the QR code's width and height, including the blank border that a scanner needs. */
 int slip_symbol_px(const struct slip_symbol *symbol);
-/* x and y are the top left corner of that border. */
+/* Draws the QR code. x and y are the top left corner of its blank border. */
 void slip_put_symbol(struct draw_list *list, const struct slip_symbol *symbol, int x, int y);
 
 #endif

@@ -8,7 +8,8 @@
 #include "base/arena.h"
 
 struct ideograph_font {
-    FT_Library library; /* its own, because two threads draw in different fonts */
+    /* Each font has its own library, because two threads draw in different fonts. */
+    FT_Library library;
     FT_Face face;
     int px;
 };

@@ -9,16 +9,19 @@
 
 struct ideograph_font;
 
-/* The pen is `left` pixels from the left edge, and `base` rows below the top. */
+/* A rendered glyph's bitmap. The glyph's origin is `left` pixels from the left edge, and `base`
+ * rows below the top. */
 struct drawn_text {
     const uint8_t *rows; /* valid until the font draws again */
     int w, h, pitch, left, base;
 };
 
-/* The bytes must outlive the font. Returns NULL if they hold no font. */
+/* Opens the font face `index` in `bytes`, which must outlive the font. Returns NULL if they hold no
+ * font. */
 struct ideograph_font *ideograph_open(const void *bytes, size_t len, long index);
 void ideograph_close(struct ideograph_font *font);
-/* Returns false if the character is no ideograph that the font has. */
+/* Renders the character `point` at a size of `px` into *out. Returns false if it is not an
+ * ideograph that the font has. */
 bool ideograph_draw(struct ideograph_font *font, uint32_t point, int px, struct drawn_text *out);
 
 #endif

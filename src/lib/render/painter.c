@@ -1,6 +1,6 @@
-/* Paints a list in two steps: it draws the glyphs and icons that are not cached, and then fills the
- * pixels band by band. A large step is shared with a second thread, which ends with the step. The
- * two threads take separate tasks, and only read what they have in common. */
+/* Paints a display list in two steps: it draws the glyphs and icons that are not cached, and then
+ * fills the pixels in horizontal bands. A large step is shared with a second thread, which ends
+ * with the step. The two threads take separate tasks, and only read what they have in common. */
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,15 +10,17 @@
 #include "base/arena.h"
 #include "lib/render/internal.h"
 
-/* Rows painted at a time: what several commands put on one place stays in the processor's cache. */
+/* The number of rows that are painted at a time. A band this small stays in the processor's cache
+ * while several commands paint over it. */
 constexpr int BAND_PX = 32;
-/* For less than this, starting a thread costs more than it saves. */
+/* With fewer uncached glyphs and icons, or fewer pixels to fill, starting a second thread costs
+ * more than it saves. */
 constexpr int SHARED_DRAWINGS_LEAST = 6;
 constexpr int SHARED_PIXELS_LEAST = 400000;
 
 struct job {
     struct painter *painter;
-    const struct draw_list *list; /* only the commands that reach into an area */
+    const struct draw_list *list; /* only the commands that touch an area to be repainted */
     const struct canvas *canvas;
     const struct box *areas;
     size_t areas_n;
@@ -31,7 +33,8 @@ struct worker {
     bool is_caller;
 };
 
-/* If no thread can be started, the caller takes all tasks. */
+/* Runs one step of the paint, with a second thread if is_shared. If no thread can be started, the
+ * calling thread does all tasks. */
 static void run_step(struct job *job, void *(*work)(void *worker), bool is_shared)
 {
     struct worker caller = {job, &job->painter->shapes[0], true};
@@ -47,7 +50,8 @@ static void run_step(struct job *job, void *(*work)(void *worker), bool is_share
 
 /* ---- glyphs and icons ---- */
 
-/* Each face is one task, and the icons are the last. */
+/* Draws the glyphs and icons that are not cached. Each font face is one task, and the icons are the
+ * last task. */
 static void *draw_missing(void *arg)
 {
     struct job *job = ((struct worker *)arg)->job;
@@ -133,10 +137,9 @@ static void paint_cmd(const struct worker *worker, const struct canvas *canvas,
     }
 }
 
-/* The widest place in the band, over its whole height, that a later command floods: what lies below
- * it is never seen. Without it a screen's ground would be filled twice, and that is most of a
- * paint.
- */
+/* Returns the widest full-height part of the band that a later command covers completely, so that
+ * it need not be painted now. Otherwise a screen's background would be filled twice, which is most
+ * of the painting time. */
 static struct box hidden_part(const struct draw_list *list, size_t from, struct box band)
 {
     struct box widest = {band.x, band.y, 0, band.h};
@@ -155,14 +158,16 @@ static struct box hidden_part(const struct draw_list *list, size_t from, struct 
     return widest;
 }
 
-/* A slip's QR code has hundreds of low rectangles, which are not worth the search. */
+/* Returns whether a command is a background rectangle, whose hidden part is worth finding. A slip's
+ * QR code has hundreds of low rectangles, which are not. */
 static bool is_ground(const struct draw_cmd *cmd)
 {
     return cmd->kind == DRAW_RECT && cmd->rect.radius_px == 0 && cmd->rect.border_px == 0 &&
            cmd->box.h >= BAND_PX;
 }
 
-/* The command inside band, or what of it is seen there. */
+/* Paints one command within the band. Of a background, only the part that stays visible is
+ * painted. */
 static void paint_in_band(const struct worker *worker, size_t at, struct canvas *canvas)
 {
     const struct draw_list *list = worker->job->list;
@@ -204,7 +209,8 @@ static void paint_band(const struct worker *worker, struct box band)
     }
 }
 
-/* A QR code fills its cache while it is painted. */
+/* Returns whether the band has a QR code, which only the calling thread may paint because painting
+ * it fills a cache. */
 static bool needs_caller(const struct draw_list *list, struct box band)
 {
     for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
@@ -233,7 +239,8 @@ static void *paint_bands(void *arg)
     return nullptr;
 }
 
-/* If the cache cannot hold all lines at once, painting has to set some of them again. */
+/* Returns whether two threads may paint the bands. The area must be large, and the text cache must
+ * hold all lines at once, because painting would otherwise have to lay some out again. */
 static bool can_share_bands(const struct job *job)
 {
     int64_t pixels = 0;

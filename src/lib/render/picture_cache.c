@@ -17,17 +17,18 @@ struct cached {
     struct picture_fit fit;
     bool is_black;
     enum stage stage;
-    uint64_t used_in;       /* the number of the last list that had it */
-    bool is_shown;          /* The window's list has it. */
-    struct buf file;        /* Whoever decodes it may use this and `decoded` without the mutex. */
-    struct decoded decoded; /* It no longer changes once it is finished. */
+    uint64_t used_in; /* the number of the last display list that used this picture */
+    bool is_shown;    /* The picture is in the window's current display list. */
+    /* The thread that decodes the picture may use `file` and `decoded` without the mutex. */
+    struct buf file;
+    struct decoded decoded; /* It no longer changes once decoding has finished. */
 };
 
 struct picture_cache {
-    /* The mutex protects the chain, `stage`, `is_shown` and `wake`. Only the thread that paints
-     * changes the chain, so it may read that without the mutex. */
+    /* The mutex protects the list of pictures, `stage`, `is_shown` and `wake`. Only the painting
+     * thread changes the list, so it may read the list without the mutex. */
     struct thread thread;
-    struct cached *first; /* in the order in which they were ordered */
+    struct cached *first; /* the list of pictures, in the order in which they were requested */
     void (*wake)(void *ctx);
     void *wake_ctx;
     uint64_t list;
@@ -93,7 +94,8 @@ static void *run(void *ctx)
             cache->wake(cache->wake_ctx);
         }
         if (find_next_to_decode(cache) == nullptr) {
-            /* Decoding takes several megabytes for a moment, which malloc would keep. */
+            /* Return freed memory to the system. Decoding takes several megabytes for a moment,
+             * which malloc would keep. */
             thread_unlock(&cache->thread);
             (void)malloc_trim(0);
             thread_lock(&cache->thread);
@@ -123,7 +125,8 @@ static bool may_drop(const struct picture_cache *cache, const struct cached *one
            (cache->need != NEED_SOON || (!one->is_shown && one->stage != STAGE_DECODING));
 }
 
-/* Dropping a picture that is being decoded means waiting for it, so that comes last. */
+/* Returns a picture's rank for eviction, lowest first. A picture that is being decoded comes last,
+ * because dropping it means waiting for it. */
 static uint64_t rank(const struct cached *one)
 {
     return one->stage == STAGE_DECODING ? UINT64_MAX : one->used_in;
@@ -189,7 +192,8 @@ void picture_cache_begin(struct picture_cache *cache, enum picture_need need)
     thread_unlock(&cache->thread);
 }
 
-/* If the system gives no thread, the window has to wait after all. */
+/* Returns whether the caller must wait until a picture is decoded. Even painting for the window
+ * must wait if the decoding thread cannot be started. */
 static bool must_wait(struct picture_cache *cache)
 {
     return cache->need == NEED_NOW ||

@@ -1,6 +1,6 @@
-/* The decoded pictures, each in the size in which it is shown. A thread of the cache decodes them;
- * it starts with the first one that is asked for, and sleeps while there is none. Every function
- * belongs to the thread that paints. */
+/* Caches decoded pictures, each in the size in which it is shown. A background thread decodes them;
+ * it starts with the first request, and sleeps while there is none. Only the thread that paints may
+ * call these functions. */
 #ifndef LIB_RENDER_PICTURE_CACHE_H
 #define LIB_RENDER_PICTURE_CACHE_H
 
@@ -8,7 +8,7 @@
 
 constexpr size_t PICTURE_CACHE_BYTES = 12 * 1000 * 1000;
 
-/* Pictures that are needed more can push out those that are needed less, or that are older. */
+/* How urgently a picture is needed. A picture can evict those that are less urgent or older. */
 enum picture_need {
     NEED_SOON,  /* for a screen that may come next */
     NEED_SHOWN, /* for the window, which does not wait */
@@ -16,14 +16,14 @@ enum picture_need {
 };
 
 struct picture_order {
-    uint64_t key; /* of the file and everything below */
+    uint64_t key; /* a hash of the picture's file and of this struct's other members */
     struct picture_fit fit;
     bool is_black;
-    const void *file; /* It is copied. */
+    const void *file; /* the encoded picture, which the cache copies */
     size_t len;
 };
 
-/* A damaged file gives no dots. */
+/* A decoded picture. It has no pixels if the file was damaged. */
 struct decoded {
     struct picture picture;
     bool is_opaque;
@@ -35,17 +35,19 @@ void picture_cache_destroy(struct picture_cache *cache);
 /* The cache's thread calls `wake` whenever it has finished a picture that the window waits for. */
 void picture_cache_set_wake(struct picture_cache *cache, void (*wake)(void *ctx), void *ctx);
 
-/* Begins the pictures of one list. They do not push out each other. */
+/* Begins the requests for the pictures of one display list. These pictures never evict each
+ * other. */
 void picture_cache_begin(struct picture_cache *cache, enum picture_need need);
-/* Returns false if the picture has not been ordered. Otherwise *out is the picture, which lasts
- * until the next list begins, or NULL if it is not finished. */
+/* Looks up a picture, and returns false if it has not been requested with picture_cache_order.
+ * Otherwise *out is the picture, which stays valid until the next picture_cache_begin, or NULL if
+ * it is not decoded yet. */
 bool picture_cache_find(struct picture_cache *cache, uint64_t key, const struct decoded **out);
-/* Does nothing if there is no room. */
+/* Asks for a picture to be decoded. It does nothing if the cache has no room. */
 void picture_cache_order(struct picture_cache *cache, const struct picture_order *order);
 
 void picture_cache_forget_black(struct picture_cache *cache);
 void picture_cache_clear(struct picture_cache *cache);
-/* It includes the room for the pictures that are not finished. */
+/* Returns the memory in use, including the room reserved for pictures that are not decoded yet. */
 size_t picture_cache_count_bytes(const struct picture_cache *cache);
 
 #endif

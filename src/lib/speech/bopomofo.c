@@ -18,7 +18,8 @@ static const char *const rhymes[] = {"a",  "o",  "e",  "E",   "ai",  "ei", "ao",
                                      "ou", "an", "en", "ang", "eng", "er"};
 static const char medials[] = "iuv";
 
-/* Returns the final as a medial and a rhyme, where pinyin abbreviates it. */
+/* Returns a pinyin final written out in full as a medial and a rhyme, such as "iou" for "iu". A
+ * final that pinyin does not abbreviate is returned unchanged. */
 static const char *expand_final(const char *final)
 {
     static const char *const pairs[][2] = {{"ie", "iE"},    {"iu", "iou"},    {"in", "ien"},
@@ -33,7 +34,8 @@ static const char *expand_final(const char *final)
     return final;
 }
 
-/* Undoes the spelling rules that depend on the syllable's first letter. */
+/* Writes the syllable's final to `out`, undoing the pinyin spelling rules that depend on its first
+ * letter, such as u for ü after j, q, x and y. */
 static void restore_final(char first, const char *rest, char out[FINAL_SIZE])
 {
     const char *medial = "";

@@ -4,7 +4,8 @@
 
 enum { BOPOMOFO_SIZE = 12 };
 
-/* `pinyin` is one syllable without its tone, with v for ü. Returns false for any other text. */
+/* Writes the bopomofo spelling of `pinyin`, which is one syllable without its tone, with v for ü.
+ * Returns false for any other text. */
 bool bopomofo_spell(const char *pinyin, char out[BOPOMOFO_SIZE]);
 
 #endif

@@ -30,7 +30,7 @@ constexpr int OUTPUT_MAX = 2 * WAVE_PACKED_MAX;
 
 struct child {
     pid_t pid;
-    int input, output; /* our ends of its pipes; -1: closed */
+    int input, output; /* this process's ends of the child's pipes; -1 if closed */
     const char *unsent;
     struct buf written;
 };
@@ -74,7 +74,7 @@ bool voice_command_suits(const char *text)
 
 /* ---- starting and ending ---- */
 
-/* Our own environment, with another folder for temporary files. */
+/* Returns this process's environment, with another folder for temporary files. */
 static char **environment_with(struct arena *arena, const char *folder)
 {
     size_t n = 0;
@@ -92,7 +92,8 @@ static char **environment_with(struct arena *arena, const char *folder)
     return all;
 }
 
-/* Returns 0 or an errno. Error output is dropped, because synthesisers repeat their text there. */
+/* Starts the synthesiser with these descriptors as its standard input and output, and returns 0 or
+ * an errno. Its error output is dropped, because synthesisers repeat their text there. */
 static int spawn(char **words, char **environment, int input, int output, pid_t *pid)
 {
     posix_spawn_file_actions_t files;
@@ -125,7 +126,7 @@ static void shut(int *fd)
     *fd = -1;
 }
 
-/* Returns 0 or an errno. */
+/* Starts the synthesiser with pipes for its input and output. Returns 0 or an errno. */
 static int child_start(struct child *child, char **words, char **environment)
 {
     int in[2] = {-1, -1}, out[2] = {-1, -1};
@@ -139,7 +140,8 @@ static int child_start(struct child *child, char **words, char **environment)
     return error;
 }
 
-/* The child is not reaped, so that its id still names its process group. */
+/* Returns whether the child has exited. It is not reaped, so that its id still names its process
+ * group. */
 static bool child_has_ended(const struct child *child)
 {
     siginfo_t info = {};
@@ -147,7 +149,7 @@ static bool child_has_ended(const struct child *child)
            info.si_pid != 0;
 }
 
-/* Returns the status of waitpid. */
+/* Kills the child's process group, and returns the child's status from waitpid. */
 static int child_end(const struct child *child)
 {
     int status = 0;
@@ -166,7 +168,8 @@ static int remove_entry(const char *path, [[maybe_unused]] const struct stat *in
 
 /* ---- talking to it ---- */
 
-/* Waits a moment for either pipe. The caller's process ignores SIGPIPE. */
+/* Waits a moment for either pipe to be ready, and then sends more of the text or reads more of the
+ * sound. The process must ignore SIGPIPE. */
 static void child_exchange(struct child *child)
 {
     struct pollfd fds[] = {{.fd = child->input, .events = POLLOUT},
@@ -246,7 +249,8 @@ enum voice_outcome voice_command_run(const struct voice_call *call, struct buf *
     buf_puts(&line, call->text);
     buf_putc(&line, '\n');
     struct child child = {.input = -1, .output = -1, .unsent = line.data};
-    buf_reserve(&child.written, WAVE_MB); /* Growing would leave copies that are not wiped. */
+    /* Reserve the whole buffer now, because growing it would leave copies that are not wiped. */
+    buf_reserve(&child.written, WAVE_MB);
     bool has_folder = mkdtemp(folder) != nullptr;
     int error = has_folder ? child_start(&child, split(&arena, call->command),
                                          environment_with(&arena, folder))

@@ -16,7 +16,7 @@ struct voice_call {
     const char *text;
     const struct env *env;
     int64_t limit_ms;
-    /* Asked many times a second while the program runs. False ends the program. */
+    /* Called many times a second while the program runs. Returning false kills the program. */
     bool (*is_wanted)(void *ctx);
     void *ctx;
 };

@@ -24,16 +24,19 @@ enum {
     RECORDED_MIN = 100 * SAMPLES_PER_MS,
     RECORDED_MAX = 1000 * SAMPLES_PER_MS,
     SOUND_MAX = 3 * RECORDED_MAX,
-    /* A change of tempo would swallow the burst that tells b from d, so the onset keeps its own. */
+    /* The first ONSET samples of a syllable keep their tempo, because speeding them up would
+     * swallow the burst that tells b from d. */
     ONSET = 30 * SAMPLES_PER_MS,
     NEUTRAL_LENGTH = 190 * SAMPLES_PER_MS,
     FADE_IN = 2 * SAMPLES_PER_MS,
     FADE_OUT = 15 * SAMPLES_PER_MS,
 };
 
-/* The recordings were spoken one by one, at 2.5 syllables a second. */
+/* The recordings are sped up by this factor, because they were spoken one by one, at 2.5 syllables
+ * a second. */
 static const float usual_tempo = 1.33F;
-/* The root mean square of a syllable, which is about that of eSpeak's speech. */
+/* The target loudness (root mean square) of a syllable with a full tone and of one with the neutral
+ * tone. It is about that of eSpeak's speech. */
 static const float full_level = 0.12F, neutral_level = 0.085F;
 static const float peak_max = 0.95F;
 
@@ -89,8 +92,8 @@ static const char *find_folder(char room[PATH_MAX])
     return folder && folder[0] != '\0' ? folder : bundled_find(YIZHAN_SYLLABLES_DATA, room);
 }
 
-/* Finds the recording in this tone, or else in the nearest. Most missing second tones are third
- * tones that have changed before another one. */
+/* Finds the syllable's recording in this tone, or else in the most similar tone. Most missing
+ * second tones are really third tones that have changed before another third tone. */
 static bool find_recording(const char *pinyin, int tone, char path[PATH_MAX])
 {
     static const char *const choices[] = {"12435", "23145", "32415", "41325", "53241"};
@@ -160,7 +163,8 @@ void syllables_close(struct syllables *self)
     }
 }
 
-/* Fills `recorded`, and returns the number of samples, or 0 for a damaged file. */
+/* Decodes the Ogg Vorbis file into `self->recorded`, and returns the number of samples, or 0 for a
+ * damaged file. */
 static size_t decode(struct syllables *self, const char *path)
 {
     OggVorbis_File file;
@@ -200,7 +204,8 @@ static void filter(float *samples, size_t n)
     }
 }
 
-/* Fills `sound` from `recorded`. Returns false if the recording is silent. */
+/* Scales `recorded` to this loudness and writes it to `sound`. Returns false if the recording is
+ * silent. */
 static bool set_level(struct syllables *self, size_t n, float level)
 {
     float energy = 0, peak = 0;

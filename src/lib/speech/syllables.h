@@ -13,9 +13,10 @@ struct syllables;
 
 /* Whether the recordings and their libraries are installed. It loads nothing. */
 bool syllables_are_installed(char *why, size_t why_size);
-/* Loads the libraries. ERR_NOT_FOUND comes with a sentence in `why`. */
+/* Loads the libraries that decode the recordings and change their tempo. If something is not
+ * installed, returns ERR_NOT_FOUND with a sentence in `why`. */
 enum status syllables_open(struct syllables **out, char *why, size_t why_size) MUST_CHECK;
-/* Takes NULL. */
+/* Frees `syllables`, which may be NULL. */
 void syllables_close(struct syllables *syllables);
 
 /* Makes the sound of a syllable such as "fa4", at VOICE_RATE_HZ. `pace` is 1 for the usual speed,
@@ -23,7 +24,8 @@ void syllables_close(struct syllables *syllables);
  * recorded in no tone. ERR_PARSE: its file is damaged. */
 enum status syllables_make(struct syllables *syllables, const char *pinyin, size_t len, float pace,
                            const int16_t **samples, size_t *n) MUST_CHECK;
-/* Overwrites the last sound, which may be part of a name. Takes NULL. */
+/* Wipes the last syllable's samples from memory, because they may be part of a person's name.
+ * `syllables` may be NULL. */
 void syllables_wipe(struct syllables *syllables);
 
 #endif

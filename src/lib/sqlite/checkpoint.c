@@ -12,7 +12,8 @@ constexpr int WRITE_LOCK = 0;
 /* SQLite's default for wal_autocheckpoint. */
 constexpr int LONG_LOG_PAGES = 1000;
 
-/* SQLite carries on after SQLITE_BUSY from the write lock, but gives up after any other error. */
+/* Takes a shared-memory lock, but reports a busy write lock as SQLITE_LOCKED. SQLite's checkpoint
+ * carries on after SQLITE_BUSY from that lock, and gives up after any other error. */
 static int lock_strictly(sqlite3_file *file, int first, int count, int flags)
 {
     int code = file_layer_of(file)->base->xShmLock(file, first, count, flags);
@@ -39,7 +40,8 @@ int checkpoint_run(sqlite3 *handle, const char *schema, int mode)
     return code;
 }
 
-/* The commit has succeeded whatever happens here, and the next commit tries again. */
+/* Runs a checkpoint if the log is long. A failure is ignored, because the commit has already
+ * succeeded and the next commit tries again. */
 static int after_commit([[maybe_unused]] void *ctx, sqlite3 *handle, const char *schema, int pages)
 {
     if (pages >= LONG_LOG_PAGES) {

@@ -11,12 +11,14 @@ struct sqlite3;
 /* How long a statement waits for another connection's lock. */
 enum { BUSY_TIMEOUT_MS = 5000 };
 
-/* mode is SQLITE_CHECKPOINT_FULL or SQLITE_CHECKPOINT_TRUNCATE. It waits for no other connection.
- * Returns SQLite's code: SQLITE_LOCKED if it did nothing because another connection is writing, and
- * SQLITE_BUSY if a reader still needs a part of the log. */
+/* Checkpoints the write-ahead log, without waiting for any other connection. `mode` is
+ * SQLITE_CHECKPOINT_FULL or SQLITE_CHECKPOINT_TRUNCATE. Returns SQLite's result code: SQLITE_LOCKED
+ * if it did nothing because another connection is writing, and SQLITE_BUSY if a reader still needs
+ * a part of the log. */
 int checkpoint_run(struct sqlite3 *handle, const char *schema, int mode);
 
-/* Replaces SQLite's own checkpoint after a commit that leaves the log long. */
+/* Replaces SQLite's automatic checkpoint, so that checkpoint_run runs after each commit that leaves
+ * the write-ahead log long. */
 void checkpoint_run_after_commits(struct sqlite3 *handle);
 
 #endif

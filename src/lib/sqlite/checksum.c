@@ -22,14 +22,16 @@ constexpr int FRAME = FRAME_HEADER + PAGE;
 constexpr int FRAME_SUMS = 8;
 
 struct checksum_vfs {
-    sqlite3_vfs vfs; /* first, so that SQLite's pointer leads here */
+    sqlite3_vfs vfs; /* the first member, so that SQLite's pointer can be cast to this struct */
     sqlite3_vfs *base;
     char name[48];
 };
 
-/* This follows the base VFS's file in memory, and replaces some of that file's methods. */
+/* The checksum layer's state for one file. It is stored right after the base VFS's file, and
+ * replaces some of that file's methods. */
 struct checked_file {
-    struct file_layer layer;     /* first, so that the file's pMethods leads here */
+    /* the first member, so that the file's pMethods can be cast to this struct */
+    struct file_layer layer;
     sqlite3_int64 unsynced_from; /* the lowest offset written to the log since the last sync */
 };
 
@@ -79,7 +81,8 @@ static int read_page(sqlite3_file *file, void *out, int len, sqlite3_int64 offse
     if (len == PAGE && within == 0) {
         return read_whole_page(file, out, offset);
     }
-    /* SQLite peeks at the header without a lock, while another connection may be writing it. */
+    /* The first page is not checked, because SQLite peeks at its header without a lock while
+     * another connection may be writing it. Nor is a read that spans pages. */
     if (offset < PAGE || within + len > PAGE) {
         return file_layer_of(file)->base->xRead(file, out, len, offset);
     }
@@ -106,15 +109,17 @@ static void add_to_sums(uint32_t sums[2], const unsigned char *bytes, size_t len
     }
 }
 
-/* Each frame has a checksum that continues the previous frame's, but SQLite compares it only when
- * it recovers the log. Without this, a checkpoint would give a damaged page a valid checksum. */
+/* Reads from the log and verifies the frame's checksum, which continues the previous frame's.
+ * SQLite itself verifies it only during recovery, so a checkpoint would otherwise give a damaged
+ * page a valid page checksum. */
 static int read_log(sqlite3_file *file, void *out, int len, sqlite3_int64 offset)
 {
     const struct checked_file *checked = checked_of(file);
     unsigned char header[FRAME_HEADER], before[FRAME_SUMS];
     sqlite3_int64 frame = offset - FRAME_HEADER;
     int code = checked->layer.base->xRead(file, out, len, offset);
-    /* The checksums of this connection's open transaction are not final yet. */
+    /* Only whole pages are verified. Frames of this connection's open transaction are skipped,
+     * because their checksums are not final yet. */
     if (code != SQLITE_OK || len != PAGE || frame % FRAME != LOG_HEADER ||
         offset >= checked->unsynced_from) {
         return code;
@@ -166,7 +171,8 @@ static int open_file(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, int
     struct checked_file *checked = (void *)((char *)file + base_size(base));
     *checked = (struct checked_file){{*file->pMethods, file->pMethods}, INT64_MAX};
     if (checked->layer.methods.iVersion > 2) {
-        checked->layer.methods.iVersion = 2; /* Mapped pages would bypass xRead. */
+        /* Version 2 has no memory mapping, which would bypass the checks in xRead. */
+        checked->layer.methods.iVersion = 2;
     }
     if ((flags & SQLITE_OPEN_WAL) != 0) {
         checked->layer.methods.xRead = read_log;
@@ -193,7 +199,8 @@ struct checksum_vfs *checksum_vfs_create(const char *base_name)
     self->base = sqlite3_vfs_find(base_name);
     assert(self->base != nullptr);
     (void)snprintf(self->name, sizeof self->name, "checksum-%p", (void *)self);
-    /* SQLite links its VFSes under this mutex, so the base may change while it is not held. */
+    /* Copy the base VFS under SQLite's main mutex, because SQLite changes the links between its
+     * VFSes under it. */
     sqlite3_mutex *mutex = sqlite3_mutex_alloc(SQLITE_MUTEX_STATIC_MAIN);
     sqlite3_mutex_enter(mutex);
     self->vfs = *self->base;

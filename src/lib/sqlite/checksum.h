@@ -13,7 +13,8 @@ enum { CHECKSUM_PAGE_SIZE = 4096, CHECKSUM_SIZE = 8 };
 
 /* A file's methods, of which some replace those of the VFS below. */
 struct file_layer {
-    sqlite3_io_methods methods; /* first, so that the file's pMethods leads here */
+    /* the first member, so that the file's pMethods can be cast to this struct */
+    sqlite3_io_methods methods;
     const sqlite3_io_methods *base;
 };
 
@@ -32,10 +33,12 @@ struct checksum_vfs;
  * of the database or of its log fails with SQLITE_CORRUPT. */
 struct checksum_vfs *checksum_vfs_create(const char *base_name);
 const char *checksum_vfs_name(const struct checksum_vfs *vfs);
-/* Its connections must be closed. NULL is allowed. */
+/* Unregisters and frees the VFS, which may be NULL. All connections that use it must be closed
+ * first. */
 void checksum_vfs_destroy(struct checksum_vfs *vfs);
 
-/* Writes the checksums into a closed file whose pages have room for them. ERR_IO. */
+/* Writes the checksums into a closed file whose pages have room for them. Returns ERR_IO on
+ * failure. */
 enum status checksum_stamp_file(const char *path) MUST_CHECK;
 
 #endif

@@ -39,7 +39,8 @@ enum status inspect_pages(struct db *db, char *why, size_t why_size)
     if (find_bad_page(file) == 0) {
         return OK;
     }
-    /* A power cut during a checkpoint tears pages that the log still has whole. */
+    /* Run a checkpoint and check again. A power cut during a checkpoint can tear pages of which the
+     * log still has whole copies. */
     int code = checkpoint_run(handle, "main", SQLITE_CHECKPOINT_FULL);
     int64_t page = find_bad_page(file);
     if (page == 0) {

@@ -7,8 +7,8 @@
 #include "base/hash.h"
 #include "base/scope.h"
 
-/* The limits keep one long list from using up the room. A value takes about VALUE_BYTES beside its
- * text. */
+/* These limits keep one long result from filling the whole cache. A cached value takes about
+ * VALUE_BYTES in addition to its text. */
 constexpr int BYTES_MAX = 6 << 20;
 constexpr int ROWS_MAX = 1024;
 constexpr int VALUE_BYTES = 96;
@@ -95,7 +95,8 @@ struct results_cursor results_open(struct results *results, uint64_t statement,
     return (struct results_cursor){.result = *link};
 }
 
-/* Adds the statement's current row, unless the limits or the memory forbid it. */
+/* Copies the statement's current row into the cache, unless the limits are reached or memory runs
+ * out. */
 static void keep_row(struct results *results, struct result *result, sqlite3_stmt *stmt)
 {
     if (result->rows == ROWS_MAX || results->bytes >= BYTES_MAX) {
@@ -104,7 +105,8 @@ static void keep_row(struct results *results, struct result *result, sqlite3_stm
     for (int i = 0; i < sqlite3_column_count(stmt); i++) {
         sqlite3_value *copy = sqlite3_value_dup(sqlite3_column_value(stmt, i));
         if (copy == nullptr) {
-            results->bytes = BYTES_MAX; /* No row may follow this partial one. */
+            /* Mark the cache as full, so that no row is stored after this partial one. */
+            results->bytes = BYTES_MAX;
             return;
         }
         int type = sqlite3_value_type(copy);
@@ -129,7 +131,8 @@ int results_step(struct results *results, struct results_cursor *cursor, sqlite3
     if (result->is_whole) {
         return SQLITE_DONE;
     }
-    /* An earlier caller may have read fewer rows. The statement then runs past those again. */
+    /* An earlier caller may have cached only the first rows. The statement must step past those
+     * again to reach the wanted row. */
     int code = SQLITE_ROW;
     for (; code == SQLITE_ROW && cursor->stepped <= wanted; cursor->stepped++) {
         code = sqlite3_step(stmt);

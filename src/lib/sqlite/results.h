@@ -1,5 +1,5 @@
-/* Keeps the rows that a connection's queries have returned, for as long as the database stays
- * unchanged. After a change, all open pages of a station ask nearly the same questions. */
+/* Caches the rows that a connection's queries have returned, for as long as the database stays
+ * unchanged. After a change, all open pages of a station run nearly the same queries. */
 #ifndef LIB_SQLITE_RESULTS_H
 #define LIB_SQLITE_RESULTS_H
 
@@ -11,24 +11,28 @@
 enum { RESULTS_BUCKETS = 2048 };
 
 struct results {
-    int64_t version; /* of the database, when the rows were read */
+    int64_t version; /* the database's version when the rows were read */
     size_t bytes;
     struct buf key;
     struct result *buckets[RESULTS_BUCKETS];
 };
 
-/* The place of a running statement in its result. */
+/* A running statement's position in its cached rows. */
 struct results_cursor {
-    struct result *result;     /* NULL: the statement's rows are not kept */
-    size_t given, stepped;     /* the rows that the caller has had, and that SQLite has made */
-    sqlite3_value *const *row; /* NULL: the current row is the statement's own */
+    struct result *result; /* NULL: the statement's rows are not kept */
+    /* how many rows the caller has received, and how many SQLite has produced */
+    size_t given, stepped;
+    /* the cached current row, or NULL if the row is read from the statement */
+    sqlite3_value *const *row;
 };
 
-/* Drops all rows unless they are of this version. No statement may be running. */
+/* Drops all cached rows unless they were read at this version of the database. No statement may be
+ * running. */
 void results_set_version(struct results *results, int64_t version);
 void results_fini(struct results *results);
 
-/* `statement` is a number that no other SQL text of this connection has had. */
+/* Returns a cursor at the start of the cached rows for this statement and these parameters.
+ * `statement` is an id that no other SQL text of this connection has had. */
 struct results_cursor results_open(struct results *results, uint64_t statement,
                                    const struct db_value *values, int n);
 /* Works like sqlite3_step, but runs the statement only for a row that is not kept yet. */

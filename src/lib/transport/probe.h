@@ -17,11 +17,11 @@ struct probe {
 enum probe_outcome { PROBE_ANSWERED, PROBE_NO_ANSWER, PROBE_BAD_CERTIFICATE };
 
 struct probe_result {
-    enum probe_outcome outcome; /* A server's error counts as no answer. */
+    enum probe_outcome outcome; /* An HTTP server error counts as no answer. */
     char reason[CURL_ERROR_SIZE];
-    char body[PROBE_BODY_SIZE]; /* its beginning */
+    char body[PROBE_BODY_SIZE]; /* the beginning of the response's body */
     long http_status;           /* 0 without an answer */
-    instant certificate_ends;   /* 0 without TLS */
+    instant certificate_ends;   /* when the server's certificate expires; 0 without TLS */
 };
 
 struct probe_result probe_run(const struct link_curl *curl, const struct probe *probe);

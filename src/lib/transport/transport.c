@@ -22,11 +22,13 @@ struct transfer {
     int64_t tag;
     enum messaging_kind kind;
     enum messaging_way way;
-    char call_id[MESSAGING_CALL_ID_SIZE]; /* of a question */
-    CURL *easy;                           /* NULL once it has ended, and then result is set */
+    /* the id of the call or text that a status query is about */
+    char call_id[MESSAGING_CALL_ID_SIZE];
+    /* NULL once the transfer has ended, and `result` is then set */
+    CURL *easy;
     struct curl_slist *headers;
     struct buf body, answer;
-    bool is_connected; /* from then on, the service may have got the request */
+    bool is_connected; /* once this is set, the service may have received the request */
     struct messaging_result result;
 };
 
@@ -83,7 +85,7 @@ static struct messaging_result read_result(const struct link_curl *lib,
     curl_off_t retry_after_s = 0;
     lib->easy_getinfo(transfer->easy, CURLINFO_RESPONSE_CODE, &status);
     lib->easy_getinfo(transfer->easy, CURLINFO_RETRY_AFTER, &retry_after_s);
-    /* An answer that broke off still tells its status. */
+    /* Even a response that was cut off has a usable HTTP status. */
     if (status >= 200) {
         struct messaging_answer answer = {.status = (int)status,
                                           .retry_after_s = retry_after_s,
@@ -195,16 +197,19 @@ static void set_options(const struct transport *transport, struct transfer *tran
     if (is_loopback(url)) {
         lib->easy_setopt(easy, CURLOPT_NOPROXY, "*");
     }
-    const char *trusted = getenv("SSL_CERT_FILE"); /* libcurl itself does not read it. */
+    /* libcurl does not read this variable by itself. */
+    const char *trusted = getenv("SSL_CERT_FILE");
     if (trusted != nullptr && trusted[0] != '\0') {
         lib->easy_setopt(easy, CURLOPT_CAINFO, trusted);
     }
-    /* If a reused connection breaks, libcurl silently sends again, which could text twice. */
+    /* Never reuse a connection. If a reused one breaks, libcurl silently sends again, which could
+     * deliver a text message twice. */
     lib->easy_setopt(easy, CURLOPT_FORBID_REUSE, 1L);
-    /* Otherwise ending one transfer waits for its name lookup, and holds up all the others. */
+    /* Without this option, ending one transfer waits for its name lookup, and holds up all the
+     * others. */
     lib->easy_setopt(easy, CURLOPT_QUICK_EXIT, 1L);
     lib->easy_setopt(easy, CURLOPT_TIMEOUT_MS, (long)transport->timeout_ms);
-    /* This leaves a third of the time for the answer. */
+    /* Connecting may take two thirds of the timeout, which leaves a third for the response. */
     lib->easy_setopt(easy, CURLOPT_CONNECTTIMEOUT_MS, 2L * transport->timeout_ms / 3);
     lib->easy_setopt(easy, CURLOPT_USERAGENT, "yizhan-hub");
     lib->easy_setopt(easy, CURLOPT_HTTPHEADER, transfer->headers);
@@ -217,11 +222,12 @@ static void set_options(const struct transport *transport, struct transfer *tran
     lib->easy_setopt(easy, CURLOPT_PRIVATE, transfer);
 }
 
-/* NULL: there was no memory. */
+/* Returns the request's headers as a libcurl list, or NULL if memory runs out. */
 static struct curl_slist *list_headers(const struct link_curl *lib,
                                        const struct messaging_request *request)
 {
-    /* A header without a value removes libcurl's own. Aliyun's request has no body and no type. */
+    /* A header without a value suppresses libcurl's default for it. Aliyun's request has no body,
+     * and must have no content type. */
     struct curl_slist *list =
         lib->slist_append(nullptr, request->body[0] ? "Expect:" : "Content-Type:");
     for (size_t i = 0; i < request->headers_len && list != nullptr; i++) {

@@ -15,23 +15,25 @@ enum { TRANSPORT_TIMEOUT_MS = 15000, TRANSPORT_FDS_MAX = 2 };
 
 struct transport;
 
-/* env outlives the transport. libcurl is loaded only when the first message is started. */
+/* Creates a transport. `env` must outlive it. libcurl is loaded only when the first message is
+ * started. */
 struct transport *transport_create(const struct env *env, int timeout_ms);
-/* Drops what is under way or was not taken. NULL is ignored. */
+/* Drops the messages that are under way and the results that were not taken. NULL is ignored. */
 void transport_destroy(struct transport *transport);
 
-/* Copies what it needs. Every start leads to exactly one result with the same tag. */
+/* Starts sending a message, and copies the arguments that it needs. Every start leads to exactly
+ * one result with the same tag. */
 void transport_start(struct transport *transport, int64_t tag,
                      const struct messaging_account *account,
                      const struct messaging_message *message);
 /* The number of messages that were started and whose results were not yet taken. */
 size_t transport_count(const struct transport *transport);
-/* Lets the messages advance. It sleeps until one of them has news or one of the descriptors can be
- * read, and at most for most_ms, unless that is negative. */
+/* Drives the transfers that are under way. It sleeps until one of them has activity or one of `fds`
+ * can be read, and at most for most_ms, unless that is negative. */
 void transport_wait(struct transport *transport, const int *fds, size_t fds_len, int most_ms);
 /* Ends all messages now. Their results say whether they may have been delivered. */
 void transport_abort(struct transport *transport);
-/* False: no message has ended. */
+/* Takes the result of one finished message. Returns false if none has finished. */
 bool transport_take(struct transport *transport, int64_t *tag, struct messaging_result *out);
 
 /* Sends one message and waits for the result. */

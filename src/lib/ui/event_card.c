@@ -3,7 +3,7 @@
 #include "lib/ui/glance_facts.h"
 #include "lib/ui/words.h"
 
-/* Of a panel 1080 wide. */
+/* Sizes in pixels of a display that is 1080 wide. */
 constexpr int PAD_PX = 20;
 constexpr int LEAF_PX = 104;
 constexpr int POSTER_WORDS_PERCENT = 40;
@@ -55,7 +55,7 @@ static int put_when(const struct writing *writing, struct box box, int px)
                                         .ink = writing->ui->style->accent.deep});
 }
 
-/* The tag, and before it these words where one line holds both. A long tag wraps. */
+/* Draws the tag, with `words` before it if one line holds both. A long tag wraps. */
 static int put_tag(const struct writing *writing, struct box box, const char *words)
 {
     const struct ui *ui = writing->ui, dry = widget_dry(ui);
@@ -82,13 +82,14 @@ static int put_tag(const struct writing *writing, struct box box, const char *wo
     return height;
 }
 
-/* The time, the title and the tag, one below the other. */
+/* Draws the event's time, title and tag one below the other, and returns their height. */
 static int put_stack(const struct writing *writing, struct box box, int title_px)
 {
     int gap = part_px(writing->ui, 6), top = box.y;
     box.y += put_when(writing, box, title_px * 3 / 4) + gap;
     box.y += put_title(writing, box, title_px) + gap;
-    /* Three cards across an upright screen are too narrow for most places. */
+    /* A narrow card shows the place only if it has no tag. With three cards across an upright
+     * screen, most place names would not fit. */
     bool has_place = is_wide(writing->ui) || box.w > part_px(writing->ui, 400);
     box.y +=
         put_tag(writing, box,

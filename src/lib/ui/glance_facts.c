@@ -50,7 +50,7 @@ int glance_facts_put_lines(const struct ui *ui, struct box box, enum glance_labe
     return y - box.y;
 }
 
-/* The value's first clause is bold, and the rest is small. */
+/* Splits a fact's value into two texts: its first clause in bold, and the rest in small type. */
 static struct pair split_value(const struct ui *ui, int width_px, const char *value)
 {
     static const char *const pauses[] = {"\n", "\xEF\xBC\x8C", ", ", "; "};

@@ -3,7 +3,8 @@
 
 #include "lib/ui/pad_part.h"
 
-/* In these rows, a to e are the address words, and a capital is a key of make_key. */
+/* The key layouts. The letters a to e stand for the address words, and each capital stands for a
+ * special key that make_key builds. */
 static const char *const upright_rows[] = {"abcde", "123D", "456C", "789L", "-0SF"};
 static const char *const flat_rows[] = {"1234567890", "abcde-", "SLCDF"};
 

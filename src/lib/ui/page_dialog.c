@@ -16,7 +16,7 @@ static struct text_block dialog_text(const struct ui *ui, const char *utf8, enum
                                .back = ui->style->surface};
 }
 
-/* The size of the big buttons' words: each on one line. */
+/* Returns the type size at which the label of each big button fits on one line. */
 static int answer_px(const struct ui *ui, int width_px, const struct page_dialog *dialog)
 {
     int px = 76;
@@ -29,7 +29,7 @@ static int answer_px(const struct ui *ui, int width_px, const struct page_dialog
     return px;
 }
 
-/* The dialog's big button: the same words, larger. */
+/* Draws one of the dialog's big buttons, with its label in the size `px`. */
 static void dialog_answer(const struct ui *ui, struct box box, const struct button *button, int px)
 {
     const struct style *st = ui->style;
@@ -46,7 +46,7 @@ static void dialog_answer(const struct ui *ui, struct box box, const struct butt
     part_tap_node(ui, box, ROLE_BUTTON, &button->tap, button->label, nullptr);
 }
 
-/* Everything in the dialog from y down (or only its height, with ui->list NULL). */
+/* Draws the dialog's content and returns its height. It only measures if ui->list is NULL. */
 static int dialog_content(const struct ui *ui, struct box inner, const struct page_dialog *dialog)
 {
     const struct style *st = ui->style;
@@ -86,7 +86,7 @@ static int dialog_content(const struct ui *ui, struct box inner, const struct pa
     return y - inner.y;
 }
 
-/* It has a light ground of its own, below the panel or beside it. */
+/* Draws the help button on a light background of its own, below the dialog's panel or beside it. */
 static void dialog_help(const struct ui *ui, struct box panel, const struct button *help)
 {
     const struct style *st = ui->style;
@@ -121,10 +121,11 @@ void page_dialog(const struct ui *ui, const struct page_dialog *dialog)
     struct page_dialog shown = *dialog;
     int height = dialog_content(&dry, inner, &shown) + 2 * pad;
     if (height > window.h) {
-        shown.ring_permille = -1; /* The words and the buttons need the ring's room. */
+        /* Drop the countdown ring, because the text and the buttons need its room. */
+        shown.ring_permille = -1;
         height = dialog_content(&dry, inner, &shown) + 2 * pad;
     }
-    /* Portrait: low, in reach. */
+    /* In portrait the dialog is placed low, so that its buttons are within reach. */
     int y = window.h - height - part_px(ui, st->orientation == LANDSCAPE ? 60 : 236);
     if (y < (window.h - height) / 2 && !(has_help && st->orientation != LANDSCAPE)) {
         y = (window.h - height) / 2;

@@ -3,7 +3,7 @@
 
 #include "lib/ui/words.h"
 
-/* Of a panel 1080 wide. */
+/* Sizes in pixels of a display that is 1080 wide. */
 constexpr int TRIM_WIDTH_PX = 300;
 constexpr int TRIM_WIDE_PX = 405;
 constexpr int TRIM_LEAST_PX = 180;
@@ -68,12 +68,13 @@ void page_field_put_trim(const struct ui *ui, struct box field, int words_end_x)
         return;
     }
     struct box column = box_cut_right(&field, width);
-    /* Lanterns hang, and leaves grow. */
+    /* The lanterns are drawn at the top because they hang, and the leaves at the bottom. */
     if (style->is_red_gold) {
         draw_art(ui->list, box_cut_top(&column, width * 3 / 5),
                  &(struct draw_art){.drawing = "scenes/trim-lanterns"});
     } else {
-        /* The leaves' sun would vanish on the riders' amber. */
+        /* The riders' screens get the scooter drawing, because the sun in the drawing of leaves
+         * would vanish on their amber background. */
         bool is_rider = style->audience == AUDIENCE_RIDER;
         draw_art(
             ui->list, box_cut_bottom(&column, width * 3 / 5),
@@ -96,7 +97,8 @@ static int measure_link(const struct ui *ui, int width_px, const struct button *
     return widget_text_lines(ui, width_px - arrow, text).width_px + 1 + arrow;
 }
 
-/* It takes a finger's height, and returns that. Below another line, its words keep to the top. */
+/* Draws the link in a box high enough for a finger, and returns that height. Below another line,
+ * its text is aligned to the top. */
 static int put_link(const struct ui *ui, struct box box, const struct button *link,
                     struct text_block text)
 {
@@ -125,7 +127,8 @@ static int put_link(const struct ui *ui, struct box box, const struct button *li
     return box.h;
 }
 
-/* The title becomes smaller to stay on one line, and if possible to leave room for the trim. */
+/* Shrinks the greeting's title so that it stays on one line and, if possible, leaves room for the
+ * ornament in the corner. */
 static void fit_greeting(const struct ui *ui, int width_px, struct text_block *title)
 {
     int beside_trim = width_px + ui->style->margin_px - part_px(ui, TRIM_LEAST_PX + 24);

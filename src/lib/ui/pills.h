@@ -4,7 +4,8 @@
 
 #include "lib/ui/widget.h"
 
-/* Whether this width holds them, each with its label on one line and wide enough for a finger. */
+/* Returns whether the tabs fit in this width, each with its label on one line and wide enough for a
+ * finger. */
 bool pills_fit(const struct ui *ui, int width_px, const struct chip *pills, size_t n);
 void pills_put(const struct ui *ui, struct box box, const struct chip *pills, size_t n);
 

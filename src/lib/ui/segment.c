@@ -14,13 +14,13 @@ constexpr int COST_UNKNOWN = 26;
 constexpr int COST_COMMON = 9;
 
 struct character {
-    size_t end;   /* the offset behind its last byte */
-    int cost;     /* of the cheapest division of the run up to here */
-    size_t word;  /* the length of the last word of that division */
-    uint32_t own; /* its entry in the table */
+    size_t end;   /* the offset just after the character's last byte */
+    int cost;     /* the cost of the cheapest division into words up to this character */
+    size_t word;  /* the length of the last word in the cheapest division */
+    uint32_t own; /* the word table's entry for this single character */
 };
 
-/* Returns the entry of the word, or 0. */
+/* Returns the word's entry in segment_table, or 0 if it has none. */
 static uint32_t find_word(const char *word, size_t len)
 {
     uint64_t hash = HASH_BEGIN;
@@ -49,7 +49,8 @@ bool segment_has_word(const char *word, size_t len)
     return find_word(word, len) != 0;
 }
 
-/* Finds the likeliest division of run[1] to run[n]. run[0] only says where the run begins. */
+/* Finds the likeliest division into words of the characters run[1] to run[n]. run[0] only says
+ * where they begin. */
 static void divide_run(const char *text, struct character *run, size_t n)
 {
     for (size_t i = 1; i <= n; i++) {
@@ -86,8 +87,9 @@ static bool is_common(const struct character *character)
     return character->own != 0 && (character->own & SEGMENT_COST_MASK) <= COST_COMMON;
 }
 
-/* Words that the table lacks fall into single characters. Such a character therefore joins the word
- * before it if it is a suffix, or if both are single and uncommon. */
+/* Returns the length of the word that ends at character i. A word that the table lacks breaks into
+ * single characters, so a single character joins the word before it if it is a suffix, or if both
+ * are single and uncommon. */
 static size_t last_word_length(const struct character *run, size_t i)
 {
     if (run[i].word > 1 || i == 1) {

@@ -11,7 +11,8 @@
 /* Returns one flag for each byte of the text, which must be valid UTF-8. The flag of a character's
  * last byte is set if the next character belongs to the same word. */
 const bool *segment_text(struct arena *arena, const char *utf8, size_t len);
-/* Returns how unlikely a row of at most SEGMENT_ROW_MAX characters is as words, in bits. */
+/* segment_measure_cost returns how unlikely a sequence of at most SEGMENT_ROW_MAX characters is as
+ * Chinese words, in bits. */
 enum { SEGMENT_ROW_MAX = 24 };
 int segment_measure_cost(const uint32_t *points, size_t n);
 /* Whether the table has this word. */

@@ -18,7 +18,8 @@ LEAST_COUNT = 20
 # The project's own words count as fairly common ones.
 OWN_COUNT = 5000
 WORD_MOST = 4
-# A suffix ends at least this many words of three characters, and three times as many as it begins.
+# A character counts as a suffix if it ends at least this many words of three characters, and three
+# times as many as it begins.
 SUFFIX_LEAST = 40
 HASH_SHIFT, SUFFIX_BIT, COST_MOST = 6, 0x20, 0x1F
 MASK = 2 ** 64 - 1

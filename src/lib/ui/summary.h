@@ -7,7 +7,7 @@
 enum { SUMMARY_LINES_MAX = 6 };
 
 struct summary {
-    struct tap tap; /* Without an action, the summary is only read. */
+    struct tap tap; /* Without an action, the summary cannot be tapped. */
     struct summary_line {
         const char *icon; /* may be NULL */
         const char *text;
@@ -17,7 +17,8 @@ struct summary {
     size_t n;
     bool is_tight;
 };
-/* Returns the height used. The lines move apart, up to a limit, to fill a box that is higher. */
+/* Draws the summary and returns the height used. The lines move apart, up to a limit, to fill a box
+ * that is higher than they need. */
 int summary_put(const struct ui *ui, struct box box, const struct summary *summary);
 
 #endif

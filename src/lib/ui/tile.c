@@ -10,14 +10,14 @@ struct tile_form {
     int pad_x, pad_y, badge_px;
 };
 
-/* A title's size as normal type counts it: of main tiles, and of the others; in large type, where
- * the same number means more, the most and the least of main tiles. */
+/* The title sizes of main tiles and of other tiles, before scaling for large type. The last two are
+ * the largest and the smallest size of a main tile's title in large type. */
 enum { MAIN_PX = 52, PLAIN_PX = 44, MAIN_LARGE_PX = 48, PLAIN_LARGE_PX = 40 };
 constexpr int TIGHT_PAD_PX = 18;
 constexpr int TIGHT_TITLE_PX = 42;
 constexpr int TIGHT_LINE_PX = 27;
 constexpr int ICON_PX = 84;
-constexpr int DISC_PX = 124; /* around the icon of a main tile */
+constexpr int DISC_PX = 124; /* the disc around the icon of a main tile */
 
 static struct look plain_look(const struct ui *ui, const struct tile *tile, const struct tap *tap,
                               enum tint tint)
@@ -66,7 +66,7 @@ static void set_colours(const struct ui *ui, const struct tile *tile, enum tint 
     }
 }
 
-/* The tint changes no measure. */
+/* Returns a tile's sizes and colours for this tint. The tint does not affect the sizes. */
 static struct tile_form tinted_form(const struct ui *ui, const struct tile *tile, enum tint tint)
 {
     bool is_large = tile->kind == TILE_FILLED && !part_is_large(ui);
@@ -98,8 +98,8 @@ static struct tile_form tile_form(const struct ui *ui, const struct tile *tile)
     return tinted_form(ui, tile, TINT_WHITE);
 }
 
-/* Three times as wide as high a tile is like a row, with an arrow at its end, if that leaves its
- * words on their lines. */
+/* A tile that is ROW_LIKE times as wide as high is drawn like a row, with an arrow at its end,
+ * unless the arrow would make its text wrap. */
 enum { ROW_LIKE = 3, ARROW_PX = 40 };
 
 static bool is_row_like(const struct ui *ui, struct box box, const struct tile_form *form)
@@ -110,7 +110,7 @@ static bool is_row_like(const struct ui *ui, struct box box, const struct tile_f
     return box.w > ROW_LIKE * box.h && first <= box.w - taken && second <= box.w - taken;
 }
 
-/* Whether the words keep their size and their place beside the badge. */
+/* Returns whether the title fits beside an icon badge of this size without being made smaller. */
 static bool has_room_beside(const struct ui *ui, struct box inner, const struct tile_form *form,
                             int badge_px)
 {
@@ -124,8 +124,8 @@ struct tile_plan {
     bool has_lines;
     bool has_arrows;
     bool is_tight;                 /* The words and the padding are a little smaller. */
-    int badge_px, pad_y, texts_px; /* with BADGE_ABOVE */
-    int title_px;                  /* of main tiles in large type */
+    int badge_px, pad_y, texts_px; /* used only with BADGE_ABOVE */
+    int title_px;                  /* the title size of main tiles in large type */
 };
 
 static int badge_beside_px(struct box box, const struct tile_form *form)
@@ -134,7 +134,7 @@ static int badge_beside_px(struct box box, const struct tile_form *form)
     return form->badge_px < room ? form->badge_px : room;
 }
 
-/* A word of the title takes from the padding rather than break. */
+/* Widens the text box into the padding if a word of the title would otherwise be broken. */
 static struct box widen_for_title(const struct ui *ui, struct box box, const struct tile_form *form)
 {
     bool is_torn = part_has(form->texts.first.utf8) &&
@@ -147,7 +147,8 @@ static void tile_content_low(const struct ui *ui, struct box box, const struct t
 {
     struct box inner = box_inset(box, form->pad_x, form->pad_y);
     int badge = badge_beside_px(box, form);
-    inner.y -= ui->style->lip_px / 2; /* to the middle of the face */
+    /* This centres the content on the tile's face, which excludes the lip at its bottom. */
+    inner.y -= ui->style->lip_px / 2;
     if (part_has(tile->icon) && plan->badge == BADGE_BESIDE) {
         struct box at = box_cut_left(&inner, badge);
         box_cut_left(&inner, part_px(ui, 20));
@@ -169,8 +170,9 @@ static void tile_content_low(const struct ui *ui, struct box box, const struct t
 
 enum { BADGE_LEAST_PX = 52 };
 
-/* How large the badge can be above the texts, both in *inner. Who does not read knows a tile by it:
- * so rather less room above and below than none. */
+/* Returns how large the icon badge can be above the texts, and sets *inner to the area of both. The
+ * vertical padding shrinks before the badge is dropped, because visitors who cannot read know a
+ * tile by its icon. */
 static int badge_above_px(const struct ui *ui, struct box box, const struct tile_form *form,
                           struct box *inner)
 {
@@ -192,13 +194,13 @@ static void tile_content_high(const struct ui *ui, struct box box, const struct 
     int most = part_px(ui, ICON_PX), px = plan->badge_px < most ? plan->badge_px : most;
     part_icon(ui, (struct box){inner.x, inner.y, px, px}, px, tile->icon, form->icon_line,
               form->look.icon_fill);
-    /* The titles of a row are on one level, however long the lines below them are. */
+    /* The titles of a row of tiles are on one level, however long the subtitles below them are. */
     struct box texts = widen_for_title(ui, box_cut_bottom(&inner, plan->texts_px), form);
     texts.h = words_pair_height(ui, texts.w, &form->texts);
     words_pair(ui, texts, &form->texts);
 }
 
-/* What the badge leaves of the width when it stands beside the texts. */
+/* Returns the width that is left for the texts when the icon badge is beside them. */
 static int tile_text_px(const struct ui *ui, int width_px, const struct tile_form *form)
 {
     return width_px - 2 * form->pad_x - form->badge_px - part_px(ui, 20);
@@ -227,7 +229,7 @@ static struct tile_form planned_form(const struct ui *ui, const struct tile *til
     return form;
 }
 
-/* Whether every tile has room for what the plan says. It fills in the plan's sizes. */
+/* Returns whether every tile has room for the layout in `plan`, and fills in the plan's sizes. */
 static bool try_plan(const struct ui *ui, const struct box *boxes, const struct tile *tiles,
                      size_t n, struct tile_plan *plan)
 {
@@ -269,7 +271,8 @@ static bool has_wrapped_title(const struct ui *ui, const struct box *boxes,
     return false;
 }
 
-/* Visitors who do not read know a tile by its icon, so the lines are given up before the icons. */
+/* Chooses one layout for all tiles. Subtitles are dropped before icons, because visitors who cannot
+ * read know a tile by its icon. */
 static struct tile_plan plan_tiles(const struct ui *ui, const struct box *boxes,
                                    const struct tile *tiles, size_t n)
 {
@@ -311,7 +314,8 @@ static struct tile_plan plan_tiles(const struct ui *ui, const struct box *boxes,
     return plan;
 }
 
-/* Eight digits are a little wider than the usual four Chinese characters. */
+/* Returns whether a title is longer than the usual four Chinese characters. It is compared with
+ * eight digits, which are a little wider. */
 static bool has_long_title(const struct ui *ui, const struct tile *tile)
 {
     struct text_block title = tile_form(ui, tile).texts.first, usual = title;
@@ -319,7 +323,8 @@ static bool has_long_title(const struct ui *ui, const struct tile *tile)
     return widget_text_width(ui, &title) > widget_text_width(ui, &usual);
 }
 
-/* Returns the plan for the tiles with usual titles, or `all` if that shows as much. */
+/* Returns the layout that suits just the tiles with titles of usual length. Returns `all`, the
+ * layout for all tiles, if the new one would show no more. */
 static struct tile_plan plan_usual_tiles(const struct ui *ui, const struct box *boxes,
                                          const struct tile *tiles, size_t n, struct tile_plan all)
 {
@@ -345,8 +350,8 @@ static bool are_neighbours(struct box a, struct box b, int gap_px)
     return !box_is_empty(box_intersect(across, b)) || !box_is_empty(box_intersect(down, b));
 }
 
-/* A tile has its icon's tint, unless an earlier neighbour has that. Notes the choice in tints[i].
- */
+/* Chooses the colour of tile i, and stores it in tints[i]. It is the tint of the tile's icon,
+ * unless an earlier neighbouring tile already has that tint. */
 static enum tint choose_tint(const struct box *boxes, const struct tile *tiles, size_t i,
                              enum tint *tints)
 {
@@ -362,7 +367,8 @@ static enum tint choose_tint(const struct box *boxes, const struct tile *tiles, 
     return tint;
 }
 
-/* A tile whose long title does not fit the others' plan gets a plan of its own. */
+/* Draws the tiles in a common layout. A tile whose long title does not fit that layout gets one of
+ * its own. */
 void widget_tiles(const struct ui *ui, const struct box *boxes, const struct tile *tiles, size_t n)
 {
     if (n == 0) {

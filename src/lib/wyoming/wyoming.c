@@ -27,13 +27,14 @@ enum {
     TRANSCRIPT_BYTES = 16 * 1024,
 };
 
-/* After a failure, each further step does nothing. */
+/* One connection to the recogniser. After a failure, each further step on it does nothing. */
 struct wyoming_connection {
     const struct wyoming_call *call;
     int fd;
     int64_t until_ms;
     enum status status;
-    struct buf received; /* It never grows, so no copy of a transcript is left behind. */
+    /* This buffer is never reallocated, so no copy of a transcript is left in freed memory. */
+    struct buf received;
     size_t taken;
 };
 
@@ -107,7 +108,7 @@ static void send_bytes(struct wyoming_connection *self, const void *bytes, size_
     }
 }
 
-/* Takes over `data`. The caller sends the payload. */
+/* Sends an event's header, and takes ownership of `data`. The caller sends the payload. */
 static void send_event(struct wyoming_connection *self, const char *type, json_t *data,
                        size_t payload_len)
 {
@@ -214,7 +215,8 @@ enum status wyoming_check(const struct wyoming_call *call)
     return close_connection(&self);
 }
 
-/* Two pieces need a space between them, except after a Chinese character. */
+/* Appends the transcript of one part of the recording. Parts are separated by a space, except after
+ * a Chinese character. */
 static void join_text(struct buf *out, const char *language, const char *text)
 {
     unsigned char last = out->len > 0 ? (unsigned char)out->data[out->len - 1] : ' ';
@@ -246,7 +248,8 @@ static enum status transcribe_piece(const struct wyoming_call *call, const char 
     return close_connection(&self);
 }
 
-/* Returns the length of the first piece, which ends in the middle of a pause if it can. */
+/* Returns how many samples go into the next part that is sent to the server. The part ends in the
+ * middle of a pause if possible. */
 static size_t measure_piece(const int16_t *samples, size_t n)
 {
     size_t best = n;
@@ -273,7 +276,9 @@ enum status wyoming_transcribe(const struct wyoming_call *call, const char *lang
     struct wyoming_call rest = *call;
     SCOPED_SECRET_BUF text = {};
     enum status status = OK;
-    buf_reserve(&text, TRANSCRIPT_BYTES); /* Growing would leave a copy behind. */
+    /* Reserve the whole buffer now, because growing it would leave a copy of the transcript in
+     * freed memory. */
+    buf_reserve(&text, TRANSCRIPT_BYTES);
     for (size_t at = 0, len = 0; at < n && status == OK; at += len) {
         len = measure_piece(samples + at, n - at);
         rest.limit_ms = until_ms - read_clock_ms();
