@@ -14,7 +14,7 @@ constexpr int MAC_BYTES = 16;
 constexpr int ID_LEN = 2 * ID_BYTES;
 constexpr int MAC_LEN = 2 * MAC_BYTES;
 
-/* This is hashed first, so that the MAC is of no use for anything else. */
+/* This tag is hashed first, so that the MAC cannot be reused for another purpose. */
 static const char tag[] = "yizhan.alarm_link.1";
 
 static void compute_mac(const struct hub_keys *keys, const unsigned char id[ID_BYTES],
@@ -35,8 +35,9 @@ static bool decode(const char *text, size_t len, unsigned char *out, size_t size
     return len == 2 * size && sodium_hex2bin(out, size, text, len, nullptr, nullptr, nullptr) == 0;
 }
 
-/* The setting is in capitals for QR codes, but chat apps recognise addresses in small letters. A
- * path keeps its capitals, because a proxy already expects them in the addresses of tickets. */
+/* Appends the hub's public URL with its scheme and host in lower case. The setting is in capitals
+ * for QR codes, but chat apps recognise only lower-case addresses. A path keeps its capitals,
+ * because a proxy already expects them in the addresses of tickets. */
 static void put_address(const char *public_url, struct buf *out)
 {
     int slashes = 0;

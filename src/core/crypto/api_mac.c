@@ -7,7 +7,7 @@
 
 #include "base/scope.h"
 
-/* This is hashed first, so that the result is of no use for anything else. */
+/* This tag is hashed first, so that the result cannot be reused for another purpose. */
 static const char tag[] = "yizhan.api.1";
 
 void api_mac(const struct hub_keys *keys, const char *const *parts, unsigned char out[API_MAC_SIZE])

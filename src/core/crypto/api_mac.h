@@ -7,7 +7,8 @@
 
 enum { API_MAC_SIZE = 16 };
 
-/* NULL ends `parts`. Moving a character from one part to the next gives another hash. */
+/* Computes the keyed hash of `parts`, a list that ends with NULL. Moving a character from one part
+ * to the next gives a different hash. */
 void api_mac(const struct hub_keys *keys, const char *const *parts,
              unsigned char out[API_MAC_SIZE]);
 

@@ -125,7 +125,8 @@ const char *backup_read_keys(int fd, struct arena *arena)
     return read_at(fd, text, len, sizeof stored) == OK ? text : "";
 }
 
-/* `backup_key` may be NULL. */
+/* Derives the key that encrypts a backup into `work->key`, from the hub's secret key and from
+ * `backup_key` unless that is NULL. */
 static void derive_key(struct seal_work *work, const struct hub_keys *hub,
                        const unsigned char *backup_key)
 {
@@ -225,7 +226,8 @@ static enum status pull_all(struct seal_work *work, int64_t data_len, int fd, in
     return status;
 }
 
-/* A wrong key fails at the first chunk, before anything is written. */
+/* Decrypts the backup with the key in `work`. A wrong key fails at the first chunk, before anything
+ * is written. */
 static enum status pull_with_key(struct seal_work *work, const struct stored_head *stored, int fd,
                                  int64_t at, int to)
 {

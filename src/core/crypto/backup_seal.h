@@ -24,39 +24,47 @@ enum { BACKUP_ID_SIZE = 17 };
 struct backup_head {
     enum backup_kind kind;
     instant made_at, kept_until;
-    /* The functions set the rest. */
-    char lock[BACKUP_ID_SIZE]; /* recovery_name_lock of the code that opens its keys, or "" */
+    /* The caller sets the fields above, and this file's functions set those below. */
+    /* The name (see recovery_name_lock) of the recovery code that decrypts the keys stored in the
+     * backup, or "". */
+    char lock[BACKUP_ID_SIZE];
     char hub[HUB_KEY_HEX_SIZE];
-    char id[BACKUP_ID_SIZE]; /* random */
-    int64_t size;            /* of the whole segment */
+    char id[BACKUP_ID_SIZE]; /* a random id of the segment */
+    /* the size in bytes of the whole segment, which is one header with its encrypted keys and
+     * data */
+    int64_t size;
 };
 
 struct backup_sealer {
     const struct hub_keys *hub;
-    const struct recovery_lock *lock; /* Its newest backup key seals, unless it is not whole. */
-    const char *sealed_keys;          /* the hub's keys, sealed to that lock; NULL: none */
+    /* The recovery lock, whose newest backup key is used to encrypt the backup segment. It is not
+     * used if the lock is incomplete. */
+    const struct recovery_lock *lock;
+    const char *sealed_keys; /* the hub's keys, encrypted for `lock`, or NULL */
 };
 
-/* Writes the file `plain` as a segment at the offset `at`, and reads that back. Nothing is synced.
- * ERR_FULL, ERR_IO. */
+/* Encrypts the file `plain` as a backup segment at the offset `at` of `fd`, and reads it back to
+ * verify it. Nothing is synced to disk. Fails with ERR_FULL or ERR_IO. */
 enum status backup_seal(const struct backup_sealer *sealer, const char *plain, int fd, int64_t at,
                         struct backup_head *head) MUST_CHECK;
 
 enum { BACKUP_OPENER_LOCKS = 3 };
 struct backup_opener {
     struct hub_keys hub;
-    struct recovery_lock locks[BACKUP_OPENER_LOCKS]; /* Those that are not needed stay zeroed. */
+    struct recovery_lock locks[BACKUP_OPENER_LOCKS]; /* unused entries stay zeroed */
 };
 
-/* Writes the segment's data to `to`, or only checks it if that is -1. ERR_AUTH: another hub has
- * sealed it. ERR_PARSE: it is cut off or altered, or its backup key is in none of the locks; what
- * was written must be thrown away. */
+/* Decrypts the backup segment at offset `at` of `fd` to the descriptor `to`, or only checks it if
+ * `to` is -1. Returns ERR_AUTH if another hub has encrypted it. Returns ERR_PARSE if it is cut off
+ * or altered, or its backup key is in none of the opener's recovery locks; the output must then be
+ * thrown away. */
 enum status backup_unseal(const struct backup_opener *opener, int fd, int64_t at,
                           int to) MUST_CHECK;
 
-/* These two need no key, and therefore prove nothing. ERR_NOT_FOUND: no segment begins there. */
+/* backup_read_head and backup_read_keys need no key, so their results are not authenticated.
+ * ERR_NOT_FOUND means that no segment begins at `at`. */
 enum status backup_read_head(int fd, int64_t at, struct backup_head *out) MUST_CHECK;
-/* Returns "" if the first segment has none. */
+/* Returns the hub's encrypted keys from the first segment, or "" if it has none. */
 const char *backup_read_keys(int fd, struct arena *arena);
 
 #endif

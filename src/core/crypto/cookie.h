@@ -9,13 +9,13 @@
 
 enum { COOKIE_ID_SIZE = 33, COOKIE_BOX_EXTRA = 24 + 16 };
 
-/* The name under which the cookie's row is stored: 32 characters of hex. */
+/* Computes the id under which the cookie's row is stored, as 32 hex digits. */
 void cookie_id(const struct hub_keys *keys, const char *cookie, char out[COOKIE_ID_SIZE]);
-/* `box` has room for len + COOKIE_BOX_EXTRA bytes. */
+/* Encrypts `plain` for this cookie. `box` has room for len + COOKIE_BOX_EXTRA bytes. */
 void cookie_encrypt(const struct env *env, const struct hub_keys *keys, const char *cookie,
                     const void *plain, size_t len, unsigned char *box);
-/* `box` has len + COOKIE_BOX_EXTRA bytes. False: it was not made for this cookie, or was changed.
- */
+/* Decrypts `box`, which has len + COOKIE_BOX_EXTRA bytes. Returns false if it was not made for this
+ * cookie, or was changed. */
 bool cookie_decrypt(const struct hub_keys *keys, const char *cookie, const unsigned char *box,
                     void *plain, size_t len) MUST_CHECK;
 

@@ -24,7 +24,8 @@ static void row_bytes(int64_t row, unsigned char out[ROW_SIZE])
     }
 }
 
-/* The nonce is a keyed hash of the input, so it repeats only if the whole copy does. */
+/* The nonce is a keyed hash of the row and the data, so it repeats only if the whole ciphertext
+ * does. */
 void copy_key_seal(const struct copy_key *key, int64_t row, const void *data, size_t len,
                    unsigned char *out)
 {

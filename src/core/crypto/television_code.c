@@ -8,7 +8,7 @@
 
 #include "base/scope.h"
 
-/* This is hashed first, so that the MAC is of no use for anything else. */
+/* This tag is hashed first, so that the MAC cannot be reused for another purpose. */
 static const char tag[] = "yizhan.television.1";
 
 void television_code_make(const struct hub_keys *keys, const char *issue,

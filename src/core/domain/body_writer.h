@@ -6,10 +6,10 @@
 
 #include "base/buf.h"
 
-/* The caller appends the value. */
+/* Appends a field's name. The caller then appends its value. */
 void body_put_name(struct buf *out, const char *name);
 void body_add_text(struct buf *out, const char *name, const char *text);
-/* Leaves out an empty text. */
+/* Appends a text field, unless the text is empty. */
 void body_add_if_there(struct buf *out, const char *name, const char *text);
 void body_add_int(struct buf *out, const char *name, int32_t value);
 

@@ -1,5 +1,6 @@
 /* The state of a booking as visitors and staff are shown it. It says more than the stored state,
- * which only the rules need (booking.h). booking_sql.h has the same terms in SQL. Pure. */
+ * which only the rules need (booking.h). booking_sql.h has the same conditions in SQL. The
+ * functions are pure. */
 #ifndef CORE_DOMAIN_BOOKING_STATUS_H
 #define CORE_DOMAIN_BOOKING_STATUS_H
 
@@ -13,39 +14,50 @@ enum booking_status {
     BOOKING_STATUS_CHECKED_IN = BOOKING_CHECKED_IN,
     BOOKING_STATUS_MISSED = BOOKING_MISSED,
     BOOKING_STATUS_REFUSED = BOOKING_REFUSED,
-    BOOKING_STATUS_CALLED_OFF, /* It was cancelled because the session does not take place. */
-    BOOKING_STATUS_LAPSED,     /* It was cancelled because the holder did not answer an offer. */
-    BOOKING_STATUS_OFFERED,    /* The holder has moved up, and must say whether she comes. */
-    BOOKING_STATUS_OVER,       /* It was still open when its session ended. */
-    BOOKING_STATUS_UNKNOWN,    /* A newer hub has sent another word, or it is no booking. */
+    /* The booking was cancelled because the session does not take place. */
+    BOOKING_STATUS_CALLED_OFF,
+    /* The booking was cancelled because the holder did not confirm in time a place offered from the
+     * waiting list. */
+    BOOKING_STATUS_LAPSED,
+    /* The holder has moved up from the waiting list, and must confirm the place. */
+    BOOKING_STATUS_OFFERED,
+    BOOKING_STATUS_OVER, /* The booking was still open when its session ended. */
+    /* A newer hub has sent an unknown status, or the ticket is not a booking. */
+    BOOKING_STATUS_UNKNOWN,
 };
 
-/* The word in JSON and SQL, and in the message group booking_state. It is "" for UNKNOWN. */
+/* Returns the status's word in JSON, in SQL and in the message group booking_state. It is "" for
+ * BOOKING_STATUS_UNKNOWN. */
 const char *booking_status_word(enum booking_status status);
 enum booking_status booking_status_of(const char *word);
-/* The status to show at `now`, given the word that was stored or sent. */
+/* Returns the booking status to show at `now`, given the status name `word` from the database or
+ * from the hub. */
 enum booking_status booking_status_at(const char *word, bool is_offered, instant ends_at,
                                       instant now);
 
-/* The holder is expected or waits for a place, and has not checked in. */
+/* Returns whether the holder is expected or waits for a place, and has not checked in. */
 bool booking_is_open(enum booking_status status);
-/* It is open or checked in. */
+/* Returns whether the booking is open or checked in. */
 bool booking_is_current(enum booking_status status);
-/* It is booked, offered or checked in. */
+/* Returns whether the booking is booked, offered or checked in. */
 bool booking_has_place(enum booking_status status);
-/* The station cancelled it: it was called off, or its offer lapsed. */
+/* Returns whether the station cancelled the booking: its session was called off, or the holder did
+ * not confirm in time a place offered from the waiting list. */
 bool booking_is_taken_away(enum booking_status status);
-/* The holder cancelled it, or let its offer lapse. */
+/* Returns whether the holder cancelled the booking, or did not confirm in time a place offered from
+ * the waiting list. */
 bool booking_is_given_up(enum booking_status status);
-/* The holder or the station cancelled it. */
+/* Returns whether the holder or the station cancelled the booking. */
 bool booking_is_cancelled(enum booking_status status);
-/* The state that the rules see. It is REFUSED for OVER and UNKNOWN, which allow no move. */
+/* Returns the stored state that corresponds to a displayed status. OVER and UNKNOWN give REFUSED,
+ * so that the rules allow no further change. */
 enum booking_state booking_find_stored(enum booking_status status);
-/* The facts for a move, given the word of a status. `has_room`: there is a place for a visitor who
- * was marked as absent or is waiting. */
+/* Returns the facts that the rules need to judge a change of a booking whose status word is
+ * `state`. `has_room` tells whether there is a place for a visitor who was marked as absent or is
+ * waiting. */
 struct booking_move_facts booking_guest_facts(const char *state, bool has_room, instant starts_at,
                                               instant ends_at);
-/* The verdict that a new slip or code of the booking carries. */
+/* Returns the verdict that a new slip or QR code carries for a booking with this status. */
 enum verdict_code booking_slip_verdict(enum booking_status status);
 
 #endif

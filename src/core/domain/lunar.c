@@ -2,7 +2,8 @@
 
 constexpr struct date FIRST_NEW_YEAR = {2024, 2, 10};
 
-/* The dates are those on which the Python packages lunardate and cnlunar agree. */
+/* The months of each lunar year. The dates are those on which the Python packages lunardate and
+ * cnlunar agree. */
 static const struct {
     const char *months; /* L for a month of 30 days, and s for one of 29 */
     int32_t repeated;   /* the month that a leap month follows, or 0 */

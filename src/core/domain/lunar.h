@@ -7,10 +7,11 @@
 struct lunar_date {
     int32_t month; /* 1 to 12 */
     int32_t day;   /* 1 to 30 */
-    bool is_leap;  /* The month repeats the one before it, and has none of its festivals. */
+    /* True for a leap month, which repeats the month before it and has none of its festivals. */
+    bool is_leap;
 };
 
-/* Returns false for a day outside the table. */
+/* Converts a day to its lunar date. Returns false for a day outside the years of the table. */
 bool lunar_find_date(day_number day, struct lunar_date *out);
 
 #endif

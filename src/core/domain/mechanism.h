@@ -34,66 +34,81 @@ struct vault_part;
 struct verdict;
 
 struct mechanism {
-    const struct schema *schema;            /* its content keys (core/content/load/check.h) */
-    const struct catalogue_part *catalogue; /* … as structs (core/content/catalogue/part.h) */
+    /* the feature's content keys (core/content/load/check.h) */
+    const struct schema *schema;
+    /* the feature's content as structs (core/content/catalogue/part.h) */
+    const struct catalogue_part *catalogue;
     const struct op_row *ops;
     const struct typed_row
-        *typed; /* the texts that people type into them (core/store/envelopes/typed.h) */
+        /* the texts that people type into the feature's ops (core/store/envelopes/typed.h) */
+        *typed;
     const struct replica_row *rows;
     const struct derived_row *derived;
     const struct due_kind *due;
     const struct ticket_row *ticket;
     const struct charge_row *charges;
     const struct vault_part *vault; /* what a kiosk stores encrypted (core/store/vault.h) */
-    /* How its live records refer to the content (core/store/records/reference.h). */
+    /* How the feature's live records refer to the content (core/store/records/reference.h). */
     const struct reference_row *references;
-    const struct ledger *ledger; /* its pages for staff (core/pages/ledger.h) */
-    /* The spreadsheets that can be imported (features/residents/import/sheet.h); NULL ends the
-     * list. */
+    const struct ledger *ledger; /* the feature's pages for staff (core/pages/ledger.h) */
+    /* The kinds of spreadsheet that the feature can import (features/residents/import/sheet.h);
+     * NULL ends the list. */
     const struct sheet_kind *const *sheets;
-    /* Kiosk: the hub's verdict on one of its ops came; what hangs on that op follows. */
+    /* Called on a kiosk when the hub's verdict on one of the kiosk's ops arrives, so that the
+     * feature can update the rows that depend on that op. */
     void (*follow)(struct store *store, int64_t op, const struct verdict *verdict);
-    /* Kiosk: a snapshot was just merged, and its rows are still in the table `stage`. This may make
-     * ops for facts that a restored hub has lost. */
+    /* Called on a kiosk just after a snapshot from the hub was merged, while the snapshot's rows
+     * are still in the table `stage`. The hook may make new ops for records that the hub has lost
+     * by being restored from a backup. */
     enum status (*after_snapshot)(struct store *store);
-    /* Kiosk: one of its own ops was just made, with this verdict of its own; in the same
-     * transaction. */
+    /* Called on a kiosk just after it has made an op, in the same transaction. `verdict` is the
+     * kiosk's own. */
     void (*made)(struct store *store, const struct op *op, enum op_kind kind,
                  const struct verdict *verdict);
-    /* Hub: before an op of anybody's is judged, and before its effect. This may replace an id in
-     * the parsed body by the one that has taken its place. */
+    /* Called on the hub before any feature's op is judged, and before its effect is written. If the
+     * op's parsed body names a record that another record has superseded, the hook may substitute
+     * the new id. */
     void (*redirect)(struct application *application);
-    /* An op of anybody's was judged and would have an effect: this may set a worse verdict, as
-     * where a request names something of this mechanism. Writes nothing. */
+    /* Called after any feature's op was judged and would have an effect. The hook may change the
+     * verdict to a less favourable one, for example if a request names one of this feature's
+     * objects. It writes nothing. */
     void (*vet)(struct application *application);
-    /* Hub: judges an op that a warden has signed, in place of the op's own rule. The op is refused
-     * unless this sets another verdict. */
+    /* Called on the hub to judge an op that a warden (building rep) has signed, in place of the
+     * op's own rule. The op is refused unless the hook sets another verdict. */
     void (*judge_warden)(struct application *application);
-    /* Hub: an op of anybody's has just had its effect, and this adds its own; also when tables are
-     * rebuilt. */
+    /* Called on the hub just after any feature's op has had its effect, so that this feature can
+     * add its own. It also runs when tables are rebuilt. */
     void (*attend)(struct application *application);
-    /* Hub: an op of anybody's has just had its effect; not when tables are rebuilt. */
+    /* Called on the hub just after any feature's op has had its effect, but not when tables are
+     * rebuilt. */
     void (*heard)(struct application *application);
-    /* Hub: an op of anybody's was refused and is stored; not when tables are rebuilt. */
+    /* Called on the hub after any feature's op was refused and stored, but not when tables are
+     * rebuilt. */
     void (*refused)(struct application *application);
-    /* Hub: a message about this record has ended, or a try of an urgent one has failed. */
+    /* Called on the hub when the sending of a message about the record `ref` has ended, or an
+     * attempt to send an urgent one has failed. */
     void (*notified)(struct store *store, const char *topic, const char *ref, instant now);
-    /* Hub: a message to a resident is about to be sent (features/notifications/review.h). */
+    /* Called on the hub just before a message to a resident is sent
+     * (features/notifications/review.h). */
     void (*review_message)(struct store *store, struct message_review *review);
-    /* Hub: a channel or a staff phone number was added or removed, or a channel began or stopped
-     * failing. */
+    /* Called on the hub when a channel or a staff phone number was added or removed, or a channel
+     * began or stopped failing. */
     void (*channels_changed)(struct store *store, instant now);
-    /* Hub: adds findings to the health checks (features/health/health.h). It only reads. */
+    /* Called on the hub to add findings to the health checks (features/health/health.h). The hook
+     * only reads. */
     void (*check_health)(struct health *health);
-    /* Hub: sets the verdict if a load may not put this content in force. */
+    /* Called on the hub before content is loaded. The hook sets the verdict if the content `next`
+     * must not come into force. */
     void (*judge_load)(struct application *a, const struct catalogue *next);
-    /* Appends JSON members to the answer that staff get about one request. `kind` may be NULL. */
+    /* Appends the feature's JSON members to the details of one request that are sent to staff.
+     * `kind` may be NULL. */
     void (*describe_request)(struct store *store, const char *ticket,
                              const struct request_kind *kind, struct buf *out);
     /* Adds parts to the staff's page of one alarm. */
     void (*describe_alarm)(struct ledger_call *call, const char *alarm);
-    /* Kiosk: content as it counts here although the hub has not said so yet; new rows go into the
-     * arena. `amendments` changes whenever time alone makes that another. */
+    /* On a kiosk, `amend` adjusts the content's rows for changes that already apply but that the
+     * hub has not sent yet. New rows go into the arena. `amendments` returns a value that changes
+     * whenever the passing of time would make `amend` give a different result. */
     void (*amend)(struct store *store, struct arena *arena, struct content_row **rows, size_t *n);
     int64_t (*amendments)(struct store *store);
 };

@@ -8,7 +8,7 @@ enum opening_kind { OPENING_OPEN, OPENING_STAFFED, OPENING_KINDS };
 /* The rows of a week are the values of enum weekday, and then one for public holidays. */
 enum { OPENING_HOLIDAYS = SUNDAY + 1, OPENING_ROWS, OPENING_SPANS_MAX = 3 };
 
-/* The spans are in order, lie within the day, and do not touch. */
+/* One day's hours. The spans are in order, lie within the day, and do not touch. */
 struct opening_day {
     struct opening_span {
         int32_t from_s, until_s;
@@ -18,23 +18,26 @@ struct opening_day {
 
 struct opening_week {
     struct opening_day days[OPENING_ROWS][OPENING_KINDS];
-    bool has_shifted_as_monday; /* A weekend day that is worked (调休) has Monday's hours. */
+    /* If true, a weekend day that is worked (调休) has Monday's hours. */
+    bool has_shifted_as_monday;
 };
 
-/* The content's keys: "mon" to "holidays", and "open" or "staffed". */
+/* These return the content's key for a row of the week, "mon" to "holidays", and for a kind of
+ * hours, "open" or "staffed". */
 const char *opening_row_word(int row);
 const char *opening_kind_word(enum opening_kind kind);
 
-/* Returns that day's hours, one entry for each kind. */
+/* Returns that day's hours, with one entry for each enum opening_kind (open and staffed). */
 const struct opening_day *opening_find_day(const struct opening_week *week,
                                            const struct calendar *calendar, day_number day);
-/* Whether one span has all the time from from_s until before until_s. */
+/* Returns whether a single span of the day covers all the time from from_s until before until_s. */
 bool opening_day_covers(const struct opening_day *day, int32_t from_s, int32_t until_s);
 bool opening_day_equal(const struct opening_day *a, const struct opening_day *b);
-/* Whether a week without a holiday has any such hours. */
+/* Returns whether a week without a holiday has any hours of this kind. */
 bool opening_has_any(const struct opening_week *week, enum opening_kind kind);
-/* From the earliest start to the latest end of the staffed hours. A station that is never staffed
- * gets office hours, because somebody elsewhere deals with its requests. */
+/* Returns the desk's hours, from the earliest start to the latest end of the week's staffed hours.
+ * A station that is never staffed gets office hours, because an office elsewhere deals with its
+ * requests. */
 struct desk_hours opening_find_desk(const struct opening_week *week);
 
 #endif

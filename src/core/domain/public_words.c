@@ -49,9 +49,10 @@ bool public_words_have_phone(const char *words)
 void public_words_shorten_phones(const char *words, char *out)
 {
     static const char dots[] = "\xe2\x80\xa6";
-    char *last[PHONE_END], *first = out; /* where the run's digits were copied to */
+    /* where in `out` the current number's last digits and its first digit are */
+    char *last[PHONE_END], *first = out;
     size_t digits = 0, group = 0;
-    bool has_short_group = false; /* as in a date */
+    bool has_short_group = false; /* a short group of digits marks a date, not a phone number */
     for (size_t len = strlen(words) + 1, bytes = 0; len > 0; words += bytes, len -= bytes) {
         uint32_t point = utf8_next(words, len, &bytes);
         has_short_group = has_short_group || (!is_digit(point) && group > 0 && group < GROUP_LEAST);

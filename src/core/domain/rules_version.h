@@ -1,24 +1,47 @@
-/* The versions of the rules. An op must replay as it was judged, so a rule that changes an op's
- * effect gets the next number here. The hub records RULES_LATEST in `verdict.rules` of such ops,
- * and the effect compares it. Release 8f451ba1 and those before it recorded none. */
+/* The versions of the rules. An op must replay with the effect that it first had, so each change to
+ * an op's effect gets the next value of this enum. The hub records RULES_LATEST in `verdict.rules`
+ * of such ops, and the effect's code compares it to choose the old or the new behaviour. Hubs up to
+ * commit 8f451ba1 recorded no version. */
 #ifndef CORE_DOMAIN_RULES_VERSION_H
 #define CORE_DOMAIN_RULES_VERSION_H
 
 enum rules_version {
     RULES_UNRECORDED,
-    RULES_DATED_HOURS,    /* A change of content also writes timelines of hours and duties. */
-    RULES_KEPT_ESTATES,   /* The hub keeps an estate that a change of content removes. */
-    RULES_SEPARATE_PLANS, /* A plan is not rebased on one that ends before it begins. */
-    RULES_SENSOR_HOMES,   /* A resident's devices no longer follow a change of address. */
-    RULES_LATE_STOCK,     /* A count or move that arrives late can include a carried item. */
-    RULES_GROUP_JOBS,     /* An op from before a restore cannot bypass a group's lead or job. */
-    RULES_ENDED_CLAIMS,   /* A wish that is resumed drops a claim that was given up. */
-    RULES_PASSED_CALLS,   /* A hand-over includes the calls of days off. */
-    RULES_NOTED_CALLS,    /* A satisfied follow-up call confirms and rates the request. */
-    RULES_KEPT_PROMISES,  /* A merge keeps a contact, and a stricter kind needs a new arrival. */
-    RULES_NAMED_ARRIVALS, /* Work on a request gives its alarm to the member who has come. */
-    RULES_SECRET_CODES,   /* A hub's slip has no old code, and a member's rating is hers. */
-    RULES_EXACT_ENDS,     /* An end keeps the sizes of tiles, and a notice's day with its text. */
+    RULES_DATED_HOURS,  /* A change of content also writes timelines of hours and duties. */
+    RULES_KEPT_ESTATES, /* The hub keeps an estate that a change of content removes. */
+    /* From this version on, a scheduled content change is not rebased on another scheduled change
+     * that ends before it begins. */
+    RULES_SEPARATE_PLANS,
+    /* From this version on, a resident's sensors do not move along when the resident's address
+     * changes. */
+    RULES_SENSOR_HOMES,
+    /* From this version on, a stock count or stock move that reaches the hub late can include an
+     * item that is being carried. */
+    RULES_LATE_STOCK,
+    /* From this version on, an op that was made before the hub was restored from a backup cannot
+     * bypass the lead request, or the outside party's job, of a merged group of requests. */
+    RULES_GROUP_JOBS,
+    /* From this version on, resuming a wish drops a neighbour's offer to fulfil it that was given
+     * up. */
+    RULES_ENDED_CLAIMS,
+    /* From this version on, handing over a staff member's work includes the calls that fall on days
+     * off. */
+    RULES_PASSED_CALLS,
+    /* From this version on, a follow-up call in which the resident is satisfied confirms and rates
+     * the request. */
+    RULES_NOTED_CALLS,
+    /* From this version on, contacting one resident counts for all requests merged with hers, and
+     * changing a request to a stricter kind requires staff to arrive again. */
+    RULES_KEPT_PROMISES,
+    /* From this version on, starting work on a request assigns its alarm to the staff member who
+     * has arrived. */
+    RULES_NAMED_ARRIVALS,
+    /* From this version on, a slip issued by the hub has no short code of the old style, and a
+     * rating that a staff member enters is attributed to that member. */
+    RULES_SECRET_CODES,
+    /* From this version on, when a temporary content change ends, tiles keep their sizes, and a
+     * notice's date stays with its text. */
+    RULES_EXACT_ENDS,
     RULES_COUNT,
     RULES_LATEST = RULES_COUNT - 1,
 };

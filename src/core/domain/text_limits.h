@@ -1,4 +1,5 @@
-/* How much a resident can write, by every way in. A longer text is refused and never cut. */
+/* The limits on how much a resident can write, which are the same on every channel. A longer text
+ * is refused and never cut. */
 #ifndef CORE_DOMAIN_TEXT_LIMITS_H
 #define CORE_DOMAIN_TEXT_LIMITS_H
 

@@ -8,11 +8,14 @@
 #include "base/lang.h"
 #include "core/fleet/address.h"
 
-/* Whether the hub is now at an address that kiosks did not know before. */
+/* Returns whether the hub's network addresses `now` amount to a move: it is at an address that
+ * kiosks did not know `before`. */
 bool address_change_is_move(const struct addresses *before, const struct addresses *now);
-/* Call this in the batch that stores the addresses, before it does so. */
+/* Notes a change of the hub's addresses. Call this in the batch that stores the new addresses,
+ * before it stores them. */
 void address_change_note(struct store *store, const struct addresses *now);
-/* Returns the remedy for a silent kiosk, or NULL if it has been in touch since the last move. */
+/* Returns advice on reconnecting a silent kiosk, or NULL if the kiosk has been in touch since the
+ * hub's address last changed. */
 const char *address_change_advise(struct store *store, instant last_contact, enum lang lang,
                                   struct arena *arena);
 

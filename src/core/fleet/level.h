@@ -1,7 +1,7 @@
 /* The protocol version, called the level: one number for all that kiosk and hub send each other.
  * Neither side translates for the other. If the hub is below the kiosk's level, or the kiosk is
- * below the hub's minimum, the kiosk works from a reduced feed. assets/manual/develop.md says when
- * to raise them. */
+ * below the hub's minimum, the kiosk gets only a subset of the feed's rows.
+ * assets/manual/develop.md says when to raise LEVEL_OWN and LEVEL_MINIMUM. */
 #ifndef CORE_FLEET_LEVEL_H
 #define CORE_FLEET_LEVEL_H
 
@@ -9,18 +9,22 @@
 
 struct json_t;
 
-/* Release 0.9 has level 29. A hub of 0.8 or earlier does not say its level. */
+/* This build's protocol level, and the lowest level that its hub fully serves. Release 0.9 has
+ * level 29. A hub of 0.8 or earlier does not report its level. */
 enum { LEVEL_OWN = 30, LEVEL_MINIMUM = 30 };
 
-/* The word of an outdated kiosk's trouble (core/fleet/trouble.h). */
+/* The name of the fault (core/fleet/trouble.h) that is reported for a kiosk whose protocol level is
+ * too low. */
 #define TROUBLE_OUTDATED "outdated"
 
-/* Hub: stores the level that the kiosk has reported. */
+/* Stores, on the hub, the protocol level that the kiosk has reported. */
 enum status level_keep(struct store *store, const char *kiosk, int64_t level) MUST_CHECK;
-/* Hub: whether that level is below the minimum. False if the kiosk has never synced. */
+/* Returns, on the hub, whether the kiosk's protocol level is below the minimum. False if the kiosk
+ * has never synced. */
 bool level_is_outdated(struct store *store, const char *kiosk);
 
-/* Removes from a page of the feed all rows but those that every release must read alike. */
+/* Removes from a page of the feed all rows except those that every release can read, for a kiosk
+ * whose protocol level does not match. */
 void level_reduce_rows(struct json_t *rows);
 
 #endif

@@ -12,7 +12,9 @@
 
 /* ---- the list ---- */
 
-constexpr int HEALTH_TROUBLES_MAX = TROUBLES_OF_ONE_MAX + 4; /* with a repair's and a release's */
+/* the most faults listed for one kiosk; the 4 extra are for faults about a repair and a software
+ * release */
+constexpr int HEALTH_TROUBLES_MAX = TROUBLES_OF_ONE_MAX + 4;
 
 static void add_trouble(void *ctx, const char *word, const char *tickets)
 {
@@ -93,7 +95,8 @@ static enum admin_refusal check_kiosk(struct store *store, const struct member *
     return out->is_active ? ADMIN_ALLOWED : ADMIN_ENDED;
 }
 
-/* Screens and slips must be able to show it, and their fonts have no emoji. */
+/* Returns whether a kiosk may have this name. Screens and slips must be able to show it, and their
+ * fonts have no emoji. */
 static bool is_good_name(const char *name)
 {
     size_t len = strlen(name), bytes = 0;
@@ -195,7 +198,8 @@ enum status kiosk_token_add(struct store *store, const struct member *by,
 {
     unsigned char hash[HASH_SIZE];
     hash_token(store, token, hash);
-    /* The operator may enrol a kiosk before the station's content is loaded. */
+    /* An unknown station is refused only for staff. The operator (`by` is NULL) may enrol a kiosk
+     * before the station's content is loaded. */
     if (!admin_may_now(store, by, token->station)) {
         *refusal = ADMIN_NO_RIGHT;
     } else if (by != nullptr && admin_station_is_unknown(store, token->station)) {

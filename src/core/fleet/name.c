@@ -38,7 +38,8 @@ const char *kiosk_name_say(struct arena *arena, enum lang lang, const char *id, 
     if (given[0] != '\0') {
         return arena_strdup(arena, given);
     }
-    /* The only id without a number is the hub's, whose ops come from the staff web page. */
+    /* A kiosk's id ends in a dash and its number. The only id without a dash is the hub's, whose
+     * ops come from the staff web page. */
     return dash != nullptr ? text_fmt(arena, lang, MSG_STUDIO_KIOSK, dash + 1)
                            : text_get(lang, MSG_STUDIO_AT_PC);
 }

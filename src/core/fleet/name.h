@@ -12,18 +12,18 @@ struct store;
 
 enum { KIOSK_NAME_SIZE = 64, KIOSK_NAME_CHARACTERS = 20 };
 
-/* The name. The result lies in the arena. */
+/* Returns the kiosk's name, allocated in the arena. */
 const char *kiosk_name(struct store *store, struct arena *arena, enum lang lang, const char *id);
 
-/* The two halves of that, for code that loads first and draws later. `given` is "" if the kiosk
- * has not been given a name. */
+/* These two do kiosk_name's work in two parts, reading the database and formatting the name, for
+ * code that loads first and draws later. `given` is "" if the kiosk has not been given a name. */
 void kiosk_name_read(struct store *store, const char *id, char given[KIOSK_NAME_SIZE]);
 const char *kiosk_name_say(struct arena *arena, enum lang lang, const char *id, const char *given);
 
-/* The name after that of a station or an address: "Wutong Lane, Kiosk 1". */
+/* Returns a kiosk's name after that of a station or an address, as in "Wutong Lane, Kiosk 1". */
 const char *kiosk_name_at(struct arena *arena, enum lang lang, const char *place, const char *name);
 
-/* For the effect of the op `kiosk_name`, at the hub. */
+/* Stores a kiosk's given name. The hub calls this when it applies the op `kiosk_name`. */
 enum status kiosk_name_write(struct store *store, const char *id, const char *given) MUST_CHECK;
 
 #endif

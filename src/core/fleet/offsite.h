@@ -4,7 +4,8 @@
 
 #include "core/store/store.h"
 
-/* Its value is "", "passed TIME TEXT", "failed TIME TEXT" or "restored TIME TEXT". */
+/* The key of the report in the table meta. Its value is "", "passed TIME TEXT", "failed TIME TEXT"
+ * or "restored TIME TEXT". */
 #define META_OFFSITE "offsite"
 
 /* A nightly job counts as late when it has missed two nights. */
@@ -22,14 +23,16 @@ enum offsite_state {
 struct offsite_report {
     enum offsite_state state;
     instant at;
-    char text[OFFSITE_TEXT_SIZE]; /* the copy's place, or the reason for the failure */
+    char text[OFFSITE_TEXT_SIZE]; /* where the copy was stored, or why it failed */
 };
 
-/* A success that is too old comes back as OFFSITE_LATE. */
+/* These read and write the last report on the off-site backup. A success that is too old is read as
+ * OFFSITE_LATE. */
 struct offsite_report offsite_read(struct store *store, instant now);
 enum status offsite_write(struct store *store, const struct offsite_report *report) MUST_CHECK;
 
-/* The same for another report, which has this key in the table meta. */
+/* Like offsite_read and offsite_write, for another job's report that is stored under `key` in the
+ * table meta. A success older than `late_s` seconds is read as OFFSITE_LATE. */
 struct offsite_report offsite_read_from(struct store *store, const char *key, instant now,
                                         int64_t late_s);
 enum status offsite_write_to(struct store *store, const char *key,

@@ -1,5 +1,6 @@
-/* How far a kiosk has come with the update that its hub offers. The names are transmitted, are
- * written by yizhan-kiosk-update, and belong to the messages `update_state`. */
+/* How far a kiosk has come with the software update that its hub offers. The states' names are sent
+ * to the hub, are written by yizhan-kiosk-update, and are keys of the message group
+ * `update_state`. */
 #ifndef CORE_FLEET_UPDATE_STATE_H
 #define CORE_FLEET_UPDATE_STATE_H
 
@@ -28,7 +29,7 @@ enum update_state { UPDATE_STATE_LIST(UPDATE_ENUM) UPDATE_STATE_COUNT };
 enum { UPDATE_ID_BYTES = 8, UPDATE_ID_SIZE = 2 * UPDATE_ID_BYTES + 1 };
 
 const char *update_state_name(enum update_state state);
-/* An unknown name gives UPDATE_FAILED. */
+/* Returns the update state with this name, or UPDATE_FAILED for an unknown name. */
 enum update_state update_state_parse(const char *name);
 bool update_state_is_failure(enum update_state state);
 bool update_state_is_retried(enum update_state state);

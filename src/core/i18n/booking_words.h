@@ -5,10 +5,12 @@
 #include "core/domain/booking_status.h"
 #include "core/i18n/text.h"
 
-/* Both return NULL for an unknown status. The first is for the holder. */
+/* These return the text for a booking's status, the first for its holder and the second for staff.
+ * Both return NULL for an unknown status. */
 const char *booking_say(enum lang lang, enum booking_status status);
 const char *booking_say_to_staff(enum lang lang, enum booking_status status);
-/* The news that staff pass on. `was_at` is 0 for a place from the waiting list. */
+/* Returns a text on a change of a booking's time, for staff to pass on to the holder. `was_at` is
+ * the previous start, or 0 if the holder has just got a place from the waiting list. */
 const char *booking_say_change(struct arena *arena, enum lang lang, instant was_at,
                                instant starts_at, bool is_called_off, instant now);
 

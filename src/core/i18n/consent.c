@@ -5,7 +5,8 @@
 
 constexpr int YEAR_DAYS = 365;
 
-/* Each `who` says what core/domain/member.c and core/staff/complaint.c allow. */
+/* For each subject, the messages on who reads the data and how long it is kept. Each `who` must
+ * match the rights in core/domain/member.c and core/staff/complaint.c. */
 static const struct {
     enum msg who, kept;
     bool is_in_years;

@@ -39,7 +39,8 @@ const char *opening_say_day(struct arena *arena, enum lang lang, const struct op
     return day->n > 0 ? say_spans(arena, lang, day) : nullptr;
 }
 
-/* Chinese says 周 only once in a list of single days. */
+/* Returns the names of the weekdays in `mask`, where bit 0 is Monday. In a list of single days,
+ * Chinese has the prefix 周 (week) only once. */
 static const char *say_days(struct arena *arena, enum lang lang, unsigned mask)
 {
     const char *text = "", *prefix = text_get(LANG_ZH, MSG_HOURS_DAY_PREFIX);

@@ -55,7 +55,8 @@ const char *request_say(enum lang lang, const struct request_status *status,
         (request_is_completed(state) && status->is_unrated)) {
         return text_get(lang, to == TOLD_LIST ? MSG_CONCERN_STATE_DONE : MSG_PHONES_STEP_DONE);
     }
-    /* A colleague must still take a request that a rule has passed to a party. */
+    /* Staff still see a request as new if an automatic rule has passed it to an outside party,
+     * because a staff member must still take it. */
     bool is_to_take = to == TOLD_STAFF && state == REQUEST_FILED && !status->has_system;
     const char *words =
         text_word(lang, to == TOLD_STAFF ? "counter_state" : "request_state",

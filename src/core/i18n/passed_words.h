@@ -1,4 +1,5 @@
-/* The words for a request's status. No other file uses the states' message groups. */
+/* The texts for a request's status. No other file reads the groups of translated messages that name
+ * request states. */
 #ifndef CORE_I18N_PASSED_WORDS_H
 #define CORE_I18N_PASSED_WORDS_H
 
@@ -9,19 +10,23 @@ struct passed_words {
     const char *title, *line;
 };
 
-/* `passed` is not PASSED_NO. `party` is "" for an office whose name is not told. */
+/* Returns the texts on how far an outside party is with a request that was passed to it. `passed`
+ * must not be PASSED_NO. `party` is the party's name, or "" for an office whose name is not
+ * disclosed. */
 struct passed_words passed_say(struct arena *arena, enum lang lang, enum passed passed,
                                const char *party, instant comes_at, instant now);
 
-/* A list of reports or concerns has no button, so it asks for no confirmation. */
+/* Who reads a request's status. TOLD_LIST is a public list of reports or concerns, which has no
+ * button, so its words ask for no confirmation. */
 enum request_audience { TOLD_RESIDENT, TOLD_STAFF, TOLD_LIST };
-/* Never NULL. On a slip, the kind's own words (core/content/catalogue/wording.h) come first. */
+/* Returns the text of a request's status for this audience, and never NULL. On a slip, the request
+ * form's own wording (core/content/catalogue/wording.h) takes precedence. */
 const char *request_say(enum lang lang, const struct request_status *status,
                         enum request_audience to);
-/* The label of the button for a move of staff. */
+/* Returns the label of the button with which staff make this kind of op on the request. */
 const char *request_say_move(enum lang lang, const struct request_status *status,
                              enum op_kind kind);
-/* The sentence that staff read after the move with this word, or NULL if it has none. */
+/* Returns the sentence that staff read after the action named `move`, or NULL if it has none. */
 const char *request_say_moved(enum lang lang, const struct request_status *status,
                               const char *move);
 

@@ -1,12 +1,13 @@
-/* Fills the placeholders of a text that has the form of a message but is not in the present set of
- * messages. */
+/* Fills the placeholders of a text that is written like a translated message, but is not among the
+ * messages compiled into this program. */
 #ifndef CORE_I18N_PATTERN_H
 #define CORE_I18N_PATTERN_H
 
 #include "base/arena.h"
 #include "base/lang.h"
 
-/* As text_fill. `args` has an entry, which may be NULL, for each placeholder. */
+/* Like text_fill, but fills `pattern` instead of a message. `args` has an entry, which may be NULL,
+ * for each placeholder. */
 const char *pattern_fill(struct arena *arena, enum lang lang, const char *pattern,
                          const char *const *args);
 

@@ -24,7 +24,8 @@
         unsigned long: say_count,                                                                  \
         default: text_number)(arena, value)
 
-/* A macro cannot call itself, so each of a message's nine placeholders has its own. */
+/* These macros convert a message's arguments one by one. A macro cannot call itself, so each of the
+ * nine placeholders has its own. */
 #define SAY_VALUES_1(a, value, ...) SAY_VALUE(a, value) __VA_OPT__(, SAY_VALUES_2(a, __VA_ARGS__))
 #define SAY_VALUES_2(a, value, ...) SAY_VALUE(a, value) __VA_OPT__(, SAY_VALUES_3(a, __VA_ARGS__))
 #define SAY_VALUES_3(a, value, ...) SAY_VALUE(a, value) __VA_OPT__(, SAY_VALUES_4(a, __VA_ARGS__))

@@ -13,7 +13,8 @@ struct stock_span {
     const char *at, *end;
 };
 
-/* A row that is being tried, and the English that its signs have stood for so far. */
+/* A row of the translation table that is being matched, and the English found so far for its
+ * placeholders: numbers for "#", and a nested phrase for "*". */
 struct stock_trial {
     const struct stock_answer *row;
     int nesting;
@@ -26,8 +27,8 @@ static bool span_starts(struct stock_span span, const char *words, size_t len)
     return (size_t)(span.end - span.at) >= len && memcmp(span.at, words, len) == 0;
 }
 
-/* Returns the number with which the span begins, in digits, and moves past it. NULL: it has none.
- */
+/* Returns the number with which the span begins, in digits, and moves past it. Returns NULL if
+ * there is none. */
 static const char *take_number(struct stock_span *span, struct arena *arena)
 {
     const char *first = span->at;
@@ -50,7 +51,8 @@ static const char *take_number(struct stock_span *span, struct arena *arena)
 static const char *translate_answer(struct stock_span answer, const struct stock_trial *outer,
                                     struct arena *arena);
 
-/* Whether the rest of the row's Chinese is exactly this span. `numbers` counts those before it. */
+/* Returns whether `pattern`, the rest of the row's Chinese, matches exactly this span. `numbers`
+ * counts the numbers matched so far. */
 static bool fits(struct stock_trial *trial, const char *pattern, struct stock_span span,
                  size_t numbers)
 {
@@ -67,7 +69,8 @@ static bool fits(struct stock_trial *trial, const char *pattern, struct stock_sp
         trial->numbers[numbers] = take_number(&span, trial->arena);
         return trial->numbers[numbers] != nullptr && fits(trial, rest, span, numbers + 1);
     }
-    size_t rest_len = strlen(rest); /* No number follows the star. */
+    /* No "#" follows a "*" in a pattern, so the rest is literal text. */
+    size_t rest_len = strlen(rest);
     if (trial->nesting == NESTING_MAX || (size_t)(span.end - span.at) <= rest_len ||
         memcmp(span.end - rest_len, rest, rest_len) != 0) {
         return false;
@@ -87,7 +90,8 @@ static const char *fill(const struct stock_trial *trial)
     return arena_printf(trial->arena, "%s%s", filled, rest);
 }
 
-/* Returns NULL if no row fits. An answer inside another one is of the same group. */
+/* Returns the English for one Chinese phrase, or NULL if no row of the translation table fits. If
+ * the phrase fills the "*" of the row in `outer`, only rows of that row's group are tried. */
 static const char *translate_answer(struct stock_span answer, const struct stock_trial *outer,
                                     struct arena *arena)
 {
@@ -118,8 +122,8 @@ static size_t measure_separator(const char *at)
     return *at == '\n' ? 1 : 0;
 }
 
-/* Copies the next answer without its spaces, and moves to the separator after it. Returns false if
- * it is too long to be a stock answer. */
+/* Copies the next phrase of the text into `answer` without its spaces, and moves `*at` to the
+ * separator after it. Returns false if the phrase is too long to be in the translation table. */
 static bool take_answer(const char **at, char answer[ANSWER_BYTES_MAX + 1])
 {
     size_t len = 0;

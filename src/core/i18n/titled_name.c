@@ -3,7 +3,7 @@
 #include "core/i18n/msg/forms.h"
 #include "core/i18n/phrase.h"
 
-/* In UTF-8, the characters below this byte are Latin letters, digits and signs. */
+/* In UTF-8, a character whose first byte is below this is a Latin letter, a digit or a sign. */
 constexpr int LATIN_END = 0xCA;
 
 struct name_title titled_name_place(const char *name, const char *title)

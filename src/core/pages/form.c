@@ -28,7 +28,7 @@ bool ledger_value_has(const char *value, const char *id)
     return false;
 }
 
-/* ---- what was typed ---- */
+/* ---- typed fields ---- */
 
 static char *drop(struct arena *arena, const char *text, const char *letters)
 {
@@ -74,9 +74,9 @@ static void read_text(struct ledger_call *call, struct ledger_field *field, cons
     field->value = field->error == nullptr ? value : field->value;
 }
 
-/* ---- what was chosen ---- */
+/* ---- choice fields ---- */
 
-/* The ids of those options in `value` that can be chosen, in the order of the options. */
+/* Returns the ids in `value` whose options can be chosen, in the order of the options. */
 static const char *pick_options(struct ledger_call *call, const struct ledger_field *field,
                                 const char *value)
 {
@@ -100,7 +100,8 @@ static void read_choice(struct ledger_call *call, struct ledger_field *field, co
     }
 }
 
-/* A record may keep the option that it has, even if nobody else can choose that. */
+/* Copies the field's options. A disabled option that the record already has is enabled, so that the
+ * record can keep it. */
 static void copy_options(struct ledger_call *call, struct ledger_field *field)
 {
     struct ledger_option *options = arena_array(call->arena, field->options_len, sizeof *options);
@@ -154,8 +155,8 @@ const char *ledger_field(struct ledger_call *call, struct ledger_field wanted)
     field->name = arena_strdup(call->arena, wanted.name);
     field->stored = arena_strdup(call->arena, wanted.stored != nullptr ? wanted.stored : "");
     field->most = most_of(field);
-    /* A resident may have written more than staff usually type, and a correction must not cut it.
-     */
+    /* The limit is raised for a longer stored text. A resident may have written more than staff
+     * usually type, and a correction must not cut it. */
     if (field->kind == LEDGER_FIELD_LINES && utf8_count(field->stored) > (size_t)field->most) {
         field->most = MESSAGE_CHARACTERS;
     }

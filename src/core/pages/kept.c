@@ -1,6 +1,7 @@
-/* How a kiosk keeps the answers to a form, though it knows no forms. Texts are among its typed
- * ones. Choices are in the path, as a token of a few letters for each chosen option, because
- * the touch on an option can only lead to a path. */
+/* Stores the values entered so far in a staff form on the kiosk, whose own code knows nothing of
+ * forms. Typed values are stored among the kiosk's typed texts. Choices are stored in the page's
+ * path, as a token of a few letters for each chosen option, because a tap on an option can only
+ * lead to a path. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -11,7 +12,9 @@
 
 enum {
     TOKEN_LEN = 5,
-    TYPED_BYTES_MOST = 6400, /* leaves room for the rest of the kiosk's question */
+    /* the limit on all typed texts together, which leaves room for the rest of the kiosk's request
+     * to the hub */
+    TYPED_BYTES_MOST = 6400,
     CHARACTER_BYTES = 3,
 };
 
@@ -48,7 +51,8 @@ bool kept_has_room(struct ledger_call *call, const char *name, int most)
     return others < LEDGER_TYPED_MAX && bytes <= TYPED_BYTES_MOST;
 }
 
-/* The id "" stands for the answer that nothing is chosen. */
+/* Makes the short token that stands for a field's chosen option in a path. The id "" stands for the
+ * answer that nothing is chosen. */
 static void make_token(const char *name, const char *id, char out[TOKEN_LEN + 1])
 {
     static const char letters[] = "ghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";

@@ -1,5 +1,5 @@
-/* One page of a list that is longer than a kiosk holds. The question names the page with "page";
- * the answer says which page it is, and how many rows follow it. */
+/* Pages through a list that is longer than a kiosk holds. The kiosk's request names the page with
+ * "page", and the hub's answer says which page it is and how many rows follow it. */
 #ifndef CORE_PAGES_LIST_PAGE_H
 #define CORE_PAGES_LIST_PAGE_H
 
@@ -20,10 +20,12 @@ struct list_range {
     struct list_page page;
 };
 
-/* The rows of the wanted page, or of the last page if the list has become shorter. The staff web
- * page asks for the text "all", and gets every row. */
+/* Returns the range of rows on the page that the kiosk's request `question` names, or on the last
+ * page if the list has become shorter. `size` is the number of rows on a page. The staff web page
+ * sends the text "all" as the page, and gets every row. */
 struct list_range list_page_select(const struct json_t *question, size_t rows, size_t size);
-/* Appends the page as members of the answer, and reads it from there. */
+/* list_page_put appends the page's index and the number of rows after it to the hub's JSON
+ * response, and list_page_take reads them from that response. */
 void list_page_put(struct list_page page, struct buf *out);
 struct list_page list_page_take(const struct json_t *answer);
 

@@ -1,4 +1,5 @@
-/* Has a ledger make its page, and finishes that for a browser or a kiosk. */
+/* Calls a ledger (a group of staff pages) to build a page, and then adapts the page for a browser
+ * or a kiosk. */
 #include <assert.h>
 #include <string.h>
 
@@ -21,7 +22,8 @@
 #include "core/staff/unconfirmed.h"
 #include "core/store/internal.h"
 
-/* False: there is no content yet, or none of the member's station. */
+/* Prepares `call` for building a page. Returns false if there is no content yet, or none for the
+ * member's station. */
 static bool begin(struct ledger_call *call, const struct ledger_asker *asker,
                   const struct ledger_place *place, const char *station, struct arena *arena)
 {
@@ -96,8 +98,10 @@ static void add_row(struct ledger_call *call, const char *id, enum msg label, co
             .kind = OUTLINE_ROW, .id = id, .icon = "alert", .label = say(call, label), .go = go});
 }
 
-/* Returns true if it has made the page that takes the place of this path. Otherwise the call goes
- * on with a greeter's rights, by which a member reads a door only after she has taken its alert. */
+/* Restricts a staff member whose account has not been confirmed since the hub was restored from a
+ * backup. Returns true if it has built a notice page in place of this path. Alarm and care alert
+ * pages stay open with the rights of a greeter, who sees an address only after taking on its
+ * alert. */
 static bool turn_away_unconfirmed(struct ledger_call *call, const char *path)
 {
     static const char *const open[] = {RINGING_LEDGER, "care/alerts", "care/enter/", "care/help/"};
@@ -137,7 +141,8 @@ static bool show_one(struct ledger_call *call, const char *path)
     return false;
 }
 
-/* Paging cannot help with too many columns, or with one part that is too large. */
+/* Adds a note that the page was cut off. That is needed for too many columns, or one part that is
+ * too large, which paging cannot solve. */
 static void end_cut(struct ledger_call *call)
 {
     ledger_note(call, OUTLINE_CAUTION, say(call, MSG_LEDGER_TOO_MANY), nullptr);
@@ -175,7 +180,9 @@ static void make(struct ledger_call *call, const struct ledger_asker *asker,
     }
     struct ledger_steps steps = steps_take(path);
     cut_to_steps(path, 1 + LEDGER_ARGS_MAX);
-    /* A ledger may read the whole register before it finds that a path leads nowhere. */
+    /* The arena's position is saved so that the memory of a failed attempt to build the page can be
+     * freed. A page builder may read the whole register of residents before it finds that a path
+     * leads nowhere. */
     struct arena_mark mark = arena_mark(arena);
     bool is_unconfirmed = unconfirmed_is(asker->store, asker->member);
     while (begin(call, asker, place, station, arena)) {
@@ -248,7 +255,7 @@ void ledger_answer(const struct ledger_asker *asker, const json_t *question, str
         call.page.outline.n /= 3;
         while (call.page.outline.n > 0 && call.parts[call.page.outline.n].kind == OUTLINE_CELL &&
                call.parts[call.page.outline.n].column > 0) {
-            call.page.outline.n--; /* a table ends with a whole row */
+            call.page.outline.n--; /* drops cells, so that a table ends with a whole row */
         }
         for (size_t i = call.page.outline.n; all > 3 && i < all; i++) {
             if (call.parts[i].kind == OUTLINE_MAIN) {
@@ -299,8 +306,9 @@ struct outline ledger_list_ringing(const struct ledger_asker *asker, const char 
     return call.page.outline;
 }
 
-/* Moves the rows that sound, or else the urgent ones, to the front of those from `first` on.
- * Returns where the others begin. */
+/* Moves some reminder rows to the front of the rows from `first` on: with `only_sounding` those
+ * that ring or chime, and otherwise the urgent ones. Returns the index of the first row that was
+ * not moved forward. */
 static size_t move_forward(struct ledger_call *call, size_t first, bool only_sounding)
 {
     for (size_t i = first; i < call->page.outline.n; i++) {

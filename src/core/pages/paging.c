@@ -18,7 +18,8 @@ struct size {
     size_t parts, cells, bytes;
 };
 
-/* As a member of a JSON object, with its name and a few escapes. */
+/* Estimates the bytes that a text takes as a member of a JSON object, with its name and a few
+ * escapes. */
 static size_t bytes_of(const char *text)
 {
     return text != nullptr ? strlen(text) + strlen(text) / 8 + 10 : 0;
@@ -30,7 +31,8 @@ static bool belongs_to_row(const struct outline_part *part)
            part->kind == OUTLINE_REMARK;
 }
 
-/* A browser counts rows, and has no limit on bytes. */
+/* Adds one part to a page's size. For a browser only rows count, because it has no limit on
+ * bytes. */
 static void add_size(struct size *size, const struct outline_part *part, bool is_browser)
 {
     const struct ledger_deed *deed = part->deed;
@@ -55,7 +57,8 @@ static bool is_on_every_page(const struct outline_part *part)
            part->kind == OUTLINE_FILTER || part->takes_ticks || part->submits;
 }
 
-/* A row keeps its buttons, a table row its cells, a map its pins, and a heading its first row. */
+/* Returns whether a page may begin at parts[i]. A break must not separate a row from its buttons, a
+ * table row from its cells, a map from its pins, or a heading from its first row. */
 static bool can_begin_page(const struct outline_part *parts, size_t i)
 {
     enum outline_part_kind kind = parts[i].kind;
@@ -86,7 +89,8 @@ static struct size size_on_every_page(const struct ledger_call *call)
     return size;
 }
 
-/* Where the page that begins at `from` ends. `size` is that of the parts on every page. */
+/* Returns the index at which the page that begins at `from` ends. `size` is that of the parts that
+ * every page repeats. */
 static size_t end_of_page(const struct ledger_call *call, struct size size, size_t from)
 {
     const struct outline *all = &call->page.outline;
@@ -159,7 +163,8 @@ static void set_pager(struct ledger_call *call, size_t index, size_t count)
     call->page.path = path_of(call, index);
 }
 
-/* The feature has added only the rows of one page. */
+/* Adds a kiosk's links to the previous and next page, for a long list of which the page's builder
+ * has added only the current page's rows (see ledger_window). */
 static void link_window(struct ledger_call *call)
 {
     struct ledger_pager pager = call->page.pager;

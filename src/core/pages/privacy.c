@@ -11,7 +11,7 @@
 constexpr int ID_LEN = 2 * OP_ID_SIZE;
 static_assert((int)LEDGER_WINDOW_ROWS <= (int)ACCESS_SHOWN_MAX, "a reading names a whole page");
 
-/* The id of the person or household that a row or a button leads to, as a step of its path; else
+/* Returns the id of the person or household in the path that a row or a button leads to, or
  * NULL. */
 static const char *find_subject(const struct outline_part *part)
 {
@@ -47,7 +47,8 @@ void privacy_describe_reading(const struct ledger_page *page, const struct membe
             access_add_shown(&shown, id);
         }
     }
-    /* A form's step holds the choices that were made about the person. */
+    /* The path is logged without its STEP_FORM part, because that encodes the options chosen in a
+     * form about the person. */
     char path[2 * LEDGER_PATH_SIZE];
     const char *step = strstr(page->path, STEP_FORM);
     (void)snprintf(path, sizeof path, "%.*s",
@@ -104,7 +105,7 @@ void privacy_move_title(struct ledger_call *call)
     if (call->personal_title == nullptr || outline->title != call->personal_title) {
         return;
     }
-    /* The spare part is for the note that a page was cut. */
+    /* One extra part is for the title's row, and one for the note that a page was cut. */
     struct outline_part *parts = arena_array(call->arena, outline->n + 2, sizeof *parts);
     parts[0] = (struct outline_part){
         .kind = OUTLINE_ROW, .label = outline->title, .line = outline->line, .is_personal = true};

@@ -13,11 +13,11 @@ constexpr int DATE_DIGITS = 8;
 constexpr int TIME_DIGITS = 4;
 constexpr int ROOM_FOR_PAGE_STEP = 8;
 
-/* The form as the feature made it. */
+/* The form as the feature built it, before it is split into questions. */
 struct asking {
     struct ledger_call *call;
     struct outline form;
-    const char *base; /* its path */
+    const char *base; /* the path of the form's page */
 };
 
 static bool is_choice(const struct ledger_field *field)
@@ -46,8 +46,9 @@ static bool can_ask(struct ledger_call *call, const struct ledger_field *field)
            kept_has_room(call, kept_name(call, field->name), field->most);
 }
 
-/* Whether it is one of the questions that come by themselves. Somebody who changes a record is not
- * asked again for all that it lacks. */
+/* Returns whether the kiosk asks for this field without staff tapping it. That is so for an empty
+ * required field. An optional field with `is_prompted` is asked for only in a new record, so that
+ * staff who change a record are not asked for everything that it lacks. */
 static bool is_prompted(const struct asking *asking, const struct ledger_field *field)
 {
     bool is_wanted = field->is_prompted;
@@ -71,7 +72,8 @@ static const struct ledger_field *find_due(const struct asking *asking)
     return nullptr;
 }
 
-/* The path of the last question that was asked before `next`, which may be NULL. */
+/* Returns the path of the last question that was asked before the field `next`, which may be
+ * NULL. */
 static const char *lead_back(const struct asking *asking, const struct ledger_field *next)
 {
     const struct ledger_field *last = nullptr;
@@ -99,7 +101,8 @@ static void begin_question(struct ledger_call *call, const char *title, const ch
     call->steps->has_window = false;
 }
 
-/* The choices so far may leave no room in the path for one more. */
+/* Adds the control for one option. It is disabled if the choices so far, which are stored in the
+ * path, leave no room for one more. */
 static void add_option(struct ledger_call *call, const struct ledger_field *field, size_t i,
                        const char *go)
 {
@@ -224,9 +227,10 @@ static void ask_field(const struct asking *asking, const struct ledger_field *fi
                       enum form_move move)
 {
     struct ledger_call *call = asking->call;
-    /* That something is still missing is no news when it is first asked for. */
+    /* No error is shown for an empty field the first time that it is asked for. */
     bool is_wrong = field->error != nullptr && (field->is_answered || field->stored[0] != '\0');
-    /* A wrong answer may have to be mended in another field. */
+    /* If the field's value is invalid, the Back button leads to the form's summary of all answers,
+     * because the mistake may have to be corrected in another field. */
     if (move == FORM_NEXT) {
         move = is_wrong ? FORM_EDIT : FORM_BACK;
     }
@@ -357,7 +361,9 @@ static void turn_submit(const struct asking *asking, struct outline_part *part, 
         part->go =
             kept_path(asking->call, &asking->form, part->go, FORM_NEXT, nullptr, nullptr, nullptr);
     } else if (deed != nullptr &&
-               deed->then == nullptr) { /* The next form begins without choices. */
+               /* After the action, the form's path without any encoded choices is opened, so that
+                * the form begins empty the next time. */
+               deed->then == nullptr) {
         struct ledger_deed *copy = arena_alloc(asking->call->arena, sizeof *copy);
         *copy = *deed;
         copy->then = asking->base;

@@ -1,4 +1,5 @@
-/* A table as a kiosk shows it: rows with a line and one button each. */
+/* Converts a staff page's table for a kiosk: each table row becomes a list row with one line of
+ * details and at most one button. */
 #include "core/i18n/msg/tables.h"
 #include "core/i18n/say.h"
 #include "core/pages/row.h"
@@ -27,7 +28,8 @@ static bool belongs_to_row(const struct outline_part *part)
            part->kind == OUTLINE_REMARK;
 }
 
-/* Of the row that is the first of `parts`. A number alone says nothing, so it gets its head. */
+/* Joins the cells of the row that begins `parts` into one line. A cell that is only a number gets
+ * its column's head, because it would mean nothing alone. */
 static const char *join_values(struct ledger_call *call, const struct outline_part *parts, size_t n,
                                const struct outline_part *heads, size_t columns)
 {
@@ -61,7 +63,9 @@ static void add_part(struct ledger_call *call, struct outline_part part)
     ledger_add(call, part);
 }
 
-/* The second button of a row, any after it, and one that undoes become rows of their own. */
+/* Adds the table row that begins `parts` as a kiosk's row with at most one button. Further buttons,
+ * and a button that undoes an action, become rows of their own. Returns how many parts it has
+ * used. */
 static size_t add_row(struct ledger_call *call, const struct outline_part *parts, size_t n,
                       const struct outline_part *heads, size_t columns)
 {

@@ -7,7 +7,8 @@
 
 constexpr int PAGES_MAX = 100000;
 
-/* Cuts off the last step if it begins like this, and returns the rest of it. */
+/* Cuts off the path's last segment if it begins with `start`, and returns the rest of that segment.
+ * Otherwise returns NULL. */
 static char *take_last(char *path, const char *start)
 {
     char *last = strrchr(path, '/');

@@ -20,56 +20,66 @@
 enum { STEPS_FILTERS_MAX = 12 };
 
 enum form_move {
-    FORM_NEXT = 'n',    /* to the first field that needs an answer, or else to the answers */
-    FORM_EDIT = 'e',    /* from the answers to a field */
-    FORM_BACK = 'b',    /* to a field that was asked for before */
-    FORM_ANSWERS = 'a', /* to the answers, even if some are wrong */
+    /* go to the first field that needs an answer, or else to the list of answers */
+    FORM_NEXT = 'n',
+    FORM_EDIT = 'e',    /* go from the list of answers to a field */
+    FORM_BACK = 'b',    /* go back to a field that was asked for before */
+    FORM_ANSWERS = 'a', /* go to the list of answers, even if some are wrong */
 };
 
 struct ledger_steps {
     struct step_filter {
         const char *name, *id;
-        bool is_used; /* the page has this filter and this option */
+        bool is_used; /* true if the page has this filter and this option */
     } filters[STEPS_FILTERS_MAX];
     size_t filters_len;
-    const char *chosen_filter; /* of STEP_CHOOSE; "" for STEP_SEARCH; else NULL */
+    /* The filter that STEP_CHOOSE names in the path, "" for STEP_SEARCH, or else NULL. */
+    const char *chosen_filter;
     enum form_move move;
-    const char *field, *tokens; /* never NULL */
+    /* the form field that the path names, and the tokens that encode the options chosen so far;
+     * never NULL */
+    const char *field, *tokens;
     size_t page;
-    bool has_window; /* the feature has selected the rows of the page */
+    bool has_window; /* true if the feature itself has selected the rows of the page */
 };
 
-/* Cuts the steps off the path. They point into it. */
+/* Cuts the trailing segments for filters, forms and paging off a staff page's path, and returns
+ * them parsed. The result points into `path`. */
 struct ledger_steps steps_take(char *path);
 struct ledger_steps steps_none(void);
-/* After the feature has made the page: puts its filters into its path, and into the links that
- * keep them. */
+/* Puts the page's filters into its path, and into the links that keep them. Call it after the
+ * feature has built the page. */
 void steps_keep_filters(struct ledger_call *call);
-/* Replaces the page's parts with none, and returns the former ones. */
+/* Empties the page's list of parts, and returns the former parts. */
 struct outline steps_restart(struct ledger_call *call);
 
-/* ---- what a kiosk has kept ---- */
+/* ---- form answers that a kiosk has kept ---- */
 
-/* The name under which a kiosk keeps a text. It differs between forms and between records, so that
- * one form never begins with the answers to another. */
+/* Returns the name under which a kiosk keeps a typed text. It differs between forms and between
+ * records, so that one form never begins with the answers to another. */
 const char *kept_name(struct ledger_call *call, const char *name);
-/* NULL: nothing was typed under that name, not even an empty text. */
+/* Returns the text that the kiosk has kept under this name, or NULL if nothing was typed, not even
+ * an empty text. */
 const char *kept_text(struct ledger_call *call, const char *name);
 /* Whether the kiosk can keep, and send, a text of `most` characters under that name. */
 bool kept_has_room(struct ledger_call *call, const char *name, int most);
-/* The answer to a field, from the typed texts or the path; NULL: it has none. */
+/* Returns the answer to a field, from the kiosk's typed texts or the path, or NULL if it has
+ * none. */
 const char *kept_answer(struct ledger_call *call, const struct ledger_field *field);
-/* The path of a step of the page's form, with all choices so far. `changed` has `value` there. It
- * may be NULL, and so may `to`. */
+/* Returns the path, under `base`, that makes the form do `move` towards the field `to`. The path
+ * encodes all options chosen so far, with the field `changed` set to `value`. `changed` and `to`
+ * may be NULL. */
 const char *kept_path(struct ledger_call *call, const struct outline *form, const char *base,
                       enum form_move move, const struct ledger_field *to,
                       const struct ledger_field *changed, const char *value);
 
 /* ---- for a kiosk ---- */
 
-/* questions.c: turns the page into one question, if one is due. */
+/* If a field of the page's form must be asked for now, turns the page into that single question and
+ * returns true. Defined in questions.c. */
 bool questions_ask(struct ledger_call *call);
-/* … and else turns its fields and filters into rows and tools. */
+/* Turns the page's form fields into summary rows, and its filters into tool buttons, for a kiosk.
+ * This is for a page on which questions_ask found nothing to ask. */
 void questions_sum_up(struct ledger_call *call);
 /* rows.c: turns tables into plain rows, and leaves out what only a browser shows. */
 void rows_flatten(struct ledger_call *call);

@@ -5,7 +5,8 @@
 #include "base/str.h"
 #include "core/pages/steps.h"
 
-/* A kiosk's page must hold these rows with their buttons and remarks. */
+/* The number of rows of a long list on one kiosk page. That many must fit together with their
+ * buttons and remarks. */
 constexpr int KIOSK_WINDOW_ROWS = 40;
 constexpr int SEARCH_MOST = 40;
 
@@ -59,7 +60,8 @@ const char *ledger_filter(struct ledger_call *call, const char *name, const char
 
 const char *ledger_search(struct ledger_call *call, const char *label)
 {
-    static const char name[] = "find"; /* the same on all tabs of a list */
+    /* one fixed name, so that all tabs of a list share the search */
+    static const char name[] = "find";
     const char *words = call->memory != nullptr ? call->memory->words : kept_text(call, name);
     if (call->memory == nullptr && words != nullptr && words[0] != '\0') {
         ledger_keep(call);
@@ -73,7 +75,8 @@ const char *ledger_search(struct ledger_call *call, const char *label)
 
 /* ---- long lists ---- */
 
-/* Growing by doubling would take several times the memory of a large export. */
+/* Allocates the parts for all rows at once, because growing by doubling would take several times
+ * the memory of a large export. */
 static void reserve_rows(struct ledger_call *call, size_t rows)
 {
     size_t columns = 1, n = call->page.outline.n;
@@ -104,7 +107,7 @@ void ledger_offer_export(struct ledger_call *call, const char *label)
     call->page.export_label = label;
 }
 
-/* ---- ticks ---- */
+/* ---- ticked rows ---- */
 
 struct ledger_ticks ledger_ticks(struct ledger_call *call)
 {

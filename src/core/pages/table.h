@@ -24,24 +24,25 @@
 
 enum { LEDGER_WINDOW_ROWS = 50, LEDGER_TICKS_MAX = 100 };
 
-/* Adds an OUTLINE_COLUMN, or an OUTLINE_VALUE, that has only a label; it may be NULL. */
+/* These add an OUTLINE_COLUMN or an OUTLINE_VALUE that has only a label. The label may be NULL. */
 void ledger_column(struct ledger_call *call, const char *label);
 void ledger_value(struct ledger_call *call, const char *label);
 
-/* Adds a filter, and returns the id of the chosen option, or "". `all` names the lack of a choice.
- * `name` consists of small letters. It serves for the order of a list, too. */
+/* Adds a filter, and returns the id of the chosen option, or "". `all` is the label for choosing
+ * nothing. `name` consists of lower-case letters. A filter can also choose the order of a list. */
 const char *ledger_filter(struct ledger_call *call, const char *name, const char *label,
                           const char *all, const struct ledger_option *options, size_t n);
-/* Adds the page's search field, and returns the words, or "". They are never part of the path. */
+/* Adds the page's search field, and returns the text typed into it, or "". That text is never part
+ * of the page's path. */
 const char *ledger_search(struct ledger_call *call, const char *label);
-/* The path with the page's filters after it, with `name` set to `id`, or cleared by "". `name` may
- * be NULL. */
+/* Returns `path` followed by the page's filters, with the filter `name` set to `id`, or cleared if
+ * `id` is "". `name` may be NULL. */
 const char *ledger_filtered(struct ledger_call *call, const char *path, const char *name,
                             const char *id);
 
-/* For a list too long to be made whole: says which of `total` rows to add now, and the links to the
- * other pages are added later. An export gets all rows. At most once a page. Any other long list is
- * split into pages after it was made. */
+/* ledger_window is for a list that is too long to build whole. It says which of `total` rows to add
+ * now, and the links to the other pages are added later. An export gets all rows. Call it at most
+ * once a page. Any other long list is split into pages after it was built. */
 struct ledger_window {
     size_t from, until;
 };
@@ -51,17 +52,18 @@ struct ledger_window ledger_window(struct ledger_call *call, size_t total);
  * made with call->is_export, and the export is recorded. A kiosk gets no such button. */
 void ledger_offer_export(struct ledger_call *call, const char *label);
 
-/* On the page that a tool with `takes_ticks` leads to: the `tick`s of the rows that were ticked, at
- * most LEDGER_TICKS_MAX. They come from the browser, so check each as you would a path. Join the
- * ops for them with ledger_deed_join. */
+/* The `tick` values of the rows that the user ticked, at most LEDGER_TICKS_MAX, for the page that a
+ * tool button with `takes_ticks` leads to. They come from the browser, so each must be validated
+ * like an id in a path. Chain the actions on those rows with ledger_deed_join. */
 struct ledger_ticks {
     const char *const *ids;
     size_t n;
 };
 struct ledger_ticks ledger_ticks(struct ledger_call *call);
-/* Appends `next` to `first`, which may be NULL, and returns the first. A browser does them in their
- * order, follows the first's `then`, and says its `said`, or how many were refused. A kiosk does
- * one op at a time, so it shows the button of joined deeds disabled. */
+/* Chains the action `next` after `first`, which may be NULL, and returns the head of the chain. A
+ * browser performs the actions in order, opens the first one's page `then`, and shows its message
+ * `said`, or how many were refused. A kiosk does one op at a time, so it disables the button of a
+ * chain. */
 struct ledger_deed *ledger_deed_join(struct ledger_deed *first, struct ledger_deed *next);
 
 #endif

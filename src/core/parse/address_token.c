@@ -9,7 +9,7 @@
 #include "core/parse/numerals.h"
 #include "core/parse/sign.h"
 
-/* These are in the order of the kinds' bits. */
+/* The messages that list each kind of address word, in the order of the kinds' bits. */
 static const enum msg lists[] = {MSG_ADDRESS_BUILDING, MSG_ADDRESS_UNIT,   MSG_ADDRESS_FLOOR,
                                  MSG_ADDRESS_ROOM,     MSG_ADDRESS_NUMBER, MSG_ADDRESS_PHASE,
                                  MSG_ADDRESS_YARD,     MSG_ADDRESS_VAGUE,  MSG_BUILDING_GROUP,
@@ -41,7 +41,8 @@ int32_t address_take_number(const char **at)
     return *at > from ? (int32_t)value : numerals_take(at);
 }
 
-/* Returns the length of the text that spells the first word of the list, or 0. */
+/* Returns the length of the start of `text` that spells `word`, or 0. `word` points into a list,
+ * and ends at ";". */
 static size_t measure_word(const char *word, const char *text, bool is_spaced)
 {
     const char *at = text;

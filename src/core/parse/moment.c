@@ -66,8 +66,8 @@ static int find_word(enum msg list, const char *word, size_t len, bool may_be_cu
 
 /* ---- dates ---- */
 
-/* Respells "19 jan", "jan 19" and "19 january 2027" for typed_date. Returns NULL for other texts.
- */
+/* Rewrites a date such as "19 jan", "jan 19" or "19 january 2027" into a form that typed_date can
+ * parse. Returns NULL for other texts. */
 static const char *expand_month_name(const char *word, struct arena *arena)
 {
     const char *day = nullptr, *year = "";
@@ -91,8 +91,8 @@ static const char *expand_month_name(const char *word, struct arena *arena)
                                         : nullptr;
 }
 
-/* Respells "0119", "1/19" and "2027 1 19". In English, 5/12 may be in May or in December, and stays
- * as it is. */
+/* Rewrites a date such as "0119", "1/19" or "2027 1 19" into a form that typed_date can parse. In
+ * English, 5/12 may be in May or in December, and stays as it is. */
 static const char *expand_numbers(const char *word, enum lang lang, struct arena *arena)
 {
     const char *month = text_get(LANG_ZH, MSG_TYPED_MONTH);
@@ -186,7 +186,7 @@ const char *moment_read_time(const char *text, enum lang lang, struct arena *are
     }
 }
 
-/* ---- for content ---- */
+/* ---- respelling typed dates for content ---- */
 
 static const char *respell_day(struct moment_window window, enum lang lang, struct arena *arena,
                                const char **text)
@@ -197,7 +197,8 @@ static const char *respell_day(struct moment_window window, enum lang lang, stru
     return problem;
 }
 
-/* Returns what follows the word for "to" and cuts `text` before it, or returns NULL. */
+/* Splits a range at its word for "to": cuts `text` before that word and returns the part after it.
+ * Returns NULL if there is no such word. */
 static const char *cut_range(char *text)
 {
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
@@ -215,8 +216,8 @@ static const char *cut_range(char *text)
     return nullptr;
 }
 
-/* The same for a dash, which a single date may have too. "1-12-27" is no range, because its 27 may
- * be a year. */
+/* Like cut_range, but splits at a dash, unless the text reads as a single date. "1-12-27" is no
+ * range, because its 27 may be a year. */
 static const char *cut_at_dash(char *text, struct moment_window window, enum lang lang,
                                struct arena *arena)
 {
@@ -237,7 +238,8 @@ static const char *cut_at_dash(char *text, struct moment_window window, enum lan
     return nullptr;
 }
 
-/* Appends a day, or each day of a range. A range's end may leave out its month. */
+/* Parses a typed date or range of dates, and appends each of its days to `all`. A range's end may
+ * leave out its month. Returns NULL, or a sentence that says what is wrong. */
 static const char *add_days(char *text, struct moment_window window, enum lang lang,
                             struct arena *arena, struct buf *all)
 {

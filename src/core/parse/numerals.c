@@ -5,7 +5,8 @@
 #include "core/i18n/msg/common.h"
 #include "core/i18n/text.h"
 
-/* 0 … 10 of the character for it, which is passed; -1: it is none. */
+/* Reads one Chinese numeral, moves `*at` past it, and returns its value from 0 to 10. Returns -1 if
+ * there is none. */
 static int take_numeral(const char **at)
 {
     static const int values[] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 2, 0};

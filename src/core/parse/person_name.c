@@ -10,7 +10,8 @@ constexpr int RADICALS_FIRST = 0x2F00;
 constexpr int PRIVATE_FIRST = 0xE815;
 constexpr int COMPATIBLE_FIRST = 0xF900;
 
-/* Text that is copied from a PDF file often has a Kangxi radical in place of its character. */
+/* The ordinary character for each Kangxi radical. Text that is copied from a PDF file often has a
+ * radical in place of its character. */
 static const uint16_t radicals[] = {
     0x4E00, 0x4E28, 0x4E36, 0x4E3F, 0x4E59, 0x4E85, 0x4E8C, 0x4EA0, 0x4EBA, 0x513F, 0x5165, 0x516B,
     0x5182, 0x5196, 0x51AB, 0x51E0, 0x51F5, 0x5200, 0x529B, 0x52F9, 0x5315, 0x531A, 0x5338, 0x5341,
@@ -31,7 +32,8 @@ static const uint16_t radicals[] = {
     0x9B32, 0x9B3C, 0x9B5A, 0x9CE5, 0x9E75, 0x9E7F, 0x9EA5, 0x9EBB, 0x9EC3, 0x9ECD, 0x9ED1, 0x9EF9,
     0x9EFD, 0x9F0E, 0x9F13, 0x9F20, 0x9F3B, 0x9F4A, 0x9F52, 0x9F8D, 0x9F9C, 0x9FA0};
 
-/* Windows gave private codes to GBK's characters FE50 to FEA0, before Unicode had them. */
+/* The Unicode characters for the private-use codes that Windows gave to GBK's characters FE50 to
+ * FEA0, before Unicode had them. */
 static const uint32_t private_codes[] = {
     0x2E81, 0x20087, 0x20089, 0x200CC, 0x2E84,  0x3473, 0x3447, 0x2E88, 0x2E8B,  0x9FB4,
     0x359E, 0x361A,  0x360E,  0x2E8C,  0x2E97,  0x396E, 0x3918, 0x9FB5, 0x39CF,  0x39DF,
@@ -42,7 +44,8 @@ static const uint32_t private_codes[] = {
     0x499B, 0x49B7,  0x49B6,  0x9FBA,  0x241FE, 0x4CA3, 0x4C9F, 0x4CA0, 0x4CA1,  0x4C77,
     0x4CA2, 0x4D13,  0x4D14,  0x4D15,  0x4D16,  0x4D17, 0x4D18, 0x4D19, 0x4DAE,  0x9FBB};
 
-/* Unicode's compatibility ideographs repeat characters for Korean, Big5 and GBK. */
+/* The ordinary character for each of Unicode's compatibility ideographs, which repeat characters
+ * for Korean, Big5 and GBK. */
 static const uint16_t compatible[] = {
     0x8C48, 0x66F4, 0x8ECA, 0x8CC8, 0x6ED1, 0x4E32, 0x53E5, 0x9F9C, 0x9F9C, 0x5951, 0x91D1, 0x5587,
     0x5948, 0x61F6, 0x7669, 0x7F85, 0x863F, 0x87BA, 0x88F8, 0x908F, 0x6A02, 0x6D1B, 0x70D9, 0x73DE,
@@ -119,8 +122,8 @@ static uint32_t take_point(const char **at)
     return point;
 }
 
-/* Nearly every name has only characters from U+4000 to U+9FFF, and is its own normal form. A large
- * register is searched without decoding those. */
+/* Returns whether the name has only characters from U+4000 to U+9FFF, and so is its own normal
+ * form. Nearly every name does, so a large register can be searched without decoding them. */
 static bool is_plain(const char *name)
 {
     const unsigned char *at = (const unsigned char *)name;

@@ -8,11 +8,13 @@
 #include "core/i18n/text.h"
 #include "core/parse/value.h"
 
-/* typed_clock takes an earlier hour without a leading zero for one that may be in the afternoon. */
+/* typed_clock treats an hour before this one as possibly in the afternoon, unless it has a leading
+ * zero. */
 constexpr int DAWN_HOUR = 6;
 constexpr int MORNING_S = 9 * HOUR_S;
 
-/* Returns the length of the message's word, in any language, with which the text begins, or 0. */
+/* The message `words` lists words separated by "/". Returns the length of the one with which the
+ * text begins, in any language, or 0. */
 static size_t match_word(const char *text, enum msg words)
 {
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
@@ -27,7 +29,7 @@ static size_t match_word(const char *text, enum msg words)
     return 0;
 }
 
-/* Leaves a hyphen within each span, and one space between two spans. */
+/* Normalises typed hours to a hyphen within each span, and one space between two spans. */
 static char *normalise(struct arena *arena, const char *text)
 {
     char *out = arena_alloc(arena, strlen(text) + 1);
@@ -59,7 +61,8 @@ static enum typed_result read_time(struct arena *arena, const char *text, size_t
                        out);
 }
 
-/* Returns the problem, or MSG_COUNT. */
+/* Parses one span and adds it to the day. Returns the message of a problem, or MSG_COUNT on
+ * success. */
 static enum msg add_span(struct arena *arena, const char *text, struct opening_day *day)
 {
     struct opening_span span = {};
@@ -94,7 +97,8 @@ static enum msg add_span(struct arena *arena, const char *text, struct opening_d
     return MSG_COUNT;
 }
 
-/* Returns the typed hours as normalised spans, also if a word says "none" or "all day". */
+/* Returns the typed hours as normalised spans. The words for "none" and "all day" are converted
+ * too. */
 static const char *spell_spans(struct arena *arena, const char *word)
 {
     if (word[match_word(word, MSG_HOURS_TYPED_NONE)] == '\0') {

@@ -7,10 +7,10 @@
 #include "core/domain/opening.h"
 #include "core/i18n/text.h"
 
-/* Returns NULL, or a static sentence that says what is wrong; *out has no spans then. An empty text
- * means no hours. */
+/* Parses one day's hours. Returns NULL on success. Otherwise returns a static sentence that says
+ * what is wrong, and *out has no spans. An empty text means no hours. */
 const char *spans_read(const char *text, enum lang lang, struct opening_day *out);
-/* The same, but returns the problem's message, or MSG_COUNT. */
+/* Like spans_read, but returns the problem as a message id, or MSG_COUNT on success. */
 enum msg spans_find_problem(const char *text, struct opening_day *out);
 /* Returns a text that spans_read reads as the same day. `dash` is "-" or "–". */
 const char *spans_write(struct arena *arena, const struct opening_day *day, const char *dash);

@@ -6,7 +6,8 @@
 #include "core/spreadsheet/helper.h"
 #include "core/spreadsheet/spreadsheet.h"
 
-/* Some systems hand out a web page under the name of a spreadsheet. */
+/* Reads a spreadsheet that is a text file. It may be a web page, because some systems export one
+ * under the name of a spreadsheet. */
 static void read_text(struct gather *gather, const struct env *env, const char *bytes, size_t len,
                       struct workbook *book)
 {

@@ -16,7 +16,7 @@ struct reply {
     struct gather *gather;
     char *at;
     size_t left;
-    struct buf texts; /* const char * */
+    struct buf texts; /* an array of const char * */
 };
 
 static bool require(struct reply *reply, bool condition)
@@ -97,7 +97,8 @@ void helper_read(struct gather *gather, const struct env *env, const char *bytes
     char path[PATH_MAX];
     SCOPED_SECRET_BUF output = {};
     file_beside_program("yizhan-xls", "/usr/lib/yizhan-hub", path);
-    /* A buffer that grows leaves personal data behind, and this is enough for a usual table. */
+    /* Enough for a usual spreadsheet is reserved at once, because a buffer that grows leaves copies
+     * of personal data in freed memory. */
     buf_reserve(&output, 3 * len);
     enum status status = child_run(
         env, (struct child_task){(const char *[]){path, nullptr}, bytes, len, OUTPUT_MAX}, &output);

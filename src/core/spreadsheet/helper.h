@@ -12,15 +12,17 @@
 
 #define COMPOUND_FILE_MARK "\xd0\xcf\x11\xe0"
 
-/* During an upgrade, the two programs can be of different releases. Raise the first number if a
- * struct changes and keeps its size. */
+/* A version number for the structs that the helper program yizhan-xls sends, because during an
+ * upgrade it may be of another version than the hub. Raise the 1 in `1 << 24` if a struct changes
+ * and keeps its size. */
 enum { HELPER_LAYOUT = 1 << 24 | sizeof(struct sheet) << 8 | sizeof(struct cell) };
 
 struct helper_answer {
     uint32_t layout, result, sheets, is_1904;
 };
 
-/* The bytes are a compound file, or a web page in UTF-8. */
+/* Reads a workbook through the separate program yizhan-xls. The bytes are an Excel 97 compound
+ * file, or a web page in UTF-8. */
 void helper_read(struct gather *gather, const struct env *env, const char *bytes, size_t len,
                  struct workbook *book);
 

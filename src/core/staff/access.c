@@ -71,7 +71,9 @@ void access_describe_reprint(const char *member, const char *ticket, struct acce
     (void)snprintf(out->body, sizeof out->body, "%s}", body.data);
 }
 
-/* The origin is part of the id, because two kiosks must never make the same one. */
+/* Makes the id of the op that logs this access. The id is derived from the entry's body, the
+ * current period, and the id of this kiosk or hub, because two kiosks must never make the same
+ * id. */
 static struct op_id make_id(struct store *store, const struct access *access)
 {
     struct op_id id;
@@ -106,7 +108,8 @@ enum status access_record(struct store *store, const struct access *access)
 
 /* ---- the ops ---- */
 
-/* The right was checked before the answer was made, and what was shown cannot be taken back. */
+/* Accepts an access op, unless it only reports a refusal. Rights are not checked again, because
+ * that was done before the data was shown, and showing cannot be taken back. */
 static void judge_access(struct application *a)
 {
     const char *denied = row_text(a->body.json, "denied");
@@ -118,8 +121,9 @@ static void judge_access(struct application *a)
     }
 }
 
-/* The op itself is the record. A request also lists a reprint in the history that staff see. A
- * booking does not, because its last event decides whether it counts as called off. */
+/* Adds the reprinting of a slip to the history that staff see of a request. The op itself is the
+ * access record. A booking gets no such event, because its last event decides whether it counts as
+ * called off. */
 static void add_reprint_event(struct application *a)
 {
     struct member member;

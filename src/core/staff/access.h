@@ -19,29 +19,34 @@
 
 enum { ACCESS_SHOWN_MAX = 64, ACCESS_BODY_SIZE = 3072 };
 
-/* A zeroed struct means that there is nothing to record. */
+/* One entry for the log of access to personal data. A zeroed struct means that there is nothing to
+ * record. */
 struct access {
     enum op_kind kind;
     char body[ACCESS_BODY_SIZE];
 };
 
-/* The first ACCESS_SHOWN_MAX ids or tickets whose names an answer has. Zero it at the start. */
+/* The ids or ticket numbers of the first ACCESS_SHOWN_MAX people who are named in a page or
+ * response shown to staff. Zero the struct before use. */
 struct access_shown {
     char ids[ACCESS_SHOWN_MAX * (2 * OP_ID_SIZE + 1)];
     size_t n;
 };
 
-/* It takes at most the length of an op's id from `id`. */
+/* Adds an id to the list, unless the list is full. A longer id is cut to the length of an op's
+ * id. */
 void access_add_shown(struct access_shown *shown, const char *id);
 void access_describe_reading(const char *member, const char *station, const char *path,
                              const struct access_shown *shown, struct access *out);
-/* The member was turned away from this path, which may be anything that somebody typed. A reading
- * that `out` describes already, of the page that was shown instead, is kept. */
+/* Fills `out` with an access log entry which says that the staff member was refused the page at
+ * `path`, which may be any typed text. If `out` already records the viewing of a page that was
+ * shown instead, that is kept. */
 void access_describe_refusal(const struct member *member, const char *path, struct access *out);
 void access_describe_reprint(const char *member, const char *ticket, struct access *out);
-/* Whether it still has to be recorded. The store may be read-only. */
+/* Returns whether this entry still has to be written to the access log. The same access is logged
+ * only once in each period of ACCESS_PERIOD_S. The store may be read-only. */
 bool access_is_new(struct store *store, const struct access *access);
-/* Does nothing unless it is new. */
+/* Records the access, unless access_is_new is false. */
 enum status access_record(struct store *store, const struct access *access) MUST_CHECK;
 
 #endif

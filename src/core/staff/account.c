@@ -46,7 +46,8 @@ struct account_work account_count_work(struct store *store, const char *id)
         .charges = owner_count_charges(store, id)};
 }
 
-/* The operator may give a grid of any station. */
+/* Returns whether the account may be given this grid (area of the community). A manager can give
+ * only the grids of the account's station, and the hub's operator those of any station. */
 static bool may_give_grid(const struct catalogue *catalogue, const struct account_change *change,
                           const char *id)
 {
@@ -83,7 +84,8 @@ bool account_find_bad_grid(struct store *store, const struct account_change *cha
     return false;
 }
 
-/* Staff choose each other by name, so two colleagues of one station must differ in it. */
+/* Returns whether an active colleague at the same station has this name. Names must differ, because
+ * staff choose each other by name. */
 static bool is_name_taken(struct store *store, const struct member *wanted)
 {
     return db_int(store->db, 0,
@@ -92,7 +94,8 @@ static bool is_name_taken(struct store *store, const struct member *wanted)
                   "sss", wanted->station, wanted->name, wanted->id) != 0;
 }
 
-/* `before` is NULL if the account is new or had ended. */
+/* Checks the name and other details in `change->wanted`. `before` is the stored account, or NULL if
+ * the account is new or had ended. */
 static enum admin_refusal check_details(struct store *store, const struct account_change *change,
                                         const struct member *before)
 {
@@ -156,7 +159,7 @@ static enum status submit_allowed(struct store *store, const struct account_chan
         account_copy_badge(&wanted, &before);
     }
     member_put_body(&wanted, &body);
-    body.len--; /* its closing brace */
+    body.len--; /* drops the object's closing brace, so that more members can follow */
     put_text(&body, "how", words[change->action]);
     return admin_submit(store, change->by, OP_MEMBER, &body);
 }

@@ -8,7 +8,7 @@
 #include "core/store/internal.h"
 #include "lib/db/columns.h"
 
-/* ---- use ---- */
+/* ---- the last use of each account ---- */
 
 void audit_note_use(struct store *store, const char *member, instant at)
 {
@@ -33,7 +33,8 @@ struct account_use audit_find_use(struct store *store, const char *member)
 
 /* ---- recording ---- */
 
-/* It belongs to the station of whoever looked, or else to the station of what they saw. */
+/* Logs that a member looked at personal data. The entry belongs to the member's station, or else to
+ * the station of the data. */
 static void add_look(struct application *a)
 {
     db_run(a->store->db,
@@ -69,7 +70,8 @@ static bool is_look(enum op_kind kind)
            kind == OP_OFFER_LOOK || kind == OP_LOAN_LOOK || kind == OP_JOB_LOOK;
 }
 
-/* The manager who answers for the data must learn of it, also if another station's member tried. */
+/* Logs a refused look at personal data. The entry belongs to the data's station, because its
+ * manager must learn of it even if another station's member tried. */
 void audit_hear_refusal(struct application *a)
 {
     if (!is_look(a->kind) || a->verdict.reason != REASON_NO_RIGHT) {
@@ -119,7 +121,8 @@ void audit_hear(struct application *a)
 
 /* ---- reading ---- */
 
-/* The index of the first of these fields that the body has, or of the last. */
+/* Returns the index of the first of these field names that the body has, or else that of the last
+ * name. */
 static size_t find_field(const json_t *body, const char *const *names)
 {
     size_t i = 0;
@@ -153,7 +156,8 @@ static void read_entry(struct query *query, struct arena *arena, struct audit_en
     if (str_equal(kind, op_kind_word(OP_MEMBER)) && row_text(body, "how")[0] != '\0') {
         kind = row_text(body, "how");
     }
-    /* A struck step or concern is named by its ticket. */
+    /* For a strike op, by which staff strike out a published step or concern, the entry's subject
+     * is the ticket. */
     bool is_strike = str_equal(kind, op_kind_word(OP_STRIKE));
     size_t about = is_strike ? AUDIT_TICKET : find_field(body, subjects);
     *out = (struct audit_entry){
@@ -184,7 +188,8 @@ static bool is_about(const struct audit_filter *filter, const char *body)
     return is;
 }
 
-/* Each half is read backwards along the index, and the two are merged without sorting. */
+/* audit_list uses this query twice, for one station's entries and for those of all stations. Each
+ * is read backwards along the index, so the two are merged without sorting. */
 #define AUDIT_ROWS                                                                                 \
     SELECT_AUDIT_COLUMNS " FROM audit a JOIN op o ON o.n = a.op WHERE a.at >= ?2 AND a.at <= ?3"   \
                          " AND (a.at < ?3 OR a.op < ?4) AND (?5 = '' OR a.member = ?5)"            \

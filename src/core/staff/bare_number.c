@@ -81,9 +81,9 @@ bool bare_number_is_holders_move(enum op_kind kind)
 
 /* Returns whether the hub accepts an action on a ticket from a kiosk of release 0.8, which sends
  * the ticket's number without proof of ownership. Check-ins pass, and so do bookings with several
- * dates, whose other dates that release names by number only. Cancelling, withdrawing and accepting
- * pass if the slip's short code would allow them, because an offline kiosk has already told the
- * visitor that the action is recorded. */
+ * dates, because such a kiosk has only the ticket numbers of the other dates. Cancelling,
+ * withdrawing and accepting pass if the slip's short code would allow them, because an offline
+ * kiosk has already told the visitor that the action is recorded. */
 static bool counts_from_release_0_8(const struct application *a)
 {
     struct slip_date dates[BOOKING_DATES_MAX];

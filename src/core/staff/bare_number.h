@@ -26,40 +26,50 @@
 struct application;
 struct json_t;
 
-/* What the kiosk has seen besides the number. In a body or question, these are "proof" and
- * "issued_at". */
+/* The proof of ownership that a visitor has given the kiosk besides a ticket's number. In an op's
+ * body or a request to the hub, the JSON members are "proof" and "issued_at". */
 struct number_claim {
     enum number_proof {
-        NUMBER_UNSTATED, /* The op has a token, or comes from the hub or a kiosk of release 0.8. */
+        /* No proof is stated: the op has the signed token from a slip's QR code, or comes from the
+         * hub or a kiosk of release 0.8. */
+        NUMBER_UNSTATED,
         NUMBER_ALONE,
-        NUMBER_WITH_OLD_CODE, /* Only the proofs after this one are a secret of the holder's. */
+        /* A slip's old-style short code, which is no secret of the holder's. Only the proofs below
+         * are: the slip's short code, the phone number, or the card. */
+        NUMBER_WITH_OLD_CODE,
         NUMBER_WITH_CODE,
         NUMBER_WITH_PHONE,
         NUMBER_WITH_CARD,
     } proof;
-    instant issued_at; /* of the slip's copy whose code was used, or 0 */
+    instant issued_at; /* the issue time of the printed slip whose short code was entered, or 0 */
 };
 
-/* Appends the members to an object that has others already. */
+/* Appends the members "proof" and "issued_at" to a JSON object that already has other members. */
 void bare_number_put_claim(const struct number_claim *claim, struct buf *out);
 struct number_claim bare_number_read_claim(const struct json_t *object);
 
 struct number_rights {
-    bool shows_details; /* its title, times and history */
+    bool shows_details; /* whether the ticket's title, times and history are shown */
     bool may_move;
-    bool may_check_in; /* also without `may_move` */
+    /* whether the visitor may check in; can be true even if `may_move`, the right to other actions
+     * on the ticket, is false */
+    bool may_check_in;
 };
 
-/* `staff` is the id of the member who is signed in, or "". False: this node has no such request or
+/* Finds what a visitor may see and do with a typed ticket number and this proof. `staff` is the id
+ * of the member who is signed in, or "". Returns false if this kiosk or hub has no such request or
  * booking. */
 bool bare_number_find_rights(struct store *store, const char *ticket, const char *staff,
                              struct number_claim claim, struct number_rights *out);
 
-/* Whether this kind of op needs more than the number. Adding words and renaming need the token. */
+/* Returns whether this kind of op needs more proof than the ticket's number. Adding a message to
+ * the ticket and changing its name need even more: the signed token from the slip's QR code. */
 bool bare_number_is_holders_move(enum op_kind kind);
-/* The hook `vet` (struct mechanism): refuses a move that the number does not allow. */
+/* Refuses an op that the visitor's proof for a typed ticket number does not allow. This is the hook
+ * `vet` of struct mechanism. */
 void bare_number_vet(struct application *a);
-/* In an effect: whether a member made this move in her own name, without the resident's slip. */
+/* Returns whether a staff member made this op under their own name, without the resident's slip.
+ * Call it from an op's effect. */
 bool bare_number_is_members_move(const struct application *a);
 
 #endif

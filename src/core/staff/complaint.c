@@ -34,7 +34,8 @@ bool complaint_is_offered(const struct request_kind *form)
     return find_question(form, ANSWER_COMPLAINT) != nullptr;
 }
 
-/* Returns whether the answer, written as OPTION or OPTION.DETAIL, chooses this option. */
+/* Returns whether `value`, the answer to a form's question written as OPTION or OPTION.DETAIL,
+ * chooses this option. */
 static bool is_option(const json_t *value, const char *option)
 {
     const char *id = json_string_value(value);

@@ -21,7 +21,8 @@ bool complaint_is_offered(const struct request_kind *form);
 bool complaint_is_about_staff(struct store *store, const char *ticket);
 /* Whether the request is a complaint that this member must neither read nor handle. */
 bool complaint_bars(struct store *store, const struct member *member, const char *ticket);
-/* Says who reads a complaint at this station. Returns NULL if the form takes none. */
+/* Returns a sentence on who reads a complaint at this station, or NULL if the form takes no
+ * complaints. */
 const char *complaint_say_readers(struct store *store, const struct request_kind *form,
                                   const char *station, enum lang lang, struct arena *arena);
 

@@ -16,7 +16,8 @@ static void schedule_erasure(struct store *store)
     }
 }
 
-/* A draft that was saved while the clock was far ahead would otherwise stay for too long. */
+/* Erases the expired drafts. That includes drafts dated far in the future, because one that was
+ * saved while the clock was ahead would otherwise stay too long. */
 static void erase_expired(struct store *store, instant now)
 {
     db_run(store->db, "DELETE FROM form_draft WHERE abs(saved_at - ?1) >= ?2", "ii", now,

@@ -10,19 +10,20 @@
 
 enum {
     FORM_DRAFT_KEPT_S = DAY_S,
-    FORM_DRAFTS_MAX = 500, /* for each staff member; the oldest drafts make room */
+    FORM_DRAFTS_MAX = 500, /* for each staff member; the oldest drafts are dropped to make room */
 };
 
 struct form_draft {
     const char *member, *form;
     const unsigned char *box;
-    size_t box_len;   /* 0: the form has no draft */
-    instant saved_at; /* It is not needed to erase a draft. */
+    size_t box_len;   /* 0 if the form has no draft */
+    instant saved_at; /* need not be set when erasing a draft */
 };
 
-/* Stores the draft, or erases it if it has no box. Call it within a batch. */
+/* Stores the draft, or erases it if `box_len` is 0. Call it within a batch. */
 void form_draft_put(struct store *store, const struct form_draft *draft);
-/* The member's drafts, newest first, in the arena. If `form` is not NULL, only that form's. */
+/* Lists the member's drafts in the arena, newest first, and returns their number. If `form` is not
+ * NULL, lists only that form's. */
 size_t form_draft_list(struct store *store, const char *member, const char *form, instant now,
                        struct arena *arena, struct form_draft **out);
 

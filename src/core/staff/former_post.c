@@ -118,7 +118,8 @@ static void merge_row(struct store *store, const char *key, [[maybe_unused]] con
     }
 }
 
-/* The snapshot brings all rows again. */
+/* Deletes a kiosk's copy of the table former_post before a snapshot from the hub is merged, because
+ * the snapshot brings all rows again. */
 static void drop_rows(struct store *store, [[maybe_unused]] const char *own)
 {
     db_run(store->db, "DELETE FROM former_post", "");
@@ -127,7 +128,8 @@ static void drop_rows(struct store *store, [[maybe_unused]] const char *own)
     }
 }
 
-/* Sends the rows that the upgrade has found in the log. */
+/* Puts all staff members' former posts into the feed for kiosks. This timer runs once, after the
+ * database upgrade that has derived them from the op log. */
 static void send_all(struct store *store, const struct due_row *due, [[maybe_unused]] instant now)
 {
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);

@@ -1,7 +1,8 @@
-/* The posts that members of staff have left: an account as it was before its station, role or grids
- * changed. Content that still names a member there must send nobody to her
- * (core/content/catalogue/departed.h). The kiosks of the former station get these rows, because
- * they lose the account itself when she moves. */
+/* The posts that staff members have left: an account as it was before its station, role or grids
+ * (areas of the community) changed. Content that still names a member in a former post must not
+ * send visitors to that member (core/content/catalogue/departed.h). The kiosks of the former
+ * station get these rows, because the account itself is no longer sent to them once the member
+ * moves. */
 #ifndef CORE_STAFF_FORMER_POST_H
 #define CORE_STAFF_FORMER_POST_H
 
@@ -11,13 +12,15 @@ struct application;
 struct store;
 
 bool former_post_differs(const struct member *before, const struct member *now);
-/* Hub, in an effect: keeps the post that this op ends. */
+/* Stores `before` as a former post. The hub calls this in the effect of the op that ends the
+ * post. */
 void former_post_add(struct application *a, const struct member *before);
 /* Whether the member once worked at this station, and now works at another one. */
 bool former_post_has_moved(struct store *store, const struct member *member, const char *station);
-/* Call it when an account or a former post has changed. Other connections then load their
- * catalogues anew. This one's is changed in place, because the op's caller may be holding it.
- * `had_left`: the changed row was of somebody who had left. */
+/* Updates the in-memory catalogue after a staff account or a former post has changed. Other
+ * database connections load their catalogues anew. This connection's is changed in place, because
+ * the code that submitted the op may still point into it. `had_left` tells whether the changed row
+ * was of a member who had left. */
 void former_post_update_catalogue(struct store *store, bool had_left);
 
 #endif

@@ -23,7 +23,8 @@ enum { COLUMNS_NUMBERED(LOGIN_COLUMNS) };
 
 #define LOGIN_ROWS "SELECT " COLUMNS_SQL(LOGIN_COLUMNS) " FROM login"
 
-/* seen_at is computed from two clocks, so rounding moves it by a second. */
+/* `seen_at` is computed from two clocks, so rounding can move it by a second. A difference this
+ * small is no change. */
 constexpr int ROUNDING_S = 2;
 
 static void read_row(struct query *query, struct login_row *out)
@@ -98,12 +99,14 @@ void login_save_all(struct store *store, struct login_row *rows, size_t n)
     }
 }
 
-/* Marks the phones that the other database has too, by giving them a count of wrong PINs again. */
+/* Copies the count of wrong PINs of each linked phone from the replaced database at `path`. The
+ * caller takes a copied count as the sign that the phone stays linked. */
 static void keep_phones_of(struct store *store, const char *path)
 {
     char why[256];
     struct db *other = nullptr;
-    /* A connection that only reads would leave a log beside the file. */
+    /* The file is opened for writing, because a read-only connection would leave SQLite's log file
+     * beside it. */
     struct db_options options = {.path = path, .synchronous = 2};
     if (db_open(&options, &other, why, sizeof why) != OK) {
         return;

@@ -204,7 +204,8 @@ void slip_code_each(struct store *store, struct slip_keys keys, const char *stat
                                   "si", station, (int64_t)NUMBER_OF_HUB);
     while (query_next(rows)) {
         uint32_t enrolment = (uint32_t)query_int(rows, 0);
-        /* Release 0.8 printed unencrypted codes, so the code is first tried as it is. */
+        /* Release 0.8 printed unencrypted short codes, so the code being searched for is first
+         * tried without decrypting it. */
         try_numbers(&search, enrolment, code, COPY_OWN);
         bool has_cipher = make_cipher(store, keys, enrolment, &cipher);
         for (enum slip_copy copy = COPY_OWN; has_cipher && copy <= COPY_PLAIN; copy++) {
@@ -212,8 +213,8 @@ void slip_code_each(struct store *store, struct slip_keys keys, const char *stat
         }
     }
     /* The loop above cannot find a slip that staff have voided and reissued, because the time of
-     * voiding is an input to the encryption of its new codes. The codes of every reissued slip are
-     * therefore computed and compared one by one. */
+     * voiding is an input to the encryption of its new short codes. The short codes of every
+     * reissued slip are therefore computed and compared one by one. */
     rows =
         db_query(store->db, "SELECT number FROM ticket WHERE voided_at <> 0 AND lead = number", "");
     while (query_next(rows)) {

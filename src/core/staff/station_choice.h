@@ -10,16 +10,16 @@
 /* Whether the member has several stations to choose from. The catalogue may be NULL. */
 bool station_choice_is_offered(const struct catalogue *catalogue, const struct member *member);
 
-/* Returns the station that counts when nobody has chosen one, or NULL if there is none. A station
- * is as old as its first kiosk or its first poster, which the wizard makes. The order of the ids
- * says nothing, because the wizard's ids are hashes. */
+/* Returns the oldest station, which is the default when none is chosen, or NULL if there is none. A
+ * station is as old as its first kiosk or its first poster, which the setup wizard makes. The order
+ * of the ids says nothing, because the wizard's ids are hashes. */
 const struct station *station_find_oldest(struct store *store, const struct catalogue *catalogue);
-/* Lists up to `most` stations in that order, and returns their number. */
+/* Lists up to `most` stations, the oldest first, and returns their number. */
 size_t station_list_oldest(struct store *store, const struct catalogue *catalogue,
                            const struct station **out, size_t most);
 
-/* Returns the label of a button with the name of the station that it changes. A station of "" means
- * all of them. */
+/* Returns a button's label, extended by the name of the station that the button changes. A station
+ * of "" means all of them. */
 const char *station_name_on_button(const struct catalogue *catalogue, const char *station,
                                    const char *label, enum lang lang, struct arena *arena);
 

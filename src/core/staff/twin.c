@@ -14,7 +14,8 @@ bool twin_is_confidential_for(struct store *store, enum member_role role, const 
            retired_is_discreet(store, true, kind);
 }
 
-/* The kinds in force, and then the confidential ones that were removed. NULL: there are no more. */
+/* Returns the i-th kind of request (request form), counting the current kinds and then the
+ * confidential ones that were removed, or NULL after the last. */
 static const struct request_kind *kind_at(const struct catalogue *catalogue, size_t i)
 {
     size_t n = catalogue->requests_len;

@@ -6,15 +6,17 @@
 #include "core/domain/member.h"
 #include "core/store/store.h"
 
-/* Whether a request of this ordinary kind counts as confidential for a member of this role. */
+/* Returns whether a request of this ordinary kind is treated as confidential for a member of this
+ * role, because a confidential kind has the same title. */
 bool twin_is_confidential_for(struct store *store, enum member_role role, const char *kind,
                               const struct right_matter *request);
 
-/* Whether the kinds under this one's title have different time limits, and the member may not take
- * such a request. A due time would then tell her the kind. */
+/* Returns whether a request's due time must be disguised from this member. That is so if the kinds
+ * with the same title have different time limits and the member may not take such a request,
+ * because the due time would reveal the kind. */
 bool twin_covers_due(struct store *store, const struct member *member, const char *kind);
-/* For a request of such a kind, which is in this row of ops: the latest due time that any kind
- * under its title would have, unless its own is later or the member has the request. */
+/* Returns the disguised due time of the request in op row `op`: the latest that any kind with the
+ * same title would have. Returns `due_at` if that is later, or if the member owns the request. */
 instant twin_cover_due(struct store *store, const struct member *member, int64_t op,
                        instant due_at);
 

@@ -6,7 +6,8 @@
 #include "core/crypto/keys.h"
 #include "core/staff/member.h"
 
-/* The value names the member's key, which a new badge replaces. */
+/* The setting that marks an account as unconfirmed. Its value is the id of the member's public key,
+ * so it stops matching when a new badge replaces that key. */
 struct unconfirmed_setting {
     char key[sizeof "unconfirmed." + CONTENT_ID_SIZE], value[17];
 };

@@ -22,45 +22,59 @@
 struct json_t;
 
 struct vault_table {
-    const char *feed;          /* as in its struct replica_row */
-    const char *sql_tables[3]; /* that its `merge` writes; NULL ends them */
-    const char *keys_sql;      /* selects the keys of the rows that an earlier release has stored */
-    /* From when the kiosk's time for forgetting this row runs; 0: it stays. May be NULL. */
+    /* the table's name in the feed (the rows that the hub sends to kiosks), as in its struct
+     * replica_row */
+    const char *feed;
+    const char *sql_tables[3]; /* the SQL tables that its `merge` hook writes; NULL ends the list */
+    /* SQL that selects the keys of the rows that an older software version has stored
+     * unencrypted */
+    const char *keys_sql;
+    /* Returns the time from which the kiosk counts this row's retention period, after which it
+     * deletes the row, or 0 if the row stays. May be NULL. */
     instant (*over_at)(const struct json_t *body);
 };
 
 struct vault_part {
-    const enum op_kind *ops;          /* OP_KIND_COUNT ends them */
-    const struct vault_table *tables; /* an empty one ends them */
-    const char *purge_sql; /* removes what else an earlier release has stored; may be NULL */
+    /* the kinds of op whose bodies are encrypted; OP_KIND_COUNT ends the list */
+    const enum op_kind *ops;
+    const struct vault_table *tables; /* the encrypted tables; an empty entry ends the list */
+    /* SQL that removes any other unencrypted data that an older software version has stored; may be
+     * NULL */
+    const char *purge_sql;
 };
 
 /* ---- at a kiosk, outside a batch ---- */
 
-/* For the first connection: seals what an earlier release has stored in clear. */
+/* Encrypts the data that an older software version has stored in clear. Call it on the kiosk's
+ * first database connection. */
 void vault_take_over(struct store *store);
-/* Makes the sealed rows readable on this connection. Calling it again reads only what is new. */
+/* Decrypts the rows of the vault, the kiosk's encrypted storage, with a staff member's keys, so
+ * that queries on this connection see them. Calling it again reads only the new rows. */
 void vault_open(struct store *store, const struct member_keys *keys);
 void vault_close(struct store *store);
-/* Closes ten minutes after the last vault_open. Lowers *next_at, where 0 is none, to that time. */
+/* Closes the vault if ten minutes have passed since the last vault_open. Otherwise lowers *next_at,
+ * the time of the caller's next wake-up or 0 for none, to when they will have. */
 void vault_close_idle(struct store *store, instant *next_at);
-/* Whether the last vault_open left out rows. That happens to a new badge until the hub has sealed
- * the keys to it. */
+/* Returns whether the last vault_open left out rows that it could not decrypt. That happens with a
+ * new badge, until the hub has encrypted the keys for it. */
 bool vault_has_gaps(const struct store *store);
 bool vault_has_kind(const struct store *store, const char *kind);
 
-/* The question for the hub about a key that a member lacks, and its answer. */
+/* Builds the request that asks the hub to encrypt a vault key for a member who lacks it.
+ * vault_take_anew takes the hub's answer. */
 bool vault_ask_anew(struct store *store, struct op_id *key, struct buf *question);
-/* In a batch. An answer without keys ends the asking until the members change again. */
+/* Stores the encrypted vault keys in the hub's response to vault_ask_anew. Call it in a batch.
+ * After a response without keys, the kiosk stops asking until the staff accounts change again. */
 void vault_take_anew(struct store *store, const struct op_id *key, const struct json_t *answer);
 
 /* ---- at the hub ---- */
 
-/* False: the question is not of vault_ask_anew, and nothing is appended. */
+/* Appends the hub's response to a kiosk's vault_ask_anew: the vault key, encrypted for the staff
+ * who lack it. Returns false and appends nothing if the request is of another kind. */
 bool vault_answer_anew(struct store *store, const struct hub_keys *keys, const char *station,
                        const struct json_t *question, struct buf *out);
 bool vault_is_boxed(const char *body);
-/* Returns the body in clear, or NULL if it is not boxed for these keys and this op. */
+/* Returns the op's decrypted body, or NULL if it was not encrypted for these keys and this op. */
 const char *vault_unbox(const struct hub_keys *keys, const struct op *op, struct arena *arena);
 
 #endif

@@ -4,7 +4,8 @@
 
 #include "core/content/catalogue/catalogue.h"
 
-/* True for the same id. Two events must be in one way of a service, and treat the holder's details
+/* Returns whether a booking may move from one event to another, which is always so for the same id.
+ * Different events must belong to the same way (option) of a service and treat the holder's details
  * alike, because a moved booking asks for no new details or consent. */
 bool alternatives_allow_move(const struct catalogue *catalogue, const char *from, const char *to);
 

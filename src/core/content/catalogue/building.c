@@ -72,11 +72,13 @@ bool building_has_labels(const struct catalogue *catalogue, const char *station)
 
 /* ---- reading ---- */
 
-/* A symbol is a character in its plain form, or NUMBER plus the value of a whole number. */
+/* Building names are compared symbol by symbol. A symbol is a normalised character, or NUMBER plus
+ * the value of a whole number. NUMBER lies above all Unicode code points. */
 constexpr int NUMBER = 0x200000;
 constexpr int AFTER_NAME = ADDRESS_BUILDING | ADDRESS_VAGUE | ADDRESS_ONLY_ZH;
 
-/* Returns 0 at the end of the text. */
+/* Reads the next character or whole number as a symbol, and advances `*at`. Returns 0 at the end of
+ * the text. */
 static uint32_t take_symbol(const char **at)
 {
     size_t bytes = 0;
@@ -92,14 +94,16 @@ static bool is_at_end(const char *at)
     return take_symbol(&at) == 0;
 }
 
-/* Returns what follows the longest of the words, or the text itself. */
+/* Skips the longest address word of these kinds at the start of the text, and returns the rest.
+ * Returns the text itself if no such word begins it. */
 static const char *skip_word(const char *text, unsigned kinds)
 {
     (void)address_take_word(&text, kinds | ADDRESS_SPACED);
     return text;
 }
 
-/* `at` is the text after a leading word such as "Block". */
+/* Matches a building's label against the start of `text`. `at` points into the text, after any
+ * leading word such as "Block". */
 static struct building_match match_label(const char *label, const char *text, const char *at)
 {
     const char *own = skip_word(label, ADDRESS_BEFORE);
@@ -215,7 +219,8 @@ const char *building_list_names(const struct estate *estate, enum lang lang, str
     return text_join(arena, lang, names, n);
 }
 
-/* An answer has a space before its building. */
+/* Returns whether the address `shown` contains this building name as a whole word. In such an
+ * address, a space precedes the building. */
 static bool has_name(const char *shown, const char *name)
 {
     for (const char *at = shown; (at = strchr(at, ' ')) != nullptr;) {

@@ -1,4 +1,5 @@
-/* The due time of a request, for the rule and for the screens that foretell it. */
+/* Computes the due time of a request, both for the rule that files it and for the screens that show
+ * it in advance. */
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/working_time.h"
 
@@ -6,7 +7,8 @@ constexpr int NOON_S = 12 * HOUR_S;
 constexpr int EVENING_S = 18 * HOUR_S;
 constexpr int AHEAD_DAYS_MAX = 366;
 
-/* An afternoon ends when the desk closes. A week may end at any hour, so it does not decide. */
+/* Returns the end of the chosen half day. An afternoon ends when the desk closes. If the station
+ * has a weekly timetable, whose days may end at any hour, EVENING_S is used instead. */
 static instant end_of(const struct station *station, struct chosen_time time)
 {
     struct station_hours hours = station_find_hours(station, instant_of_day(time.day, DAY_S - 1));
@@ -15,8 +17,9 @@ static instant end_of(const struct station *station, struct chosen_time time)
     return instant_of_day(time.day, time.is_afternoon ? evening_s : NOON_S);
 }
 
-/* Nobody is promised a visit by a day on which nobody comes. Other time limits, such as that for a
- * leak, are not put off. */
+/* Moves a request's due time forward to the next day on which its service works, so that no visit
+ * is promised for a day off. A time limit that is not tied to a service's working days, such as
+ * that for a water leak, is not moved. */
 static instant move_to_service_day(const struct catalogue *catalogue, const struct station *station,
                                    const struct term *term, instant due_at)
 {
@@ -45,7 +48,9 @@ instant catalogue_due(const struct catalogue *catalogue, const struct station *s
     if (meeting == nullptr) {
         return due_at;
     }
-    /* A change may have moved a date of the series to an earlier or a later day. */
+    /* The request is due no later than the next session of `meeting`. The search for it reaches
+     * this many days before the filing day and after the due day, because a session's id has its
+     * original date, from which it may have been moved either way. */
     constexpr int MOVED_DAYS_MAX = 62;
     day_number today = day_of_instant(filed_at), last = day_of_instant(due_at) + MOVED_DAYS_MAX;
     for (day_number day = today - MOVED_DAYS_MAX; day <= last; day++) {
@@ -71,7 +76,8 @@ instant catalogue_due_as_chosen(const struct catalogue *catalogue, const struct 
             continue;
         }
         unsigned halves = working_time_find_halves(catalogue, station, term->days, time.day);
-        /* A date counts as its afternoon, unless only its morning is on offer. */
+        /* A preferred date for which the resident chose no half day counts as its afternoon, unless
+         * only its morning is on offer. */
         time.is_afternoon = time.is_afternoon && halves != HALF_MORNING;
         instant end = end_of(station, time);
         if (end <= filed_at ||

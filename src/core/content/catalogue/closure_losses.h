@@ -7,15 +7,18 @@
 
 struct closure_loss {
     struct text name;
-    instant at, last; /* the first and the last time in the closure */
+    instant at, last; /* the times of the first and the last occurrence that fall in the closure */
     bool is_duty;
-    bool is_regular; /* The event repeats, and nobody has chosen a day of the closure for it. */
+    /* True if the event repeats, and staff have not specially chosen a day of the closure for
+     * it. */
+    bool is_regular;
     const struct notice *closure;
     const struct closure_loss *next;
 };
 
-/* Lists each such event and duty once for each coming closure. `before` is NULL for
- * content files, of which only the duties and the moved sessions are listed. */
+/* Lists the events and duties that a coming closure would cancel, once for each closure. `before`
+ * is the previous content. It is NULL when content files are checked, and then only duties and
+ * moved sessions are listed. */
 const struct closure_loss *closure_list_losses(const struct catalogue *before,
                                                const struct catalogue *after, const char *station,
                                                instant now, struct arena *arena);

@@ -69,7 +69,8 @@ static bool has_word(const char *name, const char *words)
     return false;
 }
 
-/* Returns the first cover that lists a word of the event's Chinese name, or NULL. */
+/* Returns the id of the first cover picture that has a keyword which occurs in the event's Chinese
+ * name, or NULL. */
 static const char *find_by_name(const char *name)
 {
     for (size_t i = 0; name != nullptr && i < cover_count(); i++) {
@@ -80,7 +81,8 @@ static const char *find_by_name(const char *name)
     return nullptr;
 }
 
-/* A newer hub may know more covers, so an unknown choice counts as none. */
+/* Returns the id of the event's cover drawing. An unknown chosen cover counts as no choice, because
+ * a newer hub may know more covers. */
 static const char *find_drawing(const struct catalogue *catalogue, const struct series *event)
 {
     for (size_t i = 0; event->cover != nullptr && i < cover_count(); i++) {
@@ -89,8 +91,8 @@ static const char *find_drawing(const struct catalogue *catalogue, const struct 
         }
     }
     const struct category *category = catalogue_find_category(catalogue, event->category);
-    /* A new event has the neutral icon until staff choose one, so it says less than the name and
-     * the category. */
+    /* A new event has the neutral icon until staff choose another, so that icon is ignored, and the
+     * event's name or category picks the cover. */
     const char *found = str_equal(event->icon, NEUTRAL_ICON) ? find_by_name(event->name.zh)
                                                              : cover_find_by_icon(event->icon);
     if (found == nullptr && category != nullptr) {

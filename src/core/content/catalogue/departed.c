@@ -14,7 +14,8 @@ static bool works_at(const struct member *member, const char *station)
     return member->station[0] == '\0' || station[0] == '\0' || str_equal(member->station, station);
 }
 
-/* One character would be found everywhere, and "Li" is not in "Liu". */
+/* Returns whether the text contains the name as a whole word, so "Li" is not in "Liu". A name of
+ * one character never matches, because it would be found everywhere. */
 static bool has_name(const char *text, const char *name)
 {
     size_t len = strlen(name);
@@ -32,7 +33,7 @@ static bool has_name(const char *text, const char *name)
 
 static bool has_surname(const char *text, const char *name)
 {
-    /* 小周, 老王 and 阿芳 begin with these. */
+    /* These are the prefixes of familiar names such as 小周, 老王 and 阿芳. */
     constexpr int XIAO = 0x5c0f;
     constexpr int LAO = 0x8001;
     constexpr int A = 0x963f;
@@ -51,7 +52,8 @@ static bool stays(const struct member *other, const struct member *member, const
     return other->is_active && works_at(other, station) && !str_equal(other->id, member->id);
 }
 
-/* The entry's account as it is now; NULL: it has ended, or works at another station. */
+/* Returns the current entry of the member's account, or NULL if the account has ended or works at
+ * another station. */
 static const struct member *find_present(const struct colleagues *staff,
                                          const struct member *member, const char *station)
 {
@@ -148,7 +150,8 @@ static void mark_vacant(struct station_rota rota, const struct colleagues *staff
     }
 }
 
-/* The lists lie in the arena of the catalogue's owner, so they may be changed. */
+/* Casting away const to change the catalogue is safe here, because its lists lie in writable
+ * memory, in the arena of the catalogue's owner. */
 void departed_replace(struct catalogue *catalogue, const struct colleagues *staff)
 {
     mark_vacant((struct station_rota){catalogue->duties, catalogue->duties_len}, staff);

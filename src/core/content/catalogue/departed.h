@@ -6,32 +6,39 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/domain/member.h"
 
-/* All accounts that a store knows. Before each account come its former posts, as entries with the
- * same id that are not active. Only id, station, name, role, grids and is_active are used. */
+/* All staff accounts that the database knows. Before each account come its former posts, as entries
+ * with the same id that are not active. Only id, station, name, role, grids and is_active are
+ * used. */
 struct colleagues {
     const struct member *all;
     size_t len;
 };
 
-/* Whether this entry is of an account that has ended, or that works at another station now. */
+/* Returns whether `member`, an entry of `staff`, belongs to an account that has ended or that now
+ * works at another station. */
 bool departed_has_left(const struct colleagues *staff, const struct member *member,
                        const char *station);
-/* The same, or the entry has this grid and the account has lost it or become a greeter's. */
+/* Returns whether a staff member has left a grid (an area of the community): the account has ended
+ * or moved to another station, or it had this grid and has since lost it or been changed to the
+ * greeter role. */
 bool departed_has_left_grid(const struct colleagues *staff, const struct member *member,
                             const struct grid *grid);
 
-/* Whether a text of this station has the member's name, and not that of a colleague who stays. */
+/* Returns whether a text of this station names the staff member. A match does not count if it is
+ * only part of the name of a colleague who still works there. */
 bool departed_is_in_text(const struct colleagues *staff, const struct member *member,
                          const char *station, const char *text);
-/* A duty that has a `member` names only that account. */
+/* Returns whether the duty names this member. A duty whose `member` field is set names only that
+ * account. */
 bool departed_is_in_duty(const struct colleagues *staff, const struct member *member,
                          const struct duty *duty);
-/* In the member's own grid her surname is enough, because content calls 刘桂芳 "刘姐". */
+/* Returns whether the texts of a grid (an area of the community) name this staff member. In the
+ * member's own grid the surname is enough, because content calls 刘桂芳 "刘姐". */
 bool departed_is_in_grid(const struct colleagues *staff, const struct member *member,
                          const struct grid *grid);
 
-/* Empties the duties of those who have left, and puts the station in their place elsewhere. It can
- * be repeated, and undoes that for a member who has come back. */
+/* Marks the duties of departed staff as vacant, and names the station instead of them elsewhere in
+ * the catalogue. It can be called again, and then restores a member who has come back. */
 void departed_replace(struct catalogue *catalogue, const struct colleagues *staff);
 
 #endif

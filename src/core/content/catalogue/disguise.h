@@ -5,7 +5,8 @@
 
 #include "core/content/catalogue/catalogue.h"
 
-/* Returns the neutral title of that form or event, or NULL if it is not confidential. */
+/* Returns the neutral title of the form or event that the service opens, or NULL if that is not
+ * confidential. */
 const struct text *disguise_find_for_service(const struct catalogue *catalogue,
                                              const struct service *service, const char *station);
 

@@ -9,7 +9,7 @@
 
 constexpr int AHEAD_DAYS = 366;
 
-/* Returns 0 if it goes on for ever. */
+/* Returns the last day of the recurrence, or 0 if it goes on for ever. */
 static day_number find_last_day(const struct recurrence *recurrence)
 {
     day_number last = recurrence->until;
@@ -21,8 +21,9 @@ static day_number find_last_day(const struct recurrence *recurrence)
     return last != 0 && extra > last ? extra : last;
 }
 
-/* A session may run over midnight, have been moved beyond the last day, or be in a planned
- * timetable. An activity that takes place stays on offer until the end of its last day. */
+/* Returns whether an event has ended. The sessions are searched, because one may run over midnight,
+ * have been moved beyond the last day, or be in a planned timetable. An event that is not cancelled
+ * stays on offer until the end of its last day. */
 static bool has_series_ended(const struct catalogue *catalogue, const struct series *series,
                              instant now)
 {
@@ -142,7 +143,9 @@ enum tile_offer ended_find_offer(const struct catalogue *catalogue, const char *
     }
     const struct service *service =
         tile->target == MENU_SERVICE ? catalogue_find_service(catalogue, tile->ref) : nullptr;
-    /* A kiosk gets the plan after the menu that leads to it (core/store/ops/parts.h). */
+    /* A tile is not offered if its target is missing or empty. The ground plan can be missing for a
+     * while, because a kiosk receives it after the menu that leads to it
+     * (core/store/ops/parts.h). */
     if ((service != nullptr && !services_is_offered(catalogue, service, station)) ||
         (tile->target == MENU_ACTIVITIES &&
          !ended_has_events(catalogue, station, tile->ref, now)) ||
@@ -156,7 +159,9 @@ enum tile_offer ended_find_offer(const struct catalogue *catalogue, const char *
                : TILE_ON_OFFER;
 }
 
-/* A tile that staff have hidden counts too, or hiding one tile would bring up another. */
+/* Returns whether a tile of the menu opens this request form or its category. A tile that staff
+ * have hidden counts too, because hiding it would otherwise make the "all services" tile appear and
+ * offer the form again. */
 static bool has_tile_for(instant now, const struct menu *menu, const struct request_kind *form)
 {
     for (size_t i = 0; form != nullptr && i < menu->items_len; i++) {

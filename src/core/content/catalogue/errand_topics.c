@@ -172,7 +172,8 @@ static void fill_topics(struct grouping *grouping, size_t len, struct arena *are
     }
 }
 
-/* Adds the errand after those of its own rank, unless the topic has it. */
+/* Inserts the errand page into the topic, unless it is there already. An errand that staff have
+ * confirmed goes after the other confirmed ones, and an unconfirmed one goes last. */
 static void insert_errand(struct errand_topic *topic, const struct page *page, struct arena *arena)
 {
     size_t at = 0;
@@ -191,8 +192,8 @@ static void insert_errand(struct errand_topic *topic, const struct page *page, s
     topic->n++;
 }
 
-/* Lists an errand in each topic that has the name of a category in its `also_in`. An errand that
- * replaces it takes its place there. */
+/* Adds each errand page to every topic that has the same name as a category in the page's
+ * `also_in`. If another errand replaces the page at this station, that one is added instead. */
 static void add_by_category(struct errand_topic *topics, size_t n,
                             const struct catalogue *catalogue, const char *station,
                             struct arena *arena)

@@ -109,7 +109,8 @@ static int compare_named(const void *a, const void *b)
                                      : strcmp(left->page->id, right->page->id);
 }
 
-/* Removes most of the errands whose name no other has, and returns how many errands are left. */
+/* Removes errands whose name is unique and so cannot be duplicates, and returns how many errands
+ * are left. Only hashes of the names are compared, so a few unique ones may stay. */
 static size_t drop_unique(struct named_errand *all, size_t n, struct arena *scratch)
 {
     size_t slots = 8 * n + 1, left = 0, *slot = arena_array(scratch, n, sizeof *slot);

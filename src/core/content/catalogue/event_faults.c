@@ -42,7 +42,8 @@ instant event_faults_find_shut_window(const struct catalogue *catalogue, const c
 static bool needs_room_of(const struct catalogue *catalogue, const struct series *other,
                           const struct session_plan *plan)
 {
-    /* Only a change can put a session into another room than its event's. */
+    /* An event in another room can be skipped unless the content has changes of single sessions,
+     * because only such a change can move a session to this room. */
     if (!str_equal(other->room, plan->room) && catalogue->changes_len == 0) {
         return false;
     }
@@ -103,7 +104,8 @@ int32_t event_faults_measure_room(const struct series *room)
     if (room->guests_max > 0 || room->bookable.capacity > 1) {
         return room->guests_max > 0 ? room->guests_max : room->bookable.capacity;
     }
-    /* Most rooms state their size only to residents: their line begins with a number and a unit. */
+    /* Most rooms state their capacity only in their description for residents, so it is read from
+     * there: the description begins with a number and a unit. */
     char *rest = nullptr, unit[8] = "";
     long people = strtol(text_in(room->line, LANG_ZH), &rest, 10);
     rest += strspn(rest, " ");

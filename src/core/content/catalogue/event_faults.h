@@ -1,5 +1,5 @@
-/* Faults of an event that only its station's timetable, rooms and opening hours reveal. Each search
- * looks one year ahead. Pure. */
+/* Finds mistakes in an event that only its station's timetable, rooms and opening hours reveal.
+ * Each search looks one year ahead. The functions are pure. */
 #ifndef CORE_CONTENT_CATALOGUE_EVENT_FAULTS_H
 #define CORE_CONTENT_CATALOGUE_EVENT_FAULTS_H
 
@@ -11,7 +11,7 @@ instant event_faults_find_shut_window(const struct catalogue *catalogue, const c
                                       const struct series *series, instant now);
 
 struct room_clash {
-    instant at; /* 0: there is none */
+    instant at; /* the time of the clash, or 0 if there is none */
     const struct series *other;
     const char *room;
 };
@@ -19,12 +19,14 @@ struct room_clash {
 struct room_clash event_faults_find_clash(const struct catalogue *catalogue,
                                           const struct series *series, instant now);
 
-/* Returns the room whose name is the place of a coming event that holds no room, or NULL. */
+/* If a coming event reserves no room, but its place is the name of one, returns that room.
+ * Otherwise returns NULL. */
 const struct series *event_faults_find_named_room(const struct catalogue *catalogue,
                                                   const char *station, const struct series *series,
                                                   instant now);
 
-/* Whether a text that should be Chinese has only words in Latin letters. "KTV" and "201" pass. */
+/* Returns whether a text that should be Chinese has only words in Latin letters. An abbreviation
+ * such as "KTV" or a number such as "201" gives false. */
 bool event_faults_lacks_chinese(const char *text);
 
 /* Returns how many people the room holds, or 0 if it does not say. */

@@ -12,7 +12,8 @@ static inline size_t catalogue_len_ever(const struct catalogue *catalogue, enum 
            (catalogue->retired != nullptr ? catalogue_len(catalogue->retired, kind) : 0);
 }
 
-/* Defines a function `name` that returns the i-th of them. */
+/* Defines a function `name` that returns the i-th object of a kind, counting the current objects
+ * and then the retired ones. */
 #define CATALOGUE_EVER(name, type, kind)                                                           \
     static inline const type *name(const struct catalogue *catalogue, size_t i)                    \
     {                                                                                              \

@@ -11,9 +11,9 @@
     {#member, offsetof(struct facts, member), label, icon, surfaces},
 #define FACT_EVERYWHERE (FACT_ON_PAGE | FACT_ON_TICKET | FACT_ON_SLIP | FACT_ON_POSTER)
 
-/* The poster words `when` by itself, from the coming dates. No ticket names `who`, because any
- * member may take it. The kiosk's review and the calendar file
- * have the facts of the slip. */
+/* Each row gives a fact's key, label and icon, and where it is shown. The poster omits `when`,
+ * because it words that from the coming dates. Tickets omit `who`, because any staff member may
+ * take the job. The kiosk's review screen and the calendar file show the same facts as the slip. */
 #define FACT_ROWS                                                                                  \
     FACT_ROW(whom, MSG_FIELD_WHO, "users", FACT_ON_PAGE | FACT_ON_POSTER)                          \
     FACT_ROW(when, MSG_FIELD_WHEN, "calendar", FACT_ON_PAGE)                                       \

@@ -22,7 +22,9 @@ int32_t field_text_limit(int32_t most, enum lang lang)
     return 2 * most < LETTERS_MAX ? 2 * most : LETTERS_MAX;
 }
 
-/* A full text is most * letters wide, whichever characters it has. Advances the text. */
+/* Returns the width of the next character, and advances `*text`. To keep widths whole numbers, a
+ * letter counts as `most` and a wide character as the limit in letters. A text at the limit then
+ * always measures the product of the two limits. */
 static int32_t measure_next(const char **text, int32_t most)
 {
     size_t bytes = 0;

@@ -2,7 +2,8 @@
 
 #include "core/i18n/text.h"
 
-/* Joins the names of the grid's estates, or with NULL those of all estates without a worker. */
+/* Joins the names of the estates in the grid `wanted`. If `wanted` is NULL, joins those of all
+ * estates without a worker. */
 static const char *say_estates(const struct catalogue *catalogue, const char *station,
                                const struct grid *wanted, enum lang lang, struct arena *arena)
 {

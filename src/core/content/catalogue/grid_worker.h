@@ -22,13 +22,14 @@ static inline bool grid_worker_is_any_named(const struct catalogue *catalogue, c
     return false;
 }
 
-/* Whether the grid's card says anything without a worker. */
+/* Returns whether the grid (an area of the community) has a description or a plan, so that its card
+ * is worth showing even without a community worker. */
 static inline bool grid_worker_has_words(const struct grid *grid)
 {
     return !text_is_empty(grid->portrait) || !text_is_empty(grid->plan);
 }
 
-/* Whom the residents of some estates ask. */
+/* The contact for the residents of some estates: a community worker, or the station itself. */
 struct grid_worker {
     const char *estates, *name, *phone;
     const char *hours; /* "" unless the worker has hours of their own */

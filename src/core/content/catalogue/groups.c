@@ -114,7 +114,8 @@ bool groups_is_among_services(const struct catalogue *catalogue, const struct gr
             return true;
         }
     }
-    /* A service that is one way of another is reached from that one's page. */
+    /* A service that is one option of another service is not listed, because visitors reach it from
+     * the other service's page. */
     return thing->kind == CONTENT_REQUEST ||
            (thing->kind == CONTENT_SERVICE &&
             catalogue_find_need(catalogue, thing->id, false) == nullptr);
@@ -137,7 +138,8 @@ bool groups_is_offered(const struct catalogue *catalogue, const struct groupable
     return !ended_is_object(catalogue, thing->kind, thing->id, now);
 }
 
-/* The station may have its own version of a shared form. */
+/* Returns the object that a group's entry names, as this station offers it. The station may have
+ * its own version of a shared form. */
 static const struct groupable *find_offered(const struct catalogue *catalogue,
                                             struct group_member member, const char *station,
                                             instant now)

@@ -9,7 +9,8 @@
 struct id_entry {
     const char *id;
     size_t at;
-    const struct id_entry *next; /* in the same bucket, at the same or a later position */
+    /* The next entry in the same hash bucket, at the same or a later position in the array. */
+    const struct id_entry *next;
 };
 
 /* Describes the array of catalogue objects from which an id index was built. A copied catalogue may
@@ -23,7 +24,7 @@ struct id_index {
     struct hashed_ids {
         struct listed_objects of;
         const struct id_entry **buckets;
-        size_t mask; /* The number of buckets is this plus one, a power of two. */
+        size_t mask; /* The number of buckets minus one. That number is a power of two. */
     } lists[INDEXED_LISTS];
 };
 

@@ -8,7 +8,7 @@ enum indexed_list {
     INDEXED_SERVICES,
     INDEXED_SERIES,
     INDEXED_ROOMS,
-    INDEXED_REQUESTS, /* each also by the id of the form that it replaces */
+    INDEXED_REQUESTS, /* each form is also indexed by the id of the form that it replaces */
     INDEXED_PAGES,
     INDEXED_GROUPABLES,
     INDEXED_LISTS
@@ -17,8 +17,9 @@ enum indexed_list {
 /* Indexes the lists that the catalogue has gained since the last call. */
 void id_index_update(struct catalogue *catalogue, struct arena *arena);
 
-/* Returns the first position from `from` on whose object may have this id, or SIZE_MAX. The caller
- * still compares the id, because in a list without an index every position is returned. */
+/* Returns the first position in the list, at or after `from`, whose object may have this id, or
+ * SIZE_MAX. The caller must still compare the id, because in a list without an index every position
+ * is returned. */
 size_t id_index_next(const struct catalogue *catalogue, enum indexed_list list, const char *id,
                      size_t from);
 

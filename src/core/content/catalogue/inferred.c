@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/intake.h"
 
-/* Returns the length of the word with which the text begins, or 0. */
+/* Returns the length of the entry of `words` with which the text begins, or 0. */
 static size_t measure_word(const char *text, const char *words)
 {
     for (const char *word = words; *word != '\0'; word += strspn(word, " ")) {
@@ -57,7 +57,9 @@ bool inferred_says_only(const json_t *value, enum msg words)
     return text != nullptr && *text == '\0';
 }
 
-/* The first release had no key `arrival`, and later ones do not require it. */
+/* A promise to arrive is recognised by the key `arrival`, or else by the wording of `promise`. The
+ * key alone is not enough, because content from the software's first version lacks it, and it has
+ * been optional since. */
 bool inferred_is_danger(const json_t *urgency)
 {
     const json_t *key = json_object_get(urgency, KEY_DANGER_TO_LIFE);

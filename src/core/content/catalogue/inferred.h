@@ -1,5 +1,6 @@
-/* Infers the values of keys that later releases have added and that older content lacks. A station
- * keeps its own content when it upgrades, and its safety must not wait for an editor. */
+/* Infers the values of content keys that are missing from content written for an older version of
+ * the software. A station keeps its own content when it upgrades, and safety features must work
+ * before an editor adds the keys. */
 #ifndef CORE_CONTENT_CATALOGUE_INFERRED_H
 #define CORE_CONTENT_CATALOGUE_INFERRED_H
 
@@ -10,13 +11,16 @@ struct json_t;
 #define KEY_DANGER_TO_LIFE "danger_to_life"
 enum { INFERRED_DANGER_MINUTES = 15 };
 
-/* Whether this string, or any language of this text, contains one of the message's words. The
- * message has them in small letters and with spaces between them. `value` may be NULL. */
+/* Returns whether `value`, a string or a text in several languages, contains one of the words of
+ * the message `words`. That message lists them in lower case, separated by spaces. `value` may be
+ * NULL. */
 bool inferred_mentions(const struct json_t *value, enum msg words);
-/* Whether the text, or its Chinese part, consists of nothing but such words. */
+/* Returns whether the text, or its Chinese part, consists only of words from the message
+ * `words`. */
 bool inferred_says_only(const struct json_t *value, enum msg words);
-/* Whether this urgency of a request's row means danger to life. Its key says so, or else its
- * promise to arrive within 15 minutes. */
+/* Returns whether this urgency level of a request form means danger to life. Its key
+ * `danger_to_life` decides. Without that key, the result is true if the level promises that
+ * somebody arrives within 15 minutes. */
 bool inferred_is_danger(const struct json_t *urgency);
 
 #endif

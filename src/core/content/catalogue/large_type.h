@@ -7,7 +7,7 @@
 enum { LARGE_TILES = 6 };
 
 /* Returns how many of the tiles are on the first page. On a wide panel, the button for the second
- * page takes the place of one. */
+ * page takes the place of one tile. */
 static inline size_t large_type_count_first(size_t tiles, bool is_wide)
 {
     if (tiles <= LARGE_TILES) {

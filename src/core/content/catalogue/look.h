@@ -5,8 +5,9 @@
 
 #include "core/content/catalogue/catalogue_read.h"
 
-/* Yellow is kept for riders. Red and gold has gold buttons, so that Emergency stays the only red
- * one. The first colour is the default. */
+/* The colours that a station can choose; the first is the default. Yellow is not offered, because
+ * it is reserved for riders. The red and gold scheme has gold buttons, so that Emergency stays the
+ * only red button. */
 #define LOOK_COLOUR_LIST(X)                                                                        \
     X(GREEN, "green")                                                                              \
     X(BLUE, "blue")                                                                                \
@@ -17,24 +18,26 @@
 enum look_colour { LOOK_COLOUR_LIST(X) LOOK_COLOUR_COUNT };
 #undef X
 
-/* Returns the default for an unknown word, because a newer hub may have more colours. */
+/* Returns the colour with this name. An unknown name gives the default colour, because a newer hub
+ * may have more colours. */
 enum look_colour look_parse_colour(const char *word);
 
 struct station_look {
     const char *id, *station;
-    const char *photo; /* the logo, or "" */
+    const char *photo; /* the id of the logo's photo, or "" */
     enum look_colour colour;
 };
 void look_read(struct reader *reader, const json_t *row, void *out);
 
-/* Each is 0xFFRRGGBB, and has the meaning that it has in lib/ui/style.h. */
+/* The shades of a station's colour. Each is 0xFFRRGGBB, and means the same as in lib/ui/style.h. */
 struct look_shades {
     uint32_t deep, tint, mid, dark;
 };
 struct look_shades look_get_shades(enum look_colour which);
 enum look_colour look_find_colour(const struct catalogue *catalogue, const char *station);
 
-/* Both return NULL if there is no such picture. */
+/* These return the photo of the station's logo, and that of the notice's poster, or NULL if there
+ * is none. */
 const struct photo *look_find_logo(const struct catalogue *catalogue, const char *station);
 const struct photo *look_find_poster(const struct catalogue *catalogue,
                                      const struct notice *notice);

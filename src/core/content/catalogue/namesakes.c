@@ -55,8 +55,8 @@ static enum content_kind find_opened_kind(const struct service *service,
     }
 }
 
-/* What a service opens directly. The kind is CONTENT_KIND_COUNT if that is no single thing, or a
- * form with one of its questions answered. */
+/* Returns the object that a service opens directly. The kind is CONTENT_KIND_COUNT if the service
+ * opens no single object, or opens a form with one question already answered. */
 static struct group_member find_opened(const struct catalogue *catalogue,
                                        const struct service *service, const char *station)
 {
@@ -98,7 +98,8 @@ bool namesakes_are_one(const struct catalogue *catalogue, const char *station,
     return stands_for(catalogue, station, one, other) || stands_for(catalogue, station, other, one);
 }
 
-/* Whether the service may stand for a thing of its name that it does not open directly. */
+/* Returns whether the service may count as the same offer as an object of the same name, although
+ * it does not open that object directly. */
 static bool may_go_by_name(const struct service *service, const struct groupable *thing)
 {
     for (size_t i = 0; thing->kind == CONTENT_SERIES && i < service->ways_len; i++) {

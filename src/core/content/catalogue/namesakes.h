@@ -6,14 +6,15 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/groups.h"
 
-/* Whether both objects are activities or lead to one, and not to the same. */
+/* Returns whether the two objects are, or lead to, two different activities. */
 bool namesakes_differ(const struct catalogue *catalogue, enum content_kind kind, const char *id,
                       enum content_kind other_kind, const char *other_id);
-/* Whether one of the two is a service that stands for the other, as namesakes_pair describes. */
+/* Returns whether one of the two objects is a service that only leads to the other or duplicates
+ * it, so that they are the same offer. The comment on namesakes_pair gives the rule. */
 bool namesakes_are_one(const struct catalogue *catalogue, const char *station,
                        struct group_member one, struct group_member other);
-/* If the station has another activity of this one's name, returns this one's next start, by which
- * visitors can tell them apart. Otherwise returns 0. */
+/* If the station has two activities with this activity's name, returns this activity's next start,
+ * by which visitors can tell them apart. Otherwise returns 0. */
 instant namesakes_find_start(const struct catalogue *catalogue, const char *station, const char *id,
                              instant now);
 

@@ -4,7 +4,8 @@
 
 #include "core/content/catalogue/catalogue.h"
 
-/* Fills in `not_at` of the forms of a catalogue that is being loaded into this arena. */
+/* Fills in each form's `not_at`, the stations that do not offer it. The catalogue must still be
+ * loading into this arena. */
 void not_at_fill(struct catalogue *catalogue, struct arena *arena);
 
 #endif

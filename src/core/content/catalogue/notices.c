@@ -16,8 +16,8 @@
 constexpr int WEEK_DAYS = 7;
 
 /* The ranks by which notices are sorted for display, lowest first. Closures and this week's
- * call-offs take one rank for each day until they begin. Important notices take one for each day
- * until they expire. */
+ * cancellations rank by the number of days until they begin, and important notices by the number of
+ * days until they expire. */
 enum {
     RANK_CLOSED,
     RANK_IMPORTANT = RANK_CLOSED + WEEK_DAYS + 1,
@@ -87,9 +87,9 @@ struct home_notices notices_choose_for_home(const struct catalogue *catalogue, c
             first[home.n] = notice;
         }
     }
-    /* No call-off displaces the nearest closure. Among several notices it is pinned, unless an
-     * important one is, and a second notice is required too, so that a small screen drops neither.
-     */
+    /* An important notice leads and is pinned to the screen. Without one, the nearest closure
+     * leads, ahead of any cancelled session. If there are other notices, that closure is pinned and
+     * the second notice is required too, so that a small screen drops neither. */
     bool closure_leads = important == nullptr && home.n > 1 && closure != nullptr;
     const struct notice *next = closure != nullptr ? closure : first[0];
     home.lead = important != nullptr ? important : next;

@@ -8,11 +8,13 @@
 struct json_t;
 struct parsed_rows;
 
-/* Like catalogue_load. objects is an array of [kind, id, object], as in the op that publishes. */
+/* Like catalogue_load, but from parsed JSON. `objects` is an array of [kind, id, object], as in the
+ * op that publishes content. */
 enum status catalogue_load_objects(const struct mechanism *const *features,
                                    const struct json_t *objects, int64_t revision,
                                    struct arena *arena, struct catalogue *out) MUST_CHECK;
-/* Returns the row that catalogue_load_known needs beside this object. It points to kind and id. */
+/* Returns the content_row that catalogue_load_known needs for this parsed object. The row points to
+ * `kind` and `id` without copying them. */
 struct content_row catalogue_make_row(const char *kind, const char *id, const struct json_t *object,
                                       struct arena *arena);
 /* Like catalogue_load. `objects` has the object of each row. If it is NULL, the objects come from

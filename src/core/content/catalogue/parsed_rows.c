@@ -24,11 +24,12 @@ struct parsed_rows {
     GHashTable *pages;  /* maps a parsed object in `kinds` to its struct kept_page */
     struct arena arena; /* holds the memory of the cached pages */
     size_t page_bytes_left;
-    struct row_set *offered; /* or NULL */
+    /* The set of rows last given to parsed_rows_offer_set, which later loads can reuse, or NULL. */
+    struct row_set *offered;
 };
 
-/* Staff cannot edit `order`, so posters that they have put in order have a `position`. These come
- * before the others. */
+/* Returns a content object's sort key. Staff cannot edit the key `order`, so posters that they have
+ * arranged have a `position` instead, and sort before all objects without one. */
 static int64_t read_order(const json_t *object)
 {
     const json_t *position = json_object_get(object, "position");
@@ -99,7 +100,8 @@ static void keep_page(struct parsed_rows *parsed, const struct content_row *row,
     read_page(&reader, object, &kept->page);
     if (groups_read_groupable(&reader, CONTENT_PAGE, object, &kept->groupable) &&
         !reader.has_failed) {
-        /* With one copy of the id, a load has less memory to visit. */
+        /* All three ids point to one copy of the text, so that loading the catalogue touches less
+         * memory. */
         kept->head.id = kept->groupable.id = kept->page.id;
         kept->identity = errands_identify(text_in(kept->page.name, LANG_ZH), &parsed->arena);
         g_hash_table_insert(parsed->pages, object, kept);
@@ -191,7 +193,8 @@ struct row_set *parsed_rows_make_set(struct parsed_rows *parsed, struct row_set 
         while (k < old_n && parsed_rows_compare(&old->rows[k], row) < 0) {
             k++;
         }
-        /* Walking both sets in step finds an unchanged page sooner than a look-up does. */
+        /* The old and the new rows are walked in step, which finds an unchanged page faster than a
+         * look-up does. */
         bool is_same = k < old_n && parsed_rows_find_page(parsed, old->objects[k]) != nullptr &&
                        parsed_rows_compare(&old->rows[k], row) == 0 &&
                        str_equal(old->rows[k].json, row->json);
@@ -199,7 +202,8 @@ struct row_set *parsed_rows_make_set(struct parsed_rows *parsed, struct row_set 
         const char *station = is_same
                                   ? old->stations[k]
                                   : json_string_value(json_object_get(set->objects[i], "station"));
-        /* These copies lie side by side, so a walk over them leaves the long texts alone. */
+        /* The short strings are copied next to each other, so that a loop over the rows does not
+         * touch the memory of their long JSON texts. */
         set->stations[i] = station != nullptr ? arena_strdup(&set->arena, station) : nullptr;
         row->kind = arena_strdup(&set->arena, row->kind);
         row->id = arena_strdup(&set->arena, row->id);

@@ -1,17 +1,19 @@
-/* The tick that lets a notice's pictures reach phones. Its key `pictures_on_phone` lists the
- * pictures that the editor saw when she ticked, so no merge or undo can extend it to another. */
+/* The tick box by which an editor allows a notice's pictures on phones. The key `pictures_on_phone`
+ * lists the pictures that the editor saw when ticking, so no merge or undo can extend the
+ * permission to another picture. */
 #ifndef CORE_CONTENT_CATALOGUE_PICTURE_TICK_H
 #define CORE_CONTENT_CATALOGUE_PICTURE_TICK_H
 
 #define PICTURE_TICK_KEY "pictures_on_phone"
 
-/* The list has only so many characters of each hash, because a whole one keeps its picture from
- * being erased. pictures.js knows this number too. */
+/* `pictures_on_phone` stores only this many characters of each picture's hash, because a whole hash
+ * would count as a use of the picture and keep it from being erased. pictures.js has the same
+ * constant. */
 constexpr int PICTURE_TICK_MARK_LEN = 16;
 
 struct json_t;
 
-/* Whether the notice has a tick, and it was given for each of its pictures. */
+/* Returns whether an editor has allowed each of the notice's current pictures on phones. */
 bool picture_tick_covers(const struct json_t *notice);
 
 #endif

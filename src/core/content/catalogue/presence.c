@@ -21,7 +21,8 @@ static bool is_office_time(const struct calendar *calendar, struct desk_hours de
            calendar_is_working_day(calendar, day_of_instant(at));
 }
 
-/* Returns the answer without the rota and the phone. */
+/* Returns whether the station is open and staffed at `at`, by its hours and closures alone. The
+ * duty rota is ignored, and the result's `phone` is not filled in. */
 static struct station_presence find_by_hours(const struct catalogue *catalogue,
                                              const struct station *station, instant at)
 {
@@ -48,7 +49,8 @@ static struct station_presence find_by_hours(const struct catalogue *catalogue,
 
 /* ---- the rota ---- */
 
-/* The result has no duty unless the shift that begins on that day includes the instant. */
+/* Returns the duty's state at `at`, such as whether the person is at the station. The result's
+ * `duty` is NULL unless the shift that begins on `day` includes that instant. */
 static struct present_duty find_in_shift(const struct catalogue *catalogue,
                                          const struct station *station, const struct duty *duty,
                                          day_number day, instant at)
@@ -56,7 +58,9 @@ static struct present_duty find_in_shift(const struct catalogue *catalogue,
     const struct calendar *calendar = &catalogue->calendar;
     struct opening_span bounds = duty_find_bounds(duty, station_find_hours(station, at).desk);
     bool is_desks = duty->follows_hours && !duty->is_overnight;
-    if (is_desks) { /* A holiday's hours may lie outside the usual ones. */
+    /* A duty that follows the desk's hours is checked over the whole day, because a holiday's hours
+     * may lie outside the usual ones. */
+    if (is_desks) {
         bounds = (struct opening_span){0, DAY_S};
     }
     if (at < instant_of_day(day, bounds.from_s) || at >= instant_of_day(day, bounds.until_s)) {
@@ -86,7 +90,7 @@ size_t presence_list_duties(const struct catalogue *catalogue, const struct stat
     struct station_rota rota = station_find_rota(catalogue, station, at);
     day_number today = day_of_instant(at);
     size_t n = 0;
-    /* A night shift of yesterday may still last. */
+    /* Yesterday's duties are checked too, because a night shift may still be running. */
     for (day_number day = today; day >= today - 1; day--) {
         for (size_t i = 0; i < rota.n && n < PRESENCE_DUTIES_MAX; i++) {
             if (str_equal(rota.all[i].station, station->id)) {
@@ -107,7 +111,8 @@ struct station_presence presence_find(const struct catalogue *catalogue,
     const struct present_duty *first = nullptr; /* A duty at the station comes before the others. */
     size_t n = presence_list_duties(catalogue, station, at, duties);
     for (const struct present_duty *one = duties; one < duties + n; one++) {
-        /* The night phone does not replace that of a staffed desk. */
+        /* A duty that only answers the night phone is not shown while the desk is staffed, because
+         * the desk's phone applies then. */
         bool is_shown = one->is_at_station || !one->duty->follows_phone ||
                         (!presence.is_there && one->phone[0] != '\0');
         if (one->is_certain && !one->duty->is_vacant && is_shown &&
@@ -203,14 +208,15 @@ static bool holds(const struct catalogue *catalogue, const struct station *stati
     return !presence.phone.is_unanswered;
 }
 
-/* Returns the first instant of the span at which the aspect is as wanted, or else the span's end.
- */
+/* Returns the first instant of the span at which the aspect holds (if `wanted` is true) or does not
+ * hold (if it is false). Returns the span's end if there is none. */
 static instant find_first(const struct catalogue *catalogue, const struct station *station,
                           enum presence_aspect aspect, bool wanted, struct presence_span span)
 {
     instant at = span.from;
     while (at < span.until && holds(catalogue, station, aspect, at) != wanted) {
-        /* The end may come from outside, and then lie any number of years ahead. */
+        /* The search gives up after AHEAD_MAX_S, because the span's end may come from outside input
+         * and lie any number of years ahead. */
         at = at - span.from < AHEAD_MAX_S ? find_edge(catalogue, station, aspect, at) : span.until;
     }
     return at < span.until ? at : span.until;
@@ -304,7 +310,8 @@ bool presence_exceeds_desk(const struct catalogue *catalogue, const struct stati
     if (duty->follows_hours) {
         return duty->is_overnight;
     }
-    /* A weekly duty is held against an ordinary week. */
+    /* A weekly duty is compared with an ordinary week, so it gets an empty catalogue, which has no
+     * holidays. */
     const struct catalogue ordinary = {};
     bool is_weekly = duty->dates_len == 0;
     const struct catalogue *days = is_weekly ? &ordinary : catalogue;

@@ -61,8 +61,9 @@ static const char *say_own(struct text text, enum lang lang, struct arena *arena
                : text_in(text, lang);
 }
 
-/* Closures of release 0.8 have their number in the sentence, and the night phone must not rival it.
- */
+/* Returns whether the text contains a phone number. Closure notices written with release 0.8 have
+ * one in their text, and the station's night phone must not be shown as a second, different number
+ * beside it. */
 static bool has_phone_number(const char *text)
 {
     constexpr int DIGITS_LEAST = 7;

@@ -8,7 +8,7 @@
 struct presence_words {
     bool is_there;
     const char *title;
-    const char *line; /* when somebody is back, or NULL */
+    const char *line; /* says when staff are back, or is NULL */
 };
 struct presence_words presence_say_now(const struct catalogue *catalogue,
                                        const struct station *station, instant now, enum lang lang,
@@ -18,11 +18,12 @@ struct presence_words presence_say_now(const struct catalogue *catalogue,
  * Holidays and further closures count. Returns 0 if presence_find_change does not see that far. */
 instant presence_find_return(const struct catalogue *catalogue, const struct station *station,
                              const struct closure *closure);
-/* The same as a sentence, or NULL. */
+/* Returns a sentence on when the door opens or staff are back after the closure, or NULL. */
 const char *presence_say_return(const struct catalogue *catalogue, const struct station *station,
                                 const struct closure *closure, enum lang lang, struct arena *arena);
-/* Returns that sentence for the notice of a closure, and then what staff have added. It may be "".
- * The day is not stored in the notice, because the hours may change. */
+/* Returns the body of a closure's notice: the sentence on when staff are back, and then the text
+ * that staff have added. It may be "". The day on which staff are back is computed here and not
+ * stored in the notice, because the hours may change. */
 const char *presence_say_closure(const struct catalogue *catalogue, const struct notice *notice,
                                  enum lang lang, struct arena *arena);
 

@@ -33,8 +33,9 @@ static bool has_day_off(const struct opening_week *week)
     return has;
 }
 
-/* Whether staff may miss a working day before a limit of so many days ends. A closure that was
- * announced later has not moved the due time, and so does not change the words either. */
+/* Returns whether the station may be unstaffed on a working day during a time limit of `days` days
+ * that starts at `at`. A closure that was announced after `at` has not moved the request's due
+ * time, and so is ignored here too. */
 static bool misses_days(const struct station *station, instant at, int32_t days)
 {
     constexpr int HOLIDAYS_MAX = 10;
@@ -66,7 +67,8 @@ static const char *replace_word(struct arena *arena, enum lang lang, const char 
 static const char *fit(const struct station *station, const char *text, instant at, int32_t days,
                        struct arena *arena)
 {
-    /* A form's line and its promises should use the same word, so short limits are all alike. */
+    /* All limits of up to a week are checked as a week, so that a form's description and its
+     * promises agree on "working day" or "staffed day". */
     constexpr int USUAL_DAYS_MAX = 7;
     if (text == nullptr || station == nullptr ||
         !misses_days(station, at, days > USUAL_DAYS_MAX ? days : USUAL_DAYS_MAX)) {
@@ -103,5 +105,7 @@ bool promise_words_ask_to_ring(const struct urgency *urgency)
     const char *words = text_in(urgency->promise->written, LANG_ZH);
     return strstr(words, "119") != nullptr || strstr(words, "110") != nullptr ||
            (strstr(words, "120") != nullptr &&
-            urgency->is_danger); /* Otherwise it may be minutes. */
+            /* 120 is the ambulance's number, but unless life is in danger it may be a count of
+             * minutes. */
+            urgency->is_danger);
 }

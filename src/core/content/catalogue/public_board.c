@@ -47,7 +47,8 @@ bool public_board_has_any(const struct catalogue *catalogue, const char *station
     return false;
 }
 
-/* Of two notices of one day, the later one in the content is the newer. */
+/* Sorts notices with the newest first. Of two notices of the same day, the later one in the content
+ * counts as newer. */
 static int compare_newest_first(const void *a, const void *b)
 {
     const struct notice *left = *(const struct notice *const *)a;

@@ -139,7 +139,8 @@ struct text rhythm_say_common_deadline(struct arena *arena, const struct bookabl
     return usual;
 }
 
-/* Appends the days with their hours, unless there are no such days. */
+/* Returns `words` with the text `days` and these hours appended, or `words` unchanged if `days` is
+ * empty. */
 static const char *add_hours(struct arena *arena, enum lang lang, const char *words,
                              const char *days, struct session_hours hours)
 {
@@ -151,7 +152,8 @@ static const char *add_hours(struct arena *arena, enum lang lang, const char *wo
     return words[0] != '\0' ? text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, words, more) : more;
 }
 
-/* Single dates are not named, because the sentence outlasts them and screens list them anyway. */
+/* Returns an event's days and hours as text. Single dates are not named, because the sentence stays
+ * in use after they have passed, and screens list them anyway. */
 static const char *say_days_and_hours(struct arena *arena, enum lang lang,
                                       const struct bookable *bookable)
 {

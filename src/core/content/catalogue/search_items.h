@@ -5,19 +5,21 @@
 #include "base/arena.h"
 #include "core/content/catalogue/catalogue.h"
 
-/* What can be found, in one language; texts "" where there is none. */
+/* One item that a search can find, with its texts in one language. A missing text is "". */
 struct search_item {
     enum content_kind kind;
     const char *id;
-    const char *title; /* the name, and in a second line the words of `found_by` */
+    /* the name, and on a second line the extra search words from the content key `found_by` */
+    const char *title;
     const char *line, *more;
     const char *choices; /* a form's first answers, or a page's headings; may be NULL */
 };
-/* Of this station, in the content's order; in arena. */
+/* Returns the station's searchable items in the content's order, allocated in the arena. */
 struct search_item *search_items(struct arena *arena, const struct catalogue *catalogue,
                                  const char *station, enum lang lang, size_t *n);
 
-/* The items while they are gathered; features add theirs with the functions below. */
+/* The list of searchable items while it is being built. Features add their items with the functions
+ * below. */
 struct search_list {
     struct arena *arena;
     const struct catalogue *catalogue;
@@ -27,7 +29,8 @@ struct search_list {
     size_t n, room;
 };
 
-/* Leaves out an item of another station, or one without a title. Each object adds at most one. */
+/* Adds an item to the list, unless it belongs to another station or has no title. Each content
+ * object may add at most one item. */
 void search_add(struct search_list *items, const char *station, const struct search_item *item);
 /* Returns the text in the language of the list. */
 const char *search_text_of(const struct search_list *items, struct text text);

@@ -49,7 +49,8 @@ const char *station_say_usual(const struct station *station, instant at, enum la
     struct station_hours hours = station_find_hours(station, at);
     const char *text = hours.week != nullptr ? opening_say_week(arena, lang, hours.week)
                                              : text_in(station->hours, lang);
-    /* A station without a week has a text of its own, which may leave out the desk. */
+    /* A station without weekly hours describes them in free text. If that text lacks the desk's
+     * closing time, the staffed hours are appended. */
     if (hours.week == nullptr &&
         strstr(text, text_clock(arena, instant_of_day(1, hours.desk.closes_s))) == nullptr) {
         text = text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, text,
@@ -78,7 +79,8 @@ const char *station_say_closures(const struct station *station, instant at, int 
     return text;
 }
 
-/* Returns when the hours next read differently, or INT64_MAX. */
+/* Returns the first instant after `at` at which a planned change gives the station usual hours that
+ * read differently, or INT64_MAX. */
 static instant find_other_hours(const struct station *station, instant at, struct arena *arena)
 {
     instant first = INT64_MAX;
@@ -187,7 +189,9 @@ bool station_rota_lists(struct station_rota rota, const struct duty *duty, const
 
 /* ---- closures ---- */
 
-/* Chinese has no space before the time, so that two dates with times fit into a notice's title. */
+/* Formats the start or end of a closure: the day of `of_day` if `at` is midnight, and otherwise the
+ * date and time of `at`. The Chinese has no space before the time, so that two dates with times fit
+ * into a notice's title. */
 static const char *say_edge(instant at, instant of_day, enum lang lang, struct arena *arena)
 {
     return second_of_instant(at) == 0 ? text_day(arena, lang, of_day)

@@ -1,4 +1,5 @@
-/* Reads the periods of station_periods.h. */
+/* Loads the periods of a station's hours, rota and closures (station_periods.h) from the
+ * content. */
 #include <string.h>
 
 #include "core/content/catalogue/catalogue_read.h"
@@ -6,7 +7,8 @@
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/text.h"
 
-/* The stations lie in the caller's arena, so they may still be changed. */
+/* Adds a period to a station. Casting away const is safe, because the stations lie in the caller's
+ * arena. */
 static void add(struct catalogue *catalogue, const char *id, struct station_period period,
                 struct arena *arena)
 {
@@ -24,7 +26,9 @@ static void add(struct catalogue *catalogue, const char *id, struct station_peri
     }
 }
 
-/* Returns false if the value says nothing about who is at a station. */
+/* Reads one past or planned version of a station's hours, its rota or a notice into `out`, as
+ * `out->kind` says. Returns false if the value says nothing about when a station is open or
+ * staffed. */
 static bool read_value(const json_t *value, struct arena *arena, struct station_period *out)
 {
     char why[64];
@@ -84,7 +88,8 @@ static void complete_duties(const struct catalogue *catalogue, struct station_ro
     }
 }
 
-/* Without this, a kiosk would say "no staff" beside the name of the person on duty. */
+/* Extends a closure's title if a duty is served during the closure. Otherwise a kiosk would say "no
+ * staff" beside the name of the person on duty. */
 static void complete_title(const struct catalogue *catalogue, struct notice *notice,
                            struct arena *arena)
 {

@@ -13,7 +13,8 @@ struct periods {
     size_t n;
 };
 
-/* Returns the index of the first period whose subject does not sort before this one. */
+/* Returns the index of the first timetable period whose `subject` (the id of an event or session)
+ * does not sort before the given one. The periods are sorted by subject. */
 static size_t find_first(const struct catalogue *catalogue, const char *subject)
 {
     size_t first = 0, end = catalogue->periods_len;
@@ -59,7 +60,7 @@ static instant next_boundary(struct periods periods, instant at, instant bound)
     return bound;
 }
 
-/* All that decides one session. */
+/* All the inputs that decide when and where one session takes place. */
 struct question {
     const struct catalogue *catalogue;
     const struct series *series;
@@ -69,9 +70,9 @@ struct question {
 };
 
 struct rules {
-    const struct series *series; /* NULL: the programme is not in the content */
+    const struct series *series; /* NULL if the event or room is not in the content at that time */
     const struct calendar *calendar;
-    instant since; /* of the series */
+    instant since; /* when this version of the series came into force */
 };
 
 static struct rules find_rules(const struct question *question, instant at)
@@ -150,9 +151,10 @@ static void apply_change(const struct catalogue *catalogue, struct session_plan 
     plan->room = plan->is_elsewhere ? change->room : plan->room;
 }
 
-/* Plans the session by these rules and this change, which may be NULL. The plan has no series if
- * there is no such session. Staff have chosen the day of a session that they moved to another one,
- * so the activity's rhythm and the holidays no longer decide whether it takes place. */
+/* Returns the session's time and place under the given timetable and calendar (`rules`) and staff's
+ * `change` of this session, which may be NULL. The plan's `series` is NULL if there is no such
+ * session. A session that staff moved to another day takes place regardless of the activity's usual
+ * days and of holidays. */
 static struct session_plan plan_by(const struct question *question, struct rules rules,
                                    const struct session_change *change)
 {
@@ -208,7 +210,8 @@ static instant find_running_end(const struct question *question, instant at)
     }
     const struct bookable *room = &rules.series->bookable;
     ref.start_s = second_of_instant(at) - (second_of_instant(at) - room->starts_s) % room->slot_s;
-    /* A timetable has no slot at the instant of its publication, unless that is the day's first. */
+    /* A new timetable's slots must start after the instant of its publication, unless it was
+     * published at midnight. */
     instant first = rules.since > instant_of_day(ref.day, 0) ? rules.since + 1 : rules.since;
     return session_times(room, rules.calendar, &ref, &starts_at, &ends_at) && starts_at >= first &&
                    starts_at <= at
@@ -219,12 +222,14 @@ static instant find_running_end(const struct question *question, instant at)
 struct decision {
     struct session_plan plan;
     struct rules rules;
-    instant busy_until; /* A new slot must not overlap one that had begun. */
-    instant at;         /* of the content that it has followed last */
+    /* The end of the room's latest slot that had begun. A slot of a newer timetable must not
+     * overlap it. */
+    instant busy_until;
+    instant at; /* the time of the last content change that was applied */
 };
 
-/* Returns the change that the session has from `at` on. It keeps its earlier one if it would
- * otherwise lie in the past. */
+/* Returns the change (a move or cancellation) that applies to the session from `at` on. The session
+ * keeps its earlier change if the new one would put it into the past. */
 static const struct session_change *choose_change(const struct question *question, instant at,
                                                   const struct decision *decision)
 {
@@ -243,8 +248,9 @@ static const struct session_change *choose_change(const struct question *questio
     return (plan->starts_at <= at ? ends_at : starts_at) <= at ? plan->change : change;
 }
 
-/* The content changes at `at`, before the session is over. No change puts a session into the past,
- * and one that has begun keeps its timetable, though it can still be moved or called off. */
+/* Updates the session's plan in `decision` for a change of the content at `at`, before the session
+ * is over. No change puts a session into the past. A session that has begun keeps its timetable,
+ * though it can still be moved or called off. */
 static void follow_boundary(const struct question *question, instant at, struct decision *decision)
 {
     bool exists = decision->plan.series != nullptr;
@@ -253,7 +259,9 @@ static void follow_boundary(const struct question *question, instant at, struct 
     instant running_end = find_running_end(question, at);
     decision->busy_until = running_end > decision->busy_until ? running_end : decision->busy_until;
     if (has_begun && rules.series == nullptr) {
-        return; /* A retirement removes its change and its notice, but it keeps both. */
+        /* The event was retired while this session was running. The session keeps any move and any
+         * cancellation notice, although retiring the event removes both from the content. */
+        return;
     }
     decision->at = at;
     const struct session_change *change = choose_change(question, at, decision);
@@ -269,8 +277,9 @@ static void follow_boundary(const struct question *question, instant at, struct 
     }
 }
 
-/* Whether today's rhythm alone decides the programme's days. The ids of its sessions begin with its
- * own, and the calendar's empty subject sorts first. */
+/* Returns whether the event's current recurrence alone decides its days, with no other timetable,
+ * calendar or changed session. The search relies on session ids beginning with the event's id, and
+ * on the calendar's empty subject sorting first. */
 static bool has_one_rhythm(const struct catalogue *catalogue, const char *id)
 {
     size_t first = find_first(catalogue, id);
@@ -291,14 +300,15 @@ static instant find_last_moment(const struct question *question, const struct se
     if (plan->series != nullptr) {
         return plan->ends_at;
     }
-    /* Once its day is over, only a change can bring a session about. */
+    /* The session does not exist so far. Once its day is over, only a change that moves it can
+     * still make it take place. */
     if (question->of_session.n > 0 || find_change(question, at) != nullptr) {
         return INT64_MAX;
     }
     return instant_of_day(question->ref->day + 1, 0);
 }
 
-/* Leaves out the changes of the content from `horizon` on. */
+/* Works out a session's time and place, ignoring changes of the content from `horizon` on. */
 static bool plan_until(const struct catalogue *catalogue, const struct series *series,
                        const struct session_ref *ref, instant horizon, struct session_plan *out)
 {
@@ -307,7 +317,8 @@ static bool plan_until(const struct catalogue *catalogue, const struct series *s
         return false;
     }
     session_id_make(series->bookable.id, ref->day, ref->start_s, question.id);
-    /* The calendar's empty subject sorts first, and a session's id begins with its programme's. */
+    /* The periods are sorted by subject. The calendar's empty subject comes first, and a session's
+     * periods follow its event's, because its id begins with the event's id. */
     size_t first = find_first(catalogue, series->bookable.id);
     question.of_programme = take_periods(catalogue, first, series->bookable.id);
     question.of_calendar = take_periods(catalogue, 0, "");
@@ -354,7 +365,7 @@ bool catalogue_plan_session(const struct catalogue *catalogue, const struct seri
     return plan_until(catalogue, series, ref, INT64_MAX, out);
 }
 
-/* ---- by ids ---- */
+/* ---- finding sessions by their ids ---- */
 
 const struct series *timetable_programme_at(const struct catalogue *catalogue, size_t i)
 {
@@ -438,9 +449,11 @@ struct text catalogue_session_where(const struct catalogue *catalogue, const str
     return catalogue_find_session(catalogue, session_id, &plan) ? plan.where : series->facts.where;
 }
 
-/* ---- walking ---- */
+/* ---- iterating over sessions ---- */
 
-/* Returns the i-th of changes_len + periods_len candidates for a change, or NULL. */
+/* Returns the i-th move or cancellation of a single session. The index runs over the catalogue's
+ * current changes and then over its timetable periods. Returns NULL for a period without a change,
+ * and for a current change that the periods already cover. */
 static const struct session_change *change_at(const struct catalogue *catalogue, size_t i)
 {
     if (i >= catalogue->changes_len) {
@@ -449,7 +462,8 @@ static const struct session_change *change_at(const struct catalogue *catalogue,
     return catalogue->changes[i].has_periods ? nullptr : &catalogue->changes[i];
 }
 
-/* Passes over the periods of other programmes, and returns whether a candidate is left. */
+/* Advances the walk over the periods of other events, and returns whether any session change is
+ * left to examine. */
 static bool seek_change(struct session_walk *walk)
 {
     const struct catalogue *catalogue = walk->catalogue;
@@ -474,7 +488,8 @@ static int32_t next_slot(const struct series *series, int32_t from_s, int32_t bo
     return start_s + room->slot_s <= room->ends_s && start_s < bound ? start_s : bound;
 }
 
-/* Goes to the next id that any timetable of the day could have. */
+/* Advances the walk to the next slot that any timetable of the day could have, or else to the next
+ * day. */
 static void step(struct session_walk *walk)
 {
     struct periods periods = find_periods(walk->catalogue, walk->series->id);
@@ -549,7 +564,8 @@ bool timetable_next(struct session_walk *walk)
 
 /* ---- rooms that activities need ---- */
 
-/* A session that is moved or called off halfway has still used the room until then. */
+/* Returns whether a session of the activity uses the room between `from` and `until`. A session
+ * that is moved or called off halfway has still used the room until then. */
 static bool needs_room(const struct catalogue *catalogue, const struct series *series,
                        const char *room, instant from, instant until)
 {
@@ -567,7 +583,8 @@ static bool needs_room(const struct catalogue *catalogue, const struct series *s
     return false;
 }
 
-/* An activity that is only planned counts too, or its hours would be promised to others. */
+/* Returns the activity that needs the room between `from` and `until`, or NULL. An activity that is
+ * only in a future timetable counts too, so that nobody can book the room for its hours. */
 const struct series *catalogue_room_user(const struct catalogue *catalogue, const char *room,
                                          instant from, instant until)
 {

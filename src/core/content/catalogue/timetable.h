@@ -18,39 +18,43 @@
 
 struct json_t;
 
-/* The name of the one timeline of all years. Its values map each year to its object. */
+/* The name of the single timeline (list of past and planned versions) that covers the calendars of
+ * all years. Each version maps a year to that year's calendar object. */
 #define TIMETABLE_CALENDAR "calendar/all"
 
 struct timetable_period {
     const char *subject; /* the id of a programme or session, or "" for the calendar */
     instant from, until;
-    /* One of these is set, or none while a programme is not in the content. */
+    /* One of these four pointers is set. None is set for a period in which the event or room is not
+     * in the content. */
     const struct series *series;
     const struct calendar *calendar;
     const struct session_change *change;
     const struct notice *notice;
 };
 
-/* An activity or room that only a timeline has. */
+/* An activity or room that is not in the current content, but is in a past or planned timetable. */
 struct absent_programme {
     const struct series *series;
     bool is_planned;
 };
 
-/* Whether this key of an activity or room, such as "repeat.except", has dates. */
+/* Returns whether this key of an activity or room, such as "repeat.except", is part of its
+ * timetable, so that its value can differ from date to date. */
 bool timetable_is_key(const char *key);
-/* Adds the timelines to a catalogue that was just loaded into this arena. One that cannot be read
- * is left out. */
+/* Adds the timelines, which are the past and planned versions of timetables, to a catalogue that
+ * was just loaded into this arena. A timeline that cannot be read is left out. */
 void timetable_load(struct catalogue *catalogue, const struct json_t *timelines,
                     struct arena *arena);
 
 /* Returns the i-th activity or room that has or had sessions, or NULL after the last. The retired
  * ones come last. */
 const struct series *timetable_programme_at(const struct catalogue *catalogue, size_t i);
-/* The same by its id. */
+/* Returns the activity or room with this id, even a retired one. */
 const struct series *timetable_find_programme(const struct catalogue *catalogue, const char *id);
-/* Returns the programme with the hours, places and rules of this session, or `series` itself if
- * there is no such session. `series` may be NULL. */
+/* Returns the version of the event or room `series` that applies to this session, with the hours,
+ * places and rules of its date. Returns `series` itself if there is no such session. `series` may
+ * be NULL. */
 const struct series *timetable_series_of(const struct catalogue *catalogue,
                                          const struct series *series, const char *session_id);
 
@@ -61,7 +65,7 @@ const struct series *timetable_series_of(const struct catalogue *catalogue,
 struct session_walk {
     struct session_ref ref;
     struct session_plan plan;
-    /* The rest is private. */
+    /* The remaining fields are private to the walk. */
     const struct catalogue *catalogue;
     const struct series *series;
     day_number first, last, day;
@@ -71,7 +75,7 @@ struct session_walk {
 struct session_walk timetable_walk(const struct catalogue *catalogue, const struct series *series,
                                    day_number first, day_number last);
 bool timetable_next(struct session_walk *walk);
-/* Whether the programme holds another session than this one at the plan's time. */
+/* Returns whether the same event or room has another session at the time of `plan`. */
 bool timetable_has_overlap(const struct catalogue *catalogue, const char *session,
                            const struct session_plan *plan);
 

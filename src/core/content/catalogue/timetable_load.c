@@ -1,4 +1,5 @@
-/* Reads timelines into periods, which are sorted by their subject and then by time. */
+/* Reads timelines (the past and planned versions of timetables) into the catalogue's periods, which
+ * are sorted by the id of their event or session and then by time. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,7 +19,8 @@ struct loading {
     struct buf periods, absent;
 };
 
-/* The same keys as in read_version. */
+/* The keys listed here must be those that read_version takes from a dated version of the
+ * timetable. */
 bool timetable_is_key(const char *key)
 {
     static const char *const keys[] = {
@@ -36,7 +38,8 @@ static struct series *read_programme(struct reader *reader, bool is_room, const 
     return series;
 }
 
-/* The name, the privacy and the way of booking are the latest ones on every date. */
+/* Reads one dated version of an event or room. Only the timetable comes from `value`: the name, the
+ * privacy and the way of booking are those of `latest` on every date. */
 static const struct series *read_version(struct reader *reader, const struct series *latest,
                                          bool is_room, const json_t *value)
 {
@@ -117,7 +120,8 @@ static void add_period(struct loading *loading, int kind, const struct series *l
     }
 }
 
-/* The lists were just allocated in the caller's arena, so they may still be changed. */
+/* Sets `has_periods` on the object with this kind and id. Casting away const is safe, because the
+ * lists were just allocated in the caller's arena. */
 static void mark_dated(struct catalogue *catalogue, int kind, const char *id)
 {
     for (size_t i = 0; kind == CONTENT_CHANGE && i < catalogue->changes_len; i++) {
@@ -172,7 +176,7 @@ static int compare_periods(const void *a, const void *b)
     return order != 0 ? order : (left->from > right->from) - (left->from < right->from);
 }
 
-/* Moves the bytes into the arena. */
+/* Copies the buffer's bytes into the arena, and frees the buffer. */
 static void *keep(struct buf *items, struct arena *arena)
 {
     void *kept =

@@ -1,6 +1,7 @@
 #include "core/content/catalogue/working_time.h"
 
-/* Counting ends here, so that a huge time limit at a rarely staffed station stays cheap. */
+/* Counting stops after this many days, so that a huge time limit at a rarely staffed station stays
+ * cheap. */
 constexpr int AHEAD_DAYS_MAX = 3660;
 
 static struct presence_span find_work(const struct catalogue *catalogue,
@@ -39,7 +40,8 @@ day_number working_time_add_days(const struct catalogue *catalogue, const struct
     return day;
 }
 
-/* A day that is staffed until midnight ends at 23:59, because 0:00 would name the next day. */
+/* Returns the end of the day's working time. A day that is staffed until midnight ends at 23:59,
+ * because 0:00 would name the next day. */
 static instant find_end(const struct catalogue *catalogue, const struct station *station,
                         day_number day)
 {
@@ -58,7 +60,8 @@ static instant add_days(const struct catalogue *catalogue, const struct station 
     return find_end(catalogue, station, working_time_add_days(catalogue, station, day, n));
 }
 
-/* Where shifts are short, a few hours must not take longer than one working day. */
+/* Adds working hours to `start`. The result is capped at one working day for every eight hours, so
+ * that where shifts are short a few hours do not stretch over several days. */
 static instant add_hours(const struct catalogue *catalogue, const struct station *station,
                          instant start, int32_t hours)
 {
@@ -76,7 +79,8 @@ static instant add_hours(const struct catalogue *catalogue, const struct station
     return latest;
 }
 
-/* Whether a week or a closure says exactly when staff are there in this time. */
+/* Returns whether weekly hours or a closure say exactly when staff are there between `from` and
+ * `until`. It is false if staff never come on these weekdays. */
 static bool is_exact(const struct station *station, unsigned weekdays, instant from, instant until)
 {
     return station != nullptr && station_is_ever_staffed(station, weekdays, from) &&

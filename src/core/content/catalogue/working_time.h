@@ -12,10 +12,10 @@ day_number working_time_add_days(const struct catalogue *catalogue, const struct
 instant working_time_find_limit(const struct catalogue *catalogue, const struct station *station,
                                 const struct term *term, instant filed_at);
 
-/* Returns the set of halves of a day that are on offer for a service. Every question about a day,
- * and every promise that follows such an answer, asks here. No half that a closure touches is on
- * offer. Otherwise the calendar decides for a service that needs no working day, or on whose
- * weekdays the station never has staff. */
+/* working_time_find_halves returns a mask of the halves of a day in which a service is on offer.
+ * Form questions that ask for a day use it, and so do the due times based on their answers. A half
+ * that overlaps a closure is never on offer. Otherwise the staffed hours decide, or the calendar
+ * alone if the service needs no working day or the station never has staff on its weekdays. */
 enum { HALF_MORNING = 1, HALF_AFTERNOON = 2 };
 unsigned working_time_find_halves(const struct catalogue *catalogue, const struct station *station,
                                   struct service_days days, day_number day);

@@ -4,11 +4,13 @@
 
 #include "core/content/catalogue/parsed.h"
 
-/* Returns ERR_PARSE and leaves out unchanged if an object is incomplete. */
+/* Loads a catalogue from a working copy of the content. Returns ERR_PARSE and leaves `out`
+ * unchanged if an object is incomplete. */
 enum status copy_load_catalogue(const struct mechanism *const *features, const struct json_t *copy,
                                 int64_t revision, struct arena *arena,
                                 struct catalogue *out) MUST_CHECK;
-/* The same, with the pages that `known` (parsed_rows.h) has read. `known` may be NULL. */
+/* Like copy_load_catalogue, but reuses the pages that the cache `known` (parsed_rows.h) has read.
+ * `known` may be NULL. */
 enum status copy_load_known(const struct mechanism *const *features, const struct json_t *copy,
                             struct parsed_rows *known, int64_t revision, struct arena *arena,
                             struct catalogue *out) MUST_CHECK;

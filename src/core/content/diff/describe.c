@@ -14,7 +14,8 @@
 #include "core/i18n/opening_words.h"
 #include "core/i18n/say.h"
 
-/* A key of a shape. An entry of a list has the key of the list and the rule of its entries. */
+/* One key of an object in the schema, with its rule. For an entry of a list, `key` is the list's
+ * key and `rule` is the rule of its entries. */
 struct slot {
     const struct shape *shape;
     const char *key;
@@ -106,7 +107,7 @@ static const char *say_parts(const struct wording *wording, struct slot slot, co
     return words[0] != '\0' ? words : nullptr;
 }
 
-/* Words an entry of an event's `other_hours` as its days and its hours. */
+/* Returns an entry of an event's `other_hours` as text: its days and its hours. */
 static const char *say_day_hours(const struct wording *wording, const struct shape *shape,
                                  const json_t *entry)
 {
@@ -122,7 +123,7 @@ static const char *say_day_hours(const struct wording *wording, const struct sha
                         json_word(entry, "ends"));
 }
 
-/* Returns NULL for a value that is only an id or a hash. */
+/* Returns a short text for a content value, or NULL for a value that is only an id or a hash. */
 static const char *say_value(const struct wording *wording, struct slot slot, const json_t *value)
 {
     constexpr int TEXT_MOST = 40;
@@ -185,7 +186,9 @@ static const char *say_members(const struct wording *wording, const struct shape
     for (size_t i = 0; i < shape->len; i++) {
         struct slot inner = {shape, shape->rules[i].key, &shape->rules[i]};
         const json_t *a = json_object_get(was, inner.key), *b = json_object_get(now, inner.key);
-        bool is_digest = str_equal(inner.key, "loaded"); /* of an imported errand's texts */
+        /* The key `loaded` is only a hash of the texts that a guide page had when it was imported,
+         * so its change is not described. */
+        bool is_digest = str_equal(inner.key, "loaded");
         if (a != b && !json_equal(a, b) && !is_digest) {
             words = join(wording, words, say_change(wording, inner, a, b));
         }
@@ -193,7 +196,8 @@ static const char *say_members(const struct wording *wording, const struct shape
     return words;
 }
 
-/* Returns the list's version of the entry: the same one, or else one with its id or its name. */
+/* Returns the entry of `list` that corresponds to `entry`: an equal one, or else one with the same
+ * id or name. */
 static const json_t *find_entry(const struct wording *wording, const json_t *list,
                                 const json_t *entry)
 {
@@ -231,7 +235,8 @@ static const char *say_entries(const struct wording *wording, struct slot slot, 
             }
         }
         const char *names = say_parts(wording, slot, alone);
-        if (names == nullptr && json_array_size(alone) > 0) { /* they are only ids */
+        /* the entries are only ids, and have no names */
+        if (names == nullptr && json_array_size(alone) > 0) {
             words = say(wording, MSG_EDIT_OTHERWISE, label);
         } else if (names != nullptr) {
             words = join(wording, words,
@@ -252,13 +257,14 @@ static const char *say_change(const struct wording *wording, struct slot slot, c
         const char *words = say_members(wording, slot.rule->shape, was, now);
         return words[0] != '\0' ? words : say(wording, MSG_EDIT_OTHERWISE, label);
     }
-    /* An uploaded picture is deleted when it is replaced, and its name tells nothing. */
+    /* A picture is described only as new or removed. An uploaded picture is deleted when it is
+     * replaced, and its name tells nothing. */
     if (slot.rule->type == VALUE_REF && slot.rule->refs == KIND(PHOTO)) {
         return say(wording, now != nullptr ? MSG_EDIT_NEW_PICTURE : MSG_EDIT_NO_PICTURE, label);
     }
     struct wording in = *wording;
     if (json_is_object(was) || json_is_object(now)) {
-        /* Quote a text in a language in which it has changed. */
+        /* If the text is unchanged in the reader's language, the other language is quoted. */
         bool is_same = str_equal(json_text(was, in.lang), json_text(now, in.lang));
         bool is_text = slot.rule->type != VALUE_OBJECT;
         if (is_same && is_text) {
@@ -318,7 +324,8 @@ const char *describe_edit(const struct wording *wording, const struct editable_k
 {
     constexpr int SENTENCE_MOST = 240;
     struct slot slot = {key->shape, key->rule->key, key->rule};
-    /* An earlier publication may have set the same value already. */
+    /* The old value is left out if it equals the new one, which happens when an earlier publication
+     * has already set it. */
     const json_t *was = json_equal(edit->was, edit->now) ? nullptr : edit->was;
     if (edit_is_shortened(edit)) {
         return say(wording, MSG_EDIT_OTHERWISE, label_of(wording, slot));
@@ -357,7 +364,8 @@ static void add_contrast(struct contrasting *to, const char *place, const char *
     to->tail = &(*to->tail)->next;
 }
 
-/* A tile's "target" and "ref" are one fact, and only together name what it opens. */
+/* Returns whether the slot is this key of a menu tile. Callers use it to compare a tile's "target"
+ * and "ref" as one value, because only together do they name what the tile opens. */
 static bool is_tile_key(struct slot slot, const char *key)
 {
     return str_equal(slot.shape->word, "menu_item") && str_equal(slot.key, key);
@@ -375,7 +383,8 @@ static const char *say_opened(const struct wording *wording, const json_t *tile)
                           tile);
 }
 
-/* Unlike say_value, this shortens no text and names every member of an entry. */
+/* Returns a content value as text. Unlike say_value, it shortens no text and names every member of
+ * a list entry. */
 static const char *say_in_full(const struct wording *wording, struct slot slot, const json_t *value)
 {
     const struct shape *shape = slot.rule->shape;
@@ -413,8 +422,8 @@ static const char *say_in_full(const struct wording *wording, struct slot slot, 
                                                : join(wording, name, words);
 }
 
-/* A change of the Chinese is always shown. One of the English is shown to those who read English,
- * or if it is the only one. */
+/* Adds the differences between two bilingual texts. A change of the Chinese is always shown. A
+ * change of the English is shown to readers of English, or if it is the only change. */
 static void contrast_texts(struct contrasting *to, const char *place, const json_t *was,
                            const json_t *now)
 {
@@ -435,7 +444,8 @@ static void contrast_texts(struct contrasting *to, const char *place, const json
 static void contrast_values(struct contrasting *to, const char *place, struct slot slot,
                             const json_t *was, const json_t *now);
 
-/* An entry without an id that has been renamed is known by its position. */
+/* Returns the entry of `others` that corresponds to entry i of `list`. A renamed entry without an
+ * id is matched by its position. */
 static const json_t *find_counterpart(const struct wording *wording, const json_t *list, size_t i,
                                       const json_t *others)
 {

@@ -1,5 +1,5 @@
-/* Describes the edit of an editable key (core/content/diff/editable.h) by the key's rule, with
- * labels and names and without ids. */
+/* Returns a readable description of an edit to an editable key (core/content/diff/editable.h). The
+ * key's schema rule decides how values are shown, and labels and names are used instead of ids. */
 #ifndef CORE_CONTENT_DIFF_DESCRIBE_H
 #define CORE_CONTENT_DIFF_DESCRIBE_H
 
@@ -8,17 +8,19 @@
 
 const char *describe_edit(const struct wording *wording, const struct editable_key *key,
                           const struct edit *edit);
-/* Returns "" if the value is not a station's week. */
+/* Returns a station's weekly hours as text, or "" if the value is not valid weekly hours. */
 const char *describe_week(const struct wording *wording, const json_t *json);
-/* Only the icons that the editors offer have names of their own. */
+/* Returns an icon's name in words. Only the icons that the editors offer have names of their
+ * own. */
 const char *describe_icon(const struct wording *wording, const char *icon);
 
-/* One place at which two values differ. A value that is absent is "". */
+/* One place at which two versions of a value differ, with its old and new text. The text of an
+ * absent value is "". */
 struct contrast {
     const char *place, *was, *now;
     struct contrast *next;
 };
-/* Lists all that an edit of any thing changes, with its texts in full. */
+/* Lists every difference that an edit of any kind makes, with the old and the new text in full. */
 struct contrast *describe_contrast(const struct wording *wording, const struct edit *edit);
 
 #endif

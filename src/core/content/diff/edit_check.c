@@ -1,4 +1,4 @@
-/* Checks edits, and applies those that leave the content sound. */
+/* Checks content edits, and applies those that leave the content free of errors. */
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
@@ -33,18 +33,20 @@ static bool is_edited(const json_t *edits, const struct content_problem *problem
     return false;
 }
 
-/* Returns the problems without the i-th, which is an error. */
+/* Returns the list of problems without the i-th, which must be an error and not a warning. */
 static struct content_problems without(struct content_problems problems, size_t i)
 {
-    struct content_problem *all = (struct content_problem *)problems.all; /* the caller's arena */
+    /* the array is in the caller's arena, so it may be changed */
+    struct content_problem *all = (struct content_problem *)problems.all;
     for (; i + 1 < problems.n; i++) {
         all[i] = all[i + 1];
     }
     return (struct content_problems){all, problems.n - 1, problems.errors - 1};
 }
 
-/* A copy has one timetable, but a notice or a moved session may belong to that of another date.
- * Only those that these edits make are held against it. */
+/* Drops the errors about a notice or a moved session whose session is not in the timetable, unless
+ * these edits touch that object. A working copy has only one timetable, and the object may belong
+ * to the timetable of another date. */
 static struct content_problems excuse_unheld(struct content_problems problems, const json_t *edits)
 {
     for (size_t i = problems.errors; i-- > 0;) {
@@ -88,7 +90,8 @@ struct content_problems edits_excuse_planned(struct content_problems problems, c
     return problems;
 }
 
-/* How closely an edit has to do with an error. */
+/* How closely an edit is related to an error: it changes the same item, the same object, or
+ * anything at all. */
 enum blame { BLAME_ITEM, BLAME_OBJECT, BLAME_ALL };
 
 static bool is_blamed(const struct edit *edit, const struct content_problems *problems,
@@ -108,7 +111,8 @@ static bool is_blamed(const struct edit *edit, const struct content_problems *pr
     return blame == BLAME_ALL;
 }
 
-/* At least one goes. */
+/* Removes the edits that are most closely related to the errors, and always at least one. Adds to
+ * `*left` how many it removed, not counting silent edits, which are never listed to staff. */
 static void drop_blamed(json_t *edits, const struct content_problems *problems, int *left)
 {
     size_t n = json_array_size(edits);

@@ -5,7 +5,8 @@
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
 
-/* A reference is an id, "KIND/ID", or a session's id, which begins with that of its activity. */
+/* Returns whether `word` refers to the object `id`. A reference is an id, "KIND/ID", or a session's
+ * id, which begins with that of its activity. */
 static bool is_reference(const char *word, const char *id)
 {
     const char *slash = strchr(word, '/');
@@ -46,7 +47,9 @@ static bool are_partner_keys(const char *a, const char *b)
 static bool needs(const struct edit *a, const struct edit *b)
 {
     if (str_equal(a->thing.kind, "duty") && str_equal(b->thing.kind, "duty")) {
-        return true; /* Half a swap would leave a shift with nobody, or with two people. */
+        /* All edits of duties belong together, because half a swap of shifts would leave a shift
+         * with nobody, or with two people. */
+        return true;
     }
     if (!str_equal(a->thing.kind, b->thing.kind) || !str_equal(a->thing.id, b->thing.id)) {
         return edit_is_whole(b) && !edit_is_order(a) &&

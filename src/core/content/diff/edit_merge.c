@@ -15,8 +15,9 @@ bool edit_is_of_timetable(const struct edit *edit)
                : edit_may_cancel(edit) || str_equal(edit->thing.key, "sessions");
 }
 
-/* Two new sets of weekdays are two plans, and their mixture is nobody's. Single dates merge,
- * except in a rota, whose duties are cut to fit each other. */
+/* Returns whether the edit changes a list that must not be merged entry by entry. A mixture of two
+ * editors' weekdays is a plan that neither wanted. Single dates do merge, except in a rota, whose
+ * duties are cut to fit each other. */
 static bool is_rhythm(const struct edit *edit)
 {
     const json_t *list = json_array_size(edit->now) > 0 ? edit->now : edit->was;
@@ -82,7 +83,7 @@ static bool are_large_first(const json_t *tiles)
     return are;
 }
 
-/* Keeps the number of large tiles, and gives that size to the first ones. */
+/* Makes the first tiles of a menu the large ones, keeping the number of large tiles. */
 static void resize_tiles(json_t *copy, const struct thing *order)
 {
     json_auto_t *tiles = json_incref(json_object_get(copy_holder(copy, order), KEY_ORDER));
@@ -101,7 +102,8 @@ static void resize_tiles(json_t *copy, const struct thing *order)
     }
 }
 
-/* The edits before this one have removed its tiles, and have put its new ones last. */
+/* Merges an edit of a menu's tile order. Earlier edits in the list have already removed the deleted
+ * tiles, and have put the new ones last. */
 static void merge_tiles(struct merge *merge, json_t *copy, const struct edit *edit)
 {
     json_auto_t *ids = copy_get(copy, &edit->thing);
@@ -113,7 +115,8 @@ static void merge_tiles(struct merge *merge, json_t *copy, const struct edit *ed
             json_array_remove(ids, i);
         }
     }
-    /* A new tile may land among the large ones if a colleague has moved its neighbour. */
+    /* Tile sizes may need updating even if this edit moves no tile, because a new tile may land
+     * among the large ones if another editor has moved its neighbour. */
     bool may_resize = !edit_is_silent(edit) || !ids_are_in_order(ids, edit->was);
     json_auto_t *merged = edit_merge_value(merge, edit, ids);
     (void)copy_set(copy, &edit->thing, merged);
@@ -122,7 +125,8 @@ static void merge_tiles(struct merge *merge, json_t *copy, const struct edit *ed
     }
 }
 
-/* A colleague who has moved other tiles has not changed the one that this edit removes. */
+/* Returns whether the tile that this edit removes is unchanged except for its size. A size changes
+ * when another editor moves other tiles, and that is no conflict. */
 static bool is_only_resized(const json_t *copy, const struct edit *removal)
 {
     json_auto_t *was = json_copy((json_t *)removal->was);
@@ -157,7 +161,8 @@ enum edit_fit edit_merge(struct merge *merge, json_t *copy, const struct edit *e
 json_t *edits_merge(json_t *copy, const json_t *edits)
 {
     tile_order_prepare(copy, edits);
-    /* edit_is_stale_size reads only objects that the edits name. */
+    /* `before` keeps only the objects that the edits name, because edit_is_stale_size reads no
+     * others. */
     json_t *before = json_object(), *others = json_array();
     char name[THING_NAME_SIZE];
     for (size_t i = 0; i < json_array_size(edits); i++) {

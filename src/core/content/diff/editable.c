@@ -7,9 +7,11 @@
 #include "base/str.h"
 #include "core/content/load/check.h"
 
-/* Stock is counted by its group, and a form for staff only is published as another kind of row.
- * Menus, seasons and changes of a session have the studio's own pages instead. Notices have both,
- * because only a browser can upload a poster. */
+/* The kinds of content that staff edit as whole objects. The key `group` cannot be edited because
+ * stock is counted by it, nor `for_staff` because a form for staff only is published as another
+ * kind of content. Menus, seasons and changes of a session are not listed, because the content
+ * editor has special pages for them. Notices have such pages and are listed too, because only a
+ * browser can upload a poster. */
 static const struct editable_kind kinds[] = {
     {CONTENT_SERIES, false, true, SHELF_OFFERS, ""},
     {CONTENT_SERVICE, false, true, SHELF_OFFERS, ""},
@@ -67,7 +69,9 @@ const struct editable_kind *editable_at(size_t n)
 
 const struct editable_kind *editable_find(enum content_kind kind)
 {
-    /* A programme's record is published with the programme, and has no form of its own. */
+    /* CONTENT_ORIGIN, the record of where a programme came from, is editable but is not in the
+     * table of kinds, because it is published with its programme and has no editing form of its
+     * own. */
     static const struct editable_kind origin = {CONTENT_ORIGIN, false, true, EDITABLE_SHELVES, ""};
     if (kind == CONTENT_ORIGIN) {
         return &origin;
@@ -183,7 +187,8 @@ static void add_key(struct editable_key *out, size_t *n, const char *outer,
 size_t editable_keys(const struct mechanism *const *features, enum content_kind kind,
                      struct editable_key out[EDITABLE_KEYS_MAX])
 {
-    /* A picture's row has its size in pixels, which no file states. */
+    /* A picture has two more keys, its width and height in pixels. Its row stores them, but no
+     * content file states them. */
     static const struct rule sides[] = {{.key = "width", .type = VALUE_INT},
                                         {.key = "height", .type = VALUE_INT}};
     const struct editable_kind *editable = editable_find(kind);

@@ -21,7 +21,7 @@ struct gap_search {
     const struct wording *wording;
     struct gap_labels lost, missing;
     bool had_english_name;
-    int entries; /* the lists that the search is inside */
+    int entries; /* how many lists deep the search currently is */
 };
 
 static bool has_chinese(const char *text)
@@ -54,7 +54,8 @@ static void search_text(struct gap_search *search, const char *label, const json
         stock_answers_translate(chinese, search->wording->arena)[0] != '\0') {
         return;
     }
-    /* All tiles or choices of a list have the same label. */
+    /* Inside a list, a text is named by its first words, because all tiles or choices of a list
+     * have the same label. */
     constexpr size_t QUOTED_MAX = 12;
     label = search->entries > 0 ? words_brief(search->wording, chinese, QUOTED_MAX) : label;
     if (json_text_only(was, LANG_EN)[0] != '\0' &&
@@ -65,8 +66,8 @@ static void search_text(struct gap_search *search, const char *label, const json
     }
 }
 
-/* Returns the earlier entry that has this one's id or is equal to it, or else the one in its place.
- */
+/* Returns the entry of `earlier` that has the same id as `entry` or is equal to it, or else the
+ * entry at the same position. */
 static const json_t *find_earlier(const json_t *earlier, const json_t *entry, size_t place)
 {
     const char *id = json_word(entry, "id");
@@ -103,7 +104,7 @@ static void search_object(struct gap_search *search, const struct shape *shape, 
 {
     for (const struct rule *rule = shape->rules; rule < shape->rules + shape->len; rule++) {
         const json_t *value = json_object_get(now, rule->key);
-        /* No visitor reads the words by which a search finds it. */
+        /* `found_by` is skipped, because it holds search words that no visitor reads. */
         if (value != nullptr && !str_equal(rule->key, "found_by")) {
             struct content_key key = content_key_of(shape, rule->key);
             const char *label = content_key_label(&key, search->wording->lang);

@@ -4,14 +4,17 @@
 
 #include "core/content/diff/words.h"
 
-/* Each is a sentence that names the object and the texts' labels, or NULL. */
+/* Warnings about missing English. Each is a sentence that names the object and the texts' labels,
+ * or NULL. */
 struct english_gaps {
-    const char *lost; /* Their English went with a change of the Chinese. */
-    /* They are new and have none. An object without an English name is not expected to. */
+    const char *lost; /* the texts that lost their English when the Chinese was changed */
+    /* The new texts that have no English. They are not reported for an object that has no English
+     * name. */
     const char *missing;
 };
 
-/* `name` is the object's "KIND/ID". `was` is NULL for a new one. */
+/* Compares two versions of an object, and returns the warnings about its missing English. `name` is
+ * the object's "KIND/ID". `was` is NULL for a new object. */
 struct english_gaps english_gaps_find(const struct wording *wording, const char *name,
                                       const json_t *was, const json_t *now);
 

@@ -7,10 +7,12 @@
 #include "base/str.h"
 #include "core/content/catalogue/places.h"
 
-/* In the order in which the releases gained them. Stored ops depend on it, so it never changes. */
+/* The newer content keys, in the order in which releases added them. Stored ops depend on this
+ * order, so it must never change. */
 static const struct {
     const char *kind;
-    const char *path; /* keys with dots between them; it leads through every entry of a list */
+    /* Keys joined by dots. Where the path meets a list, it applies to every entry. */
+    const char *path;
 } keys[] = {
     {"amenity", "subjects"},
     {"gift", "closes"},
@@ -71,7 +73,8 @@ static bool remove_path(json_t *value, const char *path)
                              : remove_path(json_object_getn(value, path, len), path + len + 1);
 }
 
-/* Those hubs sent these counts in place of `typed_doors`. */
+/* Gives buildings with `typed_doors` the fixed counts of units, floors and rooms that hubs up to
+ * release 0.8 sent to older kiosks instead of that key. */
 static void list_typed_doors(json_t *estate)
 {
     const json_t *runs = json_object_get(estate, "buildings");
@@ -92,7 +95,8 @@ bool later_keys_remove(const char *kind, json_t *object, size_t known)
         if (str_equal(keys[i].kind, kind) && str_equal(keys[i].path, "buildings.typed_doors")) {
             list_typed_doors(object);
         }
-        /* They also withheld `overnight` from a duty without hours. */
+        /* Hubs that withheld a duty's key `during` from older kiosks also withheld `overnight` if
+         * the duty had no hours of its own. */
         if (str_equal(kind, "duty") && str_equal(keys[i].path, "during") &&
             json_object_get(object, "starts") == nullptr && remove_path(object, "overnight")) {
             has_removed = true;

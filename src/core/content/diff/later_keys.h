@@ -9,10 +9,11 @@
 struct json_t;
 
 size_t later_keys_count(void);
-/* Whether a kiosk that knows so many lacks a key of this kind. */
+/* Returns whether a kiosk that knows only the first `known` entries of the list of newer content
+ * keys lacks a key of this kind of object. */
 bool later_keys_concern(const char *kind, size_t known);
-/* Removes all keys but the first `known` from an object of a copy (core/content/load/objects.h).
- * Returns whether it had any. */
+/* Removes the newer keys, except the first `known` of them, from an object of a working copy
+ * (core/content/load/objects.h). Returns whether any was removed. */
 bool later_keys_remove(const char *kind, struct json_t *object, size_t known);
 
 #endif

@@ -42,13 +42,14 @@ static void add_flags(struct merge *merge, struct merge part)
 
 /* ---- lists ---- */
 
-/* One side has removed the entry, and the other has changed it. */
+/* Merges a list entry that one side has removed and the other has changed. */
 static json_t *merge_removal(struct merge *merge, struct merge_entry entry, bool are_lines)
 {
     struct merge_versions of = entry.of;
     if (json_is_string(of.base) && !are_lines) {
         return keep(of.mine != nullptr ? of.mine
-                                       : of.current); /* A changed word is another word. */
+                                       /* A changed string counts as a new entry, so it is kept. */
+                                       : of.current);
     }
     if (merge->rule == MERGE_UNDO && (of.current == nullptr || !entry.is_guessed)) {
         return nullptr;
@@ -69,7 +70,8 @@ static json_t *merge_entry(struct merge *merge, struct merge_entry entry, bool a
     struct merge part = {.rule = merge->rule, .is_for_editor = merge->is_for_editor};
     json_t *merged = merge_values(&part, of);
     add_flags(merge, part);
-    /* A paragraph must not get my heading above a colleague's words. */
+    /* After a clash, an entry without an id is kept whole from `current`. Otherwise a paragraph
+     * could get one editor's heading above another editor's text. */
     if (part.has_clash && (part.rule == MERGE_YIELD || part.rule == MERGE_STRICT) &&
         json_object_get(of.base, "id") == nullptr) {
         json_decref(merged);
@@ -153,7 +155,8 @@ static const char *merge_language(struct merge *merge, struct merge_versions of,
                    json_string_value(json_array_get(merged, i)));
     }
     const char *words;
-    /* Either side's own text keeps its line break at the end. */
+    /* If the merged lines are those of one side, that side's own text is used, which keeps its
+     * final line break. */
     if (json_equal(merged, lines.current)) {
         words = json_text_only(of.current, lang);
     } else if (json_equal(merged, lines.mine)) {
@@ -170,7 +173,8 @@ static bool differs(const json_t *a, const json_t *b, enum lang lang)
     return !str_equal(json_text_only(a, lang), json_text_only(b, lang));
 }
 
-/* Whether one side's new English lacks the other side's new Chinese. */
+/* Returns whether one side has translated the old Chinese, while the other side has reworded the
+ * Chinese. */
 static bool misses_rewording(const json_t *base, const json_t *translated, const json_t *reworded)
 {
     return differs(base, translated, LANG_EN) && differs(base, reworded, LANG_ZH) &&
@@ -179,7 +183,8 @@ static bool misses_rewording(const json_t *base, const json_t *translated, const
 
 static json_t *merge_texts(struct merge *merge, struct merge_versions of)
 {
-    /* Others have only translated the words that I replace. */
+    /* If `mine` undoes or removes the Chinese, and others have at most translated it, `mine`
+     * wins. */
     if (differs(of.base, of.mine, LANG_ZH) && !differs(of.base, of.current, LANG_ZH) &&
         (merge->rule == MERGE_UNDO || of.mine == nullptr)) {
         return keep(of.mine);
@@ -233,7 +238,8 @@ static bool is_text(const json_t *value)
            json_is_string(json_object_get(value, "zh"));
 }
 
-/* A list of numbers or of lists may be a point or an outline, whose parts belong together. */
+/* Returns whether the value is a list that is merged entry by entry. A list of numbers or of lists
+ * is not, because it may be a point or an outline, whose parts belong together. */
 static bool is_list(const json_t *value)
 {
     const json_t *first = json_array_get(value, 0);
@@ -241,7 +247,8 @@ static bool is_list(const json_t *value)
            (json_is_array(value) && !json_is_number(first) && !json_is_array(first));
 }
 
-/* A number belongs to its unit, and a reference to its kind of target. */
+/* Returns whether the value is an object that is merged member by member. A number with its unit,
+ * and a reference with its kind of target, are merged whole instead. */
 static bool has_members(const json_t *value)
 {
     return json_is_object(value) && (json_object_get(value, "id") != nullptr ||
@@ -254,8 +261,10 @@ static bool are_all(struct merge_versions of, bool (*test)(const json_t *))
     return test(of.base) && test(of.mine) && test(of.current);
 }
 
-/* Merged as a text, two new dates become two lines. That is no valid content, so an undo or a dated
- * start leaves the whole object as it is, and stored ops must replay with that result. */
+/* Returns whether the value is a date that must be taken whole from one side. That is not done
+ * under MERGE_PREVAIL and MERGE_UNDO outside the editor, where two different new dates are merged
+ * as a text, into two lines. The invalid result makes an undo or a scheduled publication leave the
+ * object as it is, and stored ops must replay with that outcome. */
 static bool is_one_date(const struct merge *merge, struct merge_versions of)
 {
     return (merge->is_for_editor || merge->rule == MERGE_YIELD || merge->rule == MERGE_STRICT) &&

@@ -9,15 +9,18 @@
 
 constexpr int NONE = -1;
 
-/* One side's version of the list. Entries are numbered as in the base, and new ones follow. */
+/* One side's version of the list in a three-way merge. Each entry has a number: its index in the
+ * base list, or a higher number if it is new. */
 struct side {
     const json_t *list;
     int len;
-    int *entry;       /* for each place in the list */
-    int *place;       /* for each entry, or NONE */
-    bool *is_moved;   /* for each entry; a new one counts as moved */
-    int *anchor;      /* for each moved entry: the last unmoved one before it, or NONE */
-    const char **run; /* for each moved entry: the JSON of the first one with its anchor */
+    int *entry;     /* the entry's number for each position in the list */
+    int *place;     /* the position for each entry's number, or NONE */
+    bool *is_moved; /* for each entry; a new one counts as moved */
+    int *anchor;    /* for each moved entry: the last unmoved entry before it, or NONE */
+    /* for each moved entry: the JSON text of the first moved entry with the same anchor, a sort key
+     * that keeps such entries together */
+    const char **run;
 };
 
 struct lists {
@@ -45,7 +48,8 @@ static bool has_id(const json_t *value)
     return json_object_get(value, "id") != nullptr;
 }
 
-/* Entries without an id are compared by this member, or as a whole if it is NULL. */
+/* Returns whether two values are versions of the same entry. Entries without an id are compared by
+ * the member `key`, or as a whole if `key` is NULL. */
 static bool is_match(const json_t *a, const json_t *b, const char *key)
 {
     if (has_id(a) || has_id(b)) {
@@ -65,7 +69,8 @@ static void pair(struct side *side, int place, int entry)
     side->place[entry] = place;
 }
 
-/* The search begins behind the last match, so that equal entries keep their neighbours. */
+/* Matches the side's unmatched entries with those of the base. Each search begins after the last
+ * match, so that equal entries keep their neighbours. */
 static void match_by(const struct lists *lists, struct side *side, const char *key)
 {
     for (int place = 0, next = 0; place < side->len; place++) {
@@ -80,7 +85,8 @@ static void match_by(const struct lists *lists, struct side *side, const char *k
     }
 }
 
-/* An entry with another id or another date is another entry, wherever it is. */
+/* Returns whether the entry is identified by an id or a date. An entry with a different id or date
+ * is a different entry, even at the same position. */
 static bool has_identity(const json_t *value)
 {
     return has_id(value) || json_day(value) != 0 || json_day(json_object_get(value, "from")) != 0 ||
@@ -99,7 +105,8 @@ static void match_by_place(struct lists *lists, struct side *side)
     }
 }
 
-/* Both sides may have added the same entry. */
+/* Numbers the entries that this side has added. An entry that both sides have added gets the same
+ * number. */
 static void number_new(struct lists *lists, struct side *side)
 {
     for (int place = 0; place < side->len; place++) {
@@ -164,9 +171,9 @@ static void find_anchors(const struct lists *lists, struct side *side)
     }
 }
 
-/* The longest sequence of entries that have kept their order counts as unmoved. If two neighbours
- * have swapped, either may have been moved. The one that the other side has moved is chosen then,
- * so that the two moves clash and neither is lost unnoticed. */
+/* Finds the entries that this side has moved. The longest sequence of entries that have kept their
+ * order counts as unmoved. Of two swapped neighbours, the one that the other side has moved counts
+ * as moved, so that the two moves clash and neither is lost unnoticed. */
 static void find_moves(const struct lists *lists, struct side *side)
 {
     const struct side *other = side == &lists->mine ? &lists->current : &lists->mine;
@@ -206,7 +213,8 @@ static bool is_moved_twice(const struct lists *lists)
 
 /* ---- the merged order ---- */
 
-/* A moved entry goes to the gap that followed its anchor in the base. */
+/* The sort key of an entry in the merged list. A moved entry is placed after its anchor, the last
+ * unmoved entry before it, at the anchor's position in the base list. */
 struct position {
     int anchor;
     const char *run;
@@ -226,7 +234,8 @@ static int compare_positions(const void *a, const void *b)
     return left->place != right->place ? left->place - right->place : left->entry - right->entry;
 }
 
-/* Returns the new place of each entry. `first` decides about an entry that both have moved. */
+/* Returns the new position of each entry. If both sides have moved an entry, the side `first`
+ * wins. */
 static int *sort_entries(const struct lists *lists, const struct side *first)
 {
     const struct side *second = first == &lists->mine ? &lists->current : &lists->mine;
@@ -246,7 +255,8 @@ static int *sort_entries(const struct lists *lists, const struct side *first)
     return places;
 }
 
-/* Whether an entry that I have moved ends up beyond none of the entries that I moved it past. */
+/* Returns whether the merged order loses a move made in `mine`: the moved entry ends up past none
+ * of the entries that it was moved past. */
 static bool is_move_lost(const struct lists *lists, const int *places)
 {
     const int *mine = lists->mine.place, *current = lists->current.place;

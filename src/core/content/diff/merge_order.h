@@ -7,11 +7,13 @@
 
 struct merge_entry {
     struct merge_versions of;
-    bool is_guessed; /* A version was matched by its place alone, so it may be another entry. */
+    /* True if a version was matched only by its position, and so may be a different entry. */
+    bool is_guessed;
 };
 
-/* Returns every entry that any version has, in the merged order. Without a clash, that order does
- * not depend on which side is mine. The entries are in the arena. */
+/* Lists in `*out` every entry that any version has, in the merged order, and returns their number.
+ * Without a clash, that order does not depend on which side is `mine`. The entries are in the
+ * arena. */
 size_t merge_order_entries(struct merge *merge, struct merge_versions lists, struct arena *arena,
                            struct merge_entry **out);
 

@@ -1,4 +1,5 @@
-/* The same edits for another station (edits_for_station in edit.h). */
+/* Translates one station's edits into the same edits for another station (edits_for_station in
+ * edit.h). */
 #include "core/content/diff/other_station.h"
 
 #include "core/content/diff/edit.h"
@@ -40,7 +41,8 @@ bool edits_can_spread(const json_t *edits, const json_t *from)
         if (!is_of_station(from, &edit)) {
             continue;
         }
-        /* A notice's sessions, event, poster and pictures are one station's. */
+        /* A notice that names sessions, an event, a poster or pictures cannot be copied, because
+         * these belong to one station. */
         if (!has_twin(thing_kind(&edit.thing)) || json_object_get(object, "sessions") != nullptr ||
             json_object_get(object, "series") != nullptr ||
             json_object_get(object, "photo") != nullptr ||

@@ -36,7 +36,9 @@ static json_int_t level_of(const json_t *field)
     return str_equal(class, "staff") ? LEVEL_STAFF : LEVEL_PERSONAL;
 }
 
-/* A free answer has a second mark with its kind, so that a choice cannot turn into open text. */
+/* Returns the key under which a question's privacy is recorded. A question with a free answer has a
+ * second key that includes its kind, so that a choice cannot be turned into unprotected free
+ * text. */
 static const char *name_mark(const json_t *field, bool with_kind, char out[MARK_SIZE])
 {
     (void)snprintf(out, MARK_SIZE, "%.16s/%.40s", with_kind ? json_word(field, "kind") : "",
@@ -70,7 +72,8 @@ void privacy_add_marks(json_t *marks, const json_t *object)
     }
 }
 
-/* A question that is asked again in the words of an earlier one is as private as that one was. */
+/* Returns the privacy level of an earlier form question with the same label as `field`, because a
+ * question that is asked again in the same words must stay as private. */
 static json_int_t level_of_namesake(const json_t *known, const json_t *before, const json_t *field)
 {
     char name[MARK_SIZE], other_name[MARK_SIZE];
@@ -80,7 +83,7 @@ static json_int_t level_of_namesake(const json_t *known, const json_t *before, c
         const json_t *other = json_array_get(fields, i);
         if (str_equal(json_word(other, "id"), json_word(field, "id")) &&
             str_equal(name_label_mark(other, other_name), name)) {
-            return LEVEL_OPEN; /* it is the same question, and has its own mark */
+            return LEVEL_OPEN; /* this is the same question, which is checked by its own id */
         }
     }
     return json_integer_value(json_object_get(known, name));

@@ -33,7 +33,8 @@ static void remove_from_list(json_t *copy, const struct content_problem *problem
     }
 }
 
-/* A tile goes with the last thing that it opens. */
+/* Removes a retired object from a tile. The tile itself is removed together with the last object
+ * that it opens. */
 static void release_tile(json_t *copy, const struct content_problem *problem)
 {
     const struct thing thing = {problem->kind, problem->id, problem->item, ""};
@@ -86,7 +87,7 @@ static void release(json_t *copy, const struct content_problem *problem)
     }
 }
 
-/* With NULL, any object counts. */
+/* Returns whether the edits retire the object with this id, or any object if `id` is NULL. */
 static bool is_retired(const json_t *edits, const char *id)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {
@@ -102,7 +103,8 @@ static bool is_retired(const json_t *edits, const char *id)
 void release_references(const struct mechanism *const *features, const json_t *before,
                         json_t *after, day_number today)
 {
-    /* Search words that go may be named by other objects, which the second round finds. */
+    /* A second round is needed, because other objects may refer to a search subject that the first
+     * round removes. */
     bool has_released = true;
     for (int round = 0; round < 2 && has_released; round++) {
         SCOPED_ARENA arena = {};

@@ -6,15 +6,17 @@
 
 #include "core/content/diff/edit.h"
 
-/* Removes those things from `after` for each object that `before` has and `after` has not. */
+/* Removes from `after` the tiles, notices and links that only lead to an object which `before` has
+ * and `after` has not. */
 void release_references(const struct mechanism *const *features, const json_t *before,
                         json_t *after, day_number today);
-/* Appends the edits that do the same for the objects which `edits` remove from `before`. That finds
- * the tiles of other stations, and those that were added later. Nothing is appended if the content
- * would have an error anyway. */
+/* Appends to `edits` the further edits that remove the tiles, notices and links which lead to
+ * objects that `edits` remove from `before`. That includes other stations' tiles, and tiles added
+ * since the edits were made. Nothing is appended if the content would have an error anyway. */
 void release_extend(const struct mechanism *const *features, const json_t *before, json_t *edits,
                     day_number today);
-/* Makes those further edits in `after`, and returns all the edits that lead to it. */
+/* Applies to `after` the further edits that release_extend finds, and returns all edits that lead
+ * from `before` to it. */
 json_t *release_complete(const struct mechanism *const *features, const json_t *before,
                          json_t *after, day_number today);
 

@@ -53,7 +53,9 @@ const char *shared_find_own(const json_t *copy, const char *station, const char 
     return nullptr;
 }
 
-/* A list of ids selects records, such as those that a figure counts, so it keeps the old id too. */
+/* Sets the reference at the dotted `path` inside `value` to `id`. A list of ids gets the new id in
+ * addition to the old one, because such a list selects records, such as those that a statistic
+ * counts. */
 static void point_to(json_t *value, const char *path, const char *id)
 {
     size_t len = strcspn(path, ".");
@@ -68,7 +70,8 @@ static void point_to(json_t *value, const char *path, const char *id)
     }
 }
 
-/* The checker knows every kind of reference, so it is asked what would miss the shared form. */
+/* Points the station's references to a shared form at its own version. They are found by checking
+ * the content without the shared form, because the checker knows every kind of reference. */
 static void move_references(const struct mechanism *const *features, json_t *copy,
                             const char *station, const struct thing *shared, const char *own)
 {

@@ -27,7 +27,8 @@ static void list_large_first(json_t *copy, const struct thing *order)
     (void)copy_set(copy, order, ids);
 }
 
-/* Returns the value that `order` would have in the shown order. The caller owns it. */
+/* Returns the menu's tile ids in the order on the screen, with the large tiles first. The caller
+ * owns the result. */
 static json_t *get_shown(const json_t *copy, const struct thing *order)
 {
     char name[THING_NAME_SIZE];

@@ -10,7 +10,7 @@
 #include "core/i18n/msg/editor.h"
 #include "core/i18n/msg/hours.h"
 
-/* One changed object. */
+/* One content object that an edit has changed, with its old and new version. */
 struct change {
     const json_t *before;
     struct arena *arena;
@@ -18,7 +18,8 @@ struct change {
     const json_t *was, *now;
 };
 
-/* An object, tile or urgency that may repeat its facts. */
+/* An object, tile or urgency that may repeat facts of the changed object, and so may need the same
+ * change. */
 struct follower {
     const json_t *was;
     json_t *now;
@@ -30,7 +31,9 @@ static void follow_details(const struct change *change, struct follower follower
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         const char *old = json_text(json_object_get(change->was, keys[i]), LANG_ZH);
         json_t *value = json_object_get(change->now, keys[i]);
-        /* A service must not hide a cost that is added, or keep one that is removed. */
+        /* A change of a detail is normally copied to the follower only if the detail had a value
+         * and still has one. A change of the cost is always copied, because a service must not hide
+         * a cost that is added, or keep one that is removed. */
         bool may_follow = (old[0] != '\0' && value != nullptr) || str_equal(keys[i], "cost");
         if (may_follow && !stated_is_same(change->was, change->now, keys[i]) &&
             stated_is_same(follower.was, follower.now, keys[i]) &&
@@ -49,7 +52,8 @@ static const char *get_chinese(const json_t *object, const char *key)
     return json_text(json_object_get(object, key), LANG_ZH);
 }
 
-/* The service of one event also follows a detail that is cleared, and its line and icon. */
+/* Copies an event's changes to the service that opens only that event. That includes cleared
+ * details, the event's one-line description and its icon. */
 static void follow_event(const struct change *change, struct follower follower)
 {
     for (size_t i = 0; i <= sizeof event_details / sizeof event_details[0]; i++) {
@@ -80,7 +84,8 @@ static void follow_name(const struct change *change, struct follower follower)
     }
 }
 
-/* A written sentence may lack the "every" before its weekdays. */
+/* Returns whether the text `written` says only what the generated text `times` says. It may lack
+ * the "every" before its weekdays. */
 static bool states_only(const char *written, const char *times)
 {
     size_t len = strlen(written), whole = strlen(times);
@@ -115,7 +120,8 @@ static const char *say_within(const json_t *urgency, enum lang lang, struct aren
     return limit[0] != '\0' ? text_fmt(arena, lang, MSG_TIME_LIMIT_WITHIN, limit) : "";
 }
 
-/* The text changes only if each of its languages names the old limit. */
+/* Replaces the old time limit by the new one in the text under `key`. The text changes only if each
+ * of its languages names the old limit. */
 static void replace_limit(struct follower follower, const char *key, const json_t *was,
                           const json_t *now, struct arena *arena)
 {
@@ -125,7 +131,8 @@ static void replace_limit(struct follower follower, const char *key, const json_
         const char *old = say_within(was, lang, arena), *words = say_within(now, lang, arena);
         const char *at = words[0] != '\0' ? stated_find_words(text, old) : nullptr;
         if (at == nullptr && words[0] != '\0' &&
-            str_equal(key, "promise")) { /* It lacks "within". */
+            /* The promise may name the limit without the word "within". */
+            str_equal(key, "promise")) {
             old = stated_say_limit(json_object_get(was, "within"), lang, arena);
             words = stated_say_limit(json_object_get(now, "within"), lang, arena);
             at = stated_find_words(text, old);
@@ -182,7 +189,7 @@ void follow_new_limits(const json_t *model, json_t *form, struct arena *arena)
     }
 }
 
-/* ---- who follows ---- */
+/* ---- finding the objects that repeat a changed fact ---- */
 
 static size_t count_services(const json_t *content, const char *target)
 {
@@ -221,7 +228,8 @@ bool follow_is_part_of_event(const json_t *content, const char *service)
     return follow_is_only_way(content, object, name);
 }
 
-/* Returns the object as it follows the change, or NULL if the two are unrelated. */
+/* Returns the object with the change carried over to it, or NULL if it is unrelated to the changed
+ * object. */
 static json_t *follow_one(const struct change *change, const char *name, const json_t *object)
 {
     bool is_self = str_equal(name, change->name),
@@ -275,7 +283,9 @@ static void follow_change(const struct change *change, json_t *after, enum follo
     }
 }
 
-/* The wizard names a grid after its estate, and staff choose the grid by that name. */
+/* When a housing estate is renamed, renames its grid (a community worker's area) too if that had
+ * the same name. The setup wizard names grids after estates, and staff choose a grid by its
+ * name. */
 static void follow_estate(const struct change *change, json_t *after)
 {
     const struct thing name = {"grid", json_word(change->now, "grid"), "", "name"};
@@ -288,7 +298,8 @@ static void follow_estate(const struct change *change, json_t *after)
     }
 }
 
-/* Returns the object, with the English price changed if the edit has left it behind. */
+/* Returns the object, with its English price updated if the edit has changed only the Chinese
+ * price. */
 static json_t *translate_price(const json_t *was, json_t *now, struct arena *arena)
 {
     const json_t *old = json_object_get(was, "cost"), *cost = json_object_get(now, "cost");
@@ -318,7 +329,8 @@ void follow_changes(const json_t *before, json_t *after, enum follow_scope scope
     json_object_foreach(edited, name, now)
     {
         const json_t *was = json_object_get(before, name);
-        if (was == nullptr) { /* A station's new copy is a change of the shared form. */
+        /* A station's new copy of a shared form is treated as a change of that form. */
+        if (was == nullptr) {
             was = shared_find(before, json_word(now, "replaces"));
         }
         if (was != nullptr && !json_equal(was, now)) {

@@ -13,19 +13,23 @@
 
 #include "core/content/diff/copy.h"
 
-/* Only a manager may change forms. */
+/* Whether an edit's consequences may reach request forms. They must not unless the editor is a
+ * manager, because only managers may change forms. */
 enum follow_scope { FOLLOW_EVERYWHERE, FOLLOW_OUTSIDE_FORMS };
 
-/* Adds to `after` what follows from its differences to `before`. */
+/* Carries the changes between `before` and `after` over to the other objects in `after` that repeat
+ * the changed facts. */
 void follow_changes(const json_t *before, json_t *after, enum follow_scope scope,
                     struct arena *arena);
-/* Rewords each promise that is still that of `model`, or the editor's suggestion, for its present
- * limit. It serves new forms and urgencies, which have no earlier version. `model` may be NULL. */
+/* Rewrites each of the form's texts that promise a time limit so that it matches the present limit,
+ * provided that the text is still the one copied from `model` or suggested by the content editor.
+ * This is for new forms and urgency levels, which have no earlier version. `model` may be NULL. */
 void follow_new_limits(const json_t *model, json_t *form, struct arena *arena);
-/* Whether the service opens only the object KIND/ID, and no other service does. */
+/* Returns whether the service opens only the object `target` (KIND/ID), and no other service opens
+ * it. */
 bool follow_is_only_way(const json_t *content, const json_t *service, const char *target);
-/* Whether the service is the only way to an event, and states no detail that the event lacks or
- * words differently. The event's form then serves both. */
+/* Returns whether the service is the only way to an event, and states no detail that the event
+ * lacks or words differently. Staff then edit both in the event's form. */
 bool follow_is_part_of_event(const json_t *content, const char *service);
 
 #endif

@@ -1,6 +1,6 @@
 /* Recognises a phone number, an address or a time of day within a sentence, however it is spelt.
- * Each function looks at the place `at` of `text`, and returns the length that it has read, or 0.
- */
+ * Each mention_read function starts at `at`, a pointer into `text`, and returns the number of bytes
+ * that it matched, or 0. */
 #ifndef CORE_CONTENT_FACTS_MENTION_H
 #define CORE_CONTENT_FACTS_MENTION_H
 
@@ -10,8 +10,8 @@
 #include "base/arena.h"
 #include "core/i18n/text.h"
 
-/* Reads these words, which may be NULL. Spaces, dashes, the width of signs and brackets around an
- * area code make no difference. The words may not be part of a longer number. */
+/* Matches `words`, which may be NULL, at `at`. Spaces, dashes, the width of signs and brackets
+ * around an area code make no difference. The match may not be part of a longer number. */
 size_t mention_read_words(const char *text, const char *at, const char *words);
 
 struct mentioned_hours {

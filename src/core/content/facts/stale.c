@@ -16,7 +16,7 @@ constexpr int OLD_WORDS_MAX = 32;
 static const char sentence_keys[] =
     "name line whom when where cost who bring not_done promise hint warning instead title heading body";
 
-/* What one changed object no longer says, in one language. */
+/* The facts that one changed object stated before the edit and no longer does, in one language. */
 struct old_facts {
     enum lang lang;
     unsigned weekdays;
@@ -33,7 +33,7 @@ struct search {
     const json_t *was, *now;
     struct old_facts old[LANG_COUNT];
     const char *holder;   /* KIND/ID of the object that is being read */
-    const char **strings; /* of each object, once they are needed */
+    const char **strings; /* each object's strings joined into one, filled in when first needed */
     struct stale_sentence *found;
     size_t n;
 };
@@ -75,7 +75,8 @@ static void list_times(const struct search *search, struct old_facts *old)
         add_words(old, rhythm_say_clock(arena, was.ends_s), rhythm_say_clock(arena, now.ends_s));
 }
 
-/* The space keeps "9 places" apart from "9:00". */
+/* Returns the count under `key` as text, or "". A space is appended, so that "9 places" matches and
+ * "9:00" does not. */
 static const char *say_count(const json_t *object, const char *key, struct arena *arena)
 {
     json_int_t n = json_integer_value(json_object_get(object, key));
@@ -126,8 +127,8 @@ static bool names_old_fact(const struct old_facts *old, const char *text)
     return does;
 }
 
-/* One English word, such as Water, may mean something else, so the Chinese must have the name too.
- */
+/* Returns whether the text names the changed object. A one-word English name, such as Water, may be
+ * an ordinary word there, so it counts only if the Chinese text has the Chinese name too. */
 static bool names_subject(const struct search *search, const json_t *text, enum lang lang)
 {
     const char *name = json_text(json_object_get(search->was, "name"), lang);
@@ -207,7 +208,9 @@ static void join_strings(const json_t *value, struct buf *out)
     }
 }
 
-/* Updates change a hundred objects at once, so most of the content must be passed over quickly. */
+/* Returns whether the object mentions the changed object's id or name at all. This quick test comes
+ * first because a content update changes a hundred objects at once, so most of the content must be
+ * skipped cheaply. */
 static bool may_mention(const struct search *search, const json_t *object, const char **strings)
 {
     if (*strings == nullptr) {

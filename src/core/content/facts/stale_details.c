@@ -49,9 +49,9 @@ static void add_phones(struct finder *finder, const json_t *was, const json_t *n
         const char *old = json_word(was, keys[i]);
         bool is_kept = false;
         for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++) {
-            /* An old number is not outdated while any of the three phone fields still has it. The
-             * exception is a night or text phone that merely repeated the old main number, because
-             * staff may have forgotten to change that field too. */
+            /* An old phone number is not outdated while any of the station's three phone fields
+             * still has it. The exception is a night or SMS phone that merely repeated the old main
+             * number, because staff may have forgotten to change that field too. */
             bool was_desk = i == 0 && k > 0 && str_equal(old, json_word(was, keys[k]));
             is_kept = is_kept || (!was_desk && str_equal(old, json_word(now, keys[k])));
         }
@@ -134,7 +134,8 @@ static void add_clock(struct finder *finder, const struct opening_week *after, i
     }
 }
 
-/* Returns the hours of `day` that replace span `i` of `old`, or "" if that is unclear. */
+/* Returns as text the new opening hours in `day` that replace span `i` of the old hours `old`, or
+ * "" if it is unclear which do. */
 static const char *say_replacement(const struct opening_day *old, const struct opening_day *day,
                                    int i, struct arena *arena)
 {

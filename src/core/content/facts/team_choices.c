@@ -6,7 +6,8 @@
 #include "core/content/facts/stated.h"
 #include "core/i18n/msg/setup.h"
 
-/* `was` is NULL for a new team, and `now` for a removed one. */
+/* Adds, renames or removes a team's choice among a question's options. `was` is NULL for a new
+ * team, and `now` for a removed one. */
 static void change_choice(json_t *options, const char *id, const json_t *was, const json_t *now)
 {
     json_t *option = stated_find_entry(options, id), *name = json_object_get(now, "name");
@@ -48,7 +49,8 @@ static void change_forms(json_t *content, const json_t *was, const json_t *now, 
     }
 }
 
-/* Returns the answer of a team with the same form and, if this team has one, the same answer. */
+/* Returns the `settles` value (the team's choice in the form) of a team in `teams` that uses the
+ * same form, or NULL. If `team` has such a value itself, the two must be equal. */
 static const char *find_fellow(const json_t *teams, const json_t *team)
 {
     for (size_t i = 0; i < json_array_size(teams); i++) {
@@ -61,7 +63,9 @@ static const char *find_fellow(const json_t *teams, const json_t *team)
     return nullptr;
 }
 
-/* A new team has no answer yet, or that of the team that it was copied from. */
+/* Gives a new team its own choice in the forms that ask for a team. On entry the team's key
+ * `settles`, which names that choice, is empty or still that of the team from which it was
+ * copied. */
 static void add_team(json_t *content, const json_t *earlier, const json_t *team,
                      struct arena *arena)
 {

@@ -21,7 +21,10 @@ static const char *scalar_text(struct arena *arena, const json_t *value, const s
     bool wants_string = rule != nullptr && rule->type != VALUE_INT && rule->type != VALUE_TENTHS &&
                         rule->type != VALUE_FLAG;
     if (wants_string && !json_is_string(value)) {
-        return ""; /* a file's 5 becomes "5" in its row, but this value would stay a number */
+        /* A value that should be a string but is not gives "", so that the check fails. Loading a
+         * file converts 5 to "5", but an edited value is stored as it is and would stay a
+         * number. */
+        return "";
     }
     if (json_is_integer(value)) {
         return rule != nullptr && rule->type == VALUE_TENTHS
@@ -34,7 +37,8 @@ static const char *scalar_text(struct arena *arena, const json_t *value, const s
     return json_is_string(value) ? json_string_value(value) : "";
 }
 
-/* What reading has added to an object, and no file says. */
+/* Returns whether the key is one that the loader adds to an object, and that no content file
+ * has. */
 static bool is_added(const char *kind, const char *key, int depth)
 {
     bool is_photo = kind != nullptr && (str_equal(kind, "photo") || str_equal(kind, "plan"));
@@ -45,7 +49,8 @@ static bool is_added(const char *kind, const char *key, int depth)
            (is_photo && (str_equal(key, "width") || str_equal(key, "height")));
 }
 
-/* A check makes a path for every key of every object, which is too many for arena_printf. */
+/* Joins two parts of a path with a dot. arena_printf is too slow here, because a check makes a path
+ * for every key of every object. */
 static const char *join_path(struct arena *arena, const char *path, const char *step)
 {
     size_t len = strlen(path), more = strlen(step) + 1;
@@ -106,7 +111,8 @@ struct node *json_tree_make(struct spots *spots, struct content_problem spot, co
         for (size_t i = 0; i < json_array_size(value); i++, tail = &(*tail)->next) {
             const json_t *entry = json_array_get(value, i);
             const char *id = json_string_value(json_object_get(entry, "id"));
-            /* A problem with a thing in a group belongs to the group's tile. */
+            /* A problem inside a list entry is reported at that entry. The exception is a tile's
+             * list `holds`, whose problems are reported at the tile. */
             if (json_is_object(entry) && !str_equal(spot.key, KEY_HOLDS)) {
                 spot.item = id != nullptr ? id : arena_printf(spots->arena, "%zu", i);
                 spot.key = "";

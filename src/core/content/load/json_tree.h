@@ -1,19 +1,20 @@
-/* Turns the JSON of stored content into the tree that a file would have given, so that the checks
- * of files can check an edit too. */
+/* Turns the JSON of stored content into the node tree that parsing a YAML file would give, so that
+ * the checks for content files can check an edit too. */
 #ifndef CORE_CONTENT_LOAD_JSON_TREE_H
 #define CORE_CONTENT_LOAD_JSON_TREE_H
 
 #include "core/content/load/check.h"
 #include "core/content/load/objects.h"
 
-/* The places of the nodes. A node's `line` is its index here, from 1. */
+/* For each node of a tree, its location in the content, for reporting problems. A node's `line`
+ * field is its index in this array, counted from 1. */
 struct spots {
     struct arena *arena;
     struct content_problem *all;
     size_t n, room;
 };
 
-/* An object of a copy, and its tree once that is made. */
+/* An object of a working copy, whose tree of nodes is made only when it is needed. */
 struct deferred {
     struct spots *spots;
     const char *name; /* KIND/ID */
@@ -23,10 +24,11 @@ struct deferred {
     const struct node *node;
 };
 
-/* `depth` is 0 for a whole object. */
+/* Converts a JSON value into a tree of nodes. `depth` is 0 for a whole object. */
 struct node *json_tree_make(struct spots *spots, struct content_problem spot, const json_t *value,
                             const struct rule *rule, int depth);
-/* Paths are left out, as NULL, for objects in which no problem is expected. */
+/* Returns `path` with `step` appended. A NULL path stays NULL: paths are not built for objects in
+ * which no problem is expected. */
 const char *json_tree_extend_path(struct arena *arena, const char *path, const char *step);
 
 #endif

@@ -1,5 +1,5 @@
-/* The checker's wording for content that is edited on a screen, where there are no files, lines or
- * ids to speak of. */
+/* Alternative texts of the content checker's messages, for content that is edited on a screen,
+ * where file names, line numbers and ids would mean nothing. */
 #ifndef CORE_CONTENT_LOAD_ON_SCREEN_H
 #define CORE_CONTENT_LOAD_ON_SCREEN_H
 
@@ -7,10 +7,11 @@
 
 struct screen_wording {
     enum msg in_file, on_screen;
-    size_t arguments; /* how many of the first message's arguments the second one takes */
+    /* how many of the arguments of the `in_file` message the `on_screen` message takes */
+    size_t arguments;
 };
-/* Returns NULL if the message has no other wording. An error is then said as it is for files, and
- * a warning is not said at all. */
+/* Returns the screen wording of a checker's message, or NULL if it has none. Without one, an error
+ * is shown as it is for files, and a warning is not shown at all. */
 const struct screen_wording *on_screen_find(enum msg in_file);
 
 #endif

@@ -35,7 +35,9 @@ static const char *match_one(const char *text, const char *phrase, size_t len, i
     return text;
 }
 
-/* The same for the alternatives up to the next ";". A phrase without a number is a whole word. */
+/* Returns the end of the longest alternative in `phrases` that matches at `at`, or NULL.
+ * Alternatives are separated by "|" and end at ";". A phrase without a number matches only whole
+ * words. */
 static const char *match(const char *start, const char *at, const char *phrases, int64_t *number)
 {
     const char *longest = nullptr;

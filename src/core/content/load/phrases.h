@@ -12,16 +12,16 @@ struct sentence {
     enum lang lang;
 };
 
-/* Finds the next of these phrases from sentence->text on, and moves sentence->text behind it.
- * *number is the number in the phrase, if it has one. */
+/* Finds the next of these phrases from sentence->text on, moves sentence->text past it, and returns
+ * whether one was found. *number is the number in the phrase, if it has one. */
 bool phrase_next(struct sentence *sentence, enum msg phrases, int64_t *number);
 bool phrase_is_in(struct sentence sentence, enum msg phrases);
 /* Whether the sentence is one of these phrases and nothing else. */
 bool phrase_is_all(struct sentence sentence, enum msg phrases);
-/* Returns the weekdays that it names, with bit 0 for Monday. Returns 0 if it may name them as
- * exceptions or deadlines. */
+/* Returns the weekdays that the sentence names, with bit 0 for Monday. Returns 0 if it may name
+ * them as exceptions or deadlines. */
 uint32_t phrase_weekdays(struct sentence sentence);
-/* The same, whatever the sentence says about them. */
+/* Returns the weekdays that the sentence names, even as exceptions or deadlines. */
 uint32_t phrase_any_weekdays(struct sentence sentence);
 
 #endif

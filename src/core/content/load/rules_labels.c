@@ -11,7 +11,8 @@ static struct text read_name(const struct node *label)
                : (struct text){node_word(name, "zh"), node_word(name, "en")};
 }
 
-/* Older kiosks show every building by its number, so no label may look like another's number. */
+/* Checks that a building's label cannot be read as another building's number, because older kiosks
+ * show every building by its number. */
 static void check_name_is_clear(struct checker *checker, const struct node *node,
                                 const struct estate *estate, const struct building_label *label)
 {

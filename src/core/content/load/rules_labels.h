@@ -1,4 +1,4 @@
-/* The labels of an estate's buildings. */
+/* Checks the labels of an estate's buildings. */
 #ifndef CORE_CONTENT_LOAD_RULES_LABELS_H
 #define CORE_CONTENT_LOAD_RULES_LABELS_H
 
@@ -6,7 +6,8 @@
 
 enum { ESTATE_RUNS_MAX = 50, ESTATE_LABELS_MAX = 200 };
 
-/* Each label must belong to one building of the estate, and must be read as no other. */
+/* Checks that each label belongs to one building of the estate, and cannot be mistaken for another
+ * building. */
 void check_labels(struct checker *checker, const struct node *estate_node);
 
 #endif

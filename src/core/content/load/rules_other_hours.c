@@ -26,7 +26,9 @@ static bool lists(const struct node *map, const char *key, const char *word)
     return one != nullptr;
 }
 
-/* These two return the day in words, or NULL if it is unreadable, which the schema reports. */
+/* judge_date and judge_weekday set `*is_held` to whether the event takes place on the date or
+ * weekday `word`, and return that day as text for a message. They return NULL for an unreadable
+ * day, which the schema check reports. */
 static const char *judge_date(struct checker *checker, const struct node *event, const char *word,
                               bool *is_held)
 {
@@ -36,7 +38,8 @@ static const char *judge_date(struct checker *checker, const struct node *event,
         return nullptr;
     }
     ref.day = day_of_date(date);
-    /* A date that staff have only skipped keeps its hours, in case they take that back. */
+    /* A date that staff have only skipped (`repeat.except`) counts as a day of the event, so that
+     * it keeps its special hours in case they restore it. */
     *is_held =
         lists(yaml_get(event, "repeat"), "except", word) || session_is_held(checker, event, &ref);
     return text_day(checker->arena, checker->lang, instant_of_day(ref.day, 0));

@@ -45,7 +45,8 @@ static void compare(struct checker *checker, const struct node *map, const char 
 
 /* ---- time limits ---- */
 
-/* A length of time is in minutes, or negative and in working days. */
+/* Time limits are compared as single integers: a positive value is in minutes, and a negative one
+ * is in working days. */
 constexpr int HOUR_MINUTES = 60;
 constexpr int DAY_MINUTES = 24 * 60;
 constexpr int WORKING_DAY = -1;
@@ -86,7 +87,8 @@ static bool lengths_have(const struct lengths *lengths, int64_t length)
     return false;
 }
 
-/* Returns 0 for a limit that is an hour of the day. */
+/* Returns an urgency level's time limit, in minutes if positive and in working days if negative.
+ * Returns 0 for a limit that is a time of day. */
 static int64_t length_of(const struct node *urgency)
 {
     const struct node *within = yaml_get(urgency, "within");
@@ -105,7 +107,8 @@ static bool promises_otherwise(struct sentence sentence, const struct node *urge
     return named.n > 0 && length_of(urgency) != 0 && !lengths_have(&named, length_of(urgency));
 }
 
-/* A request's own lines may speak of any of its urgencies. */
+/* Returns whether the sentence names time limits, none of which the request form has. The form's
+ * own texts may speak of any of its urgencies. */
 static bool advertises_otherwise(struct sentence sentence, const struct node *request)
 {
     struct lengths named = lengths_named(sentence);
@@ -157,7 +160,8 @@ static bool repeats_otherwise(struct sentence sentence, const struct node *repea
            phrase_next(&sentence, MSG_PHRASES_DAY_OF_MONTH, &named_day) && named_day != day;
 }
 
-/* The days that the words name are not offered, or the form offers every day in spite of them. */
+/* Returns whether the weekdays in the sentence contradict the form's date questions: a named day is
+ * not offered, or the form offers every day although only some are named. */
 static bool offers_otherwise(struct sentence sentence, const struct node *request)
 {
     const uint32_t monday_to_friday = weekday_bit("mon") | weekday_bit("fri");
@@ -185,7 +189,8 @@ static bool offers_otherwise(struct sentence sentence, const struct node *reques
     return false;
 }
 
-/* A time may be written on the twelve-hour clock. The end need not be named. */
+/* Returns whether the sentence names hours other than the item's. A time may be written on the
+ * twelve-hour clock, and the end need not be named. */
 static bool names_other_hours(struct sentence sentence, const struct node *item)
 {
     enum { HALF_DAY_S = DAY_S / 2, CLOCK_BYTES = sizeof "00:00" };
@@ -240,7 +245,8 @@ static void check_answers(struct checker *checker, const struct node *options)
     }
 }
 
-/* A team's page answers which team is meant, and a station may have only one. */
+/* Returns whether the question asks which team is meant. Such a question may have a single choice,
+ * because a team's page fills it in and a station may have only one team. */
 static bool asks_for_team(struct checker *checker, const struct node *request,
                           const struct node *field)
 {
@@ -281,8 +287,9 @@ static bool is_checked(const struct object *object)
     return object->node != nullptr && !object->is_in_force;
 }
 
-/* Items of one kind are listed together. Two activities may share a name, since their dates tell
- * them apart. Of two that are both checked, the later one gets the warning. */
+/* Warns if another object of the same kind has the same name, because they are listed together. Two
+ * activities may share a name, since their dates tell them apart. If both objects are being
+ * checked, the later one gets the warning. */
 static void check_namesakes(struct checker *checker, const struct object *object)
 {
     for (const struct object *other = checker->objects; other != nullptr; other = other->next) {
@@ -324,7 +331,8 @@ static void check_form(struct checker *checker, const struct node *request)
     }
 }
 
-/* Staff who retype a service's days have not moved its event or changed its form. */
+/* Warns if a service's `when` text contradicts the event or form that it opens. Retyping that text
+ * does not move the event or change the form. */
 static void check_target(struct checker *checker, const struct node *service)
 {
     const char *word = node_word(service, "target"), *id = node_word(service, "ref");

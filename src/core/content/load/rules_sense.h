@@ -5,8 +5,8 @@
 
 struct checker;
 
-/* Looks at each object that was read from a file or touched by the edit, unless there are errors.
- */
+/* Warns about contradictions in each object that was read from a file or touched by the edit. Does
+ * nothing if there are errors. */
 void check_sense(struct checker *checker);
 
 #endif

@@ -1,4 +1,5 @@
-/* Warns of mistakes in the files' `declines` and `replaces`. */
+/* Warns of mistakes in the content keys `declines` and `replaces`, by which a station drops a
+ * shared form or uses its own version of it. */
 #ifndef CORE_CONTENT_LOAD_RULES_SHARED_H
 #define CORE_CONTENT_LOAD_RULES_SHARED_H
 

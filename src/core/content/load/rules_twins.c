@@ -46,7 +46,8 @@ static bool has_terms_of(const struct node *request, const struct node *other)
     return true;
 }
 
-/* Whether it was read from a file or touched by the edit. */
+/* Returns whether the object is being checked, because it was read from a file or touched by the
+ * edit. */
 static bool is_checked(const struct object *object)
 {
     return object->node != nullptr && !object->is_in_force;
@@ -56,7 +57,7 @@ static void check_one(struct checker *checker, const struct object *object)
 {
     const struct node *urgencies = yaml_get(object->node, "urgencies");
     for (const struct object *other = checker->objects; other != nullptr; other = other->next) {
-        /* Of two that are both checked, the later one gets the warning. */
+        /* If both forms are being checked, only the later one gets the warning. */
         if ((!is_checked(other) || other->number < object->number) && are_twins(object, other) &&
             !(has_terms_of(object->node, object_node(other)) &&
               has_terms_of(object_node(other), object->node))) {
@@ -82,7 +83,8 @@ static bool is_too_private(const struct checker *checker, const struct object *o
     return is_so;
 }
 
-/* Released content may have this, so it is no error. */
+/* Warns if a form that is too private to be offered on phones has the key `by_phone`. It is not an
+ * error, because content that shipped with earlier versions may have this mistake. */
 static void check_by_phone(struct checker *checker, const struct object *object)
 {
     if (node_flag(object->node, "by_phone") && is_too_private(checker, object)) {

@@ -5,7 +5,8 @@
 
 struct checker;
 
-/* Call it after all objects were read or edited. It does nothing while there are errors. */
+/* Warns about forms that share a confidential title but have different time limits. Call it after
+ * all objects were read or edited. It does nothing while there are errors. */
 void check_twin_terms(struct checker *checker);
 
 #endif

@@ -10,7 +10,8 @@ extern const struct rule also_in_item, group_member_item;
 #define HOLDS LIST_OF(KEY_HOLDS, OPTIONAL, &group_member_item, 1, GROUP_HOLDS_MAX)
 
 void check_holds(struct checker *checker, const struct node *tile);
-/* A category of events is a timetable, so only an event may name it. */
+/* Reports an object other than an event whose `also_in` names a category of events. Such a category
+ * is shown as a timetable, which can hold only events. */
 void check_also_in(struct checker *checker, const struct object *const *objects, size_t len);
 
 #endif

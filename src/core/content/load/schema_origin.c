@@ -10,7 +10,8 @@ constexpr int PIECE_MAX = 200000;
 
 /* An entry is KIND/ID. It is not a reference, because the record outlives a retired object. */
 static const struct rule object_item = {.type = VALUE_STRING, .max = KEY_MAX};
-/* An entry is something that stopping the programme has removed, as JSON. */
+/* An entry is the JSON of a piece of content that was removed when the station stopped offering the
+ * programme. */
 static const struct rule piece_item = {.type = VALUE_STRING, .max = PIECE_MAX};
 
 static const struct rule origin_rules[] = {
@@ -19,7 +20,7 @@ static const struct rule origin_rules[] = {
     TEXT("name", OPTIONAL, FACT),
     INT("edition", OPTIONAL, 0, EDITION_MAX),
     INT("since", OPTIONAL, 0, EDITION_MAX),
-    STRING("declined", OPTIONAL), /* the update that the station does not want */
+    STRING("declined", OPTIONAL), /* the programme's update that the station has declined */
     LIST_OF("objects", OPTIONAL, &object_item, 1, OBJECTS_MAX),
     DATE("stopped", OPTIONAL),
     STRING("stopped_by", OPTIONAL),

@@ -17,7 +17,8 @@ json_t *typed_key_read(const struct rule *rule, const char *typed, struct moment
                        enum lang lang, struct arena *arena, const char **problem)
 {
     const char *unread = moment_respell(typed_key_find_moment(rule), window, lang, arena, &typed);
-    /* Content also has the year 9999, for an end that never comes. */
+    /* The value is read even if normalising the date failed, because content also allows the year
+     * 9999, for an end that never comes. */
     json_t *value = content_key_read(rule, typed, window.earliest, lang, arena, problem);
     if (value == nullptr && unread != nullptr) {
         *problem = unread;

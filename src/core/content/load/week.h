@@ -9,7 +9,7 @@ struct node;
 
 extern const struct shape week_shape;
 
-/* Returns false if the node is missing or is no week. */
+/* Parses weekly hours into `out`. Returns false if the node is missing or invalid. */
 bool week_read_node(const struct node *node, struct opening_week *out);
 struct node *week_make_node(const struct opening_week *week, struct arena *arena);
 

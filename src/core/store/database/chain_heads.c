@@ -1,4 +1,5 @@
-/* The end of each kiosk's chain of ops, read once in a batch and written at its commit. */
+/* Caches the head (the latest op) of each kiosk's chain of ops. A head is read once in a batch, and
+ * written at the batch's commit. */
 #include <string.h>
 
 #include "base/str.h"
@@ -48,7 +49,8 @@ void heads_forget(struct store *store)
     store->heads_len = 0;
 }
 
-/* Writes the heads that moved and forgets all: another process may move them meanwhile. */
+/* Writes the chain heads that have changed, and empties the cache, because another process may
+ * change them before the next batch. */
 void heads_flush(struct store *store)
 {
     for (size_t i = 0; i < store->heads_len; i++) {

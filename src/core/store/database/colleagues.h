@@ -7,9 +7,11 @@
 struct store;
 
 struct colleagues colleagues_read(struct store *store, struct arena *arena);
-/* Call it when the catalogue has been loaded. */
+/* Replaces the names of staff who have left wherever the catalogue mentions them. Call it when the
+ * catalogue has been loaded. */
 void colleagues_apply(struct store *store, struct catalogue *catalogue);
-/* Whether this account is a warden's or a viewer's, and so no colleague's. `id` may be NULL. */
+/* Returns whether this account belongs to a warden (building rep) or has the viewer role. Neither
+ * counts as staff. `id` may be NULL. */
 bool colleagues_is_outsider(struct store *store, const char *id);
 
 #endif

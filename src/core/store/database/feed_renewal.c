@@ -13,20 +13,22 @@
 #include "lib/db/columns.h"
 
 #define FEED_RENEWAL_DUE "feed_renewal"
-#define META_RELEASE "feed_release" /* that has last started on this database */
+#define META_RELEASE "feed_release" /* the release that last started on this database */
 #define META_TABLE "feed_renewed_table"
 #define META_KEY "feed_renewed_key"
 
-/* Requests wait behind a round. */
+/* Each round of rewriting the feed is limited in rows and in time, because requests to the hub wait
+ * while it runs. */
 constexpr int ROUND_MAX = 1000;
 constexpr int ROUND_MS = 40;
 
-/* The row that was renewed last. */
+/* The table and key of the feed row that was rewritten last. */
 struct position {
     char table[META_VALUE_MAX], key[META_VALUE_MAX];
 };
 
-/* A failed write fails the batch. */
+/* Saves the position, and schedules the next round of renewal for `at`. No status is returned,
+ * because a failed write fails the whole batch. */
 static void plan_round(struct store *store, const struct position *after, instant at)
 {
     if (store_meta_set(store, META_TABLE, after->table) == OK &&
@@ -48,7 +50,9 @@ enum status feed_renewal_begin(struct store *store)
     }
     if (store_meta_set(store, META_RELEASE, own) == OK && feed_starts(store) > 0) {
         plan_round(store, &(struct position){"", ""}, store->env->wall(store->env->ctx));
-        feed_mark(store, ELSEWHERE_TABLE, ""); /* An earlier release may not have written any. */
+        /* The digests of other stations' offers are marked for the feed, because an earlier
+         * software version may not have written them at all. */
+        feed_mark(store, ELSEWHERE_TABLE, "");
     }
     return store_commit(store);
 }
@@ -59,7 +63,8 @@ void feed_renewal_read_last_version(struct store *store, char out[META_VALUE_MAX
     out[is_there ? strcspn(out, "/") : 0] = '\0';
 }
 
-/* NULL: the table's rows are written only where they change, as those of the content are. */
+/* Returns the hooks that write this table's feed rows. Returns NULL for a table without such a
+ * hook, such as the content, whose feed rows are written by the code that changes them. */
 static const struct replica_row *find_writer(const struct store *store, const char *table)
 {
     for (size_t m = 0; store->mechanisms[m] != nullptr; m++) {
@@ -81,7 +86,8 @@ static const struct replica_row *find_writer(const struct store *store, const ch
     NEXT(FEED_COLUMN_BODY, "body")
 enum { COLUMNS_NUMBERED(FEED_COLUMNS) };
 
-/* Renews the following row, and moves the position to it. Returns false after the last row. */
+/* Rewrites the next feed row after the position `at` from the current data, and moves the position
+ * to it. Returns false after the last row. */
 static bool renew_row(struct store *store, struct position *at)
 {
     struct query *query = db_query(
@@ -103,7 +109,8 @@ static bool renew_row(struct store *store, struct position *at)
     query_end(query);
     if (writer != nullptr) {
         writer->put(store, key);
-        /* The row stays with the same kiosks. If it is unchanged, they do not get it again. */
+        /* The row keeps its scope, so it goes to the same kiosks. An unchanged row also keeps its
+         * sequence number, so they do not get it again. */
         db_run(store->db,
                "UPDATE feed SET scope = ?3, seq = CASE WHEN body = ?4 THEN ?5 ELSE seq END"
                " WHERE tbl = ?1 AND key = ?2",

@@ -8,14 +8,16 @@
 
 /* Returns a catalogue of the retired objects with this id, which is empty if there are none. */
 const struct catalogue *retired_read(struct store *store, const char *id, struct arena *arena);
-/* Tells the catalogue of the retired confidential forms. Their requests remain, so the ordinary
- * forms with their neutral titles must stay discreet. */
+/* Adds the retired confidential forms to the catalogue. Requests filed with them still exist under
+ * a neutral title, so ordinary forms with the same title must go on hiding their details, or the
+ * two could be told apart. */
 void retired_add_confidential(struct store *store, struct catalogue *catalogue,
                               struct arena *arena);
 
-/* `kind` is an enum content_kind, or -1. */
+/* Returns whether retired objects of this kind are loaded into the catalogue's `retired`. `kind` is
+ * an enum content_kind, or -1. */
 bool retired_kind_is_recalled(int kind);
-/* Sets the catalogue's `retired`. */
+/* Loads the retired objects that records may still name into the catalogue's `retired`. */
 void retired_add_recalled(struct store *store, struct catalogue *catalogue, struct arena *arena);
 
 #endif

@@ -22,10 +22,10 @@ constexpr int HASH_DIGITS = 16;
 constexpr int FILE_MAX = 1 << 30;
 constexpr int MODE = 0600;
 
-/* How far the file has followed the database. */
+/* How much of the database the spare file has copied so far. */
 struct progress {
     int64_t newest_n;
-    int64_t ops;                  /* lines with an op */
+    int64_t ops;                  /* the number of lines that hold an op */
     uint64_t identity, addresses; /* the hashes of the lines that were written last */
 };
 
@@ -74,7 +74,8 @@ static void put_identity(struct store *store, struct progress *progress, struct 
     }
 }
 
-/* The hub's addresses are needed to reach it, if it has moved since the kiosk was set up. */
+/* Appends the hub's addresses if they have changed. A kiosk that is recovered from the spare file
+ * needs them to reach a hub that has moved since the kiosk was set up. */
 static void put_addresses(struct store *store, struct progress *progress, struct buf *out)
 {
     struct query *query = db_query(store->db,
@@ -103,7 +104,8 @@ static void put_all(struct store *store, struct progress *progress, struct buf *
 {
     put_identity(store, progress, out);
     put_addresses(store, progress, out);
-    /* Another connection may commit meanwhile. Its ops are appended when it has the mutex. */
+    /* Only ops up to this row number are written to the spare file. Another connection may commit
+     * more meanwhile, and appends those itself once it has the mutex. */
     int64_t newest_n = db_int(store->db, 0, "SELECT max(n) FROM op", "");
     put_ops(db_query(store->db, SPARE_OPS_SQL " WHERE o.acked = 0 AND o.n <= ?1 ORDER BY o.n", "i",
                      newest_n),
@@ -132,7 +134,8 @@ static void rewrite(struct store *store, struct spare *spare)
     struct progress progress = {};
     int64_t failures = store_failures(store);
     put_all(store, &progress, &lines);
-    /* If the database cannot be read, the spare may be the only copy. */
+    /* The spare file is left alone if reading the database failed, because the file may then be the
+     * only copy of the unsent ops. */
     if (store_failures(store) == failures && lines.len > 0) {
         enum status status = file_equals(spare->path, &lines)
                                  ? OK
@@ -146,7 +149,8 @@ static void rewrite(struct store *store, struct spare *spare)
     }
 }
 
-/* The file is opened each time, so that its deletion is noticed. */
+/* Appends lines to the spare file and syncs it. The file is opened each time, so that its deletion
+ * is noticed. */
 static bool append_lines(const char *path, const struct buf *lines)
 {
     int fd = open(path, O_WRONLY | O_APPEND | O_CLOEXEC);

@@ -37,7 +37,8 @@ void store_postgres_grant_reports(struct db *db)
     }
 }
 
-/* Every promotion of a standby begins a new timeline, with which the log's file names start. */
+/* SQL for the server's timeline id, which begins the names of its WAL files. Every promotion of a
+ * standby begins a new timeline. */
 #define TIMELINE "left(pg_walfile_name(pg_current_wal_lsn()), 8)"
 
 bool store_postgres_note_server(struct db *db)

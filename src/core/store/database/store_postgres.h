@@ -1,16 +1,21 @@
-/* What only a store on PostgreSQL needs. Errors stick in the db. */
+/* Functions that only a store on PostgreSQL needs. They return no status, because errors are
+ * remembered in the db handle. */
 #ifndef CORE_STORE_DATABASE_STORE_POSTGRES_H
 #define CORE_STORE_DATABASE_STORE_POSTGRES_H
 
 #include "lib/db/db.h"
 
 enum {
-    /* PostgreSQL starts from the tables of this format. Later migrations run on both engines. */
+    /* A new PostgreSQL database starts with the tables of this schema version (format). Later
+     * migrations run on both SQLite and PostgreSQL. */
     POSTGRES_FIRST_FORMAT = 20,
-    POSTGRES_FORMAT_MOVED = -1, /* yizhanctl migrate has taken the data elsewhere */
+    /* stored in place of the schema version once `yizhanctl migrate` has moved the data to another
+     * database */
+    POSTGRES_FORMAT_MOVED = -1,
 };
 
-/* The timeline of the primary server. Earlier releases noted it only for an asynchronous one. */
+/* The key in the table meta for the PostgreSQL timeline of the primary server. Earlier releases
+ * recorded it only for asynchronous replication. */
 #define META_TIMELINE "lone_timeline"
 
 int store_postgres_read_format(struct db *db);
@@ -20,10 +25,10 @@ void store_postgres_create_like(struct db *db, struct db *model);
 
 /* Lets the role DATABASE_report read the report views, if the role exists. */
 void store_postgres_grant_reports(struct db *db);
-/* Records which server is the primary. Returns true if another one has taken over since the last
- * call. The last commits may then be lost: nothing tells whether the standby was synchronous.
- * A note can be lost too, so without one any promotion counts. The transaction that creates the
- * tables therefore makes the first note. */
+/* Records which PostgreSQL server is the primary, and returns true if a standby has taken over
+ * since the last call. The last commits may then be lost, because nothing tells whether the standby
+ * was synchronous. The record may be among them, so if it is missing, any past takeover gives true.
+ * To avoid a false alarm, the transaction that creates the tables writes the first record. */
 bool store_postgres_note_server(struct db *db);
 
 #endif

@@ -43,7 +43,7 @@ static struct table *describe_table(struct db *model, const char *name, struct a
     return table;
 }
 
-/* The tables that refer to others come last. */
+/* Lists the schema's tables. Those that refer to other tables come last. */
 static const struct table *list_tables(struct arena *arena)
 {
     struct table *first = nullptr, **end = &first;
@@ -61,7 +61,8 @@ static const struct table *list_tables(struct arena *arena)
     return first;
 }
 
-/* A text's `len` is set too, so that a comparison notices a NUL inside it. */
+/* Reads one column's value. A text's `len` is set too, so that a comparison notices a NUL inside
+ * it. */
 static struct db_value read_value(struct query *query, int column, char type)
 {
     struct db_value value = {.type = type, .is_null = query_is_null(query, column), .bytes = ""};
@@ -108,7 +109,8 @@ enum status transfer_copy(struct db *from, struct db *to, char *why, size_t why_
     return status;
 }
 
-/* The sum of the rows' hashes does not depend on their order. */
+/* A table's digest: its number of rows and the sum of their hashes, which does not depend on their
+ * order. */
 struct digest {
     int64_t rows;
     uint64_t sum;

@@ -9,9 +9,10 @@ struct transfer_count {
     int64_t tables, rows;
 };
 
-/* The tables of `to` must be empty. */
+/* Copies all tables from one database to the other. The tables of `to` must be empty. */
 enum status transfer_copy(struct db *from, struct db *to, char *why, size_t why_size) MUST_CHECK;
-/* ERR_CONFLICT: they differ, and `why` names the tables. */
+/* Compares all tables. Returns ERR_CONFLICT if the databases differ, and `why` then names the
+ * tables. */
 enum status transfer_compare(struct db *one, struct db *other, struct transfer_count *count,
                              char *why, size_t why_size) MUST_CHECK;
 

@@ -1,4 +1,4 @@
-/* The tables in memory that hide a kiosk's sealed tables. */
+/* Creates the in-memory tables that take the place of a kiosk's encrypted tables. */
 #include <stdio.h>
 
 #include "base/scope.h"
@@ -33,7 +33,9 @@ static void visit_sql_tables(struct store *store, void (*visit)(struct db *db, c
     }
 }
 
-/* SQLite looks for a name among the temporary tables first, also that of an index's table. */
+/* Creates a temporary table with the same name and indexes as a stored one. It hides the stored
+ * table, because SQLite looks for a table's name among the temporary ones first, even in CREATE
+ * INDEX. */
 static void hide_table(struct db *db, const char *name)
 {
     SCOPED_BUF script = {};

@@ -14,7 +14,7 @@
 #define LOG_MODULE "store"
 #include "base/log.h"
 
-/* A disk is low when it is below both of the last two limits. */
+/* A disk counts as low when its free space is below both LOW_BYTES and LOW_PERCENT. */
 #define FULL_BYTES (UINT64_C(1) << 20)
 #define LOW_BYTES (UINT64_C(1) << 30)
 constexpr int LOW_PERCENT = 5;
@@ -30,9 +30,9 @@ void damage_note(const char *db_path, const char *reason)
     note_path(db_path, path);
     int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
     if (fd < 0) {
-        return; /* It is noted already, or this user may only read. */
+        return; /* The damage marker file exists already, or this user may not create it. */
     }
-    /* On a full disk the empty file still tells of the damage. */
+    /* A failed write is only logged, because even an empty file marks the damage on a full disk. */
     if (write(fd, reason, strlen(reason)) < 0) {
         LOG_WARN("cannot write the details into %s", path);
     }
@@ -84,7 +84,7 @@ void damage_advise(const char *db_path, const char *reason, char *out, size_t si
 static enum fault find_disk_fault(const char *db_path)
 {
     struct statvfs disk;
-    /* Some file systems report no size at all. */
+    /* No fault is reported if the disk cannot be measured. Some file systems report a size of 0. */
     if (location_is_postgres(db_path) || statvfs(db_path, &disk) != 0 || disk.f_blocks == 0) {
         return FAULT_NONE;
     }

@@ -7,24 +7,26 @@
 
 enum { DAMAGE_REASON_SIZE = 256, DAMAGE_ADVICE_SIZE = 1024 };
 
-/* Keeps the first reason that was noted. */
+/* Writes the note that the database is damaged. If there is one already, its reason is kept. */
 void damage_note(const char *db_path, const char *reason);
 bool damage_is_noted(const char *db_path);
 void damage_forget(const char *db_path);
-/* Writes what was noted into `out`; false if there is no note. */
+/* Copies the noted reason for the damage into `out`. Returns false if there is no note. */
 bool damage_read(const char *db_path, char out[DAMAGE_REASON_SIZE]);
 /* Writes a sentence for a hub's operator that names the damage and the remedy. */
 void damage_advise(const char *db_path, const char *reason, char *out, size_t size);
 
-/* In rising order of urgency. From FAULT_DISK_FULL on, the hub cannot do its work. */
+/* The faults of a database or its disk, in rising order of urgency. From FAULT_DISK_FULL on, the
+ * hub cannot do its work. */
 enum fault { FAULT_NONE, FAULT_DISK_LOW, FAULT_DISK_FULL, FAULT_DAMAGED };
 
-/* Costs two system calls and does not read the database. `advice` may be NULL; otherwise it gets a
- * sentence with the remedy. */
+/* Returns the worst fault of the database or its disk. It costs two system calls, and does not read
+ * the database. Unless `advice` is NULL, it gets a sentence with the remedy. */
 enum fault fault_find(const char *db_path, char advice[DAMAGE_ADVICE_SIZE]);
-/* Returns a line for /healthz, which names no file, for a full disk or damage. */
+/* Returns the advice that /healthz gives for a full disk or a damaged database. It names no file,
+ * because that page is public. */
 const char *fault_public_advice(enum fault fault);
-/* Returns the name under which staff are told of it (core/fleet/trouble.h), or NULL. */
+/* Returns the name under which staff are told of the fault (core/fleet/trouble.h), or NULL. */
 const char *fault_name(enum fault fault);
 
 #endif

@@ -17,13 +17,15 @@ bool location_is_url(const char *db)
     return str_starts(db, "postgresql://") || str_starts(db, "postgres://");
 }
 
-/* Reads the first line of a file that is too small to be a database. */
+/* Reads the first line of the file `db`, which may hold a PostgreSQL URL. Returns false if the file
+ * is missing, empty, or large enough to be a SQLite database. */
 static bool read_line(const char *db, char out[LOCATION_URL_SIZE])
 {
     static const char byte_order_mark[] = "\xef\xbb\xbf";
     char text[LOCATION_URL_SIZE] = "";
     struct stat info;
-    /* A SQLite file must not be opened here: closing it would drop this process's locks on it. */
+    /* The size is checked first, because a SQLite file must not be opened here: closing it would
+     * drop this process's locks on it. */
     if (stat(db, &info) != 0 || !S_ISREG(info.st_mode) || info.st_size == 0 ||
         info.st_size >= LOCATION_URL_SIZE) {
         return false;
@@ -97,9 +99,8 @@ void location_follow_link(char out[PATH_MAX], const char *db)
     }
 }
 
-/* Exports the percent-encoded password that ends at `end`, and removes the text from `from` to
- * there.
- */
+/* Decodes the percent-encoded password between `password` and `end` into $PGPASSWORD, and removes
+ * the text between `from` and `end` from the URL. */
 static void move_password(char *from, const char *password, const char *end)
 {
     SCOPED_SECRET_BUF plain = {};
@@ -129,7 +130,8 @@ void location_hide_password(char *text)
     char *user = strstr(url, "://") + strlen("://");
     char *colon = user + strcspn(user, ":@/"), *host = user + strcspn(user, "@/");
     if (colon[0] == ':' && host[0] == '@') {
-        while (host[1 + strcspn(host + 1, "@/?")] == '@') { /* No host's name has an @. */
+        /* The password extends to the last @, because a host's name cannot contain one. */
+        while (host[1 + strcspn(host + 1, "@/?")] == '@') {
             host = strchr(host + 1, '@');
         }
         move_password(colon, colon + 1, host);

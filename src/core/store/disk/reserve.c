@@ -22,8 +22,8 @@
 enum {
     MIB = 1 << 20,
     WHOLE_MAX = 32 * MIB,
-    DISK_SHARE = 8, /* On a small disk the file has an eighth. */
-    WORK = 2 * MIB, /* This much is free during a write. */
+    DISK_SHARE = 8, /* On a small disk, the reserve file takes an eighth of the disk. */
+    WORK = 2 * MIB, /* This much space is kept free during a write. */
     SLACK = 64 * 1024,
     STAT_BLOCK = 512,
 };
@@ -31,7 +31,7 @@ enum {
 #define ENDING ".reserve"
 
 struct disk_reserve {
-    pthread_mutex_t mutex; /* protects the last three */
+    pthread_mutex_t mutex; /* protects the struct's last three fields */
     char path[PATH_MAX], log_path[PATH_MAX];
     int fd;
     int writers;
@@ -42,7 +42,8 @@ struct space {
     int64_t free, held, whole;
 };
 
-/* False: the file system does not tell its size. */
+/* Measures the disk's free space and the reserve file. Returns false if the file system does not
+ * tell its size. */
 static bool measure(const char *path, struct space *out)
 {
     struct statvfs disk;
@@ -99,7 +100,8 @@ static void warn_once(struct disk_reserve *reserve, const char *path, int error)
     }
 }
 
-/* SQLite takes no lock on its log, so closing a second descriptor of it loses none. */
+/* Reserves disk blocks for SQLite's write-ahead log. Opening the log a second time is safe, because
+ * SQLite takes no lock on it that closing could lose. */
 static void extend_log(struct disk_reserve *reserve, int64_t bytes)
 {
     struct stat log;
@@ -128,7 +130,8 @@ static void refill(struct disk_reserve *reserve)
     if (error != 0) {
         warn_once(reserve, reserve->path, error);
     }
-    /* It must not make the disk short. */
+    /* Space is preallocated for SQLite's write-ahead log only if that does not make the disk run
+     * short. */
     if (room - missing > WORK + space.whole / 2) {
         extend_log(reserve, space.whole / 2);
     }

@@ -15,24 +15,30 @@
 
 struct reserve_state {
     bool exists;
-    bool is_short; /* The disk has no room for the whole reserve and for ordinary work. */
+    /* True if the disk has no room for both the full-size reserve file, which holds space back for
+     * alarms, and ordinary writes. */
+    bool is_short;
     int64_t held, whole;
 };
-/* For any program. On PostgreSQL there is no reserve. */
+/* Returns the state of the disk's reserve file. Any program may call this. On PostgreSQL there is
+ * no reserve. */
 struct reserve_state reserve_read(const char *db_path);
-/* Before the database is opened: frees enough of an existing reserve for the hub to start. */
+/* Frees enough of an existing reserve file for the hub to start. Call it before the database is
+ * opened. */
 void reserve_make_room(const char *db_path);
 
 struct disk_reserve;
-/* Call it while holding the hub's lock. Returns NULL on PostgreSQL. */
+/* Opens the reserve file, which holds disk space back for alarms. Call it while holding the hub's
+ * lock. Returns NULL on PostgreSQL. */
 struct disk_reserve *reserve_open(const char *db_path);
 void reserve_close(struct disk_reserve *reserve);
-/* These two enclose a write. True: the disk is full, so only what alarms need may be written. */
+/* Call these two around each write. reserve_enter returns true if the disk is full, so that only
+ * the data that alarms need may be written. */
 bool reserve_enter(struct disk_reserve *reserve);
 void reserve_leave(struct disk_reserve *reserve);
 
-/* Whether staff need this op to raise, take or settle an alarm, an urgent request or a care alert.
- */
+/* Returns whether this kind of op may use the reserved disk space, because staff need it to raise,
+ * take or settle an alarm, an urgent request or a care alert. */
 bool reserve_covers(enum op_kind kind);
 
 #endif

@@ -6,8 +6,9 @@
 
 struct application;
 
-/* Hub. The envelope of the op in this row cannot be read from this transaction on. The op `erase`
- * follows by itself, and reaches its copies in the journal and at a kiosk. */
+/* Makes the envelope (encrypted personal data) of the op in this row unreadable, on the hub and
+ * within this transaction. An `erase` op follows automatically, and removes the copies in the
+ * journal and at a kiosk. */
 void erase_at_once(struct application *a, int64_t op);
 
 #endif

@@ -7,11 +7,13 @@
 #include "core/store/internal.h"
 
 #define META_LOG_DUE "empty_log_at"
-/* Keys of meta, before the id of an op or a resident whose envelopes may not come any more. */
+/* Prefixes of keys in the table meta. Each is followed by the id of an op or a resident whose
+ * envelopes (encrypted personal data) must be erased if they arrive later. */
 #define META_BARRED_OP "erased_op."
 #define META_BARRED_PERSON "erased_person."
 
-/* A kiosk deletes an op by itself sooner than this after its subject is over. */
+/* A kiosk deletes an op by itself less than this many days after the op's booking or request is
+ * over. */
 constexpr int KIOSK_KEEPS_DAYS = 60;
 
 void erasure_plan_to_empty_log(struct store *store)
@@ -28,13 +30,16 @@ void erasure_reach_copies(struct store *store, const struct op_id *op)
     erasure_plan_to_empty_log(store);
     search_block_drop(store, op);
     hex_encode(op->bytes, sizeof op->bytes, id);
-    /* A journal with a gap can hold the erasure of an op that its kiosk has yet to send again. */
+    /* If the hub does not have the op, its id is recorded so that its envelope is dropped on
+     * arrival. After a restore from a journal with a gap, its kiosk may still resend it. */
     db_run(store->db,
            "INSERT INTO meta(key, value) SELECT '" META_BARRED_OP "' || ?1, '1'"
            " WHERE NOT EXISTS (SELECT 1 FROM op WHERE id = ?2) ON CONFLICT DO NOTHING",
            "sb", id, op->bytes, sizeof op->bytes);
-    /* A check-in holds only a contact key, which the kiosk has dropped with the verdict. A kiosk
-     * keeps a ticket of any age while it is open, so an early erasure must always reach it. */
+    /* Finds the kiosk that may still hold a copy of the envelope. Riders' check-ins are skipped,
+     * because their envelope holds only a contact key (the hash of a phone number), which the kiosk
+     * drops when the hub's verdict arrives. A kiosk keeps an open ticket of any age, so an erasure
+     * ahead of schedule must always reach it. */
     struct query *query =
         db_query(store->db,
                  "SELECT o.kiosk FROM op o JOIN envelope e ON e.op = o.n WHERE o.id = ?1"
@@ -64,7 +69,8 @@ bool erasure_bars_person(struct store *store, const char *person)
                   "s", person) != 0;
 }
 
-/* The envelope is also made due, because the op `erase` tells its kiosk. */
+/* Besides emptying the envelope, this marks it as due for erasure, so that an `erase` op follows
+ * and tells the kiosk that made it. */
 void erasure_drop_barred(struct application *a)
 {
     char id[2 * OP_ID_SIZE + 1];
@@ -86,7 +92,8 @@ void erasure_empty_log(struct store *store, instant *next_at)
     if (due == 0) {
         return;
     }
-    /* A time further ahead than the delay was written by a wrong clock. */
+    /* A due time further ahead than the delay was written by a wrong clock, and counts as due
+     * now. */
     if (due <= now || due > now + ERASURE_LOG_DELAY_S) {
         if (db_empty_log(store->db)) {
             store_meta_int_set(store, META_LOG_DUE, 0);
@@ -104,7 +111,8 @@ static void merge_erased(struct store *store, const char *id, [[maybe_unused]] c
     if (body == nullptr || !hex_decode(id, op.bytes, sizeof op.bytes)) {
         return;
     }
-    /* An op without a final verdict may have to be sent again with its envelope. */
+    /* The envelope is deleted only if its op has a final verdict, because otherwise the op may have
+     * to be sent again with it. */
     int64_t n = db_int(store->db, 0,
                        "SELECT n FROM op WHERE id = ?1 AND acked = 1 AND code <> 'provisional'",
                        "b", op.bytes, sizeof op.bytes);
@@ -115,7 +123,8 @@ static void merge_erased(struct store *store, const char *id, [[maybe_unused]] c
     }
 }
 
-/* The row may leave the feed as soon as it is old enough. */
+/* Tells the feed's clean-up that an erasure's row is no longer needed. It always returns true, so
+ * the row leaves the feed as soon as it is old enough. */
 static bool erased_is_over([[maybe_unused]] struct store *store, [[maybe_unused]] const char *id,
                            [[maybe_unused]] instant before)
 {

@@ -10,16 +10,18 @@
 
 enum sealed_state {
     SEALED_OPENED,
-    SEALED_ERASED,     /* or the op never had an envelope */
-    SEALED_INCOMPLETE, /* its kiosk is still sending it */
+    SEALED_ERASED,     /* the envelope was erased, or the op never had one */
+    SEALED_INCOMPLETE, /* the kiosk is still sending the envelope */
     SEALED_UNREADABLE,
 };
 
-/* Returns NULL unless the state is SEALED_OPENED. `keys` and `state` may be NULL. A rehearsal
- * (lib/db/rehearsal.h) decrypts nothing. */
+/* Returns the personal data of the op with this row number, or NULL unless the envelope's state is
+ * SEALED_OPENED. `keys` and `state` may be NULL. Nothing is decrypted during a rehearsal
+ * (lib/db/rehearsal.h). */
 json_t *envelope_open(struct store *store, const struct hub_keys *keys, int64_t op,
                       enum sealed_state *state);
-/* The same for a list that has already read the ciphertext with its rows. `box` may be NULL. */
+/* Like envelope_open, for a caller that has already read the ciphertext `box`, which may be
+ * NULL. */
 json_t *envelope_open_box(const struct hub_keys *keys, const unsigned char *box, size_t box_len);
 
 #endif

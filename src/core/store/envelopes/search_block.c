@@ -4,8 +4,9 @@
 
 void search_block_drop(struct store *store, const struct op_id *op)
 {
-    /* A hub erases many envelopes of check-ins and visits, which are not in the index. An op can
-     * make a request without naming its ticket, as a care wish does. */
+    /* Only an op that can be in the search index drops its index block, because a hub erases many
+     * envelopes of check-ins and visits, which are not indexed. The last condition covers an op
+     * that makes a request without naming a ticket, as a wish noted in care work does. */
     db_run(store->db,
            "UPDATE search_block SET box = NULL WHERE id = (SELECT n / ?2 FROM op WHERE id = ?1"
            " AND (ticket IS NOT NULL OR kind = 'resident'"
@@ -19,7 +20,8 @@ void search_block_drop(struct store *store, const struct op_id *op)
 
 void search_block_drop_texts(struct store *store, int64_t op)
 {
-    /* A block has no row if its only text was still waiting for its request. */
+    /* The index block's row is inserted if it is missing. That happens if the block's only typed
+     * text had arrived before the request that it belongs to. */
     if (op / SEARCH_BLOCK_OPS < store_meta_int(store, SEARCH_BLOCK_META_KNOWN, 0)) {
         db_run(store->db,
                "INSERT INTO search_block(id, until, subjects) VALUES(?1, 0, '')"

@@ -6,10 +6,10 @@
 
 struct query;
 
-/* Hashes a row that begins with an envelope's key_id, box, contact and erase_days. */
+/* Hashes a query row whose first columns are an envelope's key_id, box, contact and erase_days. */
 void stored_envelope_hash(struct store *store, struct query *row, unsigned char out[HASH_SIZE]);
-/* Hub: stores the new hash of an envelope that it has changed. The op keeps the one that its kiosk
- * has signed. */
+/* Stores the new hash of an op's envelope after the hub has changed it. The op itself keeps the
+ * original hash, which its kiosk has signed. */
 void stored_envelope_rehash(struct store *store, int64_t op);
 
 #endif

@@ -15,8 +15,9 @@
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
 
-/* A reference is [#ROW.CHECK.MEMBER]. The check is the start of the envelope's hash, which no page
- * shows, so nobody can type a reference to another record's text. */
+/* A table refers to an encrypted text as [#ROW.CHECK.MEMBER]: the op's row number, a check value,
+ * and the body member's name. CHECK is the start of the envelope's hash, which no page shows, so
+ * nobody can type a reference to another record's text. */
 #define REFERENCE_START "[#"
 #define PUBLIC_MARK "public_words"
 
@@ -154,7 +155,8 @@ void typed_refer(struct application *a)
     }
 }
 
-/* Returns the op's row, or 0 if this is no reference. */
+/* Parses a reference to an encrypted text. Returns the op's row and sets `member`, or returns 0 if
+ * `stored` is no reference. */
 static int64_t follow_reference(struct store *store, const char *stored,
                                 char member[TYPED_STORED_SIZE])
 {
@@ -179,7 +181,9 @@ static int64_t follow_reference(struct store *store, const char *stored,
 
 /* ---- reading ---- */
 
-/* No rule has seen the text, so it is brought into the form that a plain one must have. */
+/* Returns a decrypted text cut to NOTE_MAX bytes, with control characters other than newlines
+ * replaced by spaces. An unencrypted note is checked on arrival, but no rule could check this text
+ * while it was encrypted. */
 static const char *make_showable(struct arena *arena, const char *text)
 {
     size_t len = strlen(text);

@@ -25,39 +25,46 @@ struct json_t;
 #define TYPED_MARK "[sealed]"
 #define TYPED_ERASED_MARK "[erased]"
 #define TYPED_IN_ENVELOPE "texts"
-/* The member of a body whose envelope has no time of its own, and is erased with its texts. */
+/* This member of an op's body says that the envelope holds only typed texts. Such an envelope has
+ * no erasure time of its own, and is erased with its texts. */
 #define TYPED_ONLY "only_texts"
 
 enum { TYPED_STORED_SIZE = 48, TYPED_KEPT_DAYS = 90 };
 
-/* Only `kind` and `members` are needed. The hooks run at the hub. A kind has at most one row. */
+/* Declares the typed texts (free text that people enter) of one kind of op. Only `kind` and
+ * `members` are required. The hooks run at the hub. A kind has at most one row. */
 struct typed_row {
     enum op_kind kind;
     /* The members of the body that are typed texts, with a space between them. With "" the op has
      * none, but its envelope is still erased with its record, as a photo's is. */
     const char *members;
-    const char *words; /* Fixed values that the rule reads, which stay plain. */
-    bool is_public;    /* The texts are for everybody (features/moderation/public_words.h). */
-    /* The row of the op whose envelope is the record's, or 0. It is asked after the effect, and
-     * also for refused ops and for old ones, so it may use only the store, `n`, the op's id and the
-     * body. NULL: the op that made the body's ticket. */
+    /* Predefined values of those members, which are not free text. The op's rule reads them, so
+     * they stay unencrypted. */
+    const char *words;
+    bool is_public; /* True if the texts are public (features/moderation/public_words.h). */
+    /* Returns the row number of the op that made the record, such as a request, to which the texts
+     * belong, or 0. The hook is called after the effect, and also for refused ops and for old ones,
+     * so it may use only the store, `n`, the op's id and the body. If it is NULL, the op that made
+     * the body's ticket is used. */
     int64_t (*record)(struct application *application);
-    /* When a text goes whose record has no envelope, or has lost it before the text was written.
-     * 0: the record is still open. NULL: TYPED_KEPT_DAYS after it was written. */
+    /* Returns when to erase a text whose record has no envelope, or had lost it before the text was
+     * written. It returns 0 while the record is open. If the hook is NULL, the text is erased
+     * TYPED_KEPT_DAYS after it was written. */
     instant (*kept_until)(struct store *store, int64_t record, instant written_at);
-    /* The texts of this op are erased: replace them in the feature's tables, as by
-     * TYPED_ERASED_MARK, and mark the rows that kiosks have. A rebuild calls it right after the
-     * op's effect. Ticket events are done for every op. May be NULL. */
+    /* Called when the texts of this op are erased. It must replace them in the feature's tables,
+     * for example by TYPED_ERASED_MARK, and mark the changed rows for the kiosks. A rebuild calls
+     * it right after the op's effect. The core already does this for ticket events. May be NULL. */
     void (*forget)(struct store *store, int64_t op, const struct json_t *body);
 };
 
 /* ---- writing ---- */
 
-/* Moves the typed texts of `body`, a JSON object that is not signed yet, into `personal`, which is
- * a JSON object or empty. True: `personal` was empty and is not any more, so the op now needs an
- * envelope, with TYPED_KEPT_DAYS as its `erase_days`. The store may be read-only. */
+/* Moves the typed texts (free text that people enter) out of `body`, an op's JSON body that is not
+ * signed yet, into `personal`, the data to be encrypted, which is a JSON object or empty. Returns
+ * true if `personal` was empty and no longer is; the op then needs an envelope, with
+ * TYPED_KEPT_DAYS as its `erase_days`. The store may be read-only. */
 bool typed_move(struct store *store, enum op_kind kind, struct buf *body, struct buf *personal);
-/* Whether typed_move has made this personal part of nothing but public texts. */
+/* Returns whether `personal`, as typed_move has filled it, holds only public texts. */
 bool typed_is_public(const struct buf *personal);
 /* Whether the op has an envelope only for its typed texts. */
 bool typed_is_all_of_envelope(const struct json_t *body);
@@ -67,53 +74,68 @@ bool typed_is_all_of_envelope(const struct json_t *body);
 enum typed_state {
     TYPED_NONE,
     TYPED_READ,
-    TYPED_SEALED, /* There is a text, but it cannot be opened here. */
+    TYPED_SEALED, /* There is a text, but it cannot be decrypted here. */
     TYPED_ERASED,
 };
 struct typed_text {
     enum typed_state state;
-    const char *text; /* in the arena, which its owner wipes; "" unless it is TYPED_READ */
+    /* The text, or "" unless the state is TYPED_READ. It is in the arena, which the caller must
+     * wipe. */
+    const char *text;
 };
 
-/* `stored` is what an effect stored. keys may be NULL. The caller checks the reader's right. */
+/* Reads a typed text (free text that somebody entered). `stored` is the value that an op's effect
+ * has stored in a table: a reference to the encrypted text, or plain text. `keys` may be NULL. The
+ * caller checks that the reader may see it. */
 struct typed_text typed_read(struct store *store, const struct hub_keys *keys, const char *stored,
                              struct arena *arena);
-/* The same for a member of the op in this row, where no table has it. */
+/* Like typed_read, for a text that no table stores: the body member `member` of the op in this
+ * row. */
 struct typed_text typed_read_op(struct store *store, const struct hub_keys *keys, int64_t op,
                                 const char *member, struct arena *arena);
-/* The row of the op that wrote a stored text, or 0 if the text is plain. */
+/* Returns the row number of the op whose envelope holds the text that `stored` refers to, or 0 if
+ * `stored` is plain text. */
 int64_t typed_find_op(struct store *store, const char *stored);
-/* Whether this is a ready-made sentence, which anybody may read. */
+/* Returns whether the text is one of the ready-made sentences, which anybody may read. */
 bool typed_is_ready(const char *text);
-/* Whether the note of a ticket's event is a typed text, be it encrypted or an old plain one. */
+/* Returns whether the note of a ticket's event is a typed text, whether encrypted or old and
+ * plain. */
 bool typed_is_event_note(struct store *store, const char *event_kind, const char *stored);
-/* For staff: the text in their language, or a sentence that says why it is not shown. */
+/* Returns a typed text for staff in their language, or a sentence that says why it is not shown. */
 const char *typed_say(enum lang lang, struct typed_text text);
 
 /* ---- erasing (hub) ---- */
 
-/* Erases the texts of the op in this row, and the texts and envelopes that belong to it. The op
- * `erase` does this, also for a record or a text that has no envelope. */
+/* Erases the typed texts of the op in this row, and the texts and envelopes that belong to that
+ * op's record. The op `erase` calls this, also for a record or a text that has no envelope. */
 void typed_erase(struct store *store, int64_t op);
 
 /* ---- for the store itself ---- */
 
 const struct typed_row *typed_find_row(const struct store *store, int kind);
-/* Whether this value of one of the row's members is a typed text or its mark. */
+/* Returns whether this value of one of `row->members` is free text, or the placeholder or reference
+ * that stands for such a text. Empty values, ready-made sentences and the values in `row->words`
+ * are not. */
 bool typed_is_text(const struct typed_row *row, const char *value);
-/* Takes the next name from *members. False: there is none left. */
+/* Copies the next name from the list *members into `out`, and advances the list. Returns false if
+ * none is left. */
 bool typed_next_member(const char **members, char out[TYPED_STORED_SIZE]);
-/* Before an op's effect: its marks become references. */
+/* Replaces the placeholders of typed texts in an op's parsed body by references to the texts in its
+ * envelope. Call it before the op's effect. */
 void typed_refer(struct application *application);
-/* After an op was stored with its envelope, and again when it has waited. */
+/* Records when the op's typed texts must be erased. Call it after the op was stored with its
+ * envelope, and again when an op that had to wait is applied. */
 void typed_keep(struct application *application);
-/* In a rebuild, after an op's effect. */
+/* Repeats the erasure of an op's typed texts in a rebuild. Call it after the op's effect. */
 void typed_replay(struct application *application);
-/* Whether the op in this row has texts, or is the record of some. */
+/* Returns whether the op with this row number has typed texts, or made a record, such as a request,
+ * to which other ops' typed texts belong. */
 bool typed_is_kept(struct store *store, int64_t op);
-/* The row of an op whose texts are due without their record, or 0. *at is when they were due. */
+/* Returns the row of an op whose typed texts are due for erasure by themselves, without their
+ * record, or 0. Sets *at to when they were due. */
 int64_t typed_find_due(struct store *store, instant now, instant *at);
-/* When a hub starts: enters the ops that were stored before their kind had a row. */
+/* Registers for erasure the typed texts of ops that were stored before their kind of op declared
+ * any in a struct typed_row. Call it when a hub starts. */
 enum status typed_begin(struct store *store) MUST_CHECK;
 
 #endif

@@ -1,5 +1,5 @@
-/* How long the hub keeps typed texts. Table typed_text says to which record each belongs. Like the
- * envelopes, it is not made again by a rebuild. */
+/* Decides how long the hub keeps typed texts. The table typed_text says to which record each
+ * belongs. Like the envelopes, that table is not derived again by a rebuild. */
 #include <string.h>
 
 #include <jansson.h>
@@ -16,7 +16,8 @@
 
 /* ---- erasing ---- */
 
-/* A row that has left the feed is so old that no kiosk has it. */
+/* Erases the notes of the ticket events that this op made, and resends their tickets to the kiosks.
+ * A ticket that has left the feed is not resent, because it is so old that no kiosk has it. */
 static void forget_events(struct store *store, int64_t op)
 {
     struct query *query =
@@ -72,7 +73,8 @@ static void erase_envelope(struct store *store, int64_t op)
            op);
 }
 
-/* Only what was stored before the row `before` belongs to the record. */
+/* Erases the typed texts of the op in row `op`, and those that belong to the record which it made.
+ * Only ops that were stored before the row `before` count as part of that record. */
 static void erase_before(struct store *store, int64_t op, int64_t before)
 {
     db_run(store->db,
@@ -123,8 +125,8 @@ static instant find_end(struct store *store, const struct typed_row *row, int64_
                : written_at + TYPED_KEPT_DAYS * (instant)DAY_S;
 }
 
-/* The time is asked again whenever it comes, so a feature need not report that a record was closed
- * or reopened. An open record is looked at daily. */
+/* A text's erasure time is computed afresh each time its `look_at` is reached, so a feature need
+ * not report that a record was closed or reopened. The text of an open record is checked daily. */
 int64_t typed_find_due(struct store *store, instant now, instant *at)
 {
     while (db_status(store->db) == OK) {
@@ -150,13 +152,15 @@ int64_t typed_find_due(struct store *store, instant now, instant *at)
     return 0;
 }
 
-/* ---- entering them ---- */
+/* ---- registering an op's texts ---- */
 
 static bool has_text(const struct typed_row *row, const json_t *body)
 {
     char name[TYPED_STORED_SIZE];
     if (row->is_public) {
-        return typed_is_all_of_envelope(body); /* Plain public words cannot be erased. */
+        /* A public text counts only if it is in the op's envelope. One that is stored in the op's
+         * body cannot be erased. */
+        return typed_is_all_of_envelope(body);
     }
     for (const char *members = row->members; typed_next_member(&members, name);) {
         if (typed_is_text(row, row_text(body, name))) {
@@ -172,7 +176,8 @@ static bool has_box(struct store *store, int64_t op)
                   op) != 0;
 }
 
-/* Returns the record if it has no envelope now, and otherwise 0. */
+/* Registers the op's typed texts in the table typed_text. If the record that they belong to has no
+ * envelope now, returns the row number of the op that made that record. Otherwise returns 0. */
 static int64_t enter(struct application *a, const struct typed_row *row)
 {
     struct db *db = a->store->db;
@@ -184,7 +189,8 @@ static int64_t enter(struct application *a, const struct typed_row *row)
         row->record != nullptr
             ? row->record(a)
             : db_int(db, 0, "SELECT min(op) FROM ticket WHERE number = ?1", "s", a->body.ticket);
-    /* An envelope that holds more than texts has a time of its own. */
+    /* The texts are erased together with their record's envelope, unless that is this op's own and
+     * holds only texts. Such an envelope has no erasure time of its own. */
     bool is_only_texts = typed_is_all_of_envelope(a->body.json);
     bool follows = (record != a->n || !is_only_texts) && has_box(a->store, record);
     instant look_at = 0;
@@ -205,8 +211,9 @@ static int64_t enter(struct application *a, const struct typed_row *row)
     return follows ? 0 : record;
 }
 
-/* A kiosk may deliver a text after its record was erased, although it was written before, and a
- * parked text may take effect as late. This reads the whole log, but only for such a late text. */
+/* Returns whether the record that this op's text belongs to was erased after the text was written.
+ * That can happen if a kiosk delivers the op late, or if the op was parked (stored without effect)
+ * for a while. The check reads the whole op log, but only for such a late text. */
 static bool was_erased_since(struct application *a, int64_t record)
 {
     return (!str_equal(a->op->kiosk, "hub") || a->store->feeds_rebuild) &&
@@ -230,13 +237,15 @@ void typed_keep(struct application *a)
         erase_envelope(a->store, a->n);
         typed_erase(a->store, a->n);
     } else {
-        forget(a->store, a->n); /* It may have been erased while it waited. */
+        /* The text may have been erased while its op was being held back, before the op took
+         * effect. */
+        forget(a->store, a->n);
     }
 }
 
-/* ---- ops from before ---- */
+/* ---- ops stored before their kind had typed texts ---- */
 
-/* A letter for each kind of op, which says whether it has a row. */
+/* Writes one letter for each kind of op: 'y' if it has a struct typed_row, and otherwise 'n'. */
 static void describe_kinds(const struct store *store, char out[OP_KIND_COUNT + 1])
 {
     for (int kind = 0; kind < OP_KIND_COUNT; kind++) {

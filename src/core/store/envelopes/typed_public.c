@@ -11,7 +11,8 @@
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
 
-/* `arrived` is the envelope of an op that is not stored yet, or NULL. */
+/* Reads a public text from an op's envelope. `arrived` is the envelope if the op is not stored yet,
+ * and otherwise NULL. */
 static const char *read_member(struct store *store, int64_t op, const struct envelope *arrived,
                                const char *member, struct arena *arena)
 {

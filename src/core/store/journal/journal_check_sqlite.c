@@ -34,7 +34,8 @@ bool journal_shows_damage(struct db *journal)
 static bool set_aside(const char *path, const char *aside)
 {
     char log[PATH_MAX];
-    /* Its log goes first, because SQLite would play it into the new journal. */
+    /* The damaged journal's write-ahead log is deleted first, because SQLite would replay it into
+     * the new journal. */
     location_name_file(log, path, "-wal");
     if ((unlink(log) != 0 && errno != ENOENT) || rename(path, aside) != 0) {
         return false;
@@ -56,7 +57,8 @@ bool journal_set_aside_if_damaged(const char *path, const char *db_path)
     location_name_file(aside, db_path, JOURNAL_DAMAGED_ENDING);
     enum status status = db_open(&options, &journal, why, sizeof why);
     bool is_damaged = status == OK ? journal_shows_damage(journal) : status == ERR_PARSE;
-    /* The file that was set aside has personal data, which nothing else erases. */
+    /* A damaged journal that was set aside is deleted once its replacement covers more than
+     * JOURNAL_KEPT_DAYS days, because the old file has personal data that nothing else erases. */
     if (status == OK && !is_damaged && access(aside, F_OK) == 0 &&
         db_int(journal, 0, "SELECT max(n) FROM day", "") > JOURNAL_KEPT_DAYS) {
         unlink(aside);
@@ -71,7 +73,8 @@ bool journal_continues(struct store *store, const char *path)
 {
     char why[256];
     struct db *other = nullptr;
-    /* One that only reads would leave a log beside it. */
+    /* The file is opened for writing, because a read-only connection would leave SQLite's log file
+     * beside it. */
     struct db_options options = {.path = path, .synchronous = 2};
     if (access(path, F_OK) != 0 || db_open(&options, &other, why, sizeof why) != OK) {
         return false;

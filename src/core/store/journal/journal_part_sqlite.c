@@ -8,7 +8,7 @@
 #include "core/store/internal.h"
 #include "lib/sqlite/db.h"
 
-/* ---- marks ---- */
+/* ---- positions in the history ---- */
 
 enum status journal_mark_now(struct store *store, instant now, struct journal_mark *out)
 {
@@ -25,7 +25,8 @@ enum status journal_mark_now(struct store *store, instant now, struct journal_ma
     return db_status(store->db);
 }
 
-/* Returns the number of the mark's op, 0 for the start, and -1 if `db` does not have that op. */
+/* Returns the row number of the op with the hexadecimal id `op`. Returns 0 for "-", which stands
+ * for the time before the first op, and -1 if `db` does not have that op. */
 static int64_t find_mark(struct db *db, const char *op)
 {
     unsigned char id[OP_ID_SIZE];
@@ -37,7 +38,7 @@ static int64_t find_mark(struct db *db, const char *op)
 
 /* ---- writing ---- */
 
-/* `types` has a letter for each column, as in db_run. */
+/* Reads a query's row into `out`. `types` has a letter for each column, as in db_run. */
 static void take_row(struct query *query, const char *types, struct db_value *out)
 {
     for (int i = 0; types[i] != '\0'; i++) {
@@ -55,7 +56,8 @@ static void take_row(struct query *query, const char *types, struct db_value *ou
     }
 }
 
-/* After a restore, the kiosk is asked again for an envelope that had arrived only in part. */
+/* Marks the ops whose envelope has arrived only in part, so that a restored hub asks their kiosk
+ * for it again. */
 static void mark_arriving(struct store *store, struct db *part)
 {
     struct query *query = db_query(
@@ -88,7 +90,8 @@ static void copy_ops(struct store *store, int64_t after, int64_t last, struct db
     }
 }
 
-/* A picture's time is taken a little before its commit. */
+/* Copies the pictures uploaded since `since` into the journal part. It begins a minute earlier,
+ * because a picture's time is taken a little before its commit. */
 static void copy_uploads(struct store *store, instant since, struct db *part)
 {
     static const char types[] = "siiib";
@@ -122,7 +125,7 @@ static enum status fill(struct store *store, const struct journal_mark *from,
     mark_arriving(store, part);
     copy_uploads(store, from->at, part);
     db_script(part, "COMMIT");
-    /* The file is sent without its log. */
+    /* The write-ahead log is merged into the file, because only the file is sent. */
     db_script(part, "PRAGMA journal_mode = DELETE");
     if (status != OK) {
         return status;
@@ -137,7 +140,9 @@ enum status journal_part_seal(struct store *store, const struct backup_sealer *s
     char why[256];
     struct db *part = nullptr;
     struct backup_head head = {BACKUP_JOURNAL, .made_at = to->at};
-    unlink(scratch); /* SQLite drops the log of an empty database by itself. */
+    /* Only the old scratch file is deleted. Its write-ahead log may stay, because SQLite drops the
+     * log of an empty database by itself. */
+    unlink(scratch);
     enum status status = journal_open(scratch, &part, why, sizeof why);
     if (status == OK) {
         status = fill(store, from, to, part);
@@ -156,7 +161,7 @@ struct part_head {
     instant made_at;
 };
 
-/* False: the part is damaged, or it is not this hub's. */
+/* Reads a journal part's header. Returns false if the part is damaged, or is not this hub's. */
 static bool read_head(const char *path, const char *hub, struct part_head *out)
 {
     char why[256];
@@ -205,7 +210,8 @@ enum status journal_join_parts(struct store *store, char *const *parts, size_t n
     if (status != OK) {
         return status;
     }
-    db_script(joined, "PRAGMA synchronous = OFF"); /* A restore that fails begins again. */
+    /* Syncing to disk is not needed, because a restore that fails begins again. */
+    db_script(joined, "PRAGMA synchronous = OFF");
     (void)store_meta_get(store, "hub_key", hub, sizeof hub);
     for (size_t i = 0; i < n && db_status(joined) == OK; i++) {
         struct part_head head = {};

@@ -6,14 +6,15 @@
 
 #include "core/store/store.h"
 
-/* The last time that the hub believed, and when it noticed the leap or else 0. */
+/* Keys in the table meta: the last time that the hub trusted, and when it noticed that its clock
+ * had leapt, or 0. */
 #define META_CLOCK_PROVED "proved"
 #define META_CLOCK_LEAPT "leapt"
 
-/* Returns the last time that the hub believed, or 0 if it has no doubt. */
+/* Returns the last time that the hub trusted if it doubts its clock now, and otherwise 0. */
 instant clock_doubt_find(struct store *store, instant now);
-/* In a batch. A witness says that it is `told`. If the hub's clock is within a day of that, it is
- * believed from now on. */
+/* Reports that `witness`, such as network time or a kiosk, says that the time is `told`. If the
+ * hub's clock is within a day of that, it is trusted from now on. Call it in a batch. */
 void clock_doubt_hear(struct store *store, instant told, instant now, const char *witness);
 
 #endif

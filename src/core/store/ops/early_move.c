@@ -2,7 +2,8 @@
 
 #include "core/store/records/request_status.h"
 
-/* Of table op as o, for the ticket ?1. */
+/* An SQL condition on `op o`: the op is on the ticket ?1, and is held back until an earlier state
+ * change of that request arrives. */
 #define IS_WAITING "o.ticket = ?1 AND o.waits = 2"
 
 bool early_move_is_step(enum op_kind kind)
@@ -24,10 +25,10 @@ static bool is_forbidden(struct store *store, const char *ticket, enum op_kind k
            request_state_after(request_state_for(&status, kind), kind) == REQUEST_STATE_COUNT;
 }
 
-/* A request that was reopened goes through its states twice, so a step of the first time can be
- * allowed although a step of the second has been resent already. It must not change the state any
- * more. A step that staff have entered anew since the restore arrived at once, and does not count.
- */
+/* Returns whether a kiosk has already resent, after a restore, a state change of this request that
+ * is later than `at`. The op made at `at` must then not change the state any more, although the
+ * state may allow it, because a reopened request goes through its states twice. A change that staff
+ * entered anew since the restore arrived within a minute of being made, and does not count. */
 static bool is_overtaken(struct store *store, const char *ticket, instant at)
 {
     return db_int(store->db, 0,
@@ -54,8 +55,9 @@ bool early_move_hold(struct application *a)
     return true;
 }
 
-/* A step does not follow one that was made after it. A confirmation or a rating also holds when
- * staff enter the lost "done" again, but not for work that was done after a reopening. */
+/* Returns whether a held-back op made at `at` is older than the request's last state change, and so
+ * must not be applied after it. A confirmation or a rating still applies when staff re-enter a
+ * "done" that a restore has lost, and is outdated only by a later reopening. */
 static bool is_outdated(struct store *store, const char *ticket, enum op_kind kind, instant at)
 {
     if (kind == OP_CONFIRM || kind == OP_RATE) {

@@ -96,7 +96,8 @@ static bool read_parked(struct store *store, int64_t n, struct arena *arena, str
     return true;
 }
 
-/* The op's row and envelope were written without knowing what the op is about. */
+/* Fills in the ticket and other details of a parked op's row and envelope, which an older software
+ * version stored without understanding the op. */
 static void complete_rows(const struct application *a, const struct parked *parked)
 {
     struct db *db = a->store->db;
@@ -113,7 +114,8 @@ static void complete_rows(const struct application *a, const struct parked *park
     feed_mark(a->store, "verdict", parked->id);
 }
 
-/* The effects are those of a new op, because this database has never had them. */
+/* Applies an op that was parked (stored without effect). It gets all the effects of a new op,
+ * because this database has never had them. */
 static void revive(struct store *store, struct mending *mending, int64_t n,
                    const struct parked *parked, const struct apply_context *context)
 {
@@ -140,7 +142,9 @@ static void revive(struct store *store, struct mending *mending, int64_t n,
     store_forget_judged(store);
 }
 
-/* An op without an earlier verdict is judged only if it was parked for its kind or its body. */
+/* Applies a parked op (one stored without effect) if this software version understands it, and
+ * returns whether it did. An op without an earlier verdict is applied only if it was parked because
+ * its kind or body was unreadable. */
 static bool revive_if_known(struct store *store, struct mending *mending, int64_t n,
                             const struct parked *parked)
 {

@@ -1,5 +1,6 @@
-/* A restore by an older release keeps only what that release understands of a verdict. The journal
- * and the replaced database still have all of it, and their tables `op` are read alike. */
+/* Recovers the full verdicts of ops after a restore by an older software version, which keeps only
+ * the parts of a verdict that it understands. The journal and the replaced database still have them
+ * whole, and one query reads the table `op` of either. */
 #include <dirent.h>
 #include <string.h>
 
@@ -15,11 +16,12 @@
 #define LOG_MODULE "store"
 #include "base/log.h"
 
-/* The earlier verdict ?2, but with the present `next`, which the hub may have set since to the grid
- * of a card's door. */
+/* SQL for the earlier verdict ?2 with its member `next` taken from the op's present verdict. The
+ * hub may since have set `next` to the grid (area of the community) of the address on a card. */
 #define WITH_OWN_NEXT "json_patch(?2, json_object('next', data ->> 'next'))"
 
-/* `earlier` has the op's id, kind, body and verdict. */
+/* Recovers one op's verdict from before an older software version processed the op. The query row
+ * `earlier` has the op's id, kind, body and verdict. */
 static void take_verdict(struct store *store, struct mending *mending, struct query *earlier)
 {
     char hex[2 * OP_ID_SIZE + 1];
@@ -46,7 +48,8 @@ static void take_verdict(struct store *store, struct mending *mending, struct qu
     if (code == VERDICT_PARKED && json_object_get(mending->verdicts, hex) == nullptr) {
         json_object_set_new(mending->verdicts, hex, json_string(data));
     } else if (code == (int)verdict.code && judged_at == verdict.judged_at) {
-        /* A poorer copy, from a database that the older release wrote, must not win. */
+        /* The recovered verdict replaces the stored one only if it is longer, because it may itself
+         * come from a database in which an older software version dropped parts of it. */
         db_run(store->db,
                "UPDATE op SET data = " WITH_OWN_NEXT ", reason = ?3"
                " WHERE n = ?1 AND length(data) < length(" WITH_OWN_NEXT ")",
@@ -58,7 +61,8 @@ static void read_file(struct store *store, struct mending *mending, const char *
 {
     char why[256] = "";
     struct db *other = nullptr;
-    /* A connection that only reads would leave a log beside the file. */
+    /* The file is opened for writing, because a read-only connection would leave SQLite's log file
+     * beside it. */
     const struct db_options options = {.path = path, .synchronous = 2};
     if (db_open(&options, &other, why, sizeof why) != OK) {
         LOG_WARN("the verdicts in %s are not used: %s", path, why);
@@ -74,7 +78,9 @@ static void read_file(struct store *store, struct mending *mending, const char *
     db_close(other);
 }
 
-/* The name of a replaced database ends with a time, and those of its other files go on. */
+/* Returns whether the file is the database's journal, or a database that a restore has replaced.
+ * The name of a replaced database ends with a time, while its companion files have a further
+ * ending. */
 static bool holds_ops(const char *file, const char *database)
 {
     if (!str_starts(file, database)) {

@@ -30,8 +30,9 @@ void counted_changes_mark_station(struct store *store, const char *station)
     mark_month(store, station, EVERY_MONTH);
 }
 
-/* A request counts on the days of its filing, its first due time and its completions. Each
- * completion is an event in its history, also after the request was reopened. */
+/* The months to invalidate follow from the days on which the statistics count a request: those of
+ * its filing, its first due time and its completions. Each completion is an event in its history,
+ * also after the request was reopened. */
 void counted_changes_mark_request(struct store *store, const char *ticket)
 {
     enum { STATION, FIRST_TIME, COLUMNS = 5 };

@@ -7,7 +7,9 @@
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
 
-/* An op that had to wait is stored before the op whose turn it follows. */
+/* `turn`, the op's position in the order of effects, is normally its row number times TURN_STEP.
+ * Any other value means that the op was held back until a later op arrived. Its row then comes
+ * before that op's, so all earlier rows are searched. */
 const char *event_kind_find(struct store *store, int64_t turn, const char *stored)
 {
     if (!is_hub(store) || !str_equal(stored, op_kind_word(OP_REFUSE))) {
@@ -29,7 +31,8 @@ void event_kind_put(const char *kind, struct buf *out)
     put_text(out, "kind", kind);
 }
 
-/* Rows that a release up to 0.8 has stored give the newer kinds in one of three other fields. */
+/* The JSON members "step", "is" and "event" are tried before "kind", because events stored by
+ * releases up to 0.8 have the newer kinds in one of those. */
 const char *event_kind_read(const json_t *event)
 {
     const char *kind = row_text(event, row_text(event, "step")[0] != '\0' ? "step" : "is");

@@ -9,9 +9,11 @@
 struct json_t;
 struct store;
 
-/* The kind that is shown for a stored event. Only its op tells a referral from a refusal. */
+/* Returns the kind that is shown for a ticket event whose stored kind is `stored`. A referral to
+ * another office is stored as a refusal, so the event's op is read to tell the two apart. `turn` is
+ * that op's position in the order of effects. */
 const char *event_kind_find(struct store *store, int64_t turn, const char *stored);
-/* Appends the field after a comma. */
+/* Appends a comma and the event's kind to a JSON object. */
 void event_kind_put(const char *kind, struct buf *out);
 const char *event_kind_read(const struct json_t *event);
 

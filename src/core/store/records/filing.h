@@ -9,31 +9,37 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/store.h"
 
-/* Members of "shown": the name and fee of the service that led to the form, where they
- * differ from the form's. Each is [label, Chinese words, the service's id]. An empty fee only voids
- * the form's. */
+/* Members of the "shown" object in the op that files a request: the name and fee of the service
+ * that led to the form, where they differ from the form's. Each is [label, Chinese text, the
+ * service's id]. An empty fee means that the form's fee does not apply. */
 #define FILING_SERVICE "_service"
 #define FILING_COST "_cost"
 
 struct json_t;
 
-/* Writes the posting's present words into this open part of a request, if it answers one. */
+/* If the request responds to a public posting, such as a wish, writes the posting's current text
+ * into `part`, the unencrypted part of the request. */
 void filing_add_posting(struct store *store, struct json_t *part);
 
 enum { FILING_NAME_SIZE = 256, FILING_COST_SIZE = 512 };
 
-/* For the holder's own page and slip. Messages, webhooks and the card keep the form's name. */
+/* The heading and fee of a request on its holder's own page and slip. Messages, webhooks and the
+ * card keep the form's name. */
 struct filing_subject {
-    char heading[LANG_COUNT][FILING_NAME_SIZE]; /* her service or choice; "": the form's name */
+    /* the service or choice that the holder picked; "" means the form's name */
+    char heading[LANG_COUNT][FILING_NAME_SIZE];
     char cost[LANG_COUNT][FILING_COST_SIZE];
-    bool has_own_cost; /* `cost`, even if it is empty, replaces the form's. */
+    bool has_own_cost; /* If true, `cost` replaces the form's fee, even if it is empty. */
 };
 
-/* It is empty for a form that is NULL or discreet, and takes nothing from a personal answer. */
+/* Reads a request's heading and fee from `filing`, the body of the op that filed it. The result is
+ * empty if the form is NULL or must hide its subject (discreet.h), and never uses an answer that is
+ * personal data. */
 struct filing_subject filing_read_subject(const struct catalogue *catalogue,
                                           const struct request_kind *form,
                                           const struct json_t *filing);
-/* Appends it to a ticket's JSON, and reads it from there. */
+/* filing_put_subject appends a request's heading and fee to a ticket's JSON, and
+ * filing_parse_subject reads them from there. */
 void filing_put_subject(const struct filing_subject *subject, struct buf *out);
 struct filing_subject filing_parse_subject(const struct json_t *ticket);
 

@@ -9,7 +9,8 @@ void former_time_find(struct ticket_view *view, instant first_turn_at, struct ar
     instant own_at = view->starts_at + turn_s, at = 0;
     struct ticket_event *first = nullptr;
     bool has_rebooked = false;
-    instant chosen_at = 0; /* her time after her last rebooking, if the station has moved that */
+    /* the time that the holder chose at the last rebooking, if the station has since moved it */
+    instant chosen_at = 0;
     for (size_t i = view->events_len; i > 0; i--) {
         struct ticket_event *event = &view->events[i - 1];
         bool is_rebook = str_equal(event->kind, "rebook");
@@ -24,17 +25,21 @@ void former_time_find(struct ticket_view *view, instant first_turn_at, struct ar
     }
     if (first != nullptr && first_turn_at == 0 && view->turn_at != 0 &&
         str_equal(first->kind, "rebook")) {
-        view->was_at = 0; /* She got her former turn after she had booked, and no op records it. */
+        /* The holder's former time slot is unknown: it was assigned after booking, and no op
+         * records it. */
+        view->was_at = 0;
     } else if (first != nullptr) {
         char *note = arena_alloc(arena, MINUTE_TEXT_SIZE);
         minute_write(view->was_at, note);
         first->note = note;
     }
     if (first == nullptr && view->turn_at != 0) {
-        view->was_at = first_turn_at; /* She has another turn in the same session. */
+        /* The holder may have been given another time slot in the same session. */
+        view->was_at = first_turn_at;
     }
     if (has_rebooked) {
-        view->was_at = chosen_at; /* Her own move is no news to her. */
+        view->was_at = chosen_at; /* A move that the holder made is not shown as a change. */
     }
-    view->was_at = view->was_at == own_at ? 0 : view->was_at; /* moved back */
+    /* no former time is shown if the booking was moved back to it */
+    view->was_at = view->was_at == own_at ? 0 : view->was_at;
 }

@@ -4,8 +4,10 @@
 
 #include "core/store/records/query.h"
 
-/* Sets `was_at` to the time that the holder was first given. Most events note the session's start,
- * which a holder with a turn was never given. Her history therefore names only her first time. */
+/* Sets `view->was_at` to the time that a moved booking had at first. `first_turn_at` is the start
+ * of the holder's first time slot, or 0. Most ticket events note only the session's start, which a
+ * holder with a time slot was never told, so such a holder's history shows no former time except
+ * that first one. */
 void former_time_find(struct ticket_view *view, instant first_turn_at, struct arena *arena);
 
 #endif

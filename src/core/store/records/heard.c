@@ -48,7 +48,8 @@ uint64_t heard_hash_listed(struct store *store, instant now)
             one = column < 5 ? hash_part(one, query_text(row, column))
                              : hash_word(one, (uint64_t)query_int(row, column));
         }
-        hash += one; /* The rows come in any order. */
+        /* The rows' hashes are added, so that the result does not depend on their order. */
+        hash += one;
     }
     return hash;
 }
@@ -224,7 +225,9 @@ void heard_take_back(struct store *store, const char *ticket, instant now)
            "sii", ticket, for_good, now);
 }
 
-/* A kiosk may deliver a try late, and one from before the last change was not about this news. */
+/* Returns whether this unanswered call counts as a further attempt: no other counted call lies
+ * within an hour of it. A kiosk may report a call late, and a call from before the ticket's last
+ * change does not count, because it was not about that change. */
 static bool is_further_unanswered_call(struct store *store, const char *ticket,
                                        struct heard_try try)
 {

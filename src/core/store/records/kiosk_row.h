@@ -1,4 +1,4 @@
-/* Reads a kiosk from the first columns of a query's row. */
+/* Reads a kiosk's record from the first columns of a query's row. */
 #ifndef CORE_STORE_RECORDS_KIOSK_ROW_H
 #define CORE_STORE_RECORDS_KIOSK_ROW_H
 

@@ -46,7 +46,9 @@ void promised_merge(struct store *store, [[maybe_unused]] const char *key,
     }
 }
 
-/* The row goes to the kiosks that have its form. They may have run an older release at the time. */
+/* Puts a replaced version of a form's urgency level into the feed, for the kiosks that have that
+ * form. They may not have kept it themselves, because they may have run older software when it was
+ * replaced. */
 static void send_row(struct store *store, const json_t *row)
 {
     SCOPED_ARENA arena = {};

@@ -51,7 +51,8 @@ const char *reference_find_working_day(const struct reference_target *target)
                : nullptr;
 }
 
-/* Appends to a list, and returns its new end. */
+/* Runs one reference_row's query, appends the references to the list at `end`, and returns the
+ * list's new end. */
 static struct reference **read_row(struct store *store, const struct reference_row *row,
                                    instant now, struct arena *arena, struct reference **end)
 {

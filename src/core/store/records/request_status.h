@@ -21,11 +21,13 @@ struct store;
     " IN('transfer', 'hand_over', 'merge')) ELSE 0 END,"                                                           \
     " r.role, CASE WHEN " REQUEST_IS_IN_HAND " THEN CAST(" REQUEST_HAS_GIFT                                        \
     " AS INTEGER) ELSE 0 END"
-/* The row has these columns of `request r` from `first` on. They tell is_claim_over only for a
- * refused claim, whose state has other words. */
+/* Reads a request's status from a query row that has the status columns of `request r`, from the
+ * column `first` on. is_claim_over is set only for a refused offer to fulfil a wish (a claim),
+ * whose state is displayed differently. */
 struct request_status request_status_read(struct store *store, struct query *row, int first);
-/* Appends "state", and the other fields that are set. The caller's "rating" stands for is_rated,
- * unless staff have noted it. */
+/* Appends the status to a JSON object, as "state" and the other fields that are set. is_rated is
+ * not written, because the caller's member "rating" implies it, unless staff have noted the
+ * rating. */
 void request_status_put(const struct request_status *status, struct buf *out);
 struct request_status request_status_parse(const struct json_t *object);
 

@@ -29,7 +29,9 @@ void retired_keep(struct store *store, const struct content_row *row)
     }
 }
 
-/* Records name a form or something bookable by its id alone, so the id counts whatever its kind. */
+/* A retired object counts as restored even if its id is back in a related kind (a form as a
+ * staff-only form 'jot', an event as a room, or the reverse), because records name a form or
+ * something bookable by its id alone. */
 void retired_forget_restored(struct store *store)
 {
     db_run(store->db,

@@ -11,24 +11,29 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/store.h"
 
-/* Whether the kind is one of the first group above, or one of the second. */
+/* Both test a kind of content whose objects the hub keeps after they are retired. retired_is_kept
+ * returns whether the kind is a form, activity, room or stock item. retired_is_recalled returns
+ * whether it is one of the other such kinds, which the catalogue has in `retired`. */
 bool retired_is_kept(const char *kind_word);
 bool retired_is_recalled(const char *kind_word);
-/* Hub: keeps this row, which is being removed. Rows of other kinds are ignored. */
+/* Keeps, on the hub, the last version of a content row that is being removed. Rows of kinds that
+ * are not kept are ignored. */
 void retired_keep(struct store *store, const struct content_row *row);
-/* Hub: forgets the objects that are in force again. */
+/* Deletes, on the hub, the retired copies of objects that are back in the content. */
 void retired_forget_restored(struct store *store);
 
-/* These return the object in force, or else the retired one, or else NULL. They serve the reading
- * of records; nothing new can be filed or booked with a retired object. */
+/* These return the current form, or the current activity or room, with this id, or else the retired
+ * one, or else NULL. They are for reading old records; nothing new can be filed or booked with a
+ * retired object. */
 const struct request_kind *retired_find_request(struct store *store, const char *id,
                                                 struct arena *arena);
 const struct series *retired_find_bookable(struct store *store, const char *id,
                                            struct arena *arena);
-/* Returns whether the records of this form, or of this activity or room, must stay neutral. They
- * must if no version of it is known. */
+/* Returns whether the records of this form, or of this activity or room, must be shown under a
+ * neutral title. They must if no version of it is known. */
 bool retired_is_discreet(struct store *store, bool is_request, const char *id);
-/* Returns what catalogue_programme does, also for a retired object. */
+/* Returns the title under which records of this form, activity or room are shown, as
+ * catalogue_programme does, but also for a retired object. */
 struct text retired_find_title(struct store *store, bool is_request, const char *id,
                                struct arena *arena);
 /* Returns the name of a retired object, or `otherwise` if none is kept. */

@@ -18,7 +18,8 @@ enum reason ticket_find_refusal(struct store *store, const char *number)
     return is_read && verdict.code == VERDICT_REFUSED ? verdict.reason : REASON_NONE;
 }
 
-/* A date or a limit in the sentence would be that of an earlier day, so staff must explain. */
+/* A reason whose sentence has a placeholder for a date or a limit is replaced by advice to ask
+ * staff, because that value dates from the day of the refusal and may be stale. */
 const char *ticket_say_refusal(enum lang lang, enum reason reason)
 {
     const char *words = text_word(lang, "reason", reason_word(reason));

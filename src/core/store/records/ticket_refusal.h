@@ -8,7 +8,7 @@
 
 /* Returns why the op that made this ticket was refused, or REASON_NONE if it was not. */
 enum reason ticket_find_refusal(struct store *store, const char *number);
-/* Returns that reason as a sentence for the holder of the slip. */
+/* Returns the reason for a refusal as a sentence for the holder of the slip. */
 const char *ticket_say_refusal(enum lang lang, enum reason reason);
 
 #endif

@@ -68,7 +68,8 @@ static bool is_json_whole(struct store *store, char *reason)
 enum { COLUMNS_NUMBERED(LINK_COLUMNS) };
 #define SELECT_LINK_COLUMNS "SELECT " COLUMNS_SQL(LINK_COLUMNS)
 
-/* The hub's own ops have no chain, and a parked op may have broken it when it arrived. */
+/* Checks that each kiosk's ops form an unbroken hash chain. The hub's own ops have no chain, and a
+ * parked op may have broken it on arrival, so both are skipped. */
 static bool are_chains_whole(struct store *store, char *reason)
 {
     bool is_whole = true;
@@ -95,7 +96,8 @@ static bool are_chains_whole(struct store *store, char *reason)
         copy_bytes(query, LINK_COLUMN_CHAIN, op.chain, sizeof op.chain);
         copy_bytes(query, LINK_COLUMN_PREVIOUS_CHAIN, previous, sizeof previous);
         op_chain(store->env, previous, &op, expected);
-        /* The hash of a boxed op covers its body either in clear or in its box. */
+        /* A mismatch is ignored for kinds of op whose body a kiosk encrypts, because their hash may
+         * cover the body either in clear or encrypted. */
         if (memcmp(expected, op.chain, sizeof expected) != 0 && !vault_has_kind(store, op.kind)) {
             (void)snprintf(reason, DAMAGE_REASON_SIZE, "op %lld does not match its hash",
                            (long long)query_int(query, LINK_COLUMN_N));
@@ -106,8 +108,9 @@ static bool are_chains_whole(struct store *store, char *reason)
     return is_whole;
 }
 
-/* The hub rewrites the envelopes of a slip whose contact details staff correct. A database without
- * such an op may be too old for the second statement. */
+/* Returns whether staff have corrected the contact details of this op's slip, in which case the hub
+ * has rewritten its envelope. The second query runs only if the database has any correcting op,
+ * because an older database may lack the tables that it reads. */
 static bool was_corrected(struct store *store, int64_t op)
 {
     return db_int(store->db, 0,
@@ -129,9 +132,10 @@ static bool matches_new_hash(struct store *store, int64_t op, const unsigned cha
                   hash, (size_t)HASH_SIZE) != 0;
 }
 
-/* An envelope is skipped if it may differ from its hash for a good reason: a kiosk erases contact
- * keys, the hub may replace the keys that it made, and a large box may have arrived only in part.
- */
+/* Checks each envelope (encrypted personal data) against its hash. One that may differ for a good
+ * reason is skipped: a kiosk erases an envelope's contact key (the hash of a phone number), the hub
+ * may replace the contact keys that it made, and a large ciphertext may have arrived only in
+ * part. */
 static bool are_envelopes_whole(struct store *store, char *reason)
 {
     bool is_whole = true;
@@ -163,10 +167,12 @@ enum status examine_store(struct store *store, char reason[DAMAGE_REASON_SIZE])
     static bool (*const checks[])(struct store *, char *) = {is_structure_whole, is_json_whole,
                                                              are_chains_whole, are_envelopes_whole};
     db_clear(store->db);
-    /* A database of format 0 has no tables yet. */
+    /* A database of schema version 0 has no tables yet, so only the first check, of its structure,
+     * is run. */
     size_t n = schema_version_of(store->db) > 0 ? sizeof checks / sizeof checks[0] : 1;
     enum status status = OK;
-    /* A server looks after its own files and the encoding of its texts. */
+    /* PostgreSQL skips the first check, because the server looks after its own files and the
+     * encoding of its texts. */
     bool is_file = !location_is_postgres(store->path);
     if (!is_file) {
         store_hold(store);

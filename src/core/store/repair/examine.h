@@ -7,10 +7,11 @@
 #include "core/store/disk/damage.h"
 #include "core/store/store.h"
 
-/* Works on every format. ERR_PARSE means damage, which `reason` describes. Any other error means
- * that the search did not finish. */
+/* Searches the database, of any schema version, for damage. ERR_PARSE means damage, which `reason`
+ * describes. Any other error means that the search did not finish. */
 enum status examine_store(struct store *store, char reason[DAMAGE_REASON_SIZE]) MUST_CHECK;
-/* The same, and the damage note is then written or removed. */
+/* Like examine_store, and then creates or removes the file beside the database that marks it as
+ * damaged. */
 enum status examine_and_note(struct store *store, char reason[DAMAGE_REASON_SIZE]) MUST_CHECK;
 /* Whether the database is small enough to be examined within a few seconds. */
 bool examine_is_quick(const char *db_path);

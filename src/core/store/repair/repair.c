@@ -38,7 +38,7 @@ static struct name name_of(const char *path, const char *ending)
     return name;
 }
 
-/* Returns -1 if the file does not exist. */
+/* Returns the size of the file `path` + `ending`, or -1 if it does not exist. */
 static off_t size_of(const char *path, const char *ending)
 {
     struct stat info;
@@ -68,8 +68,9 @@ static enum status check_store(struct store *store, const struct spare_contents 
     enum status status = OK;
     if (db_has_checksums(store->db)) {
         status = inspect_pages(store->db, why, why_size);
-        /* SQLite silently drops a log from its first damaged frame on. If some of those frames were
-         * checkpointed, pages of two different states remain, each with a valid checksum. */
+        /* A database that had a write-ahead log is verified in full. SQLite silently drops a log
+         * from its first damaged frame on, and if some of those frames were checkpointed, pages of
+         * two different states remain, each with a valid checksum. */
         if (status == OK && had_log) {
             status = store_verify(store, why, why_size);
         }
@@ -84,7 +85,8 @@ static enum status check_store(struct store *store, const struct spare_contents 
     return status;
 }
 
-/* ERR_PARSE and ERR_DB mean that the database must be repaired. */
+/* Opens the store and checks it for damage. ERR_PARSE and ERR_DB mean that the database must be
+ * repaired. */
 static enum status open_checked(const struct store_options *options,
                                 const struct spare_contents *spare, struct store **out, char *why,
                                 size_t why_size)
@@ -145,8 +147,9 @@ static bool overwrite_key(int fd, const char *bytes, size_t len, const char *key
     return is_done;
 }
 
-/* A kiosk may keep a contact key only until the hub has it, and nothing would erase it from a file
- * that is set aside. A file from which the keys cannot be removed is deleted. */
+/* Erases the contact keys (hashes of phone numbers) from the damaged database file, or deletes the
+ * file if that fails. A kiosk may keep a contact key only until the hub has it, and nothing else
+ * would erase it from a file that is set aside. */
 static void erase_contact_keys(struct db *repaired, const char *path)
 {
     SCOPED_ARENA arena = {};
@@ -187,7 +190,8 @@ static void clean_set_aside(const struct store_options *options, const char *rep
     db_close(repaired);
 }
 
-/* Steps 3 and 4. They can be repeated from any point. */
+/* Sets the damaged database aside and moves the repaired one into its place (steps 3 and 4 in
+ * repair.h). It can be repeated after an interruption at any point. */
 static enum status put_in_place(const struct store_options *options)
 {
     const char *path = options->path;
@@ -227,7 +231,8 @@ static enum status repair(const struct store_options *options, const struct spar
         status = rescue_store(fresh, options->path, spare, key);
     }
     store_close(fresh);
-    /* Closing moves the log into the file, unless the disk is full. */
+    /* Closing the database merges its write-ahead log into the file, so a remaining log means that
+     * the disk is full. */
     if (status == OK && size_of(building.text, "-wal") >= 0) {
         status = ERR_FULL;
     }
@@ -238,7 +243,8 @@ static enum status repair(const struct store_options *options, const struct spar
     return status == OK ? put_in_place(options) : status;
 }
 
-/* Closes the store. If there is no room for a copy, the next start tries again. */
+/* Replaces the database by a copy with page checksums, and closes the store. If there is no room
+ * for the copy, the next start tries again. */
 static void add_checksums(struct store *store, const char *path)
 {
     struct name building = name_of(path, BUILDING);

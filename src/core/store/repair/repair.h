@@ -13,8 +13,9 @@
 
 #include "core/store/database/spare.h"
 
-/* Like store_open, for the first connection of a kiosk; no other may be open. `key` is the kiosk's
- * public key. A database of an earlier release also gets page checksums here. */
+/* Like store_open, but repairs a damaged database first. It is for the first connection of a kiosk;
+ * no other may be open. `key` is the kiosk's public key. A database from an older software version
+ * without page checksums gets them here. */
 enum status repair_open_store(const struct store_options *options,
                               const unsigned char key[HASH_SIZE], struct store **out,
                               struct spare **spare_out, char *why, size_t why_size) MUST_CHECK;

@@ -9,11 +9,12 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 
-/* Keys of the table meta. The spare has a copy of the first three. */
+/* Keys of the table meta. The kiosk's spare file has a copy of the first three. */
 #define META_ID "repair_id"
-#define META_TICKETS "repair_tickets" /* a JSON object whose keys are the numbers */
+#define META_TICKETS "repair_tickets" /* a JSON object whose keys are ticket numbers */
 #define META_HAS_GAPS "repair_has_gaps"
-#define META_SYNCED_AT "repair_synced_at" /* 0 while the repair is pending */
+/* when kiosk and hub were first in sync after the repair; 0 until then */
+#define META_SYNCED_AT "repair_synced_at"
 
 constexpr int ID_BYTES = 8;
 constexpr int REPORTED_S = 30 * DAY_S;
@@ -21,7 +22,8 @@ constexpr int REPAIR_SHOWN_S = 7 * DAY_S;
 
 /* ---- on the kiosk ---- */
 
-/* The value may be longer than store_meta_get allows. */
+/* Reads the report's ticket numbers with a query of its own, because the value may be longer than
+ * store_meta_get allows. */
 static json_t *load_tickets(struct store *store)
 {
     struct query *query =

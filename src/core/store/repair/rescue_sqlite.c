@@ -24,7 +24,7 @@
 constexpr int FILE_MAX = 1 << 30;
 constexpr int TURN_STEP = 1024;
 
-/* An op that was read from either copy. */
+/* An op that was read from the damaged database or from the spare file. */
 struct found_op {
     int64_t n;
     struct op op;
@@ -37,15 +37,15 @@ struct found_op {
 struct rescue {
     struct store *fresh;
     const char *old_path;
-    struct db *old; /* NULL if it cannot be opened */
+    struct db *old; /* the damaged database, or NULL if it cannot be opened */
     const struct spare_contents *spare;
     struct arena arena;
     struct found_op *ops;
     size_t ops_len, ops_room;
     bool has_all_old_ops;
-    bool is_renumbered; /* some op has another row than in the old database */
+    bool is_renumbered; /* some op has a different row number than in the old database */
     int64_t unsent;
-    json_t *tickets; /* the keys are the numbers whose ops may be lost */
+    json_t *tickets; /* the keys are the ticket numbers whose ops may be lost */
 };
 
 /* ---- collecting ops ---- */
@@ -62,10 +62,14 @@ static bool parse_envelope(struct rescue *rescue, const json_t *row, struct foun
     found->has_box = len > 0 && hex_decode(row_text(row, "box"), box, len) &&
                      str_copy(envelope->key_id, sizeof envelope->key_id, row_text(row, "key_id"));
     if (!found->op.has_envelope || (found->is_acked && !envelope->has_contact)) {
-        return true; /* The hash covers the contact key, which is erased once the hub has it. */
+        /* The envelope's hash cannot be checked, because it covers the contact key (the hash of a
+         * phone number), which the kiosk erases once the hub has it. */
+        return true;
     }
     if (!envelope->has_contact && found->verdict.code != VERDICT_PROVISIONAL) {
-        return found->has_box; /* A check-in loses its key after a day, even if it is unsent. */
+        /* The envelope's hash cannot be checked, because it covers the contact key (the hash of a
+         * phone number), which a rider's check-in loses after a day, even if it is unsent. */
+        return found->has_box;
     }
     envelope_hash(rescue->fresh->env, envelope, hash);
     return found->has_box && memcmp(hash, found->op.envelope_hash, sizeof hash) == 0;
@@ -103,7 +107,8 @@ static bool add_op(struct rescue *rescue, const json_t *row, bool is_from_spare)
     return true;
 }
 
-/* Returns the row of the last op that could be read, or 0. */
+/* Collects the ops that the query yields from the damaged database. Returns the row of the last op
+ * that could be read, or 0. */
 static int64_t add_old_ops(struct rescue *rescue, struct query *query)
 {
     int64_t n = 0;
@@ -117,7 +122,8 @@ static int64_t add_old_ops(struct rescue *rescue, struct query *query)
     return n;
 }
 
-/* An op of the old database comes before its copy in the spare, because its verdict is newer. */
+/* Sorts ops by their row. An op from the old database comes before its copy from the spare file,
+ * because its verdict is newer. */
 static int compare_ops(const void *left, const void *right)
 {
     const struct found_op *a = left, *b = right;
@@ -131,7 +137,8 @@ static void sort_ops(struct rescue *rescue)
     }
 }
 
-/* A database of an earlier release has no page checksums, so each op is compared with its hash. */
+/* Drops the rescued ops that do not match their hash. That is the only check for a database from an
+ * older software version, which has no page checksums. */
 static void drop_altered_ops(struct rescue *rescue)
 {
     struct op previous = {};
@@ -158,7 +165,8 @@ static void collect_ops(struct rescue *rescue)
         rescue->has_all_old_ops = true;
         int64_t n = add_old_ops(rescue, db_query(rescue->old, SPARE_OPS_SQL " ORDER BY o.n", ""));
         if (db_status(rescue->old) != OK) {
-            /* The ops behind a damaged page can be reached from the other end. */
+            /* The table is read again backwards, to reach the ops that lie behind the damaged
+             * page. */
             rescue->has_all_old_ops = false;
             add_old_ops(
                 rescue,
@@ -180,7 +188,8 @@ static void insert_op(struct application *a, const struct found_op *found)
     const struct envelope *envelope = &found->envelope;
     SCOPED_BUF data = {};
     verdict_to_json(&found->verdict, &data);
-    /* outbox_new_life gives it its place in a new chain afterwards. */
+    /* The op's place in the hash chain is left for outbox_new_life, which afterwards puts it into a
+     * new chain. */
     db_run(a->store->db,
            "INSERT INTO op(n, id, kiosk, incarnation, seq, kind, ticket, wall, offset_s, revision,"
            " body, envelope_hash, chain, arrived_at, judged_at, code, reason, data, turn, acked,"
@@ -201,7 +210,8 @@ static void insert_op(struct application *a, const struct found_op *found)
     }
 }
 
-/* An effect may clash with a row that was copied. The op is sent all the same. */
+/* Applies a rescued op's effect, and rolls it back if it clashes with a row that was copied from
+ * the damaged database. The op is sent to the hub all the same. */
 static void try_effect(struct application *a)
 {
     struct db *db = a->store->db;
@@ -214,8 +224,9 @@ static void try_effect(struct application *a)
     db_run(db, "RELEASE effect", "");
 }
 
-/* The op is not judged again: the visitor has been told its verdict, and the content may be gone.
- * What an answered op has changed comes from the hub, except for the rows of its own ticket. */
+/* Stores a rescued op with its recorded verdict. It is not judged again, because the visitor has
+ * been told that verdict, and the content may be gone. If the hub has acknowledged the op, only the
+ * rows of its own ticket are rebuilt, and the rest comes from the hub. */
 static bool store_op(struct store *store, const struct found_op *found, int64_t n)
 {
     int kind = op_kind_parse(found->op.kind);
@@ -231,7 +242,9 @@ static bool store_op(struct store *store, const struct found_op *found, int64_t 
                             .has_clock = found->op.has_offset,
                             .verdict = found->verdict};
     if (kind < 0 || body_parse(op_row_of(store, a.kind)->members, a.op->body, &a.body) != OK) {
-        /* It is boxed, or a later version has made it before a rollback. The hub may read it. */
+        /* The op's body is unreadable here, because it is encrypted for the hub, or because a newer
+         * software version made it before an update was rolled back. The hub may still be able to
+         * read it. */
         bool is_kept = found->is_from_spare || vault_is_boxed(a.op->body);
         if (is_kept) {
             insert_op(&a, found);
@@ -251,7 +264,8 @@ static bool store_op(struct store *store, const struct found_op *found, int64_t 
     return true;
 }
 
-/* Without its identity the kiosk cannot send ops. Their tickets are then reported as lost. */
+/* Stores the rescued ops. If the kiosk's identity is lost, it cannot send them, and their tickets
+ * are reported as lost. */
 static void store_ops(struct rescue *rescue, const char *kiosk)
 {
     int64_t last_n = 0;
@@ -284,7 +298,7 @@ static void insert_pairs(struct store *store, const char *sql, json_t *object)
     }
 }
 
-/* The cursor is left behind, so the hub sends everything again. */
+/* Copies the table meta. The feed's cursor is left out, so that the hub sends everything again. */
 static void store_meta(struct rescue *rescue)
 {
     static const char insert[] = "INSERT OR IGNORE INTO meta(key, value) VALUES(?1, ?2)";
@@ -300,7 +314,8 @@ static void store_meta(struct rescue *rescue)
     }
 }
 
-/* Leaves `kiosk` empty if the identity is incomplete; the kiosk must then enrol again. */
+/* Restores the kiosk's identity, and writes its id to `kiosk`. That stays empty if the identity is
+ * incomplete, and the kiosk must then enrol again. */
 static void store_identity(struct rescue *rescue, const unsigned char key[HASH_SIZE],
                            char kiosk[META_VALUE_MAX])
 {
@@ -327,8 +342,9 @@ static void store_identity(struct rescue *rescue, const unsigned char key[HASH_S
     "INSERT OR REPLACE INTO main." table " SELECT * FROM old." table " WHERE " rows ";"
 #define OF_RESCUED_OPS "op IN (SELECT n FROM main.op)"
 
-/* With these tables the kiosk can serve visitors before it has reached its hub. Each entry is
- * copied completely or not at all. Its own pools are left out, so it has no places to promise. */
+/* The tables that are copied from the damaged database first, and let the kiosk serve visitors
+ * before it has reached its hub. Each entry is copied completely or not at all. The booking places
+ * reserved for this kiosk (its pools) are left out, so it confirms no bookings offline. */
 static const char *const copied_first[] = {
     COPY("setting", "1") COPY("content", "1") COPY("picture", "1") COPY("session_off", "op = 0")
         COPY("session", "1") COPY("pool", "owner = 'hub'"),
@@ -342,7 +358,8 @@ static const char *const copied_first[] = {
     COPY("desk_slip", "1"),
     COPY("desk_order", "1"),
     nullptr};
-/* These say what has become of the kiosk's tickets since their ops were made. */
+/* These tables, copied after the ops, say what has become of the kiosk's tickets since their ops
+ * were made. */
 static const char *const copied_last[] = {
     COPY("booking", OF_RESCUED_OPS),
     COPY("request", OF_RESCUED_OPS),
@@ -351,7 +368,8 @@ static const char *const copied_last[] = {
     COPY("ticket_event", "ticket IN (SELECT number FROM main.ticket)"),
     nullptr};
 
-/* Only page checksums show that what can be read of a table is right. */
+/* Copies tables from the damaged database, but only if it has page checksums. Without them, rows
+ * that can be read may still be wrong. */
 static enum status copy_tables(struct rescue *rescue, const char *const *scripts)
 {
     struct db *db = rescue->fresh->db;
@@ -389,7 +407,8 @@ static void suspect_ticket(struct rescue *rescue, const char *text)
     }
 }
 
-/* This finds ticket numbers even in a file that cannot be opened as what it was. */
+/* Scans a file's raw bytes for ticket numbers, which works even if the file is too damaged to be
+ * opened normally. */
 static void search_file(struct rescue *rescue, const char *ending)
 {
     static const char field[] = "\"ticket\":\"";
@@ -409,7 +428,8 @@ static void search_file(struct rescue *rescue, const char *ending)
     }
 }
 
-/* The list may name tickets that were sent long ago. The hub ignores those that it has. */
+/* Lists the tickets whose ops may be lost. The list may include tickets that were sent long ago,
+ * and the hub ignores those that it has. */
 static void suspect_tickets(struct rescue *rescue, bool is_spare_enough)
 {
     if (rescue->old != nullptr) {
@@ -420,7 +440,8 @@ static void suspect_tickets(struct rescue *rescue, bool is_spare_enough)
         }
         query_end(query);
     }
-    /* Closing a file would release the locks of a connection to it. */
+    /* The connection is closed first, because search_file closes the same file, which would release
+     * the connection's locks. */
     db_close(rescue->old);
     rescue->old = nullptr;
     if (!is_spare_enough) {
@@ -430,7 +451,7 @@ static void suspect_tickets(struct rescue *rescue, bool is_spare_enough)
     }
 }
 
-/* ---- all of it ---- */
+/* ---- the whole rescue ---- */
 
 static enum status store_identity_and_ops(struct rescue *rescue, const unsigned char key[HASH_SIZE],
                                           char kiosk[META_VALUE_MAX])
@@ -445,7 +466,8 @@ static enum status store_identity_and_ops(struct rescue *rescue, const unsigned 
     store_identity(rescue, key, kiosk);
     store_ops(rescue, kiosk);
     if (kiosk[0] == '\0') {
-        db_run(store->db, "DELETE FROM kiosk", ""); /* Enrolling writes its own row anew. */
+        /* Without an identity the kiosk enrols again, which writes its row anew. */
+        db_run(store->db, "DELETE FROM kiosk", "");
     }
     return store_commit(store);
 }
@@ -508,7 +530,8 @@ enum status rescue_store(struct store *fresh, const char *old_path,
     NEXT(DRAFT_COLUMN_N, "n")
 enum { COLUMNS_NUMBERED(DRAFT_COLUMNS) };
 
-/* The old database is not attached, because its damage would then count as the store's. */
+/* Copies the editors' drafts row by row. The old database is not attached, because its damage would
+ * then count as the store's. */
 static enum status copy_drafts(struct store *store, struct db *old)
 {
     enum status status = store_begin(store);

@@ -1,4 +1,5 @@
-/* The body of an op about a household, as a kiosk stores and sends it. */
+/* Encrypts the body of an op about a household for the hub, so that a kiosk never stores or sends
+ * it in clear. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +12,7 @@
 
 #define BOXED_BEGIN "{\"boxed\":"
 
-/* The box holds the op's id and its body, filled up with zeros to a multiple of this. */
+/* The ciphertext holds the op's id and its body, padded with zeros to a multiple of this size. */
 constexpr int STEP = 512;
 
 bool vault_has_kind(const struct store *store, const char *kind)
@@ -41,7 +42,9 @@ bool vault_box(struct store *store, const struct op *op, struct buf *out)
     }
     size_t body_len = strlen(op->body), len = (OP_ID_SIZE + body_len) / STEP * STEP + STEP;
     if (2 * (len + STEP) > OP_BODY_MAX) {
-        return false; /* The hub would not take the box. No page makes such a body. */
+        /* The hub would refuse an op body this large once it is encrypted. No staff page makes such
+         * a body. */
+        return false;
     }
     SCOPED_FREE unsigned char *plain = xalloc(2 * len + SEAL_OVERHEAD);
     memcpy(plain, op->id.bytes, OP_ID_SIZE);

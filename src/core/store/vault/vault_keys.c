@@ -1,4 +1,5 @@
-/* The keys of a kiosk's sealed rows. A connection makes one for as long as it is open. */
+/* The keys of a kiosk's encrypted rows. Each connection makes its own key, and uses it for as long
+ * as it is open. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,7 +13,8 @@
 #include "core/store/internal.h"
 #include "core/store/vault_private.h"
 
-/* Precedes the key that is sealed to the hub, so that the hub opens nothing else for a kiosk. */
+/* This label is put before a vault key when it is encrypted for the hub. The hub requires it, so
+ * that a kiosk cannot make the hub decrypt anything else. */
 static const char label[] = "yizhan rows 1";
 
 enum {
@@ -21,7 +23,8 @@ enum {
     FOR_HUB_SIZE = LABELLED_SIZE + SEAL_OVERHEAD,
 };
 
-/* Every role sees care alerts, so every member of the station ?1 is a reader. */
+/* Selects the public keys of all staff of the station ?1. All of them may read the vault, because
+ * every role sees care alerts. */
 #define READERS                                                                                    \
     "SELECT box_key FROM member WHERE is_active = 1 AND station IN('', ?1) AND " MEMBER_IS_STAFF_SQL
 
@@ -57,7 +60,8 @@ void vault_key_make(struct store *store)
     }
 }
 
-/* Returns an object: for the public key of each row, the secret that is sealed to it. */
+/* Returns a JSON object that maps each public key in the query's rows to `secret`, a vault key,
+ * encrypted for that public key. */
 static json_t *wrap_for(const struct env *env, struct query *readers,
                         const unsigned char secret[KEY_SIZE])
 {

@@ -1,4 +1,4 @@
-/* A kiosk's sealed rows: storing them, and opening them into tables in memory. */
+/* Stores a kiosk's encrypted rows, and decrypts them into tables in memory. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,26 +13,30 @@
 #include "core/store/vault_private.h"
 #include "lib/db/columns.h"
 
-/* Rises with every write; a row has the value of its write. */
+/* The key in the table meta of a counter that rises with every write to the vault. Each vault row
+ * stores the counter's value at its last write. */
 #define META_SEQ "vault_seq"
-/* Rises when a row is deleted, after which the tables in memory are filled anew. */
+/* The key in the table meta of a counter that rises when a vault row is deleted, after which the
+ * decrypted tables in memory are filled anew. */
 #define META_EPOCH "vault_epoch"
-/* In place of a table's name, for the copy of an op's body. */
+/* Takes the place of a table's name in the vault row that holds the copy of an op's body. */
 #define OF_OPS "op"
 
-/* A text is filled up to a multiple of STEP, so that its length does not tell a state. */
+/* A row's text is padded to a multiple of STEP bytes before encryption, so that its length does not
+ * give away what it says, such as a record's state. */
 constexpr int STEP = 256;
 constexpr int IDLE_S = 10 * MINUTE_S;
 
 /* ---- storing ---- */
 
-/* Equal texts of different rows get different boxes by this. */
+/* Hashes a row's key for binding to its ciphertext, so that equal texts in different rows are
+ * encrypted differently. */
 static int64_t bind_key(const char *key)
 {
     return (int64_t)(hash_text(HASH_BEGIN, key) >> 1);
 }
 
-/* The caller frees the box. */
+/* Pads and encrypts a row's text. The caller frees the result. */
 static unsigned char *seal_text(struct store *store, const char *key, const char *text,
                                 size_t *box_len)
 {
@@ -77,7 +81,7 @@ struct stored_row {
     size_t box_len;
 };
 
-/* Frees the box. */
+/* Stores an encrypted row, and frees its ciphertext `box`. */
 static void write_row(struct store *store, struct stored_row *row)
 {
     db_run(store->db,
@@ -88,7 +92,9 @@ static void write_row(struct store *store, struct stored_row *row)
     free(row->box);
 }
 
-/* A row that the hub has sent after a failed conversion is newer. */
+/* Encrypts a row that an older software version stored in clear. If the vault already has that row,
+ * it is kept: the hub has sent it since an earlier attempt at this conversion failed, so it is
+ * newer. */
 void vault_convert_row(struct store *store, const char *feed, const char *key, const char *text)
 {
     if (db_int(store->db, 0, "SELECT 1 FROM vault_row WHERE tbl = ?1 AND key = ?2", "ss", feed,
@@ -125,7 +131,9 @@ void vault_stage(struct store *store, const struct vault_table *table, const cha
     buf_putc(out, '}');
 }
 
-/* The rows that an op changes come with the answer after its verdict. */
+/* Deletes the vault's copies of ops that the hub has already acknowledged. They are no longer
+ * needed, because the sync response with an op's verdict also brings the rows that the op has
+ * changed. */
 void vault_drop_answered(struct store *store)
 {
     db_run(store->db,
@@ -143,7 +151,8 @@ void vault_drop_refused(struct store *store)
     note_deletion(store);
 }
 
-/* Of a staged row: tbl, key, deleted, body. */
+/* Merges one row of the feed into the vault. `staged` has the columns tbl, key, deleted and
+ * body. */
 static void merge_row(struct store *store, struct query *staged, int64_t seq)
 {
     struct stored_row row = {
@@ -180,7 +189,9 @@ void vault_merge(struct store *store, bool is_snapshot)
             merge_row(store, query, seq);
         }
     }
-    /* An upgraded hub can do what it could not do before. */
+    /* Which staff have the vault keys is checked again if the accounts have changed. So it is if
+     * the setting "more_ops" has, which shows that the hub was upgraded and may now be able to
+     * encrypt keys for staff. */
     if (has_members || has_ops) {
         vault_keys_follow_members(store);
     } else if (seq != 0) {
@@ -204,7 +215,7 @@ void vault_forget(struct store *store, instant before)
 
 /* ---- opening ---- */
 
-/* A key as one member has it. */
+/* A vault key, and whether the signed-in member could decrypt it. */
 struct opened_key {
     struct op_id id;
     bool is_open;
@@ -214,7 +225,7 @@ struct opened_key {
 struct opening {
     struct store *store;
     const struct member_keys *keys;
-    struct buf opened; /* of struct opened_key */
+    struct buf opened; /* an array of struct opened_key */
 };
 
 static const struct opened_key *find_key(struct opening *opening, const struct op_id *id)
@@ -278,7 +289,8 @@ static void repeat_row(struct store *store, const char *feed, const char *key, c
     NEXT(VAULT_COLUMN_BOX, "box")
 enum { COLUMNS_NUMBERED(VAULT_COLUMNS) };
 
-/* Returns false if the member cannot open the row. */
+/* Decrypts one vault row into the tables in memory. Returns false if the member cannot decrypt
+ * it. */
 static bool open_row(struct opening *opening, struct query *row)
 {
     struct op_id id = {};
@@ -310,7 +322,7 @@ void vault_open(struct store *store, const struct member_keys *keys)
     db_run(store->db, "SAVEPOINT vault", "");
     int64_t epoch = store_meta_int(store, META_EPOCH, 0);
     if (!state->is_open || state->has_gaps || state->epoch != epoch) {
-        vault_hide_tables(store); /* A connection that only reads has none yet. */
+        vault_hide_tables(store); /* A read-only connection has no tables in memory yet. */
         vault_empty_tables(store);
         state->seq = -1;
     }

@@ -1,4 +1,5 @@
-/* An upgraded kiosk seals what an earlier release has stored in clear. It needs no hub for that. */
+/* Lets an upgraded kiosk encrypt the data that an older software version has stored in clear. It
+ * needs no hub for that. */
 #include <limits.h>
 #include <stdio.h>
 #include <sys/stat.h>
@@ -16,10 +17,11 @@
 
 #define FORGET_CURSOR "UPDATE meta SET value = '' WHERE key = 'cursor_run'"
 
-/* The first format with residents. */
+/* The first schema version (format) whose database holds residents. */
 constexpr int FIRST_FORMAT = 10;
 
-/* Returns how many rows were changed. A copy of an old format may lack a table. */
+/* Deletes all rows of a table, and returns their number. A database copy with an old schema may
+ * lack the table. */
 static int64_t empty_table(struct db *db, const char *name)
 {
     char sql[64];
@@ -31,7 +33,8 @@ static int64_t empty_table(struct db *db, const char *name)
     return db_changes(db);
 }
 
-/* Returns how many rows and bodies were in clear. */
+/* Removes the plain household rows from `db`, and encrypts its plain op bodies. Returns how many of
+ * both there were. */
 static int64_t purge(struct store *store, struct db *db)
 {
     int64_t n = vault_box_stored(store, db);
@@ -50,7 +53,9 @@ static int64_t purge(struct store *store, struct db *db)
     return n;
 }
 
-/* An update that is rolled back goes on with the copy, and then takes a snapshot. */
+/* Removes the unencrypted household data from a database copy that was made before an upgrade. Its
+ * feed cursor is reset, so that a kiosk which rolls back to this copy fetches the removed rows from
+ * the hub again. */
 static enum status purge_copy(struct store *store, const char *path)
 {
     char why[256];
@@ -94,7 +99,8 @@ void vault_purge_copies(struct store *store)
     }
 }
 
-/* The feature's `put` makes each row as the hub had sent it. */
+/* Moves a table's plain rows into the vault. The feature's `put` hook rebuilds each row as the hub
+ * had sent it. */
 static void convert_rows(struct store *store, const struct replica_row *row)
 {
     const struct vault_table *table = vault_find_table(store, row->table);
@@ -107,7 +113,8 @@ static void convert_rows(struct store *store, const struct replica_row *row)
     }
 }
 
-/* The rows include the effects of unanswered ops, and only a snapshot can take those back. */
+/* Returns whether the hub has yet to acknowledge an op that writes to the vault. The unencrypted
+ * rows then include that op's effect, which only a snapshot from the hub can undo. */
 static bool has_unanswered_op(struct store *store)
 {
     bool has_any = false;
