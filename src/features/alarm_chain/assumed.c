@@ -32,7 +32,9 @@ static const char *spell_key(const struct listing *listing, const char *whole, c
                         value ? "true" : "false");
 }
 
-/* A warning alone means no danger to life, but an editor may expect that it does. */
+/* Lists the options of a form's question whose warning text names the emergency number 119 or 120,
+ * but that are not treated as a danger to life. An editor may expect that the warning alone makes
+ * them one. */
 static void add_warnings(struct listing *listing, const struct request_kind *kind,
                          const struct field *field)
 {

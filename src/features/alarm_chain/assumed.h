@@ -1,5 +1,6 @@
-/* Lists the hub's assumptions about dangers on which the content is silent. The page 报警畅通
- * (alarm readiness) and `yizhanctl check` show them, so that an editor can correct them. */
+/* Lists what the hub assumes about danger to life where the content does not say. The page 报警畅通
+ * (alarm readiness) and `yizhanctl check` show these assumptions, so that an editor can correct
+ * them. */
 #ifndef FEATURES_ALARM_CHAIN_ASSUMED_H
 #define FEATURES_ALARM_CHAIN_ASSUMED_H
 
@@ -7,11 +8,12 @@
 
 struct assumption {
     const char *text; /* a whole sentence */
-    const char *key;  /* the object's id, and the key that would say the same */
+    const char *key;  /* the object's id, and the content key that would state the assumption */
     const struct assumption *next;
 };
 
-/* Those of one station, or of all with "". They lie in the arena. NULL: there are none. */
+/* Lists the assumptions for one station, or for all if `station` is "". The list is in the arena,
+ * and is NULL if there are none. */
 const struct assumption *assumed_list(const struct catalogue *catalogue, const char *station,
                                       enum lang lang, struct arena *arena);
 

@@ -23,7 +23,7 @@ const char *alarm_chain_link_name(enum chain_link_kind kind)
 
 /* ---- the night ---- */
 
-/* The next moment at which other people may be on duty. */
+/* Returns the next moment after `after` at which the people on duty may change. */
 static instant find_change(const struct chain_question *question, instant after)
 {
     return presence_find_edge(
@@ -58,7 +58,8 @@ static struct night rehearse_night(const struct chain_question *question, day_nu
     return night;
 }
 
-/* 0: somebody on duty is called at once. More is worse. */
+/* Rates how badly an alarm would fare in this shift, from 0 if a person on duty is called at once
+ * to 3 if no phone would ring. */
 static int rank(const struct rehearsal *shift)
 {
     const struct chain_step *first = rehearsal_find_reached(shift);
@@ -71,7 +72,8 @@ static int rank(const struct rehearsal *shift)
     return !first->is_on_duty;
 }
 
-/* Returns the first of the worst shifts, or NULL if all are alike. */
+/* Returns the first of the night's shifts in which an alarm would fare worst, or NULL if all fare
+ * alike. */
 static const struct rehearsal *find_worst(const struct night *night)
 {
     const struct rehearsal *worst = night->shifts;
@@ -83,7 +85,7 @@ static const struct rehearsal *find_worst(const struct night *night)
     return are_alike ? nullptr : worst;
 }
 
-/* ---- the answer ---- */
+/* ---- the overall answer ---- */
 
 static bool can_post(const struct rehearsal *played)
 {
@@ -127,7 +129,8 @@ static enum msg choose_answer_on_duty(enum chain_state state)
     }
 }
 
-/* `when` begins the sentence. */
+/* Sets `chain->answer` and `chain->detail`, the summary of whether an alarm would reach a person,
+ * from one simulated alarm. `when` is the phrase that begins the sentence. */
 static void answer(const struct chain_question *question, const struct rehearsal *played,
                    const char *when, struct alarm_chain *chain)
 {

@@ -1,5 +1,5 @@
 /* Checks whether an alarm tonight would reach a person, for the page 报警畅通 (alarm readiness).
- * The answer is data in the asker's language, and nothing in it is personal. Judging only reads.
+ * The result's texts are in the reader's language, and have no personal data. The check only reads.
  * Hub only. */
 #ifndef FEATURES_ALARM_CHAIN_CHAIN_H
 #define FEATURES_ALARM_CHAIN_CHAIN_H
@@ -9,7 +9,8 @@
 #include "base/lang.h"
 #include "core/store/store.h"
 
-/* The names belong to the messages `chain_link`. */
+/* The links of the chain that carries an alarm to a person. Their names are keys of the message
+ * group `chain_link`. */
 #define CHAIN_LINK_LIST(X)                                                                         \
     X(ROTA, "rota")                                                                                \
     X(PHONES, "phones")                                                                            \
@@ -24,25 +25,26 @@
 enum chain_link_kind { CHAIN_LINK_LIST(CHAIN_LINK_ENUM) CHAIN_LINKS };
 #undef CHAIN_LINK_ENUM
 
-/* A later state is worse. */
+/* The state of one link of the alarm chain. A later value is worse. */
 enum chain_state {
     CHAIN_UNUSED,      /* The station has nothing of this kind. */
-    CHAIN_GOOD,        /* It has been seen to work. */
-    CHAIN_UNCONFIRMED, /* The provider accepts its messages, but their outcome is unknown. */
+    CHAIN_GOOD,        /* The link has been seen to work. */
+    CHAIN_UNCONFIRMED, /* The provider accepts the messages, but their outcome is unknown. */
     CHAIN_UNTRIED,
-    CHAIN_WEAK, /* It works, but less well than an alarm needs. */
+    CHAIN_WEAK, /* The link works, but less well than an alarm needs. */
     CHAIN_BROKEN,
 };
 
-/* Where a link is mended. The comments say what its `ref` is, which may also be "". */
+/* The staff page on which a weak link can be fixed. The comments say what the link's `ref` names
+ * for each; `ref` may also be "". */
 enum chain_remedy {
-    REMEDY_WEEK,    /* the rota as a week */
-    REMEDY_ROTA,    /* a duty */
-    REMEDY_STATION, /* its phones are wrong */
-    REMEDY_PHONE,   /* a member */
-    REMEDY_CHANNEL, /* a channel */
-    REMEDY_KIOSK,   /* a kiosk */
-    REMEDY_SENSOR,  /* a device */
+    REMEDY_WEEK,    /* opens the rota's week view */
+    REMEDY_ROTA,    /* `ref` is a duty */
+    REMEDY_STATION, /* the station's phone numbers are wrong */
+    REMEDY_PHONE,   /* `ref` is a staff member */
+    REMEDY_CHANNEL, /* `ref` is a channel */
+    REMEDY_KIOSK,   /* `ref` is a kiosk */
+    REMEDY_SENSOR,  /* `ref` is a sensor device */
     REMEDY_HUB,
     REMEDY_DRILL,
     REMEDY_DRILL_LOG,
@@ -52,18 +54,19 @@ struct chain_link {
     enum chain_state state;
     const char *finding, *detail; /* one line each; `detail` may be "" */
     enum chain_remedy remedy;
-    const char *ref, *action; /* `action` labels the remedy. */
+    const char *ref, *action; /* `action` is the label of the remedy's button. */
 };
 
-/* The first time that the ladder turns to one recipient. */
+/* The first call or message to one recipient in a simulated escalation of an alarm. */
 struct chain_step {
     instant at;
     const char *who, *role;
     enum chain_state state; /* good, unconfirmed, untried or broken */
-    bool is_post;           /* It is the group chat. */
+    bool is_post;           /* True if the recipient is the group chat. */
     bool is_on_duty, is_neighbour, has_left;
-    bool is_used_up, is_limited; /* as in phone_facts.h */
-    /* At most one of these two names the number. */
+    bool is_used_up, is_limited; /* as in struct phone_facts (phone_facts.h) */
+    /* The number that is called, as a staff member's id or as a phone number. At most one of the
+     * two is set. */
     const char *member, *phone;
 };
 
@@ -71,8 +74,9 @@ struct alarm_chain {
     enum chain_state state;
     const char *answer, *detail;
     struct chain_link links[CHAIN_LINKS];
-    int broken; /* how many links are */
-    /* The ladder of an alarm at the night's worst moment, or else at 23:00. */
+    int broken; /* the number of broken links */
+    /* `steps` are the simulated escalation of an alarm raised at `played_at`. That is the start of
+     * the night's worst-covered shift, or 23:00 if all are alike. */
     instant played_at;
     struct chain_step *steps;
     size_t steps_len;
@@ -80,9 +84,9 @@ struct alarm_chain {
 
 struct chain_question {
     struct store *store;
-    struct arena *arena; /* for the answer */
+    struct arena *arena; /* holds the result */
     const struct catalogue *catalogue;
-    const char *station; /* one of the catalogue's */
+    const char *station; /* the id of a station in the catalogue */
     enum lang lang;
     instant now;
 };
@@ -90,9 +94,9 @@ struct chain_question {
 struct alarm_chain alarm_chain_judge(const struct chain_question *question);
 const char *alarm_chain_link_name(enum chain_link_kind kind);
 
-/* Managers are told of a broken link from this hour on. */
+/* Managers are told of a broken link in the alarm chain from this time of day on. */
 enum { CHAIN_TELL_FROM_S = 16 * HOUR_S };
-/* The topic of those messages; their ref is the station. */
+/* The topic of the messages about a broken alarm chain. Their `ref` is the station. */
 #define CHAIN_TOPIC "chain"
 
 #endif

@@ -14,8 +14,11 @@
 #include "features/notifications/channel.h"
 
 enum {
-    AT_ONCE = 3,            /* a due time after that of a ladder that was woken */
-    LATE_S = 10 * MINUTE_S, /* A drill that is later than this would wake people unannounced. */
+    /* The due time given to a drill's timer to make it run at once. It is long past, but later than
+     * the one that wakes a real alarm's escalation, which therefore runs first. */
+    AT_ONCE = 3,
+    /* A drill that is this late does not start, because it would wake people unannounced. */
+    LATE_S = 10 * MINUTE_S,
 };
 
 const char *drill_refusal_word(enum drill_refusal refusal)
@@ -43,7 +46,8 @@ static bool is_sending(struct store *store, const char *id)
                   "ss", DRILL_TOPIC, id) != 0;
 }
 
-/* An alarm that was left open for a day no longer calls anybody. */
+/* Returns whether the station has a real alarm that may still call people. One that was left open
+ * for a day no longer does. */
 static bool has_alarm_at(struct store *store, const char *station, instant now)
 {
     SCOPED_ARENA arena = {};
@@ -125,7 +129,9 @@ enum drill_refusal drill_check_taking(struct store *store, const char *id, const
 
 static void end(struct store *store, struct drill *drill, enum drill_state state, instant now)
 {
-    /* Nobody has heard of a planned drill, but its manager expects a result. */
+    /* The drill's end is announced, unless it was called off while still only planned, when nobody
+     * has heard of it. If a planned drill ends in another way, the manager who planned it expects a
+     * result. */
     bool is_news = drill->state == DRILL_RUNNING || state != DRILL_CALLED_OFF;
     drill->state = state;
     drill->ended_at = now;
@@ -228,7 +234,7 @@ static bool is_interrupted(struct store *store, const struct drill *drill, insta
            catalogue_find_station(store_catalogue_locked(store), drill->station) == nullptr;
 }
 
-/* Returns the state that the drill is in afterwards. */
+/* Advances the drill's escalation, and returns the state that the drill is in afterwards. */
 static enum drill_state climb(struct store *store, struct drill *drill, instant now)
 {
     bool is_due = now >= drill->next_at;

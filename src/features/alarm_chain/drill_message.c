@@ -27,7 +27,8 @@ static const char *say_round(const struct message_context *context, const struct
                      text_get(lang, has_link ? MSG_DRILL_POST_LINK : MSG_DRILL_POST_PAGE)));
 }
 
-/* Everything that the ladder sends for a drill passes through here. */
+/* Queues one message of a drill, and marks it as a drill's. Every message that the escalation sends
+ * for a drill passes through here. */
 static int add(const struct message_context *context, const struct notification *message)
 {
     const struct drill *drill = context->outlet->ctx;
@@ -57,7 +58,8 @@ instant drill_send_round(struct store *store, struct drill *drill, instant now)
     return wait_s;
 }
 
-/* The station's own robots hear of the end, and so do those of the neighbours who were asked. */
+/* Posts the drill's end to the station's own group chats, and to those of the neighbouring stations
+ * that were asked. */
 static void post_end(const struct message_context *context, const struct drill *drill,
                      const char *key)
 {
@@ -103,7 +105,8 @@ void drill_send_end(struct store *store, const struct drill *drill, instant now)
     const char *key = arena_printf(&arena, DRILL_TOPIC "/%s/end", drill->id);
     notification_withdraw(store, DRILL_TOPIC, drill->id);
     post_end(&context, drill, key);
-    /* "You need not come" must not reach somebody who is being called to a real alarm. */
+    /* The all-clear is not sent after a drill that gave way to a real alarm or was interrupted,
+     * because "You need not come" must not reach a person who is being called to a real alarm. */
     if (drill->state != DRILL_GAVE_WAY && drill->state != DRILL_INTERRUPTED) {
         incident.state = drill->state == DRILL_PASSED ? INCIDENT_TAKEN : INCIDENT_CLOSED;
         incident.staff = drill->taken_by;

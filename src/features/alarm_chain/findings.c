@@ -1,11 +1,12 @@
-/* The alarm chain as health checks. */
+/* Reports the weak links of the alarm chain as health findings. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/i18n/msg/alarms.h"
 #include "features/alarm_chain/links.h"
 #include "features/notifications/channel.h"
 
-/* The check of that channel may have said the same already. */
+/* Returns whether the problem of this link in the alarm chain is already among the health findings,
+ * as one about the same messaging channel. */
 static bool is_repeated(const struct health *health, const struct chain_link *link,
                         enum health_level level)
 {
@@ -20,8 +21,9 @@ static bool is_repeated(const struct health *health, const struct chain_link *li
     return false;
 }
 
-/* A weak link may be the station's choice, such as doing without a rota or without calls. Lost
- * texts, silent devices and a failed drill are failures. */
+/* Returns whether the finding about a link in the alarm chain is only advice and not a failure. A
+ * weak link may be the station's choice, such as doing without a rota or without phone calls. Lost
+ * text messages, silent devices and a failed drill are failures. */
 static bool is_advice(const struct chain_link *link, enum chain_link_kind kind)
 {
     return link->state < CHAIN_WEAK ||
@@ -77,7 +79,8 @@ static void check_station(struct health *health, const struct catalogue *catalog
             health->lang != nullptr && lang > 0 ? chains[0] : chain_judge_own_links(&question);
     }
     if (channel_list(health->store, station->id, health->arena, &channels) == 0) {
-        /* A station may choose to do without channels, which is a warning for a whole hub too. */
+        /* A station without messaging channels counts only as a weak link, because it may choose
+         * that. The check for a whole hub without channels gives only a warning too. */
         chains->links[CHAIN_CHANNELS].state = CHAIN_WEAK;
         add_link(health, station, chains, CHAIN_CHANNELS, true);
         return;

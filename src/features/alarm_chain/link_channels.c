@@ -1,4 +1,5 @@
-/* The link "channels": whether the ways that an alarm takes have been seen to work. */
+/* Checks the alarm chain's link "channels": whether the posts, texts and calls that an alarm uses
+ * have been seen to work. */
 #include "core/i18n/msg/alarms.h"
 #include "core/store/internal.h"
 #include "features/alarm_chain/phone_facts.h"
@@ -9,7 +10,7 @@ struct survey {
     const struct chain_question *question;
     struct chain_link worst;
     bool has_way[MESSAGING_CALL + 1];
-    instant oldest_at; /* of the last successes */
+    instant oldest_at; /* the oldest of the channels' last successes */
 };
 
 static const char *name_way(const struct chain_question *question, const struct channel *channel,
@@ -20,8 +21,9 @@ static const char *name_way(const struct chain_question *question, const struct 
                : text_word(question->lang, "chain_way", notification_way_name(way));
 }
 
-/* Whether all texts with a known outcome failed, for the latest matter that staff were texted
- * about. One resident's dead number says nothing of the channel. */
+/* Returns whether all text messages with a known outcome failed on this channel, for the latest
+ * alarm or other matter that staff were texted about. Texts to residents are ignored, because one
+ * resident's dead phone number says nothing of the channel. */
 static bool are_texts_lost(const struct chain_question *question, const struct channel *channel)
 {
     return db_int(question->store->db, 0,
@@ -41,7 +43,7 @@ static void survey_way(struct survey *survey, const struct channel *channel, enu
     const struct chain_question *question = survey->question;
     const struct channel_health *health = channel_health_of(channel, way);
     const char *name = name_way(question, channel, way);
-    /* Another system cannot be relied on to tell a person. */
+    /* A webhook does not count, because another system cannot be relied on to tell a person. */
     survey->has_way[way] = survey->has_way[way] || channel->kind != MESSAGING_WEBHOOK;
     enum health_level level =
         health_judge_sending(health->sent_at, health->failing_since, question->now);

@@ -1,4 +1,5 @@
-/* The links "kiosks", "sensors" and "hub": whether a call for help would be received at all. */
+/* Checks the alarm chain's links "kiosks", "sensors" and "hub": whether a call for help would be
+ * received at all. */
 #include "base/str.h"
 #include "core/fleet/name.h"
 #include "core/i18n/msg/administration.h"
@@ -28,7 +29,8 @@ static enum chain_state judge_hub_finding(const struct health_finding *one)
     return one->check == HEALTH_DATABASE || one->check == HEALTH_HUB ? CHAIN_BROKEN : CHAIN_WEAK;
 }
 
-/* A full disk and a missing journal weaken it only, because alarms are still stored and sent. */
+/* Checks the alarm chain's link "hub". A full disk or a missing journal makes the link only weak
+ * and not broken, because alarms are still stored and sent. */
 struct chain_link link_judge_hub(const struct chain_question *question)
 {
     struct health health = judge_health(question, HEALTH_OF_HUB);
@@ -53,7 +55,8 @@ static const struct health_finding *find_unseen(const struct health *health)
     return failed != nullptr ? failed : health_find(health, HEALTH_KIOSK, "screen_off");
 }
 
-/* A kiosk without a screen is in contact, but nobody can call for help at it. */
+/* Returns the link's state for a kiosk whose screen is not working. Such a kiosk is in contact, but
+ * nobody can call for help at it. */
 static struct chain_link judge_unseen(const struct chain_question *question,
                                       const struct health_finding *unseen)
 {
@@ -120,8 +123,9 @@ static enum chain_state judge_device(const struct chain_question *question,
     if (type != nullptr && sensor_device_is_silent(question->store, device, type, question->now)) {
         return CHAIN_BROKEN;
     }
-    /* Without regular reports, a dead device looks like one that has nothing to say.
-     * A gap of the hub's excuses a silence, but does not show that the device works. */
+    /* A sensor counts as unproven unless it has reported recently, because a dead sensor looks like
+     * one that has nothing to report. Downtime of the hub excuses a silence, but does not show that
+     * the sensor works. */
     instant proof_s = type != nullptr && type->silent_hours > 0
                           ? type->silent_hours * (instant)HOUR_S
                           : CHAIN_PROOF_S;

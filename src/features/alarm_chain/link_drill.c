@@ -1,4 +1,5 @@
-/* The link "last drill". A drill that was called off or gave way proves nothing either way. */
+/* Checks the alarm chain's link "last drill". A drill that was called off, or gave way to a real
+ * alarm, proves nothing either way. */
 #include "core/i18n/msg/alarms.h"
 #include "features/alarm_chain/drill.h"
 #include "features/alarm_chain/links.h"

@@ -1,10 +1,11 @@
-/* The link "call limits": whether the providers let a phone be rung as often as the ladder wants.
- */
+/* Checks the alarm chain's link "call limits": whether the providers let a phone be rung as often
+ * as the escalation wants. */
 #include "core/i18n/msg/alarms.h"
 #include "features/alarm_chain/phone_facts.h"
 #include "features/escalation/ladder.h"
 
-/* How many of its first rounds ring somebody who is called in each of them. */
+/* Returns in how many of an alarm's first escalation rounds a provider's rate limits would let one
+ * phone be called, if every round tried to call it. */
 static size_t count_calls(const struct chain_question *question, const struct phone_limits *limits)
 {
     const struct escalation *settings =
@@ -18,7 +19,8 @@ static size_t count_calls(const struct chain_question *question, const struct ph
     return phone_limit_play(limits, MESSAGING_CALL, wishes, LADDER_FIRST_ROUNDS);
 }
 
-/* Names each limit that alone holds a round back, with the lowest value that would not. */
+/* Returns advice on raising a provider's call limits. It names each limit that alone would block
+ * one of an alarm's rounds of calls, with the lowest value that would not. */
 static const char *say_remedy(const struct chain_question *question,
                               const struct phone_limits *limits)
 {
@@ -42,8 +44,8 @@ static const char *say_remedy(const struct chain_question *question,
                                text_join(question->arena, question->lang, needed, n));
 }
 
-/* The first person whose calls are used up, and the first whose last call met a provider's limit.
- */
+/* The names of the first person for whom the providers' limits leave no more calls, and of the
+ * first whose last call was refused because of a limit. Each may be NULL. */
 struct shortage {
     const char *used_up, *limited;
 };
@@ -75,7 +77,8 @@ struct chain_link link_judge_limits(const struct chain_question *question,
     if (n == 0) {
         return link;
     }
-    /* A call that one provider must hold back is passed to another. */
+    /* The provider that allows the most calls is judged, because a call that one provider must hold
+     * back is passed to another. */
     const struct channel *best = callers;
     for (size_t i = 0; i < n; i++) {
         size_t calls = count_calls(question, &callers[i].limits);

@@ -1,5 +1,5 @@
-/* The links "rota" and "phone numbers": whether somebody is on duty all night, and can be dialled.
- */
+/* Checks the alarm chain's links "rota" and "phone numbers": whether a person is on duty all night,
+ * and can be dialled. */
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/i18n/msg/alarms.h"
@@ -58,7 +58,9 @@ struct chain_link link_judge_rota(const struct chain_question *question, const s
 {
     struct chain_link gap = {.state = CHAIN_UNUSED};
     struct names names = {};
-    bool is_holiday = false; /* A weekly duty leaves a shift without anybody. */
+    /* True if a shift of the night has nobody on duty although the rota has a weekly duty for it,
+     * as on a holiday. */
+    bool is_holiday = false;
     for (const struct rehearsal *shift = night->shifts; shift < night->shifts + night->n; shift++) {
         struct rota rota = rota_read(question, shift->at);
         bool is_covered = false, is_manned = false, is_weekly = false;
@@ -170,10 +172,11 @@ static struct chain_link judge_failed(const struct chain_question *question,
     return link;
 }
 
-/* The numbers that are untried, or those that are unconfirmed. */
+/* A group of phone numbers that are not known to work: either those never called, or those whose
+ * calls have no known outcome. */
 struct doubt {
     struct names names;
-    instant at; /* the first shift in which a drill would call one of them */
+    instant at; /* the first shift in which a drill would call one of these numbers */
 };
 
 static struct chain_link judge_doubt(const struct chain_question *question,
@@ -188,7 +191,8 @@ static struct chain_link judge_doubt(const struct chain_question *question,
                                CHAIN_SAY(question, MSG_CHAIN_DO_DRILL)};
 }
 
-/* The neighbours answer for their own numbers. */
+/* Checks the phone numbers that an alarm would call tonight. Those of neighbouring stations are
+ * left to their own checks. */
 static struct chain_link judge_numbers(const struct chain_question *question,
                                        const struct night *night)
 {

@@ -18,17 +18,19 @@ enum { CHAIN_USUALLY_PLAYED_S = 23 * HOUR_S };
 #define CHAIN_WHEN(question, at)                                                                   \
     text_moment((question)->arena, (question)->lang, (at), (question)->now)
 
-/* An alarm's ladder, played from one moment. */
+/* The simulated escalation of an alarm that is raised at `at`. */
 struct rehearsal {
     instant at;
     struct chain_step *steps;
     size_t n;
 };
-/* One rehearsal for each stretch of the night in which the same people are on duty. */
+/* The simulated alarms of one night: one for each stretch in which the same people are on duty. */
 struct night {
     struct rehearsal *shifts;
     size_t n;
-    bool has_calls; /* Some channel has the template for an alarm's call, even if it is failing. */
+    /* True if some channel has the template for an alarm's call, even if that channel is
+     * failing. */
+    bool has_calls;
 };
 
 struct chain_link link_judge_rota(const struct chain_question *question, const struct night *night);
@@ -43,11 +45,11 @@ struct chain_link link_judge_sensors(const struct chain_question *question);
 struct chain_link link_judge_hub(const struct chain_question *question);
 struct chain_link link_judge_drill(const struct chain_question *question);
 
-/* The links "kiosks" and "hub" repeat health checks, so this leaves them unused. It fills in only
- * the links. */
+/* Checks the alarm chain for the health checks, and fills in only the result's `links`. The links
+ * "kiosks" and "hub" are left unused, because they repeat other health checks. */
 struct alarm_chain chain_judge_own_links(const struct chain_question *question);
-/* Adds each station's links to the health checks, so that status, doctor, the metrics and the start
- * page give the answer that the alarm check gives. */
+/* Adds each station's alarm chain to the health checks, so that status, doctor, the metrics and the
+ * start page agree with the alarm readiness page. */
 void chain_check_health(struct health *health);
 
 #endif

@@ -38,7 +38,9 @@ bool phone_facts_is_wrong_number(const char *code)
         code);
 }
 
-/* `row` is a message to that phone, which may have been called in other roles too. */
+/* Returns whether the channel's rate limits allow one more call to a phone at `at`. The phone is
+ * identified by `row`, the id of any notification sent to it. All calls to the same phone number
+ * count, because it may have been called in other roles too. */
 static bool has_call_left(const struct chain_question *question, const struct channel *channel,
                           int64_t row, instant at)
 {
@@ -72,11 +74,12 @@ static bool is_used_up(const struct chain_question *question, int64_t row, insta
 
 /* ---- the recent calls ---- */
 
-/* The columns of one call. */
+/* The columns of the query that reads a phone's recent calls. */
 enum { ID, STATE, CODE, CREATED_AT, TRIES, STATE_AT, RECIPIENT, TAKEN_BY, TAKEN_AT };
 
-/* Whether the call's alarm or drill was taken soon after it by the phone's owner. A phone without
- * an owner counts for a member of the station who was not called in her own name. */
+/* Returns whether the phone's owner took on the alarm or drill soon after this call, which shows
+ * that the call got through. For a phone without an owner, any staff member of the station counts
+ * who was not also called personally. */
 static bool is_taken(const struct chain_question *question, const struct chain_step *step,
                      struct query *call)
 {
@@ -103,8 +106,9 @@ static bool is_taken(const struct chain_question *question, const struct chain_s
                   "iss", query_int(call, ID), member.station, taker) != 0;
 }
 
-/* A refusal of the whole account is the channel's trouble, and ends when the channel is mended. A
- * refusal with an unknown code that outlasted its tries may be either, so it counts here. */
+/* Returns whether the provider refused the call because of this phone number. A refusal of the
+ * whole provider account does not count, because that is a fault of the channel. A refusal with an
+ * unknown error code that persisted through retries may be either, so it counts. */
 static bool is_refused(struct query *call)
 {
     const char *code = query_text(call, CODE);
@@ -112,11 +116,13 @@ static bool is_refused(struct query *call)
            (query_int(call, TRIES) > 1 && !advice_is_known(code));
 }
 
-/* The calls are read from the newest to the oldest, until one of them decides. */
+/* The state while a phone's calls are read, from the newest to the oldest, until one of them
+ * decides its facts. */
 struct reading {
     struct phone_facts facts;
     bool has_tried; /* A newer call was given to the provider. */
-    bool has_rung;  /* A newer call reached the phone's carrier, so older failures have passed. */
+    /* A newer call reached the phone's carrier, so older failures no longer apply. */
+    bool has_rung;
 };
 
 static void read_call(const struct chain_question *question, const struct chain_step *step,
@@ -147,7 +153,8 @@ struct phone_facts phone_facts_read(const struct chain_question *question,
 {
     struct store *store = question->store;
     struct reading reading = {};
-    /* Calls to a member's former number say nothing of the present one. */
+    /* Only calls since the staff member's phone number was set are read, because calls to a former
+     * number say nothing of the present one. */
     instant since = db_int(store->db, 0, "SELECT judged_at FROM op WHERE n = ?1", "i",
                            staff_phone_op(store, step->member));
     int64_t recent_row = 0;

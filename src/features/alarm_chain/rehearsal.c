@@ -16,7 +16,7 @@ constexpr int ENTRIES_MAX = 3 * STEPS_MAX;
 struct stage {
     const struct chain_question *question;
     struct rehearsal played;
-    /* The outbox as it would be in this round, and who is on duty in it. */
+    /* The simulated outbox of this round, and the people on duty in it. */
     struct notification_entry entries[ENTRIES_MAX];
     size_t entries_len;
     struct rota rota;
@@ -91,8 +91,9 @@ static void play_post(struct stage *stage, instant at)
     }
 }
 
-/* A duty is called on its member's own number and on its phone, and the page must tell them apart.
- */
+/* Returns the role label for a holiday duty's call in the simulated alarm, with the phone number if
+ * the call has one. A duty is called both on its member's own number and on the duty's phone, and
+ * the page must tell the two calls apart. */
 static const char *say_holiday(const struct chain_question *question, const struct chain_step *step)
 {
     const char *role = CHAIN_SAY(question, MSG_CHAIN_ROLE_HOLIDAY);
@@ -136,7 +137,7 @@ static void find_role(const struct stage *stage, struct chain_step *step)
         CHAIN_SAY(question, step->is_neighbour ? MSG_CHAIN_ROLE_NEIGHBOUR : MSG_CHAIN_ROLE_MANAGER);
 }
 
-/* Returns whether the provider would accept the call. */
+/* Simulates one call, and returns whether the provider would accept it. */
 static bool play_call(struct stage *stage, const struct notification_entry *call, const char *phone,
                       bool can_send)
 {
@@ -164,8 +165,8 @@ static bool play_call(struct stage *stage, const struct notification_entry *call
     return rings;
 }
 
-/* The ladder passes over a vacant duty and a number that cannot be dialled, but the page must show
- * it. */
+/* Adds entries to the simulated alarm for vacant duties and for phone numbers that cannot be
+ * dialled. A real escalation skips them, but the alarm readiness page must show them. */
 static void add_passed_over(struct stage *stage, instant at)
 {
     for (size_t i = 0; i < stage->rota.n; i++) {
@@ -179,7 +180,7 @@ static void add_passed_over(struct stage *stage, instant at)
     }
 }
 
-/* ---- in place of the outbox ---- */
+/* ---- the simulated outbox ---- */
 
 static int add(const struct message_context *context, const struct notification *message)
 {

@@ -9,7 +9,9 @@ struct rota {
     struct rota_entry {
         struct on_duty on;
         const char *name;
-        bool has_left; /* Its account has ended, has moved away, or never existed. */
+        /* True if the duty's member has an account that has ended, has moved to another station, or
+         * never existed. */
+        bool has_left;
     } entries[2 * ON_DUTY_MAX];
     size_t n;
 };

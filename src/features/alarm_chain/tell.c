@@ -52,7 +52,8 @@ static void add_text(const struct message_context *context, const char *key, int
     add(context, to);
 }
 
-/* The managers of all stations are texted only for a station that has none with a number. */
+/* Managers who belong to all stations are texted only if the station has no manager of its own with
+ * a phone number. */
 void tell_text_managers(const struct message_context *context, const char *key, int count)
 {
     struct member *staff = nullptr;
@@ -72,7 +73,8 @@ void tell_text_managers(const struct message_context *context, const char *key, 
 
 void tell_text_on_duty(const struct message_context *context, const char *key)
 {
-    /* A change of shift must not repeat it. */
+    /* Nothing is sent if a text message with this key has already gone to anybody, so that a change
+     * of shift does not repeat it. */
     if (db_int(context->store->db, 0,
                "SELECT 1 FROM notification WHERE topic = ?1 AND ref = ?2"
                " AND substr(key, 1, length(?3)) = ?3 LIMIT 1",

@@ -1,5 +1,6 @@
-/* Tells people of a broken link without being asked: the managers once in the afternoon, and the
- * staff on duty as soon as a kiosk falls silent at night. It posts and texts, and never calls. */
+/* Reports a broken link of the alarm chain without being asked: to the managers once in the
+ * afternoon, and to the staff on duty as soon as a kiosk falls silent at night. It posts to group
+ * chats and sends text messages, and never calls. */
 #include <inttypes.h>
 
 #include "base/scope.h"
@@ -33,7 +34,8 @@ static const char *say_broken(const struct chain_question *question,
     for (int i = 0; i < CHAIN_LINKS; i++) {
         if (chain->links[i].state == CHAIN_BROKEN) {
             const char *name = alarm_chain_link_name((enum chain_link_kind)i);
-            /* A sensor's finding names a building, which may be a resident's. */
+            /* A sensor's finding is replaced by a general sentence, because it names a building,
+             * which may be a resident's home. */
             text = arena_printf(question->arena, "%s\n• %s · %s", text,
                                 text_word(question->lang, "chain_link", name),
                                 i == CHAIN_SENSORS ? CHAIN_SAY(question, MSG_CHAIN_TELL_SENSORS)
@@ -46,7 +48,8 @@ static const char *say_broken(const struct chain_question *question,
 static void watch_links(const struct message_context *context)
 {
     int32_t second = second_of_instant(context->now);
-    /* The first hour does not wait for the end of quiet hours, which would be too late. */
+    /* The station's quiet hours are ignored in the first hour from CHAIN_TELL_FROM_S, because after
+     * they end it would be too late to fix the alarm chain for tonight. */
     bool is_quiet = second >= CHAIN_TELL_FROM_S + HOUR_S &&
                     escalation_after_quiet(context->settings, context->now) > context->now;
     const char *key = arena_printf(context->arena, CHAIN_TOPIC "/%s/%" PRId64, context->station,
@@ -71,7 +74,8 @@ static void watch_links(const struct message_context *context)
 static void watch_kiosk(const struct message_context *context, const struct fleet_status *status)
 {
     const struct escalation *settings = context->settings;
-    /* Routine news tells of it at about this time, unless that is in the quiet hours. */
+    /* `news_at` is about when the routine message about a silent kiosk goes out. No extra message
+     * is sent here unless quiet hours delay that one until the morning. */
     instant news_at = status->last_contact + KIOSK_SILENT_S + KIOSKS_EVERY_S +
                       settings->bundle_minutes * (instant)MINUTE_S;
     instant morning = escalation_after_quiet(settings, news_at);
@@ -86,12 +90,14 @@ static void watch_kiosk(const struct message_context *context, const struct flee
               text_fmt(arena, settings->lang, MSG_CHAIN_TELL_SILENT,
                        kiosk_name(context->store, arena, settings->lang, status->kiosk.id),
                        text_clock(arena, status->last_contact)));
-    /* One text a night is enough, however many kiosks a power cut silences. */
+    /* The key allows one text message a night, however many kiosks a power cut silences. */
     tell_text_on_duty(
         context, arena_printf(arena, CHAIN_TOPIC "/%s/night/%" PRId64, context->station, morning));
 }
 
-/* A kiosk that was switched off while the station was closed gets some time to start. */
+/* Reports the station's kiosks that have stopped contacting the hub. It does so only once the
+ * station has been open for KIOSK_SILENT_S, so that a kiosk that was off while the station was
+ * closed has time to start. */
 static void watch_kiosks(const struct message_context *context)
 {
     struct kiosk_health *kiosks = nullptr;
@@ -126,7 +132,8 @@ static void run(struct store *store, const struct due_row *due, instant now)
         return;
     }
     bool is_kiosks = str_equal(due->key, KEY_KIOSKS);
-    /* A hub that was away itself cannot have heard its kiosks yet. */
+    /* The check is put off if its timer is very late, because a hub that was down itself cannot
+     * have heard from its kiosks yet. */
     if (now - due->at > (is_kiosks ? KIOSKS_EVERY_S : LINKS_EVERY_S)) {
         due_set(store, due->kind, due->key, now + KIOSKS_EVERY_S);
         return;

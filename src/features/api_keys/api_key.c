@@ -109,8 +109,8 @@ bool api_key_find(struct store *store, const char *id, struct api_key *out)
     return read_one(db_query(store->db, SELECT_KEYS " WHERE id = ?1", "s", id), out);
 }
 
-/* A key is random and long, so a plain hash protects it, and timing the comparison of two hashes
- * tells nothing about it. */
+/* Hashes an API key for storage. A key is random and long, so an unsalted hash protects it, and the
+ * time taken to compare two hashes reveals nothing about the key. */
 static void hash_key(const struct env *env, const char *text, char out[HASH_TEXT_SIZE])
 {
     unsigned char hash[HASH_SIZE];

@@ -33,9 +33,10 @@ enum api_right { API_RIGHT_LIST(API_RIGHT_ENUM) API_RIGHT_COUNT };
 
 enum {
     API_KEY_ID_SIZE = 9,
-    /* The prefix, the id, an underscore, and 256 random bits in hexadecimal. */
+    /* An API key is the prefix, its id, an underscore, and 256 random bits in hexadecimal. */
     API_KEY_TEXT_SIZE = sizeof API_KEY_PREFIX + API_KEY_ID_SIZE + 64,
-    API_KEY_NAME_SIZE = 41, /* With its suffix it fits wherever a staff member's name does. */
+    /* With the suffix " (API)", a key's name fits wherever a staff member's name does. */
+    API_KEY_NAME_SIZE = 41,
     API_KEY_STATIONS_SIZE = 1024,
     API_KEY_RIGHTS_SIZE = 64,
 };
@@ -43,15 +44,15 @@ enum {
 struct api_key {
     char id[API_KEY_ID_SIZE];
     char name[API_KEY_NAME_SIZE];
-    char actor[CONTENT_ID_SIZE]; /* "NAME (API)" */
+    char actor[CONTENT_ID_SIZE]; /* the name under which the system acts: "NAME (API)" */
     char reader[CONTENT_ID_SIZE];
-    char stations[API_KEY_STATIONS_SIZE]; /* "": all stations, also future ones */
+    char stations[API_KEY_STATIONS_SIZE]; /* "" means all stations, including future ones */
     char rights[API_KEY_RIGHTS_SIZE];
-    instant added_at, revoked_at; /* revoked_at 0: it is in force */
+    instant added_at, revoked_at; /* revoked_at is 0 while the key is valid */
 };
 
 const char *api_right_word(enum api_right right);
-/* -1 if the word names no right. */
+/* Returns the enum api_right that the word names, or -1. */
 int api_right_parse(const char *word);
 bool api_key_has_right(const struct api_key *key, enum api_right right);
 bool api_key_has_station(const struct api_key *key, const char *station);
@@ -62,19 +63,21 @@ bool api_key_find(struct store *store, const char *id, struct api_key *out);
 bool api_key_find_presented(struct store *store, const char *text, struct api_key *out);
 /* Lists all keys by name and age, in the arena. */
 size_t api_key_list(struct store *store, struct arena *arena, struct api_key **out);
-/* Lists the `actor` of each system that can settle this station's requests, in the arena. */
+/* Lists, in the arena, the `actor` name of each external system whose API key lets it handle this
+ * station's requests. Returns their number. */
 size_t api_key_list_handlers(struct store *store, const char *station, struct arena *arena,
                              const char ***out);
-/* Whether a key has this `reader` and this `actor`. */
+/* Returns whether any API key has both this `reader` id, which residents' consents name, and this
+ * `actor` name, under which its system acts. */
 bool api_key_is_reader_of(struct store *store, const char *reader, const char *actor);
-/* Counts the open requests that the key's system has. */
+/* Counts the open requests that have been passed to the key's system. */
 int64_t api_key_count_open(struct store *store, const struct api_key *key);
 
-/* Makes a key with the name, stations and rights of `key`, and fills in the rest. The caller shows
- * `text` once and wipes it. ERR_CONFLICT: the op was refused. */
+/* Creates an API key with the name, stations and rights of `key`, and fills in the rest. The caller
+ * shows the secret `text` once and wipes it. Returns ERR_CONFLICT if the op was refused. */
 enum status api_key_add(struct store *store, struct api_key *key,
                         char text[API_KEY_TEXT_SIZE]) MUST_CHECK;
-/* ERR_CONFLICT: no key with this id is in force. */
+/* Revokes an API key. Returns ERR_CONFLICT if no valid key has this id. */
 enum status api_key_revoke(struct store *store, const char *id) MUST_CHECK;
 
 #endif

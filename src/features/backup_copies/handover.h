@@ -14,10 +14,11 @@
 
 struct backup_handover;
 
-/* `data` is the kiosk's folder, and outlives it. */
+/* Creates the state with which a kiosk offers its copy of the hub's backup to a replacement hub.
+ * `data` is the kiosk's data folder, and the string must outlive the result. */
 struct backup_handover *backup_handover_open(const char *data);
-/* Offers the copy to the host and port of this URL, on a thread of its own. It does nothing if the
- * kiosk has no copy, or if the last offer is still under way. */
+/* Offers the kiosk's copy of the hub's backup to the host and port of this URL, on a separate
+ * thread. It does nothing if the kiosk has no copy, or if the last offer is still under way. */
 void backup_handover_offer(struct backup_handover *handover, const char *url, const char *kiosk);
 void backup_handover_close(struct backup_handover *handover);
 

@@ -14,15 +14,19 @@
 struct backup_holder;
 struct json_t;
 
-/* The arguments outlive it. */
+/* Opens the kiosk's copy of the hub's backup in the folder `data`. Both arguments must outlive the
+ * result. */
 struct backup_holder *backup_holder_open(const char *data, const struct env *env);
 void backup_holder_close(struct backup_holder *holder);
 
-/* Deletes the copy if the kiosk is retired or needs the room, or if the copy has expired. */
+/* Deletes the kiosk's copy of the hub's backup if the kiosk is retired or needs the disk space, or
+ * if the copy has expired. */
 void backup_holder_tidy(struct backup_holder *holder, struct store *store, bool is_retired);
-/* Appends the field `backup` of a sync, unless the kiosk has just failed to write. */
+/* Appends the field `backup` to a sync request, unless the kiosk has just failed to write its
+ * copy. */
 void backup_holder_put_report(struct backup_holder *holder, struct buf *out);
-/* Takes the field `backup` of the answer, which may be NULL. */
+/* Handles `offer`, the field `backup` of the hub's sync response, which may carry the next piece of
+ * the backup. `offer` may be NULL. */
 void backup_holder_take_offer(struct backup_holder *holder, const struct json_t *offer);
 
 #endif

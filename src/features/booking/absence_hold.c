@@ -14,7 +14,9 @@ instant absence_find_heard_at(struct store *store, const char *station, instant 
 {
     char own[META_VALUE_MAX];
     if (!store_meta_get(store, "kiosk", own, sizeof own)) {
-        own[0] = '\0'; /* Only a kiosk that is its own hub has one, and it never syncs. */
+        /* Only the database of a kiosk that is its own hub has a kiosk id. The query below skips
+         * that kiosk, because it never syncs. On an ordinary hub, "" skips none. */
+        own[0] = '\0';
     }
     instant synced_at = db_int(store->db, now,
                                "SELECT last_contact FROM kiosk WHERE (?1 = '' OR station = ?1)"

@@ -17,17 +17,21 @@ enum { KIOSK_IN_USE_S = 7 * DAY_S };
 
 /* Returns the earliest last contact among the station's kiosks that are in use; at most `now`. */
 instant absence_find_heard_at(struct store *store, const char *station, instant now);
-/* Returns the time up to which the hub has all scans for this session; at most `now`. */
+/* Returns the time up to which the station's kiosks have reported all check-in scans for this
+ * session to the hub; at most `now`. */
 instant absence_find_synced_at(struct store *store, const char *session, instant now);
-/* Returns the seats of the session's absentees that are held back. */
+/* Returns how many seats of visitors marked absent from the session are not yet released to others,
+ * because a kiosk may still have an unreported check-in scan. */
 int32_t absence_count_held(struct store *store, const char *session, instant now);
-/* Whether the place of this absentee is held back. */
+/* Returns whether the place of this booking, which is marked absent, is not yet released to others,
+ * because a kiosk may still have an unreported check-in scan. */
 bool absence_is_held(struct store *store, const char *ticket, const char *session, instant now);
 
-/* The hub records a sync without ops only now and then. After this call it records the next one of
- * every kiosk. */
+/* Makes the hub record the next sync of every kiosk. Normally it records a sync without ops only
+ * now and then. */
 void absence_want_contacts(struct store *store, instant now);
-/* Whether that was asked for after a kiosk's sync was last recorded. */
+/* Returns whether absence_want_contacts was called after `recorded_at`, when a kiosk's sync was
+ * last recorded. */
 bool absence_wants_contact(struct store *store, instant recorded_at, instant now);
 
 #endif

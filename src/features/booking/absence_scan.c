@@ -23,7 +23,8 @@ static bool is_at_its_station(struct application *a, const char *session)
            catalogue_is_for(series->station, station);
 }
 
-/* Whether the party had a place at the time of the scan, but for a call-off. */
+/* Returns whether the party had a place at the time of the scan, or would have had one if the
+ * session had not been called off. */
 static bool had_place(struct application *a, const struct booking_row *row)
 {
     return row->facts.state == BOOKING_BOOKED || last_word_was_before_absence(a, row) ||
@@ -42,7 +43,9 @@ void absence_keep_scan(struct application *a)
     if (a->kind != OP_CHECK_IN || a->verdict.reason != REASON_NOT_ALLOWED_NOW) {
         return;
     }
-    struct application scan = *a; /* The slip may mean another date, which has another ticket. */
+    /* The op's context is copied, because facts_aim_at_date may change its ticket: a slip with
+     * several dates has one ticket for each. */
+    struct application scan = *a;
     struct booking_row row;
     facts_aim_at_date(&scan);
     if (!booking_read(&scan, scan.body.ticket, &row) ||
@@ -53,7 +56,8 @@ void absence_keep_scan(struct application *a)
     }
     absence_keep_arrival(a->store, scan.body.ticket, scan.judged_at);
     if (row.facts.state == BOOKING_MISSED) {
-        /* The timer "miss" is due at once, so it runs before SCAN_TIMER drops the scan. */
+        /* The booking is already marked as missed, so the session's timer "miss" is made due at
+         * once. It then counts the remembered scan before SCAN_TIMER drops it. */
         due_set(a->store, "miss", row.session, scan.judged_at);
     }
 }

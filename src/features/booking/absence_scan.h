@@ -15,17 +15,21 @@
 
 #define SCAN_TIMER "scan"
 
-/* The hook `refused`. */
+/* Remembers a punctual check-in scan that was refused, so that it can count later. This is the hook
+ * `refused` of struct mechanism. */
 void absence_keep_scan(struct application *application);
-/* Keeps the time at which the holder of this booking came. */
+/* Remembers that the holder of this booking came to check in at `at`, so that the check-in can
+ * count later. It is stored as a timer of the kind SCAN_TIMER. */
 void absence_keep_arrival(struct store *store, const char *ticket, instant at);
-/* Checks in the parties of the session whose scans are kept. */
+/* Checks in the session's bookings whose holders scanned their slips in time, but whose check-ins
+ * were refused then and only remembered. */
 void absence_count_scans(struct store *store, const char *session, instant now);
-/* Runs the timer. */
+/* Forgets a remembered check-in scan when its timer is due. */
 void absence_forget_scan(struct store *store, const struct due_row *due, instant now);
-/* Drops the scans that a wrong clock has dated after `now`. */
+/* Forgets the remembered check-in scans that a wrong clock has dated after `now`. */
 void absence_forget_later_scans(struct store *store, const char *kind, instant now);
-/* check_in_judge, which judges the hub's own op at the time of the scan. */
+/* Like check_in_judge, but the op that the hub makes for a remembered check-in scan is judged as of
+ * the time of that scan. */
 void absence_judge_check_in(struct application *application);
 
 #endif

@@ -107,7 +107,9 @@ const char *booking_answer_say(const struct booking_answer *answer, enum lang la
         break;
     case BOOKING_ANSWER_REWORDED:
         if (str_equal(answer->id, PASTED_REMARK)) {
-            break; /* A pasted remark answers no question. */
+            /* A remark from a pasted list of sign-ups is stored like an answer, but belongs to no
+             * question. */
+            break;
         }
         return text_fmt(arena, lang, MSG_OWN_QUESTION_EARLIER, answer->words, answer->asked);
     case BOOKING_ANSWER_SKIPPED:

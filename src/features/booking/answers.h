@@ -12,20 +12,24 @@
 #include "core/content/catalogue/catalogue.h"
 
 #define BOOKING_ANSWERS_ASKED "question"
-/* Up to release 0.9, "question" was one label, and this member had the text that answered it. */
+/* The member of a booking's envelope that held the visitor's answer up to release 0.9, when an
+ * event could ask only one question. */
 #define BOOKING_ANSWERS_OLD_TEXT "answer"
 
-/* Gives an envelope of those releases today's members. Any other stays as it is. */
+/* Converts a booking's decrypted envelope from release 0.9 or earlier, which holds one answer to
+ * the event's question, to the present format. Any other envelope stays as it is. */
 void booking_answers_upgrade(json_t *person);
 
-/* These three read one answer of an upgraded envelope. The first two return "" if there is none. */
+/* These three read the visitor's answer to the event's question `id` from a decrypted envelope that
+ * booking_answers_upgrade has converted: the question's label, the answer's text, and whether it is
+ * free text. The first two return "" if there is no answer. */
 const char *booking_answers_get_label(const json_t *person, const char *id);
 const char *booking_answers_get_words(const json_t *person, const char *id);
 bool booking_answers_is_text(const json_t *person, const char *id);
 
 enum booking_answer_state {
     BOOKING_ANSWER_GIVEN,
-    BOOKING_ANSWER_REWORDED, /* It answers a question that the event no longer asks like that. */
+    BOOKING_ANSWER_REWORDED, /* The answer is to a question that the event has reworded since. */
     BOOKING_ANSWER_SKIPPED,
     BOOKING_ANSWER_NOT_ASKED,
     BOOKING_ANSWER_ERASED,
@@ -33,24 +37,27 @@ enum booking_answer_state {
 
 struct booking_answer {
     const char *id;
-    const struct field *field; /* NULL: the event no longer has the question */
+    const struct field *field; /* NULL if the event no longer has the question */
     enum booking_answer_state state;
-    const char *asked, *words; /* as they are stored, or "" */
+    const char *asked, *words; /* the question and the answer as they are stored, or "" */
 };
 
 struct booking_answers {
-    const struct booking_answer *all; /* the event's questions in their order, and then lost ones */
+    /* the event's questions in their order, and then the removed ones */
+    const struct booking_answer *all;
     size_t n;
 };
 
-/* Upgrades the envelope and reads it. `form` and `person` may be NULL. The arena receives personal
- * words. */
+/* Reads the visitor's answers to an event's questions from the booking's decrypted envelope
+ * `person`, which it first converts to the present format. `form` and `person` may be NULL. The
+ * arena receives personal data. */
 struct booking_answers booking_answers_read(const struct request_kind *form, json_t *person,
                                             bool is_erased, struct arena *arena);
-/* Returns the answer, or says why there is none. */
+/* Returns the text of a visitor's answer to an event's question, or a note on why there is none. */
 const char *booking_answer_say(const struct booking_answer *answer, enum lang lang,
                                struct arena *arena);
-/* Returns all of them as one line, with their questions if there are several. NULL: none. */
+/* Returns all of a visitor's answers to an event's questions as one line, with the questions if
+ * there are several. Returns NULL if there are no answers. */
 const char *booking_answers_say(struct booking_answers answers, enum lang lang,
                                 struct arena *arena);
 

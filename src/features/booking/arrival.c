@@ -9,9 +9,9 @@
 
 constexpr int FAILURES_MAX = 10;
 constexpr int FAILURES_S = 10 * MINUTE_S;
-/* Failures are looked for among this many of the kiosk's latest ops. */
+/* Failed check-ins are counted among this many of the kiosk's latest ops. */
 constexpr int RECENT_OPS = 300;
-/* A visitor does not wait longer for the hub's answer. */
+/* A visitor at the kiosk waits at most this long for the hub's verdict on a check-in. */
 constexpr int WAITS_S = 10;
 
 /* `verdict.next` has room for this many tickets, each followed by a space. */
@@ -23,12 +23,12 @@ struct number_bookings {
     struct awaited_booking {
         char ticket[TICKET_SIZE];
         int32_t seats;
-        instant turn_at; /* a new turn, or 0 */
+        instant turn_at; /* the start of a newly assigned time slot, or 0 */
         bool has_lapsed;
     } awaited[BOOKINGS_MAX];
     int awaited_n;
     int32_t awaited_people;
-    int all_n; /* also those that are checked in, or that have no place */
+    int all_n; /* all bookings, including those that are checked in or have no place */
     bool has_come;
 };
 
@@ -53,7 +53,8 @@ static bool is_unattended(const struct application *a)
     return row_int(a->body.json, "offline") != 0 || a->context->arrived_at - a->judged_at > WAITS_S;
 }
 
-/* The answer does not depend on the phone number. */
+/* Returns whether a check-in by phone number is possible for this session at all. The result does
+ * not depend on which phone number was typed. */
 static bool is_possible(struct application *a)
 {
     struct session_plan plan;
@@ -64,7 +65,8 @@ static bool is_possible(struct application *a)
            station_of_op(a, station) && catalogue_is_for(plan.series->station, station);
 }
 
-/* Returns when the op's kiosk may try again, or 0 if it may now. */
+/* Returns when the op's kiosk may try a check-in by phone number again after too many failures, or
+ * 0 if it may now. */
 static instant find_pause_end(struct application *a)
 {
     return db_int(a->store->db, 0,
@@ -76,7 +78,9 @@ static instant find_pause_end(struct application *a)
                   a->judged_at - FAILURES_S, (int64_t)FAILURES_S, (int64_t)FAILURES_MAX - 1);
 }
 
-/* `claimed` counts the places that this op gives to the number's other late bookings. */
+/* Adds `ticket`, one of the bookings made with the typed phone number, to `bookings` if it can be
+ * checked in. `claimed` counts the free places that this op already gives to that phone's other
+ * bookings which hold no place, such as those marked as missed. */
 static void consider(struct application *a, const char *ticket, int32_t *claimed,
                      struct number_bookings *bookings)
 {
@@ -102,7 +106,8 @@ static void consider(struct application *a, const char *ticket, int32_t *claimed
     *claimed += row.facts.state != BOOKING_BOOKED ? seats : 0;
 }
 
-/* The booking that is most likely meant comes first. */
+/* Finds the bookings of the op's phone number for its session. The one that is most likely meant
+ * comes first. */
 static struct number_bookings find_bookings(struct application *a)
 {
     struct number_bookings bookings = {};
@@ -135,8 +140,9 @@ static int32_t count_people(const struct number_bookings *bookings, unsigned cho
     return people;
 }
 
-/* Returns a bit for each of the first bookings that hold these people with the fewest places to
- * spare. With 0 people, or too many, it returns all. */
+/* Chooses which of a phone number's bookings to check in when `people` have come, and returns them
+ * as a bit mask. It takes the first set of bookings that has enough seats with the fewest to spare.
+ * With 0 people, or more than were booked, it returns all bookings. */
 static unsigned choose(const struct number_bookings *bookings, int32_t people)
 {
     const unsigned all = (1U << bookings->awaited_n) - 1;
@@ -150,7 +156,8 @@ static unsigned choose(const struct number_bookings *bookings, int32_t people)
     return best;
 }
 
-/* A verdict holds one turn. The effect finds the turns of further late bookings by itself. */
+/* Sets the verdict that checks in the bookings in the bit mask `chosen`. A verdict holds only one
+ * new time slot, so if several latecomers need one, the op's effect finds the others by itself. */
 static void accept(struct application *a, const struct number_bookings *bookings, unsigned chosen)
 {
     struct verdict *verdict = &a->verdict;

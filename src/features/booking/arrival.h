@@ -22,23 +22,25 @@
 
 #include "core/content/catalogue/catalogue.h"
 
-/* The hub keeps the contact key for this long. */
+/* After a check-in by phone number, the hub keeps the hash of that phone number (the contact key)
+ * for this many days. */
 constexpr int ARRIVAL_CONTACT_DAYS = 1;
 
 struct application;
 
 /* Returns whether visitors can check in for this session of an event or a room at this time. */
 bool arrival_is_open(const struct session_plan *plan, instant now);
-/* Returns whether a phone number is enough. A neighbour may know it, so it must reveal nothing of a
- * confidential event, and must not sign a child in. */
+/* Returns whether visitors may check in for this event with only a phone number. A neighbour may
+ * know that phone number, so it is not allowed for a confidential event, or to sign a child in. */
 bool arrival_takes_number(const struct series *series);
 
-/* Returns whether the check-in is of this kind. */
+/* Returns whether the op is a check-in by phone number, which names no ticket. */
 bool arrival_is_in_op(const struct application *a);
 void arrival_judge(struct application *a);
 void arrival_effect(struct application *a);
-/* The hook `heard`. A booking that another kiosk made offline may arrive after its holder's try,
- * which is then kept like a refused scan (absence_scan.h). */
+/* Handles a booking that another kiosk made offline, and that reaches the hub after its holder has
+ * tried to check in by phone number. That attempt is then remembered like a refused check-in scan
+ * (absence_scan.h). This is the hook `heard` of struct mechanism. */
 void arrival_follow_late_booking(struct application *a);
 
 #endif

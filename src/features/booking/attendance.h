@@ -15,11 +15,13 @@ enum { ATTENDANCE_DAYS = 31 };
 struct application;
 
 bool attendance_is_in_op(const struct application *a);
-/* Whether the list can be ticked: from the opening of the check-in, for ATTENDANCE_DAYS. */
+/* Returns whether staff can tick off who came on the session's attendance list. They can from when
+ * check-in opens, for ATTENDANCE_DAYS. */
 bool attendance_is_open(const struct session_plan *plan, instant now);
-/* Whether a booking in this state can be ticked after its end. */
+/* Returns whether a booking in this state can be ticked as attended after its session's end. */
 bool attendance_may_have_come(enum booking_state state);
-/* Whether a walk-in is only counted, because the event has ended or has no places to book. */
+/* Returns whether a walk-in needs no place and is only counted, because the event has ended or has
+ * no places to book. */
 bool attendance_needs_no_place(const struct session_plan *plan, instant now);
 
 #endif

@@ -33,7 +33,9 @@ static void call_off(struct step *step)
     booking_move(step->a, step->ticket, &step->row, BOOKING_CANCELLED);
     ticket_event_add(step->a, step->ticket, "called_off", "");
     if (session_lookup(step->a->store, step->row.session, &plan) && !plan.is_withdrawn) {
-        session_promote_later(step->a, step->row.session); /* A later slot was the reason. */
+        /* The session itself still takes place, so this room booking was called off because of one
+         * of its later slots. The place freed in this session goes to the waiting list. */
+        session_promote_later(step->a, step->row.session);
     }
 }
 
@@ -76,7 +78,8 @@ static void resize(struct step *step)
     }
 }
 
-/* A visitor who checked in for the earlier time has to check in again. */
+/* Undoes a check-in if the session has moved so far that its check-in is not open yet, so that the
+ * visitor has to check in again. */
 static void undo_early_check_in(struct step *step)
 {
     struct session_plan plan;
@@ -105,7 +108,8 @@ static void move(struct step *step)
     undo_early_check_in(step);
 }
 
-/* The event does not name the place, because that would tell what a confidential booking is for. */
+/* Records that the session's place has changed. The ticket event does not name the place, because
+ * that would reveal what a confidential booking is for. */
 static void relocate(struct step *step)
 {
     ticket_event_add(step->a, step->ticket, EVENT_RELOCATED, "");
@@ -161,8 +165,8 @@ static void submit(struct follower *follower, const char *step, const char *sess
     }
 }
 
-/* A booking that arrived while its session was off has no event for the place that it has missed.
- */
+/* Returns whether the booking's holder has yet to learn of a change of venue that no ticket event
+ * records. That happens to a booking that reached the hub while its session was called off. */
 static bool has_missed_place(struct store *store, const char *ticket)
 {
     return (heard_find_news(store, ticket) & TERM_PLACE) != 0 &&
@@ -210,7 +214,8 @@ static void follow_promise(struct follower *follower, const struct promise *prom
     }
 }
 
-/* Gives the next session by id that is not over its time and place. Returns false at the end. */
+/* Updates the stored time and venue of the next session after `id` that is not over, and advances
+ * `id`. Returns false if none is left. */
 static bool follow_next_session(struct follower *follower, char id[CONTENT_ID_SIZE])
 {
     struct session_plan plan;
@@ -245,7 +250,8 @@ void change_follow_content(struct store *store, instant now)
         promise_decide(&promises, store_catalogue_locked(store), now, &arena);
     const struct new_turn *turns =
         new_turns_decide(&promises, fates, store_catalogue_locked(store), now, &arena);
-    /* Bookings that return come last, when the others have given up their places. */
+    /* Bookings that were called off are handled last, so that they can return to places that the
+     * others have given up. */
     for (int is_off = 0; is_off <= 1; is_off++) {
         for (size_t i = 0; i < promises.n; i++) {
             if (promises.all[i].is_off == is_off) {
@@ -253,7 +259,8 @@ void change_follow_content(struct store *store, instant now)
             }
         }
     }
-    /* After a failure, which is logged, the batch fails as a whole and is tried again. */
+    /* Failures need no handling here: they are logged, and the batch then fails as a whole and is
+     * tried again. */
     while (follow_next_session(&follower, session)) {
     }
 }

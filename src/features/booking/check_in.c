@@ -13,7 +13,8 @@
 /* A visitor who scans at an offline kiosk in order to cancel does so within this time. */
 constexpr int SCAN_TO_CANCEL_S = 10 * MINUTE_S;
 
-/* The kiosk knew only the slip, or had an old copy of the booking. It has promised nothing. */
+/* Returns whether the kiosk has only recorded a check-in scan without deciding it, because it knew
+ * only the slip or had an old copy of the booking. It has then promised the visitor nothing. */
 static bool is_unsettled(const struct application *a)
 {
     return row_int(a->body.json, "slip") != 0;
@@ -32,8 +33,9 @@ static const struct series *find_series(struct store *store, const char *session
                                            : nullptr;
 }
 
-/* Whether the scan says that the holder has come. Children are signed in by a mere scan only where
- * the slip tells parents so. */
+/* Returns whether scanning the slip at this kiosk, with no explicit check-in, counts as the
+ * holder's arrival. It must be a kiosk of the event's station. For a children's event it counts
+ * only if the event has a check-in, so that the slip tells parents to scan. */
 static bool is_expected_there(struct application *a, const struct booking_row *row)
 {
     SCOPED_ARENA arena = {};
@@ -43,7 +45,8 @@ static bool is_expected_there(struct application *a, const struct booking_row *r
            station_of_op(a, station) && catalogue_is_for(series->station, station);
 }
 
-/* The offer of a place lapsed while its holder's scan was on its way. */
+/* Returns whether the holder scanned the slip before the offer of a place from the waiting list
+ * lapsed, and the scan reached the hub only afterwards. */
 static bool came_before_lapse(struct application *a, const struct booking_row *row)
 {
     struct session_plan plan;
@@ -59,7 +62,8 @@ static bool has_seats(struct application *a, const struct booking_row *row)
     return pool_balance(a->store, row->session, "hub", 0) + empty >= row->seats;
 }
 
-/* Whether a booking in another state counts as booked. Only the hub knows whether there is room. */
+/* Returns whether a booking that is not in the state BOOKING_BOOKED may be checked in as if it
+ * were. Only the hub knows whether there is room, so a kiosk assumes that there is. */
 static bool counts_as_booked(struct application *a, const struct booking_row *row)
 {
     bool is_kiosk = !is_hub(a->store);
@@ -69,7 +73,9 @@ static bool counts_as_booked(struct application *a, const struct booking_row *ro
     switch (row->facts.state) {
     case BOOKING_MISSED:
         return is_kiosk || last_word_was_before_absence(a, row) || has_seats(a, row);
-    case BOOKING_WAITING: /* Staff give an absentee's place that the hub holds back. */
+    /* Once the session has begun, staff may check in a party from the waiting list, even into an
+     * absentee's place that the hub has not released yet. */
+    case BOOKING_WAITING:
         return is_by_staff(a) && a->judged_at >= row->facts.starts_at &&
                (is_kiosk || has_seats(a, row));
     case BOOKING_CHECKED_IN:
@@ -85,8 +91,9 @@ static bool counts_as_booked(struct application *a, const struct booking_row *ro
     return false;
 }
 
-/* An answer about the party or a tick on a list is about one date, also after that date has ended.
- */
+/* For a slip with several dates, points the op at the ticket of the date that is meant now. An op
+ * that says who of a party came, or that ticks an attendance list, is left alone, because it is
+ * about one fixed date, even after that date has ended. */
 static void aim(struct application *a)
 {
     if (!party_is_answered(a) && !attendance_is_in_op(a)) {
@@ -102,8 +109,9 @@ static bool is_ticked_afterwards(struct application *a, const struct booking_row
            session_lookup(a->store, row->session, &plan) && attendance_is_open(&plan, a->judged_at);
 }
 
-/* Returns the turn of a party that gets its places by coming, which may be the running one; or 0.
- * A party that is late keeps its own turn if nobody else has it. */
+/* Returns the new time slot for a waiting or missed party that gets its places by turning up. It
+ * may be the slot that is running now. Returns 0 if there is none, or if a late party can keep its
+ * own slot because nobody else has it. */
 static instant find_turn(struct application *a, const struct booking_row *row)
 {
     struct turns turns;
@@ -129,7 +137,8 @@ struct verdict check_in_decide(struct application *a, const struct booking_row *
         return (struct verdict){.code = VERDICT_REFUSED, .reason = reason, .left = -1};
     }
     if (facts.state == BOOKING_CHECKED_IN && party_is_answered(a) && is_by_staff(a)) {
-        return (struct verdict){.code = VERDICT_ACCEPTED, .left = -1}; /* at any time */
+        /* staff may correct who came at any time */
+        return (struct verdict){.code = VERDICT_ACCEPTED, .left = -1};
     }
     if (is_ticked_afterwards(a, row)) {
         return (struct verdict){.code = VERDICT_ACCEPTED, .left = -1};
@@ -138,7 +147,10 @@ struct verdict check_in_decide(struct application *a, const struct booking_row *
     struct verdict verdict = booking_judge_check_in(&facts, a->judged_at);
     if (verdict.code == VERDICT_ACCEPTED && row->facts.state == BOOKING_CANCELLED &&
         is_hub(a->store)) {
-        str_copy(verdict.pool, sizeof verdict.pool, "hub"); /* Older verdicts name no pool. */
+        /* Setting `verdict.pool` tells the op's effect to give the cancelled booking its place
+         * back, from the hub's pool of places. Verdicts from older software versions leave it
+         * empty. */
+        str_copy(verdict.pool, sizeof verdict.pool, "hub");
     }
     if (verdict.code == VERDICT_ACCEPTED &&
         (row->facts.state == BOOKING_WAITING || row->facts.state == BOOKING_MISSED)) {
@@ -155,7 +167,8 @@ void check_in_judge(struct application *a)
         return;
     }
     booking_settle(a, check_in_decide(a, &row));
-    /* A visitor has the slip, and staff let in those who have none. */
+    /* A visitor needs the slip to check in. Without one, a staff member with RIGHT_CHECK_IN must do
+     * it. */
     if (a->verdict.code != VERDICT_REFUSED && !right_holds(a, RIGHT_CHECK_IN, a->body.ticket)) {
         verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
     }
@@ -165,7 +178,8 @@ void check_in_apply(struct application *a, const struct booking_row *row)
 {
     if (row->facts.state == BOOKING_CANCELLED &&
         (a->verdict.pool[0] == '\0' || !offer_has_lapsed(a, a->body.ticket))) {
-        /* A hub restored from a backup heard of the cancelling first: the place is given on. */
+        /* A restored hub got the cancellation before this check-in, and has given the place away,
+         * so staff are told. */
         staff_add(a, "excess", a->body.ticket, "check_in");
         return;
     }

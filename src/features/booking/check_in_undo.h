@@ -8,12 +8,14 @@
 struct application;
 struct store;
 
-/* Hub: why the check-in of the op's ticket cannot be undone; REASON_NONE if it can. */
+/* Returns, on the hub, why the check-in of the op's ticket cannot be undone, or REASON_NONE if it
+ * can. */
 enum reason check_in_undo_objection(struct application *a);
-/* Hub: the booking is as if nobody had checked in, and is marked as missed when its time has come.
- * A walk-in, whose booking was made by checking in, is cancelled. */
+/* Undoes a check-in on the hub. The booking is then as if nobody had checked in, and is marked as
+ * missed when its time has come. A walk-in, whose booking was made by checking in, is cancelled. */
 void check_in_undo_apply(struct application *a, const char *ticket);
-/* Kiosk: whether staff have undone the check-in here, and the hub has not answered yet. */
+/* Returns, on a kiosk, whether staff have undone the ticket's check-in here and the hub's verdict
+ * on that has not arrived yet. */
 bool check_in_undo_is_pending(struct store *store, const char *ticket);
 
 #endif

@@ -3,10 +3,11 @@
 #include "core/domain/booking_sql.h"
 #include "core/store/internal.h"
 
-/* The people who need a turn, even if staff serve the parties in the best order. */
+/* The people who need one time slot, even if staff serve the parties in the best order. */
 struct demand {
-    int32_t beginning, largest; /* the people of the parties that begin there */
-    int32_t unfinished;         /* earlier parties that cannot be through yet */
+    /* the people of all parties that begin in this slot, and of the largest one */
+    int32_t beginning, largest;
+    int32_t unfinished; /* the people of earlier parties who cannot have been served yet */
 };
 
 static void add_party(const struct turns *turns, int32_t first, int32_t seats,
@@ -41,7 +42,8 @@ size_t crowded_turns_list(struct store *store, const char *session, const struct
                   (int32_t)query_int(query, 1), demands);
     }
     for (int32_t turn = 0; turn < turns.n; turn++) {
-        /* The largest party may go last, and needs room only for its first person. */
+        /* A slot is overbooked only if the largest party could not even start in it. That party may
+         * go last, and needs room only for its first person. */
         const struct demand *one = &demands[turn];
         if (one->beginning > 0 &&
             one->unfinished + one->beginning - one->largest >= turns.at_once) {

@@ -28,7 +28,8 @@ int32_t free_places_count_empty(struct store *store, const char *session, instan
     return seats;
 }
 
-/* A seat that is given a second time takes the hub's pool below zero. */
+/* Empty seats that are already given away show as a negative balance of the hub's pool of places,
+ * because each was booked twice. */
 int32_t free_places_count_spare(struct store *store, const char *session, instant now)
 {
     int32_t empty = free_places_count_empty(store, session, now);

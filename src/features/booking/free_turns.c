@@ -82,7 +82,8 @@ void free_turns_gather(struct store *store, const char *session, const struct bo
 {
     struct turns turns;
     struct booking_facts asked = *facts;
-    asked.is_there |= now >= facts->starts_at; /* Nobody else may still book. */
+    /* After the start, only visitors who are there can still book. */
+    asked.is_there |= now >= facts->starts_at;
     if (is_hub(store) && now < facts->ends_at &&
         (asked.is_there || facts->pool_left < bookable->capacity)) {
         free_turns_read(store, session, bookable, &asked, "", now, &turns);

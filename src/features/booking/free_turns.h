@@ -10,7 +10,7 @@
 struct buf;
 struct json_t;
 
-/* How many people begin at each time. It names nobody. */
+/* How many people begin at each time slot (turn) of a session. It names nobody. */
 struct taken_turns {
     struct turn_start {
         int32_t after_s, seats;
@@ -18,34 +18,38 @@ struct taken_turns {
     size_t n;
 };
 
-/* Hub: reads them from the session's bookings. */
+/* Reads the taken time slots from the session's bookings. Hub only. */
 void taken_turns_read(struct store *store, const char *session, struct taken_turns *out);
-/* Hub: appends the answer to a kiosk's question "turns": {"turns": [[AFTER_S, SEATS], …]}. */
+/* On the hub, appends the session's taken time slots to the response to a kiosk's request "turns",
+ * as {"turns": [[AFTER_S, SEATS], …]}. */
 void taken_turns_put(struct store *store, const char *session, struct buf *out);
-/* Reads that answer. False: it is none. */
+/* Parses the hub's JSON response that taken_turns_put has written. Returns false if `answer` is not
+ * such a response. */
 bool taken_turns_parse(const struct json_t *answer, struct taken_turns *out);
 
-/* Hub: reads the turns of the facts' session, without the ticket `except`. For a party that is
- * there after the start, only the people who have come count of a party that is checked in. */
+/* Reads, on the hub, how full each time slot of a session is, leaving out the ticket `except`. If
+ * the party that wants to book is at the station after the start, a checked-in party counts only
+ * with the people who have come. */
 void free_turns_read(struct store *store, const char *session, const struct bookable *bookable,
                      const struct booking_facts *facts, const char *except, instant now,
                      struct turns *out);
-/* Notes in the facts which parties fit into those turns at `now`. */
+/* Notes in the facts how large a party still fits into these time slots at `now`. */
 void free_turns_limit(const struct turns *turns, instant now, struct booking_facts *facts);
-/* Does both for a page that offers the session. A kiosk does not know the turns, and does nothing.
- */
+/* Calls free_turns_read and free_turns_limit, for a page that offers the session. On a kiosk, which
+ * does not know the taken slots, it does nothing. */
 void free_turns_gather(struct store *store, const char *session, const struct bookable *bookable,
                        instant now, struct booking_facts *facts);
 
 struct turn_seeker {
     const struct bookable *bookable;
-    instant starts_at, ends_at; /* of the session */
+    instant starts_at, ends_at; /* the session's start and end */
     int32_t seats;
-    instant own_at; /* the turn that the party has in this session and would give up, or 0 */
+    instant own_at; /* the time slot that the party has in this session and would give up, or 0 */
     int32_t own_seats;
     instant now;
 };
-/* Lists the starts that have not passed and at which the party fits, and returns their number. */
+/* Lists the start times of the session's time slots that have not passed and into which the
+ * seeker's party fits, and returns how many there are. */
 size_t free_turns_list(const struct taken_turns *taken, const struct turn_seeker *seeker,
                        instant out[TURNS_MAX]);
 bool free_turns_include(const struct taken_turns *taken, const struct turn_seeker *seeker,

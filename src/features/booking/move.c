@@ -1,4 +1,4 @@
-/* Gives a booking another state or end. Every op about bookings uses these steps. */
+/* Changes a booking's state or its end time. Every op about bookings uses these functions. */
 #include "base/scope.h"
 #include "core/store/records/counted_changes.h"
 #include "core/store/records/retired.h"
@@ -16,7 +16,8 @@ void booking_mark_figures(struct application *a, const struct booking_row *row)
     }
 }
 
-/* A booking that was closed is open again, and may have missed a change. */
+/* For a booking that was closed and is open again, schedules a check of bookings against the
+ * content if its session has been moved or called off meanwhile. */
 static void follow_reopened(struct application *a, const struct booking_row *row)
 {
     struct session_plan plan;

@@ -4,8 +4,9 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/domain/turn.h"
 
-/* Returns whether the booking holds places both before and after the change. A cancelled booking
- * that is restored does not count, because it gets its time slot together with its places. */
+/* Returns whether the booking holds places both before and after a change of the content. A
+ * cancelled booking that the change restores does not count, because it gets its time slot together
+ * with its places. */
 static bool keeps_places(const struct promise *promise, const struct promise_fate *fate)
 {
     return !promise->is_off && !fate->is_off &&
@@ -23,8 +24,8 @@ static int32_t find_least_crowded(struct turns turns, int32_t seats, instant lat
     return turn_s;
 }
 
-/* Assigns new time slots to the bookings that lack one or whose slot is past the session's end. All
- * `n` promises belong to one session. */
+/* Assigns new time slots to the bookings that lack one or whose slot is past the session's end.
+ * `all` holds `n` bookings of one session. */
 static void decide_session(const struct promise *all, const struct promise_fate *fates, size_t n,
                            const struct session_plan *plan, instant now, struct new_turn *out)
 {
@@ -48,7 +49,8 @@ static void decide_session(const struct promise *all, const struct promise_fate 
         if (!out[i].is_needed) {
             out[i].turn_s = TURN_NONE;
         } else if (all[i].turn_s == TURN_NONE) {
-            /* A party that had no turn was told the start, so the earliest turn suits it best. */
+            /* A party that had no time slot was told the session's start, so the earliest slot
+             * suits it best. */
             out[i].turn_s = turns_give(&turns, all[i].seats, 0, late_s, false);
         } else {
             out[i].turn_s = find_least_crowded(turns, all[i].seats, late_s);

@@ -7,17 +7,18 @@
 
 struct new_turn {
     bool is_needed;
-    int32_t turn_s; /* TURN_NONE: the party fits nowhere. */
+    int32_t turn_s; /* TURN_NONE if the party fits into no time slot. */
 };
 
-/* Returns one result for each promise, in the arena. The earlier bookings are served first. */
+/* Returns the new time slot for each booking in `promises`, in the arena. The earlier bookings are
+ * served first. */
 const struct new_turn *new_turns_decide(const struct promises *promises,
                                         const struct promise_fate *fates,
                                         const struct catalogue *catalogue, instant now,
                                         struct arena *arena);
 
-/* Gives the booking that turn in a session that will start at `starts_at`, and tells the holder if
- * her own time changes (change.c). */
+/* Gives the booking the time slot `turn_s` in a session that will start at `starts_at`, and tells
+ * the holder if that changes the holder's time. Defined in change.c. */
 struct application;
 struct booking_row;
 void change_give_turn(struct application *application, const char *ticket,

@@ -61,7 +61,8 @@ static bool has_name(const struct party *party, const char *name, size_t len)
     return false;
 }
 
-/* False: the name does not fit. A child who was named twice keeps the first bit. */
+/* Adds a child's name to the party under this bit. Returns false if it does not fit. A child who
+ * was named twice keeps the first bit. */
 static bool add_name(struct party *party, int bit, const char *name, size_t len)
 {
     size_t used = strlen(party->names);
@@ -82,7 +83,8 @@ static void drop_names(struct party *party)
     party->named = 0;
 }
 
-/* Returns that field of an envelope, in the arena; "" if it is erased. */
+/* Decrypts an envelope and returns its member `field` in the arena, or "" if the envelope is
+ * erased. */
 static const char *open_field(const struct hub_keys *keys, const unsigned char *box, size_t box_len,
                               const char *field, struct arena *arena)
 {
@@ -117,7 +119,8 @@ static void read_names(struct store *store, const struct hub_keys *keys, const c
 
 /* ---- reading ---- */
 
-/* Kiosk: a later answer or an undo that the hub has not received replaces what it has said. */
+/* On a kiosk, replaces the hub's record of which children came by that of a later check-in, or its
+ * undoing, which the hub has not received yet. */
 static void read_unsent(struct store *store, const char *ticket, struct party *party)
 {
     struct query *query = db_query(
@@ -169,7 +172,8 @@ void party_read(struct store *store, const struct hub_keys *keys, const char *ti
     }
 }
 
-/* Keeps the last character of a Chinese name, and the first one of any other. */
+/* Masks a name, keeping only the last character of a Chinese name, or the first one of any
+ * other. */
 static size_t shorten(const char *name, size_t len, char out[8])
 {
     size_t bytes = 0, last = 0;
@@ -275,8 +279,9 @@ enum reason party_check_answer(struct application *a, const struct booking_row *
     return is_outdated ? REASON_NOT_ALLOWED_NOW : REASON_NONE;
 }
 
-/* An answer without names keeps the names if it gives the same number. A restored hub may receive
- * answers in any order. */
+/* Stores which children came, from a check-in op. An op that gives only a count keeps the stored
+ * names if the count is the same. The op's time is stored too, and an older op is ignored, because
+ * a restored hub may receive them in any order. */
 void party_keep_answer(struct application *a)
 {
     if (party_is_answered(a)) {

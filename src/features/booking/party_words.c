@@ -11,8 +11,8 @@ struct child {
 
 struct children {
     struct child *all;
-    size_t n;      /* 0: some of them have no name here, so they can only be counted */
-    int64_t which; /* those who came; 0: that is not known */
+    size_t n;      /* 0 if some children have no name here, so that they can only be counted */
+    int64_t which; /* a bit for each child who came; 0 if that is not known */
 };
 
 static bool has_names(const struct party *party)

@@ -1,11 +1,13 @@
 /* Marks a booking that staff have pasted from a list of sign-ups (service/signups/plan.h). Its
- * holder was not there, and so has seen no result. */
+ * holder was not present, and so has not seen whether it was accepted. */
 #ifndef FEATURES_BOOKING_PASTED_H
 #define FEATURES_BOOKING_PASTED_H
 
-/* A member of the body of OP_BOOK. Its value is the tag of service/signups/held.h. */
+/* The member of an OP_BOOK body that marks a booking as pasted from a list of sign-ups. Its value
+ * is the tag that service/signups/held.h describes. */
 #define PASTED_FIELD "pasted"
-/* The id of a line's remark among the answers. A request's own words have the same one. */
+/* The id under which the remark on a pasted sign-up line is stored among the booking's answers to
+ * the event's questions. Free text that a resident adds to a request has the same id. */
 #define PASTED_REMARK "_addition"
 
 #endif

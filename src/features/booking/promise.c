@@ -85,7 +85,8 @@ static void read_series(struct store *store, struct promise *all, size_t n, stru
     }
 }
 
-/* The catalogue knows no call-off of a session that is out of the timetable for now. */
+/* Reads the sessions that staff have called off. They come from the table, because the catalogue
+ * knows no call-off of a session that is out of the timetable for now. */
 static void read_offs(struct store *store, struct promises *promises, struct arena *arena)
 {
     SCOPED_BUF offs = {};
@@ -108,7 +109,8 @@ struct promises promise_read(struct store *store, instant now, struct arena *are
         (size_t)db_int(store->db, 0, "SELECT count(*) FROM booking WHERE ends_at > ?1", "i", now);
     struct promise *all = arena_array(arena, max, sizeof *all);
     struct promises promises = {.all = all};
-    /* The || keeps SQLite from reading all bookings in the order of their sessions. */
+    /* The || in the ORDER BY keeps SQLite from using the index on sessions, by which it would read
+     * all bookings, past ones too. */
     struct query *query = db_query(
         store->db,
         SELECT_PROMISES " FROM booking b LEFT JOIN session s ON s.id = b.session"
@@ -131,16 +133,18 @@ struct promises promise_read(struct store *store, instant now, struct arena *are
 
 /* ---- one booking ---- */
 
-/* A party keeps its hours if the room's slots still add up to them. Otherwise it gets the whole
- * slots that lie within them, or the first slot. A party that waits does so for one slot. */
+/* Fits a room's booking into the room's new slots. A party keeps its hours if the slots still add
+ * up to them. Otherwise it gets the whole slots that lie within them, or the first slot. A waiting
+ * party waits for one slot. */
 static void fit_into_room(const struct promise *promise, const struct catalogue *catalogue,
                           instant now, struct promise_fate *fate)
 {
     if (fate->starts_at != promise->starts_at) {
         fate->is_off = fate->is_off || promise->slots > 1;
     } else if (promise->state != BOOKING_WAITING) {
-        /* A party that is in the room already keeps it for as long as it can. One that was called
-         * off returns only to all its hours, and not because the closed ones have passed. */
+        /* A party that is in the room already keeps it for as long as it can. A booking that was
+         * called off returns only if all its hours are available, and not merely because the closed
+         * ones have passed. */
         bool is_in_room = !promise->is_off && promise->starts_at <= now;
         struct slot_fit fit =
             slots_fit(catalogue, promise->session, promise->ends_at, is_in_room ? now : 0);
@@ -150,7 +154,8 @@ static void fit_into_room(const struct promise *promise, const struct catalogue 
     }
 }
 
-/* An activity that gains or loses the words for its place has not gone anywhere. */
+/* Returns whether the session has moved to another venue than the booking has. An activity whose
+ * venue was only filled in or cleared has not moved. */
 static bool is_relocated(const struct promise *promise, const struct session_plan *plan)
 {
     const char *place = text_in(plan->where, LANG_ZH);
@@ -158,7 +163,7 @@ static bool is_relocated(const struct promise *promise, const struct session_pla
            !str_equal(promise->place, place);
 }
 
-/* `plan` is NULL if the session no longer exists. */
+/* Decides what becomes of one booking. `plan` is NULL if its session no longer exists. */
 static struct promise_fate decide_one(const struct promise *promise,
                                       const struct catalogue *catalogue,
                                       const struct session_plan *plan, instant now)
@@ -191,15 +196,15 @@ static struct promise_fate decide_one(const struct promise *promise,
     return fate;
 }
 
-/* ---- bookings among each other ---- */
+/* ---- bookings that compete for places ---- */
 
 static bool is_returning(const struct promise *promise, const struct promise_fate *fate)
 {
     return promise->is_off && !fate->is_off && promise->state == BOOKING_BOOKED;
 }
 
-/* The places that other parties hold in the room during the hours of booking `own`. Of the bookings
- * that return, only those before index `returned` count. */
+/* Returns the places that other parties hold in the room during the hours of booking `own`. Of the
+ * called-off bookings that return, only those before the index `returned` count. */
 static int32_t count_taken(const struct promises *promises, const struct promise_fate *fates,
                            size_t own, size_t returned)
 {
@@ -233,7 +238,7 @@ static void mark_given_away(const struct promises *promises, struct promise_fate
     }
 }
 
-/* Returns the places that parties from phones will hold in the session. */
+/* Returns the places that bookings made on phones will hold in the session after the change. */
 static int32_t count_phone_seats(const struct promises *promises, const struct promise_fate *fates,
                                  const char *session)
 {
@@ -248,8 +253,9 @@ static int32_t count_phone_seats(const struct promises *promises, const struct p
     return seats;
 }
 
-/* The hub promotes these parties by an op of its own, as soon as it has followed the content. An
- * activity's waiting list moves only if the session's places or hours have changed. */
+/* Marks the waiting parties that would get a place. The hub promotes them by an op of its own, as
+ * soon as it has applied the new content. An activity's waiting list moves only if the session's
+ * places or hours have changed. */
 static void mark_promoted(const struct promises *promises, struct promise_fate *fates, instant now)
 {
     const char *session = "";
@@ -305,7 +311,9 @@ const struct promise_fate *promise_decide(const struct promises *promises,
         } else {
             fates[i].turn_s = fates[i].loses_turn ? TURN_NONE : promises->all[i].turn_s;
         }
-        fates[i].loses_turn |= turns[i].turn_s != TURN_NONE; /* also by getting a first one */
+        /* `loses_turn` is also set for a booking that gets its first time slot, because that
+         * changes the holder's time too. */
+        fates[i].loses_turn |= turns[i].turn_s != TURN_NONE;
     }
     return fates;
 }

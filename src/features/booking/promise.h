@@ -1,5 +1,6 @@
-/* Lists the coming bookings, and works out the effect of a timetable on each. The hub follows new
- * content by these results, and the editor's review counts them before the content is published. */
+/* Lists the coming bookings, and works out the effect of a timetable on each. The hub applies these
+ * results when the content changes, and the editor's review counts them before the content is
+ * published. */
 #ifndef FEATURES_BOOKING_PROMISE_H
 #define FEATURES_BOOKING_PROMISE_H
 
@@ -10,13 +11,15 @@ struct promise {
     const char *ticket, *programme, *session;
     const char *place, *cost; /* in Chinese */
     instant starts_at, ends_at;
-    enum booking_state state; /* of a cancelled booking, the state to which it would return */
+    enum booking_state state; /* for a cancelled booking, the state to which it would return */
     int32_t seats, turn_s;
-    bool has_turns;             /* of the session */
-    int32_t slots;              /* of a room; 1 for an activity */
-    bool is_off;                /* The holder's ticket says that the session is called off. */
-    bool is_by_phone;           /* It is read only where somebody waits for the session. */
-    int32_t capacity, hub_left; /* of the session */
+    bool has_turns; /* whether the session has time slots */
+    /* the number of a room's slots that are booked; 1 for an activity */
+    int32_t slots;
+    bool is_off; /* The holder's ticket says that the session is called off. */
+    /* True if the booking was made on a phone. Filled in only if the session has a waiting list. */
+    bool is_by_phone;
+    int32_t capacity, hub_left; /* the session's places, and those left in the hub's pool */
     int32_t phone_share;        /* the session's places that phones may book */
 };
 
@@ -31,8 +34,10 @@ struct promises promise_read(struct store *store, instant now, struct arena *are
 
 struct promise_fate {
     bool is_off;
-    bool is_cut_short;  /* It is off, but the holder has come and stays checked in. */
-    bool is_given_away; /* It stays off, because another party has the room by now. */
+    /* The session is called off, but the holder has come and stays checked in. */
+    bool is_cut_short;
+    /* The booking stays called off, because another party has the room by now. */
+    bool is_given_away;
     instant starts_at, ends_at;
     int32_t slots;
     int32_t capacity, phone_share;
@@ -40,14 +45,14 @@ struct promise_fate {
     bool has_turns, loses_turn;
     bool is_relocated;
     bool is_repriced;
-    bool is_promoted; /* The party waits, and there is now room for it. */
+    bool is_promoted; /* The party is on the waiting list, and there is now room for it. */
 };
-/* Returns one result for each promise, in the arena. */
+/* Returns, in the arena, what would become of each booking under this catalogue. */
 const struct promise_fate *promise_decide(const struct promises *promises,
                                           const struct catalogue *catalogue, instant now,
                                           struct arena *arena);
 
-/* The most important thing that the holder has to hear. */
+/* The most important thing that a booking's holder has to be told after a change of the content. */
 enum promise_news {
     PROMISE_KEPT,
     PROMISE_CALLED_OFF,

@@ -10,7 +10,9 @@ static const char *find_queue(const struct reference_target *target)
     return found != nullptr ? text_in(found->name, target->lang) : nullptr;
 }
 
-/* A slip bears the letter that its queue had when it was printed. */
+/* The `find` function for a queue's letter. Returns NULL, which marks the reference as broken, if
+ * the change gives the queue another letter, because the waiting visitors' slips bear the old
+ * one. */
 static const char *find_letter(const struct reference_target *target)
 {
     const struct queue *was = catalogue_find_queue(target->before, target->id);
@@ -30,7 +32,7 @@ static const struct reference_row references[] = {
     {0},
 };
 
-/* A queue keeps its letter while somebody waits with a slip. */
+/* Refuses content that changes a queue's letter while a visitor waits with a slip of that queue. */
 static void judge_load(struct application *a, const struct catalogue *next)
 {
     struct reference_target target = {.catalogue = next,

@@ -99,7 +99,8 @@ void care_alarm_put_whereabouts(struct ledger_call *call, const char *person)
     struct care_standing standing;
     (void)care_file_find(call->store, person, &file);
     care_stand(call->store, &file, call->now, &standing);
-    if (file.is_over && file.person.state == PERSON_IN_HOSPITAL) { /* Only the register knows. */
+    /* For a closed care file, only the register of residents knows of a stay in hospital. */
+    if (file.is_over && file.person.state == PERSON_IN_HOSPITAL) {
         standing.stay.since = day_of_instant(file.person.state_at);
     }
     const char *where = care_say_whereabouts(call, &standing);

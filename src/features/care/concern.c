@@ -4,7 +4,8 @@
 
 constexpr int ANSWER_WITHIN_S = 2 * DAY_S;
 
-/* From when the steward is asked whether the resident is home. */
+/* Returns the time from which the community worker is asked whether the resident is home from
+ * hospital: CARE_STAY_DAYS after the stay was last reported, or at an earlier sign of a return. */
 static instant find_question(const struct care_stay *stay)
 {
     instant weekly_at = instant_of_day(stay->told_on + CARE_STAY_DAYS, 0);
@@ -38,7 +39,9 @@ unsigned care_find_concerns(const struct care_file *file, const struct care_stan
     if (day_of_instant(now) <= standing->failed_on + 1) {
         concerns &= ~(unsigned)CARE_CONCERN_FAILED;
     }
-    /* Nobody was asked before the file was opened here, however long the stay had lasted. */
+    /* After a care file is opened, the community worker has all of ANSWER_WITHIN_S to say whether
+     * the resident is home from hospital, however long the stay has lasted, because nobody was
+     * asked before. */
     bool is_new = now >= file->opened_at && now < file->opened_at + ANSWER_WITHIN_S;
     bool is_doubt_old = standing->doubt_on != 0 && day_of_instant(now) > standing->doubt_on + 1;
     if (is_new || (!is_doubt_old && now < find_question(&standing->stay) + ANSWER_WITHIN_S)) {

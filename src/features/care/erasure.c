@@ -1,5 +1,5 @@
-/* The findings about a resident go with the resident's erasure. That a visit or a call reached them
- * stays, because the figures count those. */
+/* Erases what staff found on care visits and calls when the resident is erased. The fact that a
+ * visit or a call reached the resident stays, because the statistics count those. */
 #include <stdio.h>
 
 #include "core/store/internal.h"
@@ -9,7 +9,9 @@
 
 #define FINDINGS "care_entry WHERE person = ?1 AND result NOT IN" CARE_COUNTED_RESULTS
 
-/* A wish that is still open is a request like any other, and goes when that is closed. */
+/* Makes the envelopes (encrypted personal data) of the resident's care entries due for erasure. A
+ * wish of the resident's that is still open is a request like any other, and is erased when that is
+ * closed. */
 static void erase_envelopes(struct application *a, const struct care_file *file)
 {
     db_run(a->store->db,
@@ -38,7 +40,8 @@ static void recall_from_kiosks(struct store *store, const struct person *person)
     feed_mark(store, "care_file", person->id);
 }
 
-/* The call still counts, but it no longer says that the resident was away. */
+/* Turns care calls to a resident who was away from home into plain calls. They still count in the
+ * statistics, but no longer say that the resident was away. */
 static void keep_calls(struct store *store, const char *person)
 {
     struct query *query =
@@ -56,7 +59,7 @@ static void keep_calls(struct store *store, const char *person)
     }
 }
 
-/* The same for what a visit or a call says about where she was. */
+/* Removes from the resident's visits and calls the note of where the resident was. */
 static void forget_whereabouts(struct store *store, const char *person)
 {
     struct query *query = db_query(store->db,

@@ -4,8 +4,9 @@
 
 #include "core/store/measure_sql.h"
 
-/* Whether the row `e` is an answered call to a resident who stays away. The checks of an emergency
- * response have the same result, and no figure counts them. */
+/* True if the care entry `e` is an answered call to a resident who is staying elsewhere. Checks on
+ * residents during an emergency also store the result 'elsewhere', but no statistic counts them, so
+ * the op's kind is tested too. */
 #define CARE_IS_CALL_ELSEWHERE                                                                     \
     "(e.result = 'elsewhere'"                                                                      \
     " AND (SELECT o.kind FROM op o WHERE o.n = e.op) = 'care_enter')"

@@ -1,4 +1,4 @@
-/* When two entries of the register become one, so do their care files. */
+/* Merges two care files when their residents' entries in the register are merged into one. */
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/care/standing.h"
@@ -15,7 +15,8 @@ static bool has_alert(struct application *a, const char *person)
     return care_is_pressing(&standing);
 }
 
-/* A visit in the other file could end an alert that nobody has looked into. */
+/* Refuses to merge two residents while either has an open care alert. A visit in the other file
+ * could otherwise end an alert that nobody has looked into. */
 void care_merge_vet(struct application *a)
 {
     const char *duplicate = a->kind == OP_RESIDENT ? row_text(a->body.json, "merge") : "";
@@ -34,7 +35,8 @@ void care_merge_vet(struct application *a)
     NEXT(FILE_COLUMN_CLOSED_AT, "closed_at")
 enum { COLUMNS_NUMBERED(FILE_COLUMNS) };
 
-/* The duplicate is no resident any more, so care_file_find cannot read its file. */
+/* Reads a care file's own row. care_file_find cannot be used for the duplicate in a merge, because
+ * that is no longer in the register of residents. */
 static bool read_file(struct db *db, const char *person, struct care_file *out)
 {
     struct query *query = db_query(
@@ -52,8 +54,10 @@ static bool read_file(struct db *db, const char *person, struct care_file *out)
     return true;
 }
 
-/* An open file counts for more than a closed one. Of two that are alike in that, the resident's own
- * steward stays, the later assessment holds, and somebody is carried if either says so. */
+/* Returns the care file that results from merging a duplicate's file `other` into `own`. An open
+ * file wins over a closed one. If both are open or both closed, the community worker of `own`
+ * stays, the later assessment holds, and the resident needs to be carried if either file says
+ * so. */
 static struct care_file combine(const struct care_file *own, const struct care_file *other)
 {
     bool is_even = (own->closed_at == 0) == (other->closed_at == 0);
@@ -94,7 +98,7 @@ static void merge_files(struct application *a, const char *from, const char *to)
     feed_mark(a->store, "care_file", to);
 }
 
-/* The resident gets every kind of care that either entry had, with its consent. */
+/* Gives the merged resident every kind of care that either register entry had, with its consent. */
 static void merge_rhythms(struct db *db, const char *from, const char *to)
 {
     db_run(db,
@@ -119,7 +123,8 @@ static void merge_history(struct store *store, const char *from, const char *to)
         feed_mark(store, "care_entry", query_text(query, 0));
     }
     db_run(store->db, "UPDATE care_entry SET person = ?2 WHERE person = ?1", "ss", from, to);
-    /* One hand-over may have left the same event in both files. */
+    /* Conflicts are ignored, because one hand-over of work between staff may have left the same
+     * event in both care files. */
     db_run(store->db,
            "INSERT INTO care_event(person, turn, at, kind, member, ref, consent)"
            " SELECT ?2, turn, at, kind, member, ref, consent FROM care_event WHERE person = ?1"

@@ -1,4 +1,4 @@
-/* Reading transfers. */
+/* Reads the transfers of residents' care between stations. */
 #include "features/care/move.h"
 
 #include "base/str.h"
@@ -112,7 +112,8 @@ bool care_move_is_open(const struct care_move *move)
 
 bool care_move_is_late(const struct care_move *move, instant now)
 {
-    /* If the clock was ahead when it was asked for, nobody knows how long it has waited. */
+    /* A transfer that is dated in the future counts as late too, because the clock was ahead and
+     * nobody knows how long it has waited. */
     instant waited_s = now - move->asked_at;
     return care_move_is_open(move) &&
            (waited_s >= CARE_MOVE_LATE_DAYS * (instant)DAY_S || waited_s < -DAY_S);

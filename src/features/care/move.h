@@ -21,11 +21,12 @@
 enum { CARE_MOVE_LATE_DAYS = 7, CARE_MOVE_WHYS = 3 };
 extern const char *const care_move_whys[CARE_MOVE_WHYS];
 
-/* A declined transfer stays open until the old station withdraws it or asks again. */
+/* The state of a resident's transfer to another station. A declined transfer stays open until the
+ * old station withdraws it or asks again. */
 enum care_move_state { MOVE_WAITING, MOVE_DECLINED, MOVE_ACCEPTED, MOVE_ENDED };
 
 struct care_move {
-    int64_t op; /* the row of the op that asked */
+    int64_t op; /* the row of the op that asked for the transfer */
     char person[PERSON_ID_SIZE];
     char origin[KIOSK_ID_SIZE], station[KIOSK_ID_SIZE]; /* the old station, and the new one */
     char estate[CONTENT_ID_SIZE], grid[CONTENT_ID_SIZE];
@@ -34,9 +35,11 @@ struct care_move {
     instant asked_at, answered_at;
 };
 
-/* The open or accepted transfer of this entry. Without one the state is MOVE_ENDED. */
+/* Finds the open or accepted transfer of this resident. Without one, the state in `out` is
+ * MOVE_ENDED. */
 bool care_move_find(struct store *store, const char *person, struct care_move *out);
-/* The latest transfer by which the resident came to this entry. */
+/* Finds the latest transfer from another station that brought the resident to this entry in the
+ * register of residents. */
 bool care_move_find_arrival(struct store *store, const char *person, struct care_move *out);
 /* The open transfers of all stations, the oldest first. Returns how many there are. */
 size_t care_move_list_open(struct store *store, struct arena *arena, struct care_move **out);
@@ -48,13 +51,14 @@ bool care_move_can_reach(const struct catalogue *catalogue, const char *origin,
 const char *care_move_name_station(const struct catalogue *catalogue, const char *station,
                                    enum lang lang);
 
-/* The name of this need or ability, or NULL. The plan may be NULL. */
+/* Returns the name of a need or ability in a station's care plan, or NULL. The plan may be NULL. */
 const struct text *care_find_finding(const struct care_plan *plan, const char *id);
-/* The same, but it then tries the other stations' plans, because an assessment keeps its ids. */
+/* Like care_find_finding, but also tries the other stations' plans, because a transferred
+ * assessment keeps the ids of its old station. */
 const struct text *care_move_name_finding(const struct catalogue *catalogue,
                                           const struct care_plan *plan, const char *id);
 
-/* ---- move_ops.c, for the mechanism ---- */
+/* ---- hooks for struct mechanism, defined in move_ops.c ---- */
 
 void care_move_decide_ask(struct application *a);
 void care_move_apply_ask(struct application *a);

@@ -1,4 +1,5 @@
-/* The list of transfers, their reminders, and their mechanism. */
+/* The staff's list of care transfers between stations, their reminders, and the feature's table of
+ * hooks. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -116,7 +117,8 @@ static void offer(struct ledger_call *call)
     }
 }
 
-/* Staff of all stations get the rows of each, and each row leads to its own station. */
+/* Adds a reminder row about a station's transfers. Staff who belong to all stations get the rows of
+ * each, and each row leads to its own station. */
 static void put_reminder(struct ledger_call *call, const char *station, const char *id,
                          const char *label, const char *line)
 {

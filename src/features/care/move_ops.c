@@ -1,4 +1,4 @@
-/* Asking for a transfer, ending it, and accepting it. */
+/* The ops that ask for, end and accept the transfer of a resident's care to another station. */
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -29,7 +29,7 @@ static void erase_now(struct application *a, int64_t op)
     }
 }
 
-/* Ends the resident's open transfer, if there is one, and erases its address. */
+/* Ends the resident's open transfer, if there is one, and erases the new address that it holds. */
 static void end_move(struct application *a, const char *person)
 {
     struct care_move move;
@@ -52,7 +52,9 @@ static enum reason check_ask(struct application *a, const struct care_file *file
         return REASON_CARE_NO_CONSENT;
     }
     if (!is_hub(a->store)) {
-        return REASON_NONE; /* A kiosk does not have the other station's content. */
+        /* A kiosk cannot check the transfer further, because it does not have the other station's
+         * content. */
+        return REASON_NONE;
     }
     const struct estate *estate =
         catalogue_find_estate(catalogue, row_text(a->body.json, "estate"));
@@ -181,13 +183,16 @@ static enum reason check_arrival(struct application *a, const char *from)
         !care_may_be_steward(&steward, move.station)) {
         return REASON_CARE_NO_STEWARD;
     }
-    /* The alert would end with the old file, although nobody has looked into it. */
+    /* A transfer is refused while the resident has a care alert, because closing the old station's
+     * care file would end the alert although nobody has looked into it. */
     care_stand(a->store, &old, a->judged_at, &standing);
     return care_is_pressing(&standing) ? REASON_CARE_ALERT_OPEN : REASON_NONE;
 }
 
-/* The later assessment holds, and the resident is carried if either file says so. An envelope
- * belongs to one file, so the old one gives it up and its erasure leaves it alone. */
+/* Carries a resident's assessment over from the old station's care file to the new one's, `own`.
+ * The later assessment holds, and the resident needs to be carried if either file says so. The
+ * assessment's envelope can belong to only one file, so the old file drops its reference, and
+ * erasing that file leaves the envelope alone. */
 static void take_assessment(struct application *a, const struct care_file *old,
                             const struct care_file *own)
 {
@@ -215,8 +220,9 @@ static void take_rhythms(struct application *a, const char *from, const char *to
     }
 }
 
-/* A failed visit or an absence goes on as an entry of the new file, without an author or notes.
- * A file that is already open takes no absence, because that could end one of its alerts. */
+/* When a resident is transferred, copies an unresolved failed visit or absence into the new
+ * station's care file `own`, as an entry without an author or notes. An absence is not copied into
+ * a file that is already open, because that could end one of its alerts. */
 static void take_unsettled(struct application *a, struct care_unsettled open,
                            const struct care_file *own, const char *id)
 {
@@ -232,8 +238,10 @@ static void take_unsettled(struct application *a, struct care_unsettled open,
     feed_mark(a->store, "care_entry", id);
 }
 
-/* The new steward is asked on the announced day. The entry has the id of the op that asked for the
- * transfer, because take_unsettled may need that of the acceptance. */
+/* When a resident is transferred, copies an announced trip into the new station's care file `own`,
+ * so that the new community worker is asked about it on the day of leaving. The new entry gets the
+ * id of the op that asked for the transfer, because take_unsettled may use the accepting op's id
+ * for its own entry. */
 static void take_trip(struct application *a, struct care_trip trip, const struct care_file *own,
                       const struct care_move *move)
 {
@@ -285,7 +293,9 @@ static void apply_arrival(struct application *a, const char *from)
     care_file_find(a->store, known[0] != '\0' ? known : id, &own);
     if (own.person.id[0] == '\0' || !care_move_find(a->store, from, &move) ||
         !care_move_is_open(&move) || !care_file_find(a->store, from, &old)) {
-        staff_add(a, "excess", id, op_kind_word(a->kind)); /* A restored hub has lost one. */
+        /* A hub restored from a backup has lost the transfer or one of its care files, so staff are
+         * told. */
+        staff_add(a, "excess", id, op_kind_word(a->kind));
         return;
     }
     open_file(a, &own);
@@ -296,7 +306,9 @@ static void apply_arrival(struct application *a, const char *from)
     take_trip(a, open.trip, &own, &move);
     if (known[0] == '\0' && old.person.state == PERSON_IN_HOSPITAL) {
         people_restore_state(a, &own.person, PERSON_IN_HOSPITAL, old.person.state_at);
-        /* Taking back a later entry returns to this stay, of which the op says nothing. */
+        /* The hospital stay is also recorded as an event of the new care file, because this op's
+         * body does not mention it. If staff take back a later care entry, the resident's state
+         * must revert to that stay. */
         char since[24];
         (void)snprintf(since, sizeof since, "%" PRId64, old.person.state_at);
         care_event_add(a, own.person.id, OP_RESIDENT_STATE, since);
@@ -318,8 +330,10 @@ static bool ends_care(const struct application *a)
            (a->kind == OP_CARE_ENTER && str_equal(row_text(a->body.json, "result"), "moved"));
 }
 
-/* Staff at a kiosk that was offline know of no transfer. An erasure on request is signed by no
- * member, and ends the transfer with the file. */
+/* Returns why an op that ends a resident's care or changes the resident's state conflicts with a
+ * transfer to another station, or REASON_NONE. Staff at an offline kiosk may not have known of the
+ * transfer. An erasure on request, which no staff member signs, is allowed, and ends the transfer
+ * with the care file. */
 static enum reason check_other(struct application *a)
 {
     struct care_move move;
@@ -358,7 +372,9 @@ static void follow_merge(struct application *a, const char *duplicate, const cha
            duplicate, kept);
 }
 
-/* A transfer ends with its file. Taking back an old visit must not bring a resident back. */
+/* Keeps a resident's transfer in step with the old station's care file. An open transfer ends when
+ * the file does. After an accepted transfer the resident stays marked as moved, even if staff take
+ * back the record of an old visit. */
 static void follow_file(struct application *a, const char *person)
 {
     struct care_move move;

@@ -1,4 +1,5 @@
-/* A resident moves in: what the new station sees before it decides, and the form that accepts. */
+/* The pages for a resident who moves in: what the new station sees before it decides, and the form
+ * that accepts the transfer. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -17,10 +18,10 @@
 
 struct arrival {
     struct care_move move;
-    struct care_file file; /* at the old station, as is its standing */
+    struct care_file file; /* the care file at the old station; `standing` is from there too */
     struct care_standing standing;
     struct person_details details;
-    const struct care_plan *plan; /* of the new station */
+    const struct care_plan *plan; /* the new station's care plan */
     const char *origin;           /* the old station's name */
 };
 
@@ -53,15 +54,18 @@ static bool open_arrival(struct ledger_call *call, struct arrival *out)
 
 /* ---- kinds of care ---- */
 
-/* A kind that comes more often is a better match than one that comes less often. */
+/* Returns how badly a kind of care at the new station matches the resident's kind at the old one;
+ * lower is better. A kind that is given more often is a better match than one that is given less
+ * often. */
 static int32_t measure_distance(const struct care_kind *old, const struct care_kind *kind)
 {
     int32_t more = kind->every_days - old->every_days;
     return 2 * (more > 0 ? CARE_EVERY_DAYS_MAX + more : -more) + !str_equal(old->id, kind->id);
 }
 
-/* The new station's kind that continues this one, or NULL. A curtain watch was agreed for the old
- * window, so it never continues. */
+/* Returns the new station's kind of care that best continues `due`, the resident's care at the old
+ * station, or NULL. A curtain check (looking whether the curtain was opened) never continues,
+ * because it was agreed for the old home's window. */
 static const struct care_kind *match_kind(const struct care_plan *plan, const struct care_due *due)
 {
     const struct care_kind *best = nullptr;
@@ -167,7 +171,8 @@ bool care_move_show_in(struct ledger_call *call)
 
 /* ---- accepting ---- */
 
-/* Each station has its own classes of need, so they are matched by id or by name. */
+/* Returns the new station's classes of need that correspond to `classes`. Each station has its own,
+ * so they are matched by id or by name. */
 static const char *match_classes(struct ledger_call *call, const char *classes)
 {
     size_t n = 0;
@@ -185,7 +190,9 @@ static const char *match_classes(struct ledger_call *call, const char *classes)
     return matched;
 }
 
-/* An officer of the new home's grid is suggested, and otherwise the member who accepts. */
+/* Adds the form field that asks which community worker will look after the resident. A worker of
+ * the new home's area (grid) is suggested, and otherwise the staff member who accepts the
+ * transfer. */
 static const char *ask_steward(struct ledger_call *call, const struct estate *estate)
 {
     size_t room = member_list(call->store, call->station, nullptr, 0) + 1, n = 0;

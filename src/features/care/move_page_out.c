@@ -1,4 +1,5 @@
-/* A resident moves: a new address, a transfer to another station, or the end of the care. */
+/* The pages for a resident who moves away: a new address, a transfer to another station, or the end
+ * of the care. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -27,7 +28,8 @@ static const char *make_path(struct ledger_call *call, const char *page,
     return LP(call, "moves/%s/%s", page, one->file.person.id);
 }
 
-/* False: the path names no open file that the member may change. */
+/* Reads the care file that the page's path names. Returns false unless it is open and the member
+ * may change it. */
 static bool open_case(struct ledger_call *call, struct care_case *out)
 {
     struct care_file file;
@@ -59,7 +61,7 @@ static size_t list_estates(struct ledger_call *call, struct ledger_option **out)
     return n;
 }
 
-/* ---- parts ---- */
+/* ---- parts of pages ---- */
 
 const char *care_move_say_last_seen(struct ledger_call *call, const char *person)
 {
@@ -100,7 +102,8 @@ static void put_state(struct ledger_call *call, const struct care_move *move)
     }
 }
 
-/* Each station has its own needs and abilities, so the file may not show the old station's. */
+/* Shows a transferred resident's assessment with the names from the old station's care plan. Each
+ * station defines its own needs and abilities, so the care file's usual page may not show them. */
 static void put_old_assessment(struct ledger_call *call, const struct care_case *one,
                                const struct care_move *move)
 {
@@ -212,7 +215,8 @@ bool care_move_put_choice(struct ledger_call *call, const struct care_case *one)
 
 /* ---- pages ---- */
 
-/* Each resident agrees for themselves, so a household moves file by file. */
+/* Adds rows for the other members of the household. Each resident must agree separately, so a
+ * household moves one care file at a time. */
 static void put_housemates(struct ledger_call *call, const struct person *person)
 {
     struct entries all = pick_entries(call, (struct people_filter){.household = person->household});
@@ -244,7 +248,8 @@ bool care_move_show_out(struct ledger_call *call)
     if (!can_end) {
         return true;
     }
-    /* A steward from another grid may not change the register, but may say so in an entry. */
+    /* A community worker of another area (grid) may not change the register of residents, and
+     * records the move as a care entry instead. */
     const struct ledger_deed *deed =
         people_may(call, person->grid)
             ? ledger_deed(

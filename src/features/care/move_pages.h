@@ -11,14 +11,15 @@
 
 bool care_move_show_out(struct ledger_call *call);
 bool care_move_show_ask(struct ledger_call *call);
-/* Says what recording a move would end, and offers a transfer. Returns false if a transfer is
- * waiting, because staff then cannot end the care. */
+/* Adds a note on what would end if staff recorded that the resident has moved away, and offers a
+ * transfer to another station. Returns false if a transfer is already waiting, because staff then
+ * cannot end the care. */
 bool care_move_put_choice(struct ledger_call *call, const struct care_case *one);
-/* For the page of a file: its transfer, and the station that it came from. */
+/* Adds to a care file's page a note on its transfer, and on the station that it came from. */
 void care_move_put_note(struct ledger_call *call, const struct care_case *one);
-/* The new address, who agreed, and who asked when. */
+/* Adds a transfer's facts to the page: the new address, who agreed, and who asked when. */
 void care_move_put_facts(struct ledger_call *call, const struct care_move *move);
-/* The day of the last visit that found the resident, or "". */
+/* Returns a text with the day of the last visit on which staff saw the resident, or "". */
 const char *care_move_say_last_seen(struct ledger_call *call, const char *person);
 
 /* ---- move_page_in.c ---- */

@@ -2,7 +2,8 @@
 
 #include "core/store/internal.h"
 
-/* An evacuated resident must still answer her phone, so her rows stay as they are. */
+/* Returns whether the resident is in hospital or away, with no alert or failed visit. An evacuated
+ * resident does not count, because such a resident must still answer the phone. */
 static bool is_absent(const struct care_standing *standing)
 {
     return (standing->place == CARE_IN_HOSPITAL || standing->place == CARE_IS_AWAY) &&
@@ -15,15 +16,17 @@ bool care_absence_explains(const struct care_standing *standing, int result)
                                    result == CARE_UNREACHED || result == CARE_SHUT);
 }
 
-/* The higher the rank of a way, the likelier the member's list had a row for it. */
+/* Ranks a way of care (visit, call, curtain check) by how likely it is that the signed-in staff
+ * member's list had a row for it: 0 if the resident gets no such care, 2 if this member has to give
+ * it, and otherwise 1. */
 static int rank_way(const struct ledger_call *call, const struct care_case *one, enum care_way way)
 {
     return care_due_by(&one->standing, way) == nullptr ? 0 : 1 + care_owes(call, one, way);
 }
 
 struct day_results {
-    int last[CARE_WAY_COUNT]; /* of each way; -1: none */
-    int first_way;            /* the first among the ways of the highest rank; -1: none */
+    int last[CARE_WAY_COUNT]; /* the day's last result for each way of care, or -1 */
+    int first_way;            /* the first way among those that rank_way ranks highest, or -1 */
 };
 
 static struct day_results read_results(const struct ledger_call *call, const struct care_case *one)
@@ -41,7 +44,9 @@ static struct day_results read_results(const struct ledger_call *call, const str
     while (query_next(query)) {
         int way = care_way_parse(query_text(query, 0));
         int result = care_result_parse(query_text(query, 1));
-        if (way < 0 || result < 0) { /* A later release has made it. */
+        /* A care entry from a newer software version may have an unknown way or result, and is
+         * skipped. */
+        if (way < 0 || result < 0) {
             continue;
         }
         results.last[way] = result;
@@ -63,7 +68,9 @@ struct care_outcome care_find_outcome(struct ledger_call *call, const struct car
         return (struct care_outcome){};
     }
     enum care_result result = (enum care_result)results.last[way];
-    /* A later visit or call replaces the result, whichever way it came. */
+    /* The resident's latest care entry of today replaces this result, even if it is of another way
+     * of care. That is not done for a curtain check or a postponed visit, unless the resident is
+     * absent. */
     bool is_replaced = is_absent(standing) || (way != CARE_BY_CURTAIN && result != CARE_LATER);
     if (is_replaced && day_of_instant(standing->latest.at) == day_of_instant(call->now)) {
         way = standing->latest.way;

@@ -1,4 +1,4 @@
-/* The case of a resident who was not reached, as all pages show it. */
+/* Shows the case of a resident who was not reached, in the same way on all pages. */
 #include "features/care/page.h"
 
 #include "base/str.h"
@@ -16,7 +16,8 @@ static const enum msg cause_words[CARE_ALERT_COUNT] = {
     [CARE_NO_REPLY] = MSG_CARE_NO_REPLY, [CARE_NOT_CALLED] = MSG_CARE_NOT_CALLED,
     [CARE_NO_SIGN] = MSG_CARE_NO_SIGN,   [CARE_NOT_REACHED] = MSG_CARE_RESULT_UNREACHED};
 
-/* Whether the alert is there because nobody has confirmed the recorded absence. */
+/* Returns whether the care alert was raised because nobody has confirmed in time that the resident
+ * is still away or in hospital. */
 static bool is_unconfirmed(const struct care_standing *standing, enum care_alert cause)
 {
     return cause == CARE_NOT_CALLED && standing->place != CARE_AT_HOME && standing->confirm_by != 0;
@@ -133,7 +134,8 @@ void care_put_take(struct ledger_call *call, const struct care_case *one, const 
                                                                    care_path(call, "enter", one))});
 }
 
-/* A browser makes a link of a fact whose tag is a phone number. */
+/* Adds a person's name and phone number to the page as one labelled line. In a browser the phone
+ * number is also the line's `tag`, which becomes a link. */
 static void put_phone(struct ledger_call *call, enum msg label, const char *name, const char *phone)
 {
     const char *line = care_join(call, name, text_phone(call->arena, phone));

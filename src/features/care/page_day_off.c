@@ -11,7 +11,8 @@
 #include "features/publishing/page_edit.h"
 #include "lib/db/rehearsal.h"
 
-/* Today is the first of them. */
+/* Care calls on days off are shown in reminders, and listed, for this many days ahead, counting
+ * today. */
 constexpr int REMINDED_DAYS = 3;
 constexpr int LISTED_DAYS = 14;
 
@@ -22,7 +23,8 @@ static bool is_own(const struct ledger_call *call, const struct care_case *one,
            (next->member[0] == '\0' ? one->may : str_equal(next->member, call->member->id));
 }
 
-/* The resident's next call on a day off. Its `due_at` is 0 if there is none. */
+/* Returns the resident's next call on a day off within `days` days. Its `due_at` is 0 if there is
+ * none. */
 static struct care_owed find_next(struct ledger_call *call, const struct care_case *one, int days,
                                   bool only_own)
 {
@@ -60,7 +62,8 @@ static const char *say_time(struct ledger_call *call, instant at)
 
 /* ---- choosing who calls ---- */
 
-/* The manager chooses this once for the station. Kiosks cannot edit the care plan. */
+/* Adds the setting for whether the staff on duty make the calls. The manager chooses it once for
+ * the station, and only in a browser, because kiosks cannot edit the care plan. */
 static void put_duty_choice(struct ledger_call *call)
 {
     const struct care_plan *plan = catalogue_find_care(call->catalogue, call->station);
@@ -133,7 +136,8 @@ static void put_reminder(struct ledger_call *call, const char *id, const char *l
                                            .go = "care/off"});
 }
 
-/* When the call is due that the member still owes today, or 0. An alert has its own reminder. */
+/* Returns the due time of the care call that the signed-in staff member must still make to this
+ * resident today, or 0. It is 0 for a resident with an alert, who has a separate reminder. */
 static instant find_own_today(const struct ledger_call *call, const struct care_case *one)
 {
     day_number today = day_of_instant(call->now);
@@ -144,14 +148,16 @@ static instant find_own_today(const struct ledger_call *call, const struct care_
                : 0;
 }
 
-/* Whether the member's duty is over, and a call that she owed has gone to a colleague. */
+/* Returns whether the staff member's shift is over, and a care call that the member had to make has
+ * passed to a colleague. */
 static bool has_passed_on(const struct ledger_call *call, const struct care_case *one)
 {
     return one->task == CARE_TASK_CALL && !is_own(call, one, &one->owed[CARE_BY_CALL]);
 }
 
-/* The member's earliest calls, or NULL if she owes none on a day off. Tomorrow's deadline is never
- * shown while a call of today is open. */
+/* Returns the reminder text for the earliest care calls that the staff member must make on a day
+ * off, or NULL if there are none. Tomorrow's deadline is never shown while a call of today is still
+ * to be made. */
 static const char *say_own(struct ledger_call *call, struct care_cases cases)
 {
     const struct care_owed *next = list_next(call, cases, REMINDED_DAYS, true);
@@ -210,7 +216,8 @@ static bool is_of_today(const struct ledger_call *call, const struct care_case *
            care_due_by(&one->standing, CARE_BY_CALL) != nullptr;
 }
 
-/* A call that is made stays in its place, so that a second tap meets nobody else. */
+/* Adds the row for a resident's call of today. The row stays in its place after the call is made,
+ * so that a second tap does not hit another resident. */
 static void put_today(struct ledger_call *call, struct care_case *one)
 {
     const struct care_latest *latest = &one->standing.latest;
@@ -304,8 +311,8 @@ static int rank_case(const struct ledger_call *call, const struct care_case *one
     return is_own(call, one, next) ? OWN : OTHER;
 }
 
-/* Returns one page of the listed residents, the member's own first. The log of a reading has no
- * room for more. */
+/* Returns one page of the listed residents, the member's own first. The list is paged because an
+ * entry of the access log has no room for more names. */
 static struct care_cases cut_page(struct ledger_call *call, struct care_cases cases)
 {
     const struct care_owed *next = list_next(call, cases, LISTED_DAYS, false);

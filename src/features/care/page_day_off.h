@@ -5,11 +5,13 @@
 
 #include "features/care/page.h"
 
-/* Asks who calls this resident, if a call of the next two weeks falls on a day off. */
+/* Adds a form field that asks who calls this resident, if a call of the next two weeks falls on a
+ * day off. */
 void care_day_off_ask(struct ledger_call *call, const struct care_case *one);
-/* Adds the rows of 今天: the member's own calls, and those that lack a caller. */
+/* Adds reminders to the page 今天 (today): the member's own calls on days off, and those that lack
+ * a caller. */
 void care_day_off_remind(struct ledger_call *call, struct care_cases cases);
-/* care/off */
+/* Builds the page care/off. */
 bool care_page_day_off(struct ledger_call *call);
 
 #endif

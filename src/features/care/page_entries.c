@@ -1,4 +1,4 @@
-/* A file's entries as a list, and how one is taken back and restored. */
+/* Lists a care file's entries, and lets staff take one back or restore it. */
 #include "features/care/page.h"
 
 #include <jansson.h>
@@ -34,7 +34,8 @@ struct entry {
     enum care_result result;
 };
 
-/* False: a later release has made it, or the member may not see it. */
+/* Reads one care entry. Returns false if it has a way or result that only a newer software version
+ * knows, or if the staff member may not see it. */
 static bool read_entry(struct ledger_call *call, const struct care_case *one, struct query *row,
                        struct entry *out)
 {
@@ -87,7 +88,8 @@ static struct ledger_deed *make_undo(struct ledger_call *call, const struct care
     return ledger_deed(call, OP_CARE_UNDO, body, nullptr, then, say(call, MSG_CARE_UNDONE));
 }
 
-/* A member corrects her own slip of today without a question. */
+/* Adds the button that undoes a care entry. A staff member's own entry of today is undone without a
+ * confirmation. */
 static void put_undo(struct ledger_call *call, const struct care_case *one,
                      const struct entry *entry, int number)
 {
@@ -104,7 +106,8 @@ static void put_undo(struct ledger_call *call, const struct care_case *one,
     ledger_add(call, button);
 }
 
-/* The log says who took it back, also if an earlier release did that. */
+/* Returns a text on who undid a care entry, or "". That is read from the op log, which also covers
+ * entries that were undone with older software. */
 static const char *say_undoing(struct ledger_call *call, const struct entry *entry)
 {
     struct op_id id;
@@ -211,7 +214,7 @@ void care_put_own_results(struct ledger_call *call, struct care_cases cases)
     }
 }
 
-/* care/undo/PERSON/ENTRY */
+/* Builds the page care/undo/PERSON/ENTRY, which asks staff to confirm undoing a care entry. */
 bool care_page_undo(struct ledger_call *call, const struct care_case *one)
 {
     struct entry entry;

@@ -5,14 +5,16 @@
 #include "core/pages/form.h"
 #include "features/care/page.h"
 
-/* Whether it is missing, and the member may enter it. */
+/* Returns whether the family's phone number is missing, and the member may enter it. */
 bool care_family_is_wanted(const struct ledger_call *call, const struct care_case *one);
-/* Begins a form with the optional field. Returns what saves the number, or NULL without one. */
+/* Begins a form with an optional field for the family's phone number. Returns the action that saves
+ * it, or NULL if none was entered. */
 struct ledger_deed *care_family_ask(struct ledger_call *call, const struct care_case *one);
-/* The same in a form that has begun. The caller names and labels the field. */
+/* Like care_family_ask, in a form that has already begun. The caller names and labels the field. */
 struct ledger_deed *care_family_add_field(struct ledger_call *call, const struct care_case *one,
                                           struct ledger_field field);
-/* Adds a button that leads to care_page_family, if the number is wanted. */
+/* Adds a button that leads to care_page_family, if the family's phone number is missing and the
+ * staff member may enter it. */
 void care_family_offer(struct ledger_call *call, const struct care_case *one);
 bool care_page_family(struct ledger_call *call, const struct care_case *one);
 

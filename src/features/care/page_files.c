@@ -1,4 +1,4 @@
-/* The list of all files: care/files/WHICH/GRID. */
+/* The page care/files/WHICH/GRID, which lists all care files. */
 #include "features/care/page.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* What staff are asked to follow up, although it rings no phone. */
+/* Shows the care matters that staff are asked to follow up, but that raise no alert by phone. */
 #include "features/care/page.h"
 
 #include <string.h>
@@ -32,11 +32,12 @@ const char *care_say_last_contact(struct ledger_call *call, const struct care_ca
     if (day != 0) {
         return care_day_words(call, day);
     }
-    /* A kiosk has forgotten the old entries. */
+    /* Only the hub, which has `keys`, can say that the resident was never reached, because a kiosk
+     * drops old care entries. */
     return call->keys != nullptr ? say(call, MSG_CARE_NEVER_REACHED) : "";
 }
 
-/* These words are also printed, so they give a date instead of "today". */
+/* Formats a day as a date and never as "today", because the text is also printed on paper. */
 static const char *say_date(struct ledger_call *call, day_number day)
 {
     return day < day_of_instant(call->now) - CARE_REACH_DAYS
@@ -133,7 +134,8 @@ const char *care_say_unkept(struct ledger_call *call, const struct care_case *on
     return day != 0 ? say(call, MSG_CARE_UNKEPT_SINCE, care_day_words(call, day)) : "";
 }
 
-/* A building rep's open report has a due time of its own. The advice names the earlier limit. */
+/* Returns the advice to staff after a failed visit, with its deadline. A building rep's open report
+ * of an unanswered door has a due time of its own, so the advice names the earlier of the two. */
 static const char *advise_on_failure(struct ledger_call *call, const struct care_case *one)
 {
     day_number last_day = one->standing.failed_on + 1;
@@ -211,7 +213,7 @@ static const char *say_phones(struct ledger_call *call, const struct care_case *
                      family[0] != '\0' ? say(call, MSG_CARE_FAMILY_PHONE, family) : "");
 }
 
-/* ---- parts ---- */
+/* ---- parts of pages ---- */
 
 void care_remark_failure(struct ledger_call *call, const struct care_case *one)
 {
@@ -239,11 +241,14 @@ static void put_answer(struct ledger_call *call, const struct care_case *one, co
 {
     struct ledger_deed *deed =
         care_entry_deed(call, one, CARE_BY_CALL, result, 0, nullptr, nullptr);
-    deed->said = care_join(call, one->label, deed->said); /* Her row is gone by then. */
+    /* The confirmation message names the resident, whose row has left the list by the time it is
+     * shown. */
+    deed->said = care_join(call, one->label, deed->said);
     put_button(call, id, care_result_word(result), label, deed);
 }
 
-/* The form asks for the day of the return. */
+/* Adds a button for recording that the resident is away. It leads to a form, which asks for the day
+ * on which the resident returns. */
 static void put_away(struct ledger_call *call, struct outline_part row, enum msg label)
 {
     ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,

@@ -1,4 +1,5 @@
-/* The rows that care adds to 今天 and to a kiosk's desk. They name nobody. */
+/* The reminder rows that care adds to the page 今天 (today) and to a kiosk's desk. They name
+ * nobody. */
 #include "features/care/page.h"
 
 #include "base/str.h"
@@ -15,7 +16,7 @@ constexpr int TROUBLES_MAX = 9;
 
 struct counts {
     int64_t alerts, taken, unseen, failed, hospital, returns, trips, unkept, without, lost;
-    unsigned late; /* the concerns of any file that the member may see */
+    unsigned late; /* the CARE_CONCERN_ bits of all files that the member may see */
 };
 
 struct troubles {
@@ -130,7 +131,8 @@ static bool has_several_stations(const struct ledger_call *call)
            call->catalogue->stations_len > 1;
 }
 
-/* The member may have chosen another station by the time that she follows the link. */
+/* Adds the station to a row's label and link, because the member may have chosen another station
+ * before following the link. */
 static struct outline_part name_station(struct ledger_call *call, struct outline_part row)
 {
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
@@ -139,7 +141,8 @@ static struct outline_part name_station(struct ledger_call *call, struct outline
     return row;
 }
 
-/* The desk has room for few rows, so each station gets one. */
+/* Adds reminders for the member's other stations. Each station gets only one row, because the desk
+ * has room for few. */
 void care_put_other_stations(struct ledger_call *call)
 {
     for (size_t i = 0; has_several_stations(call) && i < call->catalogue->stations_len; i++) {
@@ -174,7 +177,9 @@ static bool is_due(const struct ledger_call *call, const struct care_case *one)
     return false;
 }
 
-/* A visit that has failed, or has been left for long, is among the troubles instead. */
+/* Returns whether a colleague has let a care visit to this resident become overdue. A visit that
+ * has failed, or that nobody has tried for a long time, does not count, because another reminder
+ * lists it. */
 static bool is_missed_by_colleague(const struct ledger_call *call, const struct care_case *one)
 {
     const struct care_standing *standing = &one->standing;
@@ -188,7 +193,9 @@ static bool is_missed_by_colleague(const struct ledger_call *call, const struct 
            standing->stay.since == 0 && care_find_follow_ups(standing, call->now) == 0;
 }
 
-/* A result that was sent from a phone's round has not led to the question. */
+/* Adds a row that asks whether help is still needed, for each open alarm that the staff member
+ * raised or took about a resident who has since been heard from. The reminder is needed because a
+ * visit recorded on the phone's round page does not ask that question. */
 static void remind_of_whistles(struct ledger_call *call, struct care_cases cases)
 {
     struct care_file file;

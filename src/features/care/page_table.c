@@ -43,9 +43,9 @@ static const char *shorten(struct ledger_call *call, const char *text)
 enum { COLUMNS_NUMBERED(ENTRY_COLUMNS) };
 #define SELECT_ENTRIES "SELECT " COLUMNS_SQL(ENTRY_COLUMNS)
 
-/* The last entry. If it has no notes, those of the last visit follow with their day, so that a
- * daily call does not hide them. If it reached nobody, the day of the last contact follows, and
- * an absence that explains this takes its place. */
+/* Returns the table cell for a resident's last care entry. If the entry has no notes, those of the
+ * last visit follow with their day, so that a daily call does not hide them. If it reached nobody,
+ * the day of the last contact follows, or else an absence that explains it. */
 static struct outline_part read_last(struct ledger_call *call, const struct care_case *one)
 {
     struct outline_part value = {.kind = OUTLINE_VALUE, .is_personal = true};
@@ -177,7 +177,8 @@ void care_table_add_sought(struct ledger_call *call, struct care_case *one)
                                          .mark = is_alert ? OUTLINE_RED : OUTLINE_YELLOW},
                    is_alert ? words.causes : text_word(call->lang, "care_way", care_way_word(way)));
     if (is_alert && one->details != nullptr && one->details->contact_phone[0] != '\0') {
-        /* The form shows the family's number, and takes the result of the call. */
+        /* This button opens the form that shows the family's phone number and records the result of
+         * calling it. */
         row_add_opener(call, &row, "family", say(call, MSG_FOLLOW_CALL_FAMILY), row.go);
     }
     care_table_add_actions(call, one, row.id, way, true);

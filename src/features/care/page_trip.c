@@ -8,7 +8,7 @@
 
 constexpr int BACK_WITHIN_DAYS = CARE_EVERY_DAYS_MAX - CARE_DAYS_OFFERED;
 
-/* Returns `first` if no day is given. */
+/* Adds a date field, and returns the chosen day, or `first` if none is given. */
 static day_number ask_date(struct ledger_call *call, struct ledger_field field, day_number first)
 {
     day_number today = day_of_instant(call->now), last = today + BACK_WITHIN_DAYS;
@@ -32,7 +32,8 @@ static day_number ask_return_date(struct ledger_call *call, const char *name, da
                     first);
 }
 
-/* At a kiosk the usual days take one tap. */
+/* Adds a field that offers the usual days for the resident's return as choices, so that at a kiosk
+ * they take one tap. */
 static day_number offer_returns(struct ledger_call *call)
 {
     static const int32_t days[] = {0, 1, 2, 3, 4, 5, 6, 7, 10, 14, 21, 30, 45, 60, 88};

@@ -5,11 +5,13 @@
 #include "features/care/whereabouts.h"
 #include "lib/db/columns.h"
 
-/* SQL: whether care_find_told_state gives the entry `e` a state. */
+/* SQL: true if the care entry `e` says where the resident is, as care_find_told_state decides in
+ * C. */
 #define TELLS(e)                                                                                   \
     "(" e ".says IN('home', 'away', 'hospital') OR " e ".says = '' AND " e                         \
     ".result IN('seen', 'home', 'hospital', 'moved'))"
-/* A move that arrives late must not end the care of a resident who has been seen since. */
+/* SQL: true if the care entry `e` decides the resident's state. An entry "moved" does not if the
+ * resident has been seen since, because a move that arrives late must not end the care. */
 #define COUNTS                                                                                     \
     TELLS("e")                                                                                     \
     " AND (e.result <> 'moved' OR NOT EXISTS (SELECT 1 FROM care_entry s"                          \
@@ -18,8 +20,12 @@
 
 struct statement {
     enum person_state state;
-    instant made_at, true_at; /* An entry about an earlier day holds for the end of that day. */
-    bool is_explicit;         /* The entry's column `says` (enum care_says) is not empty. */
+    /* when the care entry was made, and the moment that it describes: for an entry about an earlier
+     * day, the end of that day */
+    instant made_at, true_at;
+    /* True if the care entry itself states where the resident is: its column `says` (enum
+     * care_says) is not empty. */
+    bool is_explicit;
 };
 
 static enum person_state read_state(const char *result, const char *says)
@@ -58,9 +64,10 @@ static bool is_set_by_entry(struct store *store, const struct person *person)
     return is;
 }
 
-/* The register takes no statement that was made before its last change, even if it is about a
- * later moment. This puts that right if the latest entry holds for a time after `after`. Entries of
- * earlier releases are left out, because their ops must replay as they were applied. */
+/* Sets the resident's state in the register from the latest care entry, if that entry describes a
+ * moment later than `after`. This is needed because the register ignores an entry that was made
+ * before its last change, even one about a later moment. Entries from older software, which have no
+ * `says`, are left out, because their ops must replay as they were applied. */
 static void follow_latest(struct application *a, const char *id, instant after)
 {
     struct person person;
@@ -83,7 +90,9 @@ void care_register_tell(struct application *a, const struct person *person, inst
     }
     if (row_int(a->body.json, "late") == 1 &&
         row_int(a->body.json, "day") < day_of_instant(person->state_at)) {
-        care_register_restore(a, person); /* Staff may have told it something newer. */
+        /* This care entry is late, and staff may have entered a newer state in the register since
+         * its day, so the resident's state is recomputed from the whole history. */
+        care_register_restore(a, person);
     } else if (person->state_at <= at) {
         people_restore_state(a, person, state, at);
     } else {
@@ -127,10 +136,10 @@ bool care_register_depends_on(struct store *store, const struct person *person, 
 enum { COLUMNS_NUMBERED(TOLD_COLUMNS) };
 #define SELECT_TOLD "SELECT " COLUMNS_SQL(TOLD_COLUMNS)
 
-/* Goes through all that the register was told of the person, by staff and by the entries that still
- * count, under the rules of care_register_tell. The time matters as much as the
- * state, because it counts as a sign of life. Only the log has what staff said, so this reads every
- * op since the person was entered. */
+/* Recomputes the resident's state by replaying every report of it, from staff's changes to the
+ * register and from the care entries that still count, under the rules of care_register_tell. The
+ * time of the last report is restored too, because it counts as a sign of life. Only the op log has
+ * staff's changes, so this reads every op since the resident was registered. */
 void care_register_restore(struct application *a, const struct person *person)
 {
     enum person_state state = PERSON_HERE, by_entries = PERSON_HERE;
@@ -140,7 +149,8 @@ void care_register_restore(struct application *a, const struct person *person)
     (void)hex_decode(person->id, first.bytes, sizeof first.bytes);
     struct query *query = db_query(
         a->store->db,
-        /* A transfer may have brought her while she was in hospital. */
+        /* The resident's initial state is read from a care event, because a transfer from another
+         * station may have brought a resident who was in hospital. */
         SELECT_TOLD " FROM op o"
                     " LEFT JOIN care_event e ON e.person = ?1 AND e.turn = o.turn"
                     " AND e.kind = 'resident_state' WHERE o.id = ?2"
@@ -148,7 +158,8 @@ void care_register_restore(struct application *a, const struct person *person)
                     "  WHERE n > (SELECT n FROM op WHERE id = ?2)"
                     "  AND kind IN('resident_state', 'resident')"
                     "  AND code = 'accepted' AND turn < ?3 AND (body ->> 'person' = ?1"
-                    /* It named a duplicate, and came after the merge (merged_redirect). */
+                    /* An op also counts if it named a duplicate of this person and came after the
+                     * merge (merged_redirect). */
                     "   OR kind = 'resident_state' AND body ->> 'state' <> 'moved' AND EXISTS"
                     "   (SELECT 1 FROM resident_merged m JOIN op g ON g.n = m.op WHERE m.kept = ?1"
                     "    AND m.id = op.body ->> 'person' AND g.turn < op.turn))"

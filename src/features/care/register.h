@@ -1,19 +1,24 @@
-/* Keeps the register's state of a resident in step with the entries of her care file. The statement
- * about the latest moment counts, in whichever order the hub hears of them. */
+/* Keeps a resident's state in the register of residents (such as at home, away or in hospital) in
+ * step with the entries of the care file. The report about the latest moment counts, in whichever
+ * order the reports reach the hub. */
 #ifndef FEATURES_CARE_REGISTER_H
 #define FEATURES_CARE_REGISTER_H
 
 #include "features/care/file.h"
 
-/* The op has added an entry that says where she is, and that was made at `at`. */
+/* Updates the register after the op has added a care entry, made at `at`, that says where the
+ * resident is. */
 void care_register_tell(struct application *a, const struct person *person, instant at);
-/* Hub: works the state out again, after an entry was taken back or restored. */
+/* Works out the resident's state in the register again, after a care entry was taken back or
+ * restored. Hub only. */
 void care_register_restore(struct application *a, const struct person *person);
-/* Whether the entry with this id says where she is. */
+/* Returns whether the care entry with this id says where the resident is. */
 bool care_register_hears(struct store *store, const char *entry);
-/* Whether the entry may have changed the register, or have kept another entry from changing it. */
+/* Returns whether the care entry may have changed the resident's state in the register, or have
+ * kept another entry from changing it. */
 bool care_register_depends_on(struct store *store, const struct person *person, const char *entry);
-/* An op of the register that arrives late does not overrule the entries made since. */
+/* Corrects a resident's state after an op that sets it directly in the register has arrived late,
+ * so that the op does not overrule the care entries made since. */
 void care_register_follow(struct application *a);
 
 #endif

@@ -41,7 +41,9 @@ bool care_result_fits(enum care_result result, enum care_way way)
     case CARE_REACHED:
     case CARE_UNREACHED:
     case CARE_EVACUATED:
-        return false; /* Only the op `reach` enters them. */
+        /* Only the op `reach`, which records a check on a resident in an emergency, enters these
+         * results. */
+        return false;
     default:
         return is_at_door;
     }

@@ -23,30 +23,34 @@
     X(EVACUATED, "evacuated")   /* 已转移: a contact, and an absence until the response ends */    \
     X(GOING, "going")           /* 我去: the member takes the case */                              \
     X(PLANNED, "planned")       /* 要出门: an absence is announced or called off; no news */       \
-    X(MET, "met")               /* 见到了，还在外面: a button that enters `seen` */
+    X(MET, "met") /* 见到了，还在外面: only a button, whose entry has the result `seen` */
 #define CARE_RESULT_ENUM(name, word) CARE_##name,
 enum care_result { CARE_RESULT_LIST(CARE_RESULT_ENUM) CARE_RESULT_COUNT };
 #undef CARE_RESULT_ENUM
 
 const char *care_result_word(enum care_result result);
-/* -1 when word is none of them. */
+/* Returns the enum care_result that the word names, or -1. */
 int care_result_parse(const char *word);
-/* Whether that can come of going about it in this way. */
+/* Returns whether this way of care (a visit, a call or a look at the curtain) can have this
+ * result. */
 bool care_result_fits(enum care_result result, enum care_way way);
-/* Whether somebody has seen or heard the resident; and the same results as a list in SQL. */
+/* Returns whether the result means that the resident was seen or heard. The macros list the same
+ * results for SQL. */
 bool care_result_is_contact(int result);
 #define CARE_CONTACT_WORDS "'seen', 'phoned', 'reached', 'elsewhere', 'evacuated'"
 #define CARE_CONTACT_RESULTS "(" CARE_CONTACT_WORDS ")"
-/* The entries that are neither a check nor an attempt at one. */
+/* SQL list of the results that only announce an intention, and are neither a check nor an attempt
+ * at one. */
 #define CARE_INTENTIONS "('going', 'planned')"
-/* A contact, or word of where she is. */
+/* SQL list of the results that are a contact, or say where the resident is. */
 #define CARE_NEWS_RESULTS "(" CARE_CONTACT_WORDS ", 'away', 'hospital')"
-/* The contacts that the list of an emergency response records. */
+/* SQL list of the contacts that the check list of an emergency response records. */
 #define CARE_CHECK_RESULTS "('reached', 'elsewhere', 'evacuated')"
-/* The contacts that the figures count. */
+/* SQL list of the contacts that the figures count. */
 #define CARE_COUNTED_RESULTS "('seen', 'phoned')"
 
-/* The op `reach` gives these results in the field `exact`, as stored ops and rows may. */
+/* Returns whether the op `reach`, which records a check on a resident in an emergency, carries this
+ * result in its separate field `exact`. Stored ops and rows may have it in that field too. */
 static inline bool care_result_needs_exact(int result)
 {
     return result == CARE_ELSEWHERE || result == CARE_EVACUATED;

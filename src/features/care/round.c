@@ -11,7 +11,7 @@
 #include "features/care/outcome.h"
 #include "features/care/page.h"
 
-/* A stop before any name is decrypted. */
+/* A stop of the round, before any name is decrypted. */
 struct candidate {
     struct care_case *resident;
     struct care_stop stop;
@@ -52,7 +52,8 @@ static void add(struct ledger_call *call, struct candidates *list, struct care_c
     list->n++;
 }
 
-/* A failed visit, or the question about a hospital, takes the place of the visit that is due. */
+/* Adds a stop to follow up a failed visit or a stay in hospital, and returns whether it did. That
+ * stop takes the place of the visit that is due. */
 static bool add_follow_up(struct ledger_call *call, struct candidates *list,
                           struct care_case *resident)
 {
@@ -74,7 +75,7 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
 {
     const struct care_standing *standing = &resident->standing;
     if (standing->alert != CARE_CALM) {
-        /* A visit settles whatever else is due. */
+        /* A resident with an alert gets only a visit, which settles whatever else is due. */
         add(call, list, resident,
             (struct care_stop){.state = CARE_STOP_ALERT, .way = CARE_BY_VISIT});
         return;
@@ -144,7 +145,8 @@ static void add_station(struct ledger_call *call, struct candidates *list)
     }
 }
 
-/* Visits stay in the order of the buildings, which is the order in which one walks. */
+/* Sorts stops by urgency. Visits stay in the order of the buildings, which is the order in which
+ * the officer walks. */
 static int compare(const void *first, const void *second)
 {
     const struct candidate *a = first, *b = second;
@@ -278,7 +280,8 @@ struct ledger_deed *care_round_enter(const struct ledger_asker *asker,
     json_t *sealed = entry->words[0] == '\0' ? nullptr
                                              : json_pack("{s{ssss}ss}", "notes", "zh", "", "en", "",
                                                          "words", entry->words);
-    /* The entry says what its button said, even if her record has changed while it waited. */
+    /* The care entry says about the resident's whereabouts what its button on the phone said, even
+     * if the resident's record has changed while the entry waited to be sent. */
     struct care_report report = {.way = entry->way,
                                  .result = entry->result,
                                  .says = find_says(entry),

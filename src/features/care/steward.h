@@ -1,5 +1,5 @@
-/* Finds the steward (the responsible staff member) of each open care file, and whether that steward
- * is in post. Hub only. */
+/* Finds the steward (the responsible staff member) of each open care file, and whether that person
+ * still holds a post that may look after the file. Hub only. */
 #ifndef FEATURES_CARE_STEWARD_H
 #define FEATURES_CARE_STEWARD_H
 
@@ -8,15 +8,18 @@
 #include "core/store/store.h"
 
 enum care_cover {
-    CARE_COVERED,    /* by an officer of the file's grid, or by a manager */
-    CARE_OTHER_GRID, /* by an officer of another grid, such as a stand-in */
-    CARE_UNCOVERED,  /* The file has no steward, or one who may not look after it. */
+    /* looked after by a community worker of the resident's area (grid), or by a manager */
+    CARE_COVERED,
+    CARE_OTHER_GRID, /* looked after by a community worker of another area, such as a stand-in */
+    /* The care file has no responsible staff member, or one who may not look after it. */
+    CARE_UNCOVERED,
 };
 
 struct care_pairing {
     const char *person, *grid;
-    const char *steward; /* "": the file is uncovered */
-    const char *former;  /* the last steward before that, or "" */
+    /* the id of the responsible staff member; "" if `cover` is CARE_UNCOVERED */
+    const char *steward;
+    const char *former; /* the previous steward, or "" */
     enum care_cover cover;
 };
 
@@ -25,7 +28,8 @@ struct care_pairings {
     size_t n;
 };
 
-/* Lists the station's open files, and decrypts nothing. */
+/* Lists the station's open care files, each with the staff member responsible for it. It decrypts
+ * nothing. */
 struct care_pairings care_list_pairings(struct store *store, const char *station,
                                         struct colleagues staff, struct arena *arena);
 

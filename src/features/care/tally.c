@@ -3,7 +3,8 @@
 constexpr int LATER_DAYS = 3;
 constexpr int AWAY_DAYS = 3;
 
-/* The first day on which care goes on. Nobody knows the hour of a return, so its day is free. */
+/* Returns the first day on which care is due again after the resident's absence. Nothing is due on
+ * the day on which the resident returns, because nobody knows at what hour. */
 static day_number end_of_absence(const struct entry *entry)
 {
     return entry->back_on != 0 ? entry->back_on + 1 : entry->day + AWAY_DAYS;
@@ -24,7 +25,8 @@ static day_number next_due(const struct tally *tally, const struct care_due *due
     /* Care resumes at once for a person who is back early. */
     day_number back = is_resting ? least(due->day, entry->day + 1) : due->day;
     switch (entry->result) {
-    case CARE_SEEN: /* Meeting a resident in passing is no visit. */
+    /* Seeing the resident in another way, such as in passing, does not replace a visit. */
+    case CARE_SEEN:
         return is_same || way != CARE_BY_VISIT ? entry->day + every : back;
     case CARE_PHONED:
         if (way == CARE_BY_CALL) {
@@ -43,7 +45,9 @@ static day_number next_due(const struct tally *tally, const struct care_due *due
         return later_day(back, end_of_absence(entry));
     case CARE_HOSPITAL:
         return later_day(back, entry->day + CARE_STAY_DAYS);
-    case CARE_MOVED: /* until a terminal hears it of the register */
+    /* After a move is entered, care pauses until the kiosk learns of it from the register of
+     * residents. */
+    case CARE_MOVED:
         return entry->day + CARE_REACH_DAYS;
     case CARE_OPEN:
     case CARE_SHUT:
@@ -53,7 +57,8 @@ static day_number next_due(const struct tally *tally, const struct care_due *due
     }
 }
 
-/* Only a day's last look at the curtain counts. A day without a look does not end a run of days. */
+/* Counts a check of whether the resident's curtain was opened. Only a day's last check counts, and
+ * a day without a check does not end a run of days with the curtain shut. */
 static void count_look(struct tally *tally, const struct entry *entry)
 {
     if (entry->day != tally->looked_on) {
@@ -68,7 +73,9 @@ static void count_look(struct tally *tally, const struct entry *entry)
     }
 }
 
-/* If a kind of care is no longer in the content, its way is unknown, so its entries still count. */
+/* Returns whether the care entry's way of care, such as a daily call, had been agreed with the
+ * resident by the entry's day. If an agreed kind of care is no longer in the content, its way is
+ * unknown, so entries of any way count. */
 static bool is_in_watch(const struct care_standing *standing, const struct entry *entry)
 {
     const struct care_due *watch = care_due_by(standing, entry->way);
@@ -76,7 +83,8 @@ static bool is_in_watch(const struct care_standing *standing, const struct entry
            (standing->lost[0] != '\0' && entry->day >= standing->lost_since);
 }
 
-/* Nobody opens the door of an evacuated resident, but she must still answer her phone. */
+/* Returns whether a recorded absence excuses this failed attempt. An evacuated resident cannot open
+ * the door, but must still answer the phone. */
 static bool is_excused(const struct tally *tally, const struct entry *entry)
 {
     bool must_answer = tally->is_evacuated && tally->stay.since == 0 && entry->way == CARE_BY_CALL;
@@ -90,7 +98,8 @@ static void count_failure(struct tally *tally, const struct entry *entry)
     }
 }
 
-/* The entry says how or where the resident is, which ends every doubt but that about a hospital. */
+/* Counts a care entry that says how or where the resident is. That clears the failed attempts and
+ * every doubt about the resident, except a doubt about a stay in hospital. */
 static void count_news(struct tally *tally, const struct entry *entry)
 {
     struct tally next = {.out = tally->out,
@@ -128,12 +137,15 @@ static bool is_after(const struct entry *entry, instant at)
 instant care_tally_find_limit(const struct tally *tally)
 {
     const struct care_due *call = care_due_by(tally->out, CARE_BY_CALL);
-    if (tally->doubt_on != 0) { /* If the resident is at home, the next call is missed by then. */
+    /* It is in doubt whether the resident is really absent. If the resident is in fact at home, the
+     * next day's call is missed by this time. */
+    if (tally->doubt_on != 0) {
         return instant_of_day(tally->doubt_on + 1,
                               call != nullptr ? least(call->kind->until_s, CARE_CONFIRM_BY_S)
                                               : CARE_CONFIRM_BY_S);
     }
-    /* Nobody was asked before the file was opened here, or before the watch began. */
+    /* The time for confirming a hospital stay runs only from when the care file was opened at this
+     * station and the care began, because staff were not asked before. */
     day_number first = day_of_instant(tally->file->opened_at);
     const struct care_due *watch =
         call != nullptr ? call : care_due_by(tally->out, CARE_BY_CURTAIN);
@@ -144,7 +156,8 @@ instant care_tally_find_limit(const struct tally *tally)
                                 CARE_CONFIRM_BY_S);
 }
 
-/* A door that stayed shut on a routine visit before the alert says little. */
+/* An unanswered door counts only during an alert. On a routine visit before the alert, it says
+ * little about the resident. */
 bool care_tally_has_knock(const struct tally *tally)
 {
     const struct care_due *call = care_due_by(tally->out, CARE_BY_CALL);
@@ -162,8 +175,8 @@ bool care_tally_has_knock(const struct tally *tally)
 
 static void count_entry(struct tally *tally, const struct entry *entry)
 {
-    /* Earlier releases listed the resident's call again after a week in hospital, and took it for
-     * an alert. */
+    /* A care entry from older software (CARE_SAYS_BY_RESULT) keeps the old rule: after a week in
+     * hospital the resident's call was due again, and a failed one raised an alert. */
     bool is_resting = entry->says != CARE_SAYS_BY_RESULT || entry->day < tally->rests_until;
     for (size_t i = 0; i < tally->out->dues_len; i++) {
         tally->out->dues[i].day = next_due(tally, &tally->out->dues[i], entry);
@@ -196,7 +209,8 @@ static void count_entry(struct tally *tally, const struct entry *entry)
         tally->task_from = tally->taken_at = entry->at;
         return;
     case CARE_NO_ANSWER:
-        /* Knocking again must not put off the call to the police. */
+        /* The day's first unanswered knock is kept, because the deadline for calling the police
+         * runs from it, and knocking again must not put that off. */
         if (entry->day != tally->knock.day || !care_tally_has_knock(tally)) {
             tally->knock = *entry;
         }
@@ -237,7 +251,8 @@ static void count_result(struct tally *tally, const struct entry *entry)
     }
 }
 
-/* The contact ends the resident's case, and the absence goes on. */
+/* Counts a contact with a resident who stays away. It ends the resident's alert, and the absence
+ * goes on. */
 static void count_contact_in_absence(struct tally *tally, const struct entry *entry)
 {
     const struct tally before = *tally;
@@ -253,8 +268,9 @@ static void count_contact_in_absence(struct tally *tally, const struct entry *en
     }
 }
 
-/* News of where the resident is settles an announced absence that has begun. So does an earlier
- * departure that lasts into it. */
+/* Returns whether the care entry replaces the resident's announced trip. An entry that the resident
+ * is away or in hospital does so from the trip's first day on, and so does an earlier absence that
+ * lasts into the trip. */
 static bool settles_trip(const struct tally *tally, const struct entry *entry)
 {
     bool is_absence = entry->result == CARE_AWAY || entry->result == CARE_HOSPITAL;
@@ -263,7 +279,9 @@ static bool settles_trip(const struct tally *tally, const struct entry *entry)
             entry->back_on >= least(tally->trip.leaves_on + 1, tally->trip.back_on));
 }
 
-/* No list had her calls and curtain until staff noted her return, or until she was due back. */
+/* Excuses missed care when a resident's return home is entered on a later day. The resident's calls
+ * and curtain checks were on no staff list until staff noted the return, or until the resident was
+ * due back. */
 static void excuse_late_return(struct tally *tally, const struct entry *entry)
 {
     bool is_return = entry->says == CARE_SAYS_HOME || entry->result == CARE_HOME ||

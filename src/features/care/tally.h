@@ -12,7 +12,7 @@ struct entry {
     enum care_way way;
     enum care_result result;
     instant at;
-    day_number back_on; /* 0: not known */
+    day_number back_on; /* the day of the resident's return; 0 if it is not known */
     enum care_says says;
     day_number leaves_on;
 };
@@ -22,18 +22,28 @@ struct tally {
     const struct care_file *file;
     day_number failed_on, away_on, back_on, doubt_on;
     struct care_trip trip;
-    bool is_stay_unsent; /* This kiosk has recorded the stay, and the hub has not answered yet. */
+    /* This kiosk has recorded the resident's stay in hospital, and the hub has not acknowledged
+     * that op yet. */
+    bool is_stay_unsent;
     struct care_stay stay;
-    unsigned spent; /* a bit for each way in which the visit cannot be put off any more */
+    /* A bit for each way of care (enum care_way) in which the visit was already postponed or
+     * unanswered, and cannot be put off again. */
+    unsigned spent;
     day_number seen_on, looked_on, unseen_on, rests_until;
-    int shut, shut_before; /* looks in a row; … before the day of the last one */
+    /* How many daily checks in a row found the resident's curtain shut, and that count before the
+     * day of the last check. */
+    int shut, shut_before;
     bool has_no_reply, is_evacuated;
-    struct entry knock;     /* the unanswered door from which the time runs */
-    bool is_knock_in_alert; /* The curtain or a call had raised an alert by then. */
+    struct entry knock; /* the visit with an unanswered door from which the alert's time runs */
+    /* True if a shut curtain or an unanswered call had already raised an alert when the visit
+     * `knock` was made. */
+    bool is_knock_in_alert;
     instant silent_at, rings_at, taken_at;
-    instant task_from; /* the last taking, even after its result */
+    /* when a staff member last took on the care alert, kept even after a result is entered */
+    instant task_from;
     char taker[CONTENT_ID_SIZE];
-    /* Until then staff took her to be absent, although a late entry has her back earlier. */
+    /* Staff took the resident to be absent until this time, although a care entry made afterwards
+     * shows an earlier return. */
     instant excused_until;
 };
 
@@ -60,7 +70,9 @@ static inline struct care_stay begin_stay(day_number day, instant at)
     return (struct care_stay){.since = day, .told_on = day, .told_at = at};
 }
 
-/* Nothing is missed on the day on which the care was agreed, or before it was on a list. */
+/* Returns the time at which the due call or check counts as missed. Nothing is missed on the day on
+ * which the care was agreed, or while staff took the resident to be absent and so had it on no
+ * list. */
 static inline instant missed_at(const struct tally *tally, const struct care_due *due)
 {
     int32_t hour_s = due->kind->until_s;
@@ -70,9 +82,11 @@ static inline instant missed_at(const struct tally *tally, const struct care_due
 }
 
 void care_tally_count(struct tally *tally, const struct entry *entry);
-/* See `confirm_by` in struct care_standing. */
+/* Returns the time by which staff must find out whether the resident is really still absent, or
+ * confirm a stay in hospital. Returns 0 if neither is needed. It becomes `confirm_by` in struct
+ * care_standing. */
 instant care_tally_find_limit(const struct tally *tally);
-/* Whether the last unanswered door belongs to the alert. */
+/* Returns whether the last visit with an unanswered door belongs to the present alert. */
 bool care_tally_has_knock(const struct tally *tally);
 
 #endif

@@ -6,7 +6,8 @@
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 
-/* A night duty that ends in the early morning rings no elder. */
+/* Returns the earliest time for making a care call that is due at `due_at`, normally 9:00. A night
+ * duty that ends in the early morning therefore does not have to ring elderly residents. */
 static instant find_calling_start(instant due_at)
 {
     constexpr int CALLS_FROM_S = 9 * HOUR_S;
@@ -31,7 +32,8 @@ bool care_is_day_off(const struct catalogue *catalogue, const char *station, ins
     return found != nullptr;
 }
 
-/* A duty at the station comes before one by phone. */
+/* Finds the duty, and its member, at this instant. A duty at the station comes before one by
+ * phone. */
 static const struct duty *find_duty_at(struct store *store, const struct station *station,
                                        instant at, struct member *out)
 {
@@ -58,14 +60,15 @@ const struct duty *care_find_duty(struct store *store, const char *station, inst
                         &member);
 }
 
-/* The time for which one member is on duty, within the hours for the calls. A break does not end
- * it, unless a colleague is on duty in the break. */
+/* The time for which one staff member is on duty, within the hours in which care calls are made. A
+ * break does not end it, unless a colleague is on duty in the break. */
 struct shift {
     char member[CONTENT_ID_SIZE];
     instant until;
 };
 
-/* Replaces the shift with the next one. Begin with `until` at the start of the calling hours. */
+/* Advances `shift` to the next one, and returns false if there is none. For the first call, set its
+ * `until` to the start of the calling hours. */
 static bool find_next_shift(struct store *store, const char *station, instant due_at,
                             struct shift *shift)
 {
@@ -97,7 +100,8 @@ static bool find_next_shift(struct store *store, const char *station, instant du
     return true;
 }
 
-/* A call that is overdue stays with the member who was on duty when it fell due. */
+/* Assigns a call to the member on duty, and returns whether there is one. An overdue call stays
+ * with the member who was on duty when it fell due. */
 static bool give_to_duty(struct store *store, const char *station, instant now,
                          struct care_owed *owed)
 {
@@ -114,7 +118,9 @@ static bool give_to_duty(struct store *store, const char *station, instant now,
     return false;
 }
 
-/* A member may have made a call in her duty's last minutes, and record it afterwards. */
+/* Returns whether the staff member has had a shift, now over, in the hours for the care call that
+ * is due at `due_at`. A member may have made the call in the shift's last minutes, and record it
+ * afterwards. */
 static bool has_had_shift(struct store *store, const char *station, const char *member,
                           instant due_at, instant now)
 {
@@ -127,7 +133,8 @@ static bool has_had_shift(struct store *store, const char *station, const char *
     return false;
 }
 
-/* A steward who was the chosen caller passes the calls on with the file. */
+/* If the member chosen for calls on days off was also responsible for the care file (its steward),
+ * those calls pass to the next steward together with the file. */
 bool care_find_chosen(struct store *store, const struct care_file *file, struct member *out)
 {
     char caller[CONTENT_ID_SIZE] = "", steward[CONTENT_ID_SIZE] = "";
@@ -222,8 +229,8 @@ bool care_is_on_duty(const struct catalogue *catalogue, const char *station, con
 bool care_find_taken_report(struct store *store, const char *member, const char *person,
                             instant now, char ticket[TICKET_SIZE])
 {
-    /* Without a condition on the key of the few reports, PostgreSQL would begin with all of the
-     * member's requests. */
+    /* The condition `w.op > 0` is always true. It makes PostgreSQL begin with the few reports, and
+     * not with all of the staff member's requests. */
     struct query *query =
         db_query(store->db,
                  "SELECT r.ticket, e.at FROM warden_report w JOIN request r ON r.op = w.op"

@@ -6,7 +6,8 @@
 
 constexpr int DAYS_NAMED = 8;
 
-/* Returns the duty's days within the closure and its hours, or NULL if it has none. */
+/* Returns as text the duty's days that fall within the closure, with its hours, or NULL if it has
+ * none. */
 static const char *say_shifts(struct ledger_call *call, const struct closure *closure,
                               const struct duty *duty)
 {
@@ -43,7 +44,8 @@ static void put_sessions(struct ledger_call *call, const struct closure_draft *d
     }
 }
 
-/* A closure is meant to stop the weekly duties, so only the dated ones are asked about. */
+/* Only duties with their own dates are offered as exceptions, because a closure is meant to stop
+ * the weekly ones. */
 void closures_ask_exceptions(struct ledger_call *call, struct closure_draft *draft)
 {
     const struct catalogue *catalogue = call->catalogue;

@@ -1,4 +1,4 @@
-/* Writes a closure into the content as a notice, which kiosks of earlier releases show too. */
+/* Writes a closure into the content as a notice, which kiosks with older software show too. */
 #include <inttypes.h>
 
 #include "base/str.h"
@@ -15,7 +15,7 @@ const char *closures_say(const struct closure *closure, enum lang lang, struct a
                     closure_say_time(closure, lang, arena));
 }
 
-/* Returns NULL for midnight. */
+/* Returns the time of day as a JSON string "HH:MM", or NULL for midnight. */
 static json_t *make_clock(instant at)
 {
     int32_t second = second_of_instant(at);
@@ -46,8 +46,9 @@ static void set_notice(struct page_edit *edit, const char *id, json_t *notice)
     json_decref(notice);
 }
 
-/* A closure of the same time is replaced, so that staff can correct one by entering it again. The
- * notices of past closures go as well, because their timelines keep the past. */
+/* Removes the notice of a closure that covers the same period as `closure`, so that staff can
+ * correct a closure by entering it again. The notices of past closures are removed too, because the
+ * content's timelines keep their history. */
 static void remove_outdated(struct page_edit *edit, const struct closure *closure)
 {
     constexpr int PAST_MAX = 4;
@@ -87,7 +88,8 @@ bool closures_keeps_session(const struct closure_draft *draft, const struct sess
            change->starts_at < draft->closure.until && draft->closure.from < change->ends_at;
 }
 
-/* No editor may change `during`, so the object is replaced by one with a new id. */
+/* Adds the closure to the `during` list of a duty or moved session, so that it takes place in spite
+ * of the closure. No editor may change that key, so the object is replaced by one with a new id. */
 static void add_during(struct page_edit *edit, struct thing thing, struct closure_ids was,
                        const char *closure)
 {

@@ -102,9 +102,10 @@ static void show_days(struct ledger_call *call)
     }
 }
 
-/* ---- other days or hours ---- */
+/* ---- the form for other days or hours ---- */
 
-/* `was` is the moment that the closure has so far, or 0. */
+/* Adds a date or time field for the closure's start or end, and returns its value. `was` is the
+ * present start or end, or 0 for a new closure. */
 static const char *ask(struct ledger_call *call, struct ledger_field field, instant was)
 {
     if (was != 0 && field.kind == LEDGER_FIELD_DATE) {
@@ -152,7 +153,8 @@ static const char *choose_faulty_field(const char *last, const char *ends)
     return ends[0] != '\0' ? "ends" : "first";
 }
 
-/* `changed` is NULL for a new closure. */
+/* Shows the form for a closure's days and hours. `changed` is the closure that is being edited, or
+ * NULL for a new one. */
 static void show_other(struct ledger_call *call, const struct notice *changed)
 {
     const struct closure was = changed != nullptr ? *changed->closure : (struct closure){};
@@ -197,7 +199,7 @@ static void show_other(struct ledger_call *call, const struct notice *changed)
                                            .submits = true});
 }
 
-/* ---- ending one ---- */
+/* ---- ending a closure ---- */
 
 static bool show_end(struct ledger_call *call)
 {

@@ -16,29 +16,32 @@
 #include "core/content/catalogue/presence.h"
 #include "core/pages/ledger.h"
 
-/* The title of the closure's notice, such as "Closed on Wed 20 Jan". */
+/* Returns the title of the closure's notice, such as "Closed on Wed 20 Jan". */
 const char *closures_say(const struct closure *closure, enum lang lang, struct arena *arena);
-/* Whether the two cover the same time from now on. */
+/* Returns whether the two closures cover the same time from now on. */
 bool closures_is_same_time(const struct closure *a, const struct closure *b, instant now);
 /* Returns the station's coming closure with this id, or NULL. */
 const struct notice *closures_find(const struct ledger_call *call, const char *id);
 
 struct closure_draft {
     struct closure closure;
-    const struct notice *replaced;       /* or NULL */
+    const struct notice *replaced;       /* the closure that this one replaces, or NULL */
     const char *phone, *open, *sentence; /* Each may be "". */
-    const char *duties; /* the ids of those that stay at the station, joined by "," */
+    const char *duties; /* the ids of the duties that stay at the station, joined by "," */
 };
-/* Whether the moved session takes place in spite of the replaced closure, and so of the new one. */
+/* Returns whether the moved session was an exception to the closure that the draft replaces, and so
+ * will also take place during the new closure. */
 bool closures_keeps_session(const struct closure_draft *draft, const struct session_change *change);
-/* Asks which duties stay at the station, and names the sessions that stay. */
+/* Adds a form field that asks which duties are still staffed during the closure, and lists the
+ * moved sessions that still take place. */
 void closures_ask_exceptions(struct ledger_call *call, struct closure_draft *draft);
 struct ledger_deed *closures_publish(struct ledger_call *call, const struct closure_draft *draft);
 struct ledger_deed *closures_end(struct ledger_call *call, const struct notice *notice);
 
-/* The label of a button that changes the station, with its name if the member has a choice. */
+/* Returns the label of a button that changes the station's hours. It includes the station's name if
+ * the member has several stations. */
 const char *closures_name_button(const struct ledger_call *call, enum msg label);
-/* Returns why a closure cannot have this time, or NULL. */
+/* Returns why a closure cannot run from `from` to `until`, or NULL if it can. */
 const char *closures_check_time(const struct ledger_call *call, instant from, instant until);
 bool closures_show_review(struct ledger_call *call);
 

@@ -1,4 +1,5 @@
-/* The review of a closure: the sessions, bookings, visits, loans and due times of its time. */
+/* The review page of a closure, which lists the sessions, bookings, visits, loans and due times
+ * that fall in it. */
 #include <string.h>
 
 #include "base/str.h"
@@ -53,7 +54,8 @@ static const char *say_moment(struct ledger_call *call, instant at)
 
 /* ---- sessions and bookings ---- */
 
-/* A session that another closure calls off still counts, because this one may outlast that. */
+/* Returns whether the closure affects this session. A session that another closure calls off still
+ * counts, because this closure may outlast that one. */
 static bool is_concerned(const struct ledger_call *call, const struct closure *closure,
                          const struct coming_session *session)
 {
@@ -77,8 +79,8 @@ static bool has_slots(const struct ledger_call *call, const struct closure *clos
     return false;
 }
 
-/* Returns the programme's sessions and bookings in that time as one line, or NULL if it has none.
- */
+/* Returns one line of text on the event's or room's sessions and bookings during the closure, or
+ * NULL if it has none. */
 static const char *say_sessions(struct ledger_call *call, const struct closure *closure,
                                 const struct series *series, const struct coming_session *all,
                                 size_t n)
@@ -108,7 +110,8 @@ static const char *say_sessions(struct ledger_call *call, const struct closure *
     return text_join(call->arena, call->lang, parts, len);
 }
 
-/* Lists the programmes of that time, and sets the closure's exceptions from the member's ticks. */
+/* Lists the programmes that fall in the closure, and sets the closure's exceptions from the boxes
+ * that the member ticks. */
 static void ask_programmes(struct ledger_call *call, struct closure *closure,
                            const struct closure *replaced)
 {
@@ -158,7 +161,8 @@ static void ask_programmes(struct ledger_call *call, struct closure *closure,
         if (ledger_value_has(ticked, options[i].id) != closure->is_shut) {
             except[closure->except_len++] = options[i].id;
         }
-        /* A kiosk shows the options only when the question is opened. */
+        /* On a kiosk the affected events and rooms are also listed as plain lines, because a kiosk
+         * shows a form field's options only when the field is opened. */
         if (!call->is_browser) {
             ledger_fact(call, options[i].label, options[i].line);
         }
@@ -167,7 +171,8 @@ static void ask_programmes(struct ledger_call *call, struct closure *closure,
 
 /* ---- visits and due times ---- */
 
-/* Adds the n-th row of a list, from 0. */
+/* Adds the n-th row of a list, counting from 0. The heading comes before the first row, and rows
+ * beyond ROWS_MAX are left out. */
 static void put_row(struct ledger_call *call, enum msg heading, int64_t n, struct outline_part row)
 {
     if (n == 0) {
@@ -192,7 +197,8 @@ static bool overlaps(const struct closure *closure, instant from, instant until)
     return from < closure->until && closure->from < until;
 }
 
-/* Returns the first day or half day of the closure that a request's answers name, or NULL. */
+/* Returns as text the first day or half day of the closure that the resident chose in the request's
+ * form, or NULL. `answers` is the JSON of the filled-in form. */
 static const char *say_chosen(struct ledger_call *call, const struct closure *closure,
                               const char *answers)
 {
@@ -224,7 +230,8 @@ static const char *say_chosen(struct ledger_call *call, const struct closure *cl
 
 enum { AT_TICKET, AT_KIND, AT_DUE, AT_AGREED, AT_AGREED_UNTIL, AT_PARTY, AT_IS_LEAD, AT_ANSWERS };
 
-/* Returns the line for a visit in the closure, or NULL. An agreed time replaces the chosen days. */
+/* Returns a text on the request's home visit if that falls in the closure, or NULL. A time agreed
+ * with the resident replaces the days that the resident chose in the form. */
 static const char *say_visit(struct ledger_call *call, const struct closure *closure,
                              struct query *row)
 {
@@ -239,7 +246,8 @@ static const char *say_visit(struct ledger_call *call, const struct closure *clo
                    ? say(call, MSG_CLOSURE_PARTY_VISIT, say_moment(call, party_at))
                    : nullptr;
     }
-    /* The days that were chosen in a discreet form are only for its readers. */
+    /* The days chosen in a confidential form, or in one that shares its title, are not shown,
+     * because only that form's readers may see them. */
     const struct request_kind *kind =
         catalogue_find_request(call->catalogue, query_text(row, AT_KIND));
     const char *chosen = kind != nullptr && !request_is_discreet(call->catalogue, kind)
@@ -257,7 +265,8 @@ static const char *say_due(struct ledger_call *call, const struct closure *closu
                : nullptr;
 }
 
-/* A merged duplicate has its own visit, but its lead's due time. */
+/* Lists the requests whose visit or due time falls in the closure. A merged duplicate has its own
+ * visit, but shares the due time of its lead request. */
 static void put_requests(struct ledger_call *call, const struct closure *closure)
 {
     struct outline_part *due = arena_array(call->arena, ROWS_MAX, sizeof *due);
@@ -319,7 +328,8 @@ static void put_loans(struct ledger_call *call, const struct closure *closure)
 
 static void put_warnings(struct ledger_call *call, const struct station *station)
 {
-    /* The desk's phone and those on duty there will be of no use, so they do not count. */
+    /* Warns unless an alarm can reach somebody during the closure. The desk's phone and the staff
+     * on duty there do not count, because nobody will be at the desk. */
     struct reach_ways ways;
     reach_find_ways(call->store, station->id, &ways);
     bool reaches = ways.is_always || reach_takes_phone(&ways, station->night_phone);
@@ -340,7 +350,8 @@ static void put_warnings(struct ledger_call *call, const struct station *station
                 nullptr);
 }
 
-/* The closure that this one replaces may last longer, and must not count. */
+/* Returns a copy of the station without the closure that is being replaced. That closure may last
+ * longer than the new one, and must not count. */
 static struct station leave_out(const struct station *station, const struct notice *replaced,
                                 struct arena *arena)
 {
@@ -359,7 +370,7 @@ static struct station leave_out(const struct station *station, const struct noti
     return copy;
 }
 
-/* Says when the station is back, and which holidays put that off. */
+/* Adds a note on when the station reopens, and which holidays delay that. */
 static void put_return(struct ledger_call *call, struct station station,
                        const struct closure *closure)
 {
@@ -383,7 +394,8 @@ static void put_return(struct ledger_call *call, struct station station,
                              : nullptr);
 }
 
-/* Names the other closures of that time. Returns the one that this one replaces, or NULL. */
+/* Adds notes on the other closures in the same time. Returns the one that this closure replaces, or
+ * NULL. */
 static const struct notice *put_others(struct ledger_call *call, const struct station *station,
                                        const struct closure *closure)
 {
@@ -418,7 +430,8 @@ static const char *ask_optional(struct ledger_call *call, struct ledger_field fi
     return ledger_field(call, field);
 }
 
-/* The night phone is not copied into the notice, which then always shows the current one. */
+/* Adds the form fields for the texts of the closure's notice. The station's night phone is not
+ * copied into the notice, so that the notice is always shown with the current night phone. */
 static void ask_words(struct ledger_call *call, const struct station *station,
                       struct closure_draft *draft)
 {
@@ -436,7 +449,8 @@ static void ask_words(struct ledger_call *call, const struct station *station,
     } else if (phone_dial(night, known) && str_equal(typed, known)) {
         draft->phone = "";
     } else if (typed[0] == '0' && typed[1] != '0') {
-        /* The field has dropped the dash behind the area code, which has three or four digits. */
+        /* The dash after the area code, which has three or four digits, is put back, because the
+         * field has dropped it. */
         int area = typed[1] <= '2' ? 3 : 4;
         draft->phone = arena_printf(call->arena, "%.*s-%s", area, typed, typed + area);
     }
@@ -478,7 +492,8 @@ bool closures_show_review(struct ledger_call *call)
         return false;
     }
     closure.from = closure.from > call->now ? closure.from : call->now - call->now % MINUTE_S;
-    /* A change shares the draft of the form before it, so that publishing discards that too. */
+    /* When a closure is being changed, this page saves its unfinished form under the same name as
+     * the form that led here, so that publishing discards both. */
     ledger_form(call, MSG_CLOSURE_TITLE,
                 call->args[3][0] != '\0' ? LP(call, "closures/other/%s", call->args[3])
                                          : make_path(call, call->args[0]));

@@ -58,12 +58,13 @@ struct agreement agreement_find(struct store *store, const char *ticket, const c
         out.at = query_int(row, 2);
     }
     query_end(row);
-    /* A query that failed may have missed a withdrawal. */
+    /* After a failed query the consent counts as not given, because a withdrawal may have been
+     * missed. */
     out.answer = store_failures(store) == failures ? out.answer : CONSENT_NOT_ASKED;
     return out;
 }
 
-/* The partner that has the request's job (features/jobs/job.h). */
+/* Adds the partner that has the request's job (features/jobs/job.h) to the readers. */
 static void add_party(struct store *store, const char *ticket, struct arena *arena,
                       struct outside_readers *readers)
 {
@@ -121,7 +122,7 @@ static bool has_right(struct application *a)
     struct member member;
     struct right_matter request;
     if (a->context->member == nullptr) {
-        return true; /* the hub's operator */
+        return true; /* the hub's operator may always do so */
     }
     return right_signer(a, &member) && member_matter(a->store, &member, a->body.ticket, &request) &&
            agreement_may_note(member.role, a->body.number == 1, &request);
@@ -166,7 +167,9 @@ static void tell_kiosks(struct application *a)
                       a->kind == OP_CHANNEL_ADD || a->kind == OP_CHANNEL_TEMPLATES ||
                       a->kind == OP_CHANNEL_REMOVE;
     if (may_change && outsiders_tell(a->store) != OK) {
-        LOG_WARN("the outside readers cannot be stored for the kiosks"); /* The op fails too. */
+        /* The failure is only logged here, because a failed write makes the whole op fail
+         * anyway. */
+        LOG_WARN("the outside readers cannot be stored for the kiosks");
     }
 }
 

@@ -12,20 +12,29 @@
 
 struct agreement {
     enum consent_answer answer;
-    bool has_no_data;             /* The request has no personal part, or that is erased. */
-    bool is_own;                  /* The reader filed the request itself, which counts as a yes. */
-    char member[CONTENT_ID_SIZE]; /* who noted a later answer; "": it came with the request */
+    bool has_no_data; /* The request has no personal part, or that is erased. */
+    /* The outside reader filed the request itself, which counts as consent. */
+    bool is_own;
+    /* The staff member who recorded a later yes or no from the resident, or "" if the resident gave
+     * it when filing the request. */
+    char member[CONTENT_ID_SIZE];
     instant at;
 };
 
-/* Hub. Every way by which personal data reaches an outside reader must ask this first. */
+/* Returns whether the resident has agreed that this outside reader (another system or a partner
+ * organisation) gets the request's personal data. Every path by which such data leaves the hub must
+ * call this first. Hub only. */
 struct agreement agreement_find(struct store *store, const char *ticket, const char *reader);
-/* Hub: returns the readers that this request can have now, in the arena. */
+/* Returns, in the arena, the outside systems and partners that could now be given this request's
+ * personal data if the resident agrees. Hub only. */
 struct outside_readers agreement_list_readers(struct store *store, const char *ticket,
                                               struct arena *arena);
-/* Counts the answers that staff have noted. */
+/* Returns how many times staff have recorded the resident's yes or no to sharing this request's
+ * data with an outside reader. */
 int64_t agreement_count_noted(struct store *store, const char *ticket);
-/* A yes needs the right to read the request. Whoever answers the phone may note a no. */
+/* Returns whether a staff member of this role may record the resident's yes or no to sharing a
+ * request's data with an outside reader. Recording a yes needs the right to read the request, but
+ * any member who answers the phone may record a no. */
 bool agreement_may_note(enum member_role role, bool is_agreed, const struct right_matter *request);
 
 #endif

@@ -13,7 +13,7 @@ enum consent_answer consent_answer_parse(const char *value)
     return str_equal(value, CONSENT_NO) ? CONSENT_DECLINED : CONSENT_NOT_ASKED;
 }
 
-/* Returns answers->n if there is none. */
+/* Returns the index of this reader's answer, or answers->n if there is none. */
 static size_t find_index(const struct consent_answers *answers, const char *reader)
 {
     size_t i = 0;

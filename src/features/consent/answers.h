@@ -1,5 +1,5 @@
-/* A resident's yes or no to each outside reader, on its way from a form into the op. Plain bytes.
- */
+/* Holds a resident's yes or no to each outside reader of personal data, on its way from a form into
+ * the op. The struct has no pointers, so it can be copied as plain bytes. */
 #ifndef FEATURES_CONSENT_ANSWERS_H
 #define FEATURES_CONSENT_ANSWERS_H
 
@@ -17,15 +17,17 @@ struct consent_answers {
     size_t n;
 };
 
-/* The values in web forms. */
+/* The values with which web forms submit a resident's yes or no. */
 #define CONSENT_YES "yes"
 #define CONSENT_NO "no"
 enum consent_answer consent_answer_parse(const char *value);
 
 enum consent_answer consent_answers_find(const struct consent_answers *answers, const char *reader);
-/* If the list is full, because the readers have changed meanwhile, its oldest answer goes. */
+/* Sets the resident's yes or no for one outside reader. If the list is full, because the set of
+ * readers has changed while the form was open, its oldest entry is dropped. */
 void consent_answers_set(struct consent_answers *answers, const char *reader, bool is_agreed);
-/* Appends the member "readers", {ID: 1 or 0}, to the body of an op `file`, unless it is empty. */
+/* Appends the member "readers", which maps each outside reader's id to 1 for yes or 0 for no, to
+ * the body of the op `file` that files a request. Appends nothing if there are no answers. */
 void consent_answers_put(const struct consent_answers *answers, struct buf *body);
 
 #endif

@@ -1,5 +1,5 @@
-/* The facts for the consent of a form, and the outside readers about whom it asks. These functions
- * read no database, so a screen's view may call them. */
+/* Gives the facts for a form's consent text, and the outside readers that it asks about. These
+ * functions read no database, so a screen's view may call them. */
 #ifndef FEATURES_CONSENT_FORM_H
 #define FEATURES_CONSENT_FORM_H
 
@@ -7,9 +7,10 @@
 #include "core/i18n/consent.h"
 #include "features/consent/outsiders.h"
 
-/* Returns the readers of a request of this kind, which may be NULL. Every source of readers is
- * added here, and the forms, the request's page and the op follow. A confidential kind and its
- * ordinary twin have none. */
+/* Returns the outside readers (other systems or partners) that may get a request of this kind,
+ * which may be NULL. A new source of readers needs adding only here, because the forms, the
+ * request's page and the op all use this list. A confidential kind has none, and nor has the
+ * ordinary kind with the same title. */
 struct outside_readers consent_list_readers(const struct catalogue *catalogue,
                                             const struct outsiders *outsiders,
                                             const struct request_kind *kind);

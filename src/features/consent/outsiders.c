@@ -50,7 +50,8 @@ static json_t *list_systems(struct store *store)
     return list;
 }
 
-/* A provider that has only templates for staff gets no resident's number. */
+/* Lists the providers that may get a resident's phone number. One that has only templates for staff
+ * is left out. */
 static json_t *list_providers(struct store *store)
 {
     json_t *list = json_array();
@@ -81,7 +82,7 @@ static json_t *list_all(struct store *store)
     return json_pack("{so so}", "readers", list_systems(store), "providers", list_providers(store));
 }
 
-/* NULL: there is no such setting. */
+/* Returns the stored setting as JSON, or NULL if there is none. */
 static json_t *read_setting(struct store *store)
 {
     struct query *row =

@@ -13,12 +13,14 @@
 #include "core/content/catalogue/text.h"
 #include "core/store/store.h"
 
-/* Nobody is asked about a further reader, so that one gets nothing. */
+/* The most outside readers for which a resident is asked to consent. The resident is not asked
+ * about any further reader, which therefore gets no data. */
 enum { OUTSIDE_READERS_MAX = 8 };
 
 struct outside_reader {
-    /* "SOURCE.ID", without a space and shorter than CONTENT_ID_SIZE. The source of a system with a
-     * key is "api". Ops hold this id, so it is never given to another reader. */
+    /* The reader's id is "SOURCE.ID", without a space and shorter than CONTENT_ID_SIZE. The source
+     * of a system with an API key is "api". Ops hold this id, so it is never given to another
+     * reader. */
     const char *id;
     struct text name;
 };
@@ -30,19 +32,20 @@ struct outside_readers {
 
 struct outsiders {
     char station[KIOSK_ID_SIZE];
-    struct outside_readers systems; /* with the right `personal` */
+    struct outside_readers systems; /* the systems whose API key has the right `personal` */
     unsigned providers;             /* CONSENT_BY_… of core/i18n/consent.h */
-    bool sends_codes;               /* one of the providers does */
+    /* True if one of the providers texts verification codes that confirm a phone number. */
+    bool sends_codes;
 };
 
-/* Returns those of one station. The texts are in the arena. */
+/* Returns the outside systems and message providers of one station. The texts are in the arena. */
 struct outsiders outsiders_read(struct store *store, const char *station, struct arena *arena);
-/* Hub: brings the kiosks' setting up to date. */
+/* Updates the setting from which kiosks learn the outside systems and providers. Hub only. */
 enum status outsiders_tell(struct store *store) MUST_CHECK;
 
 /* Adds a reader, unless it is there or the list is full. */
 void outside_readers_add(struct outside_readers *readers, struct outside_reader reader);
-/* NULL: the list has no reader with this id. */
+/* Returns the reader with this id, or NULL. */
 const struct outside_reader *outside_readers_find(const struct outside_readers *readers,
                                                   const char *id);
 

@@ -16,7 +16,8 @@
 #include "features/riders/concern.h"
 #include "features/riders/sighting.h"
 
-/* A member who only helped a visitor at a kiosk is no author. */
+/* Returns what the staff member may correct in a request as the one who entered it. A member who
+ * only helped a visitor at a kiosk does not count as having entered it. */
 static enum amendment_right find_authors_right(struct store *store, const struct member *member,
                                                const char *ticket)
 {
@@ -58,7 +59,9 @@ enum amendment_right amendment_find_right(struct store *store, const struct memb
 void amendment_merge(json_t *part, const json_t *changes, const json_t *drops)
 {
     static const char *const names[] = {"fields", "shown"};
-    /* The first release's answers have no "shown", and a partial one would hide the others. */
+    /* "shown" holds the form's answers as they were displayed. If it is missing, it is created only
+     * while there are no answers yet: requests from the software's first version have answers but
+     * no "shown", and a partial one would hide the others. */
     bool is_empty = json_object_size(json_object_get(part, "fields")) == 0;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         json_t *values = json_object_get(changes, names[i]);
@@ -110,8 +113,9 @@ static void merge_correction(struct store *store, const char *ticket, const char
                             filing);
 }
 
-/* A kiosk may deliver a correction late, so all are applied again in the order of their making. The
- * op that is being applied, `own`, has no verdict in its row yet. */
+/* Returns the JSON with which a request was filed, with its corrections applied in the order in
+ * which they were made, because a kiosk may deliver one late. `own` is the op that is being
+ * applied, whose row has no verdict yet. */
 static json_t *read_filing(struct store *store, const char *ticket, int64_t turn, int64_t own,
                            instant own_at)
 {
@@ -176,7 +180,10 @@ void amendment_update_filing(struct application *a)
         return;
     }
     int64_t record = query_int(row, 0);
-    bool was_picked = !query_is_null(row, 1); /* A change of kind can do that too. */
+    /* The member "picked", by which staff confirm that the request's place may be public, is kept
+     * when the request's JSON is rebuilt from its corrections, because a change of the request's
+     * kind can set it too. */
+    bool was_picked = !query_is_null(row, 1);
     query_end(row);
     json_auto_t *filing = read_filing(a->store, ticket, a->turn, a->n, a->judged_at);
     if (filing != nullptr) {

@@ -22,31 +22,40 @@
 struct application;
 struct json_t;
 
-/* The staff page is CONTACT_PATH, the ticket, a slash and this. */
+/* The path of the staff page that corrects a request's answers is CONTACT_PATH, the ticket, a slash
+ * and this word. */
 #define AMENDMENT_STEP "answers"
 
-/* Whoever is in charge of a request may correct it. So may the member who noted it down, unless it
- * is confidential, but she reads its personal answers again only if the form is the staff's note.
- */
+/* What a staff member may correct in a request. The member in charge may correct all of it. The
+ * member who entered it for the resident may correct it too, unless it is confidential, but sees
+ * its personal answers again only if it was filed with a form for staff notes. */
 enum amendment_right { AMEND_NOTHING, AMEND_OPEN_ANSWERS, AMEND_ALL_ANSWERS };
 enum amendment_right amendment_find_right(struct store *store, const struct member *member,
                                           const char *ticket);
 
-/* Writes "fields" and "shown" of `changes` into one part of a filing, less the ids in `drops`. */
+/* Copies the corrected form answers in `changes`, under "fields" and "shown", into `part`, the
+ * unencrypted or the personal part of a filed request. Also removes the answers whose ids are in
+ * `drops`. */
 void amendment_merge(struct json_t *part, const struct json_t *changes, const struct json_t *drops);
-/* Copies the members that follow from the answers, such as the grid. Only a report that stands on a
- * public board takes a spot. */
+/* Copies the JSON members of a filed request that are derived from its form answers, such as the
+ * area (grid). "spot" and "what" are copied only for a report that is shown on a public board. */
 void amendment_copy_headings(const struct json_t *from, bool has_spot, struct json_t *to);
-/* Hub: whether the question's answer may have been filed as personal. The holder's correction of it
- * then goes into the envelope too, even if the question is open today. */
+/* Returns whether the answer to the form question `field` may have been filed as personal data. The
+ * holder's correction of it is then encrypted too, even if the question is not personal today. Hub
+ * only. */
 bool amendment_hides(struct store *store, const char *ticket, const char *field);
-/* Hub: returns the filing as staff and the holder had corrected it before this turn, or NULL. */
+/* Returns the JSON with which the request was filed, with the corrections that staff and the holder
+ * made before `turn`, a position in the order in which ops take effect. Returns NULL if there is no
+ * such request. Hub only. */
 struct json_t *amendment_read_filing(struct store *store, const char *ticket, int64_t turn);
-/* Hub: the effect of a correction by staff or by the holder (correcting.h) on the open answers. */
+/* Applies a correction by staff or by the holder (correcting.h) to the request's unencrypted
+ * answers. Hub only. */
 void amendment_update_filing(struct application *a);
-/* Hub: the op's effect on everything but the request's envelope. */
+/* Applies staff's correction of a request to everything but the request's envelope (its encrypted
+ * personal data). Hub only. */
 void amendment_apply(struct application *a);
-/* The feed's row "amended" brings the corrected filing to the kiosk that has made it. */
+/* These write and merge the feed's row "amended", which brings a request's corrected answers to the
+ * kiosk at which it was filed. */
 void amendment_put_row(struct store *store, const char *ticket);
 void amendment_merge_row(struct store *store, const char *ticket, const char *text,
                          const struct json_t *body);

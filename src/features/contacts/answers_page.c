@@ -35,7 +35,9 @@ struct answers_page {
     struct answer_revision revision;
     struct right_matter rights;
     json_t *person;
-    bool has_unread_part; /* An answer that the filing lacks may be in there. */
+    /* True if the request has encrypted personal data that was not opened. A form answer that the
+     * unencrypted part lacks may be in there. */
+    bool has_unread_part;
     size_t asked;
 };
 
@@ -46,7 +48,8 @@ static json_t *find_stored(const struct answer_revision *revision, const struct 
 
 /* ---- choices ---- */
 
-/* An answer is OPTION, OPTION.DETAIL or a list of them. Returns them as a form's value. */
+/* Returns a stored choice as a form field's value. The stored answer is OPTION, OPTION.DETAIL or a
+ * list of them. */
 static const char *join_chosen(struct ledger_call *call, const json_t *value)
 {
     const char *all = json_is_string(value) ? json_string_value(value) : "";
@@ -63,7 +66,8 @@ static bool has_option(struct ledger_call *call, const char *chosen, const struc
            strstr(LP(call, ",%s", chosen), LP(call, ",%s.", option->id)) != nullptr;
 }
 
-/* Staff must see what she chose, and not only what the option is called today. */
+/* Adds to an option's label the name that it had when the resident chose it, because the option may
+ * have been renamed since. */
 static void add_kept_words(const struct answer_revision *revision, const struct field *field,
                            bool is_lost, struct ledger_option *option)
 {
@@ -77,7 +81,8 @@ static void add_kept_words(const struct answer_revision *revision, const struct 
     }
 }
 
-/* Returns how many of the options the content has. The lost ones follow them. */
+/* Lists the question's options, followed by chosen ones that the content no longer has. Returns how
+ * many are still in the content. */
 static size_t list_options(const struct answer_revision *revision, const struct field *field,
                            struct ledger_field *question)
 {
@@ -101,7 +106,8 @@ static size_t list_options(const struct answer_revision *revision, const struct 
         }
     }
     const size_t offered = n;
-    /* An option that the content has lost must not vanish when staff correct something else. */
+    /* A chosen option that the content no longer has is listed too, so that it does not vanish when
+     * staff correct something else. */
     for (const char *at = question->stored; *at != '\0'; at += *at == ',') {
         const char *id = arena_strndup(call->arena, at, strcspn(at, ","));
         size_t i = 0;
@@ -119,7 +125,8 @@ static size_t list_options(const struct answer_revision *revision, const struct 
     return offered;
 }
 
-/* Nobody may believe that a corrected answer has called for help. */
+/* Shows a warning if an option that staff have chosen implies a higher urgency than the request
+ * has, so that they do not believe that correcting the form has called for help. */
 static void warn_of_urgency(const struct answer_revision *revision, const struct field *field,
                             const char *chosen)
 {
@@ -141,7 +148,7 @@ static void warn_of_urgency(const struct answer_revision *revision, const struct
     }
 }
 
-/* The order of the options means nothing. */
+/* Returns whether `chosen` has the same options as the stored answer, in any order. */
 static bool is_same_choice(const struct ledger_field *question, const char *chosen)
 {
     for (size_t i = 0; i < question->options_len; i++) {
@@ -173,7 +180,8 @@ static json_t *ask_choice(const struct answer_revision *revision, const struct f
         return chosen[0] != '\0' ? json_string(chosen) : nullptr;
     }
     json_t *list = json_array();
-    int32_t counted = 0; /* A lost option does not count against the limit. */
+    /* An option that the content no longer has does not count against the limit. */
+    int32_t counted = 0;
     for (size_t i = 0; i < question.options_len; i++) {
         if (ledger_value_has(chosen, question.options[i].id)) {
             json_array_append_new(list, json_string(question.options[i].id));
@@ -188,7 +196,8 @@ static json_t *ask_choice(const struct answer_revision *revision, const struct f
     return list;
 }
 
-/* The public boards list a request under its first open choice. */
+/* Updates the request's heading if `field` is its form's first choice question that is not
+ * personal. The public boards list a request under the option chosen there. */
 static void set_heading(struct answer_revision *revision, const struct field *field)
 {
     const char *id = join_chosen(revision->call, answer_revision_find(revision->body, field));
@@ -213,7 +222,9 @@ static json_t *ask_number(struct ledger_call *call, const struct field *field, j
     question.stored = stored != nullptr ? LP(call, "%lld", json_integer_value(stored)) : nullptr;
     const char *typed = ledger_field(call, question);
     if (stored != nullptr && str_equal(typed, question.stored)) {
-        return json_incref(stored); /* Today's limits do not apply to it. */
+        /* An unchanged value of a number field is kept, even if it is outside the limits that the
+         * form has today. */
+        return json_incref(stored);
     }
     if (typed[0] != '\0' && !str_to_int(typed, field->min, field_number_most(field), &number)) {
         ledger_field_error(call, question.name,
@@ -222,7 +233,8 @@ static json_t *ask_number(struct ledger_call *call, const struct field *field, j
     return typed[0] != '\0' ? json_integer(number) : nullptr;
 }
 
-/* An answer that is no text, such as a spoken one, stays until staff write it down. A recording
+/* Adds a text field for one of the request's questions, and returns the value entered. A stored
+ * answer that is not text, such as a spoken one, stays until staff write it down. A voice recording
  * stays in any case. */
 static json_t *ask_text(struct ledger_call *call, json_t *stored, struct ledger_field question)
 {
@@ -270,7 +282,8 @@ const char *contact_ask_answer(struct answer_revision *revision, const struct fi
 
 /* ---- the form ---- */
 
-/* Days are changed by agreeing a visit, and an amenity's state by its own ops. */
+/* Returns whether this page may correct the answer to this question. Preferred days are changed by
+ * agreeing a visit with the resident instead, and an amenity's state by its own ops. */
 static bool is_editable(const struct answers_page *page, const struct field *field)
 {
     const struct answer_revision *revision = &page->revision;
@@ -315,7 +328,8 @@ static void ask_answers(struct answers_page *page)
     }
 }
 
-/* The words that staff noted beside the answers are stored like the answer to a question. */
+/* Adds a field for the free text that staff noted beside the form's answers. It is stored like the
+ * answer to a question. */
 static void ask_noted_words(struct answers_page *page)
 {
     struct answer_revision *revision = &page->revision;
@@ -343,8 +357,9 @@ static void ask_noted_words(struct answers_page *page)
     }
 }
 
-/* The words that staff gave to an outside party may repeat the mistake. Returns the op that changes
- * them, or NULL. A kiosk makes one op at a time, so it can only point them out. */
+/* Offers to correct the job description that staff gave to an outside party, which may repeat the
+ * request's mistake. Returns the op that changes it, or NULL. A kiosk makes one op at a time, so
+ * there the page only points the description out. */
 static struct ledger_deed *ask_job_words(const struct answers_page *page)
 {
     struct ledger_call *call = page->revision.call;
@@ -379,7 +394,7 @@ static bool has_live_job(struct ledger_call *call, const char *ticket)
            job_is_live(call->store, &job);
 }
 
-/* Shows the holder's latest words, which may ask for a change. */
+/* Shows the message that the request's holder added last, because it may ask for a change. */
 static void show_addition(const struct answers_page *page)
 {
     struct ledger_call *call = page->revision.call;
@@ -401,7 +416,8 @@ static void show_form(struct answers_page *page)
     show_addition(page);
     ask_answers(page);
     ask_noted_words(page);
-    /* A request for a call may have nothing else to correct. */
+    /* The phone number counts as a field that can be corrected, because a request for a call may
+     * have no other. */
     page->asked += call->is_browser && contact_takes_phone(page->person);
     if (page->has_unread_part || page->asked == 0) {
         ledger_note(call, OUTLINE_INFO,
@@ -411,7 +427,8 @@ static void show_form(struct answers_page *page)
     if (page->asked == 0) {
         return;
     }
-    /* A kiosk makes one op at a time, so it has a page of its own for the phone number. */
+    /* Only a browser asks for the phone number here. A kiosk makes one op at a time, so it has a
+     * separate page for that. */
     struct ledger_deed *deed =
         call->is_browser ? contact_ask_phone(call, revision->ticket, page->person) : nullptr;
     struct ledger_deed *words = ask_job_words(page);
@@ -455,7 +472,8 @@ bool contact_show_answers(struct ledger_call *call, const char *ticket)
                             "SELECT r.op FROM request r JOIN envelope e ON e.op = r.op"
                             " WHERE r.ticket = ?1 AND e.box IS NOT NULL AND " REQUEST_IS_AWAITED,
                             "s", ticket);
-    /* Anybody but its handler has to say why she reads a confidential request. */
+    /* The personal data of a confidential request is decrypted only for the staff member who
+     * handles it, because any other member must first give a reason. */
     bool may_read =
         right == AMEND_ALL_ANSWERS && (page.rights.is_own || !page.rights.is_confidential);
     json_auto_t *person = sealed != 0 && may_read ? ledger_open(call, sealed) : nullptr;

@@ -4,11 +4,12 @@
 
 #include "features/contacts/revision.h"
 
-/* Asks a question that is no place and no day, and notes a changed answer in the revision. Returns
- * the chosen options, joined by commas. */
+/* Adds the staff form's field for one of the request's questions that is neither a place nor a day,
+ * and records a changed answer in `revision`. Returns the chosen options, joined by commas. */
 const char *contact_ask_answer(struct answer_revision *revision, const struct field *field);
 
-/* False: there is no such request, or the member may not correct it. */
+/* Builds the page that corrects a request's answers. Returns false if there is no such request, or
+ * the member may not correct it. */
 bool contact_show_answers(struct ledger_call *call, const char *ticket);
 
 #endif

@@ -18,7 +18,9 @@
 #include "features/contacts/booking_marks.h"
 #include "features/contacts/contact.h"
 
-/* An answer to an earlier question may not fit today's control, so staff edit it as a text. */
+/* Returns the form with which staff correct a booking's answers to the event's questions. An answer
+ * to an earlier version of a question may not fit today's kind of field, so staff edit it as a
+ * text. */
 static struct request_kind make_form(struct ledger_call *call, const struct series *series,
                                      json_t *person)
 {
@@ -69,11 +71,12 @@ static void show_form(struct ledger_call *call, const char *ticket, const struct
     for (size_t i = 0; i < form.fields_len; i++) {
         (void)contact_ask_answer(&revision, &form.fields[i]);
     }
-    json_object_del(revision.body, "amends"); /* That member is for a request's filing. */
+    /* The member "amends" is only for correcting a request, not a booking. */
+    json_object_del(revision.body, "amends");
     struct ledger_deed *deed = answer_revision_make_op(&revision, call->page.up);
     deed->erase_days = series->contact.erase_days;
-    /* The button names the last correction, so that a form that was left open cannot remove the
-     * mark of the next. */
+    /* The button's id names the holder's latest correction, so that a form that was left open
+     * cannot mark a newer correction as seen. */
     if (marks.n > 0) {
         ledger_submit(call, LP(call, "contact.save.%s", marks.all[marks.n - 1].op),
                       say(call, MSG_OWN_QUESTION_SEEN), deed);

@@ -8,7 +8,8 @@
 #include "core/store/body.h"
 #include "features/contacts/correcting.h"
 
-/* The old words are stored like a text's, so that the copy of her data lists them. */
+/* The text from before the correction is stored like any former text answer, so that the copy of
+ * personal data that the holder can request lists it. */
 void booking_marks_add(json_t *person, const char *id, const struct booking_mark *mark)
 {
     if (json_object_get(person, CORRECTING_FORMER) == nullptr) {
@@ -41,7 +42,8 @@ struct booking_marks booking_marks_read(const json_t *person, struct arena *aren
     json_object_foreach(formers, op, former)
     {
         const char *id = row_text(former, "corrects");
-        if (id[0] != '\0') { /* A corrected phone number has none. */
+        /* A correction of the phone number has no question id, and is skipped. */
+        if (id[0] != '\0') {
             all[n++] = (struct booking_mark){
                 .op = arena_strdup(arena, op),
                 .label = arena_strdup(arena, row_text(former, "label")),
@@ -53,7 +55,7 @@ struct booking_marks booking_marks_read(const json_t *person, struct arena *aren
     return (struct booking_marks){all, n};
 }
 
-/* A colon follows it. */
+/* Returns the label without its question mark, because a colon will follow it. */
 static const char *drop_question_mark(const char *label, struct arena *arena)
 {
     static const char *const marks[] = {"?", "\uFF1F"};

@@ -30,14 +30,18 @@
 #include "features/riders/card_errands.h"
 #include "features/riders/card_fill.h"
 
-/* The row of the first correction that has yet to be written into its ticket, or 0. */
+/* The key in the table meta for the op row of the first correction that has yet to be written into
+ * its ticket, or 0. */
 #define META_DUE "contacts_due_from"
-/* The same for a correction whose card has not reached the hub. */
+/* The key in the table meta for the op row of the first correction that concerns a station card
+ * which has not reached the hub yet, or 0. */
 #define META_AWAITS_CARD "contacts_await_card_from"
-/* Kiosk: this and a ticket mean that the hub has the details of that walk-in. */
+/* On a kiosk, a key in the table meta with this prefix and a ticket number means that the hub has
+ * the contact details of that walk-in visitor. */
 #define META_ADDED "'contact_added:'"
 
-/* A hub that is restored from a backup needs the op's own envelope again. */
+/* A correction's own envelope is kept this long, because a hub that is restored from a backup needs
+ * it again. */
 constexpr int KEPT_FOR_RESTORE_S = 31 * DAY_S;
 
 bool contact_needs_name(const struct contact_policy *policy, bool is_through_another)
@@ -112,7 +116,8 @@ static enum reason find_objection(struct application *a)
     if (a->envelope == nullptr) {
         return row_int(a->body.json, "amends") != 0 ? REASON_NONE : REASON_BAD_BODY;
     }
-    /* Erased details stay erased, and an anonymous request stays anonymous. */
+    /* Details can be corrected only if the ticket has an envelope, or is a booking that never had
+     * one. Erased details stay erased, and an anonymous request stays anonymous. */
     return db_int(a->store->db, 0,
                   "SELECT 1 FROM ticket t LEFT JOIN envelope e ON e.op = t.op"
                   " LEFT JOIN booking b ON b.op = t.op WHERE t.number = ?1"
@@ -152,7 +157,8 @@ static void apply(struct application *a)
     }
     if (is_hub(a->store) && row_int(a->body.json, "amends") != 0) {
         amendment_apply(a);
-    } else if (is_hub(a->store) && a->body.grid[0] != '\0') { /* The door is now in this grid. */
+        /* The op's `grid` is the area of the community in which the corrected address lies. */
+    } else if (is_hub(a->store) && a->body.grid[0] != '\0') {
         db_run(a->store->db, "UPDATE request SET grid = ?2 WHERE ticket = ?1", "ss", a->body.ticket,
                a->body.grid);
         feed_mark_ticket(a->store, a->body.ticket);
@@ -175,15 +181,17 @@ static void apply_words(struct application *a)
     }
 }
 
-/* ---- writing it into the tickets ---- */
+/* ---- writing corrections into the tickets ---- */
 
-/* SQL about `op o`: the hub writes it into the envelopes of its slip. */
+/* SQL about `op o`: it is an accepted correction, which the hub must write into the envelopes
+ * (encrypted personal data) of its slip's tickets. */
 #define IS_CORRECTION                                                                              \
     "o.code = 'accepted' AND (o.kind IN('contact', 'rename')"                                      \
     " OR (o.kind = 'add_words' AND (o.body ->> 'corrects') IS NOT NULL))"
 
-/* The names of collectors and earlier corrections are found by the ticket's contact key too. The
- * new key is that of the op `keyed`. */
+/* Sets the contact key (the hash of a phone number) of a ticket's envelopes to that of the op in
+ * row `keyed`. That includes the envelopes that name who collects a child, and those of earlier
+ * corrections, which are looked up by the same key. */
 static void replace_key(struct store *store, int64_t record, int64_t correction, int64_t keyed)
 {
     db_run(store->db,
@@ -197,8 +205,9 @@ static void replace_key(struct store *store, int64_t record, int64_t correction,
            "iii", record, correction, keyed);
 }
 
-/* The kiosk that took a request keeps a copy for staff, which has the wrong number. The one that
- * admitted a walk-in must stop asking for her details. */
+/* Tells the kiosk that made the ticket that its contact details were corrected. A kiosk that took a
+ * request keeps a copy for staff, which has the wrong phone number, and one that admitted a walk-in
+ * must stop asking for the details. */
 static void tell_kiosk(struct store *store, int64_t record)
 {
     struct query *query =
@@ -231,7 +240,9 @@ static void store_person(struct store *store, int64_t record, int64_t correction
     xfree_wiped(text, plain.len);
 }
 
-/* Corrections of several tickets can reach one card in any order, and the latest counts. */
+/* Returns whether a correction made at `at` is the latest for the detail `name`, such as the
+ * address, of a station card, and if so records its time in the card's `details`. Corrections of
+ * several tickets can reach one card in any order. */
 static bool note_if_latest(json_t *details, const char *name, instant at)
 {
     if (json_object_get(details, CARD_CORRECTED) == nullptr) {
@@ -262,7 +273,8 @@ static json_t *find_answer(const json_t *changes, const char *part)
     return json_object_iter_value(json_object_iter(json_object_get(changes, part)));
 }
 
-/* Returns whether the errand had the old door. */
+/* Replaces the old address in a ticket's personal data by the corrected one. Returns whether the
+ * ticket had the old address. */
 static bool replace_door(json_t *person, const json_t *old, const json_t *changes)
 {
     json_t *fields = json_object_get(person, "fields");
@@ -287,8 +299,9 @@ static bool is_open(struct store *store, int64_t op, instant at)
                   "ii", op, at) != 0;
 }
 
-/* The card's open errands that still have its old phone number or door get the new one. `old` has
- * those of the two that are being corrected. */
+/* Gives a corrected phone number or address to the other open tickets that were made with the same
+ * station card and still have the old one. `old` holds the old values of whichever is being
+ * corrected. */
 static void amend_errands(struct store *store, const struct hub_keys *keys, const char *card,
                           int64_t correction, const json_t *changes, const json_t *old)
 {
@@ -318,7 +331,9 @@ static void amend_errands(struct store *store, const struct hub_keys *keys, cons
     }
 }
 
-/* A later correction of the card would have reached this errand too, had they arrived in order. */
+/* Replaces the address in `changes`, a ticket's correction that arrived late, by the station card's
+ * present one. The card's later correction would have reached this ticket too, had the two arrived
+ * in order. */
 static void follow_later_door(const json_t *details, json_t *changes)
 {
     json_t *fields = json_object_get(changes, "fields");
@@ -328,10 +343,11 @@ static void follow_later_door(const json_t *details, json_t *changes)
                    json_array_get(json_object_get(json_object_get(details, "shown"), "door"), 1));
 }
 
-/* The errand stays on its card's list, whatever its phone number is now. The card's own details
- * change only if staff said so, and never through an errand of a card that was lost. Values that
- * the card has corrected again since are replaced in `changes`. Returns the op that has the contact
- * key of their phone number. */
+/* Applies a ticket's correction to the station card with which the ticket was made. The ticket
+ * stays on the card's list, whatever its phone number is now. The card's own details change only if
+ * staff said so, and never through a ticket of a card that was lost. Values in `changes` that the
+ * card has corrected again since are replaced by the card's. Returns the row of the op whose
+ * envelope has the hash (contact key) of the resulting phone number. */
 static int64_t amend_card(struct store *store, const struct hub_keys *keys, const char *card,
                           int64_t correction, json_t *changes)
 {
@@ -362,7 +378,9 @@ static int64_t amend_card(struct store *store, const struct hub_keys *keys, cons
         keyed = op;
     }
     if (has_door && note_if_latest(details, "door", at)) {
-        json_auto_t *whole = card_open_details(store, keys, op); /* The door may have been added. */
+        /* The station card's full details are read, because its address may have been added after
+         * the card was issued. */
+        json_auto_t *whole = card_open_details(store, keys, op);
         json_object_set(old, "door", json_object_get(json_object_get(whole, "fields"), "door"));
         json_object_set_new(details, "fields",
                             json_pack("{sO}", "door", find_answer(changes, "fields")));
@@ -386,7 +404,9 @@ static bool is_still_arriving(struct store *store)
     return db_int(store->db, 0, "SELECT 1 FROM stage WHERE tbl = 'envelope'", "") != 0;
 }
 
-/* The holder corrects only this slip, and never her card. It returns as `amend` does. */
+/* Writes the holder's correction of names into the ticket's envelope (encrypted personal data), and
+ * never into the holder's station card. Returns false if an envelope that it needs is still
+ * arriving from a kiosk. */
 static bool amend_names(struct store *store, const struct hub_keys *keys, int64_t record,
                         int64_t correction, const json_t *body)
 {
@@ -406,8 +426,9 @@ static bool amend_names(struct store *store, const struct hub_keys *keys, int64_
     return is_whole || !is_still_arriving(store);
 }
 
-/* The op came with the old number's key, as the holder's proof. The errand stays on its card's
- * list, and the card keeps its own number. */
+/* Stores the hash (contact key) of the ticket's corrected phone number. The correction's op came
+ * with the hash of the old phone number, as proof that it is from the holder. The ticket stays on
+ * its station card's list, and the card keeps its own phone number. */
 static void follow_new_phone(struct store *store, const struct hub_keys *keys,
                              const struct contact_cost *cost, int64_t record, int64_t correction,
                              const char *phone)
@@ -425,8 +446,9 @@ static void follow_new_phone(struct store *store, const struct hub_keys *keys,
     }
 }
 
-/* A booking may get its envelope in this way, but an anonymous request stays anonymous. It returns
- * as `amend` does. */
+/* Writes the holder's correction into the ticket's envelope (encrypted personal data). A booking
+ * may get its first envelope in this way, but an anonymous request stays anonymous. Returns false
+ * if an envelope that it needs is still arriving from a kiosk. */
 static bool amend_for_holder(struct store *store, const struct hub_keys *keys,
                              const struct contact_cost *cost, int64_t record, int64_t correction,
                              const json_t *body)
@@ -453,7 +475,9 @@ static bool amend_for_holder(struct store *store, const struct hub_keys *keys,
     return is_whole || !is_still_arriving(store);
 }
 
-/* Staff have saved a booking's answers. It returns as `amend` does. */
+/* Writes the answers to an event's questions, as staff have corrected them, into the booking's
+ * envelope (encrypted personal data). Returns false if an envelope that it needs is still arriving
+ * from a kiosk. */
 static bool amend_event_answers(struct store *store, const struct hub_keys *keys, int64_t record,
                                 int64_t correction, const json_t *body)
 {
@@ -471,7 +495,8 @@ static bool amend_event_answers(struct store *store, const struct hub_keys *keys
     return true;
 }
 
-/* Returns false if the ticket's envelope has not arrived whole yet. */
+/* Writes staff's correction into the ticket's envelope (encrypted personal data). Returns false if
+ * an envelope that it needs is still arriving from a kiosk. */
 static bool amend(struct store *store, const struct hub_keys *keys, int64_t record,
                   int64_t correction, const json_t *body)
 {
@@ -481,7 +506,8 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
     json_auto_t *person = len == -1 ? json_object() : envelope_open(store, keys, record, nullptr);
     json_auto_t *changes = envelope_open(store, keys, correction, nullptr);
     char card[CARD_ID_SIZE] = "";
-    /* The author of a note may correct its answers, but not whom to call. */
+    /* A correction of a form's answers never changes the contact details, because the staff member
+     * who entered a request may correct its answers but not whom to call. */
     for (size_t i = 0; row_int(body, "amends") != 0 && i < sizeof names / sizeof names[0]; i++) {
         json_object_del(changes, names[i]);
     }
@@ -515,7 +541,9 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
     return !is_arriving;
 }
 
-/* An offline kiosk may deliver a correction late, so the newer ones are written again after it. */
+/* Writes all corrections made from `since` on into the envelopes (encrypted personal data) of the
+ * slip's tickets, in the order in which they were made. An offline kiosk may deliver a correction
+ * late, so the newer ones are written again after it. */
 static bool amend_slip(struct store *store, const struct hub_keys *keys,
                        const struct contact_cost *cost, const char *ticket, instant since)
 {

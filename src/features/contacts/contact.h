@@ -14,24 +14,29 @@
 
 struct contact_cost;
 
-/* The staff page; the ticket follows. */
+/* The path of the staff page that corrects contact details. The ticket follows it. */
 #define CONTACT_PATH "contact/"
 
-/* A surname is optional, unless staff have nothing else to tell the visitor by: the form asks for
- * no phone, or she is reached through another person. */
+/* Returns whether a name is required. A surname is optional, unless staff have nothing else to
+ * identify the visitor by: the form asks for no phone, or the visitor is reached through another
+ * person. */
 bool contact_needs_name(const struct contact_policy *policy, bool is_through_another);
-/* Whether the ticket is a walk-in's that still lacks details which its event requires. A kiosk
- * knows only of its own walk-ins. */
+/* Returns whether the ticket is a walk-in's that still lacks contact details which its event
+ * requires. A kiosk knows only of its own walk-ins. */
 bool contact_is_missing(struct store *store, const char *ticket);
 /* Whether the event takes a name or a phone number at all. */
 bool contact_is_taken(const struct series *series);
-/* Whether a walk-in's booking of this session will lack them. */
+/* Returns whether this session's event requires contact details that a walk-in's booking will
+ * lack. */
 bool contact_is_required(struct store *store, const char *session);
-/* Whether the member may read the booking, request or loan, and so correct it. */
+/* Returns whether the staff member may read the booking, request or loan, and so may correct its
+ * contact details. */
 bool contact_may_correct(struct store *store, const struct member *member, const char *ticket);
 
-/* Hub: writes the new corrections into their tickets. An op's effect lacks the keys to do that.
- * Without `cost`, a phone number that its holder has corrected waits. */
+/* Writes newly applied corrections into their tickets' envelopes (encrypted personal data). This is
+ * a separate step because an op's effect has no keys to decrypt them. If `cost`, the setting for
+ * hashing phone numbers, is NULL, a phone number that its holder has corrected is left for later.
+ * Hub only. */
 void contact_catch_up(struct store *store, const struct hub_keys *keys,
                       const struct contact_cost *cost);
 

@@ -58,8 +58,9 @@ static bool guards_door(const struct correcting_request *request)
     return request->has_visit || is_urgent(request);
 }
 
-/* The words that one option asks for may name a flat, so they count as a place. Any other personal
- * follow-up may be about health. */
+/* Returns whether a correction must wait for staff because it changes the personal answer to a
+ * follow-up question. A text that one option asks for may name a flat, so it waits only when a
+ * change of address would. Any other personal follow-up may be about health, and always waits. */
 static bool follow_up_waits(const struct correcting_request *request, const struct field *field)
 {
     bool is_like_place = field->kind == FIELD_TEXT && field->condition.kind == CONDITION_IF;
@@ -73,7 +74,8 @@ static enum correcting_effect find_own_effect(const struct correcting_request *r
     if (correcting_only_adds(field)) {
         return CORRECTING_ADDS;
     }
-    /* Neighbours wait for what was reported, or an outside party has it on paper. */
+    /* A correction waits for staff if neighbours have joined the report, or if the request was
+     * passed to an outside party, whose printed job slip has the old answer. */
     bool waits = request->status.is_joined || request->status.passed != PASSED_NO;
     if (field->kind == FIELD_PLACE) {
         waits = waits || guards_door(request);

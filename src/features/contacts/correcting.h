@@ -27,17 +27,20 @@
 
 struct json_t;
 
-/* No question has this id. */
+/* The question id under which a ticket's holder corrects the phone number. No real question of a
+ * form has this id. */
 #define CORRECTING_PHONE "_phone"
 
-/* The member of a ticket's envelope that has, under the id of each correction, the "phone", or the
- * "fields" and "shown", that it found there. Staff are shown them as the old values. */
+/* The member of a ticket's envelope that keeps the old values for staff to see. Under each
+ * correction's id, it has the "phone", or the "fields" and "shown", that the correction
+ * replaced. */
 #define CORRECTING_FORMER "former"
 
 enum correcting_effect {
     CORRECTING_REPLACES,
-    CORRECTING_ADDS,  /* The earlier answer stays, and the new one follows it. */
-    CORRECTING_WAITS, /* The new answer stands beside the earlier one until staff choose. */
+    CORRECTING_ADDS, /* The earlier answer stays, and the new one follows it. */
+    /* The new answer is shown beside the earlier one until staff choose between them. */
+    CORRECTING_WAITS,
 };
 
 struct correcting_request {
@@ -46,27 +49,36 @@ struct correcting_request {
     const char *station, *urgency;
     struct request_status status;
     bool has_visit; /* A visit is agreed and not over. */
-    /* Only the hub knows these two, so kiosk and phone never promise that nothing will wait. */
-    bool has_cry;           /* Its words have raised an alarm (features/emergency/cry.h). */
-    bool changes_follow_up; /* The earlier or the new answer has a follow-up in "replaces". */
+    /* Only the hub knows the next two fields, so the kiosk and the phone page never promise that a
+     * correction will apply at once. */
+    /* The request's free text has raised an alarm (features/emergency/cry.h). */
+    bool has_cry;
+    /* The earlier or the new answer has a follow-up question, which the op lists in "replaces". */
+    bool changes_follow_up;
 };
 
-/* Whether `field` is `corrected`, or is asked only after certain answers to it. */
+/* Returns whether the form's question `field` is the question `corrected` itself, or a follow-up
+ * that is asked only after certain answers to it. */
 bool correcting_includes(const struct request_kind *form, const struct field *corrected,
                          const struct field *field);
-/* Any personal answer but a place may be about health, so a slip never removes one. A text or a
- * list of options grows instead, which this tells. */
+/* Returns whether a correction only adds to this question's answer, as it does for a personal text
+ * or list of options. Any personal answer except a place may be about health, so a person with the
+ * slip can never remove one. */
 bool correcting_only_adds(const struct field *field);
-/* Whether `field` is such a text or list, and follows up an answer that is replaced. It then goes
- * with that answer. */
+/* Returns whether the form's question `field` is a personal text or list that follows up the
+ * question `corrected`. When the answer to `corrected` is replaced, the answer to such a follow-up
+ * is replaced with it. */
 bool correcting_is_follow_up(const struct request_kind *form, const struct field *corrected,
                              const struct field *field);
-/* Whether these are the question's present words, in any language. */
+/* Returns whether `words` are the question's present label, in any language. */
 bool correcting_is_label(const struct field *field, const char *words);
-/* Whether the list `member` of a correction's body has this id. */
+/* Returns whether the JSON list `member`, such as "replaces", in a correction's body contains this
+ * question id. */
 bool correcting_lists(const struct json_t *body, const char *member, const char *id);
-/* The rule, which the hub judges by and from which kiosk and phone tell her what will happen. It
- * never depends on a stored personal answer, because anybody may find a slip. Pure. */
+/* Decides whether a holder's correction replaces the answer to the question `corrected`, adds to
+ * it, or waits for staff. The hub judges by this, and the kiosk and the phone page use it to tell
+ * the holder what will happen. It never depends on a stored personal answer, which it would reveal
+ * to anybody who finds the slip. The function is pure. */
 enum correcting_effect correcting_find_effect(const struct correcting_request *request,
                                               const struct field *corrected);
 

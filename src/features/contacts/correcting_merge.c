@@ -13,13 +13,14 @@
 #include "features/contacts/booking_marks.h"
 #include "features/contacts/correcting.h"
 
-/* The stored words are Chinese, like all that staff read. */
+/* The state while one correction is merged into a ticket's personal data. The texts that the merge
+ * stores are Chinese, like everything that staff read. */
 struct merging {
     struct arena *arena;
     enum lang lang;
     instant at;
     json_t *person;
-    const struct request_kind *form; /* of a request, or NULL */
+    const struct request_kind *form; /* the request's form, or NULL for a booking */
 };
 
 static json_t *find_in(const json_t *part, const char *name, const char *id)
@@ -44,7 +45,8 @@ static void copy_answer(const json_t *from, const char *id, json_t *to)
     put_in(to, "shown", id, find_in(from, "shown", id));
 }
 
-/* Returns the earlier words with the new ones behind them, which are marked with their day. */
+/* Returns the earlier text followed by the new `words`, which are marked with their date. Returns
+ * `earlier` alone if it already has them. */
 static const char *append(const struct merging *merging, const char *earlier, const char *words)
 {
     const char *added = say(merging, MSG_CORRECTING_LATER,
@@ -95,20 +97,23 @@ static bool has_element(const json_t *list, const json_t *element)
     return false;
 }
 
-/* A text or a list of options keeps what it had. A text is known by having no words in "shown". */
+/* Makes the new answer in `changes` include the earlier one, for a text or a list of options. A
+ * text answer is recognised by its entry in "shown", which has the question's label but no
+ * displayed value. */
 static void keep_earlier(const struct merging *merging, const char *id, json_t *changes)
 {
     json_t *earlier = find_in(merging->person, "fields", id);
     json_t *value = find_in(changes, "fields", id), *pair = find_in(changes, "shown", id);
     if (json_is_string(value) && json_array_size(pair) < 2 && earlier != nullptr) {
-        /* A spoken answer has no words, and its recording stays in any case. */
+        /* A spoken answer has no text to keep, and its recording stays in any case. */
         const char *words = json_is_string(earlier) ? json_string_value(earlier) : "";
         json_string_set(value, append(merging, words, json_string_value(value)));
     } else if (json_is_array(value) && json_is_array(earlier)) {
         const char *words =
             json_string_value(json_array_get(find_in(merging->person, "shown", id), 1));
         json_t *shown = json_array_get(pair, 1);
-        json_t *all = json_deep_copy(earlier); /* The options have the order of their words. */
+        /* The earlier options come first, as their names do in the displayed text. */
+        json_t *all = json_deep_copy(earlier);
         for (size_t i = 0; i < json_array_size(value); i++) {
             if (!has_element(all, json_array_get(value, i))) {
                 json_array_append(all, json_array_get(value, i));
@@ -121,7 +126,8 @@ static void keep_earlier(const struct merging *merging, const char *id, json_t *
     }
 }
 
-/* A request stores a question in the language in which it was read. */
+/* Returns whether the earlier and the new answer are to the same question. Labels in two languages
+ * count as equal, because a request stores a question in the language in which it was read. */
 static bool is_same_question(const struct merging *merging, const char *id, const json_t *changes)
 {
     const char *earlier = booking_answers_get_label(merging->person, id);
@@ -137,9 +143,10 @@ static bool is_same_question(const struct merging *merging, const char *id, cons
                json_typeof(find_in(changes, "fields", id));
 }
 
-/* Words stay under the question that they answered. If that has changed since, both answers become
- * a text under the earlier question, in which the new one names its own. Returns what is added to
- * the text, or NULL if the question is the same. */
+/* Keeps each answer under the question that it answered. If the question has been reworded since
+ * the earlier answer, both answers become one text under the earlier question, in which the new
+ * answer is preceded by the new question. Returns the added text, or NULL if the question is the
+ * same. */
 static const char *keep_earlier_question(const struct merging *merging, const char *id,
                                          json_t *changes)
 {
@@ -178,7 +185,8 @@ static void merge_answers(const struct merging *merging, const json_t *body, con
     if (is_hidden) {
         copy_answer(body, corrected, changes);
     }
-    /* An open place replaces the words in which it was given before. */
+    /* A place that is now given unencrypted replaces the personal text in which it was given
+     * before. */
     json_object_foreach(json_object_get(body, "fields"), id, value)
     {
         if (json_is_object(value) && find_in(changes, "fields", id) == nullptr) {
@@ -188,7 +196,8 @@ static void merge_answers(const struct merging *merging, const json_t *body, con
     amendment_merge(merging->person, changes, drops);
 }
 
-/* Whether the stored words are these, alone or followed by the answer that they replaced. */
+/* Returns whether the stored text is `words`, alone or followed by a note that names the earlier
+ * answer which `words` replaced. */
 static bool reads_as(const struct merging *merging, const char *stored, const char *words)
 {
     const char *pattern = say(merging, MSG_CORRECTING_INSTEAD_OF, words, "|");
@@ -196,8 +205,9 @@ static bool reads_as(const struct merging *merging, const char *stored, const ch
            strncmp(stored, pattern, (size_t)(strrchr(pattern, '|') - pattern)) == 0;
 }
 
-/* A slip removes nothing from a booking's answer, because it may be about health. A choice or a
- * number is replaced, but its words go on naming the earlier one. Returns the mark. */
+/* Merges the holder's correction of a booking's answer without removing anything, because the
+ * answer may be about health. A choice or a numeric answer is replaced, but its displayed text
+ * still names the earlier one. Returns the record that shows staff the correction. */
 static struct booking_mark keep_earlier_of_booking(const struct merging *merging, const char *id,
                                                    json_t *changes)
 {

@@ -1,4 +1,4 @@
-/* Writes a holder's correction (correcting.h) into the opened envelope of her ticket. */
+/* Writes a holder's correction (correcting.h) into the decrypted envelope of the ticket. */
 #ifndef FEATURES_CONTACTS_CORRECTING_MERGE_H
 #define FEATURES_CONTACTS_CORRECTING_MERGE_H
 
@@ -7,8 +7,9 @@
 #include "core/store/store.h"
 #include "features/contacts/correcting.h"
 
-/* `given` is the opened envelope of the op in the row `correction`. Merging a correction again
- * changes nothing. Returns whether `person` has changed. */
+/* Merges a correction into `person`, the ticket's decrypted envelope, and returns whether that has
+ * changed. `given` is the decrypted envelope of the op in the row `correction`. Merging a
+ * correction again changes nothing. */
 bool correcting_merge(struct store *store, int64_t correction, const json_t *given, json_t *person);
 /* Returns a text answer with its latest addition moved to the front, for a title that is cut. */
 const char *correcting_lead_with_latest(struct arena *arena, const char *answer);

@@ -18,10 +18,11 @@
 #include "features/requests/additions.h"
 #include "features/riders/amenity.h"
 
-/* A finder must not learn whose slip it is by trying the numbers of her neighbours. */
+/* The daily limit on corrections that give a wrong phone number as proof, so that a person who
+ * finds a slip cannot learn whose it is by trying the neighbours' phone numbers. */
 constexpr int WRONG_PHONES_A_DAY = 5;
 
-/* SQL that selects the ops `o` of this kind for the slip of the ticket ?1. */
+/* SQL that selects the `add_words` ops `o` for the slip of the ticket ?1. */
 #define SLIP_ADDITIONS                                                                             \
     " FROM typed_text x JOIN op o ON o.n = x.op WHERE x.record IN " SLIP_OPS_SQL                   \
     " AND o.kind = 'add_words'"
@@ -38,7 +39,8 @@ static bool is_for_booking(const struct application *a)
 
 /* ---- the phone number ---- */
 
-/* A card's number was never typed, and its finder must not put his own in its place. */
+/* A phone number that came from a station card does not count, because it was never typed, and a
+ * person who finds the card must not be able to replace it. */
 bool correcting_is_same_visit(struct store *store, const char *ticket, const char *kiosk,
                               instant now)
 {
@@ -55,7 +57,8 @@ void correcting_hash_sender(const struct env *env, const char *seed,
                             char out[CORRECTING_SENDER_SIZE])
 {
     unsigned char hash[HASH_SIZE];
-    /* All attempts of a form have one sender (service/public/attempt.h). */
+    /* The seed's suffix that numbers a repeated submission is not hashed, so that all submissions
+     * of a web form have the same sender (service/public/attempt.h). */
     const char *attempt = strstr(seed, " after ");
     env->hash(env->ctx, seed, attempt != nullptr ? (size_t)(attempt - seed) : strlen(seed), hash);
     hex_encode(hash, CORRECTING_SENDER_SIZE / 2, out);
@@ -174,7 +177,8 @@ static bool read_request(struct application *a, struct arena *arena, struct corr
     return true;
 }
 
-/* It reads only the open part of the filing, and says yes if that does not tell. */
+/* Returns whether the request's form may have asked the conditional question `field`. It reads only
+ * the request's unencrypted answers in `filing`, and returns true if they do not tell. */
 static bool may_have_asked(const struct request_kind *form, const json_t *filing,
                            const struct field *field)
 {
@@ -202,8 +206,8 @@ static bool changes_follow_up(const struct application *a, const struct request_
     return changes;
 }
 
-/* Whether the request can take the answers as they came. An offline kiosk may have known an older
- * request or an older form. */
+/* Returns whether the holder's corrected answers can still be applied to the request as they were
+ * sent. An offline kiosk may have known an older state of the request or an older form. */
 static bool fits(const struct application *a, const struct corrected_request *request,
                  const struct field *field)
 {
@@ -217,8 +221,9 @@ static bool fits(const struct application *a, const struct corrected_request *re
            !(str_starts(request->spot, AMENITY_SPOT) && field->kind != FIELD_TEXT);
 }
 
-/* Returns the new due time if the answers make the request more urgent, and otherwise 0. That
- * counts at once, even while the answers wait for staff. */
+/* Returns the request's new due time if the holder's corrected answers make it more urgent, and
+ * otherwise 0. The new time applies at once, even while the correction itself waits for staff to
+ * accept it. */
 static instant find_sooner_due(const struct application *a, const struct corrected_request *request)
 {
     const struct correcting_request *facts = &request->facts;
@@ -269,7 +274,8 @@ void correcting_decide(struct application *a)
     }
 }
 
-/* The duplicates of a request share its due time. */
+/* Applies the higher urgency and the earlier due time. The request's merged duplicates get that due
+ * time too. */
 static void raise_urgency(struct application *a)
 {
     db_run(a->store->db,

@@ -1,4 +1,5 @@
-/* The judge and the effect of the op `add_words`, which may be a correction (correcting.h). */
+/* The rule and the effect of the op `add_words`, by which a ticket's holder adds a message to the
+ * ticket or corrects it (correcting.h). */
 #ifndef FEATURES_CONTACTS_CORRECTING_OP_H
 #define FEATURES_CONTACTS_CORRECTING_OP_H
 
@@ -7,31 +8,35 @@
 struct application;
 
 void correcting_decide(struct application *a);
-/* Returns whether the op is a correction that the hub must still write into the ticket's envelope.
- */
+/* Applies the op's correction, if it is one. Returns whether the hub must still write it into the
+ * ticket's envelope. */
 bool correcting_apply(struct application *a);
 
-/* Hub: whether the phone number of this ticket was given at this kiosk a moment ago, or on a phone
- * if `kiosk` is NULL. */
+/* Returns whether the phone number of this ticket was entered within the present visit to this
+ * kiosk, or on a phone if `kiosk` is NULL. Hub only. */
 bool correcting_is_same_visit(struct store *store, const char *ticket, const char *kiosk,
                               instant now);
 
-/* A link can be forwarded, so on a phone the visit belongs to the browser that sent the form. The
- * op that makes the ticket has this member, with a hash of its seed (service/intent/outside.h). */
+/* The member of an op's body that identifies the browser from which a ticket was made on a phone.
+ * It is needed because a ticket's link can be forwarded to others. Its value is a hash of the web
+ * form's random seed (service/intent/outside.h). */
 #define CORRECTING_SENDER "sender"
 enum { CORRECTING_SENDER_SIZE = 33 };
 void correcting_hash_sender(const struct env *env, const char *seed,
                             char out[CORRECTING_SENDER_SIZE]);
-/* Hub: whether the form with this seed has made the ticket. */
+/* Returns whether the ticket was made by the web form with this random seed, and so from the same
+ * browser. Hub only. */
 bool correcting_is_sender(struct store *store, const char *ticket, const char *seed);
 
 struct correcting_outcome {
-    char corrects[CONTENT_ID_SIZE]; /* "": it only added words */
+    /* the id of the corrected question, or "" if the op only added words */
+    char corrects[CONTENT_ID_SIZE];
     bool waits;
     int64_t op;
     instant at;
 };
-/* Hub: finds the ticket's latest accepted op `add_words` from a phone. False: there is none. */
+/* Finds the ticket's latest accepted op `add_words` from a phone. Returns false if there is none.
+ * Hub only. */
 bool correcting_find_by_phone(struct store *store, const char *ticket,
                               struct correcting_outcome *out);
 

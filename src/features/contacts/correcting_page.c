@@ -27,7 +27,8 @@ static const struct addition *find_waiting(const struct answer_revision *revisio
     return earliest;
 }
 
-/* An answer that is personal now, or was when it was given, stays so. */
+/* Takes the holder's corrected answer into the revision. An answer that is personal now, or was
+ * when it was given, stays personal. */
 static void take_answer(struct answer_revision *revision, const struct field *field,
                         const json_t *body, const json_t *given)
 {
@@ -60,7 +61,8 @@ static struct ledger_deed *take(struct answer_revision *revision, const char *id
     return answer_revision_make_op(revision, revision->call->page.up);
 }
 
-/* The reply tells the resident, and warns her if it was a finder who asked. */
+/* Returns the op by which staff reject a correction and keep the earlier answer. It is a reply to
+ * the resident, who is thereby warned if a stranger with the slip asked for the change. */
 static struct ledger_deed *keep(const struct answer_revision *revision, const char *id)
 {
     struct ledger_call *call = revision->call;
@@ -89,8 +91,9 @@ bool correcting_show_choice(struct answer_revision *revision)
                                        .arena = call->arena};
     ledger_form(call, MSG_CORRECTING_CHOOSE,
                 LP(call, CONTACT_PATH "%s/" AMENDMENT_STEP "/%s", revision->ticket, id));
-    /* The options name the correction, so that a form that was left open cannot take the next. An
-     * anonymous request has no personal part that could take her words. */
+    /* The options' ids name the correction, so that a form that was left open cannot accept a newer
+     * one. A correction with personal data cannot be accepted for an anonymous request, which has
+     * no encrypted part to hold it. */
     const struct ledger_option options[] = {
         {LP(call, TAKES ".%s", id), say(call, MSG_CORRECTING_TAKE),
          .is_disabled = row_int(body, "sealed") != 0 && revision->person == nullptr},

@@ -1,10 +1,12 @@
-/* The staff's choice between an answer and the correction that waits beside it (correcting.h). */
+/* The staff page for choosing between a request's stored answer and the holder's correction that
+ * waits beside it (correcting.h). */
 #ifndef FEATURES_CONTACTS_CORRECTING_PAGE_H
 #define FEATURES_CONTACTS_CORRECTING_PAGE_H
 
 #include "features/contacts/revision.h"
 
-/* Asks about the earliest correction that waits. False: there is none that the member may read. */
+/* Asks staff whether to accept the request's earliest correction that is waiting for their
+ * decision. Returns false if there is none that the staff member may read. */
 bool correcting_show_choice(struct answer_revision *revision);
 
 #endif

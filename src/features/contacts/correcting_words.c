@@ -16,7 +16,7 @@
 #include "features/contacts/correcting_merge.h"
 #include "features/requests/answers.h"
 
-/* The answers before or after the correction. */
+/* A ticket's form answers as they were before, or after, a holder's correction. */
 struct correcting_side {
     const json_t *open, *personal;
 };
@@ -60,7 +60,8 @@ static const char *say_words(const struct correcting_story *story, const struct 
                : answers_say_filed(&words, field, part, field->id);
 }
 
-/* Names the question too, if staff have reworded it since. */
+/* Returns the answer before or after the correction, in words. The text names the question too, if
+ * staff have reworded the question since. */
 static const char *say_side(const struct correcting_story *story, const struct field *field,
                             struct correcting_side side)
 {
@@ -83,7 +84,8 @@ static const char *say_answer(const struct correcting_story *story, const struct
                say_side(story, field, story->after));
 }
 
-/* An answer goes when the new one no longer brings up its question. */
+/* Returns whether the correction removes this answer. That happens when a corrected answer no
+ * longer leads to this follow-up question. */
 static bool is_withdrawn(const struct correcting_story *story, const struct field *field)
 {
     return (find_value(story->before.personal, field) != nullptr &&
@@ -98,7 +100,9 @@ static bool is_touched(const struct correcting_story *story, const struct field 
            find_value(story->after.personal, field) != nullptr || is_withdrawn(story, field);
 }
 
-/* She must choose the same option again to reach its follow-up. */
+/* Returns whether the correction repeats the stored answer to this question unchanged. That happens
+ * because, to correct a follow-up question, the resident must first choose the same option
+ * again. */
 static bool is_repeated(const struct correcting_story *story, const struct field *field)
 {
     const json_t *before = find_value(story->before.personal, field);

@@ -8,14 +8,17 @@
 struct correcting_reader {
     struct store *store;
     const struct hub_keys *keys;
-    const struct member *member; /* additions_list has given her the addition */
-    bool has_opened; /* She has said why she reads the details of a request that is not hers. */
+    /* the staff member who reads the correction, the same for whom additions_list has listed it */
+    const struct member *member;
+    /* True if the member has given a reason for reading the details of a colleague's request. */
+    bool has_opened;
     enum lang lang;
-    struct arena *arena; /* It receives personal words. */
+    struct arena *arena; /* receives personal data */
 };
 
-/* Returns a line for each answer of a correction, or the text of any other addition. A member gets
- * no more of a personal answer than the request's own page gives her. */
+/* Returns the text that staff see for something that a ticket's holder has added: a line for each
+ * answer of a correction, or else the holder's message. A staff member sees no more of a personal
+ * answer than the request's own page would show. */
 const char *correcting_say(const struct correcting_reader *reader, const struct addition *addition);
 
 #endif

@@ -7,7 +7,7 @@
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
 
-/* No id in the content has a dot. */
+/* This option id cannot clash with an id from the content, because those never have a dot. */
 #define PHONE "contact.phone"
 
 static bool is_door(const struct field *field, const json_t *person)

@@ -6,10 +6,12 @@
 
 #include "core/pages/ledger.h"
 
-/* Returns the request's form if it has a door among the answers in `person`, or else NULL. */
+/* Returns the request's form if the decrypted answers in `person` include a home address (a door),
+ * or else NULL. */
 const struct request_kind *contact_find_form(struct ledger_call *call, const char *ticket,
                                              const json_t *person);
-/* Asks what is wrong. Returns the door's field if staff chose one, and otherwise NULL. */
+/* Asks staff which detail of the request is wrong. Returns the form's field for a home address if
+ * they chose one, and otherwise NULL. */
 const struct field *contact_choose_door(struct ledger_call *call, const struct request_kind *form,
                                         const json_t *person);
 

@@ -5,11 +5,12 @@
 #include "base/str.h"
 #include "core/i18n/text.h"
 
-/* A holder's addition follows a semicolon, and its day ends with a colon (correcting_merge.c). */
+/* The separators around text that the ticket's holder added later: a semicolon comes before the
+ * addition, and a colon after its date (correcting_merge.c). */
 #define ADDITION_BEGINS "\uFF1B"
 #define ADDITION_DAY_ENDS "\uFF1A"
 
-/* Different texts, in the order in which they were added. */
+/* A list of distinct texts, in the order in which they were added. */
 struct names {
     const char **all;
     size_t n;
@@ -39,7 +40,7 @@ static void add_name(struct names *names, const char *name)
 
 static size_t measure_separator(const char *at)
 {
-    /* Stored answers have these, whatever the messages say today. */
+    /* Stored answers use these separators, even if the language files have other ones today. */
     static const char *const commas[] = {"\uFF0C", ", "};
     for (size_t i = 0; i < sizeof commas / sizeof commas[0]; i++) {
         if (str_starts(at, commas[i])) {
@@ -64,8 +65,8 @@ static struct names split_names(struct arena *arena, const char *words)
     return names;
 }
 
-/* Returns whether the stored words have today's name of the option, and if so adds it to `known`.
- */
+/* Returns whether `stored`, the option names saved with the answer, include the option's present
+ * name in any language. If so, adds that name to `known`. */
 static bool match_name(const struct answer_reader *reader, const struct field *field,
                        const json_t *id, struct names stored, struct names *known)
 {

@@ -1,4 +1,5 @@
-/* The staff page contact/TICKET. It shows only the end of the stored phone number. */
+/* The staff page contact/TICKET, which corrects a ticket's contact details. It shows only the last
+ * digits of the stored phone number. */
 #include <string.h>
 
 #include <jansson.h>
@@ -39,7 +40,7 @@ struct slip_holder {
     int32_t seats;
     bool is_request, has_envelope;
     json_t *person, *changes;
-    const char *hint; /* for the first question */
+    const char *hint; /* the hint that is shown with the first question */
 };
 
 #define HOLDER_COLUMNS(FIRST, NEXT)                                                                \
@@ -92,7 +93,8 @@ static void note_change(struct slip_holder *holder, const char *name, const char
     }
 }
 
-/* Children who were added later are named on the slip's list (features/booking/collect.h). */
+/* Adds form fields for the names of the booking's children. Children who were added after the
+ * booking are named on the slip's list instead (features/booking/collect.h). */
 static void ask_children(struct ledger_call *call, struct slip_holder *holder)
 {
     const char *names[PARTY_BOOKED_MAX], *rest = row_text(holder->person, "children");
@@ -142,7 +144,8 @@ static void ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
     } else if (str_equal(row_text(holder->person, "notify"), "text") && !phone_is_mobile(dialled)) {
         ledger_field_error(call, "phone", say(call, MSG_NOTIFY_TEXT_MOBILE));
     }
-    /* It is sent even if it is the same, so that the form tells nobody what is stored. */
+    /* The typed phone number is put into the op even if it equals the stored one, so that the
+     * form's behaviour cannot be used to guess the stored number. */
     json_object_set_new(holder->changes, "phone", json_string(dialled));
 }
 
@@ -173,7 +176,9 @@ static void ask_booker(struct ledger_call *call, struct slip_holder *holder)
                                   .is_optional = !contact_needs_name(policy, false)}));
 }
 
-/* A finder can use the card too, so staff ring the number on the card and not the ticket's. */
+/* Asks whether to correct the station card too, if the ticket was made with one. A person who finds
+ * a card can also use it, so staff confirm by calling the card's phone number and not the
+ * ticket's. */
 static void ask_about_card(struct ledger_call *call, struct slip_holder *holder,
                            enum card_part part)
 {
@@ -319,7 +324,8 @@ static bool show(struct ledger_call *call)
     } else {
         call->page.up = holder.series != nullptr ? LEDGER_TO_GUESTS : LEDGER_TO_WEB "/shelf";
     }
-    /* A walk-in's details are added from the list of guests, and corrected from the booking. */
+    /* Back leads to where staff came from: they add a walk-in's details from the list of attendees,
+     * but correct existing details from the booking's page. */
     if (call->is_browser && holder.series != nullptr && holder.has_envelope) {
         call->page.up = LP(call, LEDGER_TO_WEB "/slip/%s", holder.ticket);
     }
@@ -334,7 +340,7 @@ static bool show(struct ledger_call *call)
     return true;
 }
 
-/* The page is reached only from a ticket. */
+/* Adds no menu entry, because the page is reached only from a ticket. */
 static void offer([[maybe_unused]] struct ledger_call *call)
 {
 }

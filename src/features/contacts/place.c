@@ -14,7 +14,8 @@
 #include "core/store/body.h"
 #include "features/requests/answers.h"
 
-/* An estate's option is its id. No id in the content has a dot. */
+/* These option ids cannot clash with an estate's option, which is the estate's id, because no id in
+ * the content has a dot. */
 #define ELSEWHERE "place.other"
 #define ON_PLAN "place.plan"
 #define ON_ROAD "road."
@@ -29,7 +30,7 @@ struct place_form {
     const struct field *field;
     const char *suffix; /* tells the fields of a second place from those of the first */
     json_t *stored, *place;
-    const char *grid, *spot; /* NULL unless the place is a listed one */
+    const char *grid, *spot; /* NULL unless the place is one of those listed in the content */
     bool hides_door;
 };
 
@@ -38,8 +39,9 @@ static const char *name_field(const struct place_form *form, const char *name)
     return LP(form->call, "%s%s", name, form->suffix);
 }
 
-/* A stored choice that is not offered counts as a suggestion, so the form drops it. Any other must
- * not, or an untouched field would undo a colleague's correction. */
+/* Adds one field of the place form and returns its value. A stored choice that is no longer offered
+ * is marked as a mere default, so that the form drops it. Other stored values must not be marked
+ * so, or an untouched field would undo a colleague's correction. */
 static const char *ask(const struct place_form *form, struct ledger_field field)
 {
     bool is_offered = field.options == nullptr;
@@ -51,7 +53,8 @@ static const char *ask(const struct place_form *form, struct ledger_field field)
     return ledger_field(form->call, field);
 }
 
-/* The field's name is also that of the place's member. */
+/* Adds a form field for the JSON member of the place that has the field's name, and stores the
+ * value in the new place unless it is empty. Returns that value. */
 static const char *ask_member(const struct place_form *form, struct ledger_field field)
 {
     field.stored = row_text(form->stored, field.name);
@@ -62,7 +65,8 @@ static const char *ask_member(const struct place_form *form, struct ledger_field
     return value;
 }
 
-/* A report that others can join stands on a public board, under its listed place. */
+/* Returns whether this field is the place of a hazard report that others can join. A public board
+ * shows such a report under its listed place. */
 static bool is_sighting(const struct place_form *form)
 {
     return row_text(form->revision->filing, "spot")[0] != '\0' &&
@@ -129,7 +133,8 @@ static const char *ask_area(const struct place_form *form, bool is_optional)
                                            .options_len = n});
 }
 
-/* A unit or room that the member is not shown stays as it is, unless she types another. */
+/* Adds the form field for an address's unit or room. A stored value that is hidden from the staff
+ * member stays as it is, unless they type another. */
 static const char *ask_in_building(const struct place_form *form, struct ledger_field field)
 {
     const char *kept = form->hides_door ? field.stored : "";
@@ -248,7 +253,7 @@ static void ask_point(struct place_form *form, const struct ground_plan *plan)
     form->spot = LP(call, "plan/%s/%.40s", form->revision->station, id);
 }
 
-/* A recording stays with its answer. */
+/* Asks for the typed description of the place. A voice recording of the stored answer is kept. */
 static void ask_words(const struct place_form *form, bool is_elsewhere)
 {
     json_t *spoken = json_object_get(form->stored, "note_s");
@@ -272,7 +277,8 @@ static void ask_words(const struct place_form *form, bool is_elsewhere)
     }
 }
 
-/* Moves what was typed or spoken out of the place, and returns it or NULL. */
+/* Removes the typed description and the voice recording's member from a place, because they are
+ * personal. Returns them as a new JSON object, or NULL if the place has neither. */
 static json_t *take_personal(json_t *place)
 {
     json_t *words = json_object_get(place, "words"), *spoken = json_object_get(place, "note_s");
@@ -288,11 +294,13 @@ static void set_place(const struct place_form *form, bool is_first)
 {
     struct answer_revision *revision = form->revision;
     const json_t *sealed = answer_revision_find(revision->person, form->field);
-    /* The question may have been personal when it was answered. */
+    /* A question that is not personal now may have been personal when it was answered, and then its
+     * answer stays personal. */
     bool is_personal = form->field->class == FIELD_CLASS_PERSONAL ||
                        (sealed != nullptr && json_object_get(sealed, "words") == nullptr &&
                         json_object_get(sealed, "note_s") == nullptr);
-    /* The envelope gets the whole place, so that none of its readers gets only the words. */
+    /* The encrypted envelope gets the whole place, so that code which reads it never finds only the
+     * typed description. */
     json_t *whole = json_deep_copy(form->place);
     json_t *words = is_personal ? nullptr : take_personal(form->place);
     json_t *personal = nullptr;

@@ -68,7 +68,8 @@ static enum reason find_objection(struct application *a)
     if (!is_holder && (!str_equal(who, RENAME_CHILDREN) || names < 1 || names > PARTY_BOOKED_MAX)) {
         return REASON_BAD_BODY;
     }
-    /* The holder of a booking for children is their collector, whom no phone replaces. */
+    /* The holder of a booking for children is the adult who collects them, and cannot be replaced
+     * from a phone. */
     if (rename_is_for_children(a->store, a->body.ticket) ? is_holder && is_by_phone : !is_holder) {
         return REASON_NO_RIGHT;
     }
@@ -106,8 +107,8 @@ static void add_missing(const char *names, const char *others, char out[NAMES_SI
     }
 }
 
-/* Check-ins name children by their position (party.h). So a name that stays keeps its position, and
- * a new one takes that of a name that goes. */
+/* Orders the corrected names so that an unchanged name keeps its position and a new name takes the
+ * position of a removed one. Check-ins refer to children by position (party.h). */
 static void arrange(const char *stored, const char *given, char out[NAMES_SIZE])
 {
     char fresh[NAMES_SIZE] = "";
@@ -160,7 +161,9 @@ void rename_merge(struct store *store, const struct hub_keys *keys, const json_t
         merge_children(store, keys, row_text(body, "ticket"), row_text(given, "children"), person);
     } else if (is_holder && row_text(given, "name")[0] != '\0') {
         json_object_set(person, "name", json_object_get(given, "name"));
-        json_object_del(person, "address"); /* It may not suit the new name. */
+        /* "address" is the form of address, such as Mr or Ms, and the old one may not suit the new
+         * name. */
+        json_object_del(person, "address");
         if (row_text(given, "address")[0] != '\0') {
             json_object_set(person, "address", json_object_get(given, "address"));
         }

@@ -20,22 +20,23 @@
 #define RENAME_PHONE "phone"
 #define RENAME_FORMER "former_children"
 
-/* A visit is taken to last so long after the booking or request was made. */
+/* A visitor is assumed to stay at the kiosk for this long after making a booking or request. */
 constexpr int RENAME_VISIT_S = 15 * MINUTE_S;
 
 struct application;
 struct hub_keys;
 struct json_t;
 
-/* Hub: whether the visitor who has booked at this kiosk, or on a phone if `kiosk` is NULL, may
- * still correct her phone number. For children only staff may, because it says who collects them.
- */
+/* At the hub: returns whether the visitor who booked at this kiosk, or on a phone if `kiosk` is
+ * NULL, may still correct the phone number. On a booking for children only staff may, because the
+ * phone number identifies who collects them. */
 bool rename_may_correct_phone(struct store *store, const char *ticket, const char *kiosk,
                               instant now);
 /* Whether the ticket is a booking for children who are signed in and out. */
 bool rename_is_for_children(struct store *store, const char *ticket);
 void rename_decide(struct application *application);
-/* Writes the names of the op's envelope, `given`, into the opened envelope of a booking. */
+/* Copies the corrected names from `given`, the op's decrypted envelope, into `person`, the
+ * booking's decrypted envelope. */
 void rename_merge(struct store *store, const struct hub_keys *keys, const struct json_t *body,
                   const struct json_t *given, struct json_t *person);
 

@@ -60,7 +60,8 @@ const json_t *answer_revision_find_part(const struct answer_revision *revision,
                                                                     : revision->person;
 }
 
-/* Answers are stored in Chinese for staff, whatever language the member uses. */
+/* Returns the display text of the answer to `field` in `part`. It is Chinese, as stored answers
+ * always are, whatever language the staff member uses. */
 static const char *say_answer(const struct answer_revision *revision, const struct field *field,
                               const json_t *part)
 {
@@ -121,7 +122,8 @@ static void add_history(struct ledger_call *call, json_t *to, const char *name, 
                         json_string(earlier[0] != '\0' ? LP(call, "%s\n%s", earlier, line) : line));
 }
 
-/* A place that was only encrypted so far gets an open part, which may read just the same. */
+/* How one part of an answer has changed. PART_READS_THE_SAME occurs when a place that was stored
+ * only encrypted gains an unencrypted part with the same wording. */
 enum part_change { PART_UNCHANGED, PART_READS_THE_SAME, PART_DIFFERS };
 
 static enum part_change set_in_part(struct answer_revision *revision, const struct field *field,

@@ -10,7 +10,7 @@
 
 constexpr int TARGET_SIZE = 2 * OP_ID_SIZE + 1;
 
-/* The entry that a correction is about. */
+/* The check-in, hand-out or attendance entry that a correction undoes. */
 struct entry {
     enum op_kind kind; /* OP_CHECK_IN, OP_HAND_OUT or OP_PRESENT */
     char target[TARGET_SIZE];
@@ -95,7 +95,8 @@ static enum reason objection_to(struct application *a, const struct entry *entry
     return entry->kind == OP_CHECK_IN ? check_in_undo_objection(a) : REASON_NONE;
 }
 
-/* The check-in itself waits for its booking, which another kiosk has not sent yet. */
+/* Returns whether the hub must postpone undoing a check-in. The check-in itself is still waiting
+ * for its booking, which another kiosk has not sent yet. */
 static bool must_wait(struct application *a)
 {
     return a->kind == OP_CHECK_IN_UNDO && is_hub(a->store) &&
@@ -117,7 +118,8 @@ static void decide(struct application *a)
 
 /* ---- undoing ---- */
 
-/* `correction` is the row of the op that undoes the entry. */
+/* Undoes a check-in, hand-out or attendance entry, and stores its details with the correction.
+ * `correction` is the row of the op that undoes it. */
 static void undo_entry(struct application *a, int64_t correction, const struct entry *entry)
 {
     db_run(a->store->db,
@@ -149,7 +151,8 @@ static void apply(struct application *a)
     }
 }
 
-/* A restored hub receives an entry whose correction it has received already. */
+/* Undoes a newly applied entry if its correction is already stored. A hub that was restored from a
+ * backup can receive the two in that order. */
 static void after_apply(struct application *a)
 {
     if (a->kind != OP_CHECK_IN && a->kind != OP_HAND_OUT && a->kind != OP_PRESENT) {
@@ -171,7 +174,8 @@ static void after_apply(struct application *a)
     }
 }
 
-/* Kiosk: the hub has the record now. */
+/* At a kiosk: deletes the local correction row once the hub's verdict on its op has arrived,
+ * because the hub now keeps the record. */
 static void follow_verdict(struct store *store, int64_t op,
                            [[maybe_unused]] const struct verdict *verdict)
 {

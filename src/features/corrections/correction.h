@@ -15,13 +15,16 @@
 
 #include "core/pages/ledger.h"
 
-/* An entry can be undone on its day and on so many days after it. */
+/* A check-in, hand-out or attendance entry can be undone on the day it was made, and for this many
+ * days afterwards. */
 enum { CORRECTION_DAYS = 31 };
 
-/* The staff page that asks whether to undo a booking's check-in; the ticket follows. */
+/* The path of the staff page that asks whether to undo a booking's check-in. The caller appends the
+ * ticket number. */
 #define CORRECTION_CHECK_IN_PATH "corrections/check_in/one/"
 
-/* The columns that describe an entry, in the queries below and in CORRECTION_SQL. */
+/* The columns that describe a check-in, hand-out or attendance entry, in the queries below and in
+ * CORRECTION_SQL. */
 enum entry_column {
     ENTRY_TARGET,
     ENTRY_OP,

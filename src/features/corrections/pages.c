@@ -27,7 +27,8 @@ enum { UNDONE_BY = ENTRY_N + 1, UNDONE_AT };
     " UNION ALL " CORRECTION_SQL " WHERE kind = '" kind "' AND made_at >= ?2 AND made_at < ?3"     \
     " AND station IN('', ?1) ORDER BY 3 DESC, 2 DESC"
 #define STANDING(sql) "SELECT *, '', 0 FROM (" sql ") AS entries"
-/* A kiosk's own check-ins that the hub has not answered; the booking may be another kiosk's. */
+/* SQL for a kiosk's own check-ins on which the hub has given no verdict yet. The booking may be
+ * another kiosk's. */
 #define UNSENT_CHECK_INS                                                                            \
     " UNION ALL SELECT o.ticket, o.n, o.judged_at, '', coalesce(b.programme, ''), 0,"               \
     " coalesce(b.seats, 0) FROM op o LEFT JOIN booking b ON b.ticket = o.ticket WHERE o.acked = 0"  \
@@ -36,7 +37,8 @@ enum { UNDONE_BY = ENTRY_N + 1, UNDONE_AT };
     " AND NOT EXISTS (SELECT 1 FROM op l WHERE l.acked = 0 AND l.n > o.n AND l.ticket = o.ticket"   \
     "  AND l.kind = 'check_in' AND l.code = 'provisional' AND l.body ->> 'came' IS NOT NULL)"
 
-/* A check-in can be ticked up to 31 days after its session (features/booking/attendance.h). */
+/* The kinds of entry that can be undone. The check-in query looks 31 days back, because attendance
+ * can be recorded that long after a session (features/booking/attendance.h). */
 static const struct entry_kind {
     enum op_kind kind, undo;
     enum right right;
@@ -75,7 +77,9 @@ static bool is_undone(struct query *query)
     return query_int(query, UNDONE_AT) != 0;
 }
 
-/* The queries select the other kinds by station; the right to a booking depends on its content. */
+/* Returns whether the staff member may see this entry. Only check-ins need a test, because the
+ * right to a booking depends on its content. The queries already select the other kinds by
+ * station. */
 static bool is_listed(struct ledger_call *call, const struct entry_kind *kind, struct query *query,
                       enum right right)
 {
@@ -109,7 +113,7 @@ static const char *read_name(struct ledger_call *call, struct query *query)
     return name;
 }
 
-/* What the entry is, and when it was made. */
+/* Returns a row that says what the entry is and when it was made. */
 static struct outline_part describe(struct ledger_call *call, const struct entry_kind *kind,
                                     struct query *query)
 {
@@ -186,7 +190,8 @@ static void show_day(struct ledger_call *call, const struct entry_kind *kind, da
     }
     struct query *query = query_days(call, kind, day, day);
     while (query_next(query)) {
-        /* A greeter reaches a confidential check-in only by its number. */
+        /* Staff who may only check visitors in do not see confidential check-ins in this list. They
+         * reach one only by its ticket number. */
         if (!is_listed(call, kind, query, RIGHT_JOT)) {
             continue;
         }
@@ -218,7 +223,8 @@ static void ask_to_undo(struct ledger_call *call, const struct entry_kind *kind,
 {
     const char *target = query_text(query, ENTRY_TARGET);
     call->page.up = day_path(call, kind, day_of_instant(query_int(query, ENTRY_AT)));
-    /* In a browser the day's list opens this page within itself, and returns to itself. */
+    /* In a browser, the day's list of attendees opens this page inline, so the page leads back to
+     * that list. */
     struct guest_row guest;
     if (call->is_browser && kind->kind == OP_CHECK_IN &&
         guest_find(call->store, target, call->arena, &guest)) {
@@ -244,7 +250,8 @@ static void ask_to_undo(struct ledger_call *call, const struct entry_kind *kind,
                                                                say(call, MSG_CORRECTION_SAID))});
 }
 
-/* False if the entry is gone, too old, or not this staff member's to undo. */
+/* Shows the page that asks before one entry is undone. Returns false if the entry is gone or too
+ * old, or this staff member may not undo it. */
 static bool show_one(struct ledger_call *call, const struct entry_kind *kind, const char *target)
 {
     day_number today = day_of_instant(call->now);

@@ -77,9 +77,9 @@ static void apply(struct application *a)
     }
 }
 
-/* On a kiosk, marks the slip as voided as soon as the hub confirms the operation. The kiosk prints
- * the replacement slip at once and needs `voided_at` for its codes, but the hub's updated ticket
- * record may arrive only later. */
+/* On a kiosk, marks the slip as voided as soon as the hub confirms the op. The kiosk prints the
+ * replacement slip at once and needs `voided_at` to compute its short code and QR code, but the
+ * hub's updated ticket record may arrive only later. */
 static void follow_verdict(struct store *store, int64_t op, const struct verdict *verdict)
 {
     db_run(store->db,

@@ -11,12 +11,15 @@
 
 #include "core/pages/ledger.h"
 
-/* The staff page that asks first; the ticket follows. */
+/* The path of the staff page that asks for confirmation before a slip is voided. The caller appends
+ * the ticket number. */
 #define VOID_SLIP_PATH "corrections/slip/"
 
-/* Only a member who may print a slip with a token may void the old one. */
+/* Returns whether the staff member may void the ticket's slip. This needs the right to print a new
+ * slip with a signed QR code. */
 bool void_slip_is_allowed(struct store *store, const struct member *member, const char *ticket);
-/* Makes that page. False: the text is no ticket's number. */
+/* Builds the page that asks whether to void a slip. Returns false if `typed` is not the number of a
+ * ticket. */
 bool void_slip_show(struct ledger_call *call, const char *typed);
 
 #endif

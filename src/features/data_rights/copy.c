@@ -45,8 +45,9 @@
 struct copying {
     struct ledger_call *call;
     const struct rights_record *record;
-    const struct care_plan *plan; /* of a resident's station, or NULL */
-    bool *is_shown;               /* for each of the record's envelopes */
+    const struct care_plan *plan; /* the care plan of the resident's station, or NULL */
+    /* for each of the record's envelopes: whether the copy has it already */
+    bool *is_shown;
     struct buf lines;
 };
 
@@ -91,7 +92,7 @@ static const char *say_text(const struct copying *copying, const char *key, cons
     return str_equal(key, "notify") ? say_word(copying, "notify_staff", text) : text;
 }
 
-/* jansson bounds the depth. */
+/* The recursion is bounded, because jansson limits the depth of JSON. */
 // NOLINTNEXTLINE(misc-no-recursion)
 static void add_member(struct copying *copying, const char *key, json_t *value)
 {
@@ -130,7 +131,7 @@ static void add_answers(struct copying *copying, const json_t *said)
     }
 }
 
-/* Adds the details, and takes them out of the envelope. */
+/* Adds the resident's details to the copy, and removes them from the decrypted envelope. */
 static void add_details(struct copying *copying, json_t *opened)
 {
     struct ledger_call *call = copying->call;
@@ -142,7 +143,7 @@ static void add_details(struct copying *copying, json_t *opened)
     }
 }
 
-/* The values that she has corrected are still kept. */
+/* Adds the values that the person has since corrected, because those are still stored. */
 static void add_former(struct copying *copying, json_t *all)
 {
     const char *op = nullptr;
@@ -165,16 +166,20 @@ static void add_members(struct copying *copying, json_t *opened, const char *kin
     if (str_equal(kind, op_kind_word(OP_RESIDENT))) {
         add_details(copying, opened);
     } else if (str_equal(kind, op_kind_word(OP_CARE_MOVE))) {
-        /* In other envelopes this key is the form of address. */
+        /* Here "address" is the resident's new home. In other envelopes the key means the form of
+         * address, such as Mr. */
         add(copying, say(copying->call, MSG_MOVE_NEW_ADDRESS), row_text(opened, "address"));
         json_object_del(opened, "address");
     } else if (str_equal(kind, op_kind_word(OP_WARDEN_REPORT))) {
-        json_object_del(opened, "finding"); /* The report's text begins with it, in words. */
+        /* The member "finding" of a building rep's report is left out of the copy, because the
+         * report's text already begins with it. */
+        json_object_del(opened, "finding");
     }
     json_object_foreach(opened, key, value)
     {
         const char *text = json_is_string(value) ? json_string_value(value) : "";
-        /* Every Ogg file begins like this in base64. */
+        /* A value that begins with "T2dnU" is a voice recording, because every Ogg file begins like
+         * this in base64. */
         if (str_starts(text, "T2dnU") && text[strspn(text, base64)] == '\0') {
             add_medium(copying, MEDIUM_OGG, say(copying->call, MSG_RIGHTS_VOICE), text);
         } else if (str_equal(key, NOTE_DRAFT_MEMBER)) {
@@ -244,7 +249,8 @@ static void add_envelope_of(struct copying *copying, int64_t op, bool has_headin
 
 /* ---- what is stored beside the envelopes ---- */
 
-/* A partner that has left the content keeps the name under which it had the job. */
+/* Returns the partner's name. A partner that was removed from the content keeps the name under
+ * which it had the job. */
 static const char *name_partner(const struct copying *copying, const char *id)
 {
     struct ledger_call *call = copying->call;
@@ -279,7 +285,8 @@ static void add_consent(struct copying *copying, instant at, const char *reader,
            say(call, is_agreed ? MSG_SHARING_REVIEW_YES : MSG_SHARING_REVIEW_NO, name)));
 }
 
-/* Adds every answer about an outside reader, also one that was changed or whose reader is gone. */
+/* Adds to the copy every yes or no that the person gave on whether an outside party may read the
+ * request, including those that were later changed or whose party no longer exists. */
 static void add_consents(struct copying *copying, json_t *filing)
 {
     const char *reader = nullptr;
@@ -342,7 +349,7 @@ static void add_events(struct copying *copying)
         const char *step =
             text_word(call->lang, "event",
                       event_kind_find(call->store, query_int(query, 3), query_text(query, 1)));
-        /* An encrypted text follows with its envelope. */
+        /* Only unencrypted text is added here. Encrypted text is added later, with its envelope. */
         struct typed_text plain =
             typed_read(call->store, nullptr, query_text(query, 2), call->arena);
         add(copying, say_time(call, query_int(query, 0)),
@@ -457,7 +464,7 @@ static void add_care(struct copying *copying, const struct care_file *file)
                say_word(copying, "care_result", query_text(query, ENTRY_COLUMN_RESULT)),
                query_text(query, ENTRY_COLUMN_UNDONE)[0] != '\0' ? say(call, MSG_RIGHTS_UNDONE)
                                                                  : ""));
-        /* The notes of an entry that was taken back may be about somebody else. */
+        /* The notes of an undone entry are left out, because they may be about somebody else. */
         if (query_text(query, ENTRY_COLUMN_UNDONE)[0] == '\0') {
             add_envelope_of(copying, query_int(query, ENTRY_COLUMN_OP), false);
         }

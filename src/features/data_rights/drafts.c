@@ -1,5 +1,5 @@
-/* Finds the unfinished web forms that mention a person. Only their authors may read them, so a
- * record tells no more than that there is one. */
+/* Finds staff's unfinished web forms that mention a person. Only their authors may read them, so
+ * the search result says no more than that there is one. */
 #include <string.h>
 
 #include <jansson.h>
@@ -8,7 +8,8 @@
 #include "core/store/internal.h"
 #include "features/data_rights/search.h"
 
-/* Decodes a form's text, and drops the spaces and dashes with which people write numbers. */
+/* Returns a web form's percent-encoded text decoded, and without the spaces and dashes with which
+ * people write phone numbers. */
 static char *squeeze(struct arena *arena, const char *text, size_t len)
 {
     char *out = arena_alloc(arena, len + 1);
@@ -32,7 +33,7 @@ static bool mentions(const struct rights_search *search, const char *text, const
            strstr(text, squeeze(search->call->arena, words, strlen(words))) != nullptr;
 }
 
-/* The record that the form is about, or NULL. */
+/* Returns the found record that the unfinished web form is about, or NULL. */
 static const struct rights_record *find_subject(const struct rights_search *search,
                                                 const char *form)
 {

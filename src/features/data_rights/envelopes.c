@@ -1,4 +1,5 @@
-/* Finds a person's envelopes, and sorts them into records. */
+/* Finds the envelopes (encrypted personal data) that belong to a person, and groups them by record,
+ * such as a request or a booking. */
 #include <string.h>
 
 #include <jansson.h>
@@ -18,7 +19,7 @@
 enum key_match { KEY_NONE, KEY_OWN, KEY_RELATIVE, KEY_OTHER };
 
 struct keys {
-    struct holder *own; /* of each of the person's phone numbers */
+    struct holder *own; /* one for each of the person's phone numbers */
     size_t own_len;
     bool has_relative;
     unsigned char relative[HASH_SIZE];
@@ -26,11 +27,13 @@ struct keys {
 
 /* An envelope that may be the person's. */
 struct held {
-    int64_t op, typed_for; /* typed_for: the row of the record of its typed texts, or 0 */
+    /* `op` is the row of the envelope's op. If the envelope holds typed texts for another record,
+     * `typed_for` is the row of the op that made that record, and otherwise 0. */
+    int64_t op, typed_for;
     char id[PERSON_ID_SIZE], about[PERSON_ID_SIZE], ticket[TICKET_SIZE];
     enum key_match key;
     bool makes_ticket;
-    int64_t record; /* -1: none yet */
+    int64_t record; /* the index of the envelope's record, or -1 if it has none yet */
 };
 
 static enum key_match match_key(const struct keys *keys, const void *key, size_t len)
@@ -48,7 +51,8 @@ static enum key_match match_key(const struct keys *keys, const void *key, size_t
     return keys->has_relative && memcmp(keys->relative, key, len) == 0 ? KEY_RELATIVE : KEY_OTHER;
 }
 
-/* The body of a parked op need not be JSON, so SQL cannot read it. */
+/* Reads from an op's body the id of the person or entry that the op is about. SQL cannot do this,
+ * because the body of a parked op need not be JSON. */
 static void read_about(const char *text, char out[PERSON_ID_SIZE])
 {
     static const char *const names[] = {"person", "ref", "op"};
@@ -63,7 +67,9 @@ static bool may_be_asked(const struct rights_search *search, const struct held *
 {
     const char *person = search->subject->person;
     if (search->subject->name[0] != '\0') {
-        return true; /* A name has no key, so any envelope may hold it. */
+        /* A search by name must consider every envelope, because names, unlike phone numbers, have
+         * no stored hash to look up. */
+        return true;
     }
     return person[0] != '\0'
                ? rights_names_resident(search, one->id) || rights_names_resident(search, body)
@@ -83,7 +89,8 @@ static bool may_be_asked(const struct rights_search *search, const struct held *
 enum { COLUMNS_NUMBERED(HELD_COLUMNS) };
 #define SELECT_HELD "SELECT " COLUMNS_SQL(HELD_COLUMNS)
 
-/* It leaves out the other residents' details, and the envelopes that are about no visitor. */
+/* Collects the envelopes that may be the person's. Other residents' details and envelopes that are
+ * about no visitor are left out. */
 static void scan(const struct rights_search *search, const struct keys *keys, struct buf *out)
 {
     struct query *query = db_scan(
@@ -108,14 +115,17 @@ static void scan(const struct rights_search *search, const struct keys *keys, st
         (void)str_copy(one.ticket, sizeof one.ticket, query_text(query, HELD_COLUMN_TICKET));
         const unsigned char *id = query_blob(query, HELD_COLUMN_ID, &len);
         hex_encode(id, len < OP_ID_SIZE ? len : OP_ID_SIZE, one.id);
-        /* Whoever joins a report has the same ticket, but is somebody else. */
+        /* A visitor who joins another's report shares its ticket but is a different person, so a
+         * join counts only if its phone number is that of the person searched for. */
         bool is_join = str_equal(query_text(query, HELD_COLUMN_KIND), op_kind_word(OP_JOIN));
         if (is_join ? one.key != KEY_OWN
                     : one.key == KEY_OTHER &&
                           !may_be_asked(search, &one, query_text(query, HELD_COLUMN_BODY))) {
             continue;
         }
-        /* An assessment may have gone with its file to another station. */
+        /* The resident whom a care assessment is about is read from the query's row before the op's
+         * body is tried, because the assessment may have moved to another station with its care
+         * file. */
         (void)str_copy(one.about, sizeof one.about, query_text(query, HELD_COLUMN_ASSESSED));
         read_about(query_text(query, HELD_COLUMN_BODY), one.about);
         buf_append(out, &one, sizeof one);
@@ -143,14 +153,17 @@ static bool is_of_resident(const struct rights_search *search, const struct held
            merged_find_kept(search->call->store, id, &person);
 }
 
-/* The person's number, and then those of their former entries. "": that one has none. */
+/* Returns the person's phone number, normalised by phone_dial, if `i` is 0, and otherwise that of
+ * the person's i-th former entry in the register of residents. Returns "" if that entry has
+ * none. */
 static const char *find_phone(const struct rights_search *search, size_t i, char out[PHONE_SIZE])
 {
     (void)phone_dial(i == 0 ? search->found->phone : search->former.all[i - 1].details.phone, out);
     return out;
 }
 
-/* Among the first `n` of those. */
+/* Returns whether `phone` is among the person's first `n` phone numbers, as find_phone lists
+ * them. */
 static bool has_phone(const struct rights_search *search, const char *phone, size_t n)
 {
     char own[PHONE_SIZE];
@@ -183,7 +196,8 @@ static struct likeness compare(const struct rights_search *search, int64_t op)
     return likeness;
 }
 
-/* Begins a record with the envelope if that speaks of the person. */
+/* Adds a new record to the search results for this envelope, if the envelope matches the person
+ * searched for. */
 static void try_record(struct rights_search *search, struct held *one)
 {
     bool is_wish = rights_names_resident(search, one->about);
@@ -262,7 +276,8 @@ enum status rights_find_envelopes(struct rights_search *search, const struct con
             try_record(search, &all[i]);
         }
     }
-    /* Backwards, so that the latest correction of an entry speaks for it. */
+    /* The loop runs backwards, so that a record is matched against the person by its latest
+     * corrected details. */
     for (size_t i = n; i-- > 0;) {
         bool may_begin = all[i].key == KEY_OWN || all[i].ticket[0] == '\0';
         if (!all[i].makes_ticket && !find_owner(search, &all[i]) && may_begin) {

@@ -41,7 +41,8 @@ void rights_put_plan(const struct rights_found *found, struct buf *out)
     buf_puts(out, text);
 }
 
-/* Adds the ops that end it to the record. False: it is no longer as the manager saw it. */
+/* Adds to a record that is to be erased the ops that close whatever is still open in it. Returns
+ * false if the record has changed since the manager saw it. */
 static bool prepare(struct store *store, json_t *record, instant now)
 {
     struct person person;
@@ -78,7 +79,8 @@ static enum status end_record(struct store *store, const char *by, const json_t 
     return status;
 }
 
-/* An envelope may have gone already, as a consequence of an earlier one. */
+/* Erases the encrypted personal data (envelope) of the op in row `op`. It may be gone already,
+ * because erasing an earlier envelope can erase it too. */
 static enum status erase_envelope(struct store *store, int64_t op)
 {
     struct verdict verdict;
@@ -95,8 +97,9 @@ static enum status erase_envelope(struct store *store, int64_t op)
     return people_enter(store, nullptr, OP_ERASE, body, nullptr, nullptr, &verdict);
 }
 
-/* The record's own envelope goes last. It would take its parts along without ops of their own, and
- * a hub that is restored with a gap in its journal could then get them again from a kiosk. */
+/* Erases a record's envelopes, the main one last. Erasing that first would erase the others without
+ * ops of their own, and a hub restored with a gap in its journal could then get them again from a
+ * kiosk. */
 static enum status erase_record(struct store *store, const json_t *record)
 {
     const json_t *envelopes = json_object_get(record, "envelopes");
@@ -119,8 +122,8 @@ static const char *name_posting_part(const struct posting *posting, size_t i, st
     return arena_printf(arena, WALL_OF_STEP "%s", posting->steps[i - 2].id);
 }
 
-/* A wish that staff have taken off its wall still has its words, which may be why they took it off.
- */
+/* Erases the text of a posting that staff have removed from a public board. The text is still
+ * stored after the removal, and may be the very reason for it. */
 static enum status strike_removed_posting(struct store *store, const char *by, const json_t *record)
 {
     SCOPED_ARENA arena = {};
@@ -199,7 +202,8 @@ static void accept_erasure(struct application *a)
     verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
 }
 
-/* They could not be sent any more, and staff would be asked to ring instead. */
+/* Cancels the queued messages whose recipient's envelope was erased. They can no longer be sent,
+ * and staff would otherwise be asked to phone instead. */
 static void withdraw_messages(struct store *store)
 {
     SCOPED_ARENA arena = {};
@@ -226,7 +230,8 @@ static void apply_erasure(struct application *a)
     const char *person = row_text(a->body.json, "person");
     const json_t *drafts = json_object_get(a->body.json, "drafts");
     if (person[0] != '\0') {
-        /* An undo that met the erased details would take itself for late, and keep other rows. */
+        /* Marks the resident's imported row as kept. Otherwise an undo of the import would find the
+         * erased details, conclude that it came too late, and keep other rows too. */
         db_run(db, "UPDATE import_row SET state = 'kept' WHERE subject = ?1 AND state = 'in'", "s",
                person);
         erasure_bar_person(a->store, person);
@@ -253,7 +258,8 @@ static void apply_erasure(struct application *a)
            "iiss", a->n, a->judged_at, a->body.by, a->body.station);
 }
 
-/* A kiosk that was offline, or a page that was open, must not bring the resident back. */
+/* Refuses ops about an erased resident, so that a kiosk that was offline or a page that was still
+ * open cannot bring the resident back. */
 static void refuse_erased(struct application *a)
 {
     const char *person = row_text(a->body.json, "person");

@@ -10,16 +10,19 @@
 
 #include "features/data_rights/records.h"
 
-/* Appends the chosen records as text, which holds nothing personal. */
+/* Appends the plan that rights_erase takes: the records chosen for erasure, as text that holds
+ * nothing personal. */
 void rights_put_plan(const struct rights_found *found, struct buf *out);
 
 struct rights_erased {
     size_t records;
-    size_t unended; /* of these, how many stay open because their ending was refused */
+    /* how many of the erased records stay open, because the op that ends them was refused */
+    size_t unended;
 };
 
-/* In a batch of the hub's writer; the caller has checked the right. ERR_CONFLICT: a record cannot
- * be erased yet, or its fate has changed since the plan was made, and nothing was done. */
+/* Erases the records in `plan`. Call it inside a batch of the hub's writer, after checking the
+ * member's right. Returns ERR_CONFLICT and does nothing if a record cannot be erased yet, or if the
+ * effect of erasing it has changed since the plan was made. */
 enum status rights_erase(struct store *store, const char *by, const char *station, const char *plan,
                          struct rights_erased *out) MUST_CHECK;
 

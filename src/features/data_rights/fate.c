@@ -26,7 +26,7 @@ bool rights_fate_holds(enum rights_fate fate)
     return fate >= FATE_LENT;
 }
 
-/* Takes over the body. */
+/* Appends [kind, body] to `endings` unless that is NULL. Takes ownership of `body`. */
 static void add_ending(json_t *endings, enum op_kind kind, json_t *body)
 {
     if (endings != nullptr) {
@@ -63,7 +63,8 @@ static enum rights_fate find_of_resident(struct store *store, const char *person
     return file.is_over ? FATE_LEAVES : FATE_UNWATCHED;
 }
 
-/* A hazard in the street, or a sensor's fault, is there whoever has reported it. */
+/* Returns the effect of erasing a request. A request about a street hazard or a faulty sensor goes
+ * on, because the problem remains whoever reported it. */
 static enum rights_fate find_of_request(struct store *store, int64_t op, json_t *endings)
 {
     struct query *query =
@@ -109,7 +110,9 @@ static enum rights_fate find_of_booking(struct store *store, int64_t op, instant
     return fate;
 }
 
-/* Entries of lists that would otherwise go on without anybody to ring. */
+/* Returns FATE_ENDED if this op holds the contact details of an offer, volunteer entry or card, and
+ * adds the ops that end those to `endings`. They would otherwise stay listed with nobody to
+ * call. */
 static enum rights_fate find_of_entry(struct store *store, int64_t op, instant now, json_t *endings)
 {
     enum rights_fate fate = FATE_CLOSED;
@@ -150,7 +153,9 @@ enum rights_fate rights_fate_find(struct store *store, int64_t op, const char *p
                "SELECT 1 FROM alarm a JOIN request r ON r.ticket = a.ticket"
                " WHERE a.closed_at = 0 AND r.op = ?1 LIMIT 1",
                "i", op) != 0) {
-        return FATE_ALERT; /* Staff need the door and the phone number. */
+        /* The record cannot be erased yet, because staff still need its address and phone
+         * number. */
+        return FATE_ALERT;
     }
     enum rights_fate fate = find_of_request(store, op, endings);
     fate = fate != FATE_CLOSED ? fate : find_of_booking(store, op, now, endings);

@@ -28,7 +28,8 @@ struct rights_subject rights_subject_parse(const char *typed, struct arena *aren
 {
     struct rights_subject subject = {"", "", "", ""};
     char phone[PHONE_SIZE], ticket[TICKET_SIZE];
-    /* A ticket's number may be all digits, but hardly a phone number has its check character. */
+    /* A ticket number may be all digits, like a phone number. A phone number rarely ends in a valid
+     * check character, which tells the two apart. */
     if (!phone_is_mobile(typed) && number_parse(typed, ticket) && !phone_is_national(typed)) {
         subject.ticket = arena_strdup(arena, ticket);
     } else if (phone_dial(typed, phone)) {
@@ -79,7 +80,8 @@ struct rights_record *rights_add(struct rights_search *search, const char *kind,
     return rights_at(search, rights_count(search) - 1);
 }
 
-/* Staff may have changed the kind, also to a confidential one. */
+/* Returns the request's current kind. Staff may have changed it since the filing, even to a
+ * confidential one. */
 static const char *find_request_kind(struct ledger_call *call, int64_t op, const json_t *body)
 {
     struct query *query =
@@ -90,8 +92,8 @@ static const char *find_request_kind(struct ledger_call *call, int64_t op, const
     return kind;
 }
 
-/* It goes by the op's body, because a ticket that was refused has no other row. Returns the station
- * that holds the record, or "" if every station does. */
+/* Describes the record from its op's body, because a refused ticket has no other row. Returns the
+ * station that holds the record, or "" if every station does. */
 static const char *describe(struct ledger_call *call, struct rights_record *record,
                             const json_t *body, const char *station)
 {
@@ -158,7 +160,8 @@ struct rights_record *rights_add_op(struct rights_search *search, int64_t op, co
                       " LEFT JOIN kiosk k ON k.id = coalesce(t.kiosk, o.kiosk) WHERE o.n = ?1",
         "i", op);
     if (!query_next(query)) {
-        return rights_add(search, "", ""); /* The database has failed, and so will the search. */
+        /* The database has failed. The search will report that, so an empty record will do. */
+        return rights_add(search, "", "");
     }
     struct rights_record *record =
         rights_add(search, query_text(query, RECORD_COLUMN_KIND),
@@ -176,7 +179,8 @@ struct rights_record *rights_add_op(struct rights_search *search, int64_t op, co
     query_end(query);
     if (complaint_bars(call->store, call->member, record->ticket)) {
         record->is_confidential = true;
-        record->station = "another manager's"; /* It is left out like another station's record. */
+        /* A complaint that this manager may not read is left out, like another station's record. */
+        record->station = "another manager's";
         return record;
     }
     read_name(call, record);
@@ -195,7 +199,8 @@ bool rights_names_resident(const struct rights_search *search, const char *text)
     return names;
 }
 
-/* Nobody has checked who else uses a number that a merge has replaced. */
+/* Adds the duplicate entries that were merged into the resident. If one had another phone number,
+ * the result is marked as shared, because nobody has checked who else uses that number. */
 static void add_former(struct rights_search *search)
 {
     struct ledger_call *call = search->call;
@@ -237,7 +242,8 @@ static void add_sensors(struct rights_search *search)
     }
 }
 
-/* Returns the number of the resident's emergency contact, or "". */
+/* Adds the searched resident's register entry to the results. Returns the phone number of the
+ * resident's emergency contact, or "". */
 static const char *add_resident(struct rights_search *search)
 {
     struct ledger_call *call = search->call;
@@ -325,7 +331,8 @@ static const char *find_sex(const struct rights_record *record)
     return phrase_is(record->salutation, MSG_CONTACT_MS) ? "f" : "";
 }
 
-/* Visitors often give only a surname, or no name. */
+/* Returns whether the record's name and sex could be the person's. The match is loose, because
+ * visitors often give only a surname or no name. */
 static bool may_be(const struct rights_record *record, const char *name, const char *sex)
 {
     const char *own = find_sex(record);
@@ -333,7 +340,8 @@ static bool may_be(const struct rights_record *record, const char *name, const c
            (own[0] == '\0' || sex[0] == '\0' || str_equal(own, sex));
 }
 
-/* A confidential record has no say in this, or the ticks on the others would give it away. */
+/* Decides which of the found records are the person's. Confidential records are ignored in this, or
+ * the check marks on the other records would reveal them. */
 static void judge_owners(struct rights_search *search)
 {
     struct rights_found *found = search->found;
@@ -433,7 +441,9 @@ enum status rights_find(struct ledger_call *call, const struct contact_cost *cos
     int64_t failures = db_failures(db);
     *out = (struct rights_found){.name = subject->name, .phone = subject->phone, .elsewhere = ""};
     if (subject->ticket[0] != '\0' && complaint_bars(call->store, call->member, subject->ticket)) {
-        return db_status(db); /* Its phone number would lead to her other records. */
+        /* Finds nothing for a complaint that this member may not read, because its phone number
+         * would lead to the complainant's other records. */
+        return db_status(db);
     }
     struct rights_search search = {call, subject, out, "", "", .owners = json_object()};
     const char *relative = add_resident(&search);

@@ -12,45 +12,51 @@
 #include "features/data_rights/devices.h"
 #include "features/data_rights/fate.h"
 
-/* Exactly one member is not "". */
+/* The person to search for. Exactly one field is not "". */
 struct rights_subject {
     const char *person; /* a resident's id */
-    const char *phone;  /* as it is dialled */
+    const char *phone;  /* a phone number, normalised by phone_dial */
     const char *ticket, *name;
 };
-/* Reads a phone number or a ticket number, and takes anything else for a name. */
+/* Parses the search text as a phone number or a ticket number, or failing that as a name. */
 struct rights_subject rights_subject_parse(const char *typed, struct arena *arena);
 
 enum rights_whose { WHOSE_THEIRS, WHOSE_UNSURE, WHOSE_OTHERS };
 
-/* Texts are in the call's arena, and "" where there is none. */
+/* One record that the search found. Its strings are allocated in the arena of the ledger_call, and
+ * are "" if absent. */
 struct rights_record {
-    int64_t op;     /* the row of the op that began it; 0 for a draft */
-    const char *id; /* 32 hexadecimal digits; a resident's is their own */
+    int64_t op;     /* the row of the op that began the record; 0 for a draft */
+    const char *id; /* 32 hexadecimal digits; for a resident's record, the resident's id */
     /* "resident", "request", "booking", "loan", "draft", or the kind of its op. "former" is an
      * entry for the register that was refused. */
     const char *kind;
     const char *ticket, *title;
     const char *name, *salutation; /* as given in the record */
-    const char *author, *form;     /* of a draft */
+    const char *author, *form;     /* set only for a draft */
     instant at;
     enum rights_whose whose;
     enum rights_fate fate;
-    bool is_confidential; /* also if it only shares a confidential kind's title */
-    bool is_posted;       /* Staff made a public posting of it. */
-    bool is_chosen;       /* At first, only what is surely theirs and not confidential is. */
-    int64_t *envelopes;   /* the rows of their ops, ascending */
+    /* also true if the record's kind only shares its title with a confidential kind */
+    bool is_confidential;
+    bool is_posted; /* Staff have posted the record on a public board. */
+    /* Whether the record is ticked in the list of results. Initially, only records that are surely
+     * the person's and not confidential are. */
+    bool is_chosen;
+    int64_t *envelopes; /* the op rows of the record's envelopes, ascending */
     size_t envelopes_len;
-    struct rights_device *devices; /* of a resident */
+    struct rights_device *devices; /* set only for a resident's record */
     size_t devices_len;
-    /* private */
-    const char *station; /* that holds it, if the member does not work there */
+    /* The remaining fields are private to the search. */
+    /* the station that holds the record, if the staff member does not work there */
+    const char *station;
     bool is_by_phone, is_relayed;
 };
 
 struct rights_resident {
     const char *id, *name;
-    bool is_as_contact; /* The number is that of their emergency contact. */
+    /* The searched phone number is that of this resident's emergency contact. */
+    bool is_as_contact;
 };
 
 struct rights_found {
@@ -58,21 +64,23 @@ struct rights_found {
     struct rights_record *records; /* the resident first, then the newest first */
     size_t n;
     bool is_shared; /* Somebody else may use the phone number. */
-    /* Other residents with this number or name, at the member's stations. */
+    /* Other residents with the same phone number or name, at the stations where the searching staff
+     * member works. */
     struct rights_resident *residents;
     size_t residents_len;
     /* The names of other stations that hold records, apart from confidential ones. */
     const char *elsewhere;
 };
 
-/* The caller has checked that the call's member manages the call's station. It reads the ops of all
- * envelopes that are kept. Unless it returns OK, records may be missing. */
+/* Finds the person's records, by reading the ops of all envelopes that are not erased. The caller
+ * has checked that the call's member manages the call's station. Unless the result is OK, records
+ * may be missing. */
 enum status rights_find(struct ledger_call *call, const struct contact_cost *cost,
                         const struct rights_subject *subject, struct rights_found *out) MUST_CHECK;
-/* Whether the record that the op in this row began has typed texts that are not erased. Those of
- * earlier releases have no envelope. */
+/* Returns whether the record that was created by the op in row `op` has free texts that are not
+ * erased. Free texts stored by earlier releases have no envelope. */
 bool rights_has_texts(struct store *store, int64_t op);
-/* "Request · Home repair". */
+/* Returns the record's label, such as "Request · Home repair". */
 const char *rights_record_label(struct ledger_call *call, const struct rights_record *record);
 
 #endif

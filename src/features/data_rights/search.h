@@ -9,11 +9,12 @@ struct rights_search {
     struct ledger_call *call;
     const struct rights_subject *subject;
     struct rights_found *found;
-    const char *sex, *household; /* of the resident, or "" */
+    const char *sex, *household; /* of the resident searched for, or "" */
     struct buf records;          /* of struct rights_record */
-    /* The index of the record that each id or ticket belongs to. */
+    /* Maps each id or ticket number to the index, in `records`, of the record that it belongs
+     * to. */
     struct json_t *owners;
-    struct former_entries former; /* of the resident, before merges */
+    struct former_entries former; /* the resident's register entries from before merges */
 };
 
 static inline size_t rights_count(const struct rights_search *search)
@@ -21,7 +22,7 @@ static inline size_t rights_count(const struct rights_search *search)
     return search->records.len / sizeof(struct rights_record);
 }
 
-/* Valid until the next record is added. */
+/* Returns the record at index `i`. The pointer is valid until the next record is added. */
 static inline struct rights_record *rights_at(const struct rights_search *search, size_t i)
 {
     return (struct rights_record *)(void *)search->records.data + i;
@@ -29,18 +30,22 @@ static inline struct rights_record *rights_at(const struct rights_search *search
 
 /* records.c: adds a record whose other texts are empty. */
 struct rights_record *rights_add(struct rights_search *search, const char *kind, const char *id);
-/* … adds the record that the op in this row began. `id` is NULL for the op's own. */
+/* records.c: adds the record that the op in row `op` began. If `id` is NULL, the record gets the
+ * op's id. */
 struct rights_record *rights_add_op(struct rights_search *search, int64_t op, const char *id);
-/* … lets whatever names this id or ticket belong to a record. */
+/* records.c: notes that every op which mentions `key`, an id or ticket number, belongs to the
+ * record at index `record`. */
 void rights_own(struct rights_search *search, const char *key, size_t record);
 
-/* … whether the text has the resident's id, or that of a duplicate which was merged into it. */
+/* records.c: returns whether the text has the resident's id, or that of a duplicate which was
+ * merged into the resident. */
 bool rights_names_resident(const struct rights_search *search, const char *text);
 
-/* envelopes.c: `relative` is the number of the resident's emergency contact, or "". */
+/* envelopes.c: finds the person's envelopes. `relative` is the phone number of the resident's
+ * emergency contact, or "". */
 enum status rights_find_envelopes(struct rights_search *search, const struct contact_cost *cost,
                                   const char *relative) MUST_CHECK;
-/* drafts.c */
+/* drafts.c: finds the unfinished web forms that mention the person. */
 void rights_find_drafts(struct rights_search *search);
 
 #endif

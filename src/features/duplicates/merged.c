@@ -32,11 +32,12 @@
 
 /* ---- reading a group ---- */
 
-/* The rows are copied, because their readers change them. */
+/* One request of a merged group. It is a copy of the row, because the callers change the rows while
+ * they go through them. */
 struct slip {
     int64_t op;
     const char *ticket, *owner;
-    const char *event, *note; /* of this op's turn, or "" */
+    const char *event, *note; /* the event and note that the current op gave this request, or "" */
     enum request_state state;
     instant due_at;
     const struct slip *next;
@@ -57,7 +58,7 @@ enum { COLUMNS_NUMBERED(SLIP_COLUMNS) };
     SELECT_SLIPS " FROM request r"                                                                 \
                  " LEFT JOIN ticket_event v ON v.ticket = r.ticket AND v.turn = ?1 WHERE "
 
-/* The last row comes first. */
+/* Copies the query's rows into a linked list, in reverse order. */
 static const struct slip *copy_slips(struct query *row, struct arena *arena)
 {
     const struct slip *first = nullptr;
@@ -76,7 +77,8 @@ static const struct slip *copy_slips(struct query *row, struct arena *arena)
     return first;
 }
 
-/* The group of any of its tickets, the oldest first, without those who have withdrawn. */
+/* Returns the merged group that the ticket belongs to, oldest request first, without withdrawn
+ * requests. */
 static const struct slip *read_group(struct application *a, const char *ticket, struct arena *arena)
 {
     struct query *row = db_query(
@@ -114,15 +116,18 @@ struct query *merged_list_moved(struct application *a)
                     "is", a->turn, a->body.ticket);
 }
 
-/* ---- keeping a group alike ---- */
+/* ---- keeping a group's requests in the same state ---- */
 
-/* Only the lead's resident is asked whether the party's work is done. */
+/* SQL for the new value of `passed` (the progress of an outside party's work) when merged request r
+ * copies the state of request s. Only the lead request's resident is asked whether that work is
+ * done, so the other requests never get 'finished'. */
 #define PASSED_OF_S                                                                                \
     "CASE WHEN " REQUEST_IS_COUNTED                                                                \
     " THEN r.passed WHEN s.passed = 'finished' THEN 'accepted' ELSE s.passed END"
 
-/* Returns whether anything was different. A party's work counts from its finishing, which may lie
- * before a duplicate was filed. */
+/* Copies the state, owner, due time and outside party of one request to another, and returns
+ * whether anything changed. `closed_at` is raised to the filing time, because a party may have
+ * finished before the duplicate was filed. */
 static bool copy_course(struct store *store, int64_t from, int64_t to, enum request_state state)
 {
     db_run(store->db,
@@ -138,7 +143,8 @@ static bool copy_course(struct store *store, int64_t from, int64_t to, enum requ
     return db_changes(store->db) > 0;
 }
 
-/* Each envelope has its own number of days. */
+/* Resets a request's appointment and rating when it closes or reopens, and reschedules the erasure
+ * of its personal data. Each envelope has its own retention period in days. */
 static void close_or_reopen(struct store *store, const struct slip *slip)
 {
     db_run(store->db,
@@ -152,7 +158,8 @@ static void close_or_reopen(struct store *store, const struct slip *slip)
     request_attachments_schedule(store, slip->ticket);
 }
 
-/* The event that the others get for a step after which the request is still open, or "". */
+/* Returns the kind of event to add to the merged request `other` after the current op has changed
+ * the request `moved` without closing it, or "" for none. */
 static const char *find_shared_event(const struct slip *moved, const struct slip *other)
 {
     static const char *const shared[] = {
@@ -166,8 +173,9 @@ static const char *find_shared_event(const struct slip *moved, const struct slip
     return moved->due_at > other->due_at ? op_kind_word(OP_DELAY) : "";
 }
 
-/* These steps give the others no event to share, although they change who has the work. A system
- * that follows the API's cursor hears of a change only by an event. */
+/* Adds an event that names the outside party to another request of the merged group. Some ops
+ * change who does the work without an event that can be copied, and API clients learn of a change
+ * only through an event. */
 static void tell_party(struct application *a, const struct slip *other)
 {
     SCOPED_ARENA arena = {};
@@ -178,8 +186,9 @@ static void tell_party(struct application *a, const struct slip *other)
     tell(a, other->ticket, a->kind == OP_JOB_FINISH ? JOB_EVENT_ACCEPTED : JOB_EVENT_PASSED, name);
 }
 
-/* Earlier releases took any message's words for a ready-made note, so a rebuild goes by what the
- * hub recorded then. */
+/* Returns whether the note of the request's new event is free text rather than a preset phrase. A
+ * database rebuild goes by what the hub recorded at the time, because earlier releases treated the
+ * text of any message as a preset. */
 static bool is_typed(struct application *a, const struct slip *moved)
 {
     return typed_is_event_note(a->store, moved->event, moved->note) &&
@@ -189,8 +198,9 @@ static bool is_typed(struct application *a, const struct slip *moved)
                 0);
 }
 
-/* Typed words and the reasons for refusing or reopening are about one resident. The others get a
- * general sentence, unless staff have addressed the words to all. */
+/* Returns the note for the group's other requests. Typed notes and the reasons for refusing or
+ * reopening are about one resident, so the others get a general sentence unless staff addressed the
+ * note to all. */
 static const char *choose_note(struct application *a, const struct slip *moved, const char *event)
 {
     bool is_same = str_equal(event, moved->event);
@@ -198,7 +208,9 @@ static const char *choose_note(struct application *a, const struct slip *moved, 
     if (!a->verdict.concerns_others || !is_same) {
         return ready;
     }
-    if (a->kind == OP_DELAY) { /* Only one resident has agreed to the new time. */
+    /* Only one resident agreed to the new time, so the others must not get a note that says they
+     * did. */
+    if (a->kind == OP_DELAY) {
         return phrase_is(ready, MSG_STAFF_WORDS_DELAY_1) ? "" : ready;
     }
     if (row_int(a->body.json, MERGED_FOR_GROUP) == 1 && a->kind != OP_REOPEN) {
@@ -230,7 +242,8 @@ static void follow(struct application *a, const struct slip *moved, const struct
     } else {
         event = op_kind_word(state == REQUEST_DONE ? OP_DONE : OP_REFUSE);
     }
-    /* A finding has no resident who could confirm it. */
+    /* A finding (a request that staff filed on their own initiative) has no resident who could
+     * confirm the work, so it counts as confirmed as soon as it is done. */
     if (state == REQUEST_DONE && finding_is(a->store, other->ticket)) {
         state = REQUEST_CONFIRMED;
     }
@@ -262,7 +275,8 @@ static void regroup(struct store *store, const char *old_lead, const char *lead)
            "ss", old_lead, lead);
 }
 
-/* A job was given with the words and the consent of her who has withdrawn, so it ends. */
+/* Makes the next request the group's lead after the lead was withdrawn. An outside party's job
+ * ends, because it was given with the text and consent of the resident who withdrew. */
 static void pass_lead_on(struct application *a, const struct slip *left, const struct slip *others)
 {
     if (others == nullptr ||
@@ -275,7 +289,8 @@ static void pass_lead_on(struct application *a, const struct slip *left, const s
            "UPDATE request AS r SET passed = '', party_name = '', party_name_en = '',"
            " party_comes_at = 0 WHERE " MERGED_GROUP("?1"),
            "s", others->ticket);
-    if (a->verdict.concerns_others) { /* Nobody works on it now, so staff must take it again. */
+    /* Nobody works on the group now, so staff must take it again. */
+    if (a->verdict.concerns_others) {
         db_run(a->store->db,
                "UPDATE request AS r SET state = 'filed' WHERE " MERGED_GROUP(
                    "?1") " AND " REQUEST_IS_IN_HAND,
@@ -289,7 +304,8 @@ static bool has_any_group(struct store *store)
     return db_int(store->db, 0, "SELECT 1 FROM request WHERE merged_into <> '' LIMIT 1", "") != 0;
 }
 
-/* These may change the state, the owner or the due time of a request that they name or not. */
+/* Returns whether the op may change the state, owner or due time of a request, whether or not the
+ * op names that request. */
 static bool may_move(const struct application *a)
 {
     return a->body.ticket[0] != '\0'
@@ -299,8 +315,9 @@ static bool may_move(const struct application *a)
                      a->kind == OP_RELEASE;
 }
 
-/* Two filings of one work order were both accepted, before a restore or at a kiosk. The second
- * keeps its slip, and follows the first in whatever state that is. */
+/* If the op files a work order that was already filed, merges the new request into the first one.
+ * Both can have been accepted, before a restore or at a kiosk. The second keeps its receipt and
+ * takes on the state of the first, whatever that is. */
 static void absorb_repeated_order(struct application *a)
 {
     SCOPED_ARENA arena = {};
@@ -344,7 +361,8 @@ static void attend(struct application *a)
     for (; moved != nullptr; moved = moved->next) {
         const struct slip *group = read_group(a, moved->ticket, &arena);
         if (moved->state == REQUEST_WITHDRAWN) {
-            request_passed_update(a->store, moved->ticket); /* It had its lead's party. */
+            /* The withdrawn request had copied its lead's outside party, so recompute that. */
+            request_passed_update(a->store, moved->ticket);
             pass_lead_on(a, moved, group);
             continue;
         }
@@ -370,7 +388,8 @@ bool merged_has_lost_job(struct store *store, const char *ticket)
                "ss", ticket, MERGED_EVENT_CARRIED_ON) != 0;
 }
 
-/* A job belongs to the lead, and a step on a duplicate would pass it by. */
+/* Checks ops on merged requests. Work passed to an outside party is tied to the lead request, so an
+ * op on one of its duplicates would bypass that party's job. */
 static void vet(struct application *a)
 {
     struct request_ties ties;
@@ -391,7 +410,8 @@ static void vet(struct application *a)
     }
 }
 
-/* The ladder and the news hear only of the ticket that an op names. */
+/* Tells the escalation ladder and the notifications about the other merged requests that the op
+ * changed. By themselves they learn only of the ticket that an op names. */
 static void heard(struct application *a)
 {
     bool is_regrouping = a->kind == OP_MERGE || a->kind == OP_RECLASSIFY;
@@ -401,7 +421,8 @@ static void heard(struct application *a)
         return;
     }
     instant now = a->store->env->wall(a->store->env->ctx);
-    if (a->kind == OP_RECLASSIFY) { /* It may be urgent now. */
+    /* The new kind may make the request urgent, so check its escalation again. */
+    if (a->kind == OP_RECLASSIFY) {
         ladder_wake(a->store, REACH_REQUEST, a->body.ticket);
     }
     for (struct query *row = merged_list_moved(a); query_next(row);) {
@@ -456,7 +477,8 @@ static int measure_urgency(const struct urgency *urgency)
     return 0;
 }
 
-/* Requests of two kinds each keep their urgency, and lists show only the lead's. */
+/* Returns a rank by which urgencies of different kinds can be compared. Merged requests of two
+ * kinds each keep their urgency, and lists show only the lead's. */
 static int rank_urgency(struct store *store, const struct request_ties *ties)
 {
     SCOPED_ARENA arena = {};
@@ -512,7 +534,8 @@ static void decide(struct application *a)
     a->verdict.rules = is_hub(a->store) ? RULES_LATEST : RULES_UNRECORDED;
 }
 
-/* A kind lists its urgencies from the highest to the lowest. */
+/* Chooses the urgency for a merged group. A request kind lists its urgencies from the highest to
+ * the lowest. */
 static const char *pick_urgency(struct store *store, const struct request_ties *lead,
                                 const struct request_ties *duplicate)
 {
@@ -527,8 +550,9 @@ static const char *pick_urgency(struct store *store, const struct request_ties *
     return is_higher && str_equal(lead->kind, duplicate->kind) ? duplicate->urgency : lead->urgency;
 }
 
-/* A contact with one side counts for the other too, so that side no longer has to be rung by its
- * due time. Its promise is kept only if the contact came in time for it. */
+/* On a merge, lets staff's contact with the resident of `reached` count for `waiting` too, so that
+ * nobody has to phone that resident by the due time. The time limit of `waiting` counts as met only
+ * if the contact came before it. */
 static void share_contact(struct application *a, const struct request_ties *reached,
                           struct request_ties *waiting)
 {
@@ -550,7 +574,8 @@ static void share_contact(struct application *a, const struct request_ties *reac
     waiting->due_at = reached->due_at;
 }
 
-/* Merging must not turn a late request into one that is in time. */
+/* Makes the statistics judge the merged group by its earliest due time, so that merging cannot turn
+ * a late request into one that is on time. */
 static void keep_earliest_promise(struct application *a, const struct slip *group, const char *lead)
 {
     for (const struct slip *slip = group; slip != nullptr; slip = slip->next) {
@@ -587,7 +612,8 @@ static void apply(struct application *a)
     }
     bool is_sooner = duplicate.due_at != 0 && (lead.due_at == 0 || duplicate.due_at < lead.due_at);
     regroup(a->store, a->body.ticket, into);
-    /* A colleague who has begun on the duplicate goes on, unless the lead has somebody. */
+    /* If the lead has no owner, the staff member who has begun on the duplicate takes over the
+     * lead. */
     db_run(a->store->db,
            "UPDATE request AS r SET owner = s.owner, state = s.state FROM request s"
            " WHERE r.op = ?1 AND s.op = ?2 AND r.owner = '' AND s.owner <> ''",

@@ -23,7 +23,8 @@
 struct application;
 struct query;
 
-/* SQL about the row `request r`. The last condition lets the partial index serve. */
+/* An SQL condition: the row `request r` is the lead request or was merged into it. The last
+ * condition lets the database use the partial index. */
 #define MERGED_GROUP(lead)                                                                         \
     "r.op IN (SELECT g.op FROM request g WHERE g.ticket = " lead                                   \
     " UNION ALL SELECT g.op FROM request g WHERE g.merged_into = " lead                            \
@@ -31,21 +32,25 @@ struct query;
 #define MERGED_IS_IN_GROUP                                                                         \
     "(r.merged_into <> '' OR EXISTS (SELECT 1 FROM request g WHERE g.merged_into = r.ticket AND g.merged_into <> ''))"
 
-/* A member of `done`, `refuse` and `reply`: every resident of the group may read the note. */
+/* A JSON key in the ops `done`, `refuse` and `reply`. If it is set, the residents of all the merged
+ * requests may read the note that staff wrote in the op. */
 #define MERGED_FOR_GROUP "for_group"
 
-/* The event of those who stay when the lead's resident has withdrawn. */
+/* The event that a group's remaining requests get when the resident of the lead request has
+ * withdrawn it. */
 #define MERGED_EVENT_CARRIED_ON "carried_on"
 
-/* Hub: why the request cannot be merged into that one, whoever asks. With NULL: why into none. */
+/* At the hub: returns why the request cannot be merged into the request `into`, regardless of who
+ * asks. If `into` is NULL, returns why it cannot be merged at all. */
 enum reason merged_find_objection(struct store *store, const char *ticket, const char *into,
                                   instant now);
-/* Hub: whether the former lead's withdrawal ended a job, and staff have arranged nothing since. */
+/* At the hub: returns whether an outside party's job for this group of merged requests ended
+ * because the lead request was withdrawn, and staff have arranged nothing since. */
 bool merged_has_lost_job(struct store *store, const char *ticket);
-/* In an effect: gives each open request of the group this event. */
+/* Adds this event to each open request of the merged group. Call it from an op's effect. */
 void merged_tell_group(struct application *a, const char *lead, const char *kind, const char *note);
-/* After an op's effect: the rows (ticket, kind of event) of the merged requests that it has moved,
- * other than the one that it names. */
+/* Returns a query of (ticket, kind of event) for the merged requests that the op changed, apart
+ * from the one that the op names. Call it after the op's effect. */
 struct query *merged_list_moved(struct application *a);
 
 #endif

@@ -19,8 +19,9 @@
 #include "features/requests/follow_up.h"
 #include "features/requests/work_order.h"
 
-/* Readers of the answers look their questions up by id, so an answer for staff must not meet an
- * open question of the same id. A place may, once staff have confirmed it. */
+/* Returns whether the change of kind would expose a staff-only answer. Answers are matched to
+ * questions by id, so that happens if the new kind has a public question with the same id. A place
+ * may become public once staff have confirmed it. */
 static bool opens_an_answer(const struct request_kind *from, const struct request_kind *to,
                             const json_t *filing, bool is_picked)
 {
@@ -37,7 +38,8 @@ static bool opens_an_answer(const struct request_kind *from, const struct reques
     return false;
 }
 
-/* A kind of which the hub has no version may have been confidential. */
+/* Returns whether the kind `to` would reveal more of the request than the kind `id`. A kind of
+ * which the hub has no version is treated as possibly confidential. */
 static bool shows_more_than(struct store *store, const char *id, const struct request_kind *to,
                             const json_t *filing, bool is_picked)
 {
@@ -50,7 +52,8 @@ static bool shows_more_than(struct store *store, const char *id, const struct re
                                       opens_an_answer(from, to, filing, is_picked))));
 }
 
-/* Staff confirm only the lead's place. */
+/* Returns whether the new kind would reveal more of any request in the merged group. `is_picked`
+ * applies only to the lead, because staff confirm only the lead's place. */
 static bool shows_more(struct store *store, const char *lead, const struct request_kind *to,
                        bool is_picked)
 {
@@ -112,9 +115,9 @@ static bool is_picked(const struct application *a)
     return row_int(a->body.json, "picked") == 1;
 }
 
-/* A limit that is still running can only get shorter. One that staff have kept by coming or
- * answering stays kept, unless the new kind is stricter, or the limit was no longer the first
- * promise. */
+/* Returns the due time after a change of kind. A time limit that is still running can only get
+ * shorter. One that staff have met by coming or answering stays met, unless the new kind is
+ * stricter or the limit was no longer the one first promised. */
 static instant find_due(struct application *a, const struct request_ties *ties,
                         const struct urgency *urgency)
 {
@@ -177,7 +180,8 @@ static void decide(struct application *a)
     verdict_set_by_hub(a, is_hub(a->store) ? decide_at_hub(a) : REASON_NONE);
 }
 
-/* The index of the search has each request's kind, and leaves confidential ones out. */
+/* Removes the group's requests from the search index, which stores each request's kind and must
+ * leave confidential ones out. */
 static void drop_from_search(struct store *store, const char *lead)
 {
     struct query *row = db_query(
@@ -209,7 +213,8 @@ static void pick_place(struct application *a)
     }
 }
 
-/* Staff can note an arrival only while the work has not begun. */
+/* Sets a request in progress back to 'taken' if its new urgency requires staff to arrive. Staff can
+ * record an arrival only before the work has begun. */
 static void await_arrival(struct application *a, const struct request_kind *to)
 {
     const struct urgency *urgency =
@@ -239,7 +244,9 @@ static void apply(struct application *a)
            " role = CASE WHEN " REQUEST_IS_CLAIM " THEN 'resident' ELSE role END,"
            " due_at = ?4 WHERE " MERGED_GROUP("?1") " AND " REQUEST_IS_AWAITED,
            "sssi", a->body.ticket, a->body.request, a->body.urgency, a->verdict.due_at);
-    if (name[0] == '\0') { /* An earlier name would tell what the neutral title hides. */
+    /* The new kind has no public name, so clear the notes of earlier changes of kind. A name in
+     * them would reveal what the neutral title hides. */
+    if (name[0] == '\0') {
         db_run(a->store->db, "UPDATE ticket_event SET note = '' WHERE ticket = ?1 AND kind = ?2",
                "ss", a->body.ticket, op_kind_word(OP_RECLASSIFY));
     }

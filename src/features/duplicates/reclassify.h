@@ -12,7 +12,8 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/store.h"
 
-/* Hub: why the request cannot get this kind, whoever asks. With NULL: why it can get none. */
+/* At the hub: returns why the request cannot be changed to the kind `to`, regardless of who asks.
+ * If `to` is NULL, returns why its kind cannot be changed at all. */
 enum reason reclassify_find_objection(struct store *store, const char *ticket,
                                       const struct request_kind *to, bool is_picked);
 

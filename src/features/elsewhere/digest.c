@@ -21,7 +21,7 @@ struct neighbour_digest {
     const struct catalogue *catalogue;
     const struct station *station;
     instant now;
-    int days_ahead; /* for which changed sessions are listed */
+    int days_ahead; /* changed sessions are listed for this many days */
     struct arena *arena;
     json_t *offers;
 };
@@ -62,7 +62,8 @@ static json_t *list_subjects(const struct catalogue *catalogue, enum content_kin
     return subjects;
 }
 
-/* Only the times travel, because the reason may say why somebody is away. */
+/* Adds the event's changed sessions to `row`, its entry in the digest for neighbouring stations.
+ * Only the times are sent, because the reason for a change may say why somebody is away. */
 static void set_changes(const struct neighbour_digest *digest, json_t *row,
                         const struct series *event)
 {
@@ -101,8 +102,9 @@ static void set_dates(json_t *row, const struct elsewhere_offer *offer)
     }
 }
 
-/* `offer->id` is the object's own id. The fact `who` stays behind, because it may name a person.
- * `event` has the offer's sessions, and may be NULL. */
+/* Adds one offer to the digest. `offer->id` is the id of its content object. The detail `who` is
+ * left out, because it may name a person. `event` supplies the offer's sessions, and may be
+ * NULL. */
 static void add_offer(const struct neighbour_digest *digest, enum content_kind kind,
                       const struct series *event, const struct elsewhere_offer *offer)
 {
@@ -141,8 +143,9 @@ static enum elsewhere_way find_way(const struct series *series)
     return series->bookable.capacity > 0 ? ELSEWHERE_BOOK : ELSEWHERE_COME;
 }
 
-/* A service is the public face of what it opens. So legal advice is named, but its confidential
- * event or form is not, and neither is the neutral title that hides it on slips. */
+/* Adds a service under its own public name. For example, legal advice is named, but the
+ * confidential event or form that it opens is not, and neither is the neutral title that hides it
+ * on slips. */
 static void add_service(const struct neighbour_digest *digest, const struct service *service)
 {
     const struct catalogue *catalogue = digest->catalogue;
@@ -203,7 +206,7 @@ static void add_bookables(const struct neighbour_digest *digest, enum content_ki
     }
 }
 
-/* A facility's line stays behind, because it may hold the password of the Wi-Fi. */
+/* Adds a facility without its line of description, which may hold the Wi-Fi password. */
 static void add_amenity(const struct neighbour_digest *digest, const struct amenity *amenity)
 {
     instant mended_at =
@@ -218,7 +221,8 @@ static void add_amenity(const struct neighbour_digest *digest, const struct amen
                                         .from = mended_at});
 }
 
-/* Its line stays behind too, and so does the stock, which changes with every loan. */
+/* Adds an item that can be borrowed, without its line of description and without its stock, which
+ * changes with every loan. */
 static void add_lendable(const struct neighbour_digest *digest, const struct article *article)
 {
     add_offer(digest, CONTENT_LENDABLE, nullptr,
@@ -230,7 +234,8 @@ static void add_lendable(const struct neighbour_digest *digest, const struct art
                                         .essential = ESSENTIAL_COUNT});
 }
 
-/* What all stations share is not offered elsewhere, so only the station's own objects count. */
+/* Adds the neighbour's own offers. Content that all stations share is left out, because visitors
+ * have it at their own station. */
 static void add_offers(const struct neighbour_digest *digest)
 {
     const struct catalogue *catalogue = digest->catalogue;
@@ -254,7 +259,8 @@ static void add_offers(const struct neighbour_digest *digest)
     }
 }
 
-/* Only the times travel, because a closure's notice may say why somebody is away. */
+/* Lists the times of the station's closures. The notices' texts are left out, because they may say
+ * why somebody is away. */
 static json_t *list_closures(const struct station *station, instant now, struct arena *arena)
 {
     json_t *closures = json_array();
@@ -334,7 +340,8 @@ static json_t *make_digest(const struct catalogue *catalogue, const char *statio
     return json_array_size(stations) > 0 ? json_pack("{s:O}", "stations", stations) : nullptr;
 }
 
-/* A kiosk keeps its digest until the content changes, so it needs the distant changes too. */
+/* A kiosk keeps its digest until the content changes, so the digest also lists changes that lie far
+ * ahead. */
 json_t *elsewhere_make_digest(const struct catalogue *catalogue, const char *station, instant now)
 {
     return make_digest(catalogue, station, now, CLOSURE_DAYS_MAX);

@@ -15,7 +15,8 @@ static const char *join(struct arena *arena, enum lang lang, const char *first, 
     return text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, first, second);
 }
 
-/* Of a long list, only the first dates and the last one are named. */
+/* Returns the dates and their hours as text. Of a long list, only the first dates and the last one
+ * are named. */
 static const char *say_dates(const struct elsewhere_date *dates, size_t n, enum lang lang,
                              struct arena *arena)
 {
@@ -73,7 +74,8 @@ static const char *add_first_day(const struct bookable *bookable, const char *wh
 {
     const char *first = text_date(arena, lang, instant_of_day(bookable->recurrence.from, 0));
     const char *words = when[0] != '\0' ? when : text_in(rhythm_say(arena, bookable), lang);
-    /* The usual sentence has the first day if there is a last one. */
+    /* The usual sentence already names the first day if the event has a last day, so avoid saying
+     * it twice. */
     bool is_told = strstr(words, text_fmt(arena, lang, MSG_RHYTHM_FROM, "", first)) != nullptr;
     return is_told ? words : text_fmt(arena, lang, MSG_RHYTHM_FROM, words, first);
 }

@@ -7,7 +7,8 @@
 #include "core/store/internal.h"
 #include "features/elsewhere/digest.h"
 
-/* Kiosks get the row only if it has changed. `sent` is the body that the feed has, or NULL. */
+/* Puts the station's digest into the feed, but only if it has changed. `sent` is the body that the
+ * feed has now, or NULL. */
 static void put_digest(struct store *store, const char *station, const char *sent)
 {
     SCOPED_ARENA arena = {};
@@ -21,7 +22,8 @@ static void put_digest(struct store *store, const char *station, const char *sen
     }
 }
 
-/* The key is a station's id, or "" for all stations. */
+/* Updates the digest in the feed for the station whose id is `key`, or for all stations if `key` is
+ * "". */
 static void put_digests(struct store *store, const char *key)
 {
     json_auto_t *sent = json_object();

@@ -5,7 +5,8 @@
 
 #include "features/emergency/alarm.h"
 
-/* How long a screen speaks of an open alarm that staff have taken, or of a fire that nobody has. */
+/* How long screens keep showing an open alarm that staff have taken, and a fire alarm that nobody
+ * has taken. */
 enum { ALARM_TAKEN_SHOWN_S = HOUR_S, ALARM_UNTAKEN_SHOWN_S = DAY_S };
 
 struct current_alarms {
@@ -13,8 +14,8 @@ struct current_alarms {
     size_t n;
 };
 
-/* Of the alarms that alarm_list finds open, returns those within the times above, the visitors'
- * untaken ones, and the newest untaken one. */
+/* Returns the open alarms that screens should show: those younger than ALARM_TAKEN_SHOWN_S or
+ * ALARM_UNTAKEN_SHOWN_S, visitors' untaken alarms, and the newest untaken alarm. */
 struct current_alarms alarm_list_current(struct store *store, const char *station, instant now,
                                          struct arena *arena);
 

@@ -1,13 +1,16 @@
-/* A kiosk that was set back knows its earlier alarms only from the hub. If a restored hub has lost
- * them too, no op is left to offer again, and nobody could take or close them. */
+/* The age in days beyond which an op is assumed to be in any backup that an operator would restore,
+ * so that it cannot be lost. */
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
 
-/* Older ops are in every backup that an operator would restore. */
+/* Ops older than this are assumed to be in any backup that an operator would restore, so they
+ * cannot be lost. */
 constexpr int LOST_DAYS = 30;
 
-/* A reopening may have to wait for a lost step, so the hub decides again whether it rings. */
+/* Deletes the alarms that the hub did not send and that no op of this kiosk can raise again. An op
+ * that reopens a request does not count: the hub may hold it until a lost earlier op arrives, and
+ * then decides anew whether it raises an alarm. */
 static void drop_without_op(struct store *store)
 {
     struct query *query =
@@ -30,7 +33,8 @@ static void drop_without_op(struct store *store)
 #define OWN_MOVE                                                                                   \
     "SELECT 1 FROM op WHERE code = 'accepted' AND body LIKE '%' || alarm.id || '%' AND kind"
 
-/* Its own it offers again. Nobody could end one that the hub does not know. */
+/* Deletes other kiosks' alarms that the hub no longer knows, because nobody could end them. This
+ * kiosk's own alarms stay, because it sends their ops again. */
 void alarm_drop_lost(struct store *store, const char *own)
 {
     db_run(store->db,
@@ -38,7 +42,9 @@ void alarm_drop_lost(struct store *store, const char *own)
            " AND id NOT IN (SELECT substr(key, 1, 32) FROM stage WHERE tbl = 'alarm')",
            "s", own);
     drop_without_op(store);
-    /* A restored hub may have lost what was done elsewhere. Then it rings here as it does there. */
+    /* A restored hub may have lost the record that staff took an alarm, or arrived at it, on
+     * another device. Clear that here too, so that the alarm rings on this kiosk as it does at the
+     * hub. */
     instant since = store->env->wall(store->env->ctx) - LOST_DAYS * (instant)DAY_S;
     db_run(store->db,
            "UPDATE alarm SET taken_at = 0, taken_by = '', arrived_at = 0, confirmed_by = '',"

@@ -18,7 +18,8 @@ static void put_name(struct buf *body, size_t *written, const char *key, const c
     buf_put_json(body, name);
 }
 
-/* No member's id has a slash. */
+/* Returns the key under which a station's detail is stored among the names. It has slashes, so it
+ * cannot clash with a member's id. */
 static const char *make_key(struct arena *arena, const char *station, const char *part,
                             enum lang lang)
 {

@@ -59,7 +59,9 @@ bool alarm_find(struct store *store, const char *id, struct alarm *out)
     return out->raised_at != 0;
 }
 
-/* The hub gives a time to what was done at a terminal without a clock; that one counts. */
+/* Returns whether the action by `by` at time `at` counts as earlier than that by `than_by` at time
+ * `than`; 0 means that there was none. A real time wins over one from a kiosk whose clock was not
+ * set, because the hub supplies the real time for such an action. */
 static bool is_sooner(instant at, const char *by, instant than, const char *than_by)
 {
     if (at != 0 && than != 0 && (at < EARLIEST_CLOCK) != (than < EARLIEST_CLOCK)) {
@@ -103,7 +105,9 @@ void alarm_row_add(struct store *store, const struct alarm *news)
     alarm_row_strip_link(&old);
     instant dropped_at = news->dropped_at > old.dropped_at ? news->dropped_at : old.dropped_at;
     if (dropped_at > old.dropped_at && old.arrived_at == 0) {
-        strip_taking(&old); /* whatever time the clock of this kiosk gave it */
+        /* The staff member who took the alarm has newly given it up, so mark it as untaken,
+         * whatever time this kiosk's clock recorded for the taking. */
+        strip_taking(&old);
     }
     bool is_dropped = dropped_at != 0 && news->taken_at <= dropped_at && news->arrived_at == 0;
     bool is_fuller = news->raised_at != 0 && !old.is_discreet &&
@@ -155,7 +159,8 @@ void alarm_row_mark(struct store *store, const char *id)
         mark_for(store, id, alarm.station);
     }
     if (alarm.kind[0] == '\0' && alarm.closed_at != 0) {
-        feed_mark(store, "call", alarm.kiosk); /* The visitor's call for staff ends with it. */
+        /* The visitor's call for staff ends when the alarm closes, so send the call's row again. */
+        feed_mark(store, "call", alarm.kiosk);
     }
     for (size_t i = 0; !alarm.is_discreet && emergency != nullptr && i < emergency->neighbours_len;
          i++) {

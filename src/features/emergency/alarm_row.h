@@ -1,4 +1,5 @@
-/* The table of alarms, whose rows only grow (alarm.h). Private to this folder. */
+/* Reads and writes the table of alarms (alarm.h). An update adds information to a row instead of
+ * replacing the row. Private to this folder. */
 #ifndef FEATURES_EMERGENCY_ALARM_ROW_H
 #define FEATURES_EMERGENCY_ALARM_ROW_H
 
@@ -37,17 +38,22 @@ enum { COLUMNS_NUMBERED(ALARM_COLUMN_LIST) };
 
 #define ALARM_COLUMNS COLUMNS_SQL(ALARM_COLUMN_LIST)
 
-/* The query has selected ALARM_COLUMNS. */
+/* Reads an alarm from a query that has selected ALARM_COLUMNS. */
 void alarm_row_read(struct query *query, struct alarm *out);
-/* Also finds one of which only a move is known. Without any, *out has its id alone. */
+/* Reads the alarm's row, even if the op that raised it has not arrived and only a later one, such
+ * as a staff member taking it, has. If there is no row, *out has only the id. */
 void alarm_row_find_any(struct store *store, const char *id, struct alarm *out);
-/* Leaves only the taking that a signed-in member made or confirmed. */
+/* Clears who took the alarm if it was taken through the link in a notification. It stays taken only
+ * if a signed-in staff member took it or confirmed that. */
 void alarm_row_strip_link(struct alarm *alarm);
-/* Adds the news to the row. Of two members who did the same, the earlier counts. */
+/* Merges the fields of `news` into the alarm's row. If two staff members did the same thing, such
+ * as taking the alarm, the earlier one counts. */
 void alarm_row_add(struct store *store, const struct alarm *news);
-/* Staff may correct the place of a request. A discreet alarm keeps its neutral words. */
+/* Updates the alarm's place after staff have corrected its request. A discreet alarm keeps its
+ * neutral wording. */
 void alarm_row_set_place(struct store *store, const struct alarm *news);
-/* Hub: has the row sent to the kiosks that it concerns, and to all that have heard of it. */
+/* At the hub: queues the alarm's row for the kiosks that it concerns, and for all that have
+ * received it before. */
 void alarm_row_mark(struct store *store, const char *id);
 
 #endif

@@ -1,4 +1,4 @@
-/* How far a screen or a message can rely on an alarm's record. */
+/* Decides whom an alarm concerns, and whether it is overdue although somebody may have taken it. */
 #include "features/emergency/alarm_trust.h"
 
 #include <inttypes.h>
@@ -56,10 +56,12 @@ instant alarm_arrive_by(const struct alarm *alarm)
 
 bool alarm_concerns(struct store *store, const char *origin, const char *station)
 {
-    /* Not anew: the caller holds the content, a terminal for as long as a visit lasts. */
+    /* Reads the station's emergency settings from the content version that the caller already
+     * holds, without reloading it. A kiosk keeps one version for a whole visit. */
     const struct emergency *emergency =
         catalogue_find_emergency(store_catalogue_locked(store), origin);
-    bool is_so = !is_hub(store) || str_equal(origin, station); /* a terminal is told no others */
+    /* A kiosk receives only the alarms that concern it. */
+    bool is_so = !is_hub(store) || str_equal(origin, station);
     for (size_t i = 0; emergency != nullptr && i < emergency->neighbours_len; i++) {
         is_so = is_so || str_equal(emergency->neighbours[i], station);
     }
@@ -95,7 +97,8 @@ instant alarm_find_arrival(struct store *store, const struct alarm *alarm)
         "ssis", alarm->id, alarm->taken_by, alarm->raised_at, alarm->station);
 }
 
-/* The taker's account is read only if it decides the answer. */
+/* Returns whether the alarm is overdue and nobody has arrived. The account of the staff member who
+ * took the alarm is read only if the result depends on it. */
 bool alarm_is_overdue(struct store *store, const struct alarm *alarm, instant now)
 {
     return (alarm_is_overdue_at(alarm, false, now) ||

@@ -21,11 +21,14 @@ static void submit(struct store *store, enum op_kind kind, const char *key, json
     json_decref(body);
 }
 
-/* The hub copies a taking within a minute of its arrival, which may itself be a minute late. */
+/* The longest delay between a staff member taking a care case or its alarm, and the hub marking the
+ * other as taken. The hub does so within a minute of the op's arrival, and the op may itself be a
+ * minute late. */
 constexpr int COPIED_WITHIN_S = 2 * MINUTE_S;
 
-/* Plans to drop the whistles that the entry's member took with it, and not on their own before it
- * or after the undo. A late undo counts too, because it only makes the calls resume. */
+/* After a care entry is undone, schedules the release of the alarms that its staff member took
+ * through that entry. Alarms taken separately, before the entry or after the undo, stay taken. An
+ * undo that arrives late counts too, because it only makes the hub resume alerting staff. */
 static void hear_undo(struct application *a, const char *entry)
 {
     struct query *alarms = db_query(
@@ -41,7 +44,9 @@ static void hear_undo(struct application *a, const char *entry)
     }
 }
 
-/* A taking that arrives late must not begin a new pause, and the hub's own is not passed back. */
+/* When staff take a resident's care case or the alarm about that resident, schedules marking the
+ * other as taken too. An op that arrives late is ignored, so that it does not pause the alerts to
+ * staff again, and so is the op by which the hub made such a copy. */
 void care_link_hear(struct application *a)
 {
     char id[ALARM_ID_SIZE];
@@ -70,7 +75,8 @@ void care_link_hear(struct application *a)
     }
 }
 
-/* Removes the timer. Returns false if its whistle or the resident's file has been closed. */
+/* Deletes the timer `due`, and finds its alarm and the resident's care file. Returns false if the
+ * alarm or the file has been closed. */
 static bool find_linked(struct store *store, const struct due_row *due, struct alarm *alarm,
                         struct care_file *file)
 {
@@ -92,11 +98,13 @@ void care_link_drop_taking(struct store *store, const struct due_row *due, insta
         return;
     }
     alarm_drop_taking(store, &alarm, now);
-    /* The op's id is made of the time, so a second drop in one second has no effect. */
+    /* The id of the op that releases the alarm is derived from the time, so a second release in the
+     * same second has no effect. If the alarm is still taken, try again a second later. */
     if (alarm_find(store, due->key, &alarm) && alarm.taken_at != 0) {
         due_set(store, due->kind, due->key, now + 1);
     } else {
-        due_set(store, CARE_LINK_DUE, due->key, now); /* A colleague may have the case. */
+        /* A colleague may have taken the case, and should then get the alarm too. */
+        due_set(store, CARE_LINK_DUE, due->key, now);
     }
 }
 

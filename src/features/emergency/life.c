@@ -18,7 +18,7 @@
 #include "features/emergency/cry.h"
 #include "features/emergency/life_words.h"
 
-#define DUE_UPGRADE "life_upgrade" /* Format 36 sets it. */
+#define DUE_UPGRADE "life_upgrade" /* The timer that the upgrade to database format 36 sets. */
 #define TAKE(to, text) (void)str_copy((to), sizeof(to), (text))
 
 /* ---- reading ---- */
@@ -65,7 +65,8 @@ size_t life_list_discreet(struct store *store, const struct member *member, stru
     return kept;
 }
 
-/* An alarm that staff have forgotten to close must not make tomorrow's danger a repeat. */
+/* Selects the open alarms of one kind at a station. Only recent ones count, so that an alarm which
+ * staff forgot to close does not make tomorrow's danger a repeat. */
 #define OPEN_OF_KIND                                                                               \
     "SELECT 1 FROM alarm WHERE closed_at = 0 AND ticket <> '' AND station = ?1 AND kind = ?2"      \
     " AND raised_at > ?3"
@@ -75,7 +76,8 @@ bool life_is_open(struct store *store, const char *station, const char *kind, in
     return db_int(store->db, 0, OPEN_OF_KIND " LIMIT 1", "ssi", station, kind, now - DAY_S) != 0;
 }
 
-/* Two reports in one second count in the order in which the hub has stored their requests. */
+/* Returns whether an earlier alarm of the same kind is open at the station. Two raised in the same
+ * second are ordered as the hub stored their requests. */
 bool life_is_repeat(struct store *store, const struct alarm *alarm)
 {
     return alarm->ticket[0] != '\0' && alarm->raised_by[0] == '\0' && !alarm->is_discreet &&
@@ -122,7 +124,8 @@ static bool read_report(struct query *row, struct arena *arena, struct life_repo
     return true;
 }
 
-/* A building head's report names no ticket, because its effect makes one. */
+/* Finds the request that the op is about. A building rep's report names no ticket, because applying
+ * it creates the ticket. */
 static bool find_report(struct application *a, struct arena *arena, struct life_report *out)
 {
     return read_report(a->body.ticket[0] != '\0'
@@ -131,7 +134,7 @@ static bool find_report(struct application *a, struct arena *arena, struct life_
                        arena, out);
 }
 
-/* Returns "" for the public. */
+/* Returns who reported the danger, or "" for a member of the public. */
 static const char *name_reporter(const json_t *body)
 {
     const char *by = row_text(body, "by"), *helper = row_text(body, "helper");
@@ -166,7 +169,8 @@ static void add(struct store *store, const struct alarm *news)
     alarm_row_mark(store, news->id);
 }
 
-/* The visitor who joins has answered only the first choice of the form. */
+/* Returns whether joining this hazard report reports a danger. A visitor who joins has answered
+ * only the form's first multiple-choice question. */
 static bool joins_danger(struct application *a, const struct request_kind *kind)
 {
     const struct field *field = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
@@ -179,7 +183,8 @@ static bool joins_danger(struct application *a, const struct request_kind *kind)
     return option != nullptr && option->urgency >= 0 && kind->urgencies[option->urgency].is_danger;
 }
 
-/* The content has changed since the visitor's kiosk last heard of it, so the promise decides. */
+/* Handles a request whose kind or urgency is no longer in the content, because the kiosk had an
+ * older version. It counts as a danger if the promised time limit was very short. */
 static bool was_danger(const struct application *a, const struct request_kind *kind)
 {
     return (kind == nullptr || request_find_urgency(kind, a->body.urgency) == nullptr) &&
@@ -187,8 +192,9 @@ static bool was_danger(const struct application *a, const struct request_kind *k
            a->verdict.due_at - a->judged_at <= INFERRED_DANGER_MINUTES * (instant)MINUTE_S;
 }
 
-/* Whether the request itself tells of a danger. A merge gives a whole group its highest urgency, so
- * the form must have said so too, unless staff have changed the kind. */
+/* Returns whether the request itself reports a danger to life. A merge gives the whole group its
+ * highest urgency, so the answers in this request's own form must indicate a danger too, unless
+ * staff have changed its kind. */
 static bool is_own_danger(struct store *store, const struct life_report *report,
                           struct arena *arena)
 {
@@ -205,7 +211,8 @@ static bool is_own_danger(struct store *store, const struct life_report *report,
     return is_so;
 }
 
-/* Finds an open danger of the group that has never had an alarm, if the group has no open one. */
+/* Finds an open request in the merged group that reports a danger and has never had an alarm. Finds
+ * nothing if the group has an open alarm. */
 static bool find_unalarmed(struct store *store, const char *ticket, struct arena *arena,
                            struct life_report *out)
 {
@@ -231,7 +238,8 @@ static bool find_unalarmed(struct store *store, const char *ticket, struct arena
     return false;
 }
 
-/* A sensor's task and a building head's report take the first urgency only to be done soon. */
+/* Returns whether the op should raise a danger-to-life alarm. For a sensor's task or a building
+ * rep's report the highest urgency only means "do it soon", so it raises none by itself. */
 static bool decide(struct application *a, const struct life_report *report, struct arena *arena)
 {
     struct alarm *known = nullptr;
@@ -253,7 +261,9 @@ static bool decide(struct application *a, const struct life_report *report, stru
     if (a->kind == OP_RECLASSIFY) {
         return is_danger(kind, report->urgency);
     }
-    if (a->kind == OP_ADD_WORDS) { /* The holder has corrected an answer to a more urgent one. */
+    /* The person who filed the request may have corrected an answer in its form, which raised the
+     * urgency. */
+    if (a->kind == OP_ADD_WORDS) {
         return a->verdict.due_at != 0 && is_danger(kind, report->urgency);
     }
     return (n > 0 && !str_equal(known[0].result, ALARM_FALSE)) ||
@@ -275,7 +285,9 @@ static void raise_at_hub(struct application *a, struct arena *arena)
     struct alarm alarm =
         make_alarm(a->store, a->op, &report, alarm_time_of(a, a->judged_at), a->verdict.due_at);
     if (retired_is_discreet(a->store, true, report.kind)) {
-        if (has_sounded) { /* The kiosk had older content, and must be told to fall silent. */
+        /* The kiosk had older content and has sounded the alarm. Adding the alarm before hiding it
+         * tells that kiosk to fall silent. */
+        if (has_sounded) {
             add(a->store, &alarm);
         }
         life_words_hide(&alarm);
@@ -305,8 +317,8 @@ static void raise_by_timer(struct store *store, const struct op *op,
     alarm_raise_ahead(store, &alarm, now);
 }
 
-/* A restored hub holds a reopening until it has the lost "done". The danger cannot wait for that.
- */
+/* Raises the alarm for a dangerous request whose reopening is on hold. A restored hub holds a
+ * reopening until the lost "done" op arrives, and the danger cannot wait for that. */
 static void run_held(struct store *store, const struct due_row *due, instant now)
 {
     SCOPED_ARENA arena = {};
@@ -348,7 +360,8 @@ static void raise_after_upgrade(struct store *store, const char *lead, struct ar
     raise_by_timer(store, &op, &report, now);
 }
 
-/* Nobody is rung for a request that a member has in hand, or that is more than a day old. */
+/* After an upgrade, raises alarms for existing requests that report a danger. It skips requests
+ * that a member is handling or that are more than a day old. */
 static void run_upgrade(struct store *store, const struct due_row *due, instant now)
 {
     SCOPED_ARENA arena = {};
@@ -427,7 +440,8 @@ static void move_alarms(struct application *a, struct arena *arena)
     struct alarm *alarms = nullptr;
     size_t n = life_list(a->store, a->body.ticket, arena, &alarms);
     for (size_t i = 0; i < n && alarms[i].closed_at == 0; i++) {
-        /* A kiosk without a network may have made the move before the danger was reported. */
+        /* An op from an offline kiosk may have been made before the danger was reported. It then
+         * updates only the alarm of the ticket that it names. */
         if (str_equal(a->op->kiosk, "hub") || alarms[i].raised_at <= a->judged_at ||
             str_equal(alarms[i].ticket, a->body.ticket)) {
             move_alarm(a, &alarms[i]);
@@ -447,7 +461,9 @@ static bool is_awaited(const struct alarm *alarm)
     return alarm->closed_at == 0 && alarm->taken_at != 0 && alarm->arrived_at == 0;
 }
 
-/* The rest of a group follows the request that an op has moved only after this mechanism. */
+/* Returns whether the member who took the alarm owns its request. It checks the request that the op
+ * names, or else the lead, because the rest of a merged group is updated only after this feature
+ * has run. */
 static bool is_with_taker(struct application *a, const struct alarm *alarm)
 {
     return db_int(a->store->db, 0,
@@ -457,7 +473,9 @@ static bool is_with_taker(struct application *a, const struct alarm *alarm)
                   "sss", alarm->ticket, alarm->taken_by, a->body.ticket) != 0;
 }
 
-/* The effect cannot know who had the request before, so the verdict records that its taker did. */
+/* Returns whether the op takes the request away from the staff member who took its alarm. The
+ * result is stored in the op's verdict, because the previous owner is no longer known when the rows
+ * are updated. */
 static bool passes_from_taker(struct application *a)
 {
     SCOPED_ARENA arena = {};
@@ -489,7 +507,8 @@ static void follow_passing(struct application *a, struct arena *arena)
     drop_takings(a, alarms, n);
 }
 
-/* Each request that the op has taken from the member has an event in this turn. */
+/* Updates the alarms of the requests that the op took away from this member. Each such request has
+ * an event from the current op. */
 static void follow_hand_over(struct application *a, const char *member, struct arena *arena)
 {
     struct alarm *alarms = nullptr;
@@ -515,7 +534,8 @@ static void mark_verdict(struct application *a)
     }
 }
 
-/* A request can become confidential by a new kind, or by new content. */
+/* Makes the alarms of confidential requests discreet. A request can become confidential through a
+ * change of kind or new content. */
 static void hide_discreet(struct store *store, struct arena *arena)
 {
     struct alarm *alarms = nullptr;
@@ -582,7 +602,7 @@ size_t life_list_moved(struct application *a, struct arena *arena, struct alarm 
                : 0;
 }
 
-/* A kiosk shows this above the request's answers. */
+/* Describes the request's danger alarm, which a kiosk shows above the request's answers. */
 static void describe_request(struct store *store, const char *ticket,
                              [[maybe_unused]] const struct request_kind *kind, struct buf *out)
 {

@@ -17,22 +17,27 @@
 /* Whether an op `file` with this body reports danger to life. The body may be any text. */
 bool life_is_reported(const struct catalogue *catalogue, const char *body);
 
-/* The alarms of the request's group, open ones first and then the newest. Returns how many. */
+/* Lists the danger-to-life alarms of the request and of those merged with it, open ones first and
+ * then the newest. Returns how many. */
 size_t life_list(struct store *store, const char *ticket, struct arena *arena, struct alarm **out);
-/* Hub: the open alarms that alarm_list leaves out, as far as this member may answer them. */
+/* At the hub: lists the open discreet alarms that this staff member may respond to, which
+ * alarm_list leaves out. Returns how many. */
 size_t life_list_discreet(struct store *store, const struct member *member, struct arena *arena,
                           struct alarm **out);
-/* Whether such an op can take any number of requests from one member. */
+/* Returns whether an op of this kind can take any number of requests away from one member. */
 static inline bool life_is_hand_over(enum op_kind kind)
 {
     return kind == OP_HAND_OVER || kind == OP_MEMBER || kind == OP_RELEASE;
 }
-/* Hub, after an op's effect: the alarms that it may have raised or moved through a request. */
+/* At the hub, after an op has been applied: lists the alarms that it may have raised or changed by
+ * acting on a request. Returns how many. */
 size_t life_list_moved(struct application *a, struct arena *arena, struct alarm **out);
 
-/* Whether a request of this kind has an open alarm at the station, which is less than a day old. */
+/* Returns whether a request of this kind has raised an alarm at the station that is still open and
+ * less than a day old. */
 bool life_is_open(struct store *store, const char *station, const char *kind, instant now);
-/* Whether the public has raised this alarm after such an alarm, which is still open. */
+/* Returns whether a member of the public raised this alarm while an earlier one of the same kind,
+ * less than a day old, is still open at the station. */
 bool life_is_repeat(struct store *store, const struct alarm *alarm);
 
 #endif

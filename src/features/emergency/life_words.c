@@ -33,7 +33,8 @@ static void set_words(char out[LANG_COUNT][ALARM_WORDS_SIZE], struct text text)
     }
 }
 
-/* The form of staff has a name that says nothing, so the answer speaks for it. */
+/* Returns what has happened, for the alarm's text. A staff-only form has an uninformative name, so
+ * the selected answer that set the urgency is named instead. */
 static struct text say_what(const struct request_kind *kind, const struct urgency *urgency,
                             const json_t *answers, struct arena *arena)
 {
@@ -61,7 +62,8 @@ static struct text say_building(const struct estate *estate, int64_t building, s
                               building_name(estate, building, BUILDING_ALARM, LANG_EN, arena)});
 }
 
-/* It is empty unless a building head reports from her own building. */
+/* Returns the building that the reporting building rep (楼栋长) looks after. The text is empty for
+ * any other reporter or building. */
 static struct text say_charge(struct store *store, const json_t *body, struct arena *arena)
 {
     struct query *row = db_query(store->db, "SELECT estate, building FROM warden WHERE member = ?1",
@@ -76,7 +78,8 @@ static struct text say_charge(struct store *store, const json_t *body, struct ar
     return where;
 }
 
-/* Only an answer that is open to everybody gives the building. */
+/* Returns the place for the alarm's text. The building is named only if the form's place field is
+ * public. */
 static struct text say_place(const struct catalogue *catalogue, const struct field *field,
                              const json_t *place, struct arena *arena)
 {
@@ -118,7 +121,8 @@ void life_words_fill(struct store *store, const struct life_report *report, stru
     json_auto_t *body = json_loads(report->body, 0, nullptr);
     const json_t *answers = json_object_get(body, "fields");
     const struct request_kind *kind = retired_find_request(store, report->kind, &arena);
-    /* Staff may have given it another kind than that of the form. */
+    /* The form is that of the original filing, because staff may have changed the request's kind
+     * since. */
     const struct request_kind *form =
         retired_find_request(store, row_text(body, "request"), &arena);
     const struct urgency *urgency =

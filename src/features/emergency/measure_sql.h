@@ -5,7 +5,8 @@
 #include "core/store/measure_sql.h"
 #include "features/emergency/alarm.h"
 
-/* The alarm of a request is left out, because the request is counted. */
+/* Selects the alarms to count. An alarm raised by a request is left out, because the request itself
+ * is counted. */
 #define ALARMS                                                                                     \
     "SELECT " DAY("raised_at") ", 1, '', kind, id, what_zh" NOWHERE                                \
                                " FROM alarm WHERE station = ?1 AND ticket = ''" WITHIN(            \

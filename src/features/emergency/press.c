@@ -28,7 +28,8 @@ static struct alarm_press read_press(struct query *query)
     return press;
 }
 
-/* A withdrawal is never undone, because the hub may not have heard of it yet. */
+/* Inserts or updates a press. An update never undoes a withdrawal, because the hub's version may
+ * not include the withdrawal yet. */
 static void write_press(struct store *store, const struct alarm_press *press)
 {
     db_run(store->db,
@@ -104,7 +105,7 @@ static bool is_ringing(const struct alarm *alarm)
     return alarm->taken_at == 0 && alarm->closed_at == 0;
 }
 
-/* Returns the alarm that the press would be if it had not joined that one. */
+/* Returns the alarm that the press would have raised if it had not joined the alarm `joined`. */
 static struct alarm make_alarm(const struct alarm_press *press, const struct alarm *joined)
 {
     struct alarm alarm = {.raised_at = press->pressed_at,
@@ -117,7 +118,8 @@ static struct alarm make_alarm(const struct alarm_press *press, const struct ala
 
 /* ---- at the kiosk ---- */
 
-/* An offline kiosk does not hear that a taking was dropped, so a taken alarm counts here too. */
+/* Sets the flag "again" if this kiosk has an open alarm at which nobody has arrived. A taken alarm
+ * counts too, because an offline kiosk would not learn that the member has dropped it. */
 const char *press_make_body(struct store *store)
 {
     char kiosk[META_VALUE_MAX];
@@ -185,7 +187,8 @@ static void place(struct store *store, const struct alarm *pressed, int64_t op)
 void press_place(struct application *a, const struct alarm *pressed)
 {
     struct alarm_press press;
-    /* It may have come ahead of its op, and a restored hub may have heard of a move first. */
+    /* The press may already have an alarm row: the row can arrive before the op, and a restored hub
+     * may have received a later step first. */
     if (db_int(a->store->db, 0, "SELECT 1 FROM alarm WHERE id = ?1", "s", pressed->id) != 0) {
         raise_own(a->store, pressed);
     } else if (!press_find_joined(a->store, pressed->id, &press)) {
@@ -241,15 +244,16 @@ void press_put(struct store *store, const char *alarm, struct buf *out)
     }
 }
 
-/* The hub may have yet to hear of this kiosk's taking or end, and will then place the later presses
- * anew. Returns the time after which that is so. */
+/* Returns the time after which help-button presses no longer belong to the alarm. `here` is this
+ * kiosk's version of the alarm and `told` is the hub's. The hub may not know yet that the alarm was
+ * taken or ended at this kiosk, and will reassign the later presses once it does. */
 static instant find_answered_until(const struct alarm *here, const struct alarm *told)
 {
     if (told->closed_at != 0) {
         return INT64_MAX;
     }
     if (here->closed_at != 0 && here->closed_by[0] == '\0') {
-        return 0; /* The first visitor has called off. */
+        return 0; /* The first visitor has called the alarm off. */
     }
     if (here->taken_at != 0 && !here->is_by_link && told->taken_at == 0) {
         return here->taken_at;
@@ -271,7 +275,8 @@ static void merge_joined(struct store *store, const struct alarm *here, instant 
     if (is_unanswered && alarm_find(store, press.id, &own)) {
         return;
     }
-    /* The kiosk may have taken the press for an alarm, which other presses have then joined. */
+    /* This kiosk may have stored the press as an alarm of its own. Delete that alarm, and move the
+     * presses that joined it. */
     db_run(store->db, "DELETE FROM alarm WHERE id = ?1", "s", press.id);
     db_run(store->db, "UPDATE alarm_press SET alarm = ?2 WHERE alarm = ?1", "ss", press.id,
            here->id);
@@ -282,7 +287,8 @@ static void merge_joined(struct store *store, const struct alarm *here, instant 
     }
 }
 
-/* The hub will find the alarm taken or ended, so these presses must ring on here meanwhile. */
+/* Reassigns presses that the hub has not received yet. The hub will find their alarm taken or
+ * ended, so they must keep ringing at this kiosk meanwhile. */
 static void place_unheard(struct store *store, const struct alarm *joined)
 {
     SCOPED_BUF rows = {};

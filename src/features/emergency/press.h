@@ -19,7 +19,7 @@
 
 #define PRESS_COLUMNS "id, alarm, pressed_at, is_withdrawn, op"
 
-/* A press that has joined an alarm. */
+/* A press of the help button that was added to an existing alarm instead of raising a new one. */
 struct alarm_press {
     char id[ALARM_ID_SIZE], alarm[ALARM_ID_SIZE];
     instant pressed_at;
@@ -27,37 +27,44 @@ struct alarm_press {
     int64_t op;
 };
 
-/* False if the press is an alarm itself, or unknown. */
+/* Finds a press that joined an alarm. Returns false if the press raised its own alarm or is
+ * unknown. */
 bool press_find_joined(struct store *store, const char *id, struct alarm_press *out);
 /* Finds the alarm that the press has raised or joined. */
 bool press_find_alarm(struct store *store, const char *id, struct alarm *out);
-/* Returns the time of the latest press that has joined the alarm and still counts, or 0. */
+/* Returns the time of the latest help-button press that has joined the alarm and was not withdrawn,
+ * or 0. */
 instant press_find_last(struct store *store, const struct alarm *alarm);
-/* Whether a press that still counts has joined the alarm through the op in row `op`. */
+/* Returns whether the op in row `op` added a help-button press to the alarm, and that press was not
+ * withdrawn. */
 bool press_has_joined_by(struct store *store, const char *alarm, int64_t op);
 
-/* Kiosk: returns the body of the op for a press that is made now. */
+/* At a kiosk: returns the JSON body of the op for a press of the help button that is made now. */
 const char *press_make_body(struct store *store);
-/* Kiosk: whether the op of this alarm has "again". */
+/* At a kiosk: returns whether the op of this alarm has the flag "again", which marks a press made
+ * while another alarm was open. */
 bool press_is_again(struct store *store, const struct alarm *alarm);
-/* Kiosk: lists the presses of untaken alarms that the hub has not placed, each as the alarm that it
- * would raise. Returns how many. */
+/* At a kiosk: lists the presses of untaken alarms that the hub has not yet assigned to an alarm,
+ * each as the alarm that it would raise. Returns how many. */
 size_t press_list_unplaced(struct store *store, struct alarm *out, size_t max);
 
 /* ---- for effects ---- */
 
-/* Places a press with "again", given as the alarm that it would raise. */
+/* Joins a repeated press (flag "again") to an alarm, or raises a new alarm for it. `pressed` is the
+ * alarm that the press would raise. */
 void press_place(struct application *a, const struct alarm *pressed);
 void press_withdraw(struct store *store, const struct alarm_press *press);
 /* Makes a joined press an alarm of its own. */
 void press_separate(struct store *store, const struct alarm_press *press);
-/* If the alarm no longer rings, places its presses from after that time anew. */
+/* If the alarm no longer rings, takes its help-button presses that were made later than `after`,
+ * and joins each to another alarm or raises a new one for it. */
 void press_place_later(struct application *a, const char *alarm, instant after);
 
 /* ---- replication, within the alarm's row ---- */
 
 void press_put(struct store *store, const char *alarm, struct buf *out);
-/* `told` is the alarm as the hub has it, and has been merged. `body` is its row. */
+/* Merges the presses that the hub sent with an alarm. `told` is the hub's version of the alarm,
+ * which is already merged, and `body` is its replicated row. */
 void press_merge(struct store *store, const struct alarm *told, const struct json_t *body);
 /* Deletes the presses of the alarms that were closed before this time. */
 void press_forget(struct store *store, instant before);

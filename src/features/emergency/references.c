@@ -1,4 +1,4 @@
-/* How emergency responses that are on refer to the content (core/store/records/reference.h). */
+/* Lists the content that active emergency responses refer to (core/store/records/reference.h). */
 #include "core/i18n/msg/content_checks.h"
 #include "core/store/records/reference.h"
 #include "features/emergency/content.h"

@@ -29,20 +29,25 @@ const char *response_list_say_when(struct ledger_call *call, const struct respon
 struct ward {
     const struct person *person;
     enum care_escape escape;
-    struct response_word said; /* "": nobody has tried yet */
-    const char *absence;       /* since when she is in hospital or away; "" if she is at home */
-    bool is_sought;            /* Her case is open. */
-    bool may_be_out;           /* Her evacuation has ended, and nobody has said that she is home. */
+    /* the latest result of checking on the resident; its `word` is "" if nobody has tried yet */
+    struct response_word said;
+    /* a text that says since when the resident is in hospital or away; "" if at home */
+    const char *absence;
+    bool is_sought; /* The resident's care case is open. */
+    /* The resident's evacuation has ended, but nobody has recorded a return home. */
+    bool may_be_out;
 };
 
-/* While a response is on, whoever cares for one grid helps in all. */
+/* Returns whether the staff member may see this resident. During an emergency response, staff who
+ * look after one area (grid) may see the residents of all areas. */
 static bool may_see(struct ledger_call *call, const struct person *person)
 {
     return people_may(call, person->grid) || (people_may_any(call) && response_on(call) != nullptr);
 }
 
-/* Earlier releases kept a word beside the entry, or instead of it. Only that word tells their
- * "moved" from "reached". */
+/* Reads the result of an emergency check on the resident as earlier releases stored it: a string in
+ * an OP_REACH op, beside the care entry or instead of it. In such records only that string
+ * distinguishes "moved" from "reached". */
 static struct response_word read_old_word(struct ledger_call *call, const struct person *person)
 {
     struct response_word said = response_read(call->store, call->station, OP_REACH, person->id);
@@ -54,7 +59,8 @@ static struct response_word read_old_word(struct ledger_call *call, const struct
     return is_undone ? (struct response_word){.at = 0} : said;
 }
 
-/* An ordinary contact from before the response has warned her of nothing, so it does not count. */
+/* Returns the latest result of checking on the resident in this emergency. An ordinary contact from
+ * before the emergency response began does not count, because it gave the resident no warning. */
 static struct response_word find_result(struct ledger_call *call, const struct person *person,
                                         const struct care_standing *standing)
 {
@@ -76,7 +82,8 @@ static struct response_word find_result(struct ledger_call *call, const struct p
         word = "reached";
     }
     (void)str_copy(said.word, sizeof said.word, word);
-    /* A later attempt may have left the word as it was. */
+    /* Credit the result to the author of the latest care entry only if that entry produced it. A
+     * later attempt may have left the result unchanged. */
     if (str_equal(word, "reached") ||
         standing->latest.result == (str_equal(word, "moved") ? CARE_EVACUATED : CARE_UNREACHED)) {
         (void)str_copy(said.member, sizeof said.member, standing->latest.member);
@@ -98,7 +105,8 @@ static struct ward ward_of(struct ledger_call *call, const struct person *person
                          standing.is_evacuated && standing.expected_on != 0};
 }
 
-/* Everybody with a care file, by estate and building; returns how many. */
+/* Lists the residents with a care file whom the staff member may see, by estate and building.
+ * Returns how many. */
 static size_t list_wards(struct ledger_call *call, const struct ward **out)
 {
     struct care_files files = care_files_of(call->store, call->station, false, call->arena);
@@ -119,7 +127,8 @@ static size_t list_wards(struct ledger_call *call, const struct ward **out)
     return n;
 }
 
-/* A person who has to be carried counts as safe only after being moved. */
+/* Returns whether the resident is known to be safe. One who has to be carried out counts as safe
+ * only after being moved. */
 static bool is_safe(const struct ward *ward)
 {
     return !ward->is_sought &&
@@ -169,7 +178,7 @@ static const char *escape_words(struct ledger_call *call, const struct ward *war
     return say(call, has_phone ? MSG_RESPONSE_CALL : MSG_RESPONSE_KNOCK);
 }
 
-/* Returns its lines on paper. */
+/* Adds one resident to the page, and returns the resident's lines for the printed list. */
 static const char *put_ward(struct ledger_call *call, const struct ward *ward, size_t number)
 {
     struct person_details details = details_of(call, ward->person);
@@ -240,7 +249,8 @@ static const char *name_section(struct ledger_call *call, const struct ward *war
                                        ward->person->building, call->arena);
 }
 
-/* One building, or the residents who are recorded as absent. Returns where the next one begins. */
+/* Adds the section for one building, or for the residents recorded as absent. Returns the index at
+ * which the next section begins. */
 static size_t put_section(struct ledger_call *call, const struct ward *wards, size_t at, size_t to)
 {
     const char *lines = "", *name = name_section(call, &wards[at]);

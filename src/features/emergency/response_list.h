@@ -7,11 +7,11 @@
 
 void response_list_show(struct ledger_call *call);
 bool response_list_show_one(struct ledger_call *call);
-/* How many residents there are, and how many are not safe yet. */
+/* Returns a summary of how many residents are on the list, and how many are not safe yet. */
 const char *response_list_summarise(struct ledger_call *call);
 /* Adds a warning and returns true if anybody who should be at home has not been reached. */
 bool response_list_warn(struct ledger_call *call);
-/* Who said it, and when. */
+/* Returns a text that says who recorded the result of checking on a resident, and when. */
 const char *response_list_say_when(struct ledger_call *call, const struct response_word *said);
 
 #endif

@@ -1,4 +1,5 @@
-/* The texts in the cells of an office's list. */
+/* Cleans up and compares the cell texts of a spreadsheet in which a government office lists its
+ * services. */
 #ifndef FEATURES_ERRANDS_CELLS_H
 #define FEATURES_ERRANDS_CELLS_H
 
@@ -6,19 +7,22 @@
 
 /* Returns the text in one line, without the blanks that only spread Chinese characters out. */
 const char *errand_cell_join(const char *text, struct arena *arena);
-/* Returns the text without any blanks, in small letters and with narrow signs, for comparing. */
+/* Returns the text for comparing: without blanks, in lower case, and with full-width signs made
+ * half-width. */
 const char *errand_cell_fold(const char *text, struct arena *arena);
-/* The same with its blanks and line breaks. */
+/* Like errand_cell_fold, but keeps blanks and line breaks. */
 const char *errand_cell_narrow(const char *text, struct arena *arena);
-/* Returns a typed text without empty lines and without blanks at the ends of its lines. */
+/* Returns text that a user entered, without empty lines and without blanks at the ends of its
+ * lines. */
 const char *errand_cell_tidy(const char *text, bool has_lines, struct arena *arena);
 /* Whether the text is empty, a dash or another mark for "not stated". */
 bool errand_cell_is_unstated(const char *text, struct arena *arena);
-/* Returns eight hexadecimal digits that tell texts apart. */
+/* Returns a hash of the text as eight hexadecimal digits. */
 const char *errand_cell_digest(const char *text, struct arena *arena);
-/* Returns the papers of a cell, one a line and without their numbers. */
+/* Returns the required documents that a cell lists, one a line and without their numbering. */
 const char *errand_cell_split_papers(const char *text, struct arena *arena);
-/* Its inverse, for an exported list. */
+/* Numbers the documents again for an exported list. This is the inverse of
+ * errand_cell_split_papers. */
 const char *errand_cell_number_papers(const char *lines, struct arena *arena);
 /* Returns the start of a long text in one line, for a message. */
 const char *errand_cell_quote(const char *text, struct arena *arena);

@@ -1,4 +1,5 @@
-/* Compares each column of a table with its heading, and asks about those that are unclear. */
+/* Checks each column of an imported table against its heading, and asks the importing user about
+ * the unclear ones. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -14,7 +15,8 @@
 struct settling {
     struct errand_list *list;
     struct errand_header *header;
-    const bool *is_entry; /* for each row of the sheet: it is no title and no header */
+    /* for each row of the sheet: true if it is neither a title nor a header */
+    const bool *is_entry;
 };
 
 const char *errand_columns_word_unit(const char *unit, struct arena *arena)
@@ -53,7 +55,8 @@ static bool has_column(const struct errand_header *header, int role)
 
 struct column_survey {
     size_t cells, legal_kinds, numbers, misfits, mixed;
-    const char *sample, *number, *misfit, *mixture; /* the first of each kind, or NULL */
+    /* the first cell of each sort that is counted above, or NULL */
+    const char *sample, *number, *misfit, *mixture;
 };
 
 static void count(size_t *n, const char **first, const char *text)
@@ -145,7 +148,8 @@ static void ask_role(const struct settling *settling, size_t at, const char *sam
     }
     struct list_question question =
         make_question(settling, at, "column", MSG_ERRAND_LIST_ASK_COLUMN, sample);
-    /* A heading means the same in the next list, wherever its column is. */
+    /* The question is identified by the heading, so that its answer also applies to the next
+     * imported list, wherever the column is there. */
     if (column->role == COLUMN_UNKNOWN && column->heading[0] != '\0') {
         question.about = errand_cell_fold(column->heading, list->arena);
     }
@@ -192,7 +196,8 @@ static void ask_unit(const struct settling *settling, size_t at, const char *sam
         chosen == 0 || chosen == 1 ? text_get(LANG_ZH, units[chosen]) : "";
 }
 
-/* Asks once about what would otherwise make many rows doubtful. */
+/* Asks the user once for the whole column about a missing unit or cells that mix several facts,
+ * either of which would otherwise flag many rows as doubtful. */
 static void settle_texts(const struct settling *settling, size_t at)
 {
     constexpr int MIXED_LEAST = 2;
@@ -222,8 +227,9 @@ static void settle_texts(const struct settling *settling, size_t at)
 
 /* ---- the columns together ---- */
 
-/* Makes the first column of names the name, and those that follow it its parts. Names after a
- * column of facts begin a second table, which is left out. */
+/* Uses the first name column as the name of the errand (a government service), and the name columns
+ * right after it as parts of that name. A name column after a column of details begins a second
+ * table, which is not imported. */
 static void settle_names(const struct settling *settling)
 {
     struct errand_header *header = settling->header;
@@ -253,7 +259,8 @@ static void settle_names(const struct settling *settling)
     }
 }
 
-/* With a column for a paper's form, copies or necessity, each row describes one paper. */
+/* If the sheet has a column for a document's form, copies or necessity, each row is taken to
+ * describe one required document. */
 static void settle_papers(struct errand_header *header)
 {
     size_t bring = errand_header_find_column(header, ERRAND_BRING);

@@ -13,14 +13,16 @@ const char *errand_row_name_correction(const struct errand_row *row, int field,
                                        struct arena *arena);
 const char *errand_row_name_consent(const struct errand_row *row, struct arena *arena);
 const char *errand_row_name_refusal(const struct errand_row *row, struct arena *arena);
-/* Whether the list has an answer with this name. */
+/* Returns whether the user's answers to the import's questions include one under the key `name`. */
 bool errand_list_has_answer(const struct errand_list *list, const char *name);
 
-/* Sets the row's `fields` and `faults`, and drops the doubts about corrected texts. */
+/* Applies the user's corrections to the row: sets its `fields` and `faults`, and drops the doubts
+ * about the corrected texts. */
 void errand_row_correct(const struct errand_list *list, struct errand_row *row);
 bool errand_row_has_doubt(const struct errand_row *row);
 bool errand_row_has_fault(const struct errand_row *row);
-/* Whether the row is withdrawn and not vouched for. It then stands for no stored errand. */
+/* Returns whether the spreadsheet marks the row's errand as no longer offered, and the user has not
+ * chosen to import it anyway. Such a row corresponds to no stored errand. */
 bool errand_row_is_void(const struct errand_list *list, const struct errand_row *row);
 void errand_row_decide(const struct errand_list *list, struct errand_row *row);
 

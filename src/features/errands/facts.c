@@ -1,5 +1,6 @@
-/* Turns the cells of a row into the texts of an errand, and doubts each cell that is not what its
- * column says. */
+/* Turns the cells of a spreadsheet row into the texts of an errand (an entry of the guide to
+ * government services). A cell that does not fit its column is flagged with a doubt for the user to
+ * check. */
 #include <string.h>
 
 #include "base/ascii.h"
@@ -73,7 +74,7 @@ static const char *name_cell(const struct errand_reading *reading, size_t at)
     return sheet_cell_name(reading->row, at, reading->list->arena);
 }
 
-/* The message gets the cell's name and text. */
+/* Flags a cell as doubtful. The message `why` gets the cell's name and text as its arguments. */
 static void doubt_cell(struct errand_reading *reading, int field, size_t at, enum msg why)
 {
     struct errand_list *list = reading->list;
@@ -91,7 +92,8 @@ static void doubt_row(struct errand_reading *reading, size_t at, const char *why
                        say(reading->list, MSG_ERRAND_DOUBT_AT, name_cell(reading, at), why));
 }
 
-/* Checks what any cell, imported or not, can say about its whole row. */
+/* Flags the whole row if this cell says something about it, such as that the errand is no longer
+ * offered. Cells of columns that are not imported count too. */
 static void check_row(struct errand_reading *reading, size_t at)
 {
     struct errand_list *list = reading->list;
@@ -127,8 +129,8 @@ static void check_row(struct errand_reading *reading, size_t at)
     }
 }
 
-/* Returns the cell's text, and doubts it if a spreadsheet program has taken it for a number, a date
- * or a formula. */
+/* Returns the cell's text, and flags it as doubtful if a spreadsheet program has turned it into a
+ * number, a date or a formula. */
 static const char *take_text(struct errand_reading *reading, size_t at)
 {
     struct errand_list *list = reading->list;
@@ -146,7 +148,8 @@ static const char *take_text(struct errand_reading *reading, size_t at)
     return zeros > 0 ? text : digits;
 }
 
-/* Doubts a text that does not fit its column, and returns it as it is to be stored. */
+/* Flags a text that does not fit its column as doubtful, and returns the text as it is to be
+ * stored. */
 static const char *check_shape(struct errand_reading *reading, size_t at, const char *text)
 {
     static const enum msg doubts[] = {[SHAPE_OTHER] = MSG_ERRAND_DOUBT_MISFIT,
@@ -242,7 +245,8 @@ static const char *word_yes_or_no(struct errand_reading *reading, size_t at, boo
     if (column->role == COLUMN_LEVEL) {
         return ERRAND_WRITE(reading, MSG_ERRAND_LIST_HANDLES, column->heading);
     }
-    /* A tick under the name of a paper or a place stands for that name. */
+    /* A tick in a column that is headed with the name of a document or a place stands for that
+     * name. */
     return column->is_answered ? check_shape(reading, at, column->heading) : nullptr;
 }
 
@@ -311,7 +315,9 @@ static bool fills_blank(struct errand_reading *reading, size_t at)
                           say(list, MSG_ERRAND_LIST_ASK_BLANKS, reading->errand.place,
                               reading->header->columns[at].heading,
                               errand_cell_quote(reading->above[at], list->arena)));
-        question.about = nullptr; /* The next list's blanks may be gaps. */
+        /* The user's answer is not remembered, because in the next imported spreadsheet a blank may
+         * really mean "nothing". */
+        question.about = nullptr;
         reading->fills_blanks = (struct late_answer){
             true, errand_list_pose_whether(list, question, MSG_ERRAND_LIST_BLANKS_STAY,
                                            MSG_ERRAND_LIST_BLANKS_REPEAT) == 1};
@@ -319,7 +325,8 @@ static bool fills_blank(struct errand_reading *reading, size_t at)
     return reading->fills_blanks.is_yes;
 }
 
-/* The same for a blank name beside `part`. Neither answer is safe, so one is required. */
+/* Returns whether a blank name cell beside the sub-name `part` stands for the name above it.
+ * Neither choice is a safe default, so the user must answer before the import. */
 static bool fills_name(struct errand_reading *reading, size_t at, const char *part)
 {
     struct errand_list *list = reading->list;
@@ -376,8 +383,9 @@ const char *errand_facts_read_name(struct errand_reading *reading)
     return name;
 }
 
-/* Appends a line to a field. "No papers needed" yields to any line that names one. An errand has
- * only one fee, one time limit and so on, so a second one from a further row is doubted. */
+/* Appends a line to a field of the errand. "No papers needed" is replaced by any line that names a
+ * document. An errand has only one fee, one time limit and so on, so a second value from a further
+ * row is flagged as doubtful. */
 static void add_line(struct errand_reading *reading, size_t at, const char *line, bool is_first_row)
 {
     int field = errand_role_find_field(reading->header->columns[at].role);
@@ -421,8 +429,9 @@ static void add_cell(struct errand_reading *reading, size_t at, bool is_first_ro
     }
 }
 
-/* Several columns can feed one field, so they are taken in the order of their roles and not of the
- * sheet: the office follows the address, and the steps follow the note. */
+/* Adds the row's cells to the errand. Several columns can feed one field, so they are read in the
+ * order of their roles and not of the sheet: the office's name follows the address, and the
+ * procedure's steps follow the note. */
 void errand_facts_add(struct errand_reading *reading, bool is_first_row)
 {
     const struct errand_header *header = reading->header;

@@ -145,7 +145,8 @@ static bool is_second_row(const struct sheet *sheet, size_t first, size_t row, s
                             errand_shape_is_value(cell.text, arena))) {
             return false;
         }
-        /* An entry would have a text of its own in the first column. */
+        /* A data row would have a text of its own in the first column, so a merged or empty cell
+         * there suggests a header row. */
         struct cell leftmost = sheet_cell(sheet, row, 0);
         has_own = has_own || is_heading || above == COLUMN_LEVEL ||
                   (spans(sheet, first, at) && (leftmost.is_merged || leftmost.text[0] == '\0'));
@@ -217,8 +218,8 @@ void errand_header_read(struct errand_header *header, size_t row, struct arena *
 
 /* ---- finding the first header ---- */
 
-/* A sheet with a card or a column for each errand has its headings one below the other. Returns the
- * row of the second of those in this column, or 0 if there are fewer than three. */
+/* Detects a sheet with a card or a column for each errand, whose headings are one below the other.
+ * Returns the row of the second heading in this column, or 0 if it has fewer than three. */
 static size_t find_label(const struct sheet *sheet, size_t at, struct arena *arena)
 {
     constexpr int LABELS_LEAST = 3;
@@ -237,7 +238,8 @@ static size_t find_label(const struct sheet *sheet, size_t at, struct arena *are
     return 0;
 }
 
-/* Whether the row has several texts, all of them short and none a value. */
+/* Returns whether the row has at least three texts, all of them short and none a value such as a
+ * number, fee or phone number. */
 static bool may_be_header(const struct sheet *sheet, size_t row, struct arena *arena)
 {
     constexpr int TEXTS_LEAST = 3;
@@ -252,7 +254,7 @@ static bool may_be_header(const struct sheet *sheet, size_t row, struct arena *a
     return errand_header_count_texts(sheet, row, &(size_t){}, arena) >= TEXTS_LEAST;
 }
 
-/* Returns the sheet's number of rows if it has no header. */
+/* Returns the index of the header row, or the sheet's number of rows if it has no header. */
 static size_t find_header_row(const struct sheet *sheet, bool takes_unknown, struct arena *arena)
 {
     size_t best = sheet->rows;
@@ -272,7 +274,8 @@ static size_t find_header_row(const struct sheet *sheet, bool takes_unknown, str
     return best;
 }
 
-/* Names the first cell of the fullest row, where a header would be. */
+/* Returns the error message for a sheet without a header. It names the first cell of the fullest
+ * row, where a header would be. */
 static const char *say_no_header(const struct errand_list *list, const struct errand_header *header)
 {
     size_t best = 0, best_at = 0, most = 0;
@@ -287,8 +290,9 @@ static const char *say_no_header(const struct errand_list *list, const struct er
     return errand_header_say_cell(list, header, MSG_ERRAND_REFUSAL_NO_HEADING, best, best_at);
 }
 
-/* Returns the first column whose heading is a value or belongs to a list of people, or the sheet's
- * number of columns. A list of errands may have a column for the name of a clerk. */
+/* Returns the first column whose heading looks like a data value or suggests a list of people, or
+ * the sheet's number of columns if there is none. A list of errands may have a column for the name
+ * of a clerk. */
 static size_t find_odd_heading(const struct errand_header *header, struct arena *arena)
 {
     size_t none = header->sheet->columns;

@@ -1,5 +1,6 @@
-/* The rows of a sheet that are no errands. Titles of sections, totals, signatures, page numbers and
- * opening hours are understood. Any other line may qualify the errands, so it is asked about. */
+/* Interprets the rows of an imported sheet that are not errands. Section titles, totals,
+ * signatures, page numbers and opening hours are recognised. Any other line may qualify the
+ * errands, so the user is asked about it. */
 #include <string.h>
 
 #include "base/ascii.h"
@@ -17,7 +18,8 @@
 
 /* ---- kinds of lines ---- */
 
-/* Whether the text has nothing but digits, signs and these words. */
+/* Returns whether `word` consists only of digits, the signs /-,() and entries of the word list
+ * `words`. */
 static bool consists_of(enum msg words, const char *word)
 {
     for (size_t len = 1; len > 0; word += len) {
@@ -58,7 +60,7 @@ static bool speaks_of_change(const char *word)
            word_list_find(MSG_ERRAND_SIGNS_UNSETTLED, word) != nullptr;
 }
 
-/* Whether the text only names something, and so states no fact. */
+/* Returns whether the text is only a caption, which names something but states no fact. */
 static bool is_caption(const char *text, struct arena *arena)
 {
     const char *word = errand_cell_fold(text, arena);
@@ -162,7 +164,8 @@ static void note_hours(struct errand_reading *reading, const char *hours)
         size_t n = errand_header_count_texts(sheet, row, &(size_t){}, reading->list->arena);
         below += n > 1 && join_row(reading, row)[0] != '\0';
     }
-    /* A note among the errands may be about one section only. */
+    /* Opening hours that stand between the errands may apply to one section only, so they are not
+     * trusted for the whole sheet. */
     lines->hours_differ |= (reading->row > reading->header->row && below > 0) ||
                            (lines->hours != nullptr && !str_equal(lines->hours, hours));
     lines->hours = hours;
@@ -184,7 +187,8 @@ static size_t measure_item_number(const char *text)
                : 0;
 }
 
-/* Returns the length of the first sentence. A footnote goes on to the next mark or line break. */
+/* Returns the length in bytes of the first sentence of `text`. A footnote counts as one sentence up
+ * to the next footnote mark, item number or line break. */
 static size_t measure_sentence(const struct errand_reading *reading, const char *text)
 {
     const char *start = text + word_list_measure_start(MSG_ERRAND_SIGNS_NOTES, text), *end = text;
@@ -201,7 +205,8 @@ static size_t measure_sentence(const struct errand_reading *reading, const char 
     return strlen(text);
 }
 
-/* A question about a line, or about one of its sentences. */
+/* A question for the importing user about a spreadsheet row that is not an errand, or about one of
+ * its sentences. */
 struct line_question {
     const char *id, *text;
     size_t at;
@@ -226,7 +231,8 @@ static int pose(struct errand_reading *reading, struct line_question line,
     return errand_list_pose(list, question, options, n);
 }
 
-/* A footnote can only be about the errands that have its mark. */
+/* Asks the user which detail of the errands, such as place, hours or fee, a sentence of a note in
+ * the sheet gives. A footnote can apply only to the errands that have its footnote mark. */
 static void ask_about_sentence(struct errand_reading *reading, struct line_question line)
 {
     static const enum errand_fact facts[] = {ERRAND_NOTE, ERRAND_WHERE, ERRAND_WHEN, ERRAND_COST};
@@ -260,8 +266,9 @@ static void ask_about_sentence(struct errand_reading *reading, struct line_quest
     }
 }
 
-/* One note often has a key to the sheet's colours and the office's address, so each sentence gets
- * its own question. */
+/* Asks the importing user about a spreadsheet row that is no errand and was not understood. Each
+ * sentence gets its own question, because one note often holds unrelated things, such as a colour
+ * key and the office's address. */
 static void ask_about(struct errand_reading *reading, const char *text, size_t at)
 {
     constexpr int SENTENCES_MOST = 6;

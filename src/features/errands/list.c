@@ -1,4 +1,5 @@
-/* Goes through the sheets, tables and rows of a list, and makes errands of the rows. */
+/* Goes through the sheets, tables and rows of an imported spreadsheet, and turns the rows into
+ * errands (government services). */
 #include "features/errands/list.h"
 
 #include <string.h>
@@ -15,7 +16,8 @@
 #include "features/errands/reading.h"
 #include "features/errands/shape.h"
 
-/* The most filled cells of a file. A list of a thousand errands with a row for each paper fits. */
+/* The maximum number of filled cells in a file. It allows a thousand errands with one row for each
+ * required document. */
 constexpr int CELLS_MOST = 200'000;
 
 /* The facts of an errand for one group of applicants. A list may give one errand several rows, with
@@ -91,8 +93,8 @@ static void fold_groups(struct errand_reading *reading)
 
 /* ---- errands ---- */
 
-/* Whether this cell shows that its row is an errand of its own, although its name is blank or the
- * same as above. A further row of an errand adds only a note or one paper. */
+/* Returns whether this cell shows that its row is an errand of its own, although the row's name is
+ * blank or the same as above. A continuation row adds only a note or one required document. */
 static bool sets_apart(const struct errand_reading *reading, size_t at, bool has_name)
 {
     const char *text = reading->cells[at], *above = reading->above[at];
@@ -144,8 +146,8 @@ static void doubt_namesake(const struct errand_list *list, struct errand_row *ro
     }
 }
 
-/* Returns whether the errand just read has the same name and facts as an earlier one. If only the
- * name is the same, either may be outdated, so both are doubted. */
+/* Returns whether the errand just read has the same name and details as an earlier one. If only the
+ * name is the same, either may be outdated, so both are flagged as doubtful. */
 static bool is_repetition(struct errand_reading *reading)
 {
     struct errand_list *list = reading->list;
@@ -189,7 +191,8 @@ static void end_errand(struct errand_reading *reading)
         is_filled(words) ? errand_cell_tidy(words, false, list->arena) : nullptr;
     if (reading->is_bare && errand->id[0] == '\0') {
         errand_facts_doubt(reading, ERRAND_FIELDS, say(list, MSG_ERRAND_LIST_IS_BARE));
-        /* If the row is a title, the last one does not hold for the rows below it. */
+        /* The row has only a name and may be a section title, so stop applying the previous title
+         * to the rows below it. */
         reading->lines.topic = reading->lines.topic_row > 0 ? nullptr : reading->lines.topic;
     }
     if (!is_repetition(reading)) {
@@ -238,8 +241,8 @@ static void keep_cells(struct errand_reading *reading, bool is_first_row)
     }
 }
 
-/* Whether the current row's serial number is of a lower level than its parent's. A spreadsheet
- * program takes (1) for -1. */
+/* Returns whether the serial number marks the row as a sub-item of the last top-level row, as (1),
+ * a circled digit or 2.1 do. A spreadsheet program turns (1) into -1. */
 static bool is_part(const struct errand_reading *reading, const char *serial)
 {
     const char *parent = reading->parent.serial;
@@ -251,7 +254,8 @@ static bool is_part(const struct errand_reading *reading, const char *serial)
            ((rest[0] == '.' || rest[0] == '-') && rest[1] > '0' && rest[1] <= '9');
 }
 
-/* Ends the last errand, unless it is only the common name of the parts that begin here. */
+/* Begins a new errand and ends the previous one, unless the previous row only gives the common name
+ * of the parts that begin here. */
 static void begin_entry(struct errand_reading *reading, const char *name, const char *serial)
 {
     struct errand_list *list = reading->list;
@@ -311,7 +315,8 @@ static void read_entry(struct errand_reading *reading)
 
 /* ---- tables ---- */
 
-/* Returns NULL, or why the table cannot be read. */
+/* Reads the errands of one table. Returns NULL, or a message that says why the table cannot be
+ * read. */
 static const char *read_table(struct errand_reading *reading, struct errand_header *header)
 {
     SCOPED_ARENA scratch = {};
@@ -335,7 +340,8 @@ static const char *read_table(struct errand_reading *reading, struct errand_head
             continue;
         }
         if (errand_lines_has_row(reading)) {
-            /* An errand goes on below a page number, but not below a title. */
+            /* An errand continues below a row that holds a page number, but a new section title
+             * ends it. */
             const char *topic = reading->lines.topic;
             errand_lines_read(reading);
             const char *next = reading->lines.topic;
@@ -358,7 +364,7 @@ static const char *read_table(struct errand_reading *reading, struct errand_head
 struct book_reading {
     struct errand_list *list;
     json_t *names;
-    const char *refusal; /* the first, or NULL */
+    const char *refusal; /* The reason why the first refused sheet was refused, or NULL. */
 };
 
 static void refuse(struct book_reading *book, const char *why)
@@ -367,7 +373,8 @@ static void refuse(struct book_reading *book, const char *why)
     errand_list_remark(book->list, true, say(book->list, MSG_ERRAND_REFUSAL_SHEET, why));
 }
 
-/* Asks about a sheet that may be out of use, as a whole or in unknown parts. */
+/* Returns whether to import the sheet. The user is asked if the sheet, or some unknown part of it,
+ * may be out of use. */
 static bool is_wanted(struct errand_list *list, const struct errand_header *header)
 {
     const struct sheet *sheet = header->sheet;
@@ -438,7 +445,8 @@ static void read_sheet(struct book_reading *book, struct errand_header *header, 
     read_tables(book, &reading, header);
     errand_lines_finish(&reading);
     if (reading.lines.unexplained > ERRAND_LINES_MOST) {
-        /* Its rows and questions go again. */
+        /* The sheet has too many rows that were not understood, so remove the errands and questions
+         * that it added. */
         *list = before;
         if (list->last_note != nullptr) {
             list->last_note->next = nullptr;
@@ -469,7 +477,8 @@ static size_t count_cells(const struct workbook *book)
     return n;
 }
 
-/* Gives each sheet its header or its refusal, and returns how many have a header. */
+/* Finds each sheet's header, or else puts the reason for refusing the sheet into `refusals`.
+ * Returns how many sheets have a header. */
 static size_t find_headers(const struct errand_list *list, const struct workbook *book,
                            struct errand_header *headers, const char **refusals, bool takes_unknown)
 {

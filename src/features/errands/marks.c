@@ -19,7 +19,8 @@ const char *errand_mark_take(const char **text, bool is_name, struct arena *aren
 {
     const char *whole = *text;
     size_t len = strlen(whole), last = word_list_measure_end(MSG_ERRAND_SIGNS_MARKS, whole);
-    /* Other cells may begin with the number of their first item. */
+    /* Only a name can begin with a footnote mark. In other cells, such a sign may number the first
+     * item. */
     size_t first = is_name ? word_list_measure_start(MSG_ERRAND_SIGNS_MARKS, whole) : 0;
     if (last > 0 && last < len) {
         *text = errand_cell_tidy(arena_strndup(arena, whole, len - last), true, arena);

@@ -2,7 +2,8 @@
 
 #include "core/store/internal.h"
 
-/* Each answer is a row of the table meta, whose key is this followed by the note's `memory`. */
+/* Each remembered answer to an import question is a row of the table meta, whose key is this prefix
+ * followed by the errand_note's `memory`. */
 #define META_PREFIX "'errand_answer/' || CAST(?1 AS TEXT) || '/'"
 
 json_t *errand_memory_read(struct store *store, const char *station)

@@ -61,7 +61,8 @@ void namesake_take_over(json_t *page, const json_t *old, struct arena *arena)
     if (get_chinese(card, "topic")[0] == '\0') {
         json_object_set(card, "topic", json_object_get(json_object_get(old, "card"), "topic"));
     }
-    /* An errand for all stations cannot take the search subjects of one, which the others lack. */
+    /* An errand for all stations must not inherit the search subjects of one station's errand,
+     * because the other stations lack those subjects. */
     if (json_word(page, "station")[0] != '\0' || json_word(old, "station")[0] == '\0') {
         json_object_set(page, "subjects", json_object_get(old, "subjects"));
     }

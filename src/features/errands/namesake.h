@@ -1,5 +1,5 @@
-/* Finds the errand in the guide for which a new one may stand. An imported list and an errand that
- * staff add by hand both ask here. */
+/* Finds the existing errand in the guide that a new errand may duplicate. Both imported lists and
+ * errands that staff add by hand use this. */
 #ifndef FEATURES_ERRANDS_NAMESAKE_H
 #define FEATURES_ERRANDS_NAMESAKE_H
 
@@ -7,16 +7,17 @@
 
 #include "base/arena.h"
 
-/* Returns a Chinese name without its verb and its commas, which one list has and another lacks. */
+/* Returns an errand's Chinese name without its verb and commas, so that names from spreadsheets
+ * which differ in these can be compared. */
 const char *namesake_simplify(const char *name, struct arena *arena);
-/* Whether two such names may mean the same errand, so that staff are to be asked. `old_words` are
- * the everyday words of the old errand. */
+/* Returns whether two simplified names may mean the same errand, so that staff should be asked.
+ * `old_words` are the everyday search words of the old errand. */
 bool namesake_is_likely(const char *name, const char *old_name, const char *old_words);
-/* Gives an errand the English name, everyday words and topic of the one that it replaces, as far as
- * it lacks its own. */
+/* Copies the English name, search words and topic from the replaced errand `old` to the new errand
+ * `page`, where that lacks its own. */
 void namesake_take_over(json_t *page, const json_t *old, struct arena *arena);
 
-/* The icon of an imported errand that has taken over none. */
+/* The icon of an imported errand that has not inherited one from an errand that it replaces. */
 #define NAMESAKE_USUAL_ICON "doc"
 
 #endif

@@ -1,4 +1,4 @@
-/* The remarks and questions of a list. */
+/* Collects the remarks and questions that the user sees when importing a spreadsheet of errands. */
 #include <string.h>
 
 #include "base/str.h"

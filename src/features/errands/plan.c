@@ -13,7 +13,8 @@
 #include "features/errands/namesake.h"
 #include "features/errands/planning.h"
 
-/* Follows the digests if the cells were checked, which releases up to 0.9 did not do. */
+/* The suffix of an errand's stored field hashes if the import checked its cells, which releases up
+ * to 0.9 did not do. */
 #define VETTED "+"
 
 constexpr int DIGEST_LEN = 8;
@@ -267,7 +268,8 @@ static void replace_errands(struct planning *planning, size_t i, json_t *page)
     json_decref(ids);
 }
 
-/* A correction in the preview counts as an edit by staff, so the digest is that of the cell. */
+/* Returns the hash of the spreadsheet's own cell. A correction made in the preview is not included,
+ * so that it later counts as an edit by staff. */
 static const char *make_listed_digest(const struct errand_row *row, int field, struct arena *arena)
 {
     return errand_planning_make_digest(row->listed[field] != nullptr ? row->listed[field] : "",

@@ -10,27 +10,29 @@
 
 #include "features/errands/list.h"
 
-/* The answer "yes" under this id chooses the first row for each question on a shipped errand. */
+/* The id of a question that answers all questions about errands shipped with the product at once:
+ * "yes" chooses the first matching row for each. */
 #define ERRAND_ALL_SAME "all_same"
 
 enum errand_outcome { ERRAND_NEW, ERRAND_CHANGED, ERRAND_SAME, ERRAND_LEFT_OUT, ERRAND_OUTCOMES };
 
 struct errand_change {
     enum errand_outcome outcome;
-    const json_t *page; /* as it will be; NULL if the row is left out */
-    const char *lines;  /* what it replaces, what changes and which edits are kept; may be NULL */
+    const json_t *page; /* the errand's page after the import; NULL if the row is left out */
+    /* tells the user what the row replaces, what changes and which edits are kept; may be NULL */
+    const char *lines;
 };
 
 struct errand_plan {
-    json_t *after;                 /* the content with the list; the caller owns it */
+    json_t *after;                 /* the content after the import; the caller owns it */
     struct errand_change *changes; /* one for each row */
     size_t counts[ERRAND_OUTCOMES], removed;
-    size_t replaced; /* the errands that the rows hide */
-    size_t similar;  /* the questions that ERRAND_ALL_SAME answers */
+    size_t replaced; /* how many existing errands the rows hide */
+    size_t similar;  /* how many questions ERRAND_ALL_SAME answers */
 };
 
-/* `content` is a copy (core/content/diff/copy.h) of the station's content, or with the station ""
- * of all content. This adds its questions and remarks to the list. */
+/* Plans the import, and adds its questions and remarks for the user to `list`. `content` is a copy
+ * (core/content/diff/copy.h) of the station's content, or of all content if `station` is "". */
 struct errand_plan errand_plan_make(struct errand_list *list, const json_t *content,
                                     const char *station, day_number today);
 /* Returns the Chinese text of one of the ERRAND_FIELDS, or "". */
@@ -38,8 +40,8 @@ const char *errand_plan_get_field(const json_t *page, int field);
 
 /* ---- tile.c ---- */
 
-/* Gives the station's home screens the tile of the guide. It takes the place of a tile that leads
- * to a page of links to errands. The first home screen gets one anyway, if it has room. Returns
+/* Adds the errand guide's tile to the station's home screens, in place of any tile that leads to a
+ * page of links to errands. The first home screen gets the tile anyway, if it has room. Returns
  * whether anything has changed. */
 bool errand_tile_add(json_t *content, const char *station);
 

@@ -1,4 +1,5 @@
-/* Asks about the errands and notes that earlier lists gave, and that this one no longer has. */
+/* Asks about the errands and notes that came from earlier imports and are missing from the list
+ * being imported. */
 #include <string.h>
 
 #include "base/str.h"
@@ -20,7 +21,8 @@ static bool is_bracket(uint32_t point)
     return point == '(' || point == '[' || point == U'\uFF08' || point == 0x3010;
 }
 
-/* Whether a withdrawn row has this name, alone or before a remark in brackets. */
+/* Returns whether the spreadsheet marks an errand of this name as no longer offered. The name in
+ * the row may be followed by a remark in brackets. */
 static bool is_withdrawn(const struct errand_list *list, const char *name)
 {
     for (const struct errand_row *row = list->rows; row < list->rows + list->n; row++) {
@@ -58,7 +60,8 @@ void errand_planning_ask_withdrawn(struct planning *planning)
     }
 }
 
-/* Whether the row's errand still has the note of an earlier list, and this list gives no notes. */
+/* Returns whether the stored errand for row `i` still has the unedited note from an earlier import,
+ * while this spreadsheet has no column for notes. */
 static bool has_old_note(const struct planning *planning, size_t i)
 {
     const struct errand_row *row = &planning->list->rows[i];

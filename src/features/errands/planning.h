@@ -1,4 +1,4 @@
-/* What the files that make an errand_plan share. */
+/* The state shared by the files that plan an import of errands (errand_plan). */
 #ifndef FEATURES_ERRANDS_PLANNING_H
 #define FEATURES_ERRANDS_PLANNING_H
 
@@ -37,9 +37,11 @@ const char *errand_planning_say_names(const struct errand_list *list, const char
 
 /* ---- plan_lacking.c ---- */
 
-/* An errand from an earlier list goes if this one withdraws it, unless the user keeps it. */
+/* Asks about errands from earlier imports that this list marks as withdrawn. They are removed
+ * unless the user keeps them. */
 void errand_planning_ask_withdrawn(struct planning *planning);
-/* A note often comes from a footnote, whose absence may mean that it no longer holds. */
+/* Asks whether to keep notes from earlier imports that this list lacks. A note often comes from a
+ * footnote, whose absence may mean that it no longer holds. */
 void errand_planning_ask_old_notes(struct planning *planning);
 /* Asks the user whether to remove the errands that came from earlier imports but are missing from
  * this spreadsheet. They are kept by default, because each department may send a spreadsheet with

@@ -49,7 +49,8 @@ int errand_role_read(const char *heading, struct arena *arena)
     word += word[0] == '*';
     size_t len = strcspn(word, "(*:");
     if (word[len] == ':' && word[len + 1] != '\0') {
-        return COLUMN_UNKNOWN; /* It is a label with its value. */
+        /* Text after the colon makes this a label with its value, not a heading. */
+        return COLUMN_UNKNOWN;
     }
     word = arena_strndup(arena, word, len);
     int role = 0;

@@ -14,7 +14,9 @@
 
 constexpr int LOCAL_LEAST = 7;
 constexpr int LOCAL_MOST = 8;
-constexpr int NATIONAL = 11; /* digits of a mobile number, and of most landlines with their code */
+/* the number of digits in a mobile phone number, and in most landline numbers with their area
+ * code */
+constexpr int NATIONAL = 11;
 
 static bool has(enum msg words, const char *word)
 {
@@ -33,7 +35,8 @@ static bool ends(enum msg words, const char *word)
 
 /* ---- phone numbers ---- */
 
-/* `groups` is the number of runs in which the digits were written. */
+/* Returns whether the digits form a plausible phone number. `groups` is the number of separate
+ * groups in which they were written. */
 static bool is_phone(const char *digits, int groups)
 {
     constexpr int HOTLINE = 5;
@@ -49,12 +52,14 @@ static bool is_phone(const char *digits, int groups)
                (groups == 1 && (n == 3 || n == HOTLINE) && strchr("012", digits[1]) != nullptr);
     }
     if (n == LOCAL_LEAST || n == LOCAL_MOST) {
-        return groups == 1 || (groups == 2 && !str_starts(digits, "20")); /* not two years */
+        /* Two groups that begin with 20 are probably two years, as in 2024-2025. */
+        return groups == 1 || (groups == 2 && !str_starts(digits, "20"));
     }
     return groups == 1 && digits[0] == '9' && (n == HOTLINE || n == HOTLINE + 1);
 }
 
-/* Returns the length of the longest phone number with which a narrow text begins, or 0. */
+/* Returns the length of the longest phone number at the start of a text of half-width characters,
+ * or 0. */
 static size_t measure_phone(const char *text)
 {
     char digits[NATIONAL + 2] = "";
@@ -77,7 +82,8 @@ static size_t measure_phone(const char *text)
 
 struct phones {
     int n, long_ones;
-    const char *from, *end; /* with a last extension */
+    /* the span of the phone numbers, including an extension after the last */
+    const char *from, *end;
     bool has_other_digits, has_other_words;
 };
 
@@ -143,7 +149,8 @@ static size_t measure_number(const char *word)
     return len;
 }
 
-/* Returns the end of the first number that has a unit of time and is no date or age, or NULL. */
+/* Finds the first duration in the text: a number with a unit of time that is not a date or an age.
+ * Returns its end, or NULL. */
 static const char *find_period(const char *word, struct arena *arena)
 {
     constexpr int YEAR_DIGITS = 4;
@@ -189,7 +196,7 @@ bool errand_shape_is_number(const char *text, struct arena *arena)
     size_t len = strspn(word, DIGITS ".-~");
     const char *narrow = errand_cell_narrow(text, arena), *rest = narrow + strspn(narrow, DIGITS);
     size_t next = *rest != '\0' ? ascii_count_digits(rest + 1) : 0;
-    /* "1.200" may be twelve hundred, and "15 30" two numbers. */
+    /* Rejects unclear numbers: "1.200" may be twelve hundred, and "15 30" two numbers. */
     bool is_unclear = (*rest == '.' && next == 3) || ((*rest == ' ' || *rest == '\n') && next > 0);
     return ascii_is_digit(word[0]) && word[len] == '\0' && len < LOCAL_LEAST && !is_unclear;
 }
@@ -231,7 +238,8 @@ bool errand_shape_is_value(const char *text, struct arena *arena)
 
 /* ---- other texts ---- */
 
-/* A narrow cell wraps a name, but two lines that are both long may be two names. */
+/* Returns whether the text has two long lines, which may be two names. A single name may also be
+ * wrapped by a narrow cell, so a line break alone is not enough. */
 static bool has_two_long_lines(const char *text, struct arena *arena)
 {
     constexpr int LONG_LEAST = 4;
@@ -244,7 +252,8 @@ static bool has_two_long_lines(const char *text, struct arena *arena)
     return n > 1;
 }
 
-/* The same for papers: the first line names a whole one, and the next is no remark on it. */
+/* Returns whether the text seems to name two documents: the first line names a whole one, and the
+ * next line is not a remark on it. */
 static bool has_two_papers(const char *text, struct arena *arena)
 {
     size_t len = strcspn(text, "\n");

@@ -1,6 +1,7 @@
-/* What happens to open alarms when a member is not there after all: her account has ended or
- * moved, or she has taken an alarm at a hub without a channel and does not arrive. With a channel,
- * the ladder follows a taking. */
+/* Handles open alarms whose staff member turns out to be unavailable: the account has been closed
+ * or moved to another station, or the person took the alarm and does not arrive. The second case is
+ * handled here only on a hub without a messaging channel; otherwise the escalation ladder
+ * (ladder.h) handles it. */
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
@@ -26,24 +27,29 @@ static void await_arrival(struct store *store, const char *id, instant now)
     }
     const struct escalation *settings =
         catalogue_find_escalation(store_catalogue_locked(store), alarm.station);
-    /* A taking lies in the future if the clock has been set back since. */
+    /* The time at which the alarm was taken lies in the future if the clock has been set back
+     * since. */
     instant ahead_s = alarm.taken_at > now ? alarm.taken_at - now : 0;
     instant at = alarm_arrive_by(&alarm) - ahead_s + settings->head_minutes * (instant)MINUTE_S;
     due_set(store, DUE_ARRIVAL, id, alarm_is_taker_gone(store, &alarm) ? now : at);
 }
 
-/* As on the ladder, a taking that has been overdue for a day sounds no more. */
+/* Releases a taken alarm whose staff member has not arrived in time, so that it sounds again. As on
+ * the escalation ladder, an alarm that has been overdue for a day is left alone. */
 static void drop_taking(struct store *store, const struct due_row *due, instant now)
 {
     struct alarm alarm;
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
     if (!watch_has_channels(store) && alarm_find(store, due->key, &alarm) && is_awaited(&alarm) &&
         now < alarm_arrive_by(&alarm) + DAY_S) {
-        /* An entry that says she is there may yet be taken back, so the timer stays. */
+        /* A care entry that says the staff member has arrived keeps the alarm taken. That entry may
+         * yet be undone, so the timer is set again below. */
         if (alarm_find_arrival(store, &alarm) == 0) {
             alarm_drop_taking(store, &alarm, now);
         }
-        /* The op's id is made of the time, so a second drop in one second has no effect. */
+        /* The id of the op that releases the alarm is derived from the time, so a second release in
+         * the same second has no effect. If the alarm is still taken and nobody has arrived, check
+         * again in a minute. */
         if (alarm_find(store, due->key, &alarm) && is_awaited(&alarm)) {
             due_set(store, due->kind, due->key, now + MINUTE_S);
         }
@@ -53,7 +59,8 @@ static void drop_taking(struct store *store, const struct due_row *due, instant 
 static void follow_accounts(struct application *a, instant now)
 {
     if (watch_has_channels(a->store)) {
-        /* Whoever takes her place gets the current round, and kiosks stop naming her. */
+        /* Re-evaluate all escalations, so that whoever replaces the changed staff member gets the
+         * current round of alerts, and kiosks stop naming the old one. */
         ladder_wake_all(a->store, now);
         return;
     }
@@ -87,6 +94,7 @@ static void after_live_apply(struct application *a)
     }
 }
 
-/* After a wrong clock, nobody knows how old a taking is, so it lapses. */
+/* After a wrong clock is corrected, the timer runs at once, because nobody knows how long ago the
+ * alarm was taken. */
 static const struct due_kind due[] = {{DUE_ARRIVAL, drop_taking, due_run_by}, {0}};
 const struct mechanism mechanism_absent_staff = {.due = due, .heard = after_live_apply};

@@ -58,7 +58,8 @@ enum care_alert_change care_alert_check(struct store *store, const char *person,
     return knocked_at != 0 ? CARE_ALERT_KNOCKED : CARE_ALERT_NEW;
 }
 
-/* The ids are read first, because checking changes the table. */
+/* Updates the alert of each resident whose id the query returns, and returns whether any alert is
+ * new. The ids are read first, because the updates change the table. */
 static bool check_each(struct store *store, struct query *query, instant now)
 {
     SCOPED_BUF ids = {};
@@ -77,7 +78,8 @@ static bool check_each(struct store *store, struct query *query, instant now)
 
 bool care_alert_scan(struct store *store, const char *station, instant now)
 {
-    /* Somebody who is still not heard of on a later day is a new alert. */
+    /* Deletes the alerts of earlier days, so that a resident who is still not heard of raises a new
+     * alert today. */
     db_run(store->db, "DELETE FROM care_alert WHERE station = ?1 AND at < ?2", "si", station,
            instant_of_day(day_of_instant(now), 0));
     return check_each(
@@ -141,7 +143,9 @@ size_t care_alert_list_stewards(struct store *store, const char *station, struct
     return n;
 }
 
-/* A taker who has knocked in vain needs the phone to reach the family, until that time is over. */
+/* Returns whether the staff member who took the care case should be alerted again. One who knocked
+ * in vain is left alone for CARE_DOOR_MINUTES, because they need their phone to reach the
+ * family. */
 static bool is_taker_overdue(struct store *store, const struct care_file *file,
                              const struct care_standing *standing, instant now)
 {
@@ -153,7 +157,8 @@ static bool is_taker_overdue(struct store *store, const struct care_file *file,
            care_works_at(&taker, file->person.station);
 }
 
-/* Writes at most one member for each alert, and returns their number. */
+/* Writes to `out` the staff members who took one of the station's care alerts and are overdue with
+ * a result. Returns how many. */
 static size_t list_overdue_takers(struct store *store, const char *station, instant now,
                                   struct arena *arena, const char **out)
 {
@@ -205,7 +210,8 @@ size_t care_alert_list_callers(struct store *store, const char *station, instant
     return n + list_overdue_takers(store, station, now, arena, *out + n);
 }
 
-/* An open curtain and a change in the register are news as well. */
+/* Counts the residents who have given no sign of life since a failed contact attempt that staff
+ * have undone. An open curtain or a later change in the register counts as such a sign. */
 int64_t care_alert_count_mistakes(struct store *store, const char *station, instant now)
 {
     return db_int(

@@ -22,9 +22,9 @@ static void count_for(json_t *counts, const char *member)
                         json_integer(json_integer_value(json_object_get(counts, member)) + 1));
 }
 
-/* On a day off the reminder comes three hours before the member's calls are due. It waits for the
- * end of the quiet hours, but always leaves one hour. On a working day staff see their list, so it
- * comes only in the last half hour. */
+/* Returns when to remind a member of calls to residents. On a day off that is three hours before
+ * they are due, or after the quiet hours, but at least one hour before. On a working day staff see
+ * their list, so the reminder comes only in the last half hour. */
 static instant find_reminder_time(const struct message_context *context, instant due_at,
                                   bool is_day_off)
 {
@@ -35,7 +35,8 @@ static instant find_reminder_time(const struct message_context *context, instant
     return at < due_at - HOUR_S ? at : due_at - HOUR_S;
 }
 
-/* Reading every file is costly. The calls of a day off can change hands, so they are read hourly
+/* Returns whether reminders may be due now, so that the care files must be read, which is costly.
+ * On a day off the check-in calls can pass to another staff member, so the files are read hourly
  * and whenever a duty begins or ends. */
 static bool may_need_reminder(const struct message_context *context, instant due_at, instant since)
 {
@@ -91,8 +92,9 @@ void care_news_send_calls(const struct message_context *context, instant due_at,
     json_decref(counts);
 }
 
-/* Each question is a message of its own, which goes out once for the day that it is about. A
- * response may end after the day's other questions. */
+/* The questions that staff are asked about absent residents. Each is a separate message, sent once
+ * for the day that it is about, because an emergency response may end after the day's other
+ * questions have gone out. */
 enum question { ASK_RETURN, ASK_EVACUEE, ASK_DOUBT, ASK_HOSPITAL, ASK_TRIP, QUESTIONS };
 static const struct {
     const char *name;
@@ -103,7 +105,7 @@ static const struct {
                           {"stays", MSG_CARE_HOSPITAL_N},
                           {"trips", MSG_CARE_TRIP_N}};
 
-/* The day for which the steward is asked this, or 0. */
+/* Returns the day on which the resident's community worker is asked this question, or 0. */
 static day_number find_question_day(const struct care_standing *standing, enum question question)
 {
     switch (question) {
@@ -123,7 +125,8 @@ static day_number find_question_day(const struct care_standing *standing, enum q
 
 static void send_questions(const struct message_context *context, bool only_evacuees)
 {
-    /* for today, and for yesterday */
+    /* The questions for staff about absent residents are counted separately for today and
+     * yesterday. */
     constexpr int DAYS = 2;
     constexpr int GROUPS = DAYS * QUESTIONS;
     struct arena *arena = context->arena;
@@ -144,7 +147,7 @@ static void send_questions(const struct message_context *context, bool only_evac
                 count_for(counts[group], file->steward);
             }
         }
-        /* A stay that an earlier release recorded has no timer yet. */
+        /* Sets the timer for an absence that an earlier release recorded without one. */
         if (standing.has_watch && standing.confirm_by > context->now &&
             day_of_instant(standing.confirm_by) == today) {
             due_set(context->store, CARE_ALERT_DUE, file->person.id, context->now);
@@ -191,7 +194,8 @@ void care_news_send_response(struct store *store, const char *station, instant n
         news_send_to_all(&context, "response.ended", at, text_get(lang, MSG_RESPONSE_WENT_OFF),
                          message_data(&context, nullptr), false);
     }
-    /* Their care resumes after midnight, so this question cannot wait for tomorrow's. */
+    /* Ask staff right away whether evacuated residents are home again. Their care resumes after
+     * midnight, so this cannot wait for tomorrow's questions. */
     if (second_of_instant(now) >= ASK_FROM_S) {
         send_questions(&context, true);
     }

@@ -18,7 +18,8 @@ static const struct escalation defaults = {.id = "",
 static const char *const news_words[] = {NEWS_KIND_LIST(WORD_OF)};
 static const char *const lang_words[] = {LANG_LIST(WORD_OF)};
 
-/* A word that only a later release knows is passed over. */
+/* Reads a list of news kinds into a bit set. Unknown words, as from a later release, are
+ * skipped. */
 static uint32_t read_news(struct reader *reader, const json_t *row, const char *key)
 {
     size_t len = 0;
@@ -116,7 +117,8 @@ bool escalation_is_open(const struct escalation *escalation, instant at)
 bool escalation_is_urgent(const struct escalation *escalation, const struct urgency *urgency)
 {
     const struct term *term = &urgency->term;
-    /* The other units wait for the desk, so nobody has to be woken for them. */
+    /* Only limits in minutes or hours can be urgent. Limits in other units can wait until the
+     * service desk opens. */
     return urgency->is_danger ||
            (term->unit == TERM_MINUTES && term->n <= escalation->urgent_minutes) ||
            (term->unit == TERM_HOURS && term->n <= escalation->urgent_minutes / 60);

@@ -1,4 +1,4 @@
-/* The keys of a station's `escalation`. */
+/* The schema of a station's `escalation` settings in the content. */
 #include "core/content/load/schema_rules.h"
 #include "features/escalation/content.h"
 

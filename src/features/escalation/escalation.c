@@ -1,5 +1,5 @@
-/* Tells staff who are not looking at a screen of alarms and of routine news. The feature has no ops
- * of its own: it listens to those of the others. */
+/* Notifies staff who are not looking at a screen of alarms and routine news. This feature has no
+ * ops of its own: it reacts to the ops of other features. */
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
@@ -26,7 +26,8 @@
 #include "features/escalation/straight.h"
 #include "features/escalation/watch.h"
 
-/* The op may have joined a press to another alarm of that kiosk, or made an alarm of one. */
+/* Updates the escalation of the kiosk's untaken help alarms. The op may have joined a button press
+ * to one of them, or turned a press into an alarm. */
 static void hear_presses(struct application *a, const char *kiosk)
 {
     struct query *untaken = db_query(a->store->db,
@@ -55,7 +56,8 @@ static void hear_alarm(struct application *a)
     }
 }
 
-/* The request now waits for somebody, or for somebody else. */
+/* Starts the escalation and queues the news for a request that now waits for a staff member, or for
+ * a different one. */
 static void hear_waiting(struct application *a, enum news_kind kind, const char *ticket,
                          instant now)
 {
@@ -71,7 +73,8 @@ static void hear_each(struct application *a, enum news_kind kind, struct query *
     }
 }
 
-/* These ops move any number of requests, each of which gets an event in this turn. */
+/* Queues news for every request that a hand-over moved. Such an op can move any number of requests,
+ * and gives each an event. */
 static void hear_hand_over(struct application *a, instant now)
 {
     hear_each(a, NEWS_PASSED,
@@ -82,7 +85,8 @@ static void hear_hand_over(struct application *a, instant now)
               now);
 }
 
-/* If nobody has the request yet, the person who takes it will see the photo. */
+/* Tells staff of a new photo only if the request has an owner. Otherwise the member who takes it
+ * will see the photo anyway. */
 static void hear_photo(struct application *a, instant now)
 {
     if (db_int(a->store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1 AND owner <> ''", "s",
@@ -91,7 +95,9 @@ static void hear_photo(struct application *a, instant now)
     }
 }
 
-/* Completing a claim has added a reply to its wish (features/wall/course.c). */
+/* Tells staff that a wish on a public board was fulfilled. Completing a neighbour's claim adds a
+ * `reply` event to the wish's ticket (features/wall/course.c), which is how the wish is found
+ * here. */
 static void hear_gift(struct application *a, instant now)
 {
     SCOPED_ARENA arena = {};
@@ -124,8 +130,9 @@ static void hear_lapse(struct application *a, instant now)
     }
 }
 
-/* Whether this op has made a party's finished work count as done. That event is dated half a turn
- * after the party's report (request_passed_add_done), and the first confirmation adds it. */
+/* Returns whether this op is the first confirmation of work that an outside party has reported as
+ * finished. That confirmation adds the `done` event, ordered directly after the party's report
+ * (request_passed_add_done). */
 static bool confirms_job(struct application *a)
 {
     return (a->kind == OP_CONFIRM || a->kind == OP_RATE || a->kind == OP_FOLLOW_UP) &&
@@ -139,7 +146,8 @@ static bool confirms_job(struct application *a)
                   op_kind_word(OP_CONFIRM), op_kind_word(OP_RATE), op_kind_word(OP_FOLLOW_UP)) != 0;
 }
 
-/* Another system may have a work order for the request, which it must now stop. */
+/* Tells webhooks that a request has ended, because another system may have a work order for it that
+ * must now stop. */
 static void hear_outcome(struct application *a, instant now)
 {
     if (a->kind == OP_WITHDRAW || a->kind == OP_DONE || a->kind == OP_REFUSE || confirms_job(a)) {
@@ -189,7 +197,8 @@ static void run_case(struct store *store, const struct due_row *due, instant now
     check_case(store, due->key, now);
 }
 
-/* The end of a response brings forward the day on which care resumes for those evacuated. */
+/* Rechecks the cases of evacuated residents, because the end of an emergency response brings
+ * forward the day on which their care resumes. */
 static void hear_response(struct application *a, instant now)
 {
     struct query *people = db_query(
@@ -203,7 +212,8 @@ static void hear_response(struct application *a, instant now)
     care_news_send_response(a->store, a->body.station, now);
 }
 
-/* Whether a correction has moved a request that nobody has into another grid. */
+/* Returns whether the op corrects the contact details of a request without an owner, and so moves
+ * it into another area (grid, 网格). */
 static bool has_new_grid(struct application *a)
 {
     if (a->kind != OP_CONTACT || a->body.grid[0] == '\0') {
@@ -254,7 +264,8 @@ static void hear_other(struct application *a, instant now)
 
 static void hear_words(struct application *a, instant now)
 {
-    if (a->verdict.due_at != 0) { /* A corrected answer has made the request more urgent. */
+    /* The resident has corrected an answer in the form, which made the request more urgent. */
+    if (a->verdict.due_at != 0) {
         ladder_wake(a->store, REACH_REQUEST, a->body.ticket);
     }
     news_add_request(a->store, NEWS_WORDS, a->body.ticket, a->turn, a->judged_at, now);
@@ -314,7 +325,8 @@ static void hear(struct application *a)
         hear_lapse(a, now);
         break;
     case OP_PUBLISH:
-        reach_update_ways(a->store); /* It may have added a station. */
+        /* The op may have added a station, so update the ways to reach staff. */
+        reach_update_ways(a->store);
         break;
     default:
         hear_other(a, now);
@@ -341,7 +353,9 @@ static void note_channels(struct store *store, instant now)
     }
 }
 
-/* News goes out once under its key, which may name a day that is yet to come. */
+/* After a wrong clock is corrected, renames the deduplication keys of staff news that was sent with
+ * future dates. News goes out only once per key, so those keys would block the real news on those
+ * days. */
 static void reset_news(struct store *store, const char *kind, instant now)
 {
     due_run_by(store, kind, now);
@@ -351,7 +365,8 @@ static void reset_news(struct store *store, const char *kind, instant now)
            "i", instant_of_day(day_of_instant(now) + 1, 0));
 }
 
-/* A reminder must not run early, so each is planned again from its job. */
+/* After a wrong clock is corrected, deletes far-off reminders about outside parties' jobs and
+ * schedules them anew from the jobs. Running them at once would remind staff too early. */
 static void reset_job_reminders(struct store *store, const char *kind, instant now)
 {
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND at > ?2", "si", kind, now + DAY_S);

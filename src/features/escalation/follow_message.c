@@ -20,7 +20,7 @@
 #include "features/escalation/request_gist.h"
 #include "lib/messaging/variable.h"
 
-constexpr int STATE_CHARS_MAX = 6; /* Tencent Cloud would cut off a longer one. */
+constexpr int STATE_CHARS_MAX = 6; /* Tencent Cloud would cut off a longer template variable. */
 
 static struct message compose(const struct message_context *context,
                               const struct incident *incident, const char *event, enum msg tag,
@@ -83,7 +83,7 @@ struct message follow_message_of_reminder(const struct message_context *context,
     return compose(context, incident, "reminder", MSG_FOLLOW_TAG_OPEN, text_get(lang, news));
 }
 
-/* NULL if nobody has tried before. */
+/* Returns why staff are being called again, or NULL if nobody has tried before. */
 static const char *say_reason(const struct message_context *context,
                               const struct incident *incident)
 {
@@ -111,15 +111,18 @@ struct message follow_message_add_reason(const struct message_context *context,
 {
     struct arena *arena = context->arena;
     enum lang lang = context->settings->lang;
-    /* The last line leads to the link, so it stays the last. After a knock it is left out, because
-     * it would tell staff to go and look instead of calling the family or the police. */
+    /* The reason goes before the last line, which leads to the link. After an unanswered knock that
+     * line is left out, because it would tell staff to go and look instead of calling the family or
+     * the police. */
     const char *reason = say_reason(context, incident), *last = strrchr(round.text, '\n');
     if (reason == nullptr || last == nullptr) {
         return round;
     }
     round.text = arena_printf(arena, "%.*s\n%s%s", (int)(last - round.text), round.text, reason,
                               incident->doors > 0 ? "" : last);
-    if (incident->doors > 0) { /* The usual heading would say that nobody has gone. */
+    /* Somebody has already knocked, so the usual heading, which says that nobody has gone, would be
+     * wrong. */
+    if (incident->doors > 0) {
         const char *head =
             text_fmt(arena, lang, MSG_ESCALATION_HEAD, text_get(lang, MSG_FOLLOW_DOOR),
                      message_station_name(context, lang));
@@ -133,11 +136,14 @@ const char *follow_message_question_variables(const struct message_context *cont
 {
     struct incident question = *incident;
     question.title = (struct text){text_get(LANG_ZH, MSG_FOLLOW_ASK_SPOKEN), ""};
-    question.ticket = nullptr; /* The request's answer would take the place of the question. */
+    /* If a ticket were set, the voice call would read out an answer from the request's form instead
+     * of this question. */
+    question.ticket = nullptr;
     return message_alarm_variables(context, &question, incident->alarm->raised_at);
 }
 
-/* The text names her, because she may read it herself on a phone that the station shares. */
+/* Returns the incident's state in words. The text names the staff member who took it, because that
+ * person may read it on a phone that the station shares. */
 static const char *say_state(const struct message_context *context, const struct incident *incident)
 {
     struct member member;

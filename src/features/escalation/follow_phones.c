@@ -79,7 +79,8 @@ struct woken {
     const char *station, *member, *phone, *recipient;
 };
 
-/* Those who may have got a call or a text about it since their last all-clear. */
+/* Lists the people who may have got a call or a text about the incident since their last
+ * all-clear. */
 static size_t list_woken(const struct message_context *context, const struct incident *incident,
                          struct woken out[WOKEN_MAX])
 {
@@ -106,7 +107,8 @@ static size_t list_woken(const struct message_context *context, const struct inc
     return n;
 }
 
-/* Whether she has it as her own phone, or as that of her duty. */
+/* Returns whether the phone that was alerted is this staff member's own, or the one in their duty
+ * rota entry. */
 static bool is_phone_of(const struct message_context *context, const struct woken *one,
                         const char *member)
 {
@@ -128,7 +130,7 @@ void follow_phones_give_all_clear(const struct message_context *context,
     struct woken woken[WOKEN_MAX + 1];
     size_t n = list_woken(context, incident, woken);
     const struct alarm *alarm = incident->alarm;
-    /* The member who took or closed it knows. */
+    /* The member who took or closed the incident knows already, and gets no all-clear. */
     bool is_taken = incident->state == INCIDENT_TAKEN;
     const char *knows = "";
     if (alarm != nullptr) {

@@ -117,8 +117,9 @@ static bool read_alarm(struct store *store, struct arena *arena, struct incident
 
 /* ---- requests ---- */
 
-/* A spot is road/ROAD/LANDMARK/SIDE or estate/ESTATE/BUILDING. Only names from the content are
- * used, and no building, because the reporter may live there. */
+/* Returns the display name of a location given as road/ROAD/LANDMARK/SIDE or
+ * estate/ESTATE/BUILDING. Only names from the content are used, and the building is left out
+ * because the reporter may live there. */
 static struct text place_of_spot(const struct catalogue *catalogue, const char *spot,
                                  struct arena *arena)
 {
@@ -142,7 +143,8 @@ static struct text place_of_spot(const struct catalogue *catalogue, const char *
     return estate != nullptr ? estate->name : (struct text){"", ""};
 }
 
-/* The kind of hazard is not personal: it is a fixed option that kiosks show to every visitor. */
+/* Returns the name of the reported hazard. It is not personal data, because it is a fixed option
+ * that kiosks show to every visitor. */
 static struct text name_of_sight(const struct request_kind *kind, const char *what,
                                  const char *body, struct arena *arena)
 {
@@ -195,8 +197,9 @@ static void describe_request(const struct catalogue *catalogue, const struct req
         out->state == INCIDENT_CLOSED ? arena_strdup(arena, query_text(row, AT_STATE)) : "";
 }
 
-/* A warden's or a sensor's report is filed on the staff's own form, whose name says nothing. Its
- * finding is encrypted, except for an unanswered door. */
+/* Sets the title of a building rep's or a sensor's report. Both are filed on the staff's general
+ * form, whose name says nothing. What was found is encrypted, so the title can name it only for an
+ * unanswered door. */
 static void name_report(struct store *store, const struct request_kind *kind, struct incident *out)
 {
     if (kind != catalogue_find_jot(store_catalogue_locked(store), out->station)) {
@@ -220,28 +223,30 @@ static enum incident_state state_of_request(struct store *store, const char *sta
 {
     struct member member;
     if (request_is_untaken(request_state_of(state))) {
-        /* A request that was passed to an office outside is nobody's to take here. */
+        /* An owner who is not a staff member is an outside office, so the request counts as
+         * taken. */
         return owner[0] == '\0' || member_find(store, owner, &member) ? INCIDENT_WAITING
                                                                       : INCIDENT_TAKEN;
     }
     return request_is_in_hand(request_state_of(state)) ? INCIDENT_TAKEN : INCIDENT_CLOSED;
 }
 
-/* It promises neither a visit nor anything within the hour. */
+/* Returns whether the urgency promises neither a visit nor anything within the hour. */
 static bool is_leisurely(const struct urgency *urgency)
 {
     const struct term *term = &urgency->term;
     return !urgency->is_arrival && term->n > (term->unit == TERM_MINUTES ? HOUR_S / MINUTE_S : 1);
 }
 
-/* A request is urgent whatever its time limit is, if the night would otherwise use that up. */
+/* Sets the incident's `is_urgent` and `can_wait`. A request is urgent, whatever its time limit, if
+ * the quiet hours would otherwise use that limit up. */
 static void judge_urgency(struct store *store, const struct urgency *urgency, instant filed_at,
                           instant due_at, struct incident *out)
 {
     const struct escalation *settings =
         catalogue_find_escalation(store_catalogue_locked(store), out->station);
     instant now = store->env->wall(store->env->ctx);
-    /* If the content has lost the urgency, the time that was promised decides. */
+    /* If the urgency is no longer in the content, the promised time limit decides instead. */
     struct urgency promised = {
         .term = {.unit = TERM_MINUTES, .n = (int32_t)((due_at - filed_at) / MINUTE_S)}};
     out->is_urgent =
@@ -252,7 +257,8 @@ static void judge_urgency(struct store *store, const struct urgency *urgency, in
                     !escalation_is_morning_late(settings, now, due_at);
 }
 
-/* After a person has ended the danger, the rest of the work wakes nobody. */
+/* Updates a request's incident from the danger alarms of its merged group. Once those are closed,
+ * the remaining work on the request is not urgent enough to wake anybody. */
 static void follow_alarms(struct store *store, struct arena *arena, struct incident *out)
 {
     struct alarm *alarms = nullptr;
@@ -306,7 +312,8 @@ static bool read_request(struct store *store, struct arena *arena, struct incide
         " ORDER BY turn DESC LIMIT 1",
         "s", out->ref);
     out->state = state_of_request(store, query_text(row, AT_STATE), out->owner);
-    /* Nobody knows whether a kind that the content has lost was confidential. */
+    /* A kind that is no longer in the content is treated as confidential, because it may have
+     * been. */
     out->is_confidential = kind == nullptr || request_is_discreet(catalogue, kind) ||
                            complaint_is_about_staff(store, out->ref);
     if (out->is_confidential) {
@@ -324,7 +331,8 @@ static bool read_request(struct store *store, struct arena *arena, struct incide
     return true;
 }
 
-/* A duplicate has no course of its own, but it is closed with its lead. */
+/* Returns the request's state if it is closed, or "". This also works for a merged duplicate, which
+ * is closed with its lead. */
 static const char *read_result(struct store *store, const char *ticket, struct arena *arena)
 {
     struct query *row = db_query(
@@ -335,8 +343,9 @@ static const char *read_result(struct store *store, const char *ticket, struct a
     return result;
 }
 
-/* The alarm says how far staff have got, and its request says what may be told. A kiosk can send
- * the alarm ahead of the request. */
+/* Adds the details of the request that raised this alarm. The alarm says how far staff have got,
+ * and the request decides what messages may reveal. The request may be missing, because a kiosk can
+ * send the alarm first. */
 static void add_request(struct store *store, struct arena *arena, struct incident *out)
 {
     char number[NUMBER_SHOWN_SIZE];
@@ -365,7 +374,8 @@ static void add_request(struct store *store, struct arena *arena, struct inciden
     }
 }
 
-/* Whatever the ticket is, the group must not learn whose text it was. */
+/* Fills in the incident for an alarm raised by a cry for help in a resident's text. It is always
+ * confidential, because the group chat must not learn who wrote the text. */
 static void add_cry(struct store *store, struct arena *arena, struct incident *out)
 {
     struct incident request = make_empty(REACH_REQUEST, out->alarm->ticket);
@@ -389,7 +399,7 @@ static void read_care(struct store *store, struct arena *arena, struct incident 
                  "s", out->ref);
     while (query_next(query)) {
         const char *taker = query_text(query, 0);
-        /* A member is named only if she has them all. */
+        /* A member is named only if that one member has taken all the alerts. */
         out->staff =
             out->count++ == 0 || str_equal(out->staff, taker) ? arena_strdup(arena, taker) : "";
         out->untaken += taker[0] == '\0';

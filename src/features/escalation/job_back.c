@@ -21,7 +21,8 @@ static void wake_each(struct store *store, struct query *tickets, instant now)
     }
 }
 
-/* An op may also end the job of a request that its body does not name. */
+/* Schedules a check of the outside parties' jobs that the op touched. These can include the job of
+ * a request that the op's body does not name. */
 void job_back_hear(struct application *a, instant now)
 {
     if (a->body.ticket[0] != '\0' || a->kind == OP_POSTING_LAPSE) {
@@ -32,7 +33,7 @@ void job_back_hear(struct application *a, instant now)
                            "si", a->body.ticket, a->n),
                   now);
     }
-    if (a->kind == OP_REOPEN || a->kind == OP_REDO) { /* It reopens the whole merged group. */
+    if (a->kind == OP_REOPEN || a->kind == OP_REDO) { /* These ops reopen the whole merged group. */
         wake_each(a->store,
                   db_query(a->store->db,
                            "SELECT DISTINCT j.ticket FROM ticket_event e"
@@ -49,7 +50,7 @@ void job_back_wake_all(struct store *store, instant now)
 
 /* ---- timed jobs ---- */
 
-/* Returns "" if the request has no current job. */
+/* Returns the JOB_BACK_DUE key of the request's current job, or "" if it has none. */
 static const char *make_key(struct store *store, const char *ticket, struct arena *arena,
                             instant *at)
 {
@@ -92,6 +93,8 @@ void job_back_run(struct store *store, const struct due_row *due, instant now)
     } else {
         db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind,
                due->key);
-        plan_reminder(store, ticket, now); /* The key also changes when a wrong time is reached. */
+        /* The timer's key is out of date. That can also follow from a wrong clock, so plan the
+         * reminder again. */
+        plan_reminder(store, ticket, now);
     }
 }

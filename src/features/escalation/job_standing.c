@@ -33,8 +33,9 @@ struct party_reach party_find_reach(struct store *store, const struct job *job)
     return best;
 }
 
-/* Nobody waits for the answer to a message that has failed, and a reminder gives the party as long
- * again as a new job would. */
+/* Returns why and when an outside party's job comes back to staff. A failed message ends the wait
+ * for the party to respond, and a reminder gives the party as much time again as a new job
+ * would. */
 struct job_return job_back_find(struct store *store, const char *ticket, struct arena *arena,
                                 struct job *job)
 {
@@ -66,7 +67,8 @@ bool job_back_is_due(struct store *store, const char *ticket, instant now)
     return find_due_return(store, ticket, now).why != JOB_WHY_NONE;
 }
 
-/* A step of their own shows that staff have seen it. */
+/* Returns since when the job has been waiting for staff, or 0. If staff have acted on the request
+ * since the job came back to them, they have seen it and need no alert. */
 instant job_back_find_waiting(struct store *store, const char *ticket, instant now)
 {
     struct job_return back = find_due_return(store, ticket, now);
@@ -95,7 +97,8 @@ const char *job_back_say(struct store *store, const char *ticket, enum lang lang
     if (back.why == JOB_WHY_NONE || (back.at > now && job.passed_by[0] != '\0')) {
         return "";
     }
-    /* The name of an office that is no partner was typed. */
+    /* The name of an office that is not a partner is free text, so messages use a general word
+     * instead. */
     const char *name =
         job.party[0] != '\0' ? text_in(job.name, lang) : text_get(lang, MSG_PARTY_THE_OFFICE);
     const char *text =

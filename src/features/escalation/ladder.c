@@ -21,13 +21,14 @@
 #include "features/notifications/notification.h"
 
 enum {
-    AT_ONCE = 2, /* a due time before all others, except that of new content */
+    AT_ONCE = 2, /* a timer time that runs before all others, except the timer for new content */
     ROUND_MANAGER = 1,
     ROUND_NEIGHBOURS = LADDER_FIRST_ROUNDS - 1,
     ROUND_HOURLY = 8,       /* from this round on, the wait is an hour */
-    LADDER_LASTS_S = DAY_S, /* Then a daily reminder takes the place of the rounds. */
+    LADDER_LASTS_S = DAY_S, /* After this long, a daily reminder replaces the rounds of calls. */
     FIRST_REMINDER_S = 2 * HOUR_S,
-    /* Kiosks get this long to tell a restored hub what has been taken or closed since its copy. */
+    /* Kiosks get this long to tell a restored hub what has been taken or closed since its
+     * backup. */
     RESTORE_GRACE_S = 20,
 };
 
@@ -44,7 +45,8 @@ static const char *const *list_neighbours(const struct message_context *context,
     return emergency != nullptr ? emergency->neighbours : nullptr;
 }
 
-/* A channel that serves several of the stations gets the post once, because the key is the same. */
+/* Queues a post about the incident for group chats and webhooks. A channel that serves several of
+ * the alerted stations gets it only once, because the notification's key is the same. */
 static void post(const struct message_context *context, const struct ladder *ladder,
                  struct message message, struct notification notification)
 {
@@ -65,7 +67,7 @@ static void post(const struct message_context *context, const struct ladder *lad
 static void post_round(const struct recipients *to, const struct ladder *ladder)
 {
     const struct incident *incident = to->incident;
-    /* The link of a request contains its number, which is not told of a confidential one. */
+    /* A confidential request gets no link, because the link would reveal its ticket number. */
     bool has_link = !incident->is_confidential && (str_equal(incident->topic, REACH_ALARM) ||
                                                    str_equal(incident->topic, REACH_REQUEST));
     struct message round = message_of_round(to->context, incident, &ladder->at);
@@ -93,7 +95,8 @@ static void call_stewards(const struct recipients *to)
     }
 }
 
-/* Sending a round again adds only what a new channel, number or shift makes possible. */
+/* Sends the messages of the current escalation round. Sending a round again adds only the messages
+ * that a new channel, phone number or duty shift makes possible. */
 static void send_round(const struct message_context *context, const struct incident *incident,
                        struct ladder *ladder)
 {
@@ -134,7 +137,8 @@ static void send_round(const struct message_context *context, const struct incid
     }
 }
 
-/* The database that a restored copy replaced has probably said this already. */
+/* Returns whether the incident ended before the hub was restored from a backup. The replaced
+ * database has then probably announced the end already. */
 static bool is_old_end(struct store *store, const struct incident *incident,
                        const struct ladder *ladder)
 {
@@ -152,7 +156,8 @@ static const char *topic_of_end(const struct message_context *context,
     return arena_printf(context->arena, "%s_end", incident->topic);
 }
 
-/* Its topic is another, so that it is not withdrawn and does not count as reaching anybody. */
+/* Announces that the incident was taken or closed. The message has a topic of its own, so that it
+ * is not cancelled with the pending alerts and does not count as having reached anybody. */
 static void send_end(const struct message_context *context, const struct incident *incident,
                      const struct ladder *ladder)
 {
@@ -179,14 +184,15 @@ static void send_end(const struct message_context *context, const struct inciden
         end.key = arena_printf(context->arena, "%s.there", key);
     }
     post(context, ladder, message, end);
-    /* Nobody should go back to sleep on a taking that is not confirmed. */
+    /* Send no all-clear if the incident was taken only through a link, without signing in. That is
+     * too uncertain for staff to go back to sleep on. */
     if (incident->state != INCIDENT_UNCONFIRMED && !is_old && !incident->has_alarm) {
         follow_phones_give_all_clear(context, incident, key);
     }
 }
 
-/* Posts something other than a round, and returns its key. It is withdrawn when the state changes.
- */
+/* Posts a follow-up message that is not a round of calls, and returns its key. The message is
+ * withdrawn when the incident's state changes. */
 static const char *post_follow_up(const struct message_context *context,
                                   const struct incident *incident, struct ladder *ladder,
                                   struct message message)
@@ -228,7 +234,8 @@ instant ladder_play_round(const struct message_context *context, const struct in
     return ladder_wait_after(context->settings, round->round);
 }
 
-/* The grace begins when a restored hub first looks at something from before the restore. */
+/* Returns the end of the grace period in which kiosks update a restored hub. It begins when the hub
+ * first looks at an incident from before the restore. */
 static instant find_grace_end(struct store *store, instant restored_at, instant now)
 {
     if (store_meta_int(store, META_RESTORE_SEEN, 0) != restored_at) {
@@ -239,7 +246,8 @@ static instant find_grace_end(struct store *store, instant restored_at, instant 
     return until <= now + RESTORE_GRACE_S ? until : 0;
 }
 
-/* Returns the end of the grace if the incident must wait for it, and otherwise 0. */
+/* Returns the end of the grace period after a restore if the incident must wait for it, and
+ * otherwise 0. */
 static instant wait_for_kiosks(const struct message_context *context,
                                const struct incident *incident)
 {
@@ -255,7 +263,8 @@ static bool is_set_back(const struct message_context *context, const struct ladd
     return context->now < ladder->written_at - MINUTE_S;
 }
 
-/* The time is part of every key, so it must differ from that of each ladder before. */
+/* Returns the start time for a new escalation. The time is part of every message's key, so it must
+ * differ from that of the previous escalation. */
 static instant find_beginning(const struct message_context *context, const struct ladder *ladder)
 {
     instant last = ladder->at.began_at;
@@ -274,24 +283,28 @@ static void begin(const struct message_context *context, const struct incident *
         .round = is_resumed || was_tried ? ROUND_MANAGER : 0,
         .began_at = find_beginning(context, ladder),
         .has_lapsed = is_resumed,
-        /* Neighbours who have not heard of an end yet must hear of the next one. */
+        /* Neighbouring stations that were alerted and got no all-clear stay included, so that they
+         * get the next one. */
         .has_neighbours = (is_resumed || ladder->next_at != 0) && ladder->at.has_neighbours};
     ladder->next_at = context->now + ladder_wait_after(context->settings, ladder->at.round);
-    /* Staff who are at every door need their phones to reach the families. */
+    /* If staff are at every unanswered door, the next round waits, because they need their phones
+     * to reach the families. */
     if (incident->doors > 0 && incident->doors == incident->untaken &&
         incident->due_at > ladder->next_at && incident->due_at < context->now + HOUR_S) {
         ladder->step = STEP_ASKED;
         ladder->next_at = incident->due_at;
     }
-    /* A delayed "somebody is on the way" would arrive after the new round, and call it off. */
+    /* Cancels any unsent "somebody is on the way", which would arrive after the new round and seem
+     * to call it off. */
     follow_phones_withdraw_all_clear(context, incident);
     notification_supersede(context->store, topic_of_end(context, incident), incident->ref,
                            arena_printf(context->arena, "%s/%s/%" PRId64 "/", incident->topic,
                                         incident->ref, ladder->at.began_at));
 }
 
-/* The ladder keeps its height and its next round, so that pressing again and again cannot keep the
- * manager or the neighbours from being called. */
+/* Repeats the alerts after a visitor has pressed the help button again. The escalation keeps its
+ * round and the time of its next one, so that repeated presses cannot keep the manager or the
+ * neighbouring stations from being alerted. */
 static void begin_again(const struct message_context *context, struct ladder *ladder)
 {
     bool is_at_top = ladder->at.round >= ROUND_NEIGHBOURS;
@@ -327,8 +340,9 @@ static void remind(const struct message_context *context, const struct incident 
     }
 }
 
-/* A day may pass in a moment, when a clock that started wrong after a power cut is corrected. A
- * young ladder that has reached nobody therefore goes on, unless it comes from a restored copy. */
+/* Returns whether the escalation has run for its full day. Correcting a clock that was wrong after
+ * a power cut can make a day pass at once. An escalation that has had few rounds and reached nobody
+ * therefore goes on, unless it comes from a restored backup. */
 static bool has_run_out(const struct message_context *context, const struct incident *incident,
                         const struct ladder *ladder)
 {
@@ -340,14 +354,17 @@ static bool has_run_out(const struct message_context *context, const struct inci
             ladder->written_at <= notification_restored_at(context->store));
 }
 
-/* Returns when to look again, or 0. */
+/* Advances the escalation of an incident that nobody has taken. Returns when to check it again, or
+ * 0. */
 static instant climb(const struct message_context *context, const struct incident *incident,
                      struct ladder *ladder)
 {
     instant now = context->now, restored_at = notification_restored_at(context->store);
     bool is_new = ladder->state != INCIDENT_WAITING;
     if (is_new && incident->moved_at != 0 && incident->moved_at <= restored_at - LADDER_LASTS_S) {
-        return 0; /* ladder_adopt finds it if it is an alarm. */
+        /* The incident was over a day old when the hub was restored from a backup, so alert nobody.
+         * If it is an alarm, ladder_adopt still picks it up. */
+        return 0;
     }
     instant grace_end = wait_for_kiosks(context, incident);
     if (grace_end != 0) {
@@ -362,7 +379,7 @@ static instant climb(const struct message_context *context, const struct inciden
         ladder->step = STEP_REMINDING;
         ladder->next_at = now;
     } else if (ladder->step == STEP_RESTING || (morning > now && ladder->step != STEP_REMINDING)) {
-        /* The round in which the night found it is completed in the morning. */
+        /* The round that the quiet hours interrupted is completed in the morning. */
         ladder->step = STEP_USUAL;
         ladder->next_at = now + ladder_wait_after(context->settings, ladder->at.round);
     } else if (ladder->step == STEP_REMINDING
@@ -384,7 +401,7 @@ static instant climb(const struct message_context *context, const struct inciden
 static void stop(const struct message_context *context, const struct incident *incident,
                  struct ladder *ladder)
 {
-    /* How a request goes on after it was taken is no news for the group. */
+    /* The group chat is not told how a request goes on after it was taken. */
     bool is_news = ladder->state == INCIDENT_WAITING || str_equal(incident->topic, REACH_ALARM) ||
                    str_equal(incident->topic, INCIDENT_CARE);
     notification_withdraw(context->store, incident->topic, incident->ref);
@@ -396,26 +413,27 @@ static void stop(const struct message_context *context, const struct incident *i
     ladder->next_at = 0;
 }
 
-/* Tells staff of a new taking or of the arrival that they were asked about, and plans what is next.
- */
+/* Tells staff that a colleague has newly taken the alarm, or has confirmed arriving after being
+ * asked, and schedules the escalation's next step. */
 static void note_taking(const struct message_context *context, const struct incident *incident,
                         struct ladder *ladder)
 {
     const struct alarm *alarm = incident->alarm;
     instant arrive_by = alarm_arrive_by(alarm);
     bool is_new = ladder->state != INCIDENT_TAKEN || ladder->taken_at != alarm->taken_at;
-    /* An earlier release has told staff of it without noting which taking it was. */
+    /* An earlier release has already announced that the alarm was taken, without recording when. */
     bool is_told = ladder->state == INCIDENT_TAKEN && ladder->taken_at == 0;
     if ((is_new && !is_told) || (ladder->step == STEP_ASKED && alarm->arrived_at != 0)) {
         stop(context, incident, ladder);
     }
-    /* The care entry that counted as her arrival has been taken back. */
+    /* The care entry that counted as the member's arrival has been undone. */
     bool is_undone = ladder->step == STEP_REMINDING && alarm->arrived_at == 0 &&
                      str_equal(alarm->kind, INCIDENT_CARE) &&
                      context->now < arrive_by + LADDER_LASTS_S;
     ladder->step = is_undone ? STEP_USUAL : ladder->step;
     if (is_new || is_undone) {
-        /* A taking lies in the future if the clock has been set back since. */
+        /* The time at which the alarm was taken lies in the future if the clock has been set back
+         * since. */
         instant ahead_s = alarm->taken_at > context->now ? alarm->taken_at - context->now : 0;
         ladder->taken_at = alarm->taken_at;
         ladder->next_at = arrive_by - ahead_s;
@@ -426,7 +444,8 @@ static void note_taking(const struct message_context *context, const struct inci
     }
 }
 
-/* Follows an alarm that a signed-in member has taken. Returns when to look again. */
+/* Advances the escalation of an alarm that a signed-in staff member has taken. Returns when to
+ * check it again. */
 static instant follow(const struct message_context *context, const struct incident *incident,
                       struct ladder *ladder)
 {
@@ -434,7 +453,8 @@ static instant follow(const struct message_context *context, const struct incide
     note_taking(context, incident, ladder);
     instant grace_end = wait_for_kiosks(context, incident);
     if (grace_end != 0) {
-        /* The row is dated at the restore, since the replaced database may have sent this news. */
+        /* Store the escalation with the time of the restore from backup, because the replaced
+         * database may already have announced this state. */
         ladder_write(context->store, incident, ladder, notification_restored_at(context->store));
         return grace_end;
     }
@@ -457,8 +477,9 @@ static instant follow(const struct message_context *context, const struct incide
     return ladder->next_at;
 }
 
-/* An alarm calls staff for this request, and its end wakes this ladder again. Other systems still
- * hear when the request stops waiting, unless the alarm's ladder tells them of the same taking. */
+/* Suspends a request's own escalation while the alarm that it raised alerts staff; the alarm's end
+ * resumes it. Other systems are still told when the request stops waiting, unless its owner has
+ * taken the alarm, which the alarm's escalation announces. */
 static void stand_by(const struct message_context *context, const struct incident *incident,
                      struct ladder *ladder)
 {
@@ -469,15 +490,17 @@ static void stand_by(const struct message_context *context, const struct inciden
     bool is_told = incident->state == INCIDENT_TAKEN && incident->is_owner_going;
     if (ladder->state == INCIDENT_WAITING && !is_told) {
         struct ladder wait = *ladder;
-        wait.at.began_at = ladder->written_at; /* Each wait needs a key of its own. */
+        /* Each period of waiting needs its own message key, which includes `began_at`. */
+        wait.at.began_at = ladder->written_at;
         send_end(context, incident, &wait);
     }
     *ladder = (struct ladder){.state = incident->state, .at = ladder->at};
     ladder_write(context->store, incident, ladder, context->now);
 }
 
-/* A station has one call for its cries for help. But a cry that the member on duty can take does
- * not wait behind one that she may be unable to end. */
+/* Returns whether this cry-for-help alarm is covered by an escalation that is already running,
+ * since a station has one for all such alarms. An alarm that the staff member on duty can take is
+ * not covered by one that they may lack the right to end. */
 static bool joins_open_call(struct store *store, const struct incident *incident,
                             const struct ladder *ladder, struct arena *arena)
 {
@@ -499,7 +522,8 @@ static bool joins_open_call(struct store *store, const struct incident *incident
     return joins;
 }
 
-/* The cries that had joined a call need one of their own when it ends. */
+/* Schedules a check of the station's open cry-for-help alarms. Those that shared the escalation of
+ * another such alarm need their own when it ends. */
 static void wake_joined(struct store *store, const char *station)
 {
     struct query *row = db_query(
@@ -519,7 +543,8 @@ static instant look(struct store *store, const char *topic, const char *ref, str
     if (str_equal(topic, INCIDENT_CARE) && care_alert_verify(store, ref, now)) {
         ladder_renew(store, topic, ref);
     }
-    /* A request that has only stood by has had no ladder of its own. */
+    /* A request has had no escalation of its own if only its alarm has alerted staff (see
+     * stand_by). */
     bool is_known = ladder_read(store, topic, ref, &ladder) &&
                     (ladder.at.began_at != 0 || !str_equal(topic, REACH_REQUEST));
     if (!incident_read(store, topic, ref, arena, &incident) || (!is_known && !incident.is_urgent)) {
@@ -534,7 +559,9 @@ static instant look(struct store *store, const char *topic, const char *ref, str
     if (incident.state == INCIDENT_WAITING && str_equal(topic, REACH_REQUEST) &&
         !incident.is_job_back &&
         care_alert_covers_report(store, ref, is_known && now >= ladder.next_at, now)) {
-        notification_withdraw(store, topic, ref); /* A change of the case wakes it again. */
+        /* Staff already handle this building rep's report through the resident's care case, so
+         * cancel its alerts. A change of the case resumes this escalation. */
+        notification_withdraw(store, topic, ref);
     } else if (incident.state == INCIDENT_WAITING &&
                joins_open_call(store, &incident, &ladder, arena)) {
         next_at = now + ladder_wait_after(context.settings, 0);
@@ -542,7 +569,8 @@ static instant look(struct store *store, const char *topic, const char *ref, str
         next_at = climb(&context, &incident, &ladder);
     } else if (incident.state == INCIDENT_UNCONFIRMED && ladder.at.has_lapsed &&
                ladder.state == INCIDENT_WAITING) {
-        /* Anybody may hold the link, so it pauses the ladder only once. */
+        /* Anybody may hold the link in a notification, so taking the alarm through it pauses the
+         * escalation only once. */
         send_end(&context, &incident, &ladder);
         next_at = climb(&context, &incident, &ladder);
     } else if (incident.state == INCIDENT_TAKEN && incident.alarm != nullptr &&
@@ -660,7 +688,8 @@ void ladder_wake_taken(struct store *store)
                               "i", (int64_t)INCIDENT_TAKEN));
 }
 
-/* Nobody is called to an alarm that has been waiting for a day. */
+/* Gives an open alarm an escalation if it has none. Nobody is called to an alarm that has been
+ * waiting for a day. */
 static void adopt_alarm(struct store *store, const char *id, struct arena *arena, instant now)
 {
     struct incident incident;

@@ -27,32 +27,42 @@
 
 #define LADDER_DUE "ladder"
 
-/* After this many rounds, everybody has been called. */
+/* After this many rounds of an escalation, everybody has been alerted, including the manager and
+ * the neighbouring stations. */
 enum { LADDER_FIRST_ROUNDS = 3 };
 
-/* The seconds between this round and the next. */
+/* Returns the seconds to wait between this round of alerts and the next. */
 instant ladder_wait_after(const struct escalation *settings, int64_t round);
-/* Sends one round through the context's outlet without storing a ladder, and returns that wait. */
+/* Sends one round of alerts through the context's `outlet` without storing any escalation state.
+ * Returns the seconds until the next round. */
 instant ladder_play_round(const struct message_context *context, const struct incident *incident,
                           struct message_round *round);
 
-/* Has the ladder look at the incident before the hub's step ends. */
+/* Schedules a check of the incident's escalation, to run before the hub finishes its current batch
+ * of work. */
 void ladder_wake(struct store *store, const char *topic, const char *ref);
-/* The same, but only if staff have been told of this incident. */
+/* Like ladder_wake, but only if staff have already been told of this incident. */
 void ladder_wake_known(struct store *store, const char *topic, const char *ref);
-/* The same for an incident that has grown: a ladder past its first rounds begins again. */
+/* Like ladder_wake, for an incident that has grown, as when another care alert is added. An
+ * escalation that is past its first rounds begins again. */
 void ladder_renew(struct store *store, const char *topic, const char *ref);
-/* The same for one that has become more urgent: its ladder begins again in any case. */
+/* Like ladder_wake, for an incident that has become more urgent. Its escalation always begins
+ * again. */
 void ladder_restart(struct store *store, const char *topic, const char *ref);
-/* The same for an alarm that a visitor has asked for again: all who were called are called anew. */
+/* Like ladder_wake, for an alarm whose visitor has asked for help again. Everybody who was called
+ * is called again. */
 void ladder_repeat(struct store *store, const char *alarm);
-/* Wakes every running ladder, and begins one for what has been waiting for less than a day. */
+/* Schedules a check of every running escalation, and begins one for each incident that has been
+ * waiting for less than a day. */
 void ladder_wake_all(struct store *store, instant now);
-/* Wakes the ladders of taken alarms, because an account may have ended. */
+/* Rechecks the escalation of taken alarms, because the account of a member who took one may have
+ * ended. */
 void ladder_wake_taken(struct store *store);
-/* Gives a next step to every open alarm and care alert that has none, as after an upgrade. */
+/* Schedules an escalation for every open alarm and care alert that has none, as after an
+ * upgrade. */
 void ladder_adopt(struct store *store, instant now);
-/* A message about the incident has ended; if it failed, others may have to be called. */
+/* Called when sending a message about the incident has succeeded or failed. After a failure, other
+ * staff may have to be alerted. */
 void ladder_note_outcome(struct store *store, const char *topic, const char *ref);
 
 void ladder_run(struct store *store, const struct due_row *due, instant now);

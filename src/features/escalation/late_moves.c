@@ -12,7 +12,8 @@
 #include "features/escalation/message.h"
 #include "features/escalation/news.h"
 
-/* The key is the row of the op that asked for the transfer, a slash, and the station to tell. */
+/* The timer for an overdue transfer of a care file. Its key is the row of the op that asked for the
+ * transfer, a slash, and the id of the station to tell. */
 #define DUE_MOVE "care_move"
 
 constexpr int WEEK_S = CARE_MOVE_LATE_DAYS * DAY_S;
@@ -22,7 +23,8 @@ static const char *make_key(struct arena *arena, int64_t op, const char *station
     return arena_printf(arena, "%" PRId64 "/%s", op, station);
 }
 
-/* A declined transfer is the old station's alone. */
+/* Returns whether the transfer of a care file concerns this station. A declined transfer concerns
+ * only the old station. */
 static bool concerns(const struct care_move *move, const char *station)
 {
     return str_equal(move->origin, station) ||
@@ -48,7 +50,8 @@ static void remind(struct store *store, const struct due_row *due, instant now)
     if (own == nullptr) {
         db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind,
                due->key);
-    } else if (!care_move_is_late(own, now)) { /* The clock has come back. */
+        /* The transfer is not late after all, because the clock was set back. */
+    } else if (!care_move_is_late(own, now)) {
         due_set(store, due->kind, due->key, own->asked_at + WEEK_S);
     } else if (allowed_at > now) {
         due_set(store, due->kind, due->key, allowed_at);
@@ -74,7 +77,8 @@ static void after_live_apply(struct application *a)
     }
 }
 
-/* A reminder is never more than a week away. */
+/* After a wrong clock is corrected, runs at once the reminders that are over a week away, which a
+ * reminder never should be. */
 static void reset_reminders(struct store *store, const char *kind, instant now)
 {
     db_run(store->db, "UPDATE due SET at = ?2 WHERE kind = ?1 AND at > ?3", "sii", kind, now,

@@ -1,6 +1,7 @@
-/* Makes a request and its alarm (features/emergency/life.h) one incident for staff. A move of the
- * request wakes the alarm's ladder. A member who takes or ends the alarm has taken the request, and
- * her arrival begins the work, so the hub makes those moves for her. */
+/* Makes a request and its danger alarm (features/emergency/life.h) one incident for staff. An op on
+ * the request triggers a check of the alarm's escalation. A staff member who takes or ends the
+ * alarm has thereby taken the request, and arriving begins the work, so the hub makes those ops on
+ * that person's behalf. */
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request.h"
@@ -14,7 +15,8 @@
 
 #define DUE_REQUEST "alarm_request"
 
-/* The job runs before the ladder, whose jobs have the same time and a later name. */
+/* This timer runs before the escalation ladder's timers, which have the same time but sort later by
+ * name. */
 constexpr int AT_ONCE = 2;
 
 static void move_request(struct store *store, const struct alarm *alarm, enum op_kind kind,
@@ -34,8 +36,9 @@ static bool is_in_state(struct store *store, const char *ticket, enum request_st
                   ticket, request_state_word(state)) != 0;
 }
 
-/* A neighbour can take the alarm, but not the request. Taking the request of a group would also
- * take its other alarms, to which nobody has said that she is going. */
+/* Marks the request as taken or in progress when a staff member has taken its alarm or arrived.
+ * Staff of a neighbouring station can take the alarm, but not the request. Taking a merged request
+ * would also take its group's other alarms, to which nobody has promised to go. */
 static void follow_alarm(struct store *store, const struct alarm *alarm, instant now)
 {
     SCOPED_ARENA arena = {};
@@ -54,7 +57,7 @@ static void follow_alarm(struct store *store, const struct alarm *alarm, instant
     if (is_in_state(store, alarm->ticket, REQUEST_FILED)) {
         move_request(store, alarm, OP_TAKE, member.id, now);
     }
-    /* She may have come in the place of the colleague who has the request. */
+    /* The member who arrived may have come instead of the colleague who owns the request. */
     if (alarm->arrived_at != 0 && is_in_state(store, alarm->ticket, REQUEST_TAKEN)) {
         move_request(store, alarm, OP_WORK, member.id, now);
     }
@@ -69,7 +72,8 @@ static void run(struct store *store, const struct due_row *due, instant now)
     }
 }
 
-/* Any of them may have had a ladder before its group got the alarm. */
+/* Wakes the escalation of each request in the merged group, because any of them may have had one
+ * before the group got the alarm. */
 static void wake_group(struct store *store, const char *ticket)
 {
     struct query *row = db_query(store->db, REQUEST_GROUP_TICKETS, "s", ticket);
@@ -98,12 +102,13 @@ static void after_live_apply(struct application *a)
         return;
     }
     if (a->verdict.is_danger && life_is_hand_over(a->kind) && watch_has_channels(a->store)) {
-        ladder_wake_taken(a->store); /* A member has handed over all her requests. */
+        ladder_wake_taken(a->store); /* A member has handed over all their requests. */
     }
     SCOPED_ARENA arena = {};
     struct alarm *alarms = nullptr;
     for (size_t i = life_list_moved(a, &arena, &alarms); i-- > 0;) {
-        if (a->kind == OP_FILE) { /* Its alarm may have come ahead, and been taken already. */
+        /* The request's alarm may have arrived first, and been taken already. */
+        if (a->kind == OP_FILE) {
             due_set(a->store, DUE_REQUEST, alarms[i].id, AT_ONCE);
         }
         if (watch_has_channels(a->store)) {

@@ -27,7 +27,8 @@
 #include "lib/messaging/variable.h"
 
 enum {
-    LATE_S = 2 * MINUTE_S,     /* An alarm that is older when it is first sent says so. */
+    /* If an alarm is older than this when it is first sent, the message says so. */
+    LATE_S = 2 * MINUTE_S,
     WAITING_MINUTES_MAX = 120, /* A longer wait is counted in hours. */
 };
 
@@ -73,7 +74,8 @@ static const char *append(const struct message_context *context, const char *tex
     return more[0] == '\0' ? text : arena_printf(context->arena, "%s%s%s", text, between, more);
 }
 
-/* A chat is read on a later day too, so the date is given instead of "today". */
+/* Returns the time for a chat message. Another day is given by its date, because the message may be
+ * read on a later day too. */
 static const char *say_time(const struct message_context *context, instant at)
 {
     const char *clock = text_clock(context->arena, at);
@@ -83,7 +85,8 @@ static const char *say_time(const struct message_context *context, instant at)
     return append(context, text_date(context->arena, context->settings->lang, at), " ", clock);
 }
 
-/* Routine news can have no mark, because one post has several requests. */
+/* Whether a message gets the placeholder that is later filled with the estate of an encrypted
+ * address. Routine news cannot have it, because one post covers several requests. */
 enum place_told { PLACE_AS_STORED, PLACE_WITH_ESTATE };
 
 static struct request_gist read_gist(const struct message_context *context,
@@ -150,7 +153,8 @@ static const char *say_head(const struct message_context *context, enum msg tag)
                 message_station_name(context, context->settings->lang));
 }
 
-/* Such a ladder begins with round 1. */
+/* Returns whether this is the first round after the escalation resumed, because an alarm taken
+ * through a link was not confirmed in time. A resumed escalation begins with round 1. */
 static bool is_resumed(const struct message_round *round)
 {
     return round->has_lapsed && round->round == 1;
@@ -175,12 +179,14 @@ static bool is_late(const struct incident *incident, const struct message_round 
 static const char *say_when(const struct message_context *context, const struct incident *incident,
                             const struct message_round *round)
 {
-    /* No time is told of a confidential request. */
+    /* A message about a confidential request gives no time. */
     if (incident->is_confidential || (incident->raised_at == 0 && round->round == 0)) {
         return "";
     }
     instant at = incident->raised_at != 0 ? incident->raised_at : round->began_at;
-    if (incident->untaken > 0) { /* The care ladder may have begun again since. */
+    /* Uses the time of the oldest untaken care alert, because the escalation may have restarted
+     * since that was raised. */
+    if (incident->untaken > 0) {
         at = db_int(store_db(context->store), at,
                     "SELECT at FROM care_alert WHERE station = ?1 AND taker = '' AND at < ?2"
                     " ORDER BY at LIMIT 1",
@@ -201,7 +207,8 @@ static const char *say_when(const struct message_context *context, const struct 
     return FILL(context, MSG_ESCALATION_WAITING, time, text_number(context->arena, minutes));
 }
 
-/* The outbox adds an alarm's link as the next line, unless the robot refuses links. */
+/* Returns the last line of the message, which tells staff what to do. The outbox adds an alarm's
+ * link after it, unless the chat robot refuses links. */
 static enum msg find_advice(const struct message_context *context, const struct incident *incident)
 {
     char url[META_VALUE_MAX];
@@ -220,7 +227,7 @@ static enum msg find_advice(const struct message_context *context, const struct 
     return has_link ? MSG_ESCALATION_DO_LINK : MSG_ESCALATION_DO_TAKE;
 }
 
-/* An alarm that a request has raised, and of which everybody may be told. */
+/* Returns whether the incident is an alarm raised by a request that is not confidential. */
 static bool is_open_danger(const struct incident *incident)
 {
     return incident->alarm != nullptr && incident->ticket != nullptr && !incident->is_confidential;
@@ -382,7 +389,8 @@ static json_t *make_data(const struct message_context *context, const struct inc
         json_object_set_new(data, "danger_to_life", json_true());
         set_string(data, "danger_result", incident->result);
     }
-    struct member member; /* Staff may type any words for an office outside. */
+    /* `staff` may be free text that names an outside office, so only a real member's id is sent. */
+    struct member member;
     if (member_find(context->store, incident->staff, &member)) {
         set_string(data, "staff", member.id);
     }
@@ -411,8 +419,8 @@ const char *message_dump(const struct message_context *context, json_t *value)
 
 /* ---- whole messages ---- */
 
-/* A request's alarm keeps the request's events. Where one of those would say something else of a
- * request, it gets a name of its own. */
+/* Returns the webhook event type. An alarm raised by a request uses the request's event types, with
+ * the prefix "danger_" where the event would mean something else for a request. */
 const char *message_name_event(const struct message_context *context,
                                const struct incident *incident, const char *event)
 {
@@ -462,7 +470,8 @@ struct message message_of_end(const struct message_context *context,
                       job_standing_say(context->store, incident->ref, context->settings->lang,
                                        context->now, context->arena));
     }
-    /* In release 78d5200c, care.taken meant an unanswered door. */
+    /* A taken care alert is called "paused", because in release 78d5200c the event care.taken meant
+     * an unanswered door. */
     const char *taken = str_equal(incident->topic, INCIDENT_CARE) ? "paused" : "taken";
     return (struct message){.type =
                                 message_name_event(context, incident, is_closed ? "closed" : taken),
@@ -477,7 +486,8 @@ static const char *shorten(const struct message_context *context, const char *te
     return variable_shorten(context->arena, text, VARIABLE_NAME_MAX);
 }
 
-/* A first round says nothing of a wait, unless its alarm is late or was given up by somebody. */
+/* Returns how long the incident has waited, as text. The first round of alerts gives "", unless its
+ * alarm reached the hub late or a staff member gave it up. */
 static const char *say_waited(const struct message_context *context,
                               const struct incident *incident, instant at, instant began_at)
 {
@@ -493,8 +503,9 @@ static const char *say_waited(const struct message_context *context,
                     text_number(context->arena, is_long ? (context->now - at) / HOUR_S : minutes));
 }
 
-/* The usual text says that nobody has taken the matter. That is true of the call for help, but not
- * of the alert, so a channel without the door's own template names the former. */
+/* Adds the template variables for an alert about a resident who did not answer the door. A channel
+ * without the template staff_door uses the usual one, which says that nobody has taken the matter.
+ * Somebody has taken the care alert, so that text names the call for further help instead. */
 static void add_door(const struct message_context *context, const struct incident *incident,
                      json_t *pairs)
 {
@@ -511,17 +522,18 @@ const char *message_alarm_variables(const struct message_context *context,
                                     const struct incident *incident, instant began_at)
 {
     instant at = incident->raised_at != 0 ? incident->raised_at : began_at;
-    /* A call that named an earlier day would make a new press sound like a forgotten alarm. */
+    /* For an old alarm, use the time of the latest press of the help button. An earlier day would
+     * make a new press sound like a forgotten alarm. */
     if (incident->alarm != nullptr && context->now - at >= DAY_S / 2) {
         instant pressed_at = press_find_last(context->store, incident->alarm);
         at = pressed_at != 0 ? pressed_at : at;
     }
-    /* The hour and the date do not fit together. */
+    /* The template has room for the time of day or the date, but not both. */
     const char *time = context->now - at < DAY_S / 2 ? text_clock(context->arena, at)
                                                      : text_date(context->arena, LANG_ZH, at);
     struct request_gist gist = read_gist(context, incident, PLACE_WITH_ESTATE);
     const char *what = gist.lead[0] != '\0' ? gist.lead : text_in(incident->title, LANG_ZH);
-    /* An emergency call is at the station, which is named already. */
+    /* An alarm from the help button is at the station itself, which the message already names. */
     const char *where = str_equal(incident->kind, "sos") ? "" : text_in(gist.place, LANG_ZH);
     json_t *pairs = json_pack("[[s, s], [s, s], [s, s], [s, s], [s, s], [s, s]]", "station",
                               shorten(context, message_station_name(context, LANG_ZH)), "time",

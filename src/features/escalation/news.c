@@ -25,9 +25,9 @@
 #include "features/requests/additions.h"
 
 enum {
-    BUNDLE_BYTES_MAX = 1700, /* 企业微信 takes 2,048 bytes */
+    BUNDLE_BYTES_MAX = 1700, /* 企业微信 (WeCom) accepts messages of at most 2,048 bytes */
     NAMES_MAX = 3,
-    CARE_FROM_S = 9 * HOUR_S, /* or from the end of the quiet hours */
+    CARE_FROM_S = 9 * HOUR_S, /* care news is sent from 9:00, or from the end of the quiet hours */
     CARE_SPAN_S = 9 * HOUR_S,
 };
 
@@ -57,9 +57,9 @@ static bool has_kind(uint32_t set, enum news_kind kind)
 
 struct event {
     enum news_kind kind;
-    const char *word; /* of an event that only webhooks get, and that has no kind */
+    const char *word; /* the name of an event that only webhooks get, and that has no kind */
     const char *ref, *type;
-    int64_t number; /* tells it from others of this kind and ref */
+    int64_t number; /* distinguishes the event from others of this kind and ref */
     instant happened_at;
     json_t *data;
 };
@@ -117,13 +117,15 @@ void news_add_request(struct store *store, enum news_kind kind, const char *tick
             .happened_at = happened_at,
             .data = message_data(&context, &incident)};
         post_event(&context, &news);
-        /* Its ladder has stopped, so nothing else would tell anybody before the morning. */
+        /* An urgent request that is taken but overdue is announced even at night. Its escalation
+         * has stopped, so nothing else would tell anybody before the morning. */
         bool is_pressing = kind == NEWS_OVERDUE && incident.is_urgent && !incident.can_wait &&
                            incident.state == INCIDENT_TAKEN;
         if (is_pressing && escalation_after_quiet(context.settings, now) > now) {
             send_alone(&context, ticket);
         }
-        /* The ladder tells people that an urgent request has come. */
+        /* A newly filed urgent request is not queued as news, because its escalation already tells
+         * staff. */
         if (kind != NEWS_FILED || !incident.is_urgent) {
             queue_event(&context, &news);
         }
@@ -174,8 +176,11 @@ struct bundle {
     struct message_context context;
     struct member *staff;
     size_t staff_len;
-    bool *is_named;  /* for each member: responsible for the item at hand */
-    int64_t *texted; /* for each member: items for which the content wants a text */
+    /* for each entry of `staff`: whether that person is responsible for the news item being
+     * added */
+    bool *is_named;
+    /* for each entry of `staff`: how many of that person's news items are to be sent by SMS */
+    int64_t *texted;
     struct buf lines;
     int64_t left_out;
     uint32_t texted_kinds;
@@ -217,7 +222,8 @@ static bool name_officers(struct bundle *bundle, const char *grid)
     return has_any;
 }
 
-/* The managers of all stations are named only for a station that has none of its own. */
+/* Names the station's managers as responsible. Managers of all stations are named only if the
+ * station has none of its own. */
 static void name_managers(struct bundle *bundle)
 {
     bool has_any = false;
@@ -312,13 +318,15 @@ static bool add_request(struct bundle *bundle, enum news_kind kind, const char *
     }
     bool has_owner = name_member(bundle, request.owner);
     if (kind == NEWS_PASSED && !has_owner && request.owner[0] != '\0') {
-        return false; /* It went to an office outside. */
+        /* The request was passed to an outside office, so there is no member to tell. */
+        return false;
     }
     if ((!has_owner && !name_officers(bundle, request.grid)) || kind == NEWS_OVERDUE ||
         kind == NEWS_BAD_RATING || kind == NEWS_CLAIM_LAPSED) {
         name_managers(bundle);
     }
-    /* Who deals with a confidential request, and how it is going, would hint at what it is. */
+    /* A confidential request is only reported as "changed". Its owner and progress would hint at
+     * what it is. */
     enum lang lang = context->settings->lang;
     const char *label = request.is_confidential ? text_get(lang, MSG_ESCALATION_NEWS_CHANGED)
                                                 : say_label(context, kind, ticket);
@@ -358,7 +366,8 @@ static void add_trouble(struct bundle *bundle, const char *ref)
              trouble_says(context->arena, context->settings->lang, &trouble, context->now), true);
 }
 
-/* A request is listed once, under the most pressing news about it. */
+/* Collects the station's waiting news. A request is listed once, under the most pressing news about
+ * it. */
 static void gather(struct bundle *bundle)
 {
     struct store *store = bundle->context.store;
@@ -384,7 +393,7 @@ static void gather(struct bundle *bundle)
     }
 }
 
-/* A bundle is sent once under the same `name` and `at`. */
+/* Sends the collected news, only once for the same `name` and `at`. */
 static void send_bundle(struct bundle *bundle, const char *name, instant at)
 {
     const struct message_context *context = &bundle->context;
@@ -430,7 +439,7 @@ static void send_bundle(struct bundle *bundle, const char *name, instant at)
     }
 }
 
-/* Posts and texts at once that this request is overdue. */
+/* Tells staff at once, by group chat and SMS, that this request is overdue. */
 static void send_alone(const struct message_context *context, const char *ticket)
 {
     struct bundle bundle = begin_bundle(context);
@@ -441,7 +450,7 @@ static void send_alone(const struct message_context *context, const char *ticket
     buf_fini(&bundle.lines);
 }
 
-/* Returns the number of files. */
+/* Adds lines about the care files that need following up, and returns the number of those files. */
 static int64_t add_care(struct bundle *bundle)
 {
     static const struct {

@@ -1,7 +1,7 @@
-/* Routine news for staff. A webhook gets each event at once. For people the events wait and are
- * then sent as one bundle, outside the quiet hours: the station's robots name who is responsible,
- * and those members get a text if the content asks for it. Events that staff have handled meanwhile
- * are left out. Hub only, in a batch. */
+/* Routine news for staff. A webhook gets each event at once. For people the events are collected
+ * and sent as one bundle, outside the quiet hours: a post in the station's group chats names the
+ * responsible staff, who also get an SMS if the settings ask for it. Events that staff have handled
+ * meanwhile are left out. Hub only, inside a transaction. */
 #ifndef FEATURES_ESCALATION_NEWS_H
 #define FEATURES_ESCALATION_NEWS_H
 
@@ -14,13 +14,15 @@ struct message_context;
 
 #define NEWS_DUE "staff_news"
 
-/* `event` tells this event from others of the same kind and ticket. */
+/* Queues news about a request. `event` distinguishes it from other events of the same kind and
+ * ticket. */
 void news_add_request(struct store *store, enum news_kind kind, const char *ticket, int64_t event,
                       instant happened_at, instant now);
 /* Tells only webhooks that a request has ended. `word` is its new state. */
 void news_add_outcome(struct store *store, const char *word, const char *ticket, int64_t event,
                       instant happened_at, instant now);
-/* The trouble stays news while its row in the table kiosk_trouble says that it is present. */
+/* Queues news of a fault at a kiosk. The news is sent only while the table kiosk_trouble still
+ * lists the fault as present. */
 void news_add_trouble(struct store *store, const struct kiosk_row *kiosk, const char *trouble,
                       instant now);
 
@@ -28,21 +30,23 @@ void news_add_trouble(struct store *store, const struct kiosk_row *kiosk, const 
  * (features/care/concern.h). It does so by day only, and once a day however often it is called. */
 void news_send_care(struct store *store, const char *station, instant now);
 
-/* Posts the line for this member and texts her, or the managers if she has no phone. Each member
- * gets one post and one text under the same `name` and `at`. */
+/* Posts the text `line` for this staff member in the group chat and sends it by SMS, to the
+ * managers if the member has no phone. Each member gets only one post and one SMS for the same
+ * `name` and `at`. */
 void news_send_to_member(const struct message_context *context, const char *name, instant at,
                          const char *member, const char *line);
-/* Posts the line and the event `type` at once, also in the quiet hours, and once under `at`. With
- * `is_urgent` it also texts all the station's staff. It takes over `data`. */
+/* Posts the text `line` to group chats and the event `type` to webhooks at once, even in the quiet
+ * hours, and only once for the same `at`. With `is_urgent` all the station's staff also get an SMS.
+ * Takes ownership of `data`. */
 void news_send_to_all(const struct message_context *context, const char *type, instant at,
                       const char *line, struct json_t *data, bool is_urgent);
 
-/* Posts the line for the station's managers, and texts them. It does so once a day under one name.
- * The caller keeps out of the quiet hours. */
+/* Posts the text `line` for the station's managers in the group chat and sends them an SMS, at most
+ * once a day for the same `name`. The caller must avoid the quiet hours. */
 void news_send_to_managers(const struct message_context *context, const char *name,
                            const char *line);
 
-/* Sends the bundle of the station that the job's key names. */
+/* Sends the collected news of the station that the timer's key names. */
 void news_run(struct store *store, const struct due_row *due, instant now);
 
 #endif

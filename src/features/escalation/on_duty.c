@@ -30,7 +30,8 @@ size_t on_duty_list(const struct catalogue *catalogue, const char *station, inst
             continue;
         }
         out[n] = on_duty_of_rota(duties[i]);
-        /* Without a public number, only the member's own phone can reach this person. */
+        /* A rota entry without a public phone number gets the service desk's. The person on duty is
+         * not at the desk, so only their own phone can reach them. */
         if (out[n].phone[0] == '\0') {
             out[n].phone = found->phone;
             out[n].is_certain = out[n].is_certain && out[n].member[0] != '\0';

@@ -12,23 +12,25 @@ struct on_duty {
     enum on_duty_kind kind;
     const struct duty *duty; /* NULL unless the kind is ON_DUTY_ROTA */
     const char *phone;
-    const char *member; /* the staff account that the duty names, or "" */
-    bool is_certain;    /* as in struct present_duty */
-    bool is_unanswered; /* The phone is the desk's, and this person is elsewhere. */
+    const char *member; /* the id of the staff account in the duty rota entry, or "" */
+    bool is_certain;    /* Somebody is certain to be on duty, as in struct present_duty. */
+    bool is_unanswered; /* The phone is the service desk's, and the person on duty is elsewhere. */
 };
 struct on_duty on_duty_of_rota(struct present_duty present);
 
-/* Lists everybody whom the rota names at this moment. If none of them is certain, it adds the desk
- * during its hours, and otherwise the night phone. During a closure the night phone comes first.
- * Returns how many there are. */
+/* Lists everybody whom the duty rota names at this time. If none of them is certain to be there, it
+ * adds the service desk's phone during its hours, and otherwise the night phone. During a closure
+ * the night phone comes first. Returns the number of entries. */
 size_t on_duty_list(const struct catalogue *catalogue, const char *station, instant at,
                     struct on_duty out[ON_DUTY_MAX]);
-/* The first phone of that list on which one can rely, or "" if there is none. */
+/* Returns the first phone from on_duty_list that is certain to be staffed, or "" if there is
+ * none. */
 const char *on_duty_phone(const struct catalogue *catalogue, const char *station, instant at);
 /* Whether a phone number from the content can receive a text, which a landline cannot. */
 bool on_duty_is_mobile(const char *phone);
 
-/* Whether visitors can get to a kiosk, by the station's week or else by the escalation's `open`. */
+/* Returns whether visitors can get to a kiosk at this time, going by the station's weekly hours or
+ * else by the key `open` in its escalation settings. */
 enum station_door on_duty_find_door(const struct catalogue *catalogue, const char *station,
                                     instant at);
 

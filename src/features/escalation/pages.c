@@ -29,7 +29,8 @@ static const char *say_outcome(struct ledger_call *call, const struct notificati
     } else if (str_equal(entry->code, NOTIFICATION_SAME_PHONE)) {
         outcome = why;
     } else if (notification_code_is_limit(entry->code)) {
-        /* It was never sent, even if a later round or the taking has withdrawn it since. */
+        /* A sending limit stopped this message, so show it as queued or failed, even if it has been
+         * withdrawn since. */
         outcome = say(call, MSG_CALL_TOLD_BECAUSE,
                       text_word(call->lang, "alarm_told",
                                 entry->state <= NOTIFICATION_SENDING ? "queued" : "failed"),
@@ -48,14 +49,16 @@ static const char *name_way(const struct ledger_call *call, const struct notific
                entry->way == MESSAGING_CALL ? MSG_ESCALATION_BY_CALL : MSG_ESCALATION_BY_TEXT);
 }
 
-/* One line for all rounds: the first message that was accepted, or else the latest attempt. If a
- * later one was stopped by a limit, was missed or is confirmed, the line says that too. */
+/* Adds one line to the page for all messages to one recipient by one means (post, SMS or call). It
+ * shows the first message that was accepted, or else the latest attempt. If a later one hit a
+ * sending limit, was missed or was confirmed, the line says that too. */
 static void put_route(struct ledger_call *call, const struct notification_entry *entries, size_t n)
 {
     const struct notification_entry *shown = &entries[0], *latest = shown;
     int64_t sent = 0;
     for (size_t i = 0; i < n; i++) {
-        /* A message that was withdrawn untried must not hide what became of the one before. */
+        /* A message that was withdrawn before any attempt is skipped, so that it does not hide the
+         * outcome of the previous one. */
         bool is_blank = entries[i].state == NOTIFICATION_WITHDRAWN && entries[i].code[0] == '\0';
         if (is_same_route(&entries[0], &entries[i]) && !is_blank) {
             latest = &entries[i];

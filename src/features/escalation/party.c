@@ -17,19 +17,21 @@
 #include "features/matching/content.h"
 #include "features/notifications/review.h"
 
-constexpr int JOBS_MAX = 16; /* of one request, that have ended in the last two days */
+/* the most jobs of one request that are considered, of those that ended in the last two days */
+constexpr int JOBS_MAX = 16;
 
-/* What one party has to hear. */
+/* The message that one outside party has to get about a job. */
 struct telling {
     struct message_context context;
     struct job job;
     struct incident incident;
-    const char *word;          /* for the messages party_tag.WORD and party_do.WORD */
-    const char *template_name; /* NULL: it is not worth a text or a call */
+    /* the WORD in the translation keys party_tag.WORD and party_do.WORD */
+    const char *word;
+    const char *template_name; /* NULL if the news is not worth a text or a call */
     const char *key, *phone_key;
     char phone[PHONE_SIZE];
     instant at;
-    int64_t serial; /* It tells apart two messages with the same word. */
+    int64_t serial; /* Distinguishes two messages with the same `word`. */
 };
 
 /* ---- what there is to tell ---- */
@@ -54,7 +56,9 @@ static void choose_for_live(struct telling *telling)
         choose(telling, "remind", "party_reminder", job->reminded_at);
     } else if (job->untold_op != 0) {
         choose(telling, "changed", nullptr, job->changed_at);
-        telling->serial = job->untold_op; /* JOB_UNTOLD_CHANGE looks for this key. */
+        /* The SQL JOB_UNTOLD_CHANGE tells that the party was notified of this change by finding the
+         * op's row number in a notification's key. */
+        telling->serial = job->untold_op;
     } else if (job->state == JOB_PASSED && job->disputes > 0) {
         choose(telling, "again", "party_reminder", job->answer_by);
     } else if (job->state == JOB_PASSED) {
@@ -62,7 +66,8 @@ static void choose_for_live(struct telling *telling)
     }
 }
 
-/* A party that cannot have heard of the job is not told of its end. */
+/* Chooses the message for a job that has ended. A party that cannot have heard of the job is not
+ * told of its end. */
 static void choose_for_ended(struct telling *telling)
 {
     const struct job *job = &telling->job;
@@ -80,7 +85,8 @@ static void choose_for_ended(struct telling *telling)
     } else if (may_know && job_was_done(telling->context.store, job)) {
         choose(telling, "done", "party_off", job->ended_at);
     } else if (may_know && job->state != JOB_DECLINED) {
-        /* That a kind has become confidential is not theirs to learn. */
+        /* A stopped job is reported as "recalled", because the party must not learn that the
+         * request's kind has become confidential. */
         choose(telling, job->state == JOB_ENDED ? "ended" : "recalled", "party_off", job->ended_at);
     }
 }
@@ -110,7 +116,8 @@ static bool find_telling(struct store *store, const char *id, struct arena *aren
     out->key = arena_printf(arena, "%s%s.%" PRId64, job_standing_make_key(arena, job), out->word,
                             out->serial);
     out->phone_key = arena_printf(arena, "%s/%s", out->key, out->phone);
-    /* The slip's number is the resident's, and opens her request at a kiosk. */
+    /* The party does not get the ticket number, because that number opens the resident's request at
+     * a kiosk. */
     out->incident.number = "";
     out->incident.due_at = job_state_is_with_party(job->state) ? job->due_at : 0;
     if (out->incident.is_confidential) {
@@ -129,7 +136,8 @@ static const char *say_date_and_time(const struct message_context *context, inst
                         text_clock(context->arena, at));
 }
 
-/* Only a danger wakes a partner. */
+/* Returns when the partner may be called or texted: at once for a danger, and otherwise after the
+ * quiet hours. */
 static instant find_waking_time(const struct telling *telling, instant at)
 {
     return telling->incident.is_urgent && !telling->incident.can_wait
@@ -137,7 +145,8 @@ static instant find_waking_time(const struct telling *telling, instant at)
                : escalation_after_quiet(telling->context.settings, at);
 }
 
-/* A partner is not asked to answer at an hour at which it would not be woken. */
+/* Returns the sentence that asks the partner to accept or decline the job. It names no deadline
+ * that falls in the quiet hours. */
 static const char *ask_for_answer(const struct telling *telling)
 {
     const struct message_context *context = &telling->context;
@@ -148,7 +157,8 @@ static const char *ask_for_answer(const struct telling *telling)
                : text_fmt(context->arena, lang, MSG_PARTY_DO_NEW, say_date_and_time(context, by));
 }
 
-/* Each line ends with a line break. A group chat never gets the words for the door. */
+/* Returns the agreed visits, each on a line that ends with a line break. A group chat never gets a
+ * visit's door password. */
 static const char *say_visits(const struct telling *telling)
 {
     const struct message_context *context = &telling->context;
@@ -175,7 +185,8 @@ static const char *say_visits(const struct telling *telling)
                   : lines;
 }
 
-/* It stays true if the robot refuses the link, or if the hub has no public address. */
+/* Returns the post for the partner's group chat. The text must make sense without the job's link,
+ * because the chat robot may refuse links and a hub without a public address cannot make one. */
 static const char *write_post(const struct telling *telling)
 {
     const struct message_context *context = &telling->context;
@@ -270,9 +281,10 @@ void party_tell(struct store *store, const char *ticket, instant now)
     }
 }
 
-/* ---- the last look before sending ---- */
+/* ---- the last check before sending ---- */
 
-/* The link is in capitals for QR codes, but chat apps recognise addresses in small letters. */
+/* Returns the job's link for a chat. The link is made in capitals for QR codes, but chat apps
+ * recognise only addresses in lower case. */
 static const char *make_link(struct store *store, const struct message_review *review,
                              const char *job)
 {
@@ -303,7 +315,8 @@ void party_review(struct store *store, struct message_review *review)
         review->action = REVIEW_WITHDRAW;
         review->code = "outdated";
         due_set(store, PARTY_DUE, review->ref,
-                review->now); /* The partner may have a new number. */
+                /* Schedule notifying the party again, because it may have a new phone number. */
+                review->now);
     } else if (is_post) {
         review->link = make_link(store, review, id);
     } else {

@@ -1,6 +1,7 @@
-/* Tells a partner of its jobs: by its own robots, with the job's link, or else by a text or a call
- * to its phone. A message follows from the job as it is now, so the same function says what to
- * queue and whether a queued message is still true. It has no typed words. Hub only. */
+/* Tells a partner organisation of its jobs: through its own chat robots, with the job's link, or
+ * else by a text or a call to its phone. A message is derived from the job's current state, so one
+ * function decides both what to queue and whether a queued message is still true. Messages contain
+ * no typed text. Hub only. */
 #ifndef FEATURES_ESCALATION_PARTY_H
 #define FEATURES_ESCALATION_PARTY_H
 
@@ -8,10 +9,12 @@
 
 struct message_review;
 
-/* The job's key is a ticket. features/escalation/job_back.h runs it. */
+/* The timer that notifies a job's outside party. Its key is a ticket, and
+ * features/escalation/job_back.h runs it. */
 #define PARTY_DUE "job_party"
 
-/* In a batch. Queues what the parties of the request's jobs have yet to hear. */
+/* Queues the messages that the outside parties of the request's jobs have not had yet. Call it in a
+ * batch. */
 void party_tell(struct store *store, const char *ticket, instant now);
 void party_review(struct store *store, struct message_review *review);
 

@@ -5,7 +5,8 @@
 #include "features/escalation/reach.h"
 #include "features/requests/outside_ticket.h"
 
-/* A concern also promises a first answer, which a station's week and closures must allow. */
+/* Returns the request's earliest time limit. A concern (a request with public deadlines) also
+ * promises a first answer, which the station's weekly hours and closures must allow. */
 static instant find_first_limit(const struct station *station, const struct request_kind *kind,
                                 instant since, instant due_at)
 {
@@ -55,7 +56,8 @@ const struct station *promise_find_unreached(struct store *store, const struct c
     if (catalogue == nullptr || request->due_at == 0) {
         return nullptr;
     }
-    /* A request that staff entered themselves gets no station here, because they know of it. */
+    /* Find the station at which the public filed the request. One that staff entered themselves
+     * gives NULL, because they already know of it. */
     const struct station *station =
         query_ticket_key(store, request->number, &kiosk) != nullptr
             ? catalogue_find_station(catalogue, kiosk.station)

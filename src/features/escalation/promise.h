@@ -25,8 +25,9 @@ const struct station *promise_find_unreached(struct store *store, const struct c
 bool promise_is_staffed(const struct catalogue *catalogue, const struct station *station,
                         const struct urgency *urgency, instant now);
 
-/* Whether a message to staff is enough for that promise. It is not at a station with a week and no
- * night phone. If such a station is never staffed, a message counts in office hours. */
+/* Returns whether a message to staff is enough to promise the time limit. It is not enough at a
+ * station that has weekly hours and no night phone. If such a station is never staffed, a message
+ * counts during office hours. */
 bool promise_rests_on_message(const struct catalogue *catalogue, const struct station *station,
                               const struct urgency *urgency, instant now);
 

@@ -16,7 +16,8 @@ static const char *const state_names[] = {[REACH_NOBODY] = "nobody",
                                           [REACH_FAILED] = "failed",
                                           [REACH_POSTED] = "posted"};
 
-/* A state that only a later release knows promises nothing. */
+/* Parses the name of a state. An unknown name, as from a later release, gives REACH_NOBODY so that
+ * nothing is promised. */
 static enum reach_state parse_state(const char *name)
 {
     for (size_t i = 0; i < sizeof state_names / sizeof state_names[0]; i++) {
@@ -152,7 +153,8 @@ bool reach_is_possible(struct store *store, const char *station, instant now)
     if (ways.is_always || (!ways.can_call && !ways.can_text)) {
         return ways.is_always;
     }
-    /* The catalogue is not read anew, because a kiosk's caller holds it for a whole visit. */
+    /* Use the content version that the caller already holds, without reloading it, because a kiosk
+     * keeps one version for a whole visit. */
     size_t n = on_duty_list(store_catalogue_locked(store), station, now, phones);
     for (size_t i = 0; i < n; i++) {
         char member[CONTENT_ID_SIZE + 2];

@@ -1,7 +1,7 @@
-/* The hub's record of whether staff who are not looking at a screen can be reached, and have been.
- * Both tables are replicated to the station's kiosks, so the queries work on a hub's and on a
- * kiosk's store. A kiosk without a network still has the hub's last answer, and must not promise
- * anything by it. */
+/* The hub's record of whether staff who are not looking at a screen can be notified, and have been.
+ * Both tables are replicated to the station's kiosks, so the queries work on the hub and on a
+ * kiosk. An offline kiosk still has the last rows that it received, and must not promise visitors
+ * anything on their basis. */
 #ifndef FEATURES_ESCALATION_REACH_H
 #define FEATURES_ESCALATION_REACH_H
 
@@ -10,14 +10,15 @@
 
 struct store;
 
-/* The topics, and what the `ref` of each is. */
+/* The kinds of incident ("topics") that staff are notified of, and what identifies an incident
+ * (`ref`) in each. */
 #define REACH_ALARM "alarm"     /* an alarm's id */
 #define REACH_REQUEST "request" /* the ticket number of an urgent request */
 
 enum { REACH_NAMES_SIZE = 160, REACH_MEMBERS_SIZE = 2048 };
 
 enum reach_state {
-    REACH_NOBODY, /* nothing has been tried, or only a webhook has been told */
+    REACH_NOBODY, /* nothing has been tried, or only a webhook has been notified */
     REACH_TRYING, /* messages are on their way, and none has been accepted yet */
     REACH_SENT,   /* a provider has accepted a call or text to somebody who works here */
     REACH_FAILED, /* everything that was tried to reach people has failed */
@@ -40,14 +41,16 @@ bool reach_is_possible(struct store *store, const char *station, instant now);
 void reach_set(struct store *store, const char *topic, const char *ref, const char *station,
                const struct reach *reach);
 
-/* A station's working channels. A kiosk applies its own copy of the rota to them. */
+/* A station's working channels for reaching staff. A kiosk combines them with its own copy of the
+ * duty rota. */
 struct reach_ways {
-    bool is_always; /* there is a robot or a webhook, or a manager can be called or texted */
+    /* there is a group chat robot or a webhook, or a manager can be called or texted */
+    bool is_always;
     bool can_call, can_text;
     char members[REACH_MEMBERS_SIZE]; /* staff with a phone number, each id between two spaces */
 };
 void reach_find_ways(struct store *store, const char *station, struct reach_ways *out);
-/* Whether these channels can call or text that number. */
+/* Returns whether these channels can call or text the phone number `phone`. */
 bool reach_takes_phone(const struct reach_ways *ways, const char *phone);
 void reach_set_ways(struct store *store, const char *station, const struct reach_ways *ways);
 

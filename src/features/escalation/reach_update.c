@@ -40,8 +40,8 @@ const char *reach_name_recipient(struct store *store, const struct notification_
                                                                        : MSG_ESCALATION_TO_DUTY);
 }
 
-/* Whether the message is for a group chat, or for a phone whose owner still works here. A webhook
- * answers 200 without anybody having looked. */
+/* Returns whether the message is for a group chat, or for a phone whose owner still works here. A
+ * webhook does not count, because it answers 200 without anybody having looked. */
 static bool is_for_people(struct store *store, const struct notification_entry *entry)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
@@ -61,7 +61,7 @@ static bool is_for_people(struct store *store, const struct notification_entry *
     return true;
 }
 
-/* As many are named as fit. */
+/* Writes the recipients' names as one phrase, with as many names as fit. */
 static void put_names(struct store *store, const struct notification_entry *entries, size_t len,
                       enum lang lang, struct arena *arena, char out[REACH_NAMES_SIZE])
 {
@@ -95,7 +95,8 @@ static enum reach_state sum_up(const struct notification_entry *entries, size_t 
         is_posted = is_posted || state == NOTIFICATION_SENT;
         is_trying = is_trying || (!entries[i].is_stalled &&
                                   (state == NOTIFICATION_QUEUED || state == NOTIFICATION_SENDING));
-        /* A visitor must not wait on a message that only may have arrived. */
+        /* A message with an unknown outcome counts as failed, so that a visitor does not wait for
+         * help that may not come. */
         has_failed = has_failed || entries[i].is_stalled || state == NOTIFICATION_FAILED ||
                      state == NOTIFICATION_UNKNOWN;
     }
@@ -108,7 +109,8 @@ static enum reach_state sum_up(const struct notification_entry *entries, size_t 
     return has_failed ? REACH_FAILED : REACH_NOBODY;
 }
 
-/* Messages from before a request was reopened or passed on do not say that it is waiting again. */
+/* Lists the messages of the incident's latest escalation only. Messages from before a request was
+ * reopened or passed on did not tell staff that it is waiting again. */
 static size_t list_of_last_ladder(struct store *store, const char *topic, const char *ref,
                                   struct arena *arena, struct notification_entry **out)
 {
@@ -119,7 +121,8 @@ static size_t list_of_last_ladder(struct store *store, const char *topic, const 
         began_at != 0 ? arena_printf(arena, "%s/%s/%" PRId64 "/", topic, ref, began_at) : "";
     size_t listed = notification_list(store, topic, ref, arena, out), n = 0;
     for (size_t i = 0; i < listed; i++) {
-        /* A webhook that cannot be reached is a failure all the same. */
+        /* A message that a webhook accepted is dropped, because it reached no person. A failed one
+         * is kept as a failure. */
         const struct notification_entry *entry = &(*out)[i];
         if (str_starts(entry->key, start) &&
             (entry->state != NOTIFICATION_SENT || is_for_people(store, entry))) {
@@ -166,7 +169,8 @@ static void update_station(struct store *store, const char *station, struct aren
         }
         size_t len = strlen(ways.members);
         ways.is_always = ways.is_always || staff[i].role == MEMBER_HEAD;
-        /* A member who does not fit is left out, so the kiosk promises less. */
+        /* A member whose id does not fit in the buffer is left out. That is safe, because the kiosk
+         * then promises less. */
         str_copy(ways.members + len, sizeof ways.members - len,
                  arena_printf(arena, " %s ", staff[i].id));
     }

@@ -9,11 +9,12 @@
 struct notification_entry;
 struct store;
 
-/* Does nothing for a topic that kiosks are not told of. */
+/* Recomputes whether staff have been reached about an alarm or request. Does nothing for a topic
+ * that kiosks are not told of. */
 void reach_update(struct store *store, const char *topic, const char *ref, instant now);
 void reach_update_ways(struct store *store);
 
-/* What staff and visitors call the recipient of a message. */
+/* Returns the name by which staff and visitors know the recipient of a message. */
 const char *reach_name_recipient(struct store *store, const struct notification_entry *entry,
                                  enum lang lang, struct arena *arena);
 

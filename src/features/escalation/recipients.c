@@ -10,7 +10,8 @@
 #include "features/escalation/on_duty.h"
 #include "features/notifications/notification.h"
 
-/* A call that comes much later only confuses, and the next round has called again by then. */
+/* Queued calls and texts expire, because a much later one only confuses and the next round has
+ * called again by then. */
 constexpr int CALL_EXPIRES_S = 10 * MINUTE_S;
 constexpr int TEXT_EXPIRES_S = 30 * MINUTE_S;
 
@@ -21,7 +22,7 @@ size_t recipients_list_staff(struct store *store, const char *station, struct ar
     *out = arena_array(arena, n + 1, sizeof **out);
     member_list(store, station, *out, n);
     while (n > 0 && !(*out)[n - 1].is_active) {
-        n--; /* They are listed last. */
+        n--; /* Inactive members are listed last. */
     }
     return n;
 }
@@ -33,15 +34,18 @@ instant recipients_pause_s(int64_t given)
     return (instant)MINUTE_S * minutes[given < last ? given : last];
 }
 
-/* The variables about an unanswered door come last. Returns "" without them. */
+/* Returns the part of the template variables that is about an unanswered door, or "" if there is
+ * none. That part comes last. */
 static const char *find_door_variables(const char *variables)
 {
     const char *door = strstr(variables, "[\"deadline\"");
     return door != nullptr ? door : "";
 }
 
-/* The care ladder begins again at each door and each lapsed taking. With many residents, its texts
- * would soon use up a phone's daily limit, so the last hour's still count if they said the same. */
+/* Returns whether an SMS about care alerts, sent at `at` with these template variables, is under an
+ * hour old and said the same, so that no new one is needed. The care escalation restarts at each
+ * unanswered door and whenever staff take an alert and report nothing, so with many residents it
+ * would soon use up a phone's daily limit. */
 static bool is_care_text_repeated(const struct recipients *recipients, instant at,
                                   const char *variables)
 {
@@ -53,7 +57,9 @@ static bool is_care_text_repeated(const struct recipients *recipients, instant a
                      find_door_variables(recipients->variables_json));
 }
 
-/* A round's key is the ladder's, a slash and the round. `ending` names the way and the number. */
+/* Returns whether this phone should be left alone for now, given the escalation's earlier calls or
+ * texts. Their keys consist of the escalation's key, a slash, the round, and `ending`, which names
+ * the means (call or SMS) and the phone number. */
 static bool has_had_enough(const struct recipients *recipients, enum messaging_way way,
                            const char *ending)
 {
@@ -84,7 +90,7 @@ static bool has_had_enough(const struct recipients *recipients, enum messaging_w
     return last_at <= context->now && context->now < last_at + recipients_pause_s(given);
 }
 
-/* `to` names the number and the recipient. */
+/* Queues one call or SMS. `to` supplies the phone number and the recipient. */
 static void send(const struct recipients *recipients, const char *station, enum messaging_way way,
                  struct notification to)
 {
@@ -106,8 +112,9 @@ static void send(const struct recipients *recipients, const char *station, enum 
     to.way = way;
     to.variables_json = recipients->variables_json;
     to.expires_at = context->now + (way == MESSAGING_CALL ? CALL_EXPIRES_S : TEXT_EXPIRES_S);
-    /* A neighbour without a working provider is reached through that of the station in need. If
-     * that has none, the neighbour's failing one is still better than nothing. */
+    /* A neighbouring station without a working provider is reached through the provider of the
+     * station that needs help. If that has none, the neighbour's failing provider is tried
+     * anyway. */
     bool has_own = notification_can_send(context->store, station, way, to.template_name);
     to.station = has_own ? station : context->station;
     if (message_add(context, &to) == 0 && !has_own) {
@@ -189,7 +196,7 @@ void recipients_call_managers(const struct recipients *recipients, const char *s
 
 struct progress {
     int calls;
-    bool is_alive[MESSAGING_CALL + 1]; /* for each way */
+    bool is_alive[MESSAGING_CALL + 1]; /* one flag for each enum messaging_way */
 };
 
 static struct progress find_progress(const struct recipients *recipients)

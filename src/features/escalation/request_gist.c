@@ -17,7 +17,8 @@
 #include "features/emergency/alarm.h"
 #include "lib/messaging/variable.h"
 
-/* An option of so few characters, such as 有 or 不清楚, needs its question. */
+/* An option with at most this many characters, such as 有 (yes) or 不清楚 (not sure), is quoted
+ * with its question. */
 constexpr int BARE_FIRST_MAX = 2;
 constexpr int BARE_LATER_MAX = 3;
 
@@ -25,9 +26,10 @@ struct reading {
     struct arena *arena;
     const struct request_kind *kind;
     const json_t *filing;
-    bool has_public_building; /* Anybody may know the building, so an alarm names it. */
-    const char *sight;        /* the id of the option that the title names */
-    bool has_danger;          /* The lead is an answer that means danger to life. */
+    bool has_public_building; /* The building is public information, so an alarm names it. */
+    /* the id of the hazard option that the incident's title already names */
+    const char *sight;
+    bool has_danger; /* The gist's `lead` is an answer that means danger to life. */
     struct request_gist gist;
 };
 
@@ -38,7 +40,8 @@ static struct text pair(struct arena *arena, enum msg msg, struct text first, st
         text_fmt(arena, LANG_EN, msg, text_in(first, LANG_EN), text_in(second, LANG_EN))};
 }
 
-/* 有没有人困住 with the answer 有 gives 有人困住. Returns NULL for a question of another form. */
+/* Turns a yes-or-no question and its "yes" into a statement: 有没有人困住 (is anybody trapped?)
+ * with the answer 有 gives 有人困住. Returns NULL for a question of another form. */
 static const char *affirm(const char *question, const char *answer)
 {
     size_t bytes = 0;
@@ -50,8 +53,9 @@ static const char *affirm(const char *question, const char *answer)
     return str_starts(rest + bytes, answer) ? rest + bytes : nullptr;
 }
 
-/* A call has room for few words. It keeps what follows the comma if the first clause is as bare as
- * 有危险, and for a danger whenever it fits. */
+/* Shortens a text to its first clause, because a voice call has room for few words. What follows
+ * the comma is kept if the first clause is as bare as 有危险 (there is danger), and for a danger
+ * whenever it fits. */
 static const char *say_briefly(struct arena *arena, const char *text, bool is_danger)
 {
     const char *comma = strstr(text, text_get(LANG_ZH, MSG_OUTBOX_COMMA));
@@ -67,7 +71,7 @@ static void add_option(struct reading *reading, const struct field *field, bool 
 {
     struct arena *arena = reading->arena;
     struct request_gist *gist = &reading->gist;
-    /* An answer is OPTION or OPTION.DETAIL. */
+    /* `id` is the answer as stored: OPTION or OPTION.DETAIL. */
     const struct option *option =
         id != nullptr ? field_find_option(field, arena_strndup(arena, id, strcspn(id, ".")))
                       : nullptr;
@@ -141,8 +145,9 @@ static void read_answers(struct reading *reading, const json_t *answers)
     }
 }
 
-/* A call names the answer that means the danger, if there is one. That answer may be personal or
- * gone from the content, or staff may have chosen the urgency. */
+/* Makes the summary name the danger. If no answer in the form indicates it, the alarm's own text is
+ * used: that answer may be personal or gone from the content, or staff may have chosen the
+ * urgency. */
 static void add_danger(struct reading *reading, const struct incident *incident)
 {
     struct request_gist *gist = &reading->gist;
@@ -174,19 +179,22 @@ struct request_gist request_gist_read(struct store *store, const struct incident
     reading.filing = body;
     reading.sight = row_text(body, "what");
     if (reading.kind != nullptr) {
-        /* The place was given in the form that was filed, also if staff have changed the kind. */
+        /* Reads the place by the form that was filed, even if staff have changed the request's kind
+         * since. */
         const struct request_kind *form =
             retired_find_request(store, row_text(body, "request"), arena);
         const json_t *answers = json_object_get(body, "fields");
         read_place(&reading, store_catalogue_locked(store), form != nullptr ? form : reading.kind,
                    answers);
-        /* A danger stays what the resident has said, whatever kind staff have given it since. */
+        /* For a danger, the answers are read by the form that the resident filled in, whatever kind
+         * staff have given the request since. */
         reading.kind = incident->alarm != nullptr && form != nullptr ? form : reading.kind;
         read_answers(&reading, answers);
     }
     if (incident->alarm != nullptr) {
         add_danger(&reading, incident);
-        /* A building head's report has no place, but its alarm names her building. */
+        /* A building rep's report has no place of its own, but its alarm names the rep's
+         * building. */
         if (reading.has_public_building ||
             (row_int(body, "danger") != 0 && row_int(body, "away") == 0)) {
             reading.gist.place =

@@ -31,7 +31,8 @@ void straight_forget(struct store *store, const struct due_row *due, [[maybe_unu
     unmark(store, due->key);
 }
 
-/* 0: this member is not to be chosen. */
+/* Ranks a staff member as a candidate for owning the request; higher is better, and 0 means not
+ * eligible. */
 static int rank(const struct member *member, const struct incident *request, const char *named)
 {
     enum { ANY_MANAGER = 1, OWN_MANAGER, OFFICER, NAMED };
@@ -64,7 +65,9 @@ static const char *choose_member(struct store *store, const struct incident *req
     return chosen;
 }
 
-/* A finding is its finder's from the start, which is no decision against the route. */
+/* Returns whether staff have decided nothing about the request yet. A finding (a request that staff
+ * filed for something they saw) is owned by its author from the start, which does not count as a
+ * decision. */
 static bool is_undecided(struct store *store, const struct incident *request)
 {
     return request->state == INCIDENT_WAITING && request->owner[0] == '\0'
@@ -75,7 +78,8 @@ static bool is_undecided(struct store *store, const struct incident *request)
                         "s", request->ref) != 0;
 }
 
-/* Staff who were quicker than the route have decided. */
+/* Passes the request to the partner that a routing rule names, unless staff have already acted on
+ * it. Returns whether it did. */
 static bool pass_on(struct store *store, const struct hub_keys *keys, const char *ticket,
                     struct arena *arena, instant now)
 {
@@ -98,7 +102,8 @@ static bool pass_on(struct store *store, const struct hub_keys *keys, const char
     }
     SCOPED_BUF body = {};
     job_put_body(store, &job, &body);
-    /* The job's id, and with it its link, is the same if a restored hub does this again. */
+    /* The op is dated at the request's time, so a restored hub that repeats it gets the same job id
+     * and link. */
     due_submit(store, OP_JOB_PASS, ticket, request.raised_at, body.data, now);
     return true;
 }

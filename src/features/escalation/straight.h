@@ -10,13 +10,15 @@
 #include "core/crypto/keys.h"
 #include "core/store/mechanism.h"
 
-/* A row marks a request that has yet to be looked at. Its time is when that is given up. */
+/* A timer of this kind marks a request that has yet to be checked for a routing rule that passes it
+ * straight to a partner. The timer fires when the hub gives up on that check. */
 #define STRAIGHT_DUE "job_straight"
 
-/* In a batch, after an op `file`. */
+/* Marks a new request to be checked for a route that passes it straight to a partner. Call it in a
+ * batch, after an op `file`. */
 void straight_hear(struct application *a);
-/* In a batch. It needs the keys, because the estate of a door is encrypted. Returns whether it has
- * passed anything on. */
+/* Passes the marked requests on to their partners, and returns whether it passed any. It needs the
+ * keys, because the estate of an address is encrypted. Call it in a batch. */
 bool straight_catch_up(struct store *store, const struct hub_keys *keys, instant now);
 void straight_forget(struct store *store, const struct due_row *due, instant now);
 

@@ -23,7 +23,7 @@ enum {
     PERIOD_S = 5 * MINUTE_S,
     /* A kiosk whose trouble comes and goes is reported at most this often. */
     TROUBLE_PAUSE_S = 6 * HOUR_S,
-    /* After this long a gap the hub itself was away, so it cannot have heard its kiosks. */
+    /* After a gap this long, the hub itself was down and cannot have heard from its kiosks. */
     HUB_AWAY_S = 2 * PERIOD_S,
 };
 
@@ -51,7 +51,8 @@ void watch_start(struct store *store, instant now)
 
 /* ---- requests ---- */
 
-/* It is news when a request's mark, as the staff's lists show it, turns yellow or red. */
+/* Queues news for requests whose deadline indicator in the staff's lists has turned yellow or
+ * red. */
 static void watch_requests(const struct window *window)
 {
     struct query *query = db_query(
@@ -80,7 +81,8 @@ static void remind_of_calls(const struct window *window, const char *station, in
     care_news_send_calls(&context, due_at, window->from);
 }
 
-/* Returns the next hour by which calls are due, or `next_at` if that is sooner. */
+/* Sends reminders and raises alerts for the care plan's check-in calls to residents. Returns the
+ * next deadline for such calls, or `next_at` if that is sooner. */
 static instant watch_calls(const struct window *window, const struct care_plan *plan,
                            instant next_at)
 {
@@ -110,7 +112,8 @@ static void note_trouble(const struct window *window, const struct fleet_status 
     struct store *store = window->store;
     char ref[KIOSK_ID_SIZE + VITALS_WORD_SIZE];
     snprintf(ref, sizeof ref, "%s/%s", status->kiosk.id, trouble);
-    /* is_present is 2 for what was present at the last run and has not been found again yet. */
+    /* is_present = 2 marks a trouble that was present at the last run and has not been found again
+     * in this one yet. */
     db_run(store->db, "UPDATE kiosk_trouble SET is_present = 1 WHERE ref = ?1 AND is_present = 2",
            "s", ref);
     if (db_int(store->db, 0,
@@ -159,13 +162,16 @@ void watch_run(struct store *store, const struct due_row *due, instant now)
     instant restored_at = notification_restored_at(store), next_at = now + PERIOD_S;
     struct window window = {store, watched_at > now - DAY_S ? watched_at : now - DAY_S, now};
     if (watched_at > now) {
-        ladder_wake_all(store, now); /* The clock was ahead, and may have ended them. */
+        /* The clock was ahead, and may have ended escalations too early. */
+        ladder_wake_all(store, now);
     }
-    /* A resident who is still not heard of matters after a restore too; a reminder does not. */
+    /* Check the care plans for the whole time since the last run, even the part before a restore
+     * from backup, because a resident who is still silent still matters. The reminders about
+     * requests below skip that part. */
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_CARE); i++) {
         const struct care_plan *plan = &catalogue_care_plans(catalogue)[i];
         next_at = watch_calls(&window, plan, next_at);
-        /* It reads every file, so it looks only once an hour. */
+        /* These checks read every care file, so they run only once an hour. */
         if (watched_at / HOUR_S != now / HOUR_S) {
             news_send_care(store, plan->station, now);
             care_news_send_returns(store, plan->station, now);

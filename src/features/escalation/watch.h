@@ -9,9 +9,11 @@
 
 #define WATCH_DUE "staff_watch"
 
-/* Whether the hub has any channel. Without one, this feature writes nothing. */
+/* Returns whether the hub has any messaging channel. Without one, the escalation feature writes
+ * nothing. */
 bool watch_has_channels(struct store *store);
-/* Starts watching from now on, unless it is running already. */
+/* Starts the periodic check for overdue requests, missed care calls and kiosk faults, unless it is
+ * running already. */
 void watch_start(struct store *store, instant now);
 void watch_run(struct store *store, const struct due_row *due, instant now);
 

@@ -276,7 +276,8 @@ static void check_kiosk(void *ctx, const struct fleet_status *status)
                                                   .what = health_say(MSG_HEALTH_KIOSK_PAUSED),
                                                   .remedy = health_say(MSG_HEALTH_PAUSED_DO)});
     }
-    /* Staff can do nothing about this, so it is not among the kiosk's troubles that they see. */
+    /* Missing security updates are reported here, and not among the kiosk faults that station staff
+     * see, because staff can do nothing about them. */
     if (has_vitals && vitals.lacks_security_updates) {
         add_kiosk(&check, (struct health_finding){.level = HEALTH_WARNING,
                                                   .trouble = "no_security_updates",

@@ -4,14 +4,14 @@
 
 #include "features/health/health.h"
 
-/* This one needs no store. */
+/* health_check_files is the only group that needs no store. */
 void health_check_files(struct health *health);
 void health_check_hub(struct health *health);
 void health_check_backups(struct health *health);
 void health_check_channels(struct health *health);
 void health_check_stations(struct health *health);
 
-/* The words of core/fleet/trouble.h for the remedy of a trouble. */
+/* Returns the advice on how to fix the fault named `word` (core/fleet/trouble.h). */
 struct health_words health_say_help(const char *word);
 
 /* In the table meta: when the last outage began and ended. */

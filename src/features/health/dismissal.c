@@ -68,7 +68,8 @@ static bool has_ended(const struct health *health, const char *key)
 
 void dismissal_forget_ended(struct store *store, const struct health *health)
 {
-    /* Most checks are skipped while the database has trouble. */
+    /* Most checks are skipped while the database has trouble, so a missing warning may not have
+     * ended. */
     if (health_find(health, HEALTH_DATABASE, nullptr) != nullptr) {
         return;
     }
@@ -96,7 +97,9 @@ static void decide(struct application *a)
                                                                        : REASON_BAD_BODY);
 }
 
-/* A rebuild must not hide a warning that has come back, so only a live op is recorded. */
+/* Deliberately does nothing when an op that dismisses or restores a health warning is applied. The
+ * change is recorded only when the op first arrives, because replaying the log must not hide a
+ * warning that has come back. */
 static void derive_nothing([[maybe_unused]] struct application *a)
 {
 }

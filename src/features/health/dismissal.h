@@ -12,13 +12,16 @@
 
 struct json_t;
 
-/* Returns the key of a finding, or NULL if it cannot be dismissed. */
+/* Returns the key under which a manager's dismissal of this health finding is stored, or NULL if it
+ * cannot be dismissed. */
 const char *dismissal_make_key(const struct health_finding *finding, struct arena *arena);
 /* Returns all dismissals as {KEY: {STATION: true}}, which the caller owns. */
 struct json_t *dismissal_read_all(struct store *store);
-/* Returns the parts beyond the hub's own that must be judged to see dismissed warnings end. */
+/* Returns which groups of checks (enum health_part), beyond the hub's own, must run to notice that
+ * a dismissed warning has ended. */
 unsigned dismissal_find_parts(struct store *store);
-/* In a batch, with the findings of all stations. A warning that comes back is then shown again. */
+/* Forgets the dismissals of warnings that have ended, so that a warning that comes back is shown
+ * again. Call it in a batch, with the findings of all stations. */
 void dismissal_forget_ended(struct store *store, const struct health *health);
 
 #endif

@@ -140,7 +140,7 @@ size_t health_count(const struct health *health, enum health_level level)
 
 /* ---- judging ---- */
 
-/* The checks of the hub read these rows of the table meta one by one. */
+/* Prefetches the rows of the table meta that the hub's health checks then read one by one. */
 static void rehearse_meta(struct store *store)
 {
     static const char *const keys[] = {HEALTH_META_OUTAGE_FROM,
@@ -192,7 +192,8 @@ void health_judge(struct health *health, unsigned parts)
             store->mechanisms[m]->check_health(health);
         }
     }
-    /* A query that fails finds nothing, which must not look like health. */
+    /* A check whose query failed finds no fault. That must not look like good health, so report the
+     * database error itself. */
     if (db_errors(store->db) != errors &&
         health_find(health, HEALTH_DATABASE, nullptr) == nullptr) {
         health_add(health, (struct health_finding){HEALTH_DATABASE, HEALTH_PROBLEM, "unreadable",

@@ -1,5 +1,6 @@
 /* The one list of health checks. The start page, the alarm check, yizhanctl status and doctor,
- * /metrics and the hub's messages all show these findings. Judging only reads. Hub only. */
+ * /metrics and the hub's messages all show their findings. Running the checks changes nothing. Hub
+ * only. */
 #ifndef FEATURES_HEALTH_HEALTH_H
 #define FEATURES_HEALTH_HEALTH_H
 
@@ -106,8 +107,8 @@ enum health_level { HEALTH_GOOD, HEALTH_WARNING, HEALTH_PROBLEM };
 /* The people who get a message about a finding. Each value includes those before it. */
 enum health_audience { HEALTH_NOBODY, HEALTH_TECHNICIANS, HEALTH_MANAGERS };
 
-/* In place of a station, for a channel that carries only the hub's health. No station can have this
- * id, so the channel gets no alarms. */
+/* Used in place of a station id for a channel that carries only the hub's health. No station can
+ * have this id, so the channel gets no alarms. */
 #define HEALTH_TECHNICIAN_STATION "_tech"
 
 struct health_words {
@@ -117,57 +118,68 @@ struct health_words {
 struct health_finding {
     enum health_check check;
     enum health_level level;
-    const char *trouble; /* a word that says what is wrong; "" if nothing is */
+    /* the identifier of the fault, such as "damaged"; "" if nothing is wrong */
+    const char *trouble;
     struct health_words says, remedy;
     const char *subject; /* a kiosk, a channel, a station or STATION/LINK; "" for the hub itself */
-    const char *station; /* "": it concerns all stations */
+    const char *station; /* "" if the finding concerns all stations */
     enum health_audience audience;
-    instant patience_s;       /* how long it may last before a message; 0: a usual short while */
+    /* how long the trouble may last before a message is sent; 0 for the short default */
+    instant patience_s;
     bool stops_service;       /* Visitors' entries are refused or at risk. */
-    bool is_for_all_staff;    /* Clerks must know it too. */
-    struct health_words what; /* the sentence without the kiosk's name, or without `reason` */
-    const char *reason;       /* a program's English words that the sentence quotes, or NULL */
-    instant heard_at;         /* a kiosk's last contact */
-    /* The word under which staff at kiosks see a trouble of the hub (core/fleet/trouble.h). */
+    bool is_for_all_staff;    /* All staff must know of the trouble, not only managers. */
+    struct health_words what; /* `says` without the kiosk's name, or without `reason` */
+    /* an English error message from a program that `says` quotes, or NULL */
+    const char *reason;
+    instant heard_at; /* a kiosk's last contact */
+    /* The identifier under which kiosks show this fault of the hub to staff
+     * (core/fleet/trouble.h). */
     const char *kiosk_word;
-    /* It is a warning that may not apply to a station, so a manager may dismiss it. A failure never
-     * is. */
+    /* The finding is a warning that may not apply to a station, so a manager may dismiss it. This
+     * is never set for a failure. */
     bool is_advice;
     const char
-        *variant; /* Advice returns when this changes. It is in no language, and may be NULL. */
-    bool lacks_channels; /* It says that alarms have no channel at all. */
-    bool is_event; /* It has happened and cannot pass by itself, so its message is sent at once. */
-    const char *page;  /* The staff page on which a manager mends it, or NULL. */
-    bool is_in_banner; /* The page that is being written has said it already. */
+        /* A dismissed warning is shown again when this value changes. It is independent of the
+         * language, and may be NULL. */
+        *variant;
+    bool lacks_channels; /* The finding says that alarms have no channel at all. */
+    /* The finding is about something that has happened and cannot pass by itself, so its message is
+     * sent at once. */
+    bool is_event;
+    const char *page;  /* The staff page on which a manager can fix the trouble, or NULL. */
+    bool is_in_banner; /* The page that is being written already shows the finding in its banner. */
 };
 
 enum health_part {
     HEALTH_OF_HUB = 1,
     HEALTH_OF_CHANNELS = 2,
     HEALTH_OF_STATIONS = 4, /* alarms and kiosks */
-    HEALTH_OF_FEATURES = 8, /* the hooks `check_health`, such as that of the alarm chain */
+    /* the features' `check_health` hooks, such as the check that alarms can reach staff */
+    HEALTH_OF_FEATURES = 8,
     HEALTH_OF_ALL = 15,
 };
 
 struct health {
-    struct store *store; /* NULL if it cannot be opened or trusted; only files are judged then */
-    const char *db;      /* NULL: the store's */
+    /* NULL if the database cannot be opened or trusted; only files are checked then */
+    struct store *store;
+    const char *db;      /* the database's path; NULL for that of the store */
     struct arena *arena; /* for the findings */
     instant now;
-    const char *station;   /* NULL or "": all */
-    bool has_strays;       /* Also report other kiosks whose station is not in the content. */
-    const enum lang *lang; /* The asker's only language, which saves work; NULL: both. */
-    bool is_outside;       /* The asker is not the hub, which may therefore be stopped. */
+    const char *station; /* NULL or "" for all stations */
+    bool has_strays;     /* Also report other kiosks whose station is not in the content. */
+    /* The only language that the caller needs, which saves work. NULL means both. */
+    const enum lang *lang;
+    bool is_outside; /* The caller is not the hub's process, so the hub may be stopped. */
 
     struct health_finding *findings;
     size_t n, room;
-    unsigned parts; /* those that have been judged */
+    unsigned parts; /* the groups of checks (enum health_part) that have been run */
 };
 
-/* Adds the findings of these parts, also the good ones. */
+/* Runs these groups of checks and adds their findings, including the good ones. */
 void health_judge(struct health *health, unsigned parts);
-/* Keeps the order of the checks. Texts that are NULL become "". A good finding gives way to a bad
- * one of the same check and subject. */
+/* Adds a finding, keeping the list in the order of the checks. Texts that are NULL become "". A bad
+ * finding replaces a good one of the same check and subject. */
 void health_add(struct health *health, struct health_finding finding);
 /* The first finding of this check that is not good, or NULL. `trouble` may be NULL for any. */
 const struct health_finding *health_find(const struct health *health, enum health_check check,
@@ -178,12 +190,14 @@ const char *health_check_id(enum health_check check);
 /* "good", "warning" or "problem". */
 const char *health_level_name(enum health_level level);
 
-/* A success that is older than this proves nothing any more. */
+/* A successful message older than this no longer shows that a channel works. */
 enum { HEALTH_PROOF_DAYS = 31 };
-/* How a channel, or one of its ways, fares. A warning means that it has no recent success. */
+/* Returns the health of a channel, or of one of its ways of sending. A warning means that it has no
+ * recent success. */
 enum health_level health_judge_sending(instant sent_at, instant failing_since, instant now);
 
-/* The hub's troubles for the staff list at a kiosk, ended by NULL, in the arena. */
+/* Returns the identifiers of the hub's current faults that kiosks show to staff, as a
+ * NULL-terminated array in the arena. */
 const char *const *health_list_kiosk_words(struct store *store, struct arena *arena, instant now);
 
 /* ---- for those who add findings ---- */
@@ -192,7 +206,7 @@ struct health_words health_say(enum msg msg);
 #define HEALTH_FILL(health, msg, ...)                                                              \
     ((struct health_words){{[LANG_ZH] = text_fmt((health)->arena, LANG_ZH, (msg), __VA_ARGS__),    \
                             [LANG_EN] = text_fmt((health)->arena, LANG_EN, (msg), __VA_ARGS__)}})
-/* "2027-01-12 10:00", which stays true in a chat that is read days later. */
+/* Formats a time as "2027-01-12 10:00", which stays true in a chat that is read days later. */
 const char *health_format_time(struct arena *arena, instant at);
 void health_add_good(struct health *health, enum health_check check, struct health_words says);
 

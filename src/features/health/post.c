@@ -14,7 +14,7 @@
 #include "features/notifications/rows.h"
 #include "lib/messaging/chat_text.h"
 
-constexpr int LINES_BYTES_MAX = 1700; /* 企业微信 takes 2,048 bytes */
+constexpr int LINES_BYTES_MAX = 1700; /* 企业微信 (WeCom) accepts messages of at most 2,048 bytes */
 
 static const struct {
     const char *type;
@@ -68,15 +68,17 @@ static int64_t count_lines(const struct health_post *post, enum health_audience 
     return n;
 }
 
-/* The hub's own findings name files and addresses, which the reader must be able to copy. The
- * others hold names that staff have typed. */
+/* Returns a finding's text for a chat. Links are disabled in findings that hold names typed by
+ * staff. The hub's own findings are left as they are, because the reader must be able to copy their
+ * files and addresses. */
 static const char *say_finding(const struct health_line *line, enum lang lang, struct arena *arena)
 {
     bool has_names = str_equal(line->check, "kiosk") || str_starts(line->check, "alarm");
     return has_names ? chat_text_disarm_links(arena, line->says.in[lang]) : line->says.in[lang];
 }
 
-/* Commands are of no use in a station's group, so only technicians get the remedies. */
+/* Writes the message for one audience. Only technicians get the remedies, because commands are of
+ * no use in a station's group chat. */
 static const char *write_text(const struct sending *sending, enum health_audience audience,
                               enum lang lang)
 {
@@ -122,7 +124,8 @@ static const char *write_data(const struct sending *sending)
 
 /* ---- ways ---- */
 
-/* notification_add would also use the channels of all stations, which belong to staff. */
+/* Sends to the technicians' channels only. notification_add would also use the channels shared by
+ * all stations, which belong to staff. */
 static void tell_technicians(const struct sending *sending)
 {
     const struct catalogue *catalogue = sending->catalogue;
@@ -163,7 +166,8 @@ static void post_to_robots(const struct sending *sending, const struct message_c
     notification_add(sending->store, &post, sending->now);
 }
 
-/* The registered text says only that things wait on the staff web page, which suits no ending. */
+/* Sends the managers an SMS, and returns how many were queued. None is sent when a fault ends,
+ * because the SMS template says only that things are waiting on the staff web page. */
 static int text_managers(const struct sending *sending, const struct message_context *context,
                          bool of_all_stations)
 {
@@ -188,7 +192,8 @@ static int text_managers(const struct sending *sending, const struct message_con
     return added;
 }
 
-/* A late backup need not trouble each station's manager, if one of all stations can be texted. */
+/* Posts to each station's chat and texts the managers. Unless the message is urgent, a station's
+ * own managers are texted only if no manager of all stations can be. */
 static void tell_managers(const struct sending *sending)
 {
     const struct catalogue *catalogue = sending->catalogue;

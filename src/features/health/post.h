@@ -1,4 +1,4 @@
-/* One message about the hub's health, and its ways to people. Private to this folder. */
+/* Builds one message about the hub's health and sends it to people. Private to this folder. */
 #ifndef FEATURES_HEALTH_POST_H
 #define FEATURES_HEALTH_POST_H
 
@@ -17,18 +17,19 @@ struct health_line {
 
 struct health_post {
     enum health_post_kind kind;
-    bool is_urgent; /* It goes to every manager, also in the quiet hours. */
+    bool is_urgent; /* The message goes to every manager, even in the quiet hours. */
     struct health_line *first, *last;
 };
 
 void health_post_add(struct health_post *post, struct arena *arena, struct health_line line);
 /* Whether there is any channel that may reach this audience. */
 bool health_post_has_way(struct store *store, enum health_audience audience);
-/* In a batch. Each audience gets only its own lines, and nothing if it has none. */
+/* Queues the message, inside a transaction. Technicians and managers each get only the lines meant
+ * for them, and nothing if there are none. */
 void health_post_send(struct store *store, struct arena *arena, const struct health_post *post,
                       instant now);
 
-/* Releases the value. */
+/* Returns the JSON value as text, and releases the value. */
 const char *health_dump_json(struct arena *arena, struct json_t *value);
 
 #endif

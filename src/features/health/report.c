@@ -38,7 +38,8 @@ static void set_int(json_t *entry, const char *key, int64_t value)
 static bool is_due(const struct report *report, const struct health_finding *finding,
                    const json_t *entry)
 {
-    /* The files show damage and a full disk for certain. Other troubles may pass by themselves. */
+    /* Database damage and a full disk are certain, so they are reported without waiting. Other
+     * troubles may pass by themselves. */
     bool is_certain =
         finding->is_event || (finding->stops_service && finding->check <= HEALTH_DISK);
     instant patience_s = finding->patience_s > 0 ? finding->patience_s : HEALTH_SETTLE_S;
@@ -65,7 +66,8 @@ static void follow(struct report *report, const struct health_finding *finding)
     }
     json_object_set_new(report->present, name, json_true());
     set_int(entry, "gone_at", 0);
-    /* While nobody can be told, it stays due. */
+    /* While no messaging channel reaches the intended recipients, the fault is not marked as
+     * reported, so it is reported once one does. */
     if (is_due(report, finding, entry) && health_post_has_way(report->store, finding->audience)) {
         set_int(entry, "level", finding->level);
         set_int(entry, "audience", finding->audience);
@@ -79,7 +81,8 @@ static void follow(struct report *report, const struct health_finding *finding)
     }
 }
 
-/* Returns whether the entry is no longer needed. */
+/* Records that a fault which is being tracked was not found in this run. Returns whether its entry
+ * can be deleted. */
 static bool note_absence(struct report *report, json_t *entry)
 {
     if (row_int(entry, "level") == 0) {
@@ -99,7 +102,9 @@ static bool note_absence(struct report *report, json_t *entry)
     return true;
 }
 
-/* Nobody saw a trouble while the hub was away, so that time does not use up its patience. */
+/* Moves the start time of each tracked fault forward by the length of the outage. Nobody observed
+ * the fault while the hub was down, so that time does not count towards the delay before reporting
+ * it. */
 static void discount_outage(struct report *report)
 {
     const char *name = nullptr;
@@ -122,7 +127,7 @@ static void follow_all(struct report *report, const struct health *health)
             follow(report, finding);
         }
     }
-    /* A database that cannot be trusted does not show that anything has ended. */
+    /* While the database has trouble, a missing finding does not show that anything has ended. */
     if (health_find(health, HEALTH_DATABASE, nullptr) != nullptr) {
         return;
     }
@@ -164,7 +169,8 @@ static void report_troubles(struct report *report, const struct health *health)
     health_post_send(report->store, report->arena, &report->began, report->now);
 }
 
-/* A restored database does not know when the lost one last worked. */
+/* Announces that the hub works again. After a restore the message gives no start of the outage,
+ * because the restored database does not know when the lost one last worked. */
 static void report_return(struct report *report, const struct health *health, instant alive_at)
 {
     struct store *store = report->store;

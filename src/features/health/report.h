@@ -8,16 +8,18 @@
 
 enum {
     HEALTH_LOOK_EVERY_S = MINUTE_S,
-    /* A trouble must last this long, and so must its absence. */
+    /* A trouble must last this long before it is reported, and be gone this long before its end
+     * is. */
     HEALTH_SETTLE_S = 2 * MINUTE_S,
     HEALTH_OUTAGE_MIN_S = 5 * MINUTE_S,
 };
 
-/* `health` has all parts. `was_away` says that the hub has just started, or has failed to store
- * since the last call; only then is a gap between two calls an outage, and not a corrected clock.
- */
+/* Sends the health messages that are due. `health` holds the findings of all checks. `was_away`
+ * says that the hub has just started, or has failed to write to its database since this function
+ * last ran. Only then is a gap between two runs an outage, and not a corrected clock. */
 void health_report(struct store *store, const struct health *health, bool was_away);
-/* The hub works now. An outage is counted from the last call, which health_report makes too. */
+/* Records that the hub works now. An outage is counted from the last call of this function, which
+ * health_report also calls. */
 void health_note_alive(struct store *store, instant now);
 
 #endif

@@ -1,4 +1,4 @@
-/* For the locks that belong to an open file instead of a process. */
+/* Enables the locks that belong to an open file instead of a process. */
 #define _GNU_SOURCE // NOLINT(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
 #include "features/health/signs.h"
 

@@ -3,7 +3,7 @@
 #ifndef FEATURES_HEALTH_SIGNS_H
 #define FEATURES_HEALTH_SIGNS_H
 
-/* The numbers are the bytes. */
+/* Each value is the offset of the byte that is locked for that sign. */
 enum hub_sign {
     SIGN_RUNNING,
     SIGN_WRITES_FAIL,
@@ -15,12 +15,13 @@ enum hub_sign {
 };
 
 struct hub_signs {
-    bool is_known; /* False: the file is there, but cannot be read. */
+    bool is_known; /* False if the lock file exists but cannot be read. */
     bool is_set[HUB_SIGNS];
 };
 struct hub_signs hub_signs_read(const char *db);
 
-/* For the hub. Returns a descriptor, or -1 after a warning. Closing it clears all signs. */
+/* Opens the lock file for the hub. Returns a descriptor, or -1 after logging a warning. Closing the
+ * descriptor clears all signs. */
 int hub_signs_open(const char *db);
 void hub_sign_set(int fd, enum hub_sign sign, bool is_set);
 

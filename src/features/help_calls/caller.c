@@ -8,10 +8,11 @@
 #include "core/store/records/retired.h"
 #include "features/help_calls/rules.h"
 
-/* In the `rank` of a check-in's verdict: the call ends as if staff had closed it. */
+/* A value for `rank` in a check-in's verdict: the call for help ends as if staff had closed it. */
 constexpr int ENDS_PLAINLY = 1;
 
-/* Returns the row of the call's op, or 0. */
+/* Returns the row of the op that made this call for help, if the call is open and has an envelope
+ * with a phone number. Otherwise returns 0. */
 static int64_t find_envelope(struct store *store, const char *call, const char *station)
 {
     struct op_id id;
@@ -38,8 +39,9 @@ bool caller_read_phone(struct store *store, const struct hub_keys *keys, const c
     return person != nullptr && str_copy(out, PHONE_SIZE, row_text(person, "phone"));
 }
 
-/* Anybody can call with anybody's number. A confidential booking therefore ends only a call that
- * staff have taken, and the kiosk does not learn why that call has ended. */
+/* Notes in a check-in's verdict which call for help it ends. Anybody can call for help with
+ * anybody's phone number, so checking in a confidential booking ends only a call that staff have
+ * taken, and the kiosk does not learn why that call has ended. */
 void caller_note_check_in(struct application *a)
 {
     if (a->kind != OP_CHECK_IN || !a->context->by_staff || !is_hub(a->store) ||

@@ -10,7 +10,8 @@ static const char *find_ticket(const struct application *a)
     return a->kind == OP_MERGE ? row_text(a->body.json, "into") : a->body.ticket;
 }
 
-/* The row of the current job of the request's group, or 0. */
+/* Returns the op row of the outside party's current job for the request or its merged group, or
+ * 0. */
 static int64_t find_job(struct application *a)
 {
     return db_int(a->store->db, 0,
@@ -25,7 +26,9 @@ static bool may_change_terms(enum op_kind kind)
            kind == OP_WITHDRAW || kind == OP_CONTACT || kind == OP_DOOR_WORD;
 }
 
-/* A neighbour matters to the party only if she brings an earlier due time or takes a visit away. */
+/* Returns whether the outside party that has the job must be told of this op. Another resident's
+ * merged request matters only if it brings an earlier due time, or its withdrawal cancels a
+ * visit. */
 static bool matters_to_party(struct application *a)
 {
     struct db *db = a->store->db;
@@ -65,11 +68,13 @@ void job_changes_record(struct application *a)
            " VALUES(?1, ?2, '" JOB_STEP_CHANGED "', ?3, 0, '', '') ON CONFLICT DO NOTHING",
            "iii", a->n, job, a->judged_at);
     if (a->kind == OP_AGREE) {
-        /* A party that keeps the visit is on time, unless it was late already. */
+        /* Extends the job's due time to the end of the agreed visit, unless the job was late
+         * already. */
         db_run(a->store->db,
                "UPDATE job SET due_at = ?3 WHERE op = ?1 AND due_at BETWEEN ?2 AND ?3", "iii", job,
                a->judged_at, row_int(a->body.json, "until"));
-        /* The agreed time replaces the party's own. */
+        /* The visit that staff agreed with the resident replaces the time that the outside party
+         * had named. */
         db_run(a->store->db, "UPDATE job SET comes_at = 0 WHERE op = ?1 AND ticket = ?2", "is", job,
                a->body.ticket);
         if (db_changes(a->store->db) > 0) {

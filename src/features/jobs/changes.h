@@ -7,10 +7,10 @@
 
 struct application;
 
-/* The mechanism's `vet`. Sets the verdict's concerns_others, which also selects how closing and
- * disputing settle a job (features/requests/passed.h). */
+/* The feature's `vet` hook. Sets concerns_others in the op's verdict, which also selects how
+ * closing and disputing settle a job (features/requests/passed.h). */
 void job_changes_mark(struct application *a);
-/* The mechanism's `attend`. */
+/* The feature's `attend` hook. Records that the op changed the terms of a job. */
 void job_changes_record(struct application *a);
 
 #endif

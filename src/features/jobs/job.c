@@ -183,7 +183,8 @@ bool job_may_name_time(const struct job *job, instant now)
     return job->agreed_until <= now;
 }
 
-/* The request may have been reopened since, so this asks the event of the job's last step. */
+/* Returns whether the ended job's work was done. It checks the event of the last op on the job
+ * instead of the request's state, because the request may have been reopened since. */
 bool job_was_done(struct store *store, const struct job *job)
 {
     return job->state == JOB_CONFIRMED ||
@@ -253,7 +254,8 @@ bool job_may_pass(struct store *store, const char *ticket)
     return may;
 }
 
-/* Whoever answers the telephone may note what the party says. */
+/* Only passing a request on and recalling it need RIGHT_PASS. Any staff member who answers the
+ * telephone may record what the outside party says. */
 enum right job_right(enum op_kind kind)
 {
     if (kind == OP_JOB_PASS || kind == OP_JOB_RECALL) {

@@ -39,7 +39,7 @@ const char *job_link_make(struct store *store, const struct hub_keys *keys, cons
     return arena_printf(arena, "%s%s", url, job_link_make_path(keys, job, arena));
 }
 
-/* The comparison takes the same time wherever the two differ. */
+/* Verifies the signature in a job's URL, comparing it in constant time. */
 bool job_link_check(const struct hub_keys *keys, const char *code, char job[JOB_ID_SIZE])
 {
     char right[MAC_LEN + 1];

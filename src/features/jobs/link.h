@@ -11,14 +11,15 @@
 
 #define JOB_LINK_PATH "/J/"
 
-/* `job` is the job's id. Returns the whole address, in the arena, or NULL if the hub has no address
- * that a phone can open. It is the same each time. */
+/* Returns the URL of the outside party's page for the job with id `job`, in the arena, or NULL if
+ * the hub has no address that a phone can open. A job's URL never changes. */
 const char *job_link_make(struct store *store, const struct hub_keys *keys, const char *job,
                           struct arena *arena);
-/* The same from JOB_LINK_PATH on. */
+/* Like job_link_make, but returns only the path, from JOB_LINK_PATH on. */
 const char *job_link_make_path(const struct hub_keys *keys, const char *job, struct arena *arena);
-/* `code` is any text after JOB_LINK_PATH. True: the hub has signed it, and `job` is the id. The job
- * may have ended since, or be lost in a restore. */
+/* Checks `code`, the untrusted part of a job's URL after JOB_LINK_PATH. Returns true and writes the
+ * job's id to `job` if the hub has signed it. The job may have ended since, or been lost in a
+ * restore. */
 bool job_link_check(const struct hub_keys *keys, const char *code, char job[JOB_ID_SIZE]);
 
 #endif

@@ -1,4 +1,4 @@
-/* The ops of a job. */
+/* The ops that pass a request to an outside party as a job, and record that job's progress. */
 #include <stdio.h>
 #include <string.h>
 
@@ -79,7 +79,8 @@ static enum reason object_to_party(struct application *a, const char *station)
     return right_to_have(a->store, a->body.ticket, &to);
 }
 
-/* The op must name the job that it replaces, so that two clerks do not undo each other unawares. */
+/* Returns why the request cannot be passed to an outside party. The op must name the job that it
+ * replaces, so that two clerks do not unknowingly undo each other's choice. */
 static enum reason object_to_passing(struct application *a, const char *station, instant due_at,
                                      struct arena *arena)
 {
@@ -122,7 +123,9 @@ static enum reason object_to_step(struct application *a, struct arena *arena)
         return until > 0 && until <= a->judged_at ? REASON_TOO_LATE : REASON_BAD_BODY;
     }
     switch (a->kind) {
-    case OP_JOB_ACCEPT: /* The form may be older than the visit. */
+    /* The outside party may have loaded its form before staff agreed a visit with the resident.
+     * `concerns_others` records that the time it proposes is no longer allowed. */
+    case OP_JOB_ACCEPT:
         a->verdict.concerns_others = until != 0 && !job_may_name_time(&job, a->judged_at);
         return REASON_NONE;
     case OP_JOB_TIME:
@@ -168,8 +171,8 @@ static void decide(struct application *a)
 
 /* ---- passing on ---- */
 
-/* A request that a colleague has in hand stays with that colleague. Returns whether it has changed
- * hands. */
+/* Makes the member who passes the job on the request's owner, unless a colleague already has it in
+ * hand. Returns whether the owner changed. */
 static bool make_responsible(struct application *a)
 {
     const char *member = a->body.by[0] != '\0' ? a->body.by : a->body.to;
@@ -189,7 +192,8 @@ static bool make_responsible(struct application *a)
     return true;
 }
 
-/* After a restore, a recorded op may find its request closed. */
+/* Returns whether the op's request is still open. After a restore from backup, a replayed op may
+ * find it closed. */
 static bool is_request_open(struct application *a)
 {
     return db_int(a->store->db, 0, "SELECT 1 FROM request r WHERE ticket = ?1 AND " REQUEST_IS_OPEN,
@@ -203,7 +207,8 @@ static void pass_on(struct application *a)
     if (!is_hub(a->store)) {
         return;
     }
-    if (!is_request_open(a)) { /* It was closed or merged after a restore. */
+    /* After a restore, a recorded op may find the request already closed or merged. */
+    if (!is_request_open(a)) {
         staff_add(a, "excess", ticket, op_kind_word(a->kind));
         return;
     }
@@ -221,7 +226,9 @@ static void pass_on(struct application *a)
     if (make_responsible(a) && a->body.by[0] != '\0') {
         ticket_event_add(a, ticket, op_kind_word(OP_TAKE), "");
     }
-    passing.turn++; /* The name is no typed text, so it is not erased with the op's own turn. */
+    /* Give the event the next sequence number (`turn`), so that the party's name in it is not
+     * erased along with the op's free texts. */
+    passing.turn++;
     ticket_event_add(&passing, ticket, JOB_EVENT_PASSED, text_of(a, "name"));
 }
 
@@ -346,7 +353,8 @@ static void run_stop(struct store *store, const struct due_row *due, instant now
     }
 }
 
-/* New content can bar any job, and a step of staff, such as a change of kind, the request's own. */
+/* Schedules a check for jobs that the outside party may no longer see. New content can cause that
+ * for any job, and a staff op such as a change of kind for its own request's job. */
 static void watch_bars(struct application *a)
 {
     SCOPED_ARENA arena = {};

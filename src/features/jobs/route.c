@@ -17,7 +17,9 @@ struct routed {
     const struct catalogue *catalogue;
     const char *kind, *grid, *station;
     int64_t op;
-    const char *estate; /* NULL until a route asks for it; "": it is not known */
+    /* the housing estate of the request's address: NULL until a routing rule needs it, and "" if it
+     * is unknown */
+    const char *estate;
 };
 
 static const char *read_open_estate(const struct routed *request)
@@ -68,7 +70,8 @@ static bool names_estate(struct routed *request, const struct partner_route *rou
                : id_set_has(route->estates, request->estate);
 }
 
-/* A station's own version of a shared form has the same routes. */
+/* Returns whether a route's form `id` matches the request. A station's own version of a shared form
+ * has the same routes. */
 static bool is_same_form(const struct routed *request, const char *id)
 {
     const struct request_kind *form =

@@ -1,5 +1,5 @@
-/* Which partners the content's routes (features/matching/content.h) name for a request. Hub only.
- */
+/* Finds the partners that the content's routing rules (features/matching/content.h) name for a
+ * request. Hub only. */
 #ifndef FEATURES_JOBS_ROUTE_H
 #define FEATURES_JOBS_ROUTE_H
 
@@ -19,10 +19,12 @@ struct route_match {
  * request only if it names all estates of the request's grid. */
 size_t route_suggest(struct store *store, const struct hub_keys *keys, const char *ticket,
                      struct arena *arena, struct route_match **out);
-/* The same, but only the routes that go straight. */
+/* Lists the matching routes that pass the request straight to a partner, without a decision by
+ * staff. */
 size_t route_list_straight(struct store *store, const struct hub_keys *keys, const char *ticket,
                            struct arena *arena, struct route_match **out);
-/* Whether any route sends this kind straight to a partner. With NULL, whether any kind is sent. */
+/* Returns whether any routing rule sends requests of this kind straight to a partner. If `kind` is
+ * NULL, any kind counts. */
 bool route_has_straight(const struct catalogue *catalogue, const char *kind);
 
 #endif

@@ -1,4 +1,5 @@
-/* The states of a job (features/jobs/job.h), and the steps that each allows. Pure. */
+/* The states of a job (features/jobs/job.h), and the ops that each state allows. The functions have
+ * no side effects. */
 #ifndef FEATURES_JOBS_RULES_H
 #define FEATURES_JOBS_RULES_H
 
@@ -23,9 +24,9 @@ enum job_state {
 };
 
 const char *job_state_word(enum job_state state);
-/* An unknown word gives JOB_STATE_COUNT. */
+/* Parses the name of a state. An unknown word gives JOB_STATE_COUNT. */
 enum job_state job_state_of(const char *word);
-/* Passed, accepted or finished. */
+/* Returns whether the state is passed, accepted or finished. */
 bool job_state_is_with_party(enum job_state state);
 
 /* Whether a current job in this state takes this op.
@@ -37,21 +38,24 @@ bool job_state_is_with_party(enum job_state state);
  *   job_show                passed accepted finished
  *   job_recall              any */
 bool job_allows(enum job_state state, enum op_kind kind, bool by_staff);
-/* Whether a party may say now that it will have come by then. */
+/* Returns whether a party may promise, at `now`, to have come by `until`. */
 bool job_may_promise(instant until, instant now);
-/* By when a party must accept: within a quarter of the time that is left, but in no less than 15
- * minutes and no more than 4 hours. `answer_s` replaces that unless it is 0. */
+/* Returns the time by which an outside party must accept a job: a quarter of the time left until
+ * `due_at`, but at least 15 minutes and at most 4 hours. `answer_s` replaces that period unless it
+ * is 0. */
 instant job_answer_by(instant now, instant due_at, int64_t answer_s);
 
 enum job_why {
-    JOB_WHY_NONE, /* It is not current. */
+    JOB_WHY_NONE, /* The job is not current. */
     JOB_WHY_SILENT,
     JOB_WHY_DECLINED,
     JOB_WHY_STOPPED,
-    JOB_WHY_OVERDUE, /* after the party's own time, the agreed visit or the due time */
+    /* the time that the party named, the agreed visit or the due time has passed */
+    JOB_WHY_OVERDUE,
     JOB_WHY_TO_CONFIRM,
     JOB_WHY_NOT_MENDED,
-    JOB_WHY_UNTOLD, /* Only job_find_why gives it. */
+    /* The party has yet to learn of a change. Only job_find_why returns this value. */
+    JOB_WHY_UNTOLD,
 };
 struct job_return {
     enum job_why why;

@@ -5,26 +5,29 @@
 
 #include "features/kiosk_use/use.h"
 
-enum { USE_UNUSED_DAYS = 14 }; /* after which staff are told that nobody uses a kiosk */
+/* the days without use after which staff are told that nobody uses a kiosk */
+enum { USE_UNUSED_DAYS = 14 };
 
 struct use_last {
-    day_number day; /* on which it was last touched or had a visit; 0: none is known */
-    /* Like `day`, but a touch does not count on a day whose totals have arrived. It may have been a
-     * technician's, or part of a confidential visit. */
+    day_number day; /* the day on which the kiosk was last touched or had a visit; 0 if unknown */
+    /* Like `day`, but a mere touch does not count on a day whose totals have arrived. The touch may
+     * have been a technician's, or part of a confidential visit. */
     day_number visit_day;
-    int unused_days; /* that it is known to have been unused; 0 below USE_UNUSED_DAYS */
+    /* how many days the kiosk is known to have been unused; 0 below USE_UNUSED_DAYS */
+    int unused_days;
 };
 struct use_last use_find_last(struct store *store, const char *kiosk);
 
 struct use_kiosk {
     const char *id, *name;
     bool is_active;
-    int days; /* for which it has reported. Without any, its totals are unknown. */
+    /* The number of days for which the kiosk has reported. If it is 0, the totals are unknown. */
+    int days;
     int64_t totals[USE_TOTALS];
     struct use_last last;
 };
 
-/* A tile, an errand or a form. */
+/* The usage counts of one menu tile, entry of the errand guide, or form. */
 struct use_thing {
     enum use_what what;
     const char *id, *name;
@@ -35,7 +38,7 @@ enum use_way { USE_AT_KIOSK, USE_ON_PHONE, USE_AT_DESK, USE_WAYS };
 
 struct use_station {
     const struct station *station;
-    struct use_kiosk *kiosks; /* the active ones, and retired ones that have reported */
+    struct use_kiosk *kiosks; /* the active kiosks, and retired ones that have reported */
     size_t kiosks_n;
     int64_t *visits;          /* for each day of the period; -1 if no kiosk has reported it */
     struct use_thing *opened; /* tiles and errands, the most opened first */
@@ -46,9 +49,9 @@ struct use_station {
 };
 
 struct use_question {
-    struct store *store;    /* It must have a catalogue. */
-    const char *station;    /* "": all */
-    day_number first, last; /* Errands are counted only if these are one whole month. */
+    struct store *store;    /* The store must have a catalogue. */
+    const char *station;    /* "" for all stations */
+    day_number first, last; /* The period. Errands are counted only if it is one whole month. */
     enum lang lang;
 };
 /* Returns the stations in the order of the content, in the arena. */

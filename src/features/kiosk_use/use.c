@@ -85,9 +85,9 @@ static void add_counts(struct application *a, day_number day)
     add_count(a, day, USE_SECONDS, "", 0);
 }
 
-/* Stores a kiosk's daily usage report, unless the hub already has a report with the same number. If
- * a wrong clock has dated the report in the future, it counts for the day on which the operation
- * was made. */
+/* Stores a kiosk's daily usage report, unless the hub already has one with the same random report
+ * number. If a wrong clock has dated the report in the future, it counts for the day on which the
+ * operation was made. */
 static void apply(struct application *a)
 {
     int64_t told = row_int(a->body.json, "day");

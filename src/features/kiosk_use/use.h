@@ -10,7 +10,8 @@
 
 #include "features/missed_words/missed_words.h"
 
-/* The first four are totals, whose item is "". The others count each item once in a visit. */
+/* What kiosks count. The first four are totals, whose item is "". The others count each item at
+ * most once in a visit. */
 #define USE_WHAT_LIST(X)                                                                           \
     X(VISITS, "visits")                                                                            \
     X(SECONDS, "seconds") /* in service; every report has this row */                              \
@@ -27,7 +28,9 @@ enum use_what { USE_WHAT_LIST(X) USE_WHAT_COUNT, USE_TOTALS = USE_TILE };
 #define USE_BOOKING "booking."
 
 enum {
-    USE_ERRAND_LEAST = 5, /* opens in a month, below which nobody is shown an errand's number */
+    /* the count for an entry of the errand guide is shown only if it was opened at least this often
+     * in a month */
+    USE_ERRAND_LEAST = 5,
     USE_ITEMS_MAX = 32,
     USE_SEARCHES_MAX = 8,
 };
@@ -55,12 +58,13 @@ const char *use_name_what(enum use_what what);
 /* Returns USE_WHAT_COUNT for an unknown word. */
 enum use_what use_parse_what(const char *word);
 
-/* Whether this request, or else this event or room, is confidential or a twin, and so never counts.
- */
+/* Returns whether this request kind (or, without `is_request`, this event or room) is confidential
+ * or shares a confidential kind's title. Its use is then never counted. */
 bool use_is_discreet(const struct catalogue *catalogue, bool is_request, const char *programme);
 
-/* Kiosk: adds the entry to its day, and turns each day other than today into an op. *has_ops tells
- * whether it made one. Call it outside a batch. */
+/* At a kiosk: adds the entry to its day's usage counts, and turns the counts of each day other than
+ * today into an op for the hub. *has_ops tells whether it made any. Call it outside a
+ * transaction. */
 enum status use_record(struct store *store, const struct use_entry *entry,
                        bool *has_ops) MUST_CHECK;
 

@@ -6,7 +6,8 @@
 #include "features/lending/loan_item.h"
 #include "lib/db/columns.h"
 
-/* The act t is the latest one about the item c.thing, and h is its first loan. */
+/* SQL joins: t is the latest row of thing_act (a loan, return or report) about the item c.thing,
+ * and h is the item's first loan. */
 #define LAST_AND_FIRST                                                                             \
     " CROSS JOIN thing_act t ON t.thing = c.thing AND t.op = (SELECT l.op FROM thing_act l"        \
     " WHERE l.thing = c.thing AND l.thing <> '' ORDER BY l.at DESC, l.op DESC LIMIT 1)"            \
@@ -44,7 +45,8 @@ struct away_item away_find(struct store *store, const char *code, struct arena *
     return item;
 }
 
-/* Any station that lends the group may fetch its items, so the one that asks comes first. */
+/* Returns the station that should fetch an unlabelled item from where it lies, or NULL. Any station
+ * that lends that kind of item may, and `station` is preferred. */
 static const char *find_lender(const struct catalogue *catalogue, const struct away_item *item,
                                const char *station)
 {
@@ -70,7 +72,8 @@ const struct away_item *away_list(struct store *store, const char *station, stru
     if (catalogue == nullptr || catalogue->stations_len < 2) {
         return nullptr;
     }
-    /* The recursion steps from code to code in the index, however long the items' histories are. */
+    /* The recursion jumps from one item's code to the next in the index, so it does not read the
+     * items' whole histories. */
     struct query *query = db_query(
         store->db,
         "WITH RECURSIVE c(thing) AS (SELECT min(f.thing) FROM thing_act f WHERE f.thing <> ''"
@@ -95,7 +98,8 @@ const struct away_item *away_list(struct store *store, const char *station, stru
     return first;
 }
 
-/* A count at its own station ends a report, except that of a broken item with a code. */
+/* Returns whether a later stock count at the item's own station has superseded the report that it
+ * is lost or broken. A count never supersedes the report of a broken item with a label code. */
 static bool is_settled(struct store *store, const struct away_item *item, int64_t op)
 {
     return (item->is_lost || item->code[0] == '\0') &&
@@ -140,8 +144,9 @@ const struct away_item *away_list_reports(struct store *store, const char *stati
     return first;
 }
 
-/* Finds the other station whose stock holds the item. If it is lent or found broken without having
- * been scanned on arrival, a count or a move at its new station is taken to have included it. */
+/* Finds the other station in whose stock the item of this op is still counted. If the item is lent
+ * or found broken without having been scanned on arrival, a stock count or transfer at its new
+ * station is taken to have included it. */
 static bool find_holder(struct application *a, int64_t op, char out[KIOSK_ID_SIZE])
 {
     struct query *query = db_query(
@@ -182,6 +187,7 @@ void away_settle_later(struct application *a, const char *station, const char *g
                         " AND t.thing <> '' AND t.act <> 'back' AND d.act = 'moved'"
                         " ORDER BY t.op LIMIT 1",
                         "ssii", station, group, a->judged_at, op)) != 0) {
-        away_settle_stock(a, op, -1); /* Each of them took its item off a shelf. */
+        /* Each of these ops removed its item from the stock, hence the -1. */
+        away_settle_stock(a, op, -1);
     }
 }

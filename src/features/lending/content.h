@@ -6,25 +6,27 @@
 #include "features/lending/rules.h"
 #include "features/lending/rules_supply.h"
 
-/* How things of a group are lent. */
+/* How the items of one kind are tracked when they are lent. */
 #define LENT_LIST(X)                                                                               \
     X(COUNTED, "counted") /* one is as good as another, and nobody is named */                     \
-    X(SCANNED, "scanned") /* each has a code of its own (core/domain/code.h) */
+    X(SCANNED, "scanned") /* each item has a label with its own code (core/domain/code.h) */
 #define X(name, word) LENT_##name,
 enum lent { LENT_LIST(X) LENT_COUNT };
 #undef X
 
-/* A group of things that a station keeps stock of. */
+/* A kind of item that a station keeps in stock. */
 struct article {
     const char *id, *station, *icon;
-    const char *group; /* the same word at all stations; codes on such things begin with it */
+    /* the name of this kind of item, the same at all stations; the codes on its items' labels begin
+     * with it */
+    const char *group;
     struct text name, line, found_by;
-    struct text instead; /* what would do as well when there is none */
-    const char *unit;    /* the measure word in 还有 3 把, or "" */
-    int32_t count;       /* that belong to this station */
+    struct text instead; /* what visitors could use instead when none is left */
+    const char *unit;    /* the Chinese measure word, such as 把 in 还有 3 把 (3 left), or "" */
+    int32_t count;       /* how many items belong to this station */
 };
 
-/* 借的东西: one that is lent. */
+/* An article that is lent and returned (借的东西). */
 struct lendable {
     struct article article;
     enum lent lent;
@@ -32,33 +34,37 @@ struct lendable {
     struct contact_policy contact;
 };
 
-/* One that is handed out, not lent. */
+/* An article that is handed out, not lent. */
 struct supply {
     struct article article;
-    struct text whom; /* it is meant for; nobody proves it at a terminal */
+    struct text whom; /* whom the supply is meant for; a kiosk asks for no proof */
     struct supply_terms terms;
-    bool is_signed; /* for, at the desk: there is a slip, and a line on the sheet (签领表) */
+    /* The visitor signs for the supply at the desk, so it gets a receipt and a line on the sign-off
+     * sheet (签领表). */
+    bool is_signed;
 };
 
 const struct lendable *catalogue_find_lendable(const struct catalogue *catalogue, const char *id);
-/* What this station lends of a group; NULL: it has none. */
+/* Returns this station's lendable with this `group` name, or NULL if it lends no such items. */
 const struct lendable *catalogue_find_group(const struct catalogue *catalogue, const char *station,
                                             const char *group);
-/* Returns the station's item whose group begins this code (the longest such group), or NULL. */
+/* Returns the station's lendable whose `group` is the longest prefix of the scanned label code
+ * `body`, or NULL. */
 const struct lendable *catalogue_find_scanned(const struct catalogue *catalogue,
                                               const char *station, const char *body);
 const struct supply *catalogue_find_supply(const struct catalogue *catalogue, const char *id);
-/* The n-th of all that is lent, then of all that is handed out, anywhere; NULL: no more. */
+/* Returns the n-th article of all stations, lendables first and then supplies, or NULL after the
+ * last. */
 const struct article *catalogue_article(const struct catalogue *catalogue, size_t n);
-/* Either kind, by what stock is kept under. */
+/* Finds a station's lendable or supply by the group under which its stock is kept. */
 const struct article *catalogue_find_article(const struct catalogue *catalogue, const char *station,
                                              const char *group);
-/* NULL: the article is lent. */
+/* Returns the supply that this article is, or NULL if the article is lent. */
 const struct supply *catalogue_supply_of(const struct catalogue *catalogue,
                                          const struct article *article);
 /* Whether the station keeps stock of anything. */
 bool catalogue_has_stock(const struct catalogue *catalogue, const char *station);
-/* Whether it lends anything. */
+/* Returns whether the station lends anything. */
 bool catalogue_lends(const struct catalogue *catalogue, const char *station);
 
 CATALOGUE_LIST(catalogue_lendables, struct lendable, CONTENT_LENDABLE)

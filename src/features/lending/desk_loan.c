@@ -15,7 +15,8 @@
 
 /* ---- lending and taking back ---- */
 
-/* A kiosk that is its own hub lends its name to the ops of the PC. */
+/* Returns whether the op was made on the staff's PC. On a kiosk that is its own hub, such ops carry
+ * the kiosk's id instead of "hub". */
 static bool is_made_at_pc(const struct store *store, const char *kiosk, const char *station,
                           const char *helper)
 {
@@ -150,8 +151,9 @@ static void read_ticket_act(struct store *store, struct desk_act *act)
     }
 }
 
-/* A coded item may have been seen at any station. The loans of counted ones are told apart only by
- * their order, so all of their group count. */
+/* Returns whether nothing has happened to the item since this op. For an item with a label code,
+ * ops at all stations count. Loans of unlabelled items differ only by their order, so any later
+ * loan or return of that kind of item counts. */
 static bool is_latest(struct store *store, const struct desk_act *act)
 {
     const struct thing_said *said = &act->said;
@@ -259,7 +261,8 @@ static void forget_loan(struct application *a, const struct desk_act *act)
     counted_changes_mark_day(a->store, act->said.station, day_of_instant(act->verdict.judged_at));
 }
 
-/* The borrower's data is needed again, for as long as the loan is open. */
+/* Reopens a loan whose end was undone. The borrower's data is then needed again, for as long as the
+ * loan is open. */
 static void reopen_loan(struct application *a, const struct desk_act *act)
 {
     struct loan_row loan;
@@ -280,7 +283,8 @@ static void reopen_loan(struct application *a, const struct desk_act *act)
     mark_loan(a->store, act->ticket);
 }
 
-/* The item may count as broken at another station again. */
+/* Marks the stock of the station where the item is now as changed, because the item may count as
+ * broken there again. */
 static void mark_place(struct store *store, const struct thing_said *said)
 {
     SCOPED_ARENA arena = {};

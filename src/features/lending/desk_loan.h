@@ -25,22 +25,22 @@ enum { DESK_UNDO_S = 30 * MINUTE_S, DESK_LOAN_DAYS_MOST = 366 };
 struct desk_act {
     enum op_kind kind;
     int64_t op;
-    struct thing_said said; /* Its `act` is set for a loan and a return. */
+    struct thing_said said; /* `said.act` is set for a loan and a return. */
     char ticket[TICKET_SIZE];
     struct verdict verdict;
     bool is_undone, may_undo;
 };
-/* False: the hub has accepted no such op. */
+/* Reads the op with this id. Returns false if the hub has accepted no such op. */
 bool desk_loan_read_act(struct store *store, const struct op_id *id, instant now,
                         struct desk_act *out);
 
 /* ---- for thing.c and hand_out.c ---- */
 
-/* Whether this loan, return or hand-out was made at the PC. */
+/* Returns whether this loan, return or hand-out was made on the staff's PC. */
 bool desk_loan_is_its(const struct application *a);
-/* Whether its helper may handle that station's stock. */
+/* Returns whether the staff member who made the op may handle that station's stock. */
 bool desk_loan_may_help(struct application *a, const char *station);
-/* Returns why such an op is refused, or REASON_NONE. */
+/* Returns why an op made on the staff's PC is refused, or REASON_NONE. */
 enum reason desk_loan_object(struct application *a, const struct thing_said *said);
 
 #endif

@@ -12,11 +12,12 @@ instant loan_find_due(const struct catalogue *catalogue, const char *station,
     if (found == nullptr || presence_holds_between(catalogue, found, PRESENCE_OPEN, from, due_at)) {
         return due_at;
     }
-    /* Without a week, only the desk's hours are known to be open. */
+    /* A station without weekly hours is known to be open only during the desk's hours. */
     enum presence_aspect aspect =
         station_find_hours(found, due_at).week != nullptr ? PRESENCE_OPEN : PRESENCE_WORKING;
     instant opens_at = presence_find_change(catalogue, found, aspect, due_at - 1);
-    /* A planned week may have begun by then, and may have staff behind a locked door. */
+    /* Future weekly hours may apply by `opens_at`, and under them staff may be working while the
+     * door is locked. */
     if (opens_at != 0 && station_find_hours(found, opens_at).week != nullptr) {
         aspect = PRESENCE_OPEN;
         if (presence_find(catalogue, found, opens_at).door == STATION_DOOR_SHUT) {

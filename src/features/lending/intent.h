@@ -1,4 +1,5 @@
-/* What a visitor or staff want to do with a station's items, and the op bodies that say it. */
+/* A visitor's or staff member's input about a station's stock, such as borrowing, returning or
+ * counting items, and the op bodies made from it. */
 #ifndef FEATURES_LENDING_INTENT_H
 #define FEATURES_LENDING_INTENT_H
 
@@ -8,23 +9,25 @@
 #include "core/domain/verdict.h"
 
 struct loan_intent {
-    char item[CONTENT_ID_SIZE];           /* LEND: as content has it, or "" */
-    char group[16], code[CODE_BODY_SIZE]; /* code: "" of what is only counted */
-    char how[8];                          /* RETURN: "", broken, lost */
-    int32_t n;                            /* COUNT, MOVE */
-    char station[KIOSK_ID_SIZE];          /* COUNT, MOVE: where … */
-    char to[KIOSK_ID_SIZE];               /* MOVE: … and where to */
-    char by[CONTENT_ID_SIZE];             /* COUNT, MOVE: staff */
+    char item[CONTENT_ID_SIZE]; /* for LEND: the item's id in the content, or "" */
+    /* the kind of item, and the code on its label; `code` is "" for unlabelled items */
+    char group[16], code[CODE_BODY_SIZE];
+    char how[8];                 /* for RETURN: "", "broken" or "lost" */
+    int32_t n;                   /* for COUNT and MOVE: the number of items */
+    char station[KIOSK_ID_SIZE]; /* for COUNT and MOVE: the station where the items are */
+    char to[KIOSK_ID_SIZE];      /* for MOVE: the station that they go to */
+    char by[CONTENT_ID_SIZE];    /* for COUNT and MOVE: the staff member */
 };
 
 struct hand_out_intent {
     char item[CONTENT_ID_SIZE], group[16];
     int32_t n;
     bool is_for_other;
-    bool has_slip; /* it is signed for at the desk */
+    bool has_slip; /* the visitor signs for the supply at the desk */
 };
 
-/* Both append fields to a body (core/domain/body_writer.h). */
+/* The next two functions append the intent's JSON fields to an op's body
+ * (core/domain/body_writer.h). */
 void loan_put_body(const struct loan_intent *loan, enum op_kind kind, struct buf *out);
 void hand_out_put_body(const struct hand_out_intent *hand_out, bool is_offline, struct buf *out);
 

@@ -10,7 +10,8 @@
 constexpr int DIGITS = 4;
 constexpr int LETTERS = 26;
 
-/* Kiosks' numbers are never used again, so the station of the first one stays the first. */
+/* Returns whether this is the station of the hub's first kiosk. Kiosk numbers are never reused, so
+ * the result never changes. */
 static bool is_first_station(struct store *store, const char *station)
 {
     struct query *query =

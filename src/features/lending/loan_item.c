@@ -55,7 +55,8 @@ static instant due_of_last_loan(struct store *store, const char *code)
                   "s", code);
 }
 
-/* A hub of an earlier release lists no items, so the kiosk's own loans are all that it knows. */
+/* Reads the item's state from the hub's last stock row. A hub of an earlier release lists no items
+ * there, so the kiosk then knows only its own loans. */
 static struct loan_item read_from_hub(struct store *store, const char *group, const char *code)
 {
     struct loan_item item = {.is_out = false};
@@ -79,7 +80,8 @@ static struct loan_item read_from_hub(struct store *store, const char *group, co
     return item;
 }
 
-/* The kiosk's last op about the item that the hub has not answered; -1 if there is none. */
+/* Returns the enum thing_act of this kiosk's last op about the item that the hub has not
+ * acknowledged, ignoring reports of loss. Returns -1 if there is none. */
 static int last_unsent_act(struct store *store, const char *code)
 {
     struct query *query = db_query(
@@ -109,7 +111,7 @@ struct loan_item loan_item_read(struct store *store, const char *group, const ch
                               act == THING_LENT ? due_of_last_loan(store, code) : 0};
 }
 
-/* Loans of the group at all stations, as far as this kiosk knows. */
+/* Returns how many items of this kind are on loan at all stations, as far as this kiosk knows. */
 static int64_t count_on_loan(struct store *store, const char *group)
 {
     int64_t n = db_int(store->db, 0,

@@ -26,7 +26,7 @@ enum { COLUMNS_NUMBERED(LOAN_COLUMNS) };
     " WHERE l.station = ?1 AND l.returned_at IS NULL AND l.is_lost = 0 AND (l.thing <> '' OR"      \
     " l.due_at > coalesce((SELECT s.counted_at FROM stock s WHERE s.station = ?1"                  \
     " AND s.grp = l.grp), 0))"
-/* Naming the groups lets the index find the time. */
+/* The condition on `grp` filters nothing, but lets the database use its index for the time. */
 #define ACTS_SINCE                                                                                 \
     " FROM thing_act WHERE station = ?1 AND grp IN (SELECT s.grp FROM stock s) AND at >= ?2"
 
@@ -193,7 +193,8 @@ struct text loan_list_name_group(struct store *store, const char *station, const
         "s", group);
     const char *item = arena_strdup(arena, query_next(query) ? query_text(query, 0) : "");
     query_end(query);
-    /* The item is still in force if only its group was changed. */
+    /* The item is still in the content if only its `group` was renamed. Otherwise use the name that
+     * it had when it was removed. */
     const struct lendable *lendable = catalogue_find_lendable(catalogue, item);
     return lendable != nullptr ? lendable->article.name
                                : retired_find_name(store, CONTENT_LENDABLE, item, group, arena);

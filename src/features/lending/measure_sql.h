@@ -8,7 +8,7 @@
     "SELECT " DAY("lent_at") ", count(*), '', item, '', ''" NOWHERE                                \
                              " FROM loan WHERE station = ?1" WITHIN("lent_at") " GROUP BY 1, 4"
 
-/* A hand-out is one share, however many items that has. */
+/* A hand-out counts once, however many items it has. */
 #define HAND_OUTS                                                                                  \
     "SELECT " DAY("at") ", count(*), '', item, '', ''" NOWHERE                                     \
                         " FROM hand_out WHERE station = ?1" WITHIN("at") " GROUP BY 1, 4"

@@ -25,7 +25,8 @@ constexpr int PHONE_SHOWN_S = 10 * MINUTE_S;
 enum { COLUMNS_NUMBERED(LOAN_COLUMNS) };
 
 #define SELECT_LOANS "SELECT " COLUMNS_SQL(LOAN_COLUMNS) " FROM loan"
-/* Only items with a code have a borrower: nobody knows whose umbrella is still out. */
+/* Selects the overdue loans of labelled items. For unlabelled ones, such as umbrellas, nobody knows
+ * which borrower has not returned one. */
 #define OVERDUE_AT_STATION                                                                         \
     " WHERE station = ?1 AND due_at < ?2 AND returned_at IS NULL AND is_lost = 0 AND thing <> ''"
 
@@ -168,7 +169,7 @@ static void add_readers(struct ledger_call *call, const struct loan *loan)
     query_end(query);
 }
 
-/* loans[/TICKET[/phone]] */
+/* Shows the page at the path loans[/TICKET[/phone]]. */
 static bool show(struct ledger_call *call)
 {
     struct loan loan;

@@ -7,7 +7,7 @@
 #ifndef FEATURES_LENDING_OVERDUE_H
 #define FEATURES_LENDING_OVERDUE_H
 
-/* The staff page of one loan; its ticket follows. */
+/* The path of the staff page of one loan. The caller appends the ticket number. */
 #define OVERDUE_PATH "loans/"
 
 #endif

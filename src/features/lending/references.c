@@ -1,4 +1,4 @@
-/* How open loans refer to the content (core/store/records/reference.h). */
+/* Lists the content that open loans refer to (core/store/records/reference.h). */
 #include "core/i18n/msg/content_checks.h"
 #include "core/store/records/reference.h"
 #include "features/lending/content.h"

@@ -4,8 +4,9 @@
 
 #include "core/domain/passed.h"
 
-/* A table like need_order, with one row for each request that was given to others: its order, or
- * else its latest job unless that came back. */
+/* A subquery with the columns of need_order and one row for each request that was given to outside
+ * helpers: the order placed for it, or else its latest job unless that was declined, stopped or
+ * recalled. */
 #define NEED_ASSIGNMENTS                                                                           \
     "(SELECT ticket, offer, partner, ordered_at FROM need_order UNION ALL"                         \
     " SELECT j.ticket, '', j.party, j.passed_at FROM job j"                                        \
@@ -18,7 +19,8 @@
     "coalesce((SELECT min(e.at) FROM ticket_event e CROSS JOIN op p ON p.n = e.turn / 1024"        \
     " WHERE e.ticket = r.ticket AND r.owner = CASE e.kind WHEN 'take' THEN p.body ->> 'by'"        \
     " WHEN 'transfer' THEN p.body ->> 'to' END), r.filed_at)"
-/* A system has request r or has done it, and NEED_ASSIGNMENTS has no row for it. */
+/* True if an outside system owns request r or has completed it, and NEED_ASSIGNMENTS has no row for
+ * it. */
 #define NEED_IS_ONLY_WITH_SYSTEM                                                                      \
     "r.owner LIKE '%" PASSED_SYSTEM_ENDING "' AND r.state <> 'refused'"                               \
     " AND NOT EXISTS (SELECT 1 FROM need_order n WHERE n.ticket = r.ticket)"                          \

@@ -1,4 +1,4 @@
-/* How assigned requests refer to the content (core/store/records/reference.h). */
+/* Lists the content that assigned requests refer to (core/store/records/reference.h). */
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/content_checks.h"
@@ -18,7 +18,8 @@ static const char *find_help(const struct reference_target *target)
     return found != nullptr ? text_in(found->name, target->lang) : nullptr;
 }
 
-/* The id is the offer's sort. Jobs can be switched off by themselves. */
+/* Returns the title of the kiosk pages that show this sort of offer, or NULL if they are switched
+ * off. `target->id` is the sort. The pages for the sort "job" can be switched off separately. */
 static const char *find_pages(const struct reference_target *target)
 {
     const struct matching *matching = catalogue_find_matching(target->catalogue, target->station);

@@ -1,5 +1,6 @@
-/* Takes phone and door numbers out of a search. The numerals and the words that follow a door
- * number are messages, because they belong to a language. */
+/* Removes phone numbers and house or flat numbers from a visitor's search text. The lists of
+ * numerals, and of the words that follow such numbers, are kept with the translations because they
+ * depend on the language. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -8,8 +9,8 @@
 #include "core/i18n/msg/search.h"
 #include "features/missed_words/missed_words.h"
 
-/* A run of numerals is a number if it weighs this much. One character (一个人) or two syllables
- * (yisi) are more often a part of a word. */
+/* A run of numerals counts as a number if its weights add up to NUMBER_WEIGHT. A single character
+ * (一个人) or two pinyin syllables (yisi) are more often part of a word. */
 constexpr int NUMBER_WEIGHT = 3;
 constexpr int CHARACTER_WEIGHT = 2;
 constexpr int SYLLABLE_WEIGHT = 1;
@@ -31,7 +32,8 @@ static bool is_chinese(uint32_t point)
     return point == 0x3007 || (point >= 0x3400 && point <= 0x9FFF);
 }
 
-/* Keeps characters and letters. Every digit becomes 0, and anything else a space. */
+/* Normalises the search: keeps Chinese characters and letters, and turns every digit into 0 and
+ * anything else into a space. */
 static void make_plain(const char *typed, char out[PLAIN_SIZE])
 {
     constexpr int FULL_WIDTH_FIRST = 0xFF01;
@@ -55,7 +57,8 @@ static void make_plain(const char *typed, char out[PLAIN_SIZE])
     out[n] = '\0';
 }
 
-/* Returns the length of the longest entry of the list that the text begins with, or 0. */
+/* Returns the length of the longest entry of the space-separated `list` with which the text begins,
+ * or 0. */
 static size_t match_list(const char *text, const char *list)
 {
     size_t longest = 0;
@@ -69,7 +72,8 @@ static size_t match_list(const char *text, const char *list)
     return longest;
 }
 
-/* Whether a syllable can end before this text: "ba" is no syllable of "bao" or "bang". */
+/* Returns whether a pinyin syllable can end before this text. For example, "ba" is not a syllable
+ * of "bao" or "bang". */
 static bool ends_syllable(const char *rest)
 {
     return rest[0] == 'n' ? is_vowel(rest[1]) : !is_vowel(rest[0]) || strncmp(rest, "er", 2) == 0;
@@ -80,7 +84,8 @@ static bool begins_word(const char *text, const char *at)
     return at == text || !is_letter(at[-1]);
 }
 
-/* Returns the length of the numeral at this place, or 0, and adds its weight. */
+/* Returns the length of the digit or spelt-out numeral at `at`, or 0, and adds its weight (see
+ * NUMBER_WEIGHT) to *weight. */
 static size_t match_numeral(const char *text, const char *at, int *weight)
 {
     size_t len = *at == '0' ? 1 : match_list(at, text_get(LANG_EN, MSG_MISSED_WORDS_NUMERALS));
@@ -96,7 +101,7 @@ static size_t match_numeral(const char *text, const char *at, int *weight)
     return len;
 }
 
-/* Returns the length of the number that begins at this place, or 0. */
+/* Returns the length of the phone, house or flat number that begins at `start`, or 0. */
 static size_t match_number(const char *text, const char *start)
 {
     const char *end = start, *next = start;
@@ -105,7 +110,8 @@ static size_t match_number(const char *text, const char *start)
         end = next + len;
         next = end + strspn(end, " ");
     }
-    /* "water lounge" does not contain "er lou". */
+    /* The number must begin a word, so that "water lounge" is not read as "er lou" (second
+     * floor). */
     bool may_have_unit =
         weight > 0 && (next == end || !is_letter(*start) || begins_word(text, start));
     bool is_door = may_have_unit && match_list(next, text_get(LANG_ZH, MSG_MISSED_WORDS_UNITS)) > 0;

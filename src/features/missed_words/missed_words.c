@@ -16,7 +16,8 @@ bool missed_words_seal(struct store *store, const char *words, char out[MISSED_W
     SCOPED_SECRET_BUF plain = {};
     struct envelope envelope;
     SCOPED_FREE unsigned char *box = nullptr;
-    /* Cleaned words contain nothing that JSON would escape. The spaces hide their length. */
+    /* Cleaned words contain nothing that JSON would escape. The padding with spaces hides their
+     * length. */
     buf_printf(&plain, "{\"words\":\"%-*s\"}", MISSED_WORDS_SIZE, words);
     bool is_sealed = envelope_seal(store, store->env, nullptr, &plain, "", &box, &envelope) == OK;
     if (is_sealed) {
@@ -25,7 +26,8 @@ bool missed_words_seal(struct store *store, const char *words, char out[MISSED_W
     return is_sealed;
 }
 
-/* An op may come without its envelope, which the kiosk has erased meanwhile. */
+/* Returns whether the op's encrypted search words will be erased within MISSED_WORDS_DAYS. An op
+ * without an envelope passes too, because the kiosk may have erased it already. */
 bool missed_words_has_proper_envelope(const struct application *a)
 {
     return a->envelope == nullptr || a->envelope->erase_days <= MISSED_WORDS_DAYS;
@@ -80,7 +82,7 @@ static void erase_at_kiosk(struct store *store, int64_t op)
     erasure_plan_to_empty_log(store);
 }
 
-/* Kiosk: the hub has the words now. */
+/* At a kiosk: erases the search words once the hub has received them. */
 static void follow_verdict(struct store *store, int64_t op, const struct verdict *verdict)
 {
     if (verdict->code != VERDICT_PROVISIONAL) {
@@ -88,7 +90,8 @@ static void follow_verdict(struct store *store, int64_t op, const struct verdict
     }
 }
 
-/* Returns the row of the oldest op that waits for the hub, or 0, and when its words must go. */
+/* Returns the row of the oldest op whose search words this kiosk still holds, or 0. *due gets the
+ * time at which they must be erased. */
 static int64_t find_oldest(struct store *store, instant *due)
 {
     struct query *query =
@@ -123,7 +126,8 @@ void missed_words_erase_unsent(struct store *store, instant now, instant *next_a
             status = batch_end(store, true, db_status(store->db));
         }
         if (status != OK) {
-            *next_at = now + MINUTE_S; /* The store has logged why. */
+            /* The store has already logged the failure. Try again in a minute. */
+            *next_at = now + MINUTE_S;
             return;
         }
     }

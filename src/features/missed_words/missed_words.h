@@ -15,9 +15,10 @@
 #include "core/pages/ledger.h"
 
 enum {
-    MISSED_WORDS_DAYS = 90,  /* until an envelope is erased */
-    MISSED_WORDS_VISITS = 5, /* that must have used the words before staff see them */
-    MISSED_WORDS_SIZE = 181, /* 60 Chinese characters */
+    /* the days until the encrypted words of a search that found nothing are erased */
+    MISSED_WORDS_DAYS = 90,
+    MISSED_WORDS_VISITS = 5, /* how many visits must have used the words before staff see them */
+    MISSED_WORDS_SIZE = 181, /* room for 60 Chinese characters */
     MISSED_WORDS_SEALED_SIZE = 512,
 };
 #define MISSED_WORDS_SEALED "sealed"
@@ -25,27 +26,30 @@ enum {
 
 struct application;
 
-/* Writes what may be kept of a text: its Chinese characters and lower-case words, without numbers
- * in any spelling. A hyphen joins the words, as in an entry of the vocabulary. Returns false if too
- * little is left to be worth keeping. */
+/* Writes to `out` what may be kept of a search text: its Chinese characters and lower-case words,
+ * without numbers in any spelling. Hyphens join the words, as in the search vocabulary. Returns
+ * false if too little is left to be worth keeping. */
 bool missed_words_clean(const char *typed, char out[MISSED_WORDS_SIZE]);
 
-/* Kiosk: encrypts cleaned words for the hub, as hexadecimal. False: it lacks the hub's key. */
+/* At a kiosk: encrypts cleaned search words for the hub, as hexadecimal. Returns false if the kiosk
+ * lacks the hub's key. */
 bool missed_words_seal(struct store *store, const char *words, char out[MISSED_WORDS_SEALED_SIZE]);
 
-/* For an op with such words: the check in its rule, and its effect. `at` is when they were missed.
- */
+/* For an op that carries the words of a failed search: the first function checks its envelope
+ * before the op is accepted, and the second records the op once it is. `at` is when the search
+ * found nothing. */
 bool missed_words_has_proper_envelope(const struct application *a);
 void missed_words_list_op(struct application *a, instant at);
-/* Kiosk: the hub has a day's words. The kiosk keeps their envelope as long as the op, in case the
- * hub is restored from an older backup. */
+/* At a kiosk: handles the hub's verdict on a day's search words. The kiosk keeps their envelope as
+ * long as the op, in case the hub is restored from an older backup. */
 void missed_words_follow_day(struct store *store, int64_t op, const struct verdict *verdict);
 
-/* Kiosk: erases the words that no hub has fetched in time. Brings *next_at forward to when the next
- * ones are due. Call it outside a batch. */
+/* At a kiosk: erases stored search words that were not sent to a hub within their retention period.
+ * Lowers *next_at to the time at which the next ones expire. Call it outside a transaction. */
 void missed_words_erase_unsent(struct store *store, instant now, instant *next_at);
 
-/* Whether a kiosk may have erased this op's envelope in that way before it sends the op. */
+/* Returns whether missed_words_erase_unsent may have erased this op's envelope before the op was
+ * sent. */
 bool missed_words_may_be_erased(const struct op *op);
 
 extern const struct ledger missed_words_pages;

@@ -1,5 +1,6 @@
-/* The staff pages: missed_words lists the words that found nothing and those that are attached, and
- * missed_words/ID[/TAB] offers the items to which the words with that id can be attached. */
+/* The staff pages for failed searches. missed_words lists the search words that found nothing and
+ * those that staff have linked to content. missed_words/ID[/TAB] offers the content to which the
+ * words with that id can be linked. */
 #include <string.h>
 
 #include "base/str.h"
@@ -23,7 +24,8 @@ static const struct {
     {"pages", MSG_MISSED_WORDS_TAB_OTHER},
 };
 
-/* Returns TABS for an item that no subject can lead to. */
+/* Returns the page's tab for this kind of content, or TABS if search words cannot be linked to
+ * it. */
 static enum tab tab_of(enum content_kind kind)
 {
     switch (kind) {
@@ -46,7 +48,7 @@ static enum tab tab_of(enum content_kind kind)
     }
 }
 
-/* What both pages are made from. */
+/* The data from which the list page and the page of one search are built. */
 struct builder {
     struct ledger_call *call;
     json_t *copy; /* the station's content */
@@ -74,7 +76,8 @@ static bool is_attached(const struct builder *builder, const struct tally *tally
                        subject_id(builder->call, tally->words)) != nullptr;
 }
 
-/* Publishes that a subject is new, or gone. */
+/* Returns the page action that publishes the addition or removal of a search subject, which links
+ * search words to content. */
 static struct ledger_deed *publish(struct ledger_call *call, const json_t *was, const json_t *now,
                                    const char *said)
 {
@@ -215,7 +218,8 @@ static void show_choice(const struct builder *builder, const struct tally *tally
     }
 }
 
-/* Returns false if the path names no words that staff may see. */
+/* Shows the page of one missed search. Returns false if the path names no words that staff may
+ * see. */
 static bool show_words(const struct builder *builder)
 {
     struct ledger_call *call = builder->call;
@@ -260,7 +264,8 @@ static bool show(struct ledger_call *call)
     return is_there;
 }
 
-/* In a browser, the page of the kiosks' use leads here, but a greeter may not open that page. */
+/* Adds the menu entry. In a browser, most staff reach this page from the page on kiosk use, so only
+ * a greeter, who may not open that page, gets the entry. */
 static void offer(struct ledger_call *call)
 {
     if ((!call->is_browser || call->member->role == MEMBER_GREETER) &&

@@ -58,7 +58,8 @@ bool concern_words_may_write(struct store *store, const struct member *member, c
            member_may(member->role, RIGHT_EDIT, &matter);
 }
 
-/* A word that one of the station's anonymous walls would refuse, or NULL. */
+/* Returns a word of the text that one of the station's anonymous public boards would refuse as
+ * identifying, or NULL. */
 static const char *find_telling_word(const struct catalogue *catalogue, const char *station,
                                      const char *words)
 {
@@ -105,8 +106,9 @@ static void decide(struct application *a)
     verdict_set_by_hub(a, find_objection(a));
 }
 
-/* A rebuild finds the envelope erased from the start, and so leaves out what the erasure removed.
- */
+/* Stores the text that the public board shows for a closed concern (a request with public results).
+ * When the database is rebuilt, a text that was erased is already empty, so it does not come
+ * back. */
 static void apply(struct application *a)
 {
     struct closed_concern concern;
@@ -132,7 +134,8 @@ static bool is_public_here(const struct ledger_call *call, const struct request_
     return kind->answer_hours > 0 && catalogue_is_for(kind->station, call->station);
 }
 
-/* Two concerns of one day can have the same topic. */
+/* Returns the ticket number as it is printed. Pages show it because two concerns of one day can
+ * have the same topic. */
 static const char *show_number(struct ledger_call *call, const char *ticket)
 {
     char *shown = arena_alloc(call->arena, NUMBER_SHOWN_SIZE);
@@ -197,7 +200,8 @@ static void show_list(struct ledger_call *call)
     }
 }
 
-/* The name that the visitor gave, if the words contain it and the member may read it. */
+/* Returns the name that the visitor gave with the request, if the proposed public text contains it
+ * and the staff member may read it. Otherwise returns NULL. */
 static const char *find_name(struct ledger_call *call, int64_t op, const char *words)
 {
     struct right_matter matter;
@@ -210,7 +214,7 @@ static const char *find_name(struct ledger_call *call, int64_t op, const char *w
     return utf8_count(name) >= NAME_LEAST && strstr(words, name) != nullptr ? name : nullptr;
 }
 
-/* Why the words cannot be published, or NULL. */
+/* Returns why the text must not be shown on the public board, or NULL if it may be. */
 static const char *explain_leak(struct ledger_call *call, int64_t op, const char *words)
 {
     if (public_words_have_phone(words)) {

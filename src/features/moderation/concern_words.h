@@ -14,7 +14,8 @@
 struct member;
 struct store;
 
-/* Hub: whether this member can write the public words of this request now. */
+/* At the hub: returns whether this staff member may now write the text that the public board of
+ * concerns shows for this request. */
 bool concern_words_may_write(struct store *store, const struct member *member, const char *ticket);
 
 #endif

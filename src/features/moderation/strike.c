@@ -61,7 +61,8 @@ static void strike_concern(struct application *a, const char *ticket,
         "");
 }
 
-/* A wall repeats its words in the history of the wish and of its claim. */
+/* Erases the copies of a public wall posting's text from the history of this ticket, which is the
+ * posted wish or a neighbour's claim to fulfil it. */
 static void strike_copies(struct store *store, const char *ticket, const char *words)
 {
     if (ticket[0] == '\0' || words[0] == '\0') {
@@ -128,7 +129,8 @@ static void strike_session(struct application *a, const char *session,
     session_off_strike_reason(a->store, session);
 }
 
-/* A rebuild finds the op's own texts erased already. */
+/* Erases the texts of one entry in a request's history; `part` is the id of its op. A database
+ * rebuild skips the op's own texts, which it finds erased already. */
 static void strike_step(struct application *a, const char *ticket, const char *part)
 {
     struct op_id id;

@@ -27,35 +27,39 @@ enum strike_what {
     STRIKE_STEP,
     STRIKE_WHAT_COUNT
 };
-#define STRIKE_WHOLE "words" /* the part of something that has only one text */
+#define STRIKE_WHOLE "words" /* the value of `part` for a record that has only one text */
 
-/* Its texts lie in the arena. */
+/* A text or photo that a manager can strike (erase). Its strings are in the arena. */
 struct strike_target {
     const char *ref, *part;
-    const char *words; /* "" for a step, whose op has them */
+    /* the text; "" for an entry in a request's history, whose text is in its op */
+    const char *words;
     instant at;
-    int64_t op; /* the row of a step's op */
+    int64_t op; /* for an entry in a request's history: the row of its op */
 };
 
 const char *strike_what_word(enum strike_what what);
-/* -1: the word is none of them. */
+/* Parses the name of an enum strike_what. Returns -1 for an unknown word. */
 int strike_what_parse(const char *word);
 
-/* Hub: what can be struck at this station, the newest first. `ref` is a ticket or an id, as above.
- * Ready-made sentences are left out. */
+/* At the hub: lists the texts and photos that a manager can erase at this station, the newest
+ * first, and returns how many. `ref` is the ticket number or id of the record that holds them.
+ * Preset phrases are left out. */
 size_t strike_list(struct store *store, enum strike_what what, const char *station, const char *ref,
                    struct arena *arena, struct strike_target **out);
-/* The same for all public texts from the first day until before the second. */
+/* Like strike_list, for all public texts from the day `from` until before the day `until`. */
 size_t strike_list_between(struct store *store, enum strike_what what, const char *station,
                            day_number from, day_number until, struct arena *arena,
                            struct strike_target **out);
-/* Returns the last day before this one that may have such a public text, or -1. */
+/* Returns the last day before `day` that may have a public text of this kind, or -1. */
 day_number strike_find_earlier(struct store *store, enum strike_what what, const char *station,
                                day_number day);
-/* False: there is none such, or not any more. */
+/* Finds one text or photo that can be struck. Returns false if it does not exist, or no longer
+ * does. */
 bool strike_find(struct store *store, enum strike_what what, const char *station, const char *ref,
                  const char *part, struct arena *arena, struct strike_target *out);
-/* Hub: the station at which this request was filed. False: there is no such request. */
+/* At the hub: finds the station at which this request was filed. Returns false if there is no such
+ * request. */
 bool strike_find_station(struct store *store, const char *ticket, char out[KIOSK_ID_SIZE]);
 
 extern const struct ledger strike_ledger;

@@ -1,4 +1,4 @@
-/* Finds the texts and photos that can be struck. */
+/* Finds the texts and photos that a manager can strike, that is, erase. */
 #include <string.h>
 
 #include "base/str.h"
@@ -8,14 +8,16 @@
 #include "features/wall/pages.h"
 #include "lib/db/rehearsal.h"
 
-/* The rows of each kind at the station ?1. A session's station is known only from the content. */
+/* SQL for each kind of row that holds a public text at the station ?1. A session's station is known
+ * only from the content, so SESSIONS cannot filter by it. */
 #define CONCERNS                                                                                   \
     " FROM concern c JOIN request r ON r.op = c.op WHERE c.station = ?1 AND c.words <> ''"
 #define POSTINGS " FROM posting WHERE station = ?1"
 #define OFFERS " FROM offer WHERE station = ?1"
 #define RECAPS " FROM recap WHERE station = ?1 AND words <> ''"
 #define SESSIONS " FROM session_off WHERE op = 0 AND is_off <> 0 AND ?1 <> ''"
-/* ?2 is a ref, or "" for the rows of the time from ?3 until ?4. */
+/* SQL that matches the row whose id is ?2 or, if ?2 is "", the rows dated from ?3 until before
+ * ?4. */
 #define SOUGHT(ref, at) " AND (" ref " = ?2 OR " at " >= ?3 AND " at " < ?4)"
 #define LATEST(at, rows) "SELECT max(" at ")" rows " AND " at " < ?2"
 
@@ -44,7 +46,7 @@ static struct query *select_sought(const struct search *search, const char *sql)
                     search->until);
 }
 
-/* The query answers with the ref, the words and the time. */
+/* Adds a target for each row of the query, whose columns are the ref, the words and the time. */
 static void add_rows(struct search *search, struct query *query)
 {
     while (query_next(query)) {
@@ -59,7 +61,7 @@ static void list_concerns(struct search *search)
                                                "r.ticket", "r.filed_at") " ORDER BY c.op DESC"));
 }
 
-/* Only a ready phrase has English words. */
+/* Adds a posting's text unless it is a ready-made phrase. Only those have an English version. */
 static void add_of_posting(struct search *search, const struct posting *posting, const char *part,
                            struct text words)
 {
@@ -116,7 +118,8 @@ static void list_recaps(struct search *search)
     }
 }
 
-/* A session that the content has lost is shown nowhere. */
+/* Lists the public texts of sessions. A session that is no longer in the content is skipped,
+ * because it is shown nowhere. */
 static void list_sessions(struct search *search)
 {
     struct session_ref ref;
@@ -135,8 +138,9 @@ static void list_sessions(struct search *search)
     }
 }
 
-/* The typed texts, the notes, the photos, and the words that a wall has copied into the history.
- * The reason for opening a request stays, because it is part of the record of who saw what. */
+/* Lists what a manager can erase from a request's history: free texts, notes, photos, and texts
+ * that a public wall has copied there. The reason that staff gave for viewing the personal data is
+ * not listed, because it is part of the access log. */
 static void list_steps(struct search *search)
 {
     char station[KIOSK_ID_SIZE];

@@ -1,4 +1,4 @@
-/* The pages on which a manager finds a text or a photo and strikes it. */
+/* The pages on which a manager finds a text or a photo and erases ("strikes") it. */
 #include <string.h>
 
 #include <jansson.h>
@@ -32,7 +32,8 @@ static const char *join(struct ledger_call *call, const char *first, const char 
     return LP(call, "%s%s%s", first, first[0] != '\0' && second[0] != '\0' ? " · " : "", second);
 }
 
-/* Everything that is struck with this op: its typed texts, and an internal note. */
+/* Returns all the text that is erased if this op is struck: its typed texts, and an internal
+ * note. */
 static const char *read_words(struct ledger_call *call, int64_t op, int kind)
 {
     char name[TYPED_STORED_SIZE];
@@ -47,14 +48,14 @@ static const char *read_words(struct ledger_call *call, int64_t op, int kind)
             text_said(call->lang, typed_read_op(call->store, keys, op, name, call->arena).text));
     }
     json_auto_t *personal = ledger_open(call, op);
-    if (kind != OP_ADD_WORDS) { /* Its "note" is a recording. */
+    if (kind != OP_ADD_WORDS) { /* In OP_ADD_WORDS, "note" is a voice recording and not text. */
         words = join(call, words, row_text(personal, "note"));
     }
     call->page.has_opened = true;
     return words;
 }
 
-/* A photo has the number that it has on the request's page. */
+/* Returns the photo's name, with the same number that it has on the request's page. */
 static const char *name_photo(struct ledger_call *call, const struct strike_target *target)
 {
     struct request_photo *photos = nullptr;
@@ -109,7 +110,8 @@ static struct outline_part describe(struct ledger_call *call, const struct strik
 
 /* ---- the pages ---- */
 
-/* The first list has this year and the last. Each earlier year has a list of its own. */
+/* Returns the first year of the main list, which covers this year and the last. Each earlier year
+ * has a list of its own. */
 static int first_recent_year(const struct ledger_call *call)
 {
     return date_of_day(day_of_instant(call->now)).year - 1;
@@ -216,7 +218,8 @@ static bool may_strike(const struct ledger_call *call)
     return is_hub(call->store) && ledger_may(call, RIGHT_ADMINISTER, "");
 }
 
-/* A manager of all stations comes here from a request of any of them. */
+/* Switches the page to the request's station, because a manager of all stations can come here from
+ * a request of any of them. */
 static bool go_to_station(struct ledger_call *call, const char *ticket)
 {
     char station[KIOSK_ID_SIZE];

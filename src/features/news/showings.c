@@ -19,11 +19,12 @@
 #include "features/requests/notes.h"
 
 /* The meta key for the time of the earliest change to a request that showings_catch_up has not
- * processed yet, or 0. That function finds out which residents want a neighbour to bring news. */
+ * processed yet, or 0. That function finds out which residents want their building rep to tell them
+ * of changes. */
 #define META_UNSORTED "news_unsorted"
 
 /* If a kiosk's operation reaches the hub more than this many seconds after it was made, the visitor
- * is assumed to have left without seeing the hub's answer. */
+ * is assumed to have left without seeing the hub's verdict. */
 constexpr int AT_ONCE_S = 5;
 
 static bool is_late(const struct application *a)
@@ -36,8 +37,8 @@ static bool is_late(const struct application *a)
 /* ---- keeping the stored facts of each ticket (state, times, location) up to date ---- */
 
 /* Records some changes to a request as already known to the resident, so that nobody has to report
- * them: those in the bit set `quiet`, a party's return to work that nobody had confirmed, and the
- * removal of an agreed visit whose time has already come. */
+ * them: those in the bit set `quiet`, an outside party resuming work that it had reported as
+ * finished, and the removal of an agreed visit whose time has already come. */
 static void overlook(struct heard *heard, const struct ticket_terms *truth, unsigned quiet,
                      instant now)
 {
@@ -79,9 +80,9 @@ static void follow(struct application *a, const char *ticket, bool is_request)
     }
 }
 
-/* Returns whether the booking was changed in the same second as this operation. A party on the
- * waiting list that reduces its size can get a place at once, and sees that on the screen, so the
- * caller need not have it notified. */
+/* Returns whether the booking was changed in the same second as this operation. Visitors on the
+ * waiting list who reduce their number of places can get a place at once, and see that on the
+ * screen, so they need no notification. */
 static bool has_just_rebooked(struct application *a, const char *ticket)
 {
     return db_int(a->store->db, 0,
@@ -152,8 +153,8 @@ static void begin_booking(struct application *a)
             read.comes_at = is_final ? given->turn_at : 0;
         }
     }
-    /* A resident who has signed up in a group chat expects a place, and knows no time of her own.
-     */
+    /* A booking that staff pasted from a group chat: the resident expects a place, and has not been
+     * told of any personal time slot. */
     if (row_int(a->body.json, PASTED_FIELD) != 0) {
         read.state = truth.state == TERMS_WAITING ? TERMS_NOTED : read.state;
         read.comes_at = read.has_turns ? 0 : read.comes_at;
@@ -168,9 +169,9 @@ static void begin_booking(struct application *a)
 }
 
 /* After a resident changes a booking, records that the resident saw its new details. If the start
- * is unchanged and the operation arrived late or the session is cancelled, only the true details
- * are updated: a restored hub may be getting the operation again, after changes that the resident
- * has not seen. */
+ * is unchanged and the operation arrived late or the session is cancelled, the details are updated
+ * but not marked as seen: a restored hub may be getting the operation again, after changes that the
+ * resident has not seen. */
 static void begin_rebooking(struct application *a)
 {
     struct heard was;
@@ -258,7 +259,8 @@ static void note_telling(struct application *a)
     }
 }
 
-/* A member who hands all her work over also gives away the calls about her closed requests. */
+/* When a staff member hands over all work to a colleague, also passes on the phone calls still owed
+ * to residents about that member's closed requests. */
 static void pass_own_calls(struct application *a)
 {
     struct member to;

@@ -70,7 +70,7 @@ bool truth_read_booking(struct store *store, const char *ticket, struct ticket_t
         }
         terms->starts_at = booked.starts_at;
         terms->ends_at = booked.ends_at;
-        /* A party that has checked in keeps its time, even if the session is divided into time
+        /* Visitors who have checked in keep their time, even if the session is divided into time
          * slots later. Passing no catalogue makes own_time_find ignore those slots. */
         bool has_come = status == BOOKING_STATUS_CHECKED_IN && terms->comes_at != 0;
         terms->comes_at =

@@ -7,8 +7,8 @@
 #include "features/notifications/rows.h"
 #include "lib/messaging/messaging.h"
 
-/* The first match counts. The services' codes do not collide, except for -1, which means the same
- * in both that have it. */
+/* Maps failure codes to advice; the first match counts. Different services' codes do not collide,
+ * except for -1, which means the same in both services that use it. */
 static const struct {
     enum msg problem, remedy;
     const char *codes;
@@ -23,7 +23,8 @@ static const struct {
     CAUSE(GARBAGE, "garbage"),
     CAUSE(GUARD, "310000 19021 19022 19024 bad_keyword"),
     CAUSE(CLOCK, "InvalidTimeStamp* AuthFailure.SignatureExpire InternalError.RequestTime*"),
-    /* Tencent Cloud spells the arrears in one way for calls, and in another for texts. */
+    /* Tencent Cloud spells the code for unpaid bills differently for calls and for texts, so the
+     * typo "Serivce" is intended. */
     CAUSE(MONEY, "isv.AMOUNT_NOT_ENOUGH isv.OUT_OF_SERVICE FailedOperation.InsufficientBalance* "
                  "UnauthorizedOperation.ServiceSuspend* UnauthorizedOperation.SerivceSuspend*"),
     CAUSE(RIGHT, "isp.RAM_PERMISSION_DENY"),
@@ -73,7 +74,7 @@ static const struct {
 
 enum { CAUSES = sizeof causes / sizeof causes[0] };
 
-/* Returns CAUSES for an unknown code. */
+/* Returns the index in `causes` for this error code, or CAUSES if it is unknown. */
 static size_t find_cause(const char *code)
 {
     size_t i = 0;

@@ -1,4 +1,5 @@
-/* What a failure's code means, and what a person can do about it. */
+/* Explains the error code of a message that could not be sent, and what a person can do about
+ * it. */
 #ifndef FEATURES_NOTIFICATIONS_ADVICE_H
 #define FEATURES_NOTIFICATIONS_ADVICE_H
 
@@ -10,11 +11,13 @@ struct advice {
     const char *remedy;  /* whole sentences */
 };
 
-/* `code` is a service's, the transport's or the outbox's own. The texts are static. */
+/* Returns advice for a failure code from a messaging service, the transport or the outbox itself.
+ * The texts are static. */
 struct advice advice_for(enum lang lang, const char *code);
-/* Whether there is advice for this very code. */
+/* Returns whether there is specific advice for this code. */
 bool advice_is_known(const char *code);
-/* For a key that may send, but may not ask how its calls or texts ended. */
+/* Returns advice for a provider's API key that may send, but may not ask how its calls or texts
+ * ended. */
 struct advice advice_for_queries(enum lang lang, enum messaging_kind kind, enum messaging_way way,
                                  struct arena *arena);
 

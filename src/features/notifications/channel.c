@@ -1,4 +1,4 @@
-/* Reading channels, and the operator's changes to them. */
+/* Reads the messaging channels, and submits the hub operator's changes to them. */
 #include "features/notifications/channel.h"
 
 #include <string.h>
@@ -105,7 +105,8 @@ static void sum_up_health(struct channel *channel)
     channel->last_failure = worse->last_failure;
 }
 
-/* Returns false for a kind that only a later release knows. */
+/* Reads a channel from the query's row. Returns false for a kind of channel that only a later
+ * release knows. */
 static bool read_channel(struct query *query, struct channel *out)
 {
     *out = (struct channel){.op = query_int(query, CHANNEL_COLUMN_OP),
@@ -195,8 +196,8 @@ const char *channel_open(struct store *store, const struct hub_keys *keys,
                                       .region = values[7],
                                       .keyword = values[8],
                                       .caller = values[9]};
-    /* The op's rule cannot open the envelope, so this is where staff are held to the services' own
-     * hosts, however the op was made. */
+    /* A channel added by staff may use only its service's official hosts. The check is made here,
+     * however the op was made, because the op's rule cannot decrypt the URL. */
     if (channel->added_by[0] != '\0' &&
         (!is_official(out->kind, out->url) ||
          (out->call_url[0] != '\0' && !is_official(out->kind, out->call_url)))) {

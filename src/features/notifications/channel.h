@@ -27,28 +27,34 @@ enum { CHANNEL_ID_MAX = 40, CHANNEL_CAP_USUAL = 200, CHANNEL_CAP_MAX = 100000 };
 /* The topic of test messages; their ref is the channel's id. */
 #define CHANNEL_TEST_TOPIC "channel"
 
-/* How one way of sending has fared. */
+/* The recent successes and failures of a messaging channel, for either its texts or its calls. */
 struct channel_health {
     instant sent_at;
-    instant failing_since; /* 0: it is not known to fail */
-    int failures;          /* in a row */
+    instant failing_since; /* 0 if the channel is not known to be failing */
+    int failures;          /* the number of consecutive failures */
     struct messaging_result last_failure;
-    bool cannot_ask; /* The key lacked the right for the last question about an outcome. */
+    /* The provider refused the last query about a message's outcome, because the API key lacks the
+     * right. */
+    bool cannot_ask;
 };
 
 struct channel {
     char id[CHANNEL_ID_MAX + 1];
-    char station[KIOSK_ID_SIZE];    /* "": it serves every station */
-    char added_by[CONTENT_ID_SIZE]; /* "": the hub's operator */
-    char party[CONTENT_ID_SIZE];    /* the partner whose jobs alone it gets; "": it is for staff */
+    char station[KIOSK_ID_SIZE]; /* "" if the channel serves every station */
+    /* the member who added the channel, or "" for the hub's operator */
+    char added_by[CONTENT_ID_SIZE];
+    /* the id of the partner organisation, if the channel carries only messages about that partner's
+     * jobs; "" if it is for staff */
+    char party[CONTENT_ID_SIZE];
     enum messaging_kind kind;
     int64_t op;
-    int daily_cap; /* texts to residents */
+    int daily_cap; /* the maximum number of SMS to residents in one day */
     struct phone_limits limits;
     instant added_at;
-    /* A provider's calls are a service of their own. Posts count as texts. */
+    /* Calls have their own health, because they are a separate service of the provider. Posts count
+     * as texts. */
     struct channel_health texts, calls;
-    /* The last success of either way, and the failure of the one that fares worse. */
+    /* The last success of either texts or calls, and the failure of whichever fares worse. */
     instant sent_at, failing_since;
     int failures;
     struct messaging_result last_failure;
@@ -62,15 +68,15 @@ static inline const struct channel_health *channel_health_of(const struct channe
 }
 
 bool channel_find(struct store *store, const char *id, struct channel *out);
-/* The channels that serve a station's staff, by id, in the arena. NULL gives all, with the
- * partners' robots. */
+/* Lists the channels that serve a station's staff, by id, in the arena. A NULL station gives all
+ * channels, including partners' chat robots. */
 size_t channel_list(struct store *store, const char *station, struct arena *arena,
                     struct channel **out);
 /* The provider's id for a template, in the arena, or NULL. */
 const char *channel_template_id(struct store *store, const char *channel, enum messaging_way way,
                                 const char *name, struct arena *arena);
-/* Decrypts the account into the arena, which must be wiped. Returns NULL, or a code that says why
- * the channel cannot be used. */
+/* Decrypts the channel's provider credentials into the arena, which the caller must wipe. Returns
+ * NULL on success, or an error code that says why the channel cannot be used. */
 const char *channel_open(struct store *store, const struct hub_keys *keys,
                          const struct channel *channel, struct arena *arena,
                          struct messaging_account *out);
@@ -80,15 +86,17 @@ bool channel_template_id_is_valid(const char *id);
 /* Whether the staff member manages the channels of this station; "" means all stations. */
 bool channel_may_manage(const struct member *member, const char *station);
 
-/* Notes a service's answer in the channel's health. Inside a batch it joins it. */
+/* Updates the channel's health from the result of one attempt to send. It joins the open
+ * transaction, if there is one. */
 void channel_note_result(struct store *store, const char *id, enum messaging_way way,
                          const struct messaging_result *result, instant now);
 
-/* Notes whether the reply to a question shows that the key may ask. Inside a batch it joins it. */
+/* Records whether the provider's reply shows that the API key may query outcomes. It joins the open
+ * batch, if there is one. */
 void channel_note_reply(struct store *store, const char *id, enum messaging_way way,
                         enum messaging_pickup reply);
 
-/* Counts a text or call that went past the outbox towards its phone's limits. */
+/* Counts a text or call that was sent without the outbox towards its phone's limits. */
 void channel_count_message(struct store *store, const struct hub_keys *keys,
                            const struct channel *channel, const struct messaging_message *message,
                            instant now);
@@ -103,7 +111,7 @@ struct channel_template {
 struct channel_setup {
     const char *id;
     const char *station; /* NULL or "": every station */
-    const char *party;   /* NULL: it is for staff, or stays with its partner */
+    const char *party;   /* NULL if the channel is for staff, or keeps its present partner */
     struct messaging_account account;
     const struct channel_template *templates;
     size_t templates_len;
@@ -111,10 +119,12 @@ struct channel_setup {
     const char *limits; /* for phone_limits_parse; NULL: unchanged */
 };
 
-/* ERR_NOT_FOUND: the database does not know the hub's key yet. */
+/* Adds a channel as the hub's operator. Returns ERR_NOT_FOUND if the database does not know the
+ * hub's key yet. */
 enum status channel_add(struct store *store, const struct channel_setup *setup,
                         struct verdict *out) MUST_CHECK;
-/* Uses only the id, the templates, the cap and the limits. */
+/* Changes a channel's settings. Of `setup` it uses only the id, the templates, the daily cap and
+ * the limits. */
 enum status channel_set_templates(struct store *store, const struct channel_setup *setup,
                                   struct verdict *out) MUST_CHECK;
 enum status channel_remove(struct store *store, const char *id, struct verdict *out) MUST_CHECK;

@@ -15,7 +15,8 @@ constexpr int FIELDS_MAX = 5;
 constexpr int SECRET = 1;
 constexpr int OPTIONAL = 2;
 
-/* The names are those of the envelope's fields. */
+/* The form's fields for each kind of channel. Their names are those of the fields in the encrypted
+ * envelope. */
 static const struct form_field {
     const char *name;
     enum msg label, help;
@@ -107,7 +108,8 @@ static void show_form(struct form *form)
     }
 }
 
-/* A new channel is named after its kind, with the first number that is free. */
+/* Sets up a new channel for the form. Its id is the name of its kind, with the first number that is
+ * free. */
 static bool begin_new(struct ledger_call *call, struct channel *out)
 {
     struct channel other;

@@ -48,7 +48,8 @@ static bool are_settings_valid(const json_t *body)
            are_templates_valid(body, MESSAGING_CALL);
 }
 
-/* No renewal turns a partner's robot into one for staff, or the reverse. `old` may be NULL. */
+/* Returns whether the op's partner suits the channel. Replacing a channel must not turn a partner's
+ * robot into one for staff, or the reverse. `old` may be NULL. */
 static bool is_party_valid(struct application *a, enum messaging_kind kind,
                            const struct channel *old)
 {
@@ -74,7 +75,7 @@ static void add_judge(struct application *a)
                     are_settings_valid(a->body.json);
     bool replaces = channel_find(a->store, channel_of(a), &old);
     is_valid = is_valid && is_party_valid(a, kind, replaces ? &old : nullptr);
-    /* A webhook has no host of its own, so only the operator adds one. */
+    /* A webhook can point at any host, so only the hub's operator may add one. */
     bool has_right = may_manage(a, a->body.station) && (!replaces || may_manage(a, old.station)) &&
                      (!is_valid || kind != MESSAGING_WEBHOOK || a->context->member == nullptr);
     if (!has_right) {
@@ -101,7 +102,8 @@ static bool is_resend(const struct application *a)
     return row_int(a->body.json, "resend") != 0;
 }
 
-/* A manager may resend her station's events even if the webhook serves all stations. */
+/* Decides on an op that sends a test message or resends a webhook's events. A manager may resend
+ * their station's events even if the webhook serves all stations. */
 static void test_judge(struct application *a)
 {
     struct channel channel;
@@ -190,14 +192,15 @@ static void add_effect(struct application *a)
     a->stays_open = true;
 }
 
-/* The message is queued in `heard`, so that a rebuild does not repeat it. */
+/* The op has no effect here. The test message is queued in the hook `heard`, so that a rebuild does
+ * not send it again. */
 static void test_effect([[maybe_unused]] struct application *a)
 {
 }
 
 /* ---- what follows in the outbox ---- */
 
-/* Ends or moves the queued messages that this channel can no longer carry. */
+/* Reroutes or fails the queued messages that this channel can no longer carry. */
 static void drop_orphans(struct store *store, const char *channel, instant now)
 {
     for (;;) {
@@ -220,7 +223,8 @@ static void heard(struct application *a)
     instant now = a->context->arrived_at;
     struct channel channel;
     if (a->kind == OP_CHANNEL_TEST && channel_find(a->store, channel_of(a), &channel)) {
-        /* The manager may just have mended something, and should not wait for a back-off. */
+        /* Ends the channel's back-off, because the manager may just have fixed the problem and
+         * should not have to wait. */
         db_run(a->store->db,
                "UPDATE channel_health SET paused_until = alarms_paused_until"
                " WHERE channel " ROWS_HEALTH_OF("?1"),
@@ -237,7 +241,8 @@ static void heard(struct application *a)
         pickup_forget_rights(a->store, channel_of(a));
         drop_orphans(a->store, channel_of(a), now);
         if (channel_find(a->store, channel_of(a), &channel) && channel.kind == MESSAGING_WEBHOOK) {
-            webhook_wake(a->store, channel.id, now); /* The new address may work. */
+            /* Retries the webhook's waiting events now, because the new address may work. */
+            webhook_wake(a->store, channel.id, now);
         }
     }
     if (a->kind == OP_CHANNEL_TEMPLATES && row_text(a->body.json, "limits")[0] != '\0') {

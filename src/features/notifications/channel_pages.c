@@ -164,7 +164,8 @@ static void add_tests(struct ledger_call *call, const struct channel *channel)
     struct notification_entry *tests = nullptr;
     size_t n = notification_list(call->store, CHANNEL_TEST_TOPIC, channel->id, call->arena, &tests);
     size_t shown = 0;
-    /* An id can be used again, perhaps by another station. */
+    /* Tests from before the channel was added are skipped, because its id may have been used
+     * before, perhaps by another station. */
     while (shown < n && shown < TESTS_SHOWN &&
            tests[n - 1 - shown].created_at >= channel->added_at) {
         if (shown == 0) {
@@ -254,7 +255,8 @@ static const char *say_moment(struct ledger_call *call, instant at)
     return text_moment(call->arena, call->lang, at, call->now);
 }
 
-/* `way` says what fails, or is NULL for a robot or webhook. */
+/* Adds a note about a failing channel. `way` says whether calls or texts fail, and is NULL for a
+ * robot or webhook. */
 static void add_problem(struct ledger_call *call, const struct channel_health *health,
                         const char *way)
 {
@@ -383,7 +385,8 @@ static void ask_to_remove(struct ledger_call *call, const struct channel *channe
                          nullptr, MESSAGES_CHANNELS, say(call, MSG_CHANNEL_REMOVED)));
 }
 
-/* Asks for a template's id, or for the daily cap if `template` is NULL. */
+/* Shows the form for the provider's id of a message template, or for the daily SMS cap if
+ * `template` is NULL. */
 static void show_setting(struct ledger_call *call, const struct channel *channel,
                          const struct message_template *template)
 {

@@ -22,10 +22,13 @@
 #include "lib/messaging/chat_text.h"
 
 enum {
-    ROUND_MAX = 200, /* rows looked at for one priority, because kiosks wait behind this */
+    /* the most queued messages examined for one priority in one pass, because ops from kiosks wait
+     * meanwhile */
+    ROUND_MAX = 200,
     INCOMPLETE_WAIT_S = 20,
     BUNDLE_ROWS_MAX = 12,
-    BUNDLE_BYTES_MAX = 1780, /* 企业微信 takes 2,048 bytes, with the robot's keyword */
+    /* 企业微信 (WeCom) accepts at most 2,048 bytes, including the robot's keyword */
+    BUNDLE_BYTES_MAX = 1780,
 };
 
 struct claim {
@@ -89,8 +92,8 @@ static bool read_next(struct claim *claim, const struct channel *channel,
     return true;
 }
 
-/* Whether the database that a restore replaced may have sent it. It cannot have sent a message that
- * it was holding for a later time. */
+/* Returns whether this message may already have been sent before the hub was restored from a
+ * backup. That is not possible for a message that was being held for a later time. */
 static bool is_old_news(const struct claim *claim, const struct row *row)
 {
     bool was_held =
@@ -122,7 +125,8 @@ static bool record_use(struct claim *claim, const struct row *row)
     return sealed_record_use(claim->store, row->station, row->topic, row->ref, claim->arena);
 }
 
-/* Each of these functions returns false if it has ended or postponed the row. */
+/* Fills in the recipient's phone number. This function and the following ones return false if they
+ * have failed or postponed the message instead. */
 static bool fill_phone(struct claim *claim, struct row *row)
 {
     const char *typed = row->public_phone;
@@ -154,7 +158,9 @@ static bool fill_phone(struct claim *claim, struct row *row)
            fail(claim, row, "not_mobile");
 }
 
-/* An estate whose reading cannot be recorded is left out, because the alarm must still go. */
+/* Replaces the placeholder in the message with the housing estate of the resident's encrypted
+ * address. If that access to personal data cannot be logged, the estate is left out, because the
+ * alarm must still be sent. */
 static void fill_estate(struct claim *claim, struct row *row)
 {
     if (!estate_mark_is_in(row->message.text) && !estate_mark_is_in(row->variables)) {
@@ -198,8 +204,8 @@ static bool put_link(struct claim *claim, const struct row *row, struct buf *out
            alarm_link_put(claim->keys, public_url, row->link_alarm, out);
 }
 
-/* A robot gets the link as the last line of its text, and a webhook as the field "link". No
- * web address that a person has typed can be tapped. */
+/* Adds the message's link: as the last line of a robot's text, or as a webhook's field "link". Web
+ * addresses that a person has typed are disabled. */
 static void fill_link(struct claim *claim, struct row *row)
 {
     SCOPED_BUF link = {};
@@ -218,7 +224,8 @@ static void fill_link(struct claim *claim, struct row *row)
     }
 }
 
-/* The id follows from the key and the channel, so it is the same after a restore too. */
+/* Sets the message's id. It is derived from the key and the channel, so it is the same after a
+ * restore too. */
 static void fill_id(struct claim *claim, const struct channel *channel, struct row *row)
 {
     struct op_id id;
@@ -228,7 +235,8 @@ static void fill_id(struct claim *claim, const struct channel *channel, struct r
     row->message.id = arena_printf(claim->arena, "msg_%s", hex);
 }
 
-/* The name under which the channel has this template, if it has it at all. */
+/* Returns the name of the template's short variant if the channel has that, and otherwise
+ * `name`. */
 static const char *choose_template(struct claim *claim, const struct channel *channel,
                                    const char *name)
 {
@@ -239,7 +247,8 @@ static const char *choose_template(struct claim *claim, const struct channel *ch
                : name;
 }
 
-/* The row is read again as a call, by whichever provider has the template for that. */
+/* Turns a queued SMS into a voice call. If this channel lacks the template for that call, the
+ * message is rerouted to another provider or fails. */
 static bool turn_into_call(struct claim *claim, const struct channel *channel,
                            const struct row *row)
 {
@@ -308,7 +317,7 @@ static bool may_go(struct claim *claim, const struct channel *channel, struct ro
            !pace_is_capped(claim->store, channel, claim->now) || fail(claim, row, "daily_cap");
 }
 
-/* Gives the row to a provider that can send it now, if there is one. */
+/* Gives the message to another provider that can send it now, if there is one. */
 static bool pass_on(struct claim *claim, const struct row *row, const struct phone_request *request)
 {
     struct channel *others = nullptr;
@@ -327,7 +336,8 @@ static bool pass_on(struct claim *claim, const struct row *row, const struct pho
     return false;
 }
 
-/* The features hear of a row that has to wait long, so that they can turn to somebody else. */
+/* Returns whether the rate limits for the recipient's phone let this message go now. If it has to
+ * wait long, the features' hooks are told, so that they can alert somebody else. */
 static bool has_turn(struct claim *claim, const struct channel *channel, struct row *row)
 {
     if (row->message.way == MESSAGING_POST) {
@@ -369,7 +379,8 @@ static bool prepare(struct claim *claim, const struct channel *channel, struct r
         struct messaging_result result = {.outcome = MESSAGING_BROKEN};
         str_copy(result.code, sizeof result.code, problem);
         channel_note_result(claim->store, channel->id, row->message.way, &result, claim->now);
-        /* It counts as tried, so that two such channels do not pass it back and forth. */
+        /* The message counts as tried on this channel, so that two broken channels do not pass it
+         * back and forth. */
         pace_note_try(claim->store, channel, row->id, "", NOTIFICATION_ROUTINE, claim->now);
         return reroute_or_fail(claim, row, problem);
     }
@@ -408,7 +419,8 @@ static void mark_sending(struct claim *claim, const struct row *row, int64_t car
            "iii", row->id, claim->now, carrier);
 }
 
-/* Adds to a robot's post the messages that would otherwise have to wait for its rate limit. */
+/* Appends to a chat robot's post further queued messages that would otherwise have to wait for the
+ * robot's rate limit. */
 static void bundle(struct claim *claim, const struct channel *channel, struct row *first)
 {
     struct row next;
@@ -431,7 +443,7 @@ static void bundle(struct claim *claim, const struct channel *channel, struct ro
     }
 }
 
-/* Deals with one row of the channel. Returns false if it has none that is ready. */
+/* Handles the channel's next queued message. Returns false if none is ready. */
 static bool claim_one(struct claim *claim, const struct channel *channel,
                       enum notification_priority priority)
 {
@@ -453,7 +465,8 @@ static bool claim_one(struct claim *claim, const struct channel *channel,
     return true;
 }
 
-/* The channels take turns, so a long queue at one delays no other. */
+/* Prepares the queued messages of one priority for sending. The channels take turns, so that a long
+ * queue at one delays no other. */
 static void claim_priority(struct claim *claim, const struct channel *channels, size_t n,
                            enum notification_priority priority)
 {
@@ -485,7 +498,8 @@ static void fail_expired(struct store *store, instant now)
     }
 }
 
-/* The first expiry or question. It is 0 if the outbox has no work left. */
+/* Returns when the first queued message expires or the next delivery query is due, or 0 if the
+ * outbox has no work left. */
 static instant first_deadline(struct store *store)
 {
     instant question = pickup_next_due(store);
@@ -504,7 +518,9 @@ size_t notification_claim(struct store *store, const struct hub_keys *keys, stru
     }
     if (setback_s != 0) {
         pace_follow_setback(store, setback_s, now);
-        rows_announce_channels(store, now); /* The features look again at what they have planned. */
+        /* Tells the features that channels have changed, so that they review the messages that they
+         * have planned. */
+        rows_announce_channels(store, now);
     }
     struct claim claim = {.store = store,
                           .keys = keys,
@@ -514,7 +530,8 @@ size_t notification_claim(struct store *store, const struct hub_keys *keys, stru
                           .out = out,
                           .max = max};
     if (claim.restored_at > now) {
-        /* The clock was wrong at the restore. Its time would make all news old until then. */
+        /* The clock was ahead when the hub was restored from backup. Correct the stored time, or
+         * all messages until then would be dropped as possibly sent before the restore. */
         claim.restored_at = now;
         store_meta_int_set(store, ROWS_META_RESTORED, now);
     }

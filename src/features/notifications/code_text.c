@@ -13,7 +13,8 @@
 constexpr int BOX_SIZE = PHONE_DIGITS + SEAL_OVERHEAD;
 constexpr int KEY_DIGITS = 32;
 
-/* The messages' ref, by which one day's codes are counted. */
+/* Returns the `ref` shared by all of today's verification-code messages, by which they are
+ * counted. */
 static const char *name_day(struct arena *arena, instant now)
 {
     return arena_printf(arena, "day %d", (int)day_of_instant(now));
@@ -49,7 +50,8 @@ bool code_text_queue(struct store *store, const struct hub_keys *keys, const cha
     }
     personal_seal(store->env, keys->box_public, phone, PHONE_DIGITS, box);
     hex_encode(box, sizeof box, hex);
-    /* The box begins with a random key, which makes the message's key unique. */
+    /* The ciphertext begins with a random key, so its first digits make the message's key
+     * unique. */
     struct notification message = {.key = arena_printf(&arena, "code/%.*s", KEY_DIGITS, hex),
                                    .station = station,
                                    .topic = CODE_TEXT_TOPIC,

@@ -7,7 +7,8 @@
 #include "core/store/internal.h"
 #include "features/notifications/sealed.h"
 
-/* Between them stand one letter for the language, and the words for an unknown estate. */
+/* The delimiters of a placeholder. Between them are one letter for the language, and the text to
+ * use if the estate is unknown. */
 #define OPENING "⟦estate:"
 #define CLOSING "⟧"
 

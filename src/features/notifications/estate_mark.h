@@ -1,7 +1,6 @@
-/* Puts a placeholder for a resident's housing estate into a queued message. The home's address is
- * encrypted, and only the sender has the key. A message about a request therefore has a mark where
- * the estate belongs, which the sender replaces. The outbox never stores the estate, and nothing
- * else of the door is read. */
+/* Puts a placeholder for a resident's housing estate into a queued message. The home address is
+ * encrypted, and only the code that sends messages has the key, so it replaces the placeholder at
+ * that point. The outbox never stores the estate, and no other part of the address is read. */
 #ifndef FEATURES_NOTIFICATIONS_ESTATE_MARK_H
 #define FEATURES_NOTIFICATIONS_ESTATE_MARK_H
 
@@ -9,13 +8,15 @@
 #include "core/crypto/keys.h"
 #include "core/store/store.h"
 
-/* `otherwise` is said if the estate cannot be read. The message's ref must be the ticket. */
+/* Returns the placeholder for the housing estate. The text `otherwise` is used if the estate cannot
+ * be read. The message's `ref` must be the request's ticket number. */
 const char *estate_mark_make(struct arena *arena, enum lang lang, const char *otherwise);
 bool estate_mark_is_in(const char *text);
-/* The estate in the envelope of this request, or NULL. */
+/* Decrypts the request's address and returns its housing estate, or NULL. */
 const struct estate *estate_mark_open(struct store *store, const struct hub_keys *keys,
                                       const char *ticket, struct arena *arena);
-/* `estate` may be NULL. With `is_json`, the marks stand inside JSON strings. */
+/* Replaces the placeholders in the text with the name of `estate`, which may be NULL. With
+ * `is_json`, the placeholders are inside JSON strings. */
 const char *estate_mark_replace(struct arena *arena, const char *text, const struct estate *estate,
                                 bool is_json);
 

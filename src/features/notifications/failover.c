@@ -4,7 +4,8 @@
 
 void notification_note_failover(struct store *store, instant now)
 {
-    /* Ending a row can add others, which nobody can have sent. They have higher ids. */
+    /* The loop goes from the highest id down. Ending a row can add new rows, which nobody can have
+     * sent, and their higher ids keep them out. */
     int64_t row = INT64_MAX;
     while ((row = db_int(store->db, 0,
                          "SELECT coalesce(max(id), 0) FROM notification WHERE state = 'queued'"

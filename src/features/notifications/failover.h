@@ -1,11 +1,12 @@
-/* Settles the waiting messages when another database server has taken over. */
+/* Decides what happens to the queued messages after another database server has taken over. */
 #ifndef FEATURES_NOTIFICATIONS_FAILOVER_H
 #define FEATURES_NOTIFICATIONS_FAILOVER_H
 
 #include "core/store/store.h"
 
-/* In a batch. The record that a due message was sent may have been lost. Routine texts and calls
- * therefore end as UNKNOWN, for staff to follow up. All others are sent, perhaps a second time. */
+/* Deals with the messages that are due after a failover, which may have lost the record that they
+ * were sent. Routine texts and calls end as UNKNOWN, for staff to follow up. All others are sent,
+ * perhaps a second time. Call it inside a transaction. */
 void notification_note_failover(struct store *store, instant now);
 
 #endif

@@ -1,4 +1,5 @@
-/* A provider's limits for one phone, on its channel's page. */
+/* The part of a channel's staff page that shows the provider's limits on messages to any one
+ * phone. */
 #include <jansson.h>
 
 #include "base/str.h"

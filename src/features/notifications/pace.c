@@ -4,18 +4,20 @@
 #include "core/domain/calendar.h"
 
 enum {
-    /* A request reaches the service some time after it was claimed, and instants are whole seconds,
-     * so both windows are longer than the service's own. */
+    /* The windows for the per-minute and per-second rate limits. They are longer than the service's
+     * own, because a request reaches the service some time after it is recorded here, and
+     * timestamps are whole seconds. */
     MINUTE_WINDOW_S = 65,
     SECOND_WINDOW_S = 2,
     /* The shares of each rate limit that are open to urgent messages, and to routine ones. */
     URGENT_PERCENT = 80,
     ROUTINE_PERCENT = 60,
-    /* However low the limit is, these messages leave this many requests of a minute unused. */
+    /* However low the rate limit is, urgent and routine messages leave this many requests of a
+     * minute unused. */
     URGENT_LEAVES = 10,
     ROUTINE_LEAVES = 12,
-    /* Requests under way. These limits keep a service that does not answer from using up the
-     * sender's connections. */
+    /* The limits on concurrent HTTP requests. They keep a service that does not respond from using
+     * up the sender thread's connections. */
     ALARMS_AT_ONCE = 8,
     OTHERS_AT_ONCE = 4,
     OTHERS_AT_ONCE_IN_ALL = 16,
@@ -24,7 +26,8 @@ enum {
     PAUSE_MAX_S = HOUR_S,
 };
 
-/* When fewer than `limit` requests will lie within the window. */
+/* Returns when fewer than `limit` of the channel's requests will lie within the last `window_s`
+ * seconds. */
 static instant window_opens(struct store *store, const char *channel, int limit, int window_s,
                             instant now)
 {
@@ -63,8 +66,8 @@ static bool is_busy(struct store *store, const struct channel *channel,
     if (channel->texts.failures > 0) {
         return under_way > 0;
     }
-    /* Each channel may always have one request under way, or dead channels could still lock a
-     * healthy one out. */
+    /* Each channel may always have one request under way, so that dead channels cannot use up the
+     * shared limit and lock a healthy one out. */
     return under_way >= OTHERS_AT_ONCE ||
            (under_way > 0 &&
             db_int(store->db, 0,

@@ -10,8 +10,11 @@
 
 enum {
     COUNTED_S = DAY_S + MINUTE_S,
-    DOUBLE_S = 30,           /* less than the shortest wait between two rounds of a ladder */
-    TENCENT_TEXT_GAP_S = 31, /* Its console starts at one text in 30 s. */
+    /* Messages this close together count as duplicates. It is less than the shortest wait between
+     * two escalation rounds. */
+    DOUBLE_S = 30,
+    /* Tencent Cloud's default setting allows one text to a phone in 30 s. */
+    TENCENT_TEXT_GAP_S = 31,
     ROUTINE_TEXTS_A_DAY = 20,
 };
 
@@ -32,13 +35,15 @@ void channel_count_message(struct store *store, const struct hub_keys *keys,
                   now);
 }
 
-/* The requests to the phone ?1 for other rows than ?2 that are about the record ?3, ?4. */
+/* SQL that selects the attempts to send to the phone ?1 for messages other than row ?2 that are
+ * about the record with topic ?3 and ref ?4. */
 #define TRIES "channel_try t JOIN notification n ON n.id = t.notification"
 #define ARE_ABOUT_RECORD                                                                           \
     "t.target = ?1 AND t.target <> '' AND n.id <> ?2 AND n.topic = ?3 AND n.ref = ?4"
 
-/* The other row may have been queued together with this one and sent long before it. It may also
- * have been queued much earlier and sent just now. */
+/* Returns whether another message about the same record has gone to this phone. It counts if it was
+ * queued together with this one, however long ago it was sent, or if it was sent just now, however
+ * long ago it was queued. */
 bool pace_phone_is_double(struct store *store, const struct phone_request *request, instant now)
 {
     if (str_equal(request->topic, CHANNEL_TEST_TOPIC)) {
@@ -61,8 +66,9 @@ bool pace_phone_is_double(struct store *store, const struct phone_request *reque
     return is_double;
 }
 
-/* A press that has joined an alarm and restarted its calls (features/emergency/press.h) must get
- * through as a new alarm would, so the messages before that restart do not count. */
+/* Returns whether this is the alarm's first message to the phone. A repeated press of the help
+ * button restarts the alarm's calls (features/emergency/press.h) and must get through as a new
+ * alarm would, so messages before that restart do not count. */
 static bool is_first_of_alarm(struct store *store, const struct phone_request *request)
 {
     return request->priority == NOTIFICATION_ALARM &&
@@ -78,7 +84,7 @@ struct history {
     size_t n;
 };
 
-/* `service` is "" for all providers. */
+/* Returns the times of the recent requests to one phone. `service` is "" for all providers. */
 static struct history read_history(struct store *store, const char *target, const char *service,
                                    struct arena *arena, instant now)
 {
@@ -119,9 +125,9 @@ static struct phone_turn find_turn(struct store *store, const struct channel *ch
         turn.at = phone_limit_turn(limits, is_first ? PHONE_WHOLE : PHONE_SPARING, rung.times,
                                    rung.n, now);
     }
-    /* The settings may be too low, so only the provider may refuse an alarm's first message.
-     * Somebody is waiting at a screen for a test text or a code, and codes have their own limits.
-     */
+    /* An alarm's first message skips the configured limits, which may be too low, so only the
+     * provider can refuse it. Test texts and verification codes skip them too: somebody is waiting
+     * at a screen, and verification codes have their own limits. */
     if (is_first || (!is_call && (str_equal(request->topic, CHANNEL_TEST_TOPIC) ||
                                   str_equal(request->topic, CODE_TEXT_TOPIC)))) {
         return turn;
@@ -134,7 +140,8 @@ static struct phone_turn find_turn(struct store *store, const struct channel *ch
     instant whole = phone_limit_opens(limits, request->way, PHONE_WHOLE, sent.times, sent.n, now);
     instant sparing =
         phone_limit_opens(limits, request->way, PHONE_SPARING, sent.times, sent.n, now);
-    /* No alarm is texted to a resident. */
+    /* A text to a resident may use the phone's whole limit. Nothing needs reserving, because no
+     * alarm is texted to a resident. */
     bool is_spared = (is_call || request->priority != NOTIFICATION_RESIDENT) &&
                      !plant_is(store->env, PLANT_NO_RESERVE);
     if (is_spared && sparing > turn.at && whole <= now + PHONE_TURN_S) {

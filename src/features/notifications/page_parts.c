@@ -93,7 +93,8 @@ static const char *describe_recipient(struct ledger_call *call,
     return say(call, sent_to, name_phoned_person(call, entry));
 }
 
-/* An event that goes only to webhooks has a type, such as request.due_soon, and no text. */
+/* Returns a label for a webhook event. Such an event has only a type, such as request.due_soon, and
+ * no text. */
 static const char *describe_event(struct ledger_call *call, const char *type)
 {
     char *word = arena_strdup(call->arena, type), *dot = strchr(word, '.');
@@ -121,7 +122,8 @@ static const char *describe_subject(struct ledger_call *call,
     }
     const char *what = is_post ? describe_event(call, entry->type)
                                : message_pages_template(call, entry->template_name);
-    /* That type may be about a confidential request. */
+    /* The ticket number is not shown for "request.changed", because that type may be about a
+     * confidential request. */
     if ((is_post && str_equal(entry->type, "request.changed")) ||
         !number_parse(entry->ref, ticket)) {
         return what;

@@ -1,4 +1,5 @@
-/* The record of messages, and the warning about a failing channel on the start page. */
+/* The staff page that lists sent messages, and the warning about a failing channel on the start
+ * page. */
 #include "features/notifications/pages.h"
 
 #include "base/str.h"
@@ -84,7 +85,8 @@ static bool show(struct ledger_call *call)
     return str_equal(page, "phones") && phone_pages_show(call);
 }
 
-/* Channels are added at the PC, so a kiosk has nothing to show until there is one. */
+/* Adds the menu entry. Channels are added in a browser, so a kiosk has the entry only once there is
+ * a channel. */
 static void offer(struct ledger_call *call)
 {
     struct channel *channels = nullptr;
@@ -99,9 +101,9 @@ static void offer(struct ledger_call *call)
     }
 }
 
-/* The list of people to tell holds only bookings. A resident who has not learnt of a visit's time,
- * or that it is off, is therefore shown here for a day, unless a later text about it has gone out.
- */
+/* For one day, reminds staff of each resident whose SMS about a home visit's time or cancellation
+ * was not delivered, unless a later SMS about it has gone out. The usual list of people to notify
+ * holds only bookings. */
 static void remind_of_visits(struct ledger_call *call)
 {
     struct advice advice = advice_for(call->lang, NOTIFICATION_UNDELIVERED);
@@ -129,7 +131,8 @@ static void remind_of_visits(struct ledger_call *call)
     }
 }
 
-/* Failing channels share one row, because a network that is down makes all of them fail. */
+/* Adds a warning about failing channels. They share one row, because a network that is down makes
+ * all of them fail. */
 static void remind(struct ledger_call *call)
 {
     struct channel *channels = nullptr;

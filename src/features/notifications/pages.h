@@ -20,24 +20,27 @@
 
 extern const struct ledger message_pages;
 
-/* The title and the tabs of a top page; `path` is the chosen tab's. */
+/* Adds the title and the tabs of a top page. `path` is that of the chosen tab. */
 void message_pages_begin(struct ledger_call *call, const char *path);
 /* A row that says who was told what, how, and with which result. */
 void message_pages_add_entry(struct ledger_call *call, const struct notification_entry *entry);
 const char *message_pages_kind(const struct ledger_call *call, enum messaging_kind kind);
-/* Says of a failing channel whether its calls fail, its texts, or all of it. */
+/* Returns the id of the label that says whether a failing channel's calls fail, its texts, or
+ * everything. */
 enum msg message_pages_failing(const struct channel *channel);
 const char *message_pages_template(const struct ledger_call *call, const char *name);
 /* The partner's name, or its id once it has left the content. */
 const char *message_pages_party(const struct ledger_call *call, const char *party);
 void channel_pages_add_row(struct ledger_call *call, const struct channel *channel);
-/* Finds a channel that serves the call's station. */
+/* Finds the channel with this id, if it serves the station of the page being shown. */
 bool message_pages_find(struct ledger_call *call, const char *id, struct channel *out);
-/* A row for each duty whose `member` is not an active account; with `go`, only for the first. */
+/* Adds a row to the page for each duty rota entry whose `member` is not an active account. If `go`
+ * is set, only the first gets a row. */
 void phone_pages_add_unknown_duties(struct ledger_call *call, const char *go);
 void limit_pages_add_rows(struct ledger_call *call, const struct channel *channel, bool may_change);
 
-/* Each returns false if there is no such page for this staff member. */
+/* Each of the following shows a page, and returns false if there is no such page for this staff
+ * member. */
 bool channel_pages_show(struct ledger_call *call);
 bool channel_form_show(struct ledger_call *call);
 bool limit_pages_show(struct ledger_call *call, const struct channel *channel);

@@ -1,4 +1,5 @@
-/* The pages that say how each partner hears of its jobs, and lead to the form for its robot. */
+/* The staff pages that show how each partner organisation is notified of its jobs, and lead to the
+ * form for its chat robot. */
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/i18n/msg/jobs.h"
@@ -63,8 +64,8 @@ static void add_partner(struct ledger_call *call, struct robots robots,
                                            .go = LP(call, MESSAGES_PARTIES "/%s", partner->id)});
 }
 
-/* Partners with routes come first. The robot of one that has left is listed, so it can be removed.
- */
+/* Lists the partner organisations, those with routing rules first. The chat robot of a partner that
+ * has left the content is listed too, so that it can be removed. */
 static void show_all(struct ledger_call *call, struct robots robots)
 {
     size_t len = catalogue_len(call->catalogue, CONTENT_PARTNER);

@@ -1,4 +1,4 @@
-/* The pages on which staff enter their own phone number, and the manager anybody's. */
+/* The pages on which staff enter their own phone number, and a manager that of any staff member. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -83,7 +83,8 @@ static void show_number(struct ledger_call *call, const struct member *member, c
                                            .go = LP(call, "%s/remove", path)});
 }
 
-/* An empty `phone` removes the number. */
+/* Asks for confirmation of a staff member's new phone number. An empty `phone` removes the
+ * number. */
 static void confirm(struct ledger_call *call, const struct member *member, const char *phone)
 {
     bool removes = phone[0] == '\0';

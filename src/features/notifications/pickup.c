@@ -9,19 +9,20 @@
 #include "lib/db/columns.h"
 
 enum {
-    GAP_S = 15, /* the shortest time between two questions about one message */
-    /* Aliyun advises asking 3 to 5 minutes after a call has ended. The ladder can use an earlier
-     * reply, but a failure is only final when it is reported this long after the call began. */
+    GAP_S = 15, /* the shortest time between two queries about one message */
+    /* The seconds after a call began from which a reported failure is final. Aliyun advises asking
+     * 3 to 5 minutes after a call has ended, but the escalation can use an earlier reply. */
     CALL_FINAL_S = 220,
     EARLY_ASKS = 6,
-    /* A change for many residents must not use up the sender's connections. */
+    /* Queries about texts to residents are limited, so that a change for many residents cannot use
+     * up the sender's connections. */
     RESIDENTS_AT_ONCE = 16,
     RESIDENTS_GAP_S = 2,
 };
 
-/* The seconds from the acceptance to the question with this number; 0 if there is no more. The
- * questions about a call come in pairs, one for each of Aliyun's products. A carrier may keep
- * trying a text for three days. */
+/* Returns the seconds from the provider's acceptance of a message to the status query with index
+ * `asked`, or 0 if there are no more. The queries about a call come in pairs, one for each of
+ * Aliyun's products. A carrier may keep trying an SMS for three days. */
 static int find_delay_s(enum messaging_way way, int asked)
 {
     static const int calls[] = {40,  55,  70,  85,  115, 130,    CALL_FINAL_S,
@@ -98,7 +99,8 @@ static bool read_due(struct store *store, struct arena *arena, instant now, stru
     return true;
 }
 
-/* Both providers find a text by its number, which may have been erased since. */
+/* Fills in the phone number, by which both providers look up a text. The number may have been
+ * erased since. */
 static bool fill_phone(struct store *store, const struct hub_keys *keys, struct arena *arena,
                        struct question *question)
 {
@@ -233,7 +235,7 @@ void pickup_settle(struct store *store, int64_t row, enum messaging_pickup picku
     const char *code = pickup == MESSAGING_FORBIDDEN && old[0] != '\0' ? old : code_of(pickup);
     bool is_early = way == MESSAGING_CALL && asked <= EARLY_ASKS && now < final_at &&
                     notification_code_is_missed(code_of(pickup));
-    /* The time stays that of the call or text. */
+    /* `state_at` is not updated, so it stays the time of the call or text. */
     db_run(store->db,
            "UPDATE notification SET state = ?2, code = ?3, ask_at = ?4, asked = ?5 WHERE id = ?1",
            "issii", row,

@@ -7,8 +7,8 @@
 #include "core/pages/web_root.h"
 #include "core/store/internal.h"
 
-/* The hub's public address serves the page of a station that has `counter_page`. It is stored in
- * capitals for QR codes, but chat apps recognise addresses in small letters. */
+/* Finds the hub's public address, which serves the staff page of a station that has `counter_page`.
+ * The address is stored in capitals for QR codes, but chat apps recognise only lower case. */
 static bool find_public_origin(struct store *store, const char *station, char url[META_VALUE_MAX])
 {
     static const char scheme[] = "HTTPS://";
@@ -27,7 +27,7 @@ static bool find_public_origin(struct store *store, const char *station, char ur
     return true;
 }
 
-/* The address of the option --counter. */
+/* Finds the address given with the option --counter, unless only this machine can open it. */
 static bool find_own_origin(struct store *store, char url[META_VALUE_MAX])
 {
     static const char *const local_hosts[] = {"//0.0.0.0:", "//127.",

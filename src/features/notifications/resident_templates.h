@@ -32,7 +32,7 @@
     X(REQUEST_NEWS##SUFFIX, "request_news" ending, "what")                                         \
     X(SESSION_RETIMED##SUFFIX, "session_retimed" ending, "what date from until")
 
-/* Calls for the texts that have more than two variables (templates.h). */
+/* Shorter voice templates for the texts that have more than two variables (templates.h). */
 #define RESIDENT_SHORT_CALL_LIST(X)                                                                \
     X(VISIT_AGREED_SHORT_CALL, "visit_agreed_short_call", "what when")                             \
     X(PLACE_GIVEN_SHORT_CALL, "place_given_short_call", "what when")                               \
@@ -45,8 +45,8 @@
     X(SESSION_RELOCATED_SHORT_CALL, "session_relocated_short_call", "what when")                   \
     X(SESSION_RETIMED_SHORT_CALL, "session_retimed_short_call", "what when")
 
-/* The texts about changes that a resident must learn of. The provider is asked whether they
- * arrived. A confidential change is sent as neutral_news. */
+/* The SMS templates about changes that a resident must learn of. The provider is asked whether
+ * these were delivered. A confidential change is sent as neutral_news. */
 #define RESIDENT_CHANGE_TEXTS                                                                      \
     "visit_agreed visit_off place_given place_offered place_lapsed session_moved session_off "     \
     "session_held session_relocated session_retimed dates_changed neutral_news"

@@ -1,6 +1,6 @@
 /* Checks a queued message to a resident or a partner once more just before sending. The feature
- * that queued it says whether it is still true, and whether its way and the hour suit the
- * reader. */
+ * that queued it says whether it is still true, and whether the means (SMS or call) and the time of
+ * day suit the recipient. */
 #ifndef FEATURES_NOTIFICATIONS_REVIEW_H
 #define FEATURES_NOTIFICATIONS_REVIEW_H
 
@@ -10,26 +10,26 @@
 
 enum review_action {
     REVIEW_SEND,
-    REVIEW_WAIT,     /* until `until` */
+    REVIEW_WAIT,     /* Hold the message until `until`. */
     REVIEW_CALL,     /* The text becomes a call. */
-    REVIEW_WITHDRAW, /* `code` says why. */
-    REVIEW_FAIL,     /* `code` says why. */
+    REVIEW_WITHDRAW, /* Withdraw the message; `code` says why. */
+    REVIEW_FAIL,     /* Fail the message; `code` says why. */
 };
 
 struct message_review {
     const struct hub_keys *keys;
-    struct arena *arena; /* It is wiped afterwards. */
+    struct arena *arena; /* The arena is wiped afterwards. */
     instant now;
     const char *topic, *ref, *key, *template_name, *variables_json;
     int64_t envelope_op;
     enum messaging_way way;
 
-    /* The answer of a feature's `review_message` hook. */
+    /* The remaining fields are filled in by a feature's `review_message` hook. */
     enum review_action action;
     instant until;
     const char *code;
-    const char *link;   /* of a job, in the arena; NULL: none */
-    bool has_decrypted; /* The outbox then records the use of the number. */
+    const char *link;   /* the link to a job, in the arena, or NULL */
+    bool has_decrypted; /* The hook decrypted the phone number, so the outbox records its use. */
 };
 
 #endif

@@ -1,4 +1,5 @@
-/* Adding rows to the outbox, choosing their channel, ending them and deleting them. */
+/* Adds messages to the outbox, chooses their channel, gives them their final state and deletes old
+ * ones. */
 #include "features/notifications/rows.h"
 
 #include "base/scope.h"
@@ -55,7 +56,8 @@ void rows_end(struct store *store, bool is_own)
 
 /* ---- choosing channels ---- */
 
-/* Whether the row h of channel_health is about this channel and way. */
+/* SQL condition: the row `channel_health h` is about this channel and way of sending (post, text or
+ * call). */
 #define IS_HEALTH_OF(id, way)                                                                      \
     "h.channel " ROWS_HEALTH_OF(id) " AND h.has_broken_calls = CAST(" way " = 'call' AS INTEGER)"
 #define IS_ROUTE_HEALTH IS_HEALTH_OF("c.id", "?2")
@@ -69,8 +71,8 @@ void rows_end(struct store *store, bool is_own)
 enum { COLUMNS_NUMBERED(ROUTE_COLUMNS) };
 #define SELECT_ROUTE_COLUMNS "SELECT " COLUMNS_SQL(ROUTE_COLUMNS)
 
-/* The channels that can carry a message of station ?1, way ?2 and template ?3, the best first. A
- * receiver that has answered 410 gets nothing more until a test reaches it. */
+/* Queries the channels that can carry a message of station ?1, way ?2 and template ?3, the best
+ * first. A webhook that has answered HTTP 410 gets nothing more until a test reaches it. */
 static struct query *query_routes_of(struct store *store, const char *station, const char *party,
                                      enum messaging_way way, const char *template_name)
 {
@@ -104,9 +106,9 @@ bool notification_can_send(struct store *store, const char *station, enum messag
     return can_send;
 }
 
-/* A provider may be failing because of another template, or of a fault that has long passed. An
- * alarm therefore tries it too, but only once if it needs a person. `route` is a row of
- * query_routes. */
+/* Returns whether to try this provider; `route` is a row of query_routes. An alarm also tries a
+ * failing one, because the failure may be old or concern another template, but only once if the
+ * fault needs a person to fix it. */
 static bool is_worth_trying(struct store *store, int64_t row, enum notification_priority priority,
                             struct query *route)
 {
@@ -216,8 +218,8 @@ void rows_insert(struct store *store, const struct notification *n, const char *
     }
 }
 
-/* The envelope of the op that is being applied is not stored yet, so only an erased one counts as
- * missing. */
+/* Returns whether the message has a phone number to go to. The envelope of the op being applied is
+ * not stored yet, so only an erased envelope counts as missing. */
 static bool has_number(struct store *store, const struct notification *n)
 {
     if (or_empty(n->member)[0] != '\0') {
@@ -231,7 +233,8 @@ static bool has_number(struct store *store, const struct notification *n)
            phone_is_national(or_empty(n->public_phone));
 }
 
-/* `route` is a row of query_routes. */
+/* Returns whether the message should be queued on this channel. `route` is a row of
+ * query_routes. */
 static bool is_wanted(struct store *store, const struct notification *n, struct query *route)
 {
     if (n->way != MESSAGING_POST) {
@@ -379,7 +382,8 @@ bool notification_code_is_missed(const char *code)
                                 code);
 }
 
-/* A row that one provider has refused is not held up if it goes straight to another. */
+/* Returns whether the rate limit for the recipient's phone is holding the message up. A message
+ * that one provider refused does not count if it goes straight to another. */
 static bool is_held_by_limit(const struct notification_entry *entry, instant next_at)
 {
     constexpr int HELD_S = 20;

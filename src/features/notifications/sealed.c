@@ -19,7 +19,8 @@ static void wipe_strings(json_t *value)
         wipe_strings(json_array_get(value, i));
     }
     if (json_is_string(value)) {
-        /* Jansson has no way to wipe a string, and hands out its buffer as const. */
+        /* Jansson cannot wipe a string and returns its buffer as const, so the union removes the
+         * const. */
         union {
             const char *given;
             char *writable;

@@ -1,4 +1,4 @@
-/* What a service's answer means for the message and for its channel. */
+/* Updates a message and its channel's health from a messaging service's response. */
 #include <stdio.h>
 
 #include "base/str.h"
@@ -11,14 +11,18 @@
 #include "base/log.h"
 
 enum {
-    FAILING_AFTER = 3, /* failures in a row that a later try might have cured */
+    /* a channel counts as failing after this many consecutive temporary failures */
+    FAILING_AFTER = 3,
     THROTTLE_USUAL_S = MINUTE_S,
     THROTTLE_MAX_S = HOUR_S,
-    /* An alarm waits out DingTalk's block, but no longer pause that a receiver asks for. */
+    /* The longest pause that a service can impose on alarm messages. It is just enough to wait out
+     * DingTalk's block. */
     ALARM_THROTTLE_MAX_S = 10 * MINUTE_S + 10,
-    /* A slow service may deliver every try that timed out, so those are limited. */
+    /* The most attempts whose outcome is unknown, because a slow service may deliver every attempt
+     * that timed out. */
     UNKNOWN_TRIES_MAX = 4,
-    REFUSED_TRIES_MAX = 4, /* of an alarm, after a refusal that may or may not pass */
+    /* the most tries of an alarm after a refusal that may or may not be temporary */
+    REFUSED_TRIES_MAX = 4,
 };
 
 static int smaller_of(int a, int b)
@@ -31,7 +35,7 @@ static bool needs_person(const struct messaging_result *result)
     return result->outcome == MESSAGING_BROKEN || result->outcome == MESSAGING_GONE;
 }
 
-/* The pause after so many failures, which are at least one. */
+/* Returns the seconds to wait after `failures` failures, which is at least 1. */
 static int back_off_s(bool is_alarm, int failures)
 {
     constexpr int STEPS = 6;
@@ -45,7 +49,8 @@ static int back_off_s(bool is_alarm, int failures)
 
 static void apply_success(struct channel *channel, struct channel_health *health, instant now)
 {
-    /* A throttle stays, because this request may have begun before it. */
+    /* A pause that the service imposed stays in force, because this successful request may have
+     * begun before it. */
     channel->paused_until = channel->alarms_paused_until > now ? channel->paused_until : 0;
     *health = (struct channel_health){.sent_at = now};
 }
@@ -54,14 +59,15 @@ static void apply_failure(struct channel *channel, struct channel_health *health
                           const struct messaging_result *result, instant now)
 {
     health->failures++;
-    /* A passing fault must not hide the one that a person has to mend. */
+    /* A temporary fault must not overwrite one that a person has to fix. */
     if (needs_person(result) || health->last_failure.outcome != MESSAGING_BROKEN) {
         health->last_failure = *result;
     }
     if (health->failing_since == 0 && (needs_person(result) || health->failures >= FAILING_AFTER)) {
         health->failing_since = now;
     }
-    /* When both ways fail, as they do without a network, their failures count together. */
+    /* When both texts and calls fail, as they do without a network, their failures count
+     * together. */
     struct channel_health *other = health == &channel->calls ? &channel->texts : &channel->calls;
     if (other->failures > 0 && !needs_person(&other->last_failure) && !needs_person(result) &&
         health->failures + other->failures >= FAILING_AFTER) {
@@ -78,7 +84,8 @@ static void apply_failure(struct channel *channel, struct channel_health *health
     }
 }
 
-/* Both rows have the pauses, which are the whole account's. */
+/* Writes the channel's health row for texts or calls. Both rows store the pauses, which apply to
+ * the whole account. */
 static void insert_health(struct store *store, const struct channel *channel,
                           enum messaging_way way)
 {
@@ -109,7 +116,8 @@ void channel_note_result(struct store *store, const char *id, enum messaging_way
 {
     struct channel old;
     bool is_own = false, is_sent = result->outcome == MESSAGING_SENT;
-    /* A retry with a pause of its own is a provider's limit for one phone. */
+    /* A rejection, or a retry with its own pause, is about one phone and says nothing of the
+     * channel's health. */
     bool is_about_phone = way != MESSAGING_POST &&
                           (result->outcome == MESSAGING_REJECTED ||
                            (result->outcome == MESSAGING_RETRY && result->retry_after_s > 0));
@@ -147,7 +155,7 @@ struct attempt {
     instant created_at, expires_at;
     int tries, unknown_tries;
     bool is_withdrawn, is_test;
-    bool has_channel; /* it was not removed meanwhile */
+    bool has_channel; /* the channel was not removed meanwhile */
     bool is_webhook, has_link;
 };
 
@@ -195,7 +203,8 @@ static bool read_attempt(struct store *store, int64_t row, struct attempt *out)
     return true;
 }
 
-/* A second alarm is better than none, and a webhook's receiver recognises a repeat by its id. */
+/* Returns whether a failed message may be sent again, at the risk of a duplicate. A second alarm is
+ * better than none, and a webhook's receiver recognises a repeat by its id. */
 static bool may_send_again(const struct attempt *attempt, enum messaging_outcome outcome)
 {
     if (attempt->is_test) {
@@ -224,12 +233,13 @@ static int find_pause_s(const struct attempt *attempt, const struct messaging_re
                    ? 0
                    : back_off_s(is_pressing, attempt->tries);
     }
-    /* An alarm that is an hour old has later rounds, which are tried more often. */
+    /* An alarm message that is an hour old is retried less often, because the messages of its later
+     * rounds are tried frequently instead. */
     return is_pressing ? back_off_s(now < attempt->created_at + HOUR_S, attempt->tries)
                        : webhook_pause_s(attempt->row, attempt->tries);
 }
 
-/* Records the try, and returns when the next one would be made. */
+/* Records a failed attempt to send, and returns when the next one would be made. */
 static instant note_failure(struct store *store, const struct attempt *attempt,
                             const struct messaging_result *result, instant now)
 {
@@ -237,7 +247,8 @@ static instant note_failure(struct store *store, const struct attempt *attempt,
     bool is_rejected = result->outcome == MESSAGING_REJECTED && !attempt->is_webhook;
     instant next_at = now + find_pause_s(attempt, result, now);
     if (!is_unknown) {
-        /* It cost nothing and no phone rang, but the service has counted the request. */
+        /* The failed try cost nothing and rang no phone, so it counts only towards the service's
+         * rate limit. */
         db_run(store->db,
                "UPDATE channel_try SET is_charged = 0, target = '' WHERE id ="
                " (SELECT max(id) FROM channel_try WHERE notification = ?1)",
@@ -261,7 +272,8 @@ static void settle_failure(struct store *store, const struct attempt *attempt,
     }
     bool may_repeat = !attempt->is_withdrawn && may_send_again(attempt, result->outcome);
     if (!may_repeat || !rows_reroute(store, attempt->row, now)) {
-        /* The pause that this provider asks for does not bind another one. */
+        /* The message is not rerouted, so honour the pause that this provider asks for. Another
+         * provider would not be bound by it. */
         if (result->outcome == MESSAGING_RETRY && now + result->retry_after_s > next_at) {
             next_at = now + result->retry_after_s;
         }
@@ -276,11 +288,13 @@ static void settle_failure(struct store *store, const struct attempt *attempt,
             "iii", attempt->row, now, next_at);
     }
     if (notification_is_pressing(attempt->priority)) {
-        rows_announce(store, attempt->row, now); /* It may be stalled now. */
+        /* Tells the features, because the message may count as stalled now. */
+        rows_announce(store, attempt->row, now);
     }
 }
 
-/* The next row that is waiting for the answer to this request, or 0. */
+/* Returns the next outbox row that is still waiting for the response to the HTTP request made for
+ * `row`, or 0. One post can bundle several rows. */
 static int64_t find_carried(struct store *store, const char *channel, int64_t row)
 {
     return db_int(store->db, 0,
@@ -289,9 +303,9 @@ static int64_t find_carried(struct store *store, const char *channel, int64_t ro
                   "si", channel, row);
 }
 
-/* An unknown refusal that outlasts all tries needs a person, unless the service has accepted
- * another message meanwhile. It is then about one phone, whose further tries say nothing of the
- * channel. */
+/* Records the result in the channel's health. A refusal with an unknown cause that outlasts all
+ * attempts marks the channel as broken, unless the service has accepted another message meanwhile.
+ * The refusal is then about one phone, and says nothing of the channel. */
 static void note_in_health(struct store *store, const struct attempt *attempt,
                            const struct messaging_result *result, instant now)
 {

@@ -52,8 +52,9 @@ bool template_is_for_staff(const struct message_template *template)
     return str_starts(template->name, "staff_") || str_starts(template->name, "party_");
 }
 
-/* A text has a word between its date and its time. A call to a resident without a wording of its
- * own has that of its text, as it was registered for release 78d5200c. */
+/* Returns a template's wording, preferring the version with a word between the date and the time. A
+ * call to a resident that has no wording of its own uses that of its text, as it was registered for
+ * release 78d5200c. */
 static const char *find_wording(const char *name, struct arena *arena)
 {
     const char *wording = text_word(LANG_ZH, "template_parted", name);

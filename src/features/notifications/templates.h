@@ -10,7 +10,8 @@
 #include "features/notifications/staff_templates.h"
 #include "lib/messaging/messaging.h"
 
-/* For a partner's phone. assets/manual/technicians/messages.md gives the wording to register. */
+/* The templates of texts and calls to a partner's phone. assets/manual/technicians/messages.md
+ * gives the wording to register. */
 #define PARTY_TEMPLATE_LIST(X)                                                                     \
     X(PARTY_JOB, "party_job", "station what")                                                      \
     X(PARTY_JOB_CALL, "party_job_call", "station what")                                            \
@@ -28,18 +29,21 @@ struct message_template {
     const char *variables; /* their names in order, with a space between them */
 };
 
-/* NULL after the last one. */
+/* Returns the template at this index, or NULL after the last one. */
 const struct message_template *template_at(size_t index);
 const struct message_template *template_find(const char *name);
 /* A template whose name ends with "_call" is spoken; the others are texts. */
 enum messaging_way template_way(const struct message_template *template);
-/* Aliyun's shared mode approves a voice template only with two variables at most. For each
- * NAME_call that has more there is a NAME_short_call, which a channel uses in its place if it has
- * the id. Messages are queued under the first name. Returns NULL if there is no such template. */
+/* Returns the template NAME_short_call for the voice template NAME_call, or NULL if there is none.
+ * Aliyun's shared mode approves only voice templates with at most two variables, so each longer one
+ * has a short form. Messages are queued under the long name, and a channel that has registered the
+ * short form uses it instead. */
 const struct message_template *template_find_short(const char *name);
-/* Also for partners: the provider gets no resident's number by it. */
+/* Returns whether the template is for staff or partners, so that the provider gets no resident's
+ * phone number through it. */
 bool template_is_for_staff(const struct message_template *template);
-/* The wording to register, with the variables written as this provider wants them. */
+/* Returns the template's text as it must be registered with the provider, with the variables in
+ * that provider's syntax. */
 const char *template_wording(const struct message_template *template, enum messaging_kind provider,
                              struct arena *arena);
 

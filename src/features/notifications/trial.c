@@ -24,7 +24,8 @@ const struct message_template *trial_template(struct store *store, const char *c
     return template;
 }
 
-/* A provider may check that a variable looks like the time, date or number it was approved for. */
+/* Returns a realistic value for a template's variable, because a provider may check that it looks
+ * like the time, date or number it was approved for. */
 static const char *sample_value(const char *name, instant now, struct arena *arena)
 {
     if (str_equal(name, "time") || str_equal(name, "from") || str_equal(name, "until") ||

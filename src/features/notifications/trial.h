@@ -7,10 +7,12 @@
 
 struct application;
 
-/* The template with which a provider is tested in this way, or NULL if it has none. */
+/* Returns the template with which to test this provider's texts or calls, or NULL if it has
+ * none. */
 const struct message_template *trial_template(struct store *store, const char *channel,
                                               enum messaging_way way);
-/* A post if `template` is NULL. The caller adds the id, the phone and the template's id. */
+/* Returns the test message, which is a post if `template` is NULL. The caller adds the id, the
+ * phone and the template's id. */
 struct messaging_message trial_message(const struct message_template *template, instant now,
                                        struct arena *arena);
 /* Queues the message for a channel_test op. */

@@ -42,7 +42,8 @@ static const char *find(const struct given *given, const char *name)
     return "";
 }
 
-/* Of two places the first stays. A name is cut before the building that follows it. */
+/* Shortens a place name to `room` characters. Of two alternative places only the first is kept, and
+ * the name is cut short rather than the building number after it. */
 static const char *fit_place(struct arena *arena, const char *place, size_t room)
 {
     if (utf8_count(place) <= room) {
@@ -66,8 +67,9 @@ static const char *fit_place(struct arena *arena, const char *place, size_t room
     return name[0] != '\0' ? arena_printf(arena, "%s%s", name, tail) : "";
 }
 
-/* Returns the part after its pause, or "" if there is no room for both. A voice pauses at a comma.
- * A text has spaces, because that is where a value is cut for Tencent Cloud. */
+/* Returns `part` with a separator before it and deducts both from *room, or returns "" if they do
+ * not fit. A call uses a comma, at which the voice pauses. An SMS uses a space, because that is
+ * where a value is cut for Tencent Cloud. */
 static const char *take_room(struct arena *arena, enum messaging_way way, const char *part,
                              size_t *room)
 {
@@ -79,7 +81,7 @@ static const char *take_room(struct arena *arena, enum messaging_way way, const 
                         way == MESSAGING_CALL ? text_get(LANG_ZH, MSG_OUTBOX_COMMA) : " ", part);
 }
 
-/* The place has the first claim to the room. */
+/* Composes the variable `what`. If room is short, the place has priority. */
 static const char *say_what(const struct given *given, enum messaging_way way)
 {
     struct arena *arena = given->arena;

@@ -7,8 +7,9 @@
     "channel = ?1 AND station = ?2 AND state IN('failed', 'unknown') AND is_withdrawn = 0"         \
     " AND topic <> '" CHANNEL_TEST_TOPIC "'"
 
-/* These are the pauses that Standard Webhooks gives as its example, with two more at the start. The
- * long ones differ by up to a tenth, so that the events of one outage do not come all at once. */
+/* Returns the seconds until the next retry. The pauses are the example of the Standard Webhooks
+ * specification, with two more at the start. The long ones vary by up to a tenth, so that the
+ * events of one outage are not all retried at once. */
 int webhook_pause_s(int64_t row, int tries)
 {
     static const int pauses[] = {5,          30,         2 * MINUTE_S, 5 * MINUTE_S, 30 * MINUTE_S,
@@ -39,8 +40,9 @@ int64_t webhook_count_undelivered(struct store *store, const char *channel, cons
                   channel, station);
 }
 
-/* An old alarm must not delay a new one, so all go as routine news. `happened_at` keeps a restore
- * that replays the request from sending them once more. */
+/* Queues the undelivered events again with routine priority, so that an old alarm cannot delay a
+ * new one. `happened_at` is set to when staff asked, so that replaying their op after a restore
+ * does not send the events once more. */
 void webhook_resend(struct store *store, const char *channel, const char *station, instant asked_at,
                     instant now)
 {

@@ -8,14 +8,15 @@
 
 enum { WEBHOOK_LASTS_S = 4 * DAY_S };
 
-/* The pause after so many failed tries of this row, which are at least one. */
+/* Returns the seconds to wait after `tries` failed tries of this row, which is at least 1. */
 int webhook_pause_s(int64_t row, int tries);
-/* In a batch. The events that are waiting for their next try become due. */
+/* Makes the webhook's events that are waiting for their next try due now. Call it in a batch. */
 void webhook_wake(struct store *store, const char *channel, instant now);
 
-/* How many of the station's events have ended without a success. */
+/* Returns how many of the station's events this webhook has given up delivering. */
 int64_t webhook_count_undelivered(struct store *store, const char *channel, const char *station);
-/* In a batch. Queues those again, each with its id and body. Staff asked for it at `asked_at`. */
+/* Queues the station's undelivered events again, each with its original id and body, in a batch.
+ * Staff asked for that at `asked_at`. */
 void webhook_resend(struct store *store, const char *channel, const char *station, instant asked_at,
                     instant now);
 

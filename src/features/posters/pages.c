@@ -1,6 +1,6 @@
-/* The staff pages: `posters` lists those in force, posters/new[/estate/ID | /road/ID] makes one,
- * and posters/one/ID[/revoke] shows or revokes one. The staff web page draws posters/sheet/ID
- * itself. */
+/* The staff pages for QR code posters: `posters` lists the valid ones, posters/new[/estate/ID |
+ * /road/ID] makes one, and posters/one/ID[/revoke] shows or revokes one. The staff web page draws
+ * the printable posters/sheet/ID itself. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -59,7 +59,7 @@ static void show_list(struct ledger_call *call)
 
 /* ---- a new poster ---- */
 
-/* A place that has a poster leads to it. */
+/* Adds a row for a place. If the place already has a poster, the row leads to that poster. */
 static void add_place(struct ledger_call *call, const char *id, const char *spot)
 {
     struct poster poster;
@@ -176,7 +176,8 @@ static bool show_one(struct ledger_call *call)
     return true;
 }
 
-/* A stand-alone kiosk has no such switch, and a kiosk without its hub has no keys. */
+/* Returns whether the member can make posters here. That needs the setting "phones", which a
+ * stand-alone kiosk lacks, and the hub's keys, which an offline kiosk lacks. */
 static bool is_available(const struct ledger_call *call)
 {
     char value[META_VALUE_MAX];

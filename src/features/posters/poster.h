@@ -18,7 +18,7 @@ enum { POSTER_ID_SIZE = 2 * OP_ID_SIZE + 1 };
 
 struct poster {
     char id[POSTER_ID_SIZE], station[KIOSK_ID_SIZE], spot[SPOT_SIZE];
-    instant made_at, revoked_at; /* revoked_at 0: it is in force */
+    instant made_at, revoked_at; /* revoked_at is 0 while the poster is in force */
 };
 
 /* Finds a poster, also a revoked one. `id` may be any text. */
@@ -27,28 +27,31 @@ bool poster_find(struct store *store, const char *id, struct poster *out);
 bool poster_find_at(struct store *store, const char *station, const char *spot, struct poster *out);
 /* Whether a poster for the whole station was ever made, also one that was revoked. */
 bool poster_was_ever_made(struct store *store, const char *station);
-/* Lists the station's posters that are in force, by their spots, in the arena. */
+/* Lists the station's posters that have not been revoked, sorted by location (`spot`), in the
+ * arena. Returns how many. */
 size_t poster_list(struct store *store, const char *station, struct arena *arena,
                    struct poster **out);
-/* Names a spot, or the station if it is "". NULL: the station's content has no such place. */
+/* Returns the name of a spot, or of the station if `spot` is "". Returns NULL if the station's
+ * content has no such place. */
 const char *poster_name_place(const struct catalogue *catalogue, const char *station,
                               const char *spot, enum lang lang, struct arena *arena);
 bool poster_may_manage(const struct member *member, const char *station);
 
 /* Returns whether visitors of this station may file this kind on their phones. */
 bool poster_accepts(const struct request_kind *kind, const char *station);
-/* Returns whether the form would show too much on a phone: it is confidential, shares a
- * confidential form's title, or has a personal choice. */
+/* Returns whether the request form is too private for a phone: it is confidential, shares a
+ * confidential form's title, or has a multiple-choice question whose answer is personal data. */
 bool poster_is_too_private(const struct catalogue *catalogue, const struct request_kind *kind);
-/* Returns whether a page may lead to the form. A private one with `by_phone` only keeps the address
- * that earlier releases gave it. */
+/* Returns whether a page for phones may link to the request form. A private form with `by_phone`
+ * set is not linked, and stays reachable only at the URL that earlier releases gave it. */
 bool poster_offers(const struct catalogue *catalogue, const struct request_kind *kind,
                    const char *station);
 /* Returns whether the form reports a fault in a shared place. */
 bool poster_is_report(const struct request_kind *kind);
 bool poster_offers_any(const struct catalogue *catalogue, const char *station);
 
-/* It follows the id in the path of a sheet that leads to the station's home page. */
+/* The path segment after the poster's id that selects a printable poster whose QR code leads to the
+ * station's home page. */
 #define POSTER_OF_HOME "home"
 extern const struct ledger poster_ledger;
 

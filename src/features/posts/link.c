@@ -1,4 +1,5 @@
-/* The question which card on the roster is a warden's. Names can be alike, so none is chosen. */
+/* Asks the manager which card on the public roster belongs to a warden (楼栋长). Names can be
+ * alike, so no card is preselected. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -12,7 +13,8 @@
 #define NO_CARD "none"
 #define HAS_LEFT "left"
 
-/* The cards of her building come first. Those of staff and of other wardens are left out. */
+/* Lists the roster cards to choose from, those of the warden's own building first. Cards of staff
+ * and of other wardens are left out. */
 static size_t list_cards(const struct roster_view *view, struct warden_links wardens,
                          const struct warden_link *link, struct ledger_option *out)
 {

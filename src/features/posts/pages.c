@@ -25,7 +25,8 @@ static struct mention_search begin_search(const struct ledger_call *call)
 
 /* ---- mentions ---- */
 
-/* NULL: the place is changed on a page that only browsers have. */
+/* Returns the link to the page on which a mention of an account is changed, or NULL at a kiosk if
+ * only browsers have that page. */
 static const char *lead_to(struct ledger_call *call, const char *path)
 {
     if (str_starts(path, LEDGER_PAGES)) {
@@ -35,8 +36,9 @@ static const char *lead_to(struct ledger_call *call, const char *path)
     return call->is_browser ? LP(call, LEDGER_TO_WEB "%s", path) : nullptr;
 }
 
-/* Requests and care files are left to the table of work, and so is a warden's charge on her own
- * page. Returns the number of rows. */
+/* Adds a row for each setting or record that refers to a staff account, and returns how many.
+ * Requests and care files are left to the table of work, and so is a building rep's own building on
+ * that rep's page. */
 static int put_mentions(struct ledger_call *call, const struct mention *first, bool is_stale,
                         bool is_of_one)
 {
@@ -142,7 +144,8 @@ static bool show_staff(struct ledger_call *call)
 
 /* ---- one account ---- */
 
-/* A manager finds only the accounts that work or worked at her station. */
+/* Finds the account with this id, if the member may see it. A manager finds only accounts that work
+ * or worked at the manager's station. */
 static const struct member *find_account(struct ledger_call *call, const char *id)
 {
     struct member *account = arena_alloc(call->arena, sizeof *account);

@@ -13,23 +13,28 @@
 
 #include "core/pages/row.h"
 
-/* In the place of an account's id: the care files that the manager should review. No account has
- * this id. */
+/* Used in a path instead of an account's id, for the care files that the manager should review. No
+ * account has this id. */
 #define POSTS_STATION "all.files"
 
-/* WORK_DAY_OFF is the calls of days off to a colleague's resident. */
+/* The kinds of work that can be handed over. WORK_DAY_OFF is calling a colleague's resident on days
+ * off. */
 enum work_kind { WORK_REQUEST, WORK_CALL_BACK, WORK_FILE, WORK_BUILDING, WORK_ELDER, WORK_DAY_OFF };
 
 struct work {
     enum work_kind kind;
-    const char *id;              /* a ticket, a resident, or an estate */
-    int32_t building;            /* of that estate */
-    const char *care;            /* the kind of care whose calls these are */
-    const char *holder, *former; /* accounts; "": nobody */
-    const char *label, *place;   /* of a resident: only after work_open */
+    const char *id;   /* a ticket number, a resident's id, or a housing estate's id */
+    int32_t building; /* the building, if `id` is an estate */
+    /* for WORK_DAY_OFF: the kind of care for which the resident is called */
+    const char *care;
+    /* the staff account that has this item now, and the one that had it before; "" for nobody */
+    const char *holder, *former;
+    const char *label, *place; /* for a resident, these are set only by work_open */
     bool is_of_other_grid;
-    bool is_news;          /* This WORK_CALL_BACK only tells the resident the request's news. */
-    bool is_plain_request; /* It is not discreet, so work_open adds its problem and place. */
+    /* This WORK_CALL_BACK is only a call to tell the resident what has changed in the request. */
+    bool is_news;
+    /* The request is not confidential, so work_open adds its problem and place. */
+    bool is_plain_request;
 };
 
 struct works {
@@ -37,35 +42,42 @@ struct works {
     size_t n;
 };
 
-/* pages.c. Finds the account that a path names, or NULL for POSTS_STATION. False: the member may
- * not hand its work over. */
+/* pages.c: finds the account that a path names, or NULL for POSTS_STATION. Returns false if the
+ * member may not hand over that account's work. */
 bool posts_find_whose(struct ledger_call *call, const char *id, const struct member **whose);
 
-/* work.c. `whose` NULL: the files that the manager should review. A manager also gets the files
- * that nobody has had since this account. */
+/* work.c: lists the items of work that an account holds or, if `whose` is NULL, the care files that
+ * the manager should review. A manager also gets the care files that this account held last and
+ * that are now unassigned. */
 struct works work_list(struct ledger_call *call, const struct member *whose);
-/* Says how many people are on that account's list 要通知的人, if any. Returns whether there are. */
+/* Says how many people are on the account's list of people to notify (要通知的人), if any. Returns
+ * whether there are any. */
 bool work_put_untold(struct ledger_call *call, const struct member *whose);
 const char *work_name_kind(const struct ledger_call *call, const struct work *work);
 void work_open(struct ledger_call *call, struct work *work);
-/* Makes a row that a kiosk can show without its columns. */
+/* Returns the page row for an item of work, in a form that a kiosk can show without table
+ * columns. */
 struct outline_part work_make_row(struct ledger_call *call, struct work *work);
-/* Adds the table in which rows are ticked, and the button that leads to "give". */
+/* Adds the table in which items of work are ticked, and the button that leads to the page for
+ * handing them over. */
 void work_put_table(struct ledger_call *call, struct works works, const struct member *whose);
 
-/* give.c */
+/* give.c: shows the page on which the ticked work is handed over. */
 bool posts_show_give(struct ledger_call *call, const struct member *whose);
-/* Asks who is to get these rows. Returns NULL until somebody is chosen. */
+/* Adds the choice of who is to take over these items of work. Returns the chosen account, or NULL
+ * until there is one. */
 const struct member *posts_ask_receiver(struct ledger_call *call, const struct member *whose,
                                         struct works works);
 const char *posts_say_given(struct ledger_call *call, const struct member *to, int64_t n);
-/* Returns why the receiver cannot take all of these rows, or NULL. */
+/* Returns why the account `to` cannot take over all of these items of work, or NULL if it can. */
 const char *posts_find_obstacle(struct ledger_call *call, const struct member *to,
                                 struct works works);
-/* The op that hands one row over. `note` is for the receiver of a request, and may be "". */
+/* Returns the page action whose op hands one item of work over to `to`. `note` is for the new owner
+ * of a request, and may be "". */
 struct ledger_deed *posts_make_deed(struct ledger_call *call, const struct work *work,
                                     const struct member *to, const char *note);
-/* link.c */
+/* link.c: shows the page that asks which card on the public roster belongs to a building rep
+ * (warden). */
 bool posts_show_link(struct ledger_call *call);
 
 #endif

@@ -99,7 +99,8 @@ static bool has_work(struct works works, const char *id)
     return false;
 }
 
-/* Appends the calls that tell the news of closed requests. A call back includes such a call. */
+/* Appends the calls that tell residents the news of closed requests. A request that is already
+ * listed for a call back is skipped, because that call covers the news too. */
 static void add_news_calls(struct ledger_call *call, const char *holder,
                            const struct concerned_row *rows, size_t n, struct works *out)
 {
@@ -242,7 +243,7 @@ struct works work_list(struct ledger_call *call, const struct member *whose)
     return works;
 }
 
-/* The building or landmark, but never a door. */
+/* Returns the request's building or landmark, but never a home's door number. */
 static const char *say_place(struct ledger_call *call, const struct request_kind *form,
                              const json_t *filing, const json_t *person)
 {
@@ -257,7 +258,8 @@ static const char *say_place(struct ledger_call *call, const struct request_kind
     return where;
 }
 
-/* A note has its first words, or its author if the viewer cannot read them. */
+/* Returns a short description of the request's problem. For a staff note, that is its first words,
+ * or its author if the viewer cannot read them. */
 static const char *say_problem(struct ledger_call *call, const struct request_kind *form,
                                const json_t *filing, const json_t *person, instant filed_at)
 {
@@ -271,7 +273,8 @@ static const char *say_problem(struct ledger_call *call, const struct request_ki
     return arena_strdup(call->arena, subject.heading[call->lang]);
 }
 
-/* Many requests have the same form, so a row names the problem and the place. */
+/* Gives a request's row its problem and its place as the title, because many requests share the
+ * same form and its name would not tell them apart. */
 static void entitle_request(struct ledger_call *call, struct work *work)
 {
     struct right_matter matter;
@@ -295,7 +298,8 @@ static void entitle_request(struct ledger_call *call, struct work *work)
         work->place = where[0] != '\0' ? LP(call, "%s · %s", where, work->place) : work->place;
     }
     query_end(row);
-    work->is_plain_request = false; /* It has its words now. */
+    /* The row now has its title, so work_open need not make it again. */
+    work->is_plain_request = false;
 }
 
 void work_open(struct ledger_call *call, struct work *work)

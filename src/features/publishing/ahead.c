@@ -1,5 +1,6 @@
-/* A kiosk shows publications ahead of its hub: its own at once, and the starts and ends of others
- * by its own clock. It plays the hub's turns for the edits that no rule depends on. */
+/* Lets a kiosk show content publications before its hub has applied them: those made at this kiosk
+ * at once, and the scheduled starts and ends of others by its own clock. It does so only for edits
+ * that no rule depends on. */
 #include <stdlib.h>
 
 #include "core/content/diff/editable.h"
@@ -13,7 +14,7 @@ static instant hub_time(struct store *store)
 
 static int64_t amendments(struct store *store)
 {
-    /* The sum grows with each start and with each end. */
+    /* The sum grows whenever a publication starts or ends, so a changed sum shows that one has. */
     return db_int(store->db, 0,
                   "SELECT coalesce(sum(CASE WHEN ends_at <> 0 AND ends_at <= ?1 THEN 2"
                   " WHEN starts_at <= ?1 THEN 1 ELSE 0 END), 0) FROM publication"
@@ -21,7 +22,8 @@ static int64_t amendments(struct store *store)
                   "i", hub_time(store));
 }
 
-/* Whether two values differ only in texts, which are objects with a member "zh". */
+/* Returns whether two JSON values differ only in their translatable texts, which are objects with
+ * the key "zh". */
 static bool is_reworded(const json_t *was, const json_t *now)
 {
     const char *key;
@@ -43,7 +45,8 @@ static bool is_reworded(const json_t *was, const json_t *now)
                : json_equal(was, now);
 }
 
-/* Whether visitors only read what the edit changes. */
+/* Returns whether the edit changes only something that visitors read, and nothing that a rule
+ * uses. */
 static bool is_only_read(const struct mechanism *const *features, const struct edit *edit)
 {
     struct editable_key key;

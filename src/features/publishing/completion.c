@@ -22,8 +22,9 @@ static void add_holders(json_t *names, const json_t *pieces)
     }
 }
 
-/* Returns the set of the objects of which these edits keep or put back a piece. The caller owns it.
- */
+/* Returns the names of the content objects from which these edits save a piece, such as a menu
+ * tile, when they stop a programme, or to which they restore one when they restart it. The caller
+ * owns the set. */
 static json_t *list_holders(const json_t *edits)
 {
     json_t *names = json_object();
@@ -39,8 +40,9 @@ static json_t *list_holders(const json_t *edits)
     return names;
 }
 
-/* An activity or a room that has returned stays as it is. Unlike its kept piece, it has the changes
- * with a last day, on which bookings may rely. */
+/* Returns whether the edit `undo` should be applied; `holders` comes from list_holders. An activity
+ * or room that has been restored stays as it is: unlike its saved copy, it has the temporary
+ * changes, on which bookings may rely. */
 static bool is_to_undo(const struct edit *undo, const json_t *holders)
 {
     char name[THING_NAME_SIZE];
@@ -52,7 +54,8 @@ static bool is_to_undo(const struct edit *undo, const json_t *holders)
            (json_object_get(holders, name) != nullptr && !has_returned);
 }
 
-/* Returns whether the edits have made this record for a programme that they added. */
+/* Returns whether the edits created this CONTENT_ORIGIN record for a programme that they added and
+ * did not stop. */
 static bool has_added(const json_t *edits, const struct thing *record)
 {
     size_t at = edits_find(edits, record);
@@ -86,8 +89,8 @@ json_t *completion_list_undoing(const struct mechanism *const *features, const j
     return undoing;
 }
 
-/* Returns whether another publication has stored or put back a programme's pieces since the row
- * began. */
+/* Returns whether another publication has saved or restored a stopped programme's content since
+ * this one began. */
 static bool is_overlapped(struct store *store, const struct publication_row *row)
 {
     return db_int(store->db, 0,
@@ -107,7 +110,8 @@ json_t *completion_find_undoing(struct store *store, const struct publication_ro
 void completion_request(struct store *store, const struct publication_row *row,
                         const json_t *before, const json_t *after, bool is_latest_decision)
 {
-    constexpr int FIRST_OF_ALL = 1; /* It must run before another publication begins or ends. */
+    /* The timer must run before another publication begins or ends. */
+    constexpr int FIRST_OF_ALL = 1;
     json_t *undoing =
         !store->is_rebuilding ? completion_find_undoing(store, row, before, after) : nullptr;
     if (undoing == nullptr) {
@@ -157,7 +161,8 @@ static bool has_switch(const json_t *edits, const json_t *after, const struct th
     return does;
 }
 
-/* A tile that leads somewhere stays among the kept pieces only if its home screen is full. */
+/* Adds to `leftovers` the saved tiles that could not be restored. A tile that leads somewhere stays
+ * saved only if its home screen is full. */
 static void add_kept_tiles(const struct mechanism *const *features, const json_t *pieces,
                            const json_t *after, json_t *leftovers)
 {

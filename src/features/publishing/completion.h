@@ -13,37 +13,42 @@
 #include "core/content/diff/edit.h"
 #include "features/publishing/publication_row.h"
 
-/* The kind of the timer that answers a request. Its key is the publication's id. */
+/* The timer that finishes ending a publication which affects stopped programmes
+ * (completion_request). Its key is the publication's id. */
 #define DUE_COMPLETION "completion"
-/* This member marks the edit that puts back the record of a programme that the publication had
+/* This JSON member marks an edit that restores the record of a programme which the publication had
  * added and staff have stopped since. That programme stays stopped. */
 #define UNDOING_STAYS "stays"
 
-/* The end of a publication with these edits has made `after` of `before`. Returns the edits that
- * undo its changes to the programmes' records, and to the objects of which those keep pieces.
- * The list is empty if the end has only removed a programme that the publication had added. Returns
- * NULL if no programme has stopped, started or gone. The caller owns the result. */
+/* Returns the edits that undo what the end of a publication did to the records that track whether a
+ * programme is stopped, and to the content objects of which those records keep saved pieces. The
+ * publication had these `edits`, and its end turned the content `before` into `after`. The list is
+ * empty if the end only removed a programme that the publication had added. Returns NULL if no
+ * programme was stopped, restarted or removed. The caller owns the result. */
 json_t *completion_list_undoing(const struct mechanism *const *features, const json_t *edits,
                                 const json_t *before, const json_t *after);
-/* Returns those edits if the row's end needs to be completed, and otherwise NULL. The row still has
- * the revision of its beginning. */
+/* Returns the edits of completion_list_undoing if ending this publication needs a follow-up op, and
+ * otherwise NULL. `row` must still hold the content revision at which the publication began. */
 json_t *completion_find_undoing(struct store *store, const struct publication_row *row,
                                 const json_t *before, const json_t *after);
-/* Leaves a request if the row's end needs to be completed. `is_latest_decision` is true for a
- * take-back at the hub, whose author has seen all that it will change. */
+/* Schedules the follow-up op that finishes ending this publication, if one is needed.
+ * `is_latest_decision` is true if staff took the publication back at the hub, where they saw all
+ * that this will change. */
 void completion_request(struct store *store, const struct publication_row *row,
                         const json_t *before, const json_t *after, bool is_latest_decision);
-/* Deletes the request and its timer. Returns {"station", "undoing", "is_taken_back"}, which the
- * caller owns, or NULL if there is no request. */
+/* Deletes what completion_request stored for this publication, and its timer. Returns the stored
+ * {"station", "undoing", "is_taken_back"}, which the caller owns, or NULL if there is none. */
 json_t *completion_take_request(struct store *store, const char *id);
-/* Sets each thing as its edit has it now. */
+/* Applies the edits to the copy of the content, by setting each object or key to its edit's new
+ * value. */
 void completion_apply(json_t *copy, const json_t *edits);
-/* The op's `edits` have made `after`. Leaves the row only the leftovers that staff can still act
- * on: a tile that has no room, and a programme that could not return or stop. */
+/* After the op's `edits` have produced `after`, keeps in the publication's list of unapplied edits
+ * only those that staff can still act on: a tile that has no room, and a programme that could not
+ * return or stop. */
 void completion_update_leftovers(const struct mechanism *const *features,
                                  struct publication_row *row, const json_t *edits,
                                  const json_t *after);
-/* Submits the op that makes `settled` of the station's `content`. */
+/* Submits the op that turns the station's `content` into `settled`. */
 void completion_submit(struct store *store, const struct due_row *due, const char *station,
                        const json_t *content, const json_t *settled, instant now);
 

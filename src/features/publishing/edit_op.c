@@ -39,7 +39,8 @@ bool edits_touch_shared(const json_t *copy, const json_t *edits)
     return does;
 }
 
-/* Other stations may refer to a shared object, so edits of one are checked against all content. */
+/* Returns the content against which the edits are checked: the station's `own`, or all content if
+ * they touch a shared object, to which other stations may refer. */
 json_t *edit_op_widen_content(struct store *store, json_t *own, const json_t *edits)
 {
     return edits_touch_shared(own, edits) ? publication_read_all_content(store, own)
@@ -62,7 +63,8 @@ static bool has_rank(struct store *store, const struct member *member, const jso
     return has;
 }
 
-/* The hub's own clock: what is on its way for days is published when it comes. */
+/* Returns the time at which the op's edits count as published. The hub uses the op's arrival, so
+ * edits that an offline kiosk held for days are published when they arrive. */
 instant edit_op_now(const struct application *a)
 {
     return is_hub(a->store) ? a->context->arrived_at : a->judged_at;
@@ -73,7 +75,8 @@ const json_t *edit_op_member(const struct application *a, const char *name)
     return json_object_get(a->body.json, name);
 }
 
-/* The hub's operator signs nothing, and may do everything. */
+/* Finds the member who made the op. The hub's operator signs nothing, and counts as a manager who
+ * may do everything. */
 static bool find_editor(struct application *a, struct member *out)
 {
     if (a->context->member == nullptr && a->context->by_staff && str_equal(a->op->kiosk, "hub")) {
@@ -98,7 +101,8 @@ bool edit_op_is_in_form(const struct application *a)
            starts_at >= 0 && (ends_at == 0 || ends_at > starts_at);
 }
 
-/* Ids are for all stations: what is new here must not take the place of another one's. */
+/* Returns whether the member may make this edit. Ids are shared by all stations, so a new object
+ * must not take the id of another station's object. */
 static bool may_edit(struct application *a, const struct member *member, const json_t *copy,
                      const struct edit *edit)
 {
@@ -175,7 +179,8 @@ static enum reason judge_whole(struct application *a, const struct member *membe
         reason = guard_judge(a->store, edits, copy, after);
     }
     if (reason == REASON_NONE && row_int(a->body.json, "starts_at") <= edit_op_now(a)) {
-        /* For shared edits, edit_op_read_content has read all stations. */
+        /* If the edits touch shared objects, edit_op_read_content has already read all stations'
+         * content. */
         reason = edits_touch_shared(copy, wanted)
                      ? live_guard_judge_content(a->store, edits, after, edit_op_now(a))
                      : live_guard_judge(a->store, edits, edit_op_now(a));
@@ -187,7 +192,8 @@ static enum reason judge_whole(struct application *a, const struct member *membe
     return reason;
 }
 
-/* The author of a kiosk's op may have left long ago, so the hub accepts as much as it can. */
+/* Decides on the op's edits. The author of a kiosk's op may have left long ago and cannot fix it,
+ * so the hub accepts as much of it as it can. */
 static void judge_edits(struct application *a, const struct member *member, json_t *copy)
 {
     const json_t *edits = edit_op_member(a, "edits");
@@ -202,7 +208,8 @@ static void judge_edits(struct application *a, const struct member *member, json
     verdict_set_by_hub(a, reason);
     if ((reason == REASON_EDITED_MEANWHILE || reason == REASON_UNSOUND) && is_hub(a->store) &&
         !str_equal(a->op->kiosk, "hub")) {
-        /* The verdict has no rules number yet. */
+        /* Calls work_out directly, because the verdict does not carry its version of the rules
+         * yet. */
         struct edit_outcome part = work_out(a, copy, edits, MERGE_YIELD, false);
         json_auto_t *prepared = json_copy(copy);
         tile_order_prepare(prepared, edits);

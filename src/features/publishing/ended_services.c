@@ -5,7 +5,7 @@
 #include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 
-/* Returns NULL if the service is as it should be. */
+/* Returns a warning if the service leads to an activity that has ended, and otherwise NULL. */
 static const char *describe(struct ledger_call *call, const struct service *service)
 {
     const struct series *series = service->action == SERVICE_ACTION_SERIES
@@ -55,7 +55,7 @@ static bool show(struct ledger_call *call)
     return true;
 }
 
-/* Only the reminder leads to this page. */
+/* Adds no menu entry, because only the reminder leads to this page. */
 static void offer([[maybe_unused]] struct ledger_call *call)
 {
 }

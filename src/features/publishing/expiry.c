@@ -12,7 +12,7 @@ constexpr int WARNINGS_MAX = 3;
 struct warning {
     const char *label;
     enum msg line, help, open;
-    enum content_kind kind; /* that answers it */
+    enum content_kind kind; /* the kind of content to edit to clear the warning */
 };
 
 static const char *format_day(struct ledger_call *call, day_number day)
@@ -72,8 +72,8 @@ static uint32_t day_type(const struct calendar *calendar, day_number day)
     return 1U << (is_holiday ? (unsigned)HOLIDAY : (unsigned)weekday_of_day(day));
 }
 
-/* Whether the station plans this type of day by dates: it has done so three times, in the last
- * month or, for holidays, the last year. A single swap is no such habit. */
+/* Returns whether the station plans duties for this type of day by date: it has done so three times
+ * in the last month or, for holidays, the last year. A single swap does not count as a habit. */
 static bool is_planned_by_dates(const struct ledger_call *call, day_number day)
 {
     enum { HABIT_DAYS = 3, YEAR_DAYS = 366 };
@@ -88,7 +88,8 @@ static bool is_planned_by_dates(const struct ledger_call *call, day_number day)
     return n >= HABIT_DAYS;
 }
 
-/* Weekly duties never run out. The dated ones do, on the first later day of a type that only they
+/* Returns a warning if the duty rota is running out, or NULL. Weekly duties never run out. Duties
+ * entered by date do so on the first later day of a type (a weekday, or a holiday) that only they
  * have covered. */
 static const char *check_rota(struct ledger_call *call, day_number today)
 {
@@ -134,7 +135,8 @@ static size_t list_warnings(struct ledger_call *call, struct warning out[WARNING
     return n;
 }
 
-/* The warnings share one row, so that they do not push the day's requests off a small screen. */
+/* Adds the warnings about content that is running out to the staff's start page. They share one
+ * row, so that they do not push the day's requests off a small screen. */
 static void remind(struct ledger_call *call)
 {
     struct warning warnings[WARNINGS_MAX];
@@ -182,7 +184,7 @@ static bool show(struct ledger_call *call)
     return true;
 }
 
-/* Only the warning leads to this page. */
+/* Adds no menu entry, because only the warning leads to this page. */
 static void offer([[maybe_unused]] struct ledger_call *call)
 {
 }

@@ -47,7 +47,8 @@ bool forecast_is_of_hours(const char *name)
     return copy_is_of_kind(name, "station") || copy_is_of_kind(name, "duty");
 }
 
-/* All duties of a station are one value, because a dated duty replaces the weekly ones. */
+/* Adds each station's whole duty rota to `values` as one value, because a duty entered by date
+ * replaces the weekly ones. */
 static void add_rotas(json_t *values, const json_t *copy)
 {
     json_auto_t *duties = copy_list(copy, "duty");
@@ -62,7 +63,8 @@ static void add_rotas(json_t *values, const json_t *copy)
     }
 }
 
-/* Returns the value of each timeline that the copy could have, by its name. */
+/* Returns a JSON object that maps the name of each timeline to its value in this copy of the
+ * content. */
 static json_t *list_values(const json_t *copy)
 {
     json_t *years = json_object(), *values = json_pack("{s:o}", TIMETABLE_CALENDAR, years);
@@ -88,7 +90,8 @@ static json_t *list_values(const json_t *copy)
 
 /* ---- the content to come ---- */
 
-/* A step is {"at", "copy", "values"}. Of several at one instant the last counts. Takes the copy. */
+/* Appends a future state of the content, as {"at", "copy", "values"}. Of several at one instant the
+ * last counts. Takes ownership of `copy`. */
 static void add_step(json_t *steps, instant at, json_t *copy)
 {
     size_t last = json_array_size(steps) - 1;
@@ -142,7 +145,7 @@ static json_t *list_steps(const struct forecast *forecast)
 
 /* ---- timelines ---- */
 
-/* Returns whether the value is NULL. */
+/* Appends a period unless the last one has the same value. Returns whether the value is NULL. */
 static bool add_period(json_t *periods, instant from, json_t *value)
 {
     const json_t *last = json_array_get(json_array_get(periods, json_array_size(periods) - 1), 1);
@@ -152,7 +155,8 @@ static bool add_period(json_t *periods, instant from, json_t *value)
     return value == nullptr;
 }
 
-/* Returns the latest version that was published, or else the first that is planned. */
+/* Returns the latest published version of the content object `name`, or else its first planned
+ * version. */
 static json_t *find_object(const struct forecast *forecast, const json_t *steps, const char *name,
                            bool *is_planned)
 {
@@ -169,7 +173,8 @@ static json_t *find_object(const struct forecast *forecast, const json_t *steps,
     return object != nullptr ? object : json_object_get(old, "object");
 }
 
-/* Returns NULL if the object has always been, and will stay, as the content says. */
+/* Returns the timeline of one object, or NULL if the object has always been, and will stay, as the
+ * content says. */
 static json_t *make_timeline(const struct forecast *forecast, const json_t *steps, const char *name,
                              json_t *value_before)
 {

@@ -11,8 +11,8 @@
 #include "core/store/ops/parts.h"
 #include "core/store/records/retired.h"
 
-/* Records name a form or something bookable by its id alone, whichever kind of row it has. Returns
- * NULL for a kind that has nothing private. */
+/* Returns the group of content kinds that share ids with this object, because records name a form
+ * or a bookable by id alone. Returns NULL for a kind that has nothing private. */
 static const char *family_of(const struct thing *thing)
 {
     enum content_kind kind = thing_kind(thing);
@@ -45,8 +45,8 @@ static enum reason judge_object(struct store *store, const struct thing *thing,
     return loss.kind == PRIVACY_KEPT ? REASON_NONE : REASON_NO_RIGHT;
 }
 
-/* Unused uploads are deleted without an op, so only a verdict may depend on this, never an effect.
- */
+/* Returns whether the object's picture is missing at the hub. Unused uploads are deleted without an
+ * op, so only a verdict may depend on this, never an effect. */
 static bool lacks_picture(struct store *store, const struct thing *thing, const json_t *after)
 {
     const json_t *object = copy_object(after, thing->kind, thing->id);
@@ -73,7 +73,8 @@ json_t *guard_filter(struct store *store, const json_t *edits, const json_t *bef
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         const json_t *object = copy_object(before, edit.thing.kind, edit.thing.id);
-        /* An object that stays confidential needs its neutral title. */
+        /* Refuse an edit that removes the neutral title (`shown`) of an object that stays
+         * confidential. */
         bool is_allowed = !(str_equal(edit.thing.key, "shown") && edit.now == nullptr &&
                             json_is_true(json_object_get(object, "confidential")));
         if (is_allowed && family_of(&edit.thing) != nullptr) {
@@ -136,7 +137,8 @@ bool guard_keeps(const struct application *a, const char *kind_word)
     return retired_is_kept(kind_word) || (a->verdict.limit != 0 && retired_is_recalled(kind_word));
 }
 
-/* A form that hides a confidential one is kept as confidential, so that they still look alike. */
+/* Saves a copy of a content object that the op removes. A form that shares its title with a
+ * confidential one is saved as confidential too, so that the two still look alike. */
 void guard_keep_retired(struct application *a, const struct thing *thing, const json_t *before)
 {
     if (!guard_keeps(a, thing->kind)) {

@@ -34,8 +34,9 @@ static void undo_row(json_t *copy, const struct publication_row *row)
     json_decref(edits_merge(copy, inverse));
 }
 
-/* A large edit carries only the digest of its base. This undoes publications, the newest first,
- * until the digest fits. Returns NULL if it never does. The caller owns the result. */
+/* Returns the old value from which this edit was made, or NULL if it is not found. A large edit
+ * stores only a hash of that value, so this undoes publications, the newest first, until the hash
+ * matches. The caller owns the result. */
 static json_t *find_base(const struct edit *edit, struct publication_rows others,
                          const json_t *before)
 {
@@ -48,7 +49,8 @@ static json_t *find_base(const struct edit *edit, struct publication_rows others
     return edit_fit(copy, edit) == EDIT_FITS ? copy_get(copy, &edit->thing) : nullptr;
 }
 
-/* Returns the content as the row's author saw it, as far as the edits tell. The caller owns it. */
+/* Returns the content as the publication's author saw it, as far as its edits tell. The caller owns
+ * it. */
 static json_t *make_drafted(const struct publication_row *row, struct publication_rows others,
                             const json_t *before)
 {
@@ -65,7 +67,8 @@ static json_t *make_drafted(const struct publication_row *row, struct publicatio
     return copy;
 }
 
-/* Returns the content without the changes that have a last day. The caller owns it. */
+/* Returns the content without temporary changes, which are those with a last day. The caller owns
+ * it. */
 static json_t *make_lasting(const struct publication_row *row, struct publication_rows others,
                             const json_t *before)
 {
@@ -80,7 +83,8 @@ static json_t *make_lasting(const struct publication_row *row, struct publicatio
     return copy;
 }
 
-/* Returns the piece's value in this content, or the list of which it is an entry. */
+/* Returns the value in `content` at the path of `piece`, a saved part of a stopped programme. If
+ * the piece is a list entry, returns that list. */
 static const json_t *follow_path(const json_t *content, const json_t *piece)
 {
     const json_t *path = json_object_get(piece, "path");
@@ -102,7 +106,8 @@ static json_t *name_neighbours(const json_t *list, size_t at)
     return names;
 }
 
-/* Returns false for an entry that staff have removed meanwhile. */
+/* Brings one saved piece of a stopped programme up to date. Returns false for a list entry that
+ * staff have removed meanwhile. */
 static bool update_piece(json_t *piece, const json_t *drafted, const json_t *lasting)
 {
     const json_t *value = json_object_get(piece, "value");
@@ -134,7 +139,8 @@ static void append_piece(json_t *texts, const json_t *piece)
     json_array_append_new(texts, json_string(text));
 }
 
-/* A tile that was added meanwhile has gone with its target, although no edit names it. */
+/* Also saves, with a stopped programme, its menu tiles that were added after the stop was drafted.
+ * They were removed with their target, although no edit names them. */
 static void append_later_tiles(json_t *texts, const struct publication_row *row,
                                const json_t *before, const json_t *lasting, const json_t *after)
 {
@@ -158,7 +164,9 @@ static void append_later_tiles(json_t *texts, const struct publication_row *row,
     }
 }
 
-/* The pieces that the record had `earlier` stay as they are. The caller owns the result. */
+/* Returns a stopped programme's saved pieces of content (`texts`), brought up to date. The pieces
+ * in `earlier`, which were saved before this publication, stay as they are. The caller owns the
+ * result. */
 static json_t *update_pieces(const json_t *texts, const json_t *earlier, const json_t *drafted,
                              const json_t *lasting)
 {

@@ -78,7 +78,8 @@ int leftovers_count(const json_t *leftovers)
 static bool is_done(const struct edit *edit, enum leftover_reason reason, const json_t *copy)
 {
     json_auto_t *current = copy_get(copy, &edit->thing);
-    /* A change to a list may concern another entry than the one with the old English. */
+    /* An outdated English text is dealt with once it has changed. A list is never assumed to be,
+     * because the change may concern another entry. */
     return reason == LEFTOVER_ENGLISH
                ? !json_is_array(current) &&
                      !str_equal(json_word(current, "en"), json_word(edit->now, "en"))

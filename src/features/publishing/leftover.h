@@ -16,23 +16,26 @@
     X(PRIVATE, "private")   /* An answer would become less private. */                             \
     X(TOGETHER, "together") /* It belongs to another leftover. */                                  \
     X(ENGLISH, "english")   /* It was made, but an English text was written for other words. */    \
-    X(COPIED, "copied")     /* It was undone, but a season has a copy of it. */
+    X(COPIED, "copied")     /* The change was undone, but a seasonal menu still has a copy of it. */
 #define X(name, word) LEFTOVER_##name,
 enum leftover_reason { LEFTOVER_REASON_LIST(X) };
 #undef X
 
-/* Adds the part of the edit that the copy lacks, in place of an earlier leftover of its thing. */
+/* Records as a leftover (a change still to be made) the part of the edit that `copy` lacks. It
+ * replaces an earlier leftover about the same value. */
 void leftover_add(json_t *leftovers, const json_t *copy, const struct edit *edit,
                   enum leftover_reason reason);
-/* Adds the edits of usual menus among `undone` that a season would need too, if it is not over. */
+/* Records a leftover for each `undone` edit of a regular menu that a seasonal menu has copied,
+ * unless that season is over. */
 void leftover_add_copies(json_t *leftovers, const json_t *copy, const json_t *undone,
                          day_number today);
 enum leftover_reason leftover_read_reason(const json_t *leftovers, size_t i);
-/* Whether staff can put such a leftover into a draft and publish it. */
+/* Returns whether staff can put a change that was left over for this reason into a draft and
+ * publish it. */
 bool leftover_can_be_drafted(enum leftover_reason reason);
-/* Counts the changes that were not made. */
+/* Counts the leftovers that stand for a change which was not applied. */
 int leftovers_count(const json_t *leftovers);
-/* Whether later changes to the copy have dealt with all of them. */
+/* Returns whether later changes to the content in `copy` have dealt with all the leftovers. */
 bool leftovers_are_done(const json_t *leftovers, const json_t *copy);
 
 #endif

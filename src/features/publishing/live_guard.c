@@ -6,7 +6,8 @@
 #include "features/publishing/outcome.h"
 #include "features/publishing/publication_row.h"
 
-/* Tiles and notices are published often, and no feature's records depend on them. */
+/* Returns whether any edit touches content that a feature's records can depend on. Frequent edits
+ * of tiles and notices then skip the slow check. */
 static bool can_matter(const json_t *edits)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {

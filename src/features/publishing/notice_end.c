@@ -23,7 +23,9 @@ static bool was_changed_since(const struct edit *edit, const json_t *copy)
     return merge.has_clash;
 }
 
-/* A notice that calls off sessions is left to the rules for timetables. */
+/* Returns whether the ending publication's edits of this notice must not be undone, because they
+ * changed its dates and its text has been edited again since. A notice that cancels sessions is
+ * left to the rules for timetables. */
 static bool must_stay(const json_t *edits, const char *id, const json_t *in_force)
 {
     const json_t *notice = copy_object(in_force, content_kind_word(CONTENT_NOTICE), id);

@@ -94,7 +94,8 @@ bool notice_pictures_is_withheld(struct store *store, const char *station, const
                   "ss", hash, station) != 0;
 }
 
-/* `found` is {NOTICE: {"title", "pictures": {HASH: true}}}, and `value` is a side of the edit. */
+/* Adds to `found` the pictures in `value`, which is the edit's old or new value. `found` is
+ * {NOTICE: {"title", "pictures": {HASH: true}}}. */
 static void note_value(json_t *found, const struct edit *edit, const json_t *value)
 {
     bool is_whole = edit_is_whole(edit);
@@ -116,7 +117,8 @@ static void note_value(json_t *found, const struct edit *edit, const json_t *val
     }
 }
 
-/* Only a publication can give a notice an uploaded picture. The caller owns the result. */
+/* Collects the notice pictures in the station's publications, which are the only way for a notice
+ * to get an uploaded picture. The caller owns the result. */
 static json_t *find_published(struct store *store, const char *station)
 {
     json_t *found = json_object();
@@ -136,7 +138,8 @@ static json_t *find_published(struct store *store, const char *station)
     return found;
 }
 
-/* A notice that has only lost some pictures is known by its present title. */
+/* Returns the notice's title. A notice that still exists and has only lost some pictures is known
+ * by its present title. */
 static struct text find_title(struct store *store, const char *id, const json_t *noted,
                               struct arena *arena)
 {

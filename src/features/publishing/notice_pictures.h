@@ -18,7 +18,8 @@ const struct photo *notice_pictures_read(struct store *store, const struct notic
 
 /* ---- at a kiosk ---- */
 
-/* Finds the first hash after `after` of a picture that the kiosk lacks. */
+/* Finds the next picture, in order of hash after `after`, that a notice needs and this kiosk has
+ * yet to download. */
 bool notice_pictures_find_wanted(struct store *store, const char *after, char hash[HASH_NAME_SIZE]);
 /* Deletes the copies of this notice's pictures, or with NULL those of every notice. Call it before
  * the hub's row is merged, even an unchanged one: while the kiosk was offline, the notice may have
@@ -35,16 +36,18 @@ struct taken_pictures {
     const char **hashes;
     size_t n;
 };
-/* Returns those of the station's notices in the arena, the latest change first. */
+/* Lists the pictures that were taken off the station's notices, in the arena, the latest change
+ * first. */
 const struct taken_pictures *notice_pictures_list_taken(struct store *store, const char *station,
                                                         struct arena *arena, size_t *n);
-/* The same for one notice. It returns NULL if that has none. */
+/* Like notice_pictures_list_taken for one notice. Returns NULL if no picture was taken off it. */
 const struct taken_pictures *notice_pictures_find_taken(struct store *store, const char *station,
                                                         const char *notice, struct arena *arena);
 /* Whether the picture was taken down, and only other stations' notices had it. The staff of
  * `station` must not get it then. "" stands for the staff of all stations. */
 bool notice_pictures_is_withheld(struct store *store, const char *station, const char *hash);
-/* Erases these, and returns how many they were. Call it within a batch. */
+/* Erases the pictures that were taken off this notice, and returns how many. Call it within a
+ * batch. */
 size_t notice_pictures_erase(struct store *store, const char *station, const char *notice);
 
 #endif

@@ -14,8 +14,10 @@ bool old_moves_are_in(const struct publication_row *row)
     return false;
 }
 
-/* A revision is the time of a start. An ended row has that of its end, so its start is taken from
- * its plan. A move that began from the row's own result came later, whatever its plan says. */
+/* Returns whether the end of `ended` rewrote a tile move of `row`, which requires that it began
+ * before `row` and ended after `row` began. A publication's `revision` is the time of its start,
+ * but for an ended one that of its end, so its planned start is used instead. A move made from
+ * `row`'s own result came later, whatever its planned start. */
 bool old_moves_were_rewritten(const struct publication_row *row,
                               const struct publication_row *ended)
 {
@@ -38,7 +40,7 @@ bool old_moves_were_rewritten(const struct publication_row *row,
     return false;
 }
 
-/* Returns the latest row in force that began after `row` and before `revision`, or NULL. */
+/* Returns the latest publication in force that began after `row` and before `revision`, or NULL. */
 static const struct publication_row *find_previous(const struct publication_row *row,
                                                    struct publication_rows others, int64_t revision)
 {
@@ -54,7 +56,8 @@ static const struct publication_row *find_previous(const struct publication_row 
     return latest;
 }
 
-/* Returns the menu of `order` as the row has left it. The caller owns the result. */
+/* Returns the menu that `order` belongs to as this publication left it, by undoing later ones. The
+ * caller owns the result. */
 static json_t *rewind_menu(const struct publication_row *row, struct publication_rows others,
                            const json_t *in_force, const struct thing *order)
 {

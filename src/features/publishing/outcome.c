@@ -13,12 +13,12 @@ struct trial {
     struct outcome_rules rules;
     const json_t *before, *edits;
     size_t n;
-    const size_t *groups; /* NULL until something fails */
+    const size_t *groups; /* the group of each edit; NULL until an edit fails */
     struct arena *arena;
     enum leftover_reason *found; /* for each edit: why some of it did not apply at the last try */
     enum leftover_reason *held;  /* for each edit: why it is not tried at all */
     struct edit_outcome outcome;
-    const struct edit_outcome *earlier; /* or NULL */
+    const struct edit_outcome *earlier; /* an outcome whose content check can be reused, or NULL */
 };
 
 void outcome_fini(struct edit_outcome *outcome)
@@ -37,7 +37,8 @@ static enum merge_rule choose_rule(struct outcome_rules rules, const struct edit
                                                                         : rules.rule;
 }
 
-/* Takes back whatever the step has made less private, and returns whether there was anything. */
+/* Reverts whatever the edit `step` has made less private in the trial's content, and returns
+ * whether there was anything. */
 static bool keep_privacy(const struct trial *trial, const struct edit *step)
 {
     json_t *copy = trial->outcome.copy, *edits = json_array();
@@ -112,7 +113,9 @@ static size_t find_group(struct trial *trial, size_t i)
     return trial->groups[i];
 }
 
-/* An end removes all that it can, but a tile's name still stays with its target. */
+/* Holds back the whole group of each failed edit, and returns whether it held any. The end of a
+ * publication undoes as much as it can instead, and only keeps a tile's name together with its
+ * target. */
 static bool hold_groups(struct trial *trial)
 {
     bool has_held = false;
@@ -131,8 +134,9 @@ static bool hold_groups(struct trial *trial)
     return has_held;
 }
 
-/* Also removes whatever leads to a removed object. Returns whether the result has no error. The ids
- * that the errors name become keys of `faulty`, which may be NULL. */
+/* Completes the trial's content by removing whatever leads to a removed object, and returns whether
+ * the result has no error. The ids that the errors name become keys of `faulty`, which may be
+ * NULL. */
 static bool complete(struct trial *trial, json_t *faulty)
 {
     SCOPED_ARENA arena = {};
@@ -147,7 +151,9 @@ static bool complete(struct trial *trial, json_t *faulty)
                                                                 done, rules.today, LANG_EN, &arena);
     bool is_sound = true;
     for (size_t i = 0; i < problems.errors; i++) {
-        if (!problems.all[i].is_unheld) { /* That one may fit another date's timetable. */
+        /* Ignore an error about a session that the current timetable does not have, because another
+         * date's timetable may have it. */
+        if (!problems.all[i].is_unheld) {
             is_sound = false;
             json_object_set_new(faulty, problems.all[i].id, json_true());
             json_object_set_new(faulty, problems.all[i].target, json_true());
@@ -156,7 +162,8 @@ static bool complete(struct trial *trial, json_t *faulty)
     return is_sound;
 }
 
-/* Returns whether the group had an edit that was held for the first reason. */
+/* Changes the reason for holding back the group's edits from `from` to `to`. Returns whether any
+ * edit had the reason `from`. */
 static bool change_hold(struct trial *trial, size_t group, enum leftover_reason from,
                         enum leftover_reason to)
 {
@@ -184,8 +191,9 @@ static bool try_with_hold(struct trial *trial, size_t group, enum leftover_reaso
     return is_sound;
 }
 
-/* Usually one group causes the errors. Otherwise the groups are admitted one by one, and twice,
- * because a later one may make room for an earlier one. */
+/* Holds back the groups of edits that make the content invalid. Usually one group is the cause.
+ * Otherwise the groups are admitted one by one, in two passes, because a later one may make room
+ * for an earlier one. */
 static void hold_unsound(struct trial *trial)
 {
     for (size_t group = trial->n; group-- > 0;) {
@@ -203,8 +211,9 @@ static void hold_unsound(struct trial *trial)
     (void)complete(trial, nullptr);
 }
 
-/* No op of an earlier release is this large, whether it begins or ends, so they replay as before.
- */
+/* Returns whether the publication is too large to try its groups of edits one by one. No op of an
+ * earlier release is this large, whether it begins or ends a publication, so those ops replay
+ * unchanged. */
 static bool is_large(const struct trial *trial)
 {
     const size_t most = (size_t)3 * EDITS_BYTES_MAX;
@@ -213,8 +222,9 @@ static bool is_large(const struct trial *trial)
            edits_measure(trial->rules.features, inverse) > most;
 }
 
-/* Trying hundreds of groups one by one would stop the hub for minutes. So this holds the edits of
- * the objects that the errors name, or all edits if that does not help. */
+/* Holds back the edits of the objects that the validation errors name, or all edits if that does
+ * not help. This is for large publications, where trying hundreds of groups of edits one by one
+ * would stop the hub for minutes. */
 static void hold_faulty(struct trial *trial)
 {
     json_auto_t *faulty = json_object();

@@ -15,7 +15,8 @@ static void replace_edit(json_t *edits, size_t at, const struct edit *edit)
     json_array_set(edits, at, json_array_get(one, 0));
 }
 
-/* Two planned weeks may both close a day, which must stay closed when the first of them ends. */
+/* Records in each edit of weekly hours what its author asked for. Two planned changes may both
+ * close a day, which must stay closed when the first of them ends. */
 static void mark_weeks(json_t *edits)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {
@@ -48,7 +49,8 @@ static bool is_other(const struct publication_row *row, const struct publication
            str_equal(other->station, row->station);
 }
 
-/* Undoes the edit in a tile or object that `theirs` removes, and which may therefore return. */
+/* If the later publication's edits `theirs` remove the tile or object that `undo` changes, applies
+ * `undo` to the removed value, because that value returns when the later publication ends. */
 static bool undo_in_removed(json_t *theirs, const struct edit *undo, const char *item)
 {
     struct thing holder = {undo->thing.kind, undo->thing.id, item, ""};
@@ -69,8 +71,8 @@ static bool undo_in_removed(json_t *theirs, const struct edit *undo, const char 
     return true;
 }
 
-/* The sizes that came with a move no longer fit a rewritten order. Merging the order works them out
- * again, so these edits become empty ones, or are removed. */
+/* Empties or removes the edits of tile sizes that came with a move of tiles, because they no longer
+ * fit the rewritten order. The sizes are computed again when the order is merged. */
 static void forget_sizes(json_t *edits, const char *menu, bool keeps_places)
 {
     json_auto_t *all = json_copy(edits);
@@ -88,15 +90,16 @@ static void forget_sizes(json_t *edits, const char *menu, bool keeps_places)
     }
 }
 
-/* Moves the i-th undoing edit past a later row's edit of the same value. Returns whether the later
- * row has changed. */
+/* Reconciles the i-th undoing edit with a later publication's edit of the same value. Returns
+ * whether the later publication's edits have changed. */
 static bool undo_in_later(json_t *theirs, const json_t *ending, json_t *undoing, size_t i,
                           struct merge *merge)
 {
     struct edit undo = edit_at(undoing, i);
     size_t at = edits_find(theirs, &undo.thing);
     struct edit later = edit_at(theirs, at);
-    /* An order needs no such care unless both have moved tiles: it cannot bring a tile back. */
+    /* A tile order needs reconciling only if both publications have moved tiles, because an order
+     * alone cannot bring a tile back. */
     if (undo.thing.key[0] == '\0' || at == json_array_size(theirs) || edit_is_silent(&undo) ||
         edit_is_silent(&later) ||
         (str_equal(undo.thing.key, "size") &&
@@ -109,7 +112,7 @@ static bool undo_in_later(json_t *theirs, const json_t *ending, json_t *undoing,
         at = edits_find(theirs, &undo.thing);
     }
     json_auto_t *was = edit_merge_value(merge, &undo, later.was);
-    /* The later row may have asked for the very value that the ending one had set. */
+    /* The later publication may have asked for the very value that the ending one had set. */
     bool is_same = merge_is_same(later.was, later.now) &&
                    (!json_is_array(later.now) || merge_is_same(later.now, edit_at(ending, i).now));
     struct edit asked = edit_at(json_object_get(json_array_get(theirs, at), "asked"), 0);
@@ -125,7 +128,8 @@ static bool undo_in_later(json_t *theirs, const json_t *ending, json_t *undoing,
     merge->has_clash |= is_same && !has_dates;
     replace_edit(undoing, i, &(struct edit){later.thing, later.now, now});
     if (!has_dates && merge_is_same(was, now) && !merge_is_same(now, later.now)) {
-        json_array_remove(theirs, at); /* It had only translated or corrected the ending words. */
+        /* The later edit only translated or corrected the text that now ends, so it is dropped. */
+        json_array_remove(theirs, at);
     } else {
         replace_edit(theirs, at, &(struct edit){later.thing, was, now});
     }
@@ -167,7 +171,8 @@ json_t *overlap_unwind(struct store *store, const struct publication_row *ending
         bool has_changed = false;
         others.all[later - others.all].has_rewritten_move |=
             share_a_move(ending->edits, later->edits);
-        /* The loop rewrites and removes the later edits, but adds none of another object. */
+        /* The index stays valid, because the loop rewrites and removes the later edits but adds
+         * none of another object. */
         json_auto_t *touched = edits_index_by_id(later->edits);
         for (size_t i = 0; i < json_array_size(undoing); i++) {
             struct edit undo = edit_at(undoing, i);
@@ -186,7 +191,9 @@ json_t *overlap_unwind(struct store *store, const struct publication_row *ending
     return undoing;
 }
 
-/* A later pause does not count, because it must not prolong the programme. */
+/* Returns whether the `later` publication has stopped or restarted the programme that this edit of
+ * `row` stops or starts. A later temporary pause does not count, because it must not prolong the
+ * programme. */
 static bool is_overtaken(const struct publication_row *row, const struct publication_row *later,
                          const struct edit *edit)
 {
@@ -238,7 +245,8 @@ static bool rebase_plan(json_t *planned, const struct edit *done)
     struct merge merge = {.rule = MERGE_PREVAIL};
     json_auto_t *was = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, done, plan.was);
     json_auto_t *now = edit_merge_value(&merge, &plan, was);
-    /* A new translation must not bring back the words that it translates. */
+    /* A planned translation is not rebased, because it would bring back the old text that it
+     * translates. */
     bool is_rebased = merge.has_clash && !merge.has_lost_entry && !merge.has_stale_english;
     if (is_rebased) {
         replace_edit(planned, at, &(struct edit){plan.thing, was, now});
@@ -249,9 +257,10 @@ static bool rebase_plan(json_t *planned, const struct edit *done)
 void overlap_rebase_plans(struct store *store, const struct publication_row *turned,
                           struct publication_rows others, const json_t *done, bool rebases_all)
 {
-    /* A kiosk also plays turns that its unsent rows have seen already. */
+    /* When `turned` began or ended. This is needed because a kiosk also replays starts and ends
+     * that its own unsent publications have already taken into account. */
     instant turned_at = turned->state == PUBLICATION_OVER ? turned->ends_at : turned->starts_at;
-    /* Only a scheduled start or end was known to those who planned. */
+    /* The authors of planned publications could know only of a start or end that was scheduled. */
     bool is_scheduled = turned->state == PUBLICATION_OVER ||
                         (turned->state == PUBLICATION_IN_FORCE && turned->starts_at > turned->at);
     for (size_t r = 0; r < others.n; r++) {

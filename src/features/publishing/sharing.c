@@ -4,7 +4,8 @@
 #include "core/content/diff/offer.h"
 #include "core/content/diff/shared.h"
 
-/* The first object of a record is a programme itself, and never stays for the sake of another. */
+/* Returns whether the content object is a programme itself, that is, the first one in the `objects`
+ * of a CONTENT_ORIGIN record. Such an object is never kept for the sake of another programme. */
 static bool is_programme(const json_t *copy, const struct thing *object)
 {
     char name[THING_NAME_SIZE];
@@ -17,7 +18,8 @@ static bool is_programme(const json_t *copy, const struct thing *object)
     return is;
 }
 
-/* Whether a programme that only `after` has uses the object. */
+/* Returns whether the shared content object is used by a programme that `after` has and `before`
+ * lacks. */
 static bool gains_user(const json_t *in_force, const json_t *before, const json_t *after,
                        const struct thing *object)
 {
@@ -34,8 +36,9 @@ static bool gains_user(const json_t *in_force, const json_t *before, const json_
     return gains && !is_programme(in_force, object);
 }
 
-/* Whether the edit accepts or declines only forms that accompany a programme. Records do not list
- * the forms of all stations, so these go with the other shared objects. */
+/* Returns whether the edit accepts or declines only forms that accompany a programme. Programme
+ * records do not list the forms of all stations, so such edits are treated like those of the other
+ * shared objects. */
 static bool is_of_companions(const json_t *in_force, const struct edit *edit)
 {
     const json_t *sides[] = {edit->was, edit->now};
@@ -86,7 +89,8 @@ void sharing_bring_back(const struct mechanism *const *features, const json_t *i
             (void)copy_set(after, &edit.thing, edit.was);
         }
     }
-    const char *menu = ""; /* Its order follows the edits of its tiles. */
+    /* the menu whose tile edits were kept last; the edit of its order comes after them */
+    const char *menu = "";
     for (size_t i = 0, at = 0; i < n; i++) {
         struct edit edit = edit_at(recorded, i);
         bool is_needed = edit_is_order(&edit) && str_equal(edit.thing.id, menu);
@@ -140,7 +144,8 @@ static bool starts_programme(const json_t *in_force, const json_t *edits)
     return starts;
 }
 
-/* Makes the objects that the edits create as they are in `source`. NULL removes them. */
+/* Sets the objects that the edits create to their values in `source`, within `copy`. If `source` is
+ * NULL, they are removed. */
 static void set_created(json_t *copy, const json_t *edits, const json_t *source)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {
@@ -151,7 +156,8 @@ static void set_created(json_t *copy, const json_t *edits, const json_t *source)
     }
 }
 
-/* `bare` has neither our objects nor those of any later row. */
+/* Moves from `ours` to `theirs` the edits that the later publication's programmes need. `bare` is
+ * the content without the objects that this or any later publication created. */
 static void hand_to(const struct mechanism *const *features, const json_t *in_force,
                     const json_t *bare, json_t *ours, json_t *theirs)
 {

@@ -1,9 +1,9 @@
-/* Finds the other stations that have got a copy of something by a publication. */
+/* Finds the other stations to which a publication has copied a piece of content. */
 #include "base/str.h"
 #include "core/content/diff/edit.h"
 #include "features/publishing/publication_row.h"
 
-/* Whether one of the edits changes something that the published ones have made or set. */
+/* Returns whether one of `edits` changes something that the edits in `published` created or set. */
 static bool is_correction(const json_t *published, const json_t *edits)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {

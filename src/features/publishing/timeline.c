@@ -10,7 +10,8 @@
 #include "features/publishing/forecast.h"
 #include "features/publishing/guard.h"
 
-/* A key in the feed is the name after this prefix, so that it differs from the content's key. */
+/* A timeline's key in the feed is this prefix followed by its name, so that it differs from the
+ * content's key. */
 #define KEY_PREFIX "dated/"
 
 /* ---- the table ---- */
@@ -23,7 +24,7 @@ static instant find_over_at(const json_t *timeline)
     return json_is_null(json_array_get(last, 1)) ? json_integer_value(json_array_get(last, 0)) : 0;
 }
 
-/* Without a timeline, the row is deleted. */
+/* Stores a timeline, or deletes its row if `timeline` is NULL. */
 static void write_row(struct store *store, const char *name, const json_t *timeline)
 {
     db_run(store->db, "DELETE FROM timeline WHERE name = ?1", "s", name);
@@ -35,8 +36,9 @@ static void write_row(struct store *store, const char *name, const json_t *timel
     }
 }
 
-/* A kiosk needs the periods of the days whose records it still has. The upper limit keeps the row
- * within the size of an answer. */
+/* Returns whether the timeline's oldest period can be dropped. A kiosk needs the periods of the
+ * days whose records it still has, and the upper limit keeps the row within the size of a sync
+ * response. */
 static bool can_drop_first(const json_t *periods, instant now)
 {
     constexpr int PERIODS_MIN = 64;
@@ -61,7 +63,7 @@ static void tell_kiosks(struct store *store, const char *name, const char *stati
     json_decref(latest);
 }
 
-/* Returns whether any row has changed. */
+/* Stores the `timelines` that differ from `old`, and returns whether there were any. */
 static bool write_changed(struct store *store, const json_t *old, const json_t *timelines,
                           instant now)
 {
@@ -103,8 +105,9 @@ static json_t *read_copy(struct store *store, bool is_whole)
     return copy;
 }
 
-/* The first content has no past. Once there are timelines, they also follow an op of an earlier
- * release, which a restored hub may hear again. */
+/* Returns the content before the op, or NULL if the op writes no timelines. The very first content
+ * gets none, because it has no past. Once timelines exist, they are also updated for an op of an
+ * earlier release, which a restored hub may receive again. */
 json_t *timeline_begin(struct application *a)
 {
     bool is_dated = a->kind == OP_TIMELINES || guard_has_dates(a) ||
@@ -114,7 +117,8 @@ json_t *timeline_begin(struct application *a)
                : nullptr;
 }
 
-/* An op of an earlier release starts no timeline of hours, so that it replays as it did. */
+/* Drops new timelines of station hours. An op of an earlier release must start none, so that it
+ * replays as it did. */
 static void drop_new_hours(json_t *timelines, const json_t *old)
 {
     const char *name = nullptr;
@@ -140,7 +144,8 @@ bool timeline_follow(struct application *a, json_t *before)
         needs_whole = needs_whole || forecast_is_concerned(rows.all[i].edits);
     }
     json_t *old = store_timelines(store, ""), *today = read_copy(store, needs_whole);
-    /* By a clock at 1970 the whole past would be still to come. Revisions are times. */
+    /* If the clock is unset (1970), all past publications would seem still to come. Use the current
+     * content revision instead, which is a timestamp. */
     instant now = a->context->arrived_at >= EARLIEST_CLOCK ? a->context->arrived_at
                                                            : revision_in_force(store);
     json_auto_t *timelines =

@@ -1,6 +1,7 @@
-/* The table of timelines (core/content/catalogue/timetable.h). Every op that changes content or
- * plans a publication brings it up to date, so the table is derived like any other and reaches
- * kiosks by the feed. Ops that earlier releases judged write none, and replay as they did. */
+/* The table of timelines, which are the past and planned versions of timetables and opening hours
+ * (core/content/catalogue/timetable.h). Every op that changes content or plans a publication
+ * updates it, so it is derived from the ops like any other table and replicated to kiosks. Ops
+ * accepted by earlier releases write no timelines, so they replay unchanged. */
 #ifndef FEATURES_PUBLISHING_TIMELINE_H
 #define FEATURES_PUBLISHING_TIMELINE_H
 
@@ -9,10 +10,11 @@
 /* Hub, before an op changes content: returns what timeline_follow needs to know of the content, or
  * NULL if the op writes no timelines. */
 struct json_t *timeline_begin(struct application *a);
-/* Afterwards. Takes `before`, and returns whether a timeline has changed. */
+/* At the hub, after the op has changed content: updates the timelines, and returns whether one has
+ * changed. Takes ownership of `before`, the result of timeline_begin. */
 bool timeline_follow(struct application *a, struct json_t *before);
 
-/* The mechanism's rows for the feed. */
+/* Describes how the timelines are replicated to kiosks. */
 extern const struct replica_row timeline_rows[];
 
 #endif

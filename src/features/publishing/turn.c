@@ -13,7 +13,8 @@
 #include "features/publishing/old_moves.h"
 #include "features/publishing/sharing.h"
 
-/* Replaces whole values. Adds the number of the edits that do not fit to *left_out. */
+/* Applies the edits by replacing whole values instead of merging. Adds the number of edits that do
+ * not fit to *left_out. */
 static json_t *apply(struct turning turning, const json_t *edits, const json_t *before,
                      enum edit_force force, int *left_out)
 {
@@ -30,8 +31,9 @@ static json_t *apply(struct turning turning, const json_t *edits, const json_t *
 
 /* ---- activities and rooms that another publication has retired ---- */
 
-/* Such a programme may return, so the retiring publication keeps it in its edit, and that copy
- * follows the publications that begin and end meanwhile. */
+/* Returns whether the edit is about an activity or a room. A removed one may return, so the
+ * publication that removed it keeps a copy in its edit, and publications that begin and end
+ * meanwhile update that copy. */
 
 static bool is_programme(const struct edit *edit)
 {
@@ -50,7 +52,8 @@ static size_t find_removal(const struct publication_row *row, const struct publi
                : SIZE_MAX;
 }
 
-/* Whether the edit adds or removes a session's move, which cannot exist without its programme. */
+/* Returns whether the edit adds or removes the rescheduling of one session, which cannot exist
+ * without its programme. If so, *session gets that session. */
 static bool is_move(const struct edit *edit, struct session_ref *session)
 {
     return thing_kind(&edit->thing) == CONTENT_CHANGE && edit_is_whole(edit) &&
@@ -58,8 +61,9 @@ static bool is_move(const struct edit *edit, struct session_ref *session)
                             session);
 }
 
-/* Returns a copy that also has the retired programmes which the row edits or moves. It does not
- * have one that the row creates anew. The caller owns a reference, and must not change the copy. */
+/* Returns the content `before` with the removed activities and rooms put back that the publication
+ * `row` edits or reschedules, except any that it creates anew. The caller owns a reference, and
+ * must not change the result. */
 static json_t *add_retired(struct turning turning, const struct publication_row *row,
                            struct publication_rows others, const json_t *before)
 {
@@ -85,7 +89,8 @@ static json_t *add_retired(struct turning turning, const struct publication_row 
     return copy;
 }
 
-/* Takes the programme out of `after` again, with whatever leads to it by now. */
+/* Removes from `after` an activity or room that add_retired had put back, together with whatever
+ * now leads to it. */
 static json_t *retire_again(struct turning turning, const struct publication_row *row,
                             struct publication_rows others, const struct edit *removal,
                             json_t *after)
@@ -115,7 +120,8 @@ static json_t *retire_again(struct turning turning, const struct publication_row
     return without;
 }
 
-/* Undoes add_retired, which has made `lifted` of `before`. Takes `lifted` and `after`. */
+/* Undoes add_retired, which turned `before` into `lifted`. Takes ownership of `lifted` and
+ * `after`. */
 static json_t *remove_retired(struct turning turning, const struct publication_row *row,
                               struct publication_rows others, const json_t *before, json_t *lifted,
                               json_t *after)
@@ -133,7 +139,8 @@ static json_t *remove_retired(struct turning turning, const struct publication_r
     return after;
 }
 
-/* A programme, move or notice whose publication ends must not return with the end of another. */
+/* Removes from the other publications' edits the programmes, rescheduled sessions and notices that
+ * this ending one created, so that their own ends do not bring them back. */
 static void forget_created(struct turning turning, const struct publication_row *row,
                            struct publication_rows others)
 {
@@ -154,7 +161,8 @@ static void forget_created(struct turning turning, const struct publication_row 
 
 /* ---- beginning and ending ---- */
 
-/* Adds to the row's leftovers, and to *left_out their number. */
+/* Merges a starting publication's edits into the content. Edits that cannot be made are added to
+ * the row's leftovers, and counted in *left_out. */
 static json_t *merge_start(struct turning turning, struct publication_row *row,
                            const json_t *before, int *left_out)
 {
@@ -171,7 +179,8 @@ static json_t *merge_start(struct turning turning, struct publication_row *row,
     return after;
 }
 
-/* add_retired reads them for a programme or a move, and kept_follow for a programme's record. */
+/* Returns whether beginning this publication reads those in force: add_retired does for an edit of
+ * a programme or a rescheduled session, and kept_follow for a programme's CONTENT_ORIGIN record. */
 bool turn_begin_reads_settled(const struct publication_row *row)
 {
     bool does = false;
@@ -183,8 +192,8 @@ bool turn_begin_reads_settled(const struct publication_row *row)
     return does;
 }
 
-/* A key that was so already stays among the edits, because the publication that made it so may end
- * first. */
+/* Begins the publication and returns the new content. An edit whose key already had the new value
+ * is still recorded, because the publication that set that value may end first. */
 json_t *turn_begin(struct turning turning, struct publication_row *row,
                    struct publication_rows others, const json_t *in_force)
 {
@@ -219,7 +228,9 @@ json_t *turn_begin(struct turning turning, struct publication_row *row,
     overlap_remember_dates(done, turning.merges ? row->edits : nullptr);
     row->left_out += left_out;
     if (json_array_size(done) == 0 && left_out > 0) {
-        row->state = PUBLICATION_UNFIT; /* The edits stay, so that staff can edit them again. */
+        /* No edit could be applied. The publication keeps its edits, so that staff can revise
+         * them. */
+        row->state = PUBLICATION_UNFIT;
         json_decref(done);
     } else {
         json_decref(row->edits);
@@ -236,8 +247,9 @@ static size_t find_key(const json_t *edits, const struct thing *thing)
     return edit_is_silent(&edit) ? json_array_size(edits) : at;
 }
 
-/* A key that a later publication has set as well stays so, and will go back to its value before
- * both. Returns the row's other edits, which the caller owns. */
+/* Hands over to later publications the keys that they have set as well. Such a key keeps its value
+ * now, and later goes back to its value before both. Returns the ending publication's other edits,
+ * which the caller owns. */
 static json_t *hand_down(struct store *store, const struct publication_row *ending,
                          struct publication_rows others)
 {
@@ -279,7 +291,9 @@ static json_t *merge_end(struct turning turning, struct publication_row *row,
         outcome_work_out((struct outcome_rules){turning.features, turning.store, turning.today,
                                                 MERGE_UNDO, false, turning.is_inexact},
                          before, undoing);
-    struct publication_row inverse = *row; /* The end of a restart is a stop. */
+    /* Ending a publication that restarted a programme stops that programme again, so update its
+     * saved content as for a stop. */
+    struct publication_row inverse = *row;
     inverse.edits = undoing;
     kept_follow(&inverse, others, before, outcome.copy);
     json_t *after = json_incref(outcome.copy),

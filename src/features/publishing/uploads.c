@@ -56,8 +56,8 @@ static json_t *list_unused(struct store *store, instant now)
     return hashes;
 }
 
-/* Taking the last load back restores the pictures that it replaced. A load is large, so it is read
- * only if a picture is about to go. */
+/* Deletes unused uploaded pictures, except those that undoing the last bulk load of content would
+ * restore. That load's record is large, so it is read only if a picture is about to be deleted. */
 static void delete_unneeded(struct store *store, [[maybe_unused]] const struct due_row *due,
                             instant now)
 {

@@ -11,9 +11,11 @@
 #include "core/store/store.h"
 
 enum {
-    /* A form that is still being filled in is encrypted, so its picture is kept by its age. */
+    /* How long an unused upload is kept. A form that is still being filled in is encrypted, so age
+     * is the only way to tell that its picture may be needed. */
     UPLOAD_KEPT_S = 7 * DAY_S,
-    /* Staff can edit a publication again after it has ended or was taken back. */
+    /* Pictures are kept this long after their publication has ended or was taken back, because
+     * staff can edit it again. */
     UPLOAD_KEPT_AFTER_END_S = 31 * DAY_S,
 };
 

@@ -20,9 +20,11 @@
 #include "features/record_search/terms.h"
 #include "features/requests/answers.h"
 
-/* A request without an envelope is found by its open answers for at least this long. */
+/* A request without personal data can be found by its unencrypted form answers for at least this
+ * long. */
 constexpr int OPEN_WORDS_S = 366 * DAY_S;
-/* Enough for most blocks, so that growing leaves no copies of names behind. */
+/* The initial size of a block's text buffer. It is enough for most blocks, so that the buffer is
+ * not reallocated, which would leave copies of names in freed memory. */
 constexpr int TEXT_ROOM = 60000;
 
 struct builder {
@@ -34,8 +36,9 @@ struct builder {
 
 /* ---- subjects ---- */
 
-/* False: its records are left out. As for the rights, a kind of request or an activity counts as
- * confidential if the hub has kept no version of it. */
+/* Finds the name of the request kind, activity, item or estate that a record is about. Returns
+ * false if its records are left out of the index. As in the checks of rights, a request kind or an
+ * activity counts as confidential if the hub has kept no version of it. */
 static bool find_name(struct store *store, enum record_kind kind, const char *id,
                       struct arena *arena, struct text *out)
 {
@@ -87,7 +90,7 @@ int64_t block_digest_subject(struct store *store, const char *key)
     return is_found ? (int64_t)(hash >> 1 | 1) : 0;
 }
 
-/* Begins a line. False: the record is left out. */
+/* Begins a record's line. Returns false if the record is left out of the index. */
 static bool begin_line(struct builder *builder, const struct record *record, bool is_step,
                        struct text *name)
 {
@@ -117,7 +120,8 @@ static void put_name(struct text name, struct buf *out)
     terms_fold_text(name.zh, out);
 }
 
-/* False: the building has no label. */
+/* Adds to the index line the custom name of the place's building, such as A1 or 东楼. Returns false
+ * if the building has none. */
 static bool put_label(struct builder *builder, const json_t *place)
 {
     const struct estate *estate = catalogue_find_estate(
@@ -161,7 +165,8 @@ static void put_answers(struct builder *builder, const char *ticket, const json_
 /* The columns of the queries for tickets. */
 enum { TICKET, STATION, SUBJECT, BOX, OPEN_PART, MADE_AT };
 
-/* An envelope that is still arriving cannot be opened. Its block is made again when it is whole. */
+/* Decrypts the row's envelope. That fails for one that a kiosk is still uploading; its block is
+ * built again once the envelope is complete. */
 static json_t *open_box(struct builder *builder, struct query *query)
 {
     size_t len = 0;
@@ -169,7 +174,8 @@ static json_t *open_box(struct builder *builder, struct query *query)
     return envelope_open_box(builder->reader->keys, box, len);
 }
 
-/* A booking's answers are only for its event, so no search finds them. */
+/* Adds a record's personal details to its index line. The answers in a booking's form are left out,
+ * because they are given only for that event. */
 static void put_person(struct builder *builder, const struct record *record, struct query *query)
 {
     struct buf *out = &builder->block->text;
@@ -178,7 +184,8 @@ static void put_person(struct builder *builder, const struct record *record, str
     terms_fold_phone(row_text(person, "phone"), out);
     buf_putc(out, '\t');
     if (person != nullptr) {
-        /* "address" is the form of address, which follows the surname. */
+        /* The field "address" is the salutation, such as Mr or Ms, which in Chinese follows the
+         * surname. */
         terms_fold_text(arena_printf(&builder->arena, "%s%s", row_text(person, "name"),
                                      row_text(person, "address")),
                         out);
@@ -244,7 +251,7 @@ static void put_all_tickets(struct builder *builder)
 
 /* ---- steps ---- */
 
-/* The columns that follow BOX in the query for steps. */
+/* The columns that follow BOX in the query for the free texts in requests' histories. */
 enum { AUTHOR = BOX + 1, WORDS, DESK };
 
 static void put_step_text(struct builder *builder, const struct record *request, const char *author,
@@ -265,8 +272,9 @@ static const char *read_typed(struct builder *builder, const char *stored)
     return typed_read(builder->reader->store, builder->reader->keys, stored, &builder->arena).text;
 }
 
-/* It takes the texts that a request's history shows, so neither a password nor the words of a
- * refused op. The office that a request was passed to is not shown to its author as such. */
+/* Indexes the typed texts that requests' histories show, which excludes passwords and the texts of
+ * refused ops. The name of the office that a request was passed to does not count as its author's
+ * own text. */
 static void put_steps(struct builder *builder)
 {
     struct query *query =
@@ -326,8 +334,8 @@ static void put_resident(struct builder *builder, int64_t op, const json_t *body
     builder->block->until = INT64_MAX;
 }
 
-/* An entry that an import has replaced is among them, because undoing the import brings it back.
- * The search shows only entries that are current. */
+/* Indexes the register's entries, including those that an import has replaced, because undoing the
+ * import brings them back. The search shows only entries that are current. */
 static void put_residents(struct builder *builder)
 {
     struct query *query =
@@ -390,7 +398,8 @@ bool block_split_line(char *line, struct record *out)
     return out->kind < RECORD_KINDS;
 }
 
-/* Residents' copies use the same key, with the positive rows. */
+/* Returns the row number under which a block is encrypted. It is negative, because the copies of
+ * residents' details use the same key with positive rows. */
 static int64_t row_of(int64_t id)
 {
     return -1 - id;

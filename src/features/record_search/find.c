@@ -30,12 +30,15 @@ struct finder {
     struct record_hits namesakes; /* residents with exactly the typed name */
     struct record_hits todays;    /* bookings for today */
     const char *expected;         /* the tickets of all of today's bookings; NULL: not read yet */
-    struct met_steps steps;       /* those that have one of the terms */
+    /* the free texts from requests' histories that contain one of the search terms */
+    struct met_steps steps;
     struct buf joined;
-    size_t orders; /* So many of the requests were found by their work order, and come first. */
+    /* how many of the requests were found by their work order number; they are listed first */
+    size_t orders;
 };
 
-/* Enough for most requests, so that growing leaves no copies of names behind. */
+/* The initial size of the buffer `joined`. It is enough for most requests, so that the buffer is
+ * not reallocated, which would leave copies of names in freed memory. */
 constexpr int JOINED_ROOM = 16384;
 
 static bool works_at(const struct member *member, const char *station)
@@ -100,7 +103,8 @@ static bool is_found_by_order(const struct finder *finder, const char *ticket)
     return false;
 }
 
-/* Returns the source whose name, in either language, begins with the typed word, or "". */
+/* Returns the source of work orders whose name, in either language, begins with the typed word, or
+ * "". */
 static const char *find_source(const char *word)
 {
     for (size_t i = 0; i < WORK_ORDER_SOURCES; i++) {
@@ -115,7 +119,8 @@ static const char *find_source(const char *word)
     return "";
 }
 
-/* Finds the whole number, a part of it, or the source. A short text must be the whole number. */
+/* Finds requests by their work order's whole number, a part of it, or its source. A short text must
+ * be the whole number. */
 static void find_by_order(struct finder *finder, const char *typed)
 {
     constexpr size_t PART_LEAST = 4;
@@ -147,7 +152,8 @@ static void find_by_order(struct finder *finder, const char *typed)
 
 /* ---- by the code of an item ---- */
 
-/* Lists show only the body of a code, so staff type that, in either case and with any gaps. */
+/* Parses the typed body of an item's label code, ignoring case, spaces and hyphens. Lists show only
+ * the body, so that is what staff type. */
 static bool parse_item_body(const char *typed, char out[CODE_BODY_SIZE])
 {
     size_t len = 0;
@@ -178,7 +184,8 @@ static void name_unlent(struct finder *finder, const char *body)
     }
 }
 
-/* It finds all loans of the item, also those that name no borrower and so are not in the index. */
+/* Finds all loans of the item with this label code, including those that name no borrower and so
+ * are not in the index. */
 static void find_by_item(struct finder *finder, const char *typed)
 {
     struct code code;
@@ -215,8 +222,9 @@ static bool matches_before(const struct finder *finder, const struct record *rec
     return is_match;
 }
 
-/* Whether the request matches by its text up to `end`, or by all of it if that is NULL, together
- * with its steps. Unless `author` is NULL, only that member's steps count. */
+/* Returns whether the search terms match the request's indexed text up to `end` (all of it if
+ * NULL), together with the free texts in its history. Unless `author` is NULL, only that staff
+ * member's texts count. */
 static bool matches_with_steps(struct finder *finder, const struct record *record, const char *end,
                                const char *author)
 {
@@ -230,7 +238,8 @@ static bool matches_with_steps(struct finder *finder, const struct record *recor
     return is_match;
 }
 
-/* Whether the member wrote this request down on the staff's own form. */
+/* Returns whether the searching staff member filed this request, on a form that only staff can
+ * use. */
 static bool is_own_note(const struct record_search *search, const char *ticket, struct arena *arena)
 {
     struct query *query =
@@ -247,7 +256,8 @@ static bool is_own_note(const struct record_search *search, const char *ticket, 
     return form != nullptr && form->visitors == 0;
 }
 
-/* Blanks the phone number, and the name with which the personal part begins. */
+/* Blanks the resident's phone number and name in an index line, so that the search cannot match
+ * them. The name is the first text of `personal`. */
 static void forget_caller(const struct record *record)
 {
     memset(record->phones, ' ', strcspn(record->phones, "\t"));
@@ -270,11 +280,13 @@ static bool may_find_request(struct finder *finder, const struct record *record,
             !withheld_is(search->store, record->id) || is_own_note(search, record->id, arena)) {
             return true;
         }
-        /* Finding it by a name would tell who has asked for confidence. */
+        /* The resident's name and phone are withheld from this member, so the request must not be
+         * found by them. */
         forget_caller(record);
         return matches_with_steps(finder, record, nullptr, nullptr);
     }
-    /* Finding a request that shares a confidential one's title would tell the two apart. */
+    /* A request that shares a confidential kind's title is not found either, because that would
+     * tell the two kinds apart. */
     if (!member_may(member->role, RIGHT_LIST, &matter) || matter.is_barred ||
         request_is_discreet(finder->catalogue, kind)) {
         return false;
@@ -351,7 +363,8 @@ static const char *list_expected(struct finder *finder)
 
 static bool is_wanted(const struct finder *finder, enum record_kind kind)
 {
-    /* A booking for today may be older than all that were found. */
+    /* The search for today's bookings goes on, because one may have been made before all those
+     * found so far. */
     if (kind == RECORD_BOOKING && finder->expected != nullptr && finder->expected[0] != '\0') {
         return !finder->todays.has_more;
     }
@@ -400,7 +413,9 @@ static void consider_line(struct finder *finder, char *line)
     }
 }
 
-/* The words may be spread over a request and its steps, so the needle cannot rule those out. */
+/* A quick test of whether an index line can match: it must contain `terms.needle`. The search words
+ * may be spread over a request and the free texts in its history, so those lines are not ruled out
+ * by lacking it. */
 static bool may_match(const struct finder *finder, const char *line)
 {
     return line[0] == BLOCK_STEP ||
@@ -434,7 +449,8 @@ static bool is_found(const struct record_hits *hits, const char *id)
     return false;
 }
 
-/* A step can outlast its request's own line, or have reached the hub before its request. */
+/* Matches the free texts from requests' histories whose request had no line in the index. Such a
+ * text can outlast its request's own line, or have reached the hub before its request. */
 static void consider_steps_alone(struct finder *finder)
 {
     struct record record;
@@ -516,7 +532,8 @@ static const char *find_surname(const char *typed)
     return words > 1 ? last : nullptr;
 }
 
-/* Many forms ask only for the surname, but staff are told the whole name. */
+/* If a full name finds nothing, the search is repeated with the surname, because many forms ask
+ * only for that. */
 struct record_results record_search_run(const struct record_search *search, const char *typed)
 {
     struct record_results results = run(search, typed);

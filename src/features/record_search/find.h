@@ -17,32 +17,36 @@ struct record_search {
     const struct hub_keys *keys;
     const struct member *member;
     instant now;
-    struct arena *arena;       /* It receives the typed words, so its owner must wipe it. */
+    struct arena *arena;       /* The arena receives the typed words, so its owner must wipe it. */
     size_t most[RECORD_KINDS]; /* how many of each kind are wanted */
 };
 
 struct record_hits {
     struct record_hit {
-        const char *id;   /* a ticket, or a resident's id */
-        bool is_personal; /* Encrypted data made it match, so showing it must be recorded. */
-    } *all;               /* the newest first, after today's bookings and exact namesakes */
+        const char *id; /* a ticket number, or a resident's id */
+        /* The record matched by its encrypted data, so showing it must be recorded as an access. */
+        bool is_personal;
+        /* today's bookings and residents with exactly the typed name first, then the newest first
+         */
+    } *all;
     size_t n;
     bool has_more;
 };
 
 struct record_results {
     struct record_hits of[RECORD_KINDS];
-    bool is_by_number; /* The text was the number of a slip, or the code of a slip or an item. */
-    bool is_whole;     /* false: older records were not searched, because the index is being made */
-    /* The code of an item that was never lent, and its name. NULL: the text was nothing of the
-     * kind. */
+    /* The search text was a ticket number, or the code on a receipt or an item's label. */
+    bool is_by_number;
+    bool is_whole; /* false: older records were not searched, because the index is being made */
+    /* If the search text is the label code of an item that was never lent: that code and the item's
+     * name. Otherwise `unlent_code` is NULL. */
     const char *unlent_code;
     struct text unlent_name;
 };
 
 struct record_results record_search_run(const struct record_search *search, const char *typed);
 
-/* What a list says about a loan. The texts are in the arena. */
+/* The details of a loan that a list of search results shows. The strings are in the arena. */
 struct record_loan {
     const char *name, *code;
     instant lent_at, due_at, returned_at;

@@ -13,7 +13,8 @@
 #define META_VERSION "search_version"
 #define META_CONTENT "search_content"
 
-/* In records. Kiosks wait for a step of the writer, and the staff member waits for a search. */
+/* How many records may be indexed in one batch of the writer thread, and during one search. Kiosks
+ * wait for the first, and a staff member for the second. */
 constexpr int STEP_COST_MOST = 64;
 constexpr int SEARCH_COST_MOST = 1000;
 
@@ -64,8 +65,8 @@ static void note_subjects(struct store *store, char *subjects)
     }
 }
 
-/* Returns what it cost. A block whose records are all left out keeps its row, because other
- * content may bring them in. */
+/* Builds and stores a block, and returns how many records it read. A block whose records are all
+ * left out keeps its row, because a change of content may bring them in. */
 static int store_block(const struct quick_reader *reader, int64_t id)
 {
     struct db *db = reader->store->db;
@@ -85,7 +86,7 @@ static int store_block(const struct quick_reader *reader, int64_t id)
     return cost;
 }
 
-/* -1: none is missing. */
+/* Returns the id of the newest block that has yet to be built, or -1. */
 static int64_t find_missing(struct store *store)
 {
     return db_int(store->db, -1,
@@ -182,7 +183,8 @@ bool record_index_read(struct store *store, const struct hub_keys *keys, instant
         return true;
     }
     quick_reader_init(&reading.reader, store, keys);
-    /* The blocks of another release stay until the writer's next batch. */
+    /* Blocks that another release built are not used. They stay in the table until the writer's
+     * next batch. */
     bool is_current = store_meta_int(store, META_VERSION, 0) == terms_version();
     int64_t known = is_current ? store_meta_int(store, SEARCH_BLOCK_META_KNOWN, 0) : 0;
     for (int64_t id = find_last_block(store); id >= known && reading.wants_more; id--) {

@@ -12,11 +12,12 @@
 #include "core/crypto/keys.h"
 #include "core/store/store.h"
 
-/* In the writer's batch: drops the blocks that other content has outdated, and if `has_time`,
- * stores a few that are missing. Returns whether more are missing. */
+/* In the writer's batch: drops the index blocks that changed content has outdated, and if
+ * `has_time`, builds a few that are missing. Returns whether more are missing. */
 bool record_index_catch_up(struct store *store, const struct hub_keys *keys, bool has_time);
 
-/* Gets the lines of one block, and may change them. False: it needs no more. */
+/* A callback that gets the lines of one block, and may change them. It returns false if it needs no
+ * more blocks. */
 typedef bool record_index_visit(void *ctx, char *text);
 /* Visits the blocks, the newest first. Returns false if some were left out because too many are
  * missing, as in the first minute after an upgrade. The store may be read-only. */

@@ -7,27 +7,32 @@
 #include "base/str.h"
 #include "lib/ime/tones.h"
 
-/* A set of places in the word is a uint64_t, in which bit i stands before letter i. */
+/* A set of positions in the pinyin word is a uint64_t, in which bit i is the position before letter
+ * i. */
 constexpr int LETTERS_LEAST = 2;
 constexpr int LETTERS_MOST = 63;
-/* The characters that take three bytes. The few rarer ones are found only as characters. */
+/* Pinyin is matched only for characters of three UTF-8 bytes. The few rarer ones are found only
+ * when typed as characters. */
 constexpr int POINTS = 0x10000;
 
-/* The places at which the word has a syllable, its first letter, or its zh, ch or sh. */
+/* For one pinyin syllable, the positions at which the search word has the whole syllable, its first
+ * letter, or its initial zh, ch or sh. */
 struct syllable {
     uint64_t whole, initial, long_initial;
     size_t len;
 };
 
 struct spelt {
-    struct syllable *syllables; /* as tone_names */
+    struct syllable *syllables; /* indexed like tone_names */
     uint64_t end;
-    /* A word of whole syllables is not taken as mixed, or "wang" would find wan-g and wa-n-g. */
+    /* Whether syllables and initials may be mixed. A word of whole syllables is not read that way,
+     * or "wang" would find wan-g and wa-n-g. */
     bool may_mix;
     unsigned char may_begin[POINTS / 8];
 };
 
-/* The places that the characters so far have reached, in each way of spelling them. */
+/* The positions in the pinyin word that the characters so far have reached, for each way of
+ * spelling them. */
 struct progress {
     uint64_t by_syllables, by_initials;
 };
@@ -97,7 +102,7 @@ const struct spelt *spelt_make(const char *word, struct arena *arena)
 
 /* ---- the text ---- */
 
-/* Moves past one character. Returns 0 unless it has three bytes. */
+/* Moves past one character. Returns its code point if it has three UTF-8 bytes, and otherwise 0. */
 static uint32_t take_point(const char **text)
 {
     const unsigned char *at = (const unsigned char *)*text;

@@ -8,11 +8,13 @@
 
 struct spelt;
 
-/* NULL: the word is not 2 to 63 small letters. The result reveals the word, so wipe the arena. */
+/* Prepares a pinyin word for matching. Returns NULL unless it is 2 to 63 lower-case letters. The
+ * result reveals the word, so wipe the arena. */
 const struct spelt *spelt_make(const char *word, struct arena *arena);
-/* Whether consecutive characters anywhere in the text are spelt so. */
+/* Returns whether the pinyin spells consecutive characters anywhere in the text. */
 bool spelt_is_in(const struct spelt *spelt, const char *text);
-/* Whether all the characters before the first `end` are spelt so. */
+/* Returns whether the pinyin spells the whole text up to the first occurrence of the character
+ * `end`. */
 bool spelt_is_whole(const struct spelt *spelt, const char *text, char end);
 
 #endif

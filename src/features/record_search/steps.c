@@ -8,7 +8,8 @@
 
 struct met_step {
     const char *ticket, *station, *subject, *author, *text;
-    size_t previous; /* the place of another text about this request, counted from 1; or 0 */
+    /* the position in `all`, counted from 1, of the previously met text about this request; or 0 */
+    size_t previous;
 };
 
 static size_t find_latest(const struct met_steps *steps, const char *ticket)

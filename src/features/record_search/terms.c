@@ -17,10 +17,11 @@
 #include "core/parse/person_name.h"
 
 #define DIGITS "0123456789"
-/* It begins another reading of the text before it. */
+/* In the index, this character begins an alternative reading of the text before it. */
 #define AGAIN '~'
 
-/* Raise it with every change to the folding, or to what block.c writes. */
+/* The version of the index's format. Raise it with every change to the folding, or to what block.c
+ * writes. */
 constexpr int TERMS_FORM = 6;
 constexpr int PHONE_END = 4;
 constexpr int PHONE_SPACED_LEAST = 10;
@@ -33,7 +34,8 @@ int64_t terms_version(void)
 
 /* ---- folding ---- */
 
-/* The next character in its plain form. Whatever only separates words is a space. */
+/* Returns the next character in its normalised form. Anything that only separates words becomes a
+ * space. */
 static uint32_t peek(const char *text, size_t *bytes)
 {
     uint32_t point = address_peek(text, bytes);
@@ -48,14 +50,16 @@ static bool take_word(const char **text, unsigned kinds)
     return address_take_word(text, kinds | ADDRESS_ONLY_ZH) != 0;
 }
 
-/* Moves past the word after a number. Returns the mark that it leaves, or NULL if there is none. */
+/* Moves past the address word after a number, such as 栋 or 单元. Returns the mark that stands for
+ * it in the index, or NULL if there is none. */
 static const char *take_suffix(const char **text)
 {
     const char *at = *text;
     size_t bytes = 0;
     unsigned kind = address_take_word(&at, ADDRESS_BUILDING | ADDRESS_UNIT | ADDRESS_GROUP |
                                                ADDRESS_ROOM | ADDRESS_NUMBER | ADDRESS_ONLY_ZH);
-    /* In 12 单车 and 501 房东, the one character begins another word. */
+    /* In 12 单车 (bicycle) and 501 房东 (landlord), the single character 单 or 房 begins another
+     * word, and means no unit or room. */
     if (kind == 0 ||
         ((kind == ADDRESS_UNIT || kind == ADDRESS_ROOM) && peek(*text, &bytes) == ' ' &&
          at - address_skip_spaces(*text) == CHARACTER_BYTES && utf8_is_chinese(peek(at, &bytes)))) {
@@ -81,7 +85,7 @@ constexpr int ROOMS_A_FLOOR = 100;
 struct address_part {
     char name[NAME_SIZE];
     const char *mark;
-    const char *end; /* NULL: the text begins with no such part. */
+    const char *end; /* NULL if the text does not begin with a part of an address. */
 };
 
 static bool is_alphanumeric(uint32_t point)
@@ -97,7 +101,8 @@ static bool take_dash(const char **at)
     return is_dash;
 }
 
-/* Appends a number in numerals, or a few digits with at most one letter: 三, 12, A, A1. */
+/* Reads the name of a building or unit into `name` and advances *text. The name is a number in
+ * Chinese numerals, or a few digits with at most one letter: 三, 12, A, A1. */
 static bool take_name(const char **text, char name[NAME_SIZE])
 {
     const char *at = *text;
@@ -127,7 +132,8 @@ static bool is_before_door(const char *at)
     return take_dash(&at) && take_name(&at, unit) && take_dash(&at) && isdigit((unsigned char)*at);
 }
 
-/* Reads 3栋, A座, 1-3栋, 8号之一, Block A, 二单元 or 第三组. */
+/* Parses one part of an address at `at`, such as a building, unit or group: 3栋, A座, 1-3栋,
+ * 8号之一, Block A, 二单元 or 第三组. */
 static struct address_part read_part(const char *at, bool has_prefix)
 {
     struct address_part part = {.mark = TERMS_BUILDING};
@@ -153,7 +159,8 @@ static struct address_part read_part(const char *at, bool has_prefix)
         part.end = at;
         return part;
     }
-    /* 张三 社保 names no group, and 501 门锁 no unit. */
+    /* Avoids false parts of an address: 张三 社保 (a name and "social insurance") names no group,
+     * and 501 门锁 ("door lock") no unit. */
     const char *mark = is_numeral && address_peek(at, &bytes) == ' ' ? nullptr : take_suffix(&at),
                *rest = at;
     if (mark != nullptr && strpbrk(mark, "@%") != nullptr && strlen(part.name) > UNIT_MOST) {
@@ -181,7 +188,8 @@ static const char *fold_number(const char *text, struct buf *out)
     return text;
 }
 
-/* The register keeps 5楼1号 as room 501. Appends that room and returns its end, or returns NULL. */
+/* The register stores 5楼1号 (floor 5, door 1) as room 501. Appends that room and returns the end
+ * of its text, or returns NULL. */
 static const char *fold_floor_and_room(const char *at, struct buf *out)
 {
     int floor = address_take_number(&at);
@@ -197,8 +205,8 @@ static const char *fold_floor_and_room(const char *at, struct buf *out)
 
 enum folding { AS_WRITTEN, AS_ADDRESS, AS_SOUGHT };
 
-/* In a record, a gap between two Chinese characters is dropped: registers pad short names.
- * Returns whether the text has a part of an address. */
+/* Appends the text, normalised for searching, and returns whether it has a part of an address. In a
+ * record, a gap between two Chinese characters is dropped, because registers pad short names. */
 static bool fold(const char *text, enum folding how, struct buf *out)
 {
     uint32_t last = 0;
@@ -214,7 +222,8 @@ static bool fold(const char *text, enum folding how, struct buf *out)
                                        : read_part(text, text == after_prefix);
         has_part = has_part || part.end != nullptr;
         if (part.end != nullptr && how != AS_WRITTEN) {
-            /* 甲3号楼 gets half the mark, so that 3号楼 does not find it. */
+            /* A building with a prefix, such as 甲3号楼, is marked with one "#" instead of
+             * TERMS_BUILDING's two, so that a search for 3号楼 does not find it. */
             buf_printf(out, " <%s>%.*s ", part.name, text == after_prefix ? 1 : 2, part.mark);
             text = part.end;
             last = 0;
@@ -271,8 +280,8 @@ void terms_blank_first(char *folded)
 
 void terms_fold_label(const char *estate, const char *label, struct arena *arena, struct buf *out)
 {
-    /* People type the estate and the label without a space, and folding drops one only in Chinese.
-     */
+    /* People type the estate and the building's label without a space. Folding drops a space only
+     * between Chinese characters, so leave it out before an ASCII label. */
     bool joins = (unsigned char)label[0] < 0x80 && estate[0] != '\0' &&
                  (unsigned char)estate[strlen(estate) - 1] >= 0x80;
     const char *text = arena_printf(arena, "%s%s%s", estate, joins ? "" : " ", label);
@@ -280,7 +289,8 @@ void terms_fold_label(const char *estate, const char *label, struct arena *arena
     if (read_part(label, false).end != nullptr) {
         return;
     }
-    /* A1 is also called A1栋, and 东楼 东座. */
+    /* Also indexes the label with other words for "building": A1 is also called A1栋, and 东楼 is
+     * also called 东座. */
     const char *end = text;
     for (const char *rest = end; *end != '\0'; rest = ++end) {
         if (take_word(&rest, ADDRESS_BUILDING | ADDRESS_VAGUE) && *rest == '\0') {
@@ -313,7 +323,8 @@ void terms_fold_phone(const char *phone, struct buf *out)
 
 /* ---- what was typed ---- */
 
-/* Removes the spaces and dashes within a long number, as in "+86 138 0013 8000". */
+/* Removes the spaces and dashes within a phone number in the search text, as in "+86 138 0013
+ * 8000". */
 static void join_phones(char *text)
 {
     char *to = text;
@@ -339,7 +350,7 @@ static struct sought_term make_term(const char *text, struct arena *arena)
     }
     const char *digits = arena_strndup(arena, text + 1, len);
     char *dialled = arena_alloc(arena, PHONE_SIZE);
-    /* The folding has dropped the plus of a country code. */
+    /* Skips China's country code 86, whose plus sign the folding has dropped. */
     if (len > PHONE_DIGITS && str_starts(digits, "86") && phone_is_mobile(digits + 2)) {
         digits += 2;
     }
@@ -352,7 +363,8 @@ static struct sought_term make_term(const char *text, struct arena *arena)
     return (struct sought_term){.text = text, .phone = arena_printf(arena, "%s;", compared)};
 }
 
-/* 3-2-301 is a building, a unit and a room. In 1-3-2-301, the building may be 1 or 1-3. */
+/* If the typed address has exactly two dashes, as in 3-2-301, marks its terms as a building, a unit
+ * and a room. Longer ones are ambiguous: in 1-3-2-301, the building may be 1 or 1-3. */
 static void mark_door(const char *typed, struct terms *terms, struct arena *arena)
 {
     const char *dash = strchr(typed, '-');
@@ -414,8 +426,9 @@ struct terms terms_parse(const char *typed, struct arena *arena)
 
 /* ---- comparing ---- */
 
-/* Finds a number from `from` on. Unless that is the record's start, a bare number is not taken from
- * another reading, where it would count twice. */
+/* Finds the search term `number` in a record's folded text, starting at `from`. Unless that is the
+ * record's start, a bare number in an alternative reading (see AGAIN) is skipped, because it would
+ * count twice. */
 static const char *find_number(const char *folded, const char *from, const char *number)
 {
     const char *at = strstr(from, number);

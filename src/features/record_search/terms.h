@@ -21,29 +21,30 @@
 #define TERMS_TEXT_END '|'
 #define TERMS_BUILDING "##"
 
-/* Appends one text of a record, and TERMS_TEXT_END. */
+/* Appends one text of a record, normalised for searching ("folded"), and TERMS_TEXT_END. */
 void terms_fold_text(const char *text, struct buf *out);
-/* Overwrites the first of these texts with spaces. */
+/* Overwrites the first text in `folded` with spaces. */
 void terms_blank_first(char *folded);
 /* The same as terms_fold_text, for the Chinese names of an estate and of one of its buildings. */
 void terms_fold_label(const char *estate, const char *label, struct arena *arena, struct buf *out);
-/* Appends nothing if there are no digits. */
+/* Appends a phone number for searching, or nothing if it has no digits. */
 void terms_fold_phone(const char *phone, struct buf *out);
-/* It changes when texts would be folded differently than before. */
+/* Returns a number that changes whenever texts would be normalised differently than before. */
 int64_t terms_version(void);
 
 struct terms {
     struct sought_term {
         const char *text;
-        const char *phone;         /* NULL: it is too short for a phone number */
-        const struct spelt *spelt; /* NULL: it is no pinyin */
+        /* the term as it is compared with phone numbers; NULL if it is too short for one */
+        const char *phone;
+        const struct spelt *spelt; /* NULL if the term is not pinyin */
     } *all;
     size_t n;
-    const char *first_word; /* as typed */
-    const char *needle;     /* Every record that matches contains this. It may be empty. */
+    const char *first_word; /* the first word of the search, as typed and not normalised */
+    const char *needle;     /* Every record that matches contains this string. It may be empty. */
 };
 
-/* n is 0 if nothing but punctuation was typed. */
+/* Splits a typed search into terms. The result's `n` is 0 if nothing but punctuation was typed. */
 struct terms terms_parse(const char *typed, struct arena *arena);
 /* Whether the folded text has all terms. Numbers must come in the order in which they were typed.
  */

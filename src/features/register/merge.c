@@ -1,4 +1,5 @@
-/* Two entries side by side. Where they disagree, the clerk says which is right. */
+/* The page that merges two duplicate entries of the register of residents. It shows them side by
+ * side, and where they disagree, the clerk says which is right. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -22,8 +23,8 @@ static bool has_open_file(struct ledger_call *call, const struct entry *entry)
     return care_file_find(call->store, entry->person->id, &file) && !file.is_over;
 }
 
-/* The entry with a care file stays, because its number is on the papers. Else the older one does.
- */
+/* Decrypts both register entries and decides which is kept: the one with an open care file, because
+ * its resident number is on the printed papers, or else the older one. */
 static bool find_pair(struct ledger_call *call, const char *const ids[2], struct pair *out)
 {
     struct entry one, other;
@@ -50,7 +51,8 @@ static struct ledger_option make_option(struct ledger_call *call, const struct e
                                       people_number_words(entry->person, call->lang, call->arena)};
 }
 
-/* Returns the entry that is right, which is the kept one while the question is open. */
+/* Asks which entry has the right value, and returns that entry. Until the clerk answers, it returns
+ * the kept one. */
 static const struct entry *ask(const struct pair *pair, const char *name, const char *label,
                                const char *of_kept, const char *of_duplicate)
 {
@@ -90,7 +92,8 @@ static const char *say_contact(struct ledger_call *call, const struct entry *ent
               details->contact_phone);
 }
 
-/* A contact's name is never put with another contact's number. */
+/* Asks the clerk about each detail on which the two entries disagree, and returns the merged
+ * details. One emergency contact's name is never combined with another's phone number. */
 static struct person_details ask_details(const struct pair *pair)
 {
     struct ledger_call *call = pair->call;
@@ -198,7 +201,8 @@ static const struct ledger_deed *ask_all(const struct pair *pair)
     json_object_set_new(body, "version", json_integer(kept->version));
     json_object_set_new(body, "merge", json_string(duplicate->id));
     json_object_set_new(body, "merge_version", json_integer(duplicate->version));
-    /* Also if it does not change: an undone visit has the state worked out again from the log. */
+    /* The resident's state is put into the op even if it does not change, because undoing a care
+     * visit recomputes that state from the log of ops. */
     json_object_set_new(body, "state", json_string(person_state_word(state)));
     return pick_save(call, body, &details, LP(call, PEOPLE_TO_RESIDENT "/%s", kept->id),
                      say(call, MSG_REGISTER_MERGED));

@@ -5,14 +5,15 @@
 #include "core/pages/table.h"
 #include "features/residents/pick.h"
 
-/* The body of an op `resident` that leaves the resident where they live. */
+/* Returns the body of a `resident` op that keeps the resident's present address. */
 struct json_t *register_make_body(const struct person *person);
-/* False: the member may not see them, they have moved away or died, or they are erased. */
+/* Decrypts a resident's register entry. Returns false if the staff member may not see the resident,
+ * or the resident has moved away, died or been erased. */
 bool register_open(struct ledger_call *call, const char *id, struct entry *out);
-/* Says that the two are different people. */
+/* Returns the page action whose op records that two similar entries are different people. */
 const struct ledger_deed *register_tell_apart(struct ledger_call *call, const struct entry *one,
                                               const struct person *other, const char *then);
-/* The day of the last visit that found them, or 0. */
+/* Returns the start of the last day on which a care visit saw the resident, or 0. */
 instant register_find_last_visit(struct ledger_call *call, const char *person);
 
 #endif

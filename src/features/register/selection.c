@@ -29,7 +29,7 @@ static const struct {
     [ENDED] = {"ended", MSG_PEOPLE_END},
 };
 
-/* A bit for each tab that lists the row. */
+/* Returns a bit set of the page's tabs that list this resident. */
 static unsigned find_tabs(const struct listing_row *row, bool is_alike)
 {
     if ((row->flags & LISTING_HAS_ENDED) != 0) {
@@ -49,7 +49,7 @@ struct filters {
     const char *grid, *class; /* "": any */
     const struct estate *estate;
     int32_t building;
-    int youngest, oldest; /* -1 and AGE_MOST: any age, also one that is not known */
+    int youngest, oldest; /* -1 and AGE_MOST mean any age, including an unknown one */
     struct date today;
 };
 
@@ -168,7 +168,8 @@ static void find_rows(struct register_selection *selection, const struct filters
     selection->found = found;
 }
 
-/* A counting sort, so those of one age stay in the order of their addresses. */
+/* Sorts the selected residents by age, the oldest first. It is a counting sort, so those of one age
+ * stay in the order of their addresses. */
 static void sort_by_age(struct register_selection *selection, const struct filters *filters,
                         struct arena *arena)
 {
@@ -230,13 +231,16 @@ bool register_select(struct ledger_call *call, struct register_selection *out)
     if (out->is_by_age) {
         sort_by_age(out, &filters, call->arena);
     }
-    ledger_clear(call); /* The tabs come first, but their counts needed the filters' values. */
+    /* Rebuilds the page: the tabs go above the filters, but their counts needed the filters' values
+     * first. */
+    ledger_clear(call);
     add_tabs(call, out, counts);
     (void)ask_filters(call);
     return true;
 }
 
-/* One page has no more rows to tick, and the record of an export names that many. */
+/* Selects the ticked residents, at most LEDGER_WINDOW_ROWS. One page has no more rows to tick, and
+ * the access log's entry for an export can name that many. */
 void register_select_ticked(struct ledger_call *call, struct register_selection *out)
 {
     struct ledger_ticks ticks = ledger_ticks(call);

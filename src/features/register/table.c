@@ -298,7 +298,8 @@ static void add_rows(const struct table *table)
 {
     add_columns(table);
     struct ledger_window window = ledger_window(table->call, table->selection.n);
-    /* A whole export would not fit into memory several times. */
+    /* An export skips this prefetch, because several copies of all its rows would not fit into
+     * memory. */
     size_t shown = table->call->is_export ? 0 : window.until - window.from;
     for (struct rehearsal r = db_rehearse(store_db(table->call->store), shown);
          rehearsal_next(&r);) {

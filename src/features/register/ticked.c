@@ -1,4 +1,4 @@
-/* One change for all residents who were ticked in the table. */
+/* The pages that apply one change to all the residents who were ticked in the register's table. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -28,7 +28,8 @@ static bool has_entry(const struct ticked *ticked, const char *id)
     return false;
 }
 
-/* Begins the page. With `lacks_file`, it skips those who have an open care file. */
+/* Begins the page, and returns the ticked residents. With `lacks_file`, it skips those who have an
+ * open care file. */
 static struct ticked begin(struct ledger_call *call, enum msg title, bool lacks_file)
 {
     struct ledger_ticks ticks = ledger_ticks(call);

@@ -19,16 +19,18 @@
 
 enum {
     RECORDS_MAX = 256,
-    /* The previous program may have ended before it could report this many of them. */
+    /* This many stored outcomes are reported again at the start, because the previous run may have
+     * ended before it could report them. */
     RECORDS_REPORTED_AT_START = REMOTE_KIND_COUNT,
     TASKS_MAX = 4 * REMOTE_KIND_COUNT,
-    /* A result that does not get through must not keep the link failing. */
+    /* A log or screenshot is given up after this many tries, so that it cannot keep the sync
+     * failing. */
     RESULT_TRIES_MAX = 5,
     FILE_MAX = 64 * RECORDS_MAX,
     FILE_MODE = 0600,
 };
 
-/* A line of the file. */
+/* One command's id and state, as stored in a line of the agent's file. */
 struct record {
     char id[REMOTE_ID_SIZE];
     enum remote_state state;
@@ -37,7 +39,7 @@ struct record {
 /* A command that is open, or whose outcome the hub does not know yet. */
 struct task {
     char id[REMOTE_ID_SIZE];
-    enum remote_kind kind; /* REMOTE_KIND_COUNT: it is unknown */
+    enum remote_kind kind; /* REMOTE_KIND_COUNT if the kind is unknown */
     enum remote_state state, state_at_hub;
     int64_t until_ms;
     bool is_under_way, is_listed;
@@ -53,7 +55,7 @@ struct remote_agent {
     size_t records_len;
     struct task tasks[TASKS_MAX];
     size_t tasks_len;
-    struct record sent; /* the report that was put last */
+    struct record sent; /* the command and state that remote_agent_put_report last reported */
 };
 
 static int64_t now_ms(const struct remote_agent *agent)
@@ -134,7 +136,8 @@ static struct task *find_task(struct remote_agent *agent, const char *id)
     return nullptr;
 }
 
-/* NULL: there is no room. The hub lists the command again in its next answer. */
+/* Adds a task for a command, or returns NULL if there is no room. The hub then lists the command
+ * again in its next sync response. */
 static struct task *add_task(struct remote_agent *agent, const char *id, enum remote_kind kind)
 {
     const struct record *record = find_record(agent, id);
@@ -203,7 +206,7 @@ void remote_agent_close(struct remote_agent *agent)
 
 /* ---- the link's thread ---- */
 
-/* Returns whether the command is new. */
+/* Adds or updates the task for one command from the hub. Returns whether the command is new. */
 static bool take_command(struct remote_agent *agent, const json_t *command)
 {
     const char *id = row_text(command, "id");
@@ -314,7 +317,9 @@ static void end_task(struct remote_agent *agent, struct task *task, enum remote_
     task->state = state;
     task->is_under_way = false;
     if (!remote_kind_has_result(task->kind)) {
-        (void)save_record(agent, task->id, state); /* The first record already prevents a repeat. */
+        /* A failure to save is harmless, because the record saved at the command's start already
+         * prevents a repeat. */
+        (void)save_record(agent, task->id, state);
     }
     LOG_INFO("the hub's command “%s” has ended: %s", remote_kind_name(task->kind),
              remote_state_name(state));

@@ -22,12 +22,12 @@ struct remote_agent_setup {
     const char *dir; /* the data directory; it outlives the agent, as does env */
     const struct env *env;
     void *ctx;
-    /* Called on the link's thread when remote_agent_run has new work. */
+    /* Called on the sync (link) thread when remote_agent_run has new work. */
     void (*wake)(void *ctx);
-    /* Carries out a command and returns its outcome. It appends a log or a screenshot to `result`.
-     * If it returns REMOTE_ASKED, remote_agent_finish gives the outcome later. It must not call the
-     * agent. After REMOTE_RESTART the program must restart, and the next one reports the outcome.
-     */
+    /* Carries out a command from the hub and returns its outcome. It appends a log or a screenshot
+     * to `result`. If it returns REMOTE_ASKED, remote_agent_finish gives the outcome later. It must
+     * not call the agent. After REMOTE_RESTART the kiosk program must restart, and the new process
+     * reports the outcome. */
     enum remote_state (*run)(void *ctx, enum remote_kind kind, struct buf *result);
 };
 
@@ -36,18 +36,21 @@ void remote_agent_close(struct remote_agent *agent);
 
 /* ---- the link's thread ---- */
 
-/* Takes the field `commands` of each sync's answer, which is NULL if none is open. */
+/* Takes in the field `commands` of each sync response from the hub, which is NULL if no command is
+ * open. */
 void remote_agent_take_commands(struct remote_agent *agent, const struct json_t *commands);
-/* Replaces `out` with the next report. False: there is none, and `out` is unchanged. */
+/* Replaces `out` with the next report for the hub. Returns false and leaves `out` unchanged if
+ * there is none. */
 bool remote_agent_put_report(struct remote_agent *agent, struct buf *out);
-/* The hub has answered the report that was put last. */
+/* Call it when the hub has answered the last report from remote_agent_put_report. */
 void remote_agent_confirm_report(struct remote_agent *agent);
 
 /* ---- the main thread ---- */
 
-/* Whether a command is new or waits. */
+/* Returns whether any command from the hub is new, or is waiting until the kiosk is free. */
 bool remote_agent_has_work(struct remote_agent *agent);
-/* Carries out, defers or declines each such command. True: there is a new report to send. */
+/* Carries out, defers or declines each new or waiting command. Returns true if there is a new
+ * report to send. */
 bool remote_agent_run(struct remote_agent *agent, enum remote_use use);
 /* Gives the outcome of the command that is under way. */
 void remote_agent_finish(struct remote_agent *agent, enum remote_state state);

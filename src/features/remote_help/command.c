@@ -24,7 +24,8 @@ static instant now_of(const struct store *store)
     return store->env->wall(store->env->ctx);
 }
 
-/* A time that lies well ahead was taken from a wrong clock, so its age is unknown. */
+/* Returns whether `since` is less than `span_s` ago. A time that lies well ahead does not count,
+ * because it came from a wrong clock and its age is unknown. */
 static bool is_within(instant since, instant span_s, instant now)
 {
     return now >= since - CLOCK_OFF_S && now < since + span_s;
@@ -90,7 +91,7 @@ size_t remote_list(struct store *store, const char *kiosk, struct remote_command
     return read_commands(query, out, max);
 }
 
-/* At most one command of each kind is open. The oldest comes first. */
+/* Lists the kiosk's open commands, the oldest first. At most one of each kind is open. */
 static size_t list_open(struct store *store, const char *kiosk,
                         struct remote_command out[REMOTE_KIND_COUNT])
 {
@@ -133,7 +134,8 @@ bool remote_is_supported(struct store *store, const char *kiosk)
 
 /* ---- changing ---- */
 
-/* The station tells the staff web page whose pages are out of date. */
+/* Adds the kiosk's station to the op's body, so that the staff web page knows which station's pages
+ * to refresh. */
 static void put_station(struct store *store, const char *id, struct buf *body)
 {
     struct kiosk_row kiosk;
@@ -152,7 +154,8 @@ static enum status set_state(struct store *store, const struct remote_command *c
     return admin_submit(store, nullptr, OP_REMOTE_STATE, &body);
 }
 
-/* Ends the kiosk's expired commands, deletes its old results, and plans the next such round. */
+/* Ends the kiosk's expired commands, deletes its old logs and screenshots, and schedules the next
+ * such clean-up. */
 static enum status sweep(struct store *store, const char *kiosk, instant now)
 {
     struct remote_command open[REMOTE_KIND_COUNT];
@@ -268,7 +271,8 @@ void remote_put_open(struct store *store, const char *kiosk, struct buf *out)
     buf_puts(out, listed > 0 ? "]" : "");
 }
 
-/* The log is shown in a terminal too, where a control character could be a command. */
+/* Checks a kiosk's log and strips its control characters. The log is also shown in a text terminal,
+ * which could execute them. */
 static bool clean_log(char *text, size_t len, struct buf *out)
 {
     if (memchr(text, '\0', len) != nullptr || !utf8_is_valid(text, len)) {
@@ -292,7 +296,8 @@ static bool check_result(enum remote_kind kind, const char *hex, struct buf *out
                                : screenshot_recode(bytes, len, out) == OK);
 }
 
-/* A new result replaces the kiosk's previous one of that kind. */
+/* Checks and stores the log or screenshot that a kiosk sent for a command. It replaces the kiosk's
+ * previous one of that kind. */
 static enum status take_result(struct store *store, const struct remote_command *command,
                                const char *hex)
 {
@@ -312,8 +317,8 @@ static enum status take_result(struct store *store, const struct remote_command 
     return set_state(store, command, is_good ? REMOTE_DONE : REMOTE_BAD_RESULT);
 }
 
-/* A kiosk that has lost its network may carry out a command that the hub has since given up. The
- * record then follows the kiosk. */
+/* Returns whether the kiosk's report changes the command's state. An offline kiosk may carry out a
+ * command that the hub has since given up, and the record then follows the kiosk. */
 static bool is_news(const struct remote_command *command, enum remote_state state)
 {
     if (remote_state_is_open(command->state)) {
@@ -366,7 +371,7 @@ static void apply_ask(struct application *a)
            " VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'asked', 0)",
            "issssi", a->n, id, a->body.kiosk, row_text(a->body.json, "command"), a->body.by,
            a->judged_at);
-    /* The row says nothing. It ends the kiosk's long poll, whose answer lists the commands. */
+    /* This empty feed row only wakes the kiosk's long poll, whose response lists the commands. */
     (void)snprintf(scope, sizeof scope, "kiosk:%s", a->body.kiosk);
     feed_put(a->store, FEED_TABLE, a->body.kiosk, scope, "{}");
 }

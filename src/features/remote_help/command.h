@@ -12,41 +12,43 @@
 struct json_t;
 
 struct remote_command {
-    int64_t op; /* the number of its remote_ask in the op log */
+    int64_t op; /* the row of the remote_ask op that gave the command */
     char id[REMOTE_ID_SIZE];
     char kiosk[KIOSK_ID_SIZE];
-    char member[CONTENT_ID_SIZE]; /* "": the hub's operator */
+    /* the member who gave the command, or "" for the hub's operator */
+    char member[CONTENT_ID_SIZE];
     enum remote_kind kind;
     enum remote_state state;
     instant asked_at, ended_at;
 };
 
-/* For `seen`: the caller has no form that could be out of date. */
+/* A value of `seen` for a caller that has no form which could be out of date. */
 enum { REMOTE_SEEN_ALL = -1 };
 
 struct remote_request {
     const char *kiosk;
     enum remote_kind kind;
-    /* The `op` of the latest command of this kind that the form knew of, or 0. */
+    /* The `op` of the latest command of this kind when the submitted form was shown, or 0. */
     int64_t seen;
 };
 
 struct remote_reply {
     enum admin_refusal refusal;
-    bool is_repeated; /* No command was added, because this one was given already. */
-    int64_t op;       /* of the new command, or of the one that was given already */
+    bool is_repeated; /* No command was added, because the same one had been given already. */
+    int64_t op;       /* the op of the new command, or of the one that was given already */
 };
 
 /* Whether the kiosk's program has said that it takes commands. */
 bool remote_is_supported(struct store *store, const char *kiosk);
-/* Call it within a batch. Pausing withdraws an open command to resume, and the other way round. */
+/* Gives a kiosk a command, within a batch. A command to pause withdraws an open one to resume, and
+ * the other way round. */
 enum status remote_ask(struct store *store, const struct member *by,
                        const struct remote_request *request, struct remote_reply *out) MUST_CHECK;
 
 bool remote_find(struct store *store, int64_t op, struct remote_command *out);
 bool remote_find_latest(struct store *store, const char *kiosk, enum remote_kind kind,
                         struct remote_command *out);
-/* The newest comes first. */
+/* Lists a kiosk's commands, the newest first. */
 size_t remote_list(struct store *store, const char *kiosk, struct remote_command *out, size_t max);
 /* Finds the command whose log or screenshot is still kept, and appends that to `result` unless it
  * is NULL. */
@@ -55,10 +57,10 @@ bool remote_find_result(struct store *store, const char *kiosk, enum remote_kind
 
 /* ---- for the sync protocol ---- */
 
-/* Appends the field `commands` to a sync's answer if the kiosk has open commands. */
+/* Appends the field `commands` to a sync response if the kiosk has open commands. */
 void remote_put_open(struct store *store, const char *kiosk, struct buf *out);
-/* Call it within a batch. It ignores a report that is about no command of this kiosk, or that says
- * nothing new. */
+/* Records a kiosk's report about a command, within a batch. A report that is about no command of
+ * this kiosk, or that says nothing new, is ignored. */
 enum status remote_take_report(struct store *store, const char *kiosk,
                                const struct json_t *report) MUST_CHECK;
 

@@ -6,7 +6,7 @@
 #include "base/instant.h"
 #include "core/domain/op.h"
 
-/* The names belong to the messages `remote_kind`. */
+/* Each name has a text in the message group `remote_kind`. */
 #define REMOTE_KIND_LIST(X)                                                                        \
     X(SCREENSHOT, "screenshot")                                                                    \
     X(LOG, "log")                                                                                  \
@@ -15,7 +15,7 @@
     X(PAUSE, "pause")                                                                              \
     X(RESUME, "resume")
 
-/* The names belong to the messages `remote_state`. */
+/* Each name has a text in the message group `remote_state`. */
 #define REMOTE_STATE_LIST(X)                                                                       \
     /* A command in these states is open. */                                                       \
     X(ASKED, "asked")                                                                              \
@@ -60,7 +60,8 @@ enum remote_kind remote_kind_parse(const char *name);
 enum remote_state remote_state_parse(const char *name);
 
 bool remote_id_is_valid(const char *id);
-/* Whether the command fetches a result. Such a command changes nothing at the kiosk. */
+/* Returns whether the command fetches a log or a screenshot. Such a command changes nothing at the
+ * kiosk. */
 bool remote_kind_has_result(enum remote_kind kind);
 bool remote_state_is_open(enum remote_state state);
 bool remote_state_is_from_kiosk(enum remote_state state);

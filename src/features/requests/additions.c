@@ -24,7 +24,7 @@ enum reason additions_find_objection(const struct request_status *status, int64_
     return count >= ADDITIONS_MAX ? REASON_WORDS_ENOUGH : REASON_NONE;
 }
 
-/* A kiosk counts the hub's events and its own unsent ops. */
+/* Counts a request's additions. A kiosk counts the hub's events and its own unsent ops. */
 static int64_t count_additions(struct store *store, const char *ticket)
 {
     int64_t known = db_int(
@@ -92,8 +92,8 @@ static void forget(struct store *store, int64_t op, const json_t *body)
 
 /* ---- the holder ---- */
 
-/* A form with personal questions has an envelope even if she answered none and agreed to nothing.
- */
+/* Returns whether the request's envelope really holds personal data. A form with personal questions
+ * has an envelope even if the resident answered none and agreed to nothing. */
 static bool has_personal_data(struct store *store, const struct hub_keys *keys, const char *ticket)
 {
     int64_t op = db_int(store->db, 0, "SELECT op FROM request WHERE ticket = ?1", "s", ticket);
@@ -161,7 +161,7 @@ const struct addition *additions_list(struct store *store, const struct hub_keys
             one->text = typed_read_op(store, keys, one->op, "note", arena).text;
             json_auto_t *envelope = envelope_open(store, keys, one->op, nullptr);
             one->draft = arena_strdup(arena, row_text(envelope, NOTE_DRAFT_MEMBER));
-            /* A recording may still be arriving. */
+            /* An addition without text is skipped, because its recording may still be arriving. */
             first = one->text[0] != '\0' || one->is_correction ? one : first;
         }
     }
@@ -187,7 +187,8 @@ static bool is_with_colleague(struct store *store, const struct member *member, 
                   "ss", ticket, member->id) != 0;
 }
 
-/* The words stay new for whoever will work on the request. */
+/* Returns whether the member is only reading a request that somebody else will work on. Its
+ * additions then stay unread. */
 static bool is_only_reader(struct store *store, const struct member *member, const char *ticket)
 {
     struct right_matter rights;

@@ -20,26 +20,28 @@ struct hub_keys;
 
 enum { ADDITIONS_MAX = 10 };
 
-/* The id under which the note of a form's review page is filed among the personal answers. No
- * question has such an id. */
+/* The field id under which the note typed on a form's review page is stored among the personal
+ * answers. No question has such an id. */
 #define ADDITION_FIELD "_addition"
 
-/* SQL about `request r`: it, or a duplicate of it, has an unread addition. */
+/* An SQL condition on `request r`: the resident has added text to it, or to a duplicate of it, that
+ * staff have not read. */
 #define ADDITIONS_ARE_UNREAD                                                                       \
     "EXISTS (SELECT 1 FROM request_addition w CROSS JOIN request g ON g.ticket = w.ticket"         \
     " WHERE w.is_read = 0 AND r.ticket IN(g.ticket, g.merged_into))"
 
-/* SQL about `request_addition w`: it is a correction that stands beside the earlier answer, and
- * staff have not chosen yet. */
+/* An SQL condition on `request_addition w`: the resident has corrected an answer in the form, the
+ * correction is stored beside the earlier answer, and staff have not yet chosen between them. */
 #define ADDITION_WAITS                                                                             \
     "EXISTS (SELECT 1 FROM op held WHERE held.n = w.op AND (held.data ->> 'others') IS NOT NULL"   \
     " AND NOT EXISTS (SELECT 1 FROM ticket_event step JOIN op choice"                              \
     " ON choice.n = step.turn / 1024 WHERE step.ticket = w.ticket"                                 \
     " AND (choice.body ->> 'settles') = lower(hex(held.id))))"
 
-/* SQL about `request r`: it has the mark 有补充. Reading alone does not remove the mark from an
- * open request. Staff must also have answered, corrected, noted or moved something since, and have
- * chosen if a correction waits. */
+/* An SQL condition on `request r`: staff see the badge 有补充 (has additions) on it. Reading the
+ * resident's additions does not remove the badge from an open request. Staff must also have
+ * replied, added a note or acted on the request since, and have decided on any correction that is
+ * waiting. */
 #define ADDITIONS_AWAIT_STAFF                                                                      \
     "(" ADDITIONS_ARE_UNREAD " OR (" REQUEST_IS_AWAITED " AND EXISTS (SELECT 1"                    \
     " FROM request_addition w WHERE w.ticket IN " MERGED_TICKETS " AND (" ADDITION_WAITS " OR"     \
@@ -48,43 +50,49 @@ enum { ADDITIONS_MAX = 10 };
     " AND v.turn / 1024 > w.op AND v.kind IN('reply', 'contact', 'contacted', 'agree', 'work',"    \
     " 'delay', 'reclassify', 'transfer', 'job_passed', 'done', 'refuse', 'refer'))))))"
 
-/* The rule, for a request that has `count` additions. Pure. */
+/* Returns why the resident may not add text to a request that already has `count` additions, or
+ * REASON_NONE. Pure. */
 enum reason additions_find_objection(const struct request_status *status, int64_t count);
 
-/* Hub: whether a kiosk has told the resident that her words are stored, and she has left. The hub
- * then keeps them, even if the request is closed or full by now. */
+/* At the hub: returns whether a kiosk has already told the resident, who has since left, that the
+ * added text is stored. The hub then keeps the text, even if the request is closed or full by
+ * now. */
 bool additions_were_promised(const struct application *a);
 void additions_decide(struct application *a);
 void additions_apply(struct application *a);
 
-/* Hub: appends the ticket's members that only the holder of the slip gets. */
+/* At the hub: appends to a ticket's JSON the fields about adding text, which only the holder of the
+ * receipt gets. */
 void additions_put_terms(struct store *store, const struct hub_keys *keys, const char *ticket,
                          bool is_discreet, struct buf *out);
 
-/* The member of an envelope with the words that a machine heard in its recording. They go only
- * where the recording goes. */
+/* The JSON key in an envelope for the automatic transcript of its voice recording. The transcript
+ * is stored and shown only together with the recording. */
 #define NOTE_DRAFT_MEMBER "note_draft"
 
 struct addition {
     const char *ticket, *text;
-    const char *draft; /* of its recording, or "" */
+    const char *draft; /* the automatic transcript of the addition's recording, or "" */
     int64_t op;
     instant at;
     bool is_read;
-    bool is_correction; /* Its text is only what she typed, and may be "". */
-    bool waits;         /* See ADDITION_WAITS. */
+    /* The addition corrects an answer in the request's form. `text` is then only what the resident
+     * typed besides, and may be "". */
+    bool is_correction;
+    bool waits; /* See ADDITION_WAITS. */
     const struct addition *next;
 };
 
-/* Hub: returns the additions of a request and of its duplicates that the member may read, the
- * latest first. The caller records the reading, and wipes the arena. */
+/* At the hub: returns the texts that residents added to a request and to its duplicates, as far as
+ * the staff member may read them, the latest first. The caller logs the access, and wipes the
+ * arena. */
 const struct addition *additions_list(struct store *store, const struct hub_keys *keys,
                                       const struct member *member, const char *ticket,
                                       struct arena *arena);
-/* Returns the texts of the unread ones, each on a line. */
+/* Returns the texts of the unread additions, each on a line. */
 const char *additions_join_unread(const struct addition *list, struct arena *arena);
-/* Makes a reading that `access` describes mark the list as read. It does nothing while a colleague
- * works on the request, because she must still see the mark. */
+/* Arranges for the logged access `access` to mark the additions as read. It does nothing while a
+ * colleague works on the request, because that colleague must still see them as unread. */
 void additions_note_reading(struct store *store, const struct member *member,
                             const struct addition *list, struct access *access);
 

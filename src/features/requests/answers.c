@@ -20,7 +20,8 @@
 #include "features/riders/amenity.h"
 #include "features/riders/content.h"
 
-/* The value is a number, DATE, DATE.am, DATE.pm, OPTION or OPTION.DETAIL. */
+/* Returns one value in words. The value is a number, DATE, DATE.am, DATE.pm, OPTION or
+ * OPTION.DETAIL. */
 static const char *say_one(const struct answer_reader *reader, const struct field *field,
                            const json_t *value, bool *is_whole)
 {
@@ -119,8 +120,9 @@ const char *answers_name_point(const struct answer_reader *reader, const char *s
                : building_name(nullptr, point->number, BUILDING_USUAL, reader->lang, reader->arena);
 }
 
-/* An answer does not name its plan, and plans may share ids, so the names that the visitor read
- * must fit too. Returns "" if none does. */
+/* Returns the name of a point on a site plan, or "" if none fits. The stored answer does not name
+ * its plan, and plans may share point ids, so the names in `shown`, the text that the visitor saw,
+ * must match too. */
 static const char *say_point(const struct answer_reader *reader, const char *id, const char *shown)
 {
     for (size_t i = 0; i < reader->catalogue->plans_len; i++) {
@@ -197,7 +199,7 @@ const char *answers_say_place(const struct answer_reader *reader, const struct f
     const char *shown = find_shown(find_value(filing, field) != nullptr ? filing : personal, field);
     const char *text = detail == PLACE_SHOWS_AREA ? name_place(reader, place, false)
                                                   : say_door(reader, place, shown, &is_whole);
-    /* The content has lost the place, so only the words that the visitor read are left. */
+    /* The place is no longer in the content, so fall back on the text that the visitor read. */
     if (!is_whole && detail == PLACE_SHOWS_ALL && shown != nullptr) {
         const char *words = row_text(place, "words");
         text = append(reader, shown, strstr(shown, words) == nullptr ? words : "");
@@ -206,8 +208,9 @@ const char *answers_say_place(const struct answer_reader *reader, const struct f
     return text;
 }
 
-/* A request does not say in which language it was filed, but a Chinese question has a Chinese
- * character, whose first byte in UTF-8 is one of these. */
+/* Returns whether a stored question and answer must be worded anew for this reader. A request does
+ * not record its language, so a Chinese question is recognised by the first UTF-8 byte of a Chinese
+ * character. */
 static bool needs_words(enum lang lang, const struct field *field, const json_t *pair)
 {
     const char *question = json_string_value(json_array_get(pair, 0));
@@ -265,7 +268,8 @@ const char *answers_say_filed(const struct answer_reader *reader, const struct f
                                        reader->lang, reader->arena);
 }
 
-/* Typed and spoken answers have no other words, and neither has one whose question is lost. */
+/* Returns the stored value itself as the answer. Typed and spoken answers have no other wording,
+ * and neither has one whose question is no longer in the content. */
 static json_t *copy_value(json_t *value, struct arena *arena)
 {
     if (value == nullptr || json_is_string(value) || json_object_get(value, "note_s") != nullptr) {

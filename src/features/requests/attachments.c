@@ -13,7 +13,8 @@ void request_attachments_schedule(struct store *store, const char *ticket)
     if (closed_at < 0) {
         return;
     }
-    /* A note that was written after the closing counts from its own time. */
+    /* The retention period of a note that was written after the request was closed counts from when
+     * it was written. */
     db_run(db,
            "UPDATE envelope SET erase_at = erase_days * 86400 +"
            " (SELECT CASE WHEN n.at > r.closed_at THEN n.at ELSE r.closed_at END"
@@ -21,7 +22,7 @@ void request_attachments_schedule(struct store *store, const char *ticket)
            "  WHERE n.ticket = ?1 AND n.op = envelope.op)"
            " WHERE box IS NOT NULL AND op IN (SELECT op FROM request_note WHERE ticket = ?1)",
            "s", ticket);
-    /* An update writes the whole photo again, so rows that are right are left alone. */
+    /* An update rewrites the whole photo, so rows whose time is already right are left alone. */
     db_run(db,
            "UPDATE envelope SET erase_at = nullif(?2, 0) + erase_days * 86400"
            " WHERE op IN (SELECT op FROM request_photo WHERE ticket = ?1) AND box IS NOT NULL"

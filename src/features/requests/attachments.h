@@ -4,8 +4,8 @@
 
 #include "core/store/store.h"
 
-/* Sets when they are erased. Their time runs only while the request is closed, so the hub calls
- * this whenever it closes or reopens one. */
+/* Schedules the erasure of a request's notes and photos. Their retention time runs only while the
+ * request is closed, so the hub calls this whenever it closes or reopens one. */
 void request_attachments_schedule(struct store *store, const char *ticket);
 
 #endif

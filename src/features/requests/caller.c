@@ -81,9 +81,13 @@ void caller_write(struct application *a, int64_t op, const struct request_status
     }
     if ((a->kind == OP_REOPEN || a->kind == OP_REDO) &&
         before->noted_rating >= CALLER_SATISFIED_RATING) {
-        rate_job(a, 0); /* She was not satisfied after all. */
+        /* The resident was not satisfied after all, so clear the rating of the outside party's
+         * job. */
+        rate_job(a, 0);
     }
-    /* A reopening rates the earlier work. A rating that replaces a noted one may ask for a call. */
+    /* A rating given when reopening is about the earlier work, and is not stored here. If a
+     * different rating replaces one that staff recorded, the resident may have to be called back
+     * again. */
     if (rating > 0 && a->kind != OP_REOPEN && !(is_noted && before->is_rated)) {
         db_run(a->store->db,
                "UPDATE request SET called_back = CASE WHEN is_rating_noted = 1 AND rating <> ?2"

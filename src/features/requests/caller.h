@@ -17,17 +17,21 @@ struct application;
 #define CALLER_VIA "call"
 enum { CALLER_SATISFIED_RATING = 4 };
 
-/* Whoever answers the station's phone may, unless the request is confidential for her. */
+/* Returns whether the member may note what the resident says on the phone. Anybody who answers the
+ * station's phone may, but a confidential request needs the right to open it. */
 bool caller_may_note(const struct member *member, const struct right_matter *request);
-/* Whether staff can note this move now. Pure. */
+/* Returns whether staff can now record an op of this kind on behalf of a resident who has phoned
+ * about the request. Has no side effects. */
 bool caller_offers(const struct request_status *status, enum op_kind kind);
 
-/* For a move that the rules allow the resident: why staff may not note it, if the op is theirs. */
+/* For an op that the rules allow the resident to make: if staff made it on the resident's behalf,
+ * returns why they may not, or REASON_NONE. */
 enum reason caller_find_objection(struct application *a, const struct request_status *status);
-/* Whether the op is a follow-up call that confirms the request. */
+/* Returns whether the op records a follow-up call in which the resident confirmed that the request
+ * is resolved. */
 bool caller_is_satisfied(const struct application *a);
-/* In the effect of a move: stores its rating, and who has confirmed or rated. `op` is the request's
- * row, and `before` its status before the move. */
+/* Stores the op's rating, and who has confirmed or rated. Call it from the op's effect. `op` is the
+ * request's row, and `before` its status before the op. */
 void caller_write(struct application *a, int64_t op, const struct request_status *before);
 
 #endif

@@ -45,8 +45,8 @@ static void run_replacement(struct store *store, const struct due_row *due, inst
 }
 
 /* Schedules a new door password, which a visiting worker says to the resident, for each open
- * request whose password the departing member could read. A manager could read all of the station's
- * passwords, and other members those of the requests that they handled. */
+ * request whose password the departing staff member could read. A manager could read all of the
+ * station's passwords, and other staff those of the requests that they handled. */
 static void replace_known(struct application *a, const struct member *member)
 {
     struct query *row = db_query(

@@ -6,7 +6,7 @@
 #include "core/store/body.h"
 #include "lib/db/db.h"
 
-/* The body is parsed here and not in SQL, because a kiosk may store it encrypted. */
+/* The op's JSON body is parsed in C and not in SQL, because a kiosk may store it encrypted. */
 static bool read_language(struct query *row)
 {
     json_auto_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, nullptr) : nullptr;

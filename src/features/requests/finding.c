@@ -38,7 +38,8 @@ static const char *finder_of(const struct application *a)
 static bool may_take(struct application *a, const char *station)
 {
     struct member member;
-    /* A kiosk that is its own hub lends its name to the ops of the staff web page. */
+    /* On a kiosk that is its own hub, the ops of the staff web page carry the kiosk's id instead of
+     * "hub". */
     return is_hub(a->store) && (str_equal(a->op->kiosk, "hub") || a->store->role != STORE_HUB) &&
            member_find(a->store, finder_of(a), &member) && member.is_active &&
            member_may(

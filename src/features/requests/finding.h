@@ -23,8 +23,8 @@ struct application;
 bool finding_fits(const struct catalogue *catalogue, const struct request_kind *kind);
 bool finding_is(struct store *store, const char *ticket);
 
-/* These two complete an accepted filing, and do nothing unless it is a finding. `kind` may be NULL.
- */
+/* These two functions add to the verdict and to the rows of a newly filed request, and do nothing
+ * unless staff filed it as a finding. `kind` may be NULL. */
 void finding_judge(struct application *a, const struct request_kind *kind, const char *station);
 void finding_write(struct application *a);
 

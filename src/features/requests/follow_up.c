@@ -12,7 +12,8 @@
 #include "core/store/records/retired.h"
 #include "features/requests/work_order.h"
 
-/* Returns the day for which the resident asked, such as that of a show, or 0. */
+/* Returns the date that the resident chose in the request's form, such as the day of a show, or
+ * 0. */
 static day_number find_chosen_day(struct store *store, const char *ticket)
 {
     struct query *row = db_query(store->db,
@@ -29,7 +30,8 @@ static day_number find_chosen_day(struct store *store, const char *ticket)
     const struct request_kind *kind = retired_find_request(store, query_text(row, 0), &arena);
     json_auto_t *body = json_loads(query_text(row, 1), 0, nullptr);
     query_end(row);
-    /* A due time that differs from its twin's would tell a confidential request. */
+    /* A confidential request must get the same due time as the ordinary kind that shares its title,
+     * or the due time would reveal it. */
     bool is_plain = kind != nullptr && !retired_is_discreet(store, true, kind->id);
     for (size_t i = 0; is_plain && day == 0 && i < kind->fields_len; i++) {
         const char *answer = row_text(json_object_get(body, "fields"), kind->fields[i].id);
@@ -39,7 +41,8 @@ static day_number find_chosen_day(struct store *store, const char *ticket)
     return day;
 }
 
-/* A reopening brings the promise back. */
+/* True if staff have contacted the resident since the last reopening, which renews the promise of a
+ * contact. */
 #define IS_CONTACTED                                                                               \
     "EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket IN " MERGED_TICKETS                       \
     " AND e.kind IN('contacted', 'agree') AND NOT EXISTS (SELECT 1 FROM ticket_event x"            \
@@ -51,7 +54,9 @@ bool follow_up_is_contacted(struct store *store, const char *ticket)
                   "s", ticket) != 0;
 }
 
-/* The columns from `first` on are a form, an urgency and its former terms. */
+/* Returns the working days within which a request is to be resolved after staff have contacted the
+ * resident. The three columns from `first` on are the request kind, the urgency's id, and the
+ * urgency's terms as they were promised. */
 static int32_t read_days(struct store *store, struct query *row, int first)
 {
     SCOPED_ARENA arena = {};
@@ -61,8 +66,9 @@ static int32_t read_days(struct store *store, struct query *row, int first)
     return urgency != nullptr ? urgency->days_after_contact : 0;
 }
 
-/* Returns the working days that follow the contact, or 0 if none is awaited. The contact that the
- * filing promised is still awaited under another kind, unless that has set a limit of its own. */
+/* Returns the working days allowed after staff contact the resident, or 0 if no contact is awaited.
+ * A contact that was promised at the filing is still awaited after a change of the request's kind,
+ * unless the new kind has set a time limit of its own. */
 static int32_t find_days(struct store *store, const char *ticket)
 {
     enum { DUE, PRESENT, IS_FIRST_LIMIT = PRESENT + 3, FILED };
@@ -84,7 +90,8 @@ static int32_t find_days(struct store *store, const char *ticket)
     }
     day_number due = day_of_instant(query_int(row, DUE));
     query_end(row);
-    /* A promise that ends before the chosen day can only be for the contact. */
+    /* A time limit that ends before the day that the resident chose can only be a promise of
+     * contact. */
     return days == 0 && find_chosen_day(store, ticket) > due ? 1 : days;
 }
 
@@ -146,8 +153,9 @@ void follow_up_judge(struct application *a, enum request_state state, const stru
     }
 }
 
-/* The figures measure by the new due time only if this first contact has kept the promise. A later
- * day to which the request was put off stays, and does not count for them. */
+/* Extends the request's due time after staff have contacted the resident. The statistics use the
+ * new time only if this first contact was on time. If the request was postponed to a later day,
+ * that day stays but does not count for the statistics. */
 void follow_up_write_contact(struct application *a, int64_t op)
 {
     db_run(a->store->db, "UPDATE request SET due_at = ?2 WHERE op = ?1 AND due_at < ?2", "ii", op,

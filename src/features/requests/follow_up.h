@@ -14,22 +14,26 @@
 struct application;
 struct station;
 
-/* Whether the request is open, its promise is only a contact, and staff have yet to make it. */
+/* Returns whether the request is open, promises only that staff will contact the resident, and they
+ * have yet to do so. */
 bool follow_up_awaits_contact(struct store *store, const char *ticket);
-/* The same for an open request whose time limit is an order's deadline. The contact is only noted,
- * and its verdict has no due time. */
+/* Like follow_up_awaits_contact, for an open request whose time limit is a work order's deadline.
+ * Contacting the resident is then only recorded, and sets no new due time. */
 bool follow_up_takes_order_contact(struct store *store, const char *ticket);
-/* Whether staff have reached a resident of the request's group, or agreed a visit with her. */
+/* Returns whether staff have reached a resident of the request's merged group, or agreed a visit
+ * with one. */
 bool follow_up_is_contacted(struct store *store, const char *ticket);
 
-/* Judges an op that the rule for moves has accepted. `station` may be NULL. */
+/* Decides on a follow-up op that has passed the general checks for ops on a request. `station` may
+ * be NULL. */
 void follow_up_judge(struct application *application, enum request_state state,
                      const struct station *station);
-/* Agreeing a visit is a contact too. If one was awaited, the verdict gets the new due time. */
+/* Treats agreeing a visit as a contact with the resident. If a contact was awaited, the verdict
+ * gets the new due time. */
 void follow_up_judge_visit(struct application *application, const struct station *station);
-/* `op` is the request's row. */
+/* Writes the effect of a follow-up op. `op` is the request's row. */
 void follow_up_write(struct application *application, int64_t op);
-/* The effect of a contact on the due times. */
+/* Updates the request's due times after staff have contacted the resident. */
 void follow_up_write_contact(struct application *application, int64_t op);
 
 #endif

@@ -13,7 +13,8 @@
 #include "features/requests/agreed.h"
 #include "features/requests/english.h"
 
-/* The kind of a staff item, whose detail is the op's row. */
+/* The `kind` in the table staff_item for an op on a request that the hub refused without its author
+ * seeing that. The item's detail is the op's row. */
 #define LOST_MOVE "lost_move"
 
 constexpr int ANSWERED_WITHIN_S = 10;
@@ -28,7 +29,8 @@ void hints_hear_refusal(struct application *a)
     }
 }
 
-/* A sentence about the last such move, unless the request was closed since; else NULL. */
+/* Returns a sentence about the last op on this request that the hub refused without its author
+ * seeing that, or NULL if there is none or the request was closed since. */
 static const char *say_lost_move(struct store *store, const char *ticket, enum lang lang,
                                  struct arena *arena)
 {

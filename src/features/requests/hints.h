@@ -10,7 +10,8 @@
 
 struct application;
 
-/* The hook `refused`. It remembers a move that came too late for its kiosk to show the refusal. */
+/* The hook `refused`. It records an op on a request that the hub refused too late for the kiosk to
+ * show the refusal, so that the request's page can mention it. */
 void hints_hear_refusal(struct application *application);
 
 /* Appends members for the request's page. A browser shows attachments itself, and gets no days:

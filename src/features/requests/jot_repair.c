@@ -7,7 +7,8 @@
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
 
-/* Ops below this row are still to be looked at. The migration to format 12 sets it. */
+/* The key in the table meta for the repair's progress: ops below the stored row are still to be
+ * looked at. The migration to format 12 sets it. */
 #define META_BELOW "jot_repair_below"
 
 static int64_t find_next(struct store *store)
@@ -24,7 +25,7 @@ bool jot_repair_is_needed(struct store *store)
     return store_meta_int(store, META_BELOW, 0) > 0;
 }
 
-/* The phone number stays empty if the envelope does not open. */
+/* Reads the request's phone number. It stays empty if the envelope cannot be decrypted. */
 static void read_phone(struct store *store, const struct hub_keys *keys, struct jot_repair *repair)
 {
     json_auto_t *person = envelope_open(store, keys, repair->op, nullptr);
@@ -34,7 +35,7 @@ static void read_phone(struct store *store, const struct hub_keys *keys, struct 
 void jot_repair_advance(struct store *store, const struct hub_keys *keys, struct jot_repair *repair)
 {
     char salt[META_VALUE_MAX];
-    if (repair->has_contact) { /* unless the envelope was erased meanwhile */
+    if (repair->has_contact) { /* Stores the new key, unless the envelope was erased meanwhile. */
         db_run(store->db, "UPDATE envelope SET contact = ?2 WHERE op = ?1 AND contact IS NOT NULL",
                "ib", repair->op, repair->contact, sizeof repair->contact);
     }
@@ -55,5 +56,6 @@ enum status jot_repair_derive(struct jot_repair *repair, const struct contact_co
 {
     enum status status = contact_key(repair->phone, repair->salt, cost, repair->contact);
     repair->has_contact = status == OK;
-    return status == ERR_PARSE ? OK : status; /* without a number there is nothing to repair */
+    /* Without a valid phone number there is nothing to repair. */
+    return status == ERR_PARSE ? OK : status;
 }

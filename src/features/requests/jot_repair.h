@@ -1,8 +1,8 @@
-/* Repairs the keys by which kiosks find requests by phone number. Release 9652cf89 derived the
- * contact key of a request noted on the staff web page at the wrong cost, so kiosks could not find
- * it by its phone number. These steps derive such keys again, one request at a time, because a key
- * takes tens of milliseconds. The database records how far the repair has come; it continues after
- * a restart, and is done again after an old backup is restored. */
+/* Repairs the hashed keys by which kiosks find requests by phone number. Release 9652cf89 used the
+ * wrong hashing cost for requests entered on the staff web page, so kiosks could not find those.
+ * These functions derive such keys again, one request at a time, because a key takes tens of
+ * milliseconds. The database records how far the repair has come; it continues after a restart, and
+ * is done again after an old backup is restored. */
 #ifndef FEATURES_REQUESTS_JOT_REPAIR_H
 #define FEATURES_REQUESTS_JOT_REPAIR_H
 
@@ -11,9 +11,10 @@
 #include "core/domain/phone.h"
 #include "core/store/store.h"
 
-/* Zeroed before the first step. It holds a phone number: wipe it. */
+/* The state of the repair. Zero it before the first step, and wipe it afterwards, because it holds
+ * a phone number. */
 struct jot_repair {
-    int64_t op; /* the row of the request in hand; 0: none */
+    int64_t op; /* the row of the request being repaired, or 0 */
     char phone[PHONE_SIZE];
     unsigned char salt[SALT_SIZE];
     unsigned char contact[HASH_SIZE];
@@ -22,10 +23,12 @@ struct jot_repair {
 
 /* Whether the hub's database has any request left to look at. It only reads. */
 bool jot_repair_is_needed(struct store *store);
-/* Within a batch: stores the key of the request in hand, and takes the next request. */
+/* Inside a transaction: stores the new phone lookup key of the request being repaired, and moves on
+ * to the next request. */
 void jot_repair_advance(struct store *store, const struct hub_keys *keys,
                         struct jot_repair *repair);
-/* The slow part, which needs no store. ERR_LIMIT: there is no memory for it. */
+/* Derives the phone lookup key, which is the slow part and needs no store. Returns ERR_LIMIT if
+ * there is not enough memory. */
 enum status jot_repair_derive(struct jot_repair *repair,
                               const struct contact_cost *cost) MUST_CHECK;
 

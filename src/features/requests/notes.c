@@ -14,7 +14,8 @@
 #include "features/requests/words.h"
 #include "features/requests/work_order.h"
 
-/* For a request that has no envelope, and whose kind the content has lost. */
+/* The retention period for notes on a request that has no envelope, and whose kind is no longer in
+ * the content. */
 constexpr int ERASE_DAYS_USUAL = 90;
 
 bool request_notes_may_write(enum member_role role, enum op_kind kind,
@@ -59,13 +60,14 @@ static bool has_right(struct application *a)
     struct member member;
     struct right_matter request;
     if (a->context->member == nullptr) {
-        return true; /* the hub's operator */
+        return true; /* An op without a member is the hub operator's. */
     }
     return right_signer(a, &member) && member_matter(a->store, &member, a->body.ticket, &request) &&
            request_notes_may_write(member.role, a->kind, &request);
 }
 
-/* The call that tells a closed request's news is handed over like a call back. */
+/* Returns whether the resident has yet to be told the result of a closed request. That phone call
+ * can be handed to a colleague like a call back. */
 static bool has_untold_result(struct store *store, const char *ticket)
 {
     struct heard heard;
@@ -87,7 +89,8 @@ static enum reason find_objection(struct application *a)
         return a->body.note[0] != '\0' ? REASON_NONE : REASON_NEEDS_NOTE;
     }
     if (a->body.note[0] != '\0') {
-        return REASON_BAD_BODY; /* Internal words belong into the envelope. */
+        /* An internal note must be in the encrypted envelope, not the body. */
+        return REASON_BAD_BODY;
     }
     if (a->kind == OP_REQUEST_NOTE && a->op->has_envelope && work_order_is_in_op(a)) {
         return work_order_judge_correction(a);
@@ -115,7 +118,8 @@ static void decide(struct application *a)
     verdict_set_by_hub(a, is_hub(a->store) ? find_objection(a) : REASON_NONE);
 }
 
-/* The note itself is added by after_apply, which does that for moves too. */
+/* Applies a reply, a note or a call back at the hub. The text of an internal note is stored by
+ * after_apply instead, which does so for every op that carries one. */
 static void apply(struct application *a)
 {
     if (is_hub(a->store) && a->kind == OP_REPLY) {
@@ -131,7 +135,8 @@ static void apply(struct application *a)
 
 /* ---- keeping and erasing ---- */
 
-/* An op that has waited for its ticket comes without this flag, so its row is asked. */
+/* Returns whether the op has an envelope. It reads the op's row, because an op that had to wait for
+ * its ticket comes without the flag `has_envelope`. */
 static bool has_envelope(struct application *a)
 {
     return db_int(a->store->db, 0, "SELECT 1 FROM op WHERE n = ?1 AND envelope_hash IS NOT NULL",
@@ -150,7 +155,8 @@ static void add_note(struct application *a)
     request_attachments_schedule(a->store, a->body.ticket);
 }
 
-/* A move by staff may carry a note too. */
+/* Stores the op's internal note. Any staff op on a request may carry one, not only
+ * `request_note`. */
 static void after_apply(struct application *a)
 {
     if (a->body.ticket[0] == '\0' || op_makes_ticket(a->kind)) {

@@ -20,10 +20,12 @@
 #define CALL_BACK_REACHED "reached"
 #define CALL_BACK_UNREACHABLE "unreachable"
 
-/* Whether the member may make an op of one of the three kinds about this request. */
+/* Returns whether a member with this role may make an op `request_note`, `reply` or `call_back`
+ * about this request. */
 bool request_notes_may_write(enum member_role role, enum op_kind kind,
                              const struct right_matter *request);
-/* The `erase_days` for the envelope of a new note: those of the request itself. */
+/* Returns the `erase_days` for the envelope of a new note, which are those of the request
+ * itself. */
 int32_t request_notes_erase_days(struct store *store, const char *ticket);
 
 #endif

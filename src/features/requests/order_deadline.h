@@ -1,6 +1,6 @@
-/* A merged group is counted by its earliest promise, but each work order in it is on time or late
- * by its own deadline. Whatever describes a single request reads these two in place of PROMISED_DUE
- * and PROMISED_CAME_AT. They are SQL about `request r`. */
+/* The statistics judge a group of merged requests by its earliest due time, but each work order in
+ * it is on time or late by its own deadline. Code that describes a single request uses the two
+ * macros below in place of PROMISED_DUE and PROMISED_CAME_AT. They are SQL about `request r`. */
 #ifndef FEATURES_REQUESTS_ORDER_DEADLINE_H
 #define FEATURES_REQUESTS_ORDER_DEADLINE_H
 
@@ -11,7 +11,7 @@
     " WHERE mate.merged_into = " MERGED_LEAD " AND mate.merged_into <> ''))"
 #define ORDER_OR_PROMISED_DUE                                                                      \
     "CASE WHEN " ORDER_IS_IN_GROUP " THEN r.order_due ELSE " PROMISED_DUE " END"
-/* Only completing an order keeps its deadline. */
+/* Like PROMISED_CAME_AT, but NULL for a work order, whose deadline is met only by completing it. */
 #define ORDER_OR_PROMISED_CAME_AT                                                                  \
     "CASE WHEN NOT " ORDER_IS_IN_GROUP " THEN " PROMISED_CAME_AT " END"
 

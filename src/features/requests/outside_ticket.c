@@ -3,7 +3,8 @@
 #include "core/store/store.h"
 #include "lib/db/db.h"
 
-/* A request names a kiosk of its station, and a booking names the station itself. */
+/* Finds the ticket's station: a request stores a kiosk of its station, and a booking the station
+ * itself. */
 const struct station *outside_ticket_find_station(struct store *store,
                                                   const struct catalogue *catalogue,
                                                   const char *number)

@@ -57,7 +57,9 @@ instant request_passed_find_finish(struct store *store, const char *ticket)
                   "s", ticket);
 }
 
-/* The event follows that of the finishing. No op waits behind that one, so its turns are free. */
+/* Adds the `done` event, ordered in the ticket's history right after the party's report of
+ * finishing. No other op is ever held back behind that report, so the positions (`turn`) after it
+ * are free. */
 void request_passed_add_done(struct application *a)
 {
     struct application then = *a;
@@ -69,7 +71,8 @@ void request_passed_add_done(struct application *a)
     ticket_event_add(&then, a->body.ticket, op_kind_word(OP_DONE), "");
 }
 
-/* The party's photos no longer show the result, so the resident's page drops them. */
+/* Gives the job back to the outside party, and hides the party's photos from the resident's page
+ * because they no longer show the result. */
 void request_passed_dispute(struct application *a)
 {
     int64_t job = find_current(a->store, a->body.ticket);
@@ -81,7 +84,8 @@ void request_passed_dispute(struct application *a)
            "UPDATE job SET state = 'passed', disputes = disputes + 1, answer_by = ?2,"
            " comes_at = 0, finished_at = 0, note = '' WHERE op = ?1",
            "ii", job, a->judged_at);
-    if (a->verdict.concerns_others) { /* The party has been there, so that visit is over. */
+    /* The party has been there, so an agreed visit that has begun is over. */
+    if (a->verdict.concerns_others) {
         db_run(a->store->db,
                "UPDATE request SET agreed_at = 0, agreed_until = 0, door_word = ''"
                " WHERE ticket = ?1 AND agreed_at <= ?2",
@@ -103,7 +107,8 @@ void request_passed_follow(struct application *a, enum request_state to)
     } else if (a->kind == OP_TRANSFER) {
         owner = a->body.to;
     }
-    if (a->kind == OP_DONE && a->verdict.concerns_others) { /* The party has not reported it. */
+    /* Staff completed the request without a report from the party, so mark its job as finished. */
+    if (a->kind == OP_DONE && a->verdict.concerns_others) {
         db_run(a->store->db,
                "UPDATE job SET state = 'finished', finished_at = ?2, finish_op = 0"
                " WHERE ticket = ?1 AND is_current = 1 AND state = 'accepted'",

@@ -7,11 +7,12 @@
 
 struct store;
 
-/* Whether the form asks for a resident's door. */
+/* Returns whether the form orders a home visit, which it does if it asks for a resident's
+ * address. */
 bool phone_visit_is_ordered_by(const struct request_kind *kind);
-/* Whether a phone has ordered this visit, and staff have neither reached the resident, agreed a
- * time with her nor begun the work. A danger, or a promise that counts minutes or hours around the
- * clock, never waits. */
+/* Returns whether this visit was ordered from a phone, and staff have neither reached the resident,
+ * agreed a time nor begun the work. A danger, or a promise that counts minutes or hours around the
+ * clock, never waits for confirmation. */
 bool phone_visit_is_unconfirmed(struct store *store, const char *ticket);
 
 #endif

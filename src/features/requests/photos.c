@@ -128,7 +128,8 @@ void request_photo_put_body(const char *ticket, const struct op_id *step, const 
     buf_puts(out, is_shown ? ",\"number\":1}" : "}");
 }
 
-/* The row of the op that the photo came with, or 0 if that is no such step of this request. */
+/* Returns the row of the op to which the photo is attached, or 0 if that is not an accepted op on
+ * this request of a kind that can have photos. */
 static int64_t find_step(struct application *a)
 {
     return db_int(a->store->db, 0,
@@ -197,7 +198,8 @@ static void decide_visitors(struct application *a)
     verdict_set_by_hub(a, reason);
 }
 
-/* The row of the photo that the op names, or 0 if that is no photo of staff for this request. */
+/* Returns the op row of the photo that the op names, or 0 if it is not one that staff or an outside
+ * party added to this request. */
 static int64_t find_staff_photo(struct application *a)
 {
     return db_int(a->store->db, 0,
@@ -238,7 +240,8 @@ static int64_t find_visitors_photo(struct application *a)
                   a->body.op.bytes, sizeof a->body.op.bytes, a->body.ticket);
 }
 
-/* A photo that has gone meanwhile is as she wants it, so that is accepted too. */
+/* Accepts the visitor's removal of a photo even if the photo is gone already, because that is the
+ * result that the visitor wants. */
 static void decide_removal(struct application *a)
 {
     verdict_set_by_hub(a, find_visitors_photo(a) == 0 ? REASON_NOT_ALLOWED_NOW : REASON_NONE);

@@ -19,8 +19,9 @@
 #include "core/store/store.h"
 
 enum {
-    REQUEST_PHOTOS_MAX = 3,         /* with one step */
-    REQUEST_VISITOR_PHOTOS_MAX = 9, /* of one request */
+    /* the most photos that one entry in a request's history can have */
+    REQUEST_PHOTOS_MAX = 3,
+    REQUEST_VISITOR_PHOTOS_MAX = 9, /* the most photos that a visitor can add to one request */
 };
 
 struct request_photo {
@@ -29,26 +30,30 @@ struct request_photo {
     int64_t op;
     instant at;
     bool is_visitors;
-    bool is_shown; /* on the ticket's page; a visitor's own photo always is */
+    /* whether the ticket's page shows the photo; a visitor's own photo is always shown */
+    bool is_shown;
 };
 
 /* The request's photos that are not erased, the oldest first. Returns how many there are. */
 size_t request_photos_list(struct store *store, const char *ticket, struct arena *arena,
                            struct request_photo **out);
-/* `id` may be any text. False: there is no such photo, or it is erased. */
+/* Finds a photo by its id, which may be any text. Returns false if there is no such photo or it is
+ * erased. */
 bool request_photo_find(struct store *store, const char *id, struct request_photo *out);
-/* Decrypts the JPEG into the arena. The caller has checked the right, and records the look. */
+/* Decrypts the JPEG into the arena. The caller has checked the member's right, and records the
+ * access. */
 enum status request_photo_open(struct store *store, const struct hub_keys *keys,
                                const struct request_photo *photo, struct arena *arena, char **jpeg,
                                size_t *len) MUST_CHECK;
 
-/* Appends the body of an op, without its signature. */
+/* Appends the JSON body of the op that adds a photo to the history entry `step`, without its
+ * signature. */
 void request_photo_put_body(const char *ticket, const struct op_id *step, const char *member,
                             bool is_shown, struct buf *out);
-/* False for a discreet kind, and for one of which the hub has no version. The ticket's page then
- * shows no photo, whatever staff chose. */
+/* Returns whether the ticket's page may show photos. It may not for a confidential kind, or one of
+ * which the hub has no version, whatever staff chose. */
 bool request_photos_may_be_shown(struct store *store, const char *ticket);
-/* Whether a photo that the visitor sent is gone. */
+/* Returns whether a photo that the visitor added to this request has been removed. */
 bool request_photos_were_removed(struct store *store, const char *ticket);
 /* How many photos the visitor may add now. */
 size_t request_photos_count_room(struct store *store, const char *ticket);

@@ -1,4 +1,4 @@
-/* How open requests refer to the content (core/store/records/reference.h). */
+/* Lists the content that open requests refer to (core/store/records/reference.h). */
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/content_checks.h"

@@ -20,7 +20,8 @@
 #include "features/riders/concern.h"
 #include "features/riders/sighting.h"
 
-/* The key of this job is a ticket, or "" for all open work. */
+/* The timer that releases work whose owner has left. Its key is a ticket, or "" for all open
+ * work. */
 #define DUE_RELEASE "release"
 
 static bool has_left(struct store *store, const char *id)
@@ -36,7 +37,8 @@ static bool has_left(struct store *store, const char *id)
     return staff != nullptr && staff->is_retired;
 }
 
-/* Whether the owner is a system whose last key for moving this request has been revoked. */
+/* Returns whether the request's owner is an outside system whose last API key for updating it has
+ * been revoked. */
 static bool is_locked_out(struct store *store, const char *ticket, const char *owner)
 {
     if (passed_measure_system(owner) == 0) {
@@ -93,7 +95,8 @@ static bool find_abandoned(struct store *store, int64_t *op, char ticket[TICKET_
 
 /* ---- the job ---- */
 
-/* Without a ticket, it releases the colleague's other work, such as care files. */
+/* Submits the op that takes a request away from its owner. If `ticket` is "", it releases the
+ * owner's other work, such as care files. */
 static void submit(struct store *store, const char *owner, const char *ticket,
                    const struct due_row *due, instant now)
 {
@@ -142,7 +145,8 @@ static void run_release(struct store *store, const struct due_row *due, instant 
     }
 }
 
-/* A request that loses its owner is waiting again, and the public boards must say so. */
+/* Refreshes the public boards, because a request that loses its owner is waiting again and they
+ * must say so. */
 static void mark_boards(struct store *store)
 {
     struct query *query = db_query(
@@ -162,7 +166,8 @@ static void after_live_apply(struct application *a)
         a->kind == OP_RELEASE) {
         mark_boards(a->store);
     }
-    /* The operator may be about to add a new key. */
+    /* After an API key is revoked, its system's requests are released only an hour later, because
+     * the operator may be about to add a new key. */
     while (a->kind == OP_API_KEY_REVOKE && find_abandoned(a->store, &op, ticket, owner)) {
         due_set(a->store, DUE_RELEASE, ticket, a->context->arrived_at + HOUR_S);
     }

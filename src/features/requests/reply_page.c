@@ -41,7 +41,7 @@ static bool show(struct ledger_call *call)
     return true;
 }
 
-/* The page is reached only from a request. */
+/* Adds no menu entry, because the page is reached only from a request. */
 static void offer([[maybe_unused]] struct ledger_call *call)
 {
 }

@@ -10,7 +10,7 @@
 #include "features/requests/passed.h"
 #include "features/riders/sighting.h"
 
-/* The turn of the request's latest closing, or 0. */
+/* Returns the sequence number (`turn`) of the request's latest closing event, or 0. */
 static int64_t find_closing(struct store *store, const char *ticket)
 {
     return db_int(store->db, 0,
@@ -57,7 +57,8 @@ void undo_close_judge(struct application *a)
     verdict_set_by_hub(a, is_hub(a->store) ? find_objection(a) : REASON_NONE);
 }
 
-/* `done` finishes an accepted job without a report of its party, which leaves finish_op at 0. */
+/* Gives the outside party back the job that the closing op ended. If `done` finished the job
+ * without the party's report (finish_op is 0), the job does not stay finished. */
 static void revive_job(struct application *a, int64_t closing_op)
 {
     struct db *db = a->store->db;
@@ -103,7 +104,7 @@ void undo_close_write(struct application *a)
         return;
     }
     revive_job(a, closing / TURN_STEP);
-    /* Each round removes one ticket's event from the result. */
+    /* Each pass changes one ticket's event, which the next query then no longer finds. */
     for (;;) {
         struct query *row = db_query(a->store->db,
                                      "SELECT ticket FROM ticket_event WHERE turn = ?2"

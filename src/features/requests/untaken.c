@@ -9,7 +9,7 @@
 #include "core/store/internal.h"
 #include "core/store/records/promised.h"
 
-/* PROMISED_URGENCY alone reads each request's op, even if its urgency has never changed. */
+/* Like PROMISED_URGENCY, but skips reading the request's op if its urgency has never changed. */
 #define FORMER_URGENCY                                                                             \
     "CASE WHEN EXISTS (SELECT 1 FROM former_urgency u WHERE u.form = r.kind"                       \
     " AND u.id = r.urgency) THEN " PROMISED_URGENCY " ELSE '' END"
@@ -23,7 +23,8 @@ static int compare_arrivals(const void *a, const void *b)
     return strcmp(x->ticket, y->ticket);
 }
 
-/* Appends a `struct untaken` for each request that is like `sort`. */
+/* Appends to `found` a `struct untaken` for each request that has the same `station`, `kind`,
+ * `urgency` and `former` as `sort`. */
 static void add_alike(struct store *store, struct untaken sort, instant since, struct arena *arena,
                       struct buf *found)
 {
@@ -47,7 +48,8 @@ size_t untaken_list(struct store *store, const char *station, instant since, unt
                     struct arena *arena, struct untaken **out)
 {
     SCOPED_BUF found = {};
-    /* The index alone answers this, unless a promise has changed. */
+    /* This query reads only the index, unless an urgency's time limit has changed since a request
+     * was filed. */
     struct query *query =
         db_query(store->db,
                  "SELECT DISTINCT k.station, r.kind, r.urgency, " FORMER_URGENCY

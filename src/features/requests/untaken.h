@@ -7,15 +7,18 @@
 
 struct untaken {
     const char *ticket, *station, *kind, *urgency;
-    const char *former; /* core/store/records/promised.h */
+    /* the urgency's time limit as it was promised, if the content has changed it since
+     * (core/store/records/promised.h) */
+    const char *former;
     instant arrived_at;
 };
 
-/* Is asked once for each station, kind and promise. The other members are not set. */
+/* A callback that chooses which requests to list. It is called once for each combination of
+ * `station`, `kind`, `urgency` and `former`; the other fields of `sort` are not set. */
 typedef bool untaken_filter(struct store *store, const struct untaken *sort, struct arena *arena);
 
-/* Lists those of one station, or of all if it is "", that reached this store after `since`. The
- * latest to arrive comes first. Returns how many there are; all of it is in the arena. */
+/* Lists the untaken requests of one station, or of all if it is "", that reached this store after
+ * `since`, the latest first. Returns how many there are. The list is in the arena. */
 size_t untaken_list(struct store *store, const char *station, instant since, untaken_filter *wants,
                     struct arena *arena, struct untaken **out);
 

@@ -1,4 +1,5 @@
-/* Whether the caller of a request has asked for confidence (JOT_WITHHELD). Hub only. */
+/* Tells whether the resident who phoned in a request has asked for their identity to be withheld
+ * (JOT_WITHHELD). Hub only. */
 #ifndef FEATURES_REQUESTS_WITHHELD_H
 #define FEATURES_REQUESTS_WITHHELD_H
 

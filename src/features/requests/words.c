@@ -17,7 +17,7 @@ instant request_words_find_end(struct store *store, int64_t record, instant writ
     char ticket[TICKET_SIZE];
     struct query *query = db_query(
         store->db, "SELECT ticket, coalesce(closed_at, 0) FROM request WHERE op = ?1", "i", record);
-    if (!query_next(query)) { /* a booking or a loan */
+    if (!query_next(query)) { /* The record is a booking or a loan, not a request. */
         return written_at + TYPED_KEPT_DAYS * (instant)DAY_S;
     }
     instant closed_at = query_int(query, 1);
@@ -82,7 +82,8 @@ void request_words_address(enum op_kind kind, const char *to, struct buf *body)
 
 /* ---- reading ---- */
 
-/* A kiosk's turns are the hub's, so only the hub can tell. */
+/* Returns whether the event's words were typed by this member or addressed to this system. Only the
+ * hub can tell, because an event's `turn` refers to the hub's op log. */
 static bool is_by_or_for(struct store *store, const struct member *member, int64_t turn)
 {
     return is_hub(store) &&

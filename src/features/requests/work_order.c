@@ -65,7 +65,7 @@ void work_order_add_to_body(const struct work_order *order, struct buf *body)
     if (order->source[0] == '\0') {
         return;
     }
-    body->len--; /* its closing brace */
+    body->len--; /* Removes the body's closing brace. */
     buf_puts(body, ",\"" MEMBER "\":{\"source\":");
     buf_put_json(body, order->source);
     put_text(body, "number", order->number);
@@ -121,7 +121,8 @@ instant work_order_find_deadline(struct store *store, const char *ticket)
                   "s", ticket);
 }
 
-/* An order that is added later must not make a late request one that is in time. */
+/* Returns whether the request's work order can be corrected or added. None can be added to a
+ * request that is already late, because that could make it count as on time. */
 bool work_order_may_correct(struct store *store, const char *ticket, instant now)
 {
     return db_int(store->db, 0,
@@ -138,7 +139,7 @@ bool work_order_is_in_op(const struct application *a)
     return json_object_get(a->body.json, MEMBER) != nullptr;
 }
 
-/* False: the op has no order, or one that is ill-formed. */
+/* Reads the work order from the op's body. Returns false if there is none, or it is ill-formed. */
 static bool take_order(const struct application *a, struct work_order *out)
 {
     const json_t *member = json_object_get(a->body.json, MEMBER);
@@ -212,7 +213,8 @@ bool work_order_find_repeated(struct application *a, char ticket[TICKET_SIZE])
     return take_order(a, &order) && find_other(a, &order, ticket);
 }
 
-/* A danger keeps its limit, and a merged group the earliest promise of its members. */
+/* Returns whether the work order's deadline becomes the request's due time. A danger keeps its own
+ * limit, and a merged group keeps the earliest promise of its requests. */
 static bool takes_deadline(struct application *a)
 {
     struct query *row =
@@ -250,7 +252,8 @@ enum reason work_order_judge_correction(struct application *a)
     return REASON_NONE;
 }
 
-/* A later day to which staff have put the request off stays. */
+/* Stores a corrected or added work order. If staff have postponed the request to a later day, that
+ * due time stays. */
 void work_order_write_correction(struct application *a)
 {
     struct work_order order;

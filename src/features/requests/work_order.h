@@ -24,56 +24,61 @@ struct application;
 constexpr int WORK_ORDER_NUMBER_CHARACTERS = 40;
 constexpr int WORK_ORDER_NUMBER_SIZE = 4 * WORK_ORDER_NUMBER_CHARACTERS + 1;
 constexpr int WORK_ORDER_SOURCE_SIZE = 16;
-/* An order may be entered after its deadline. */
+/* How far a work order's deadline may lie in the past and the future. An order may be entered after
+ * its deadline. */
 constexpr int WORK_ORDER_PAST_DAYS = 30;
 constexpr int WORK_ORDER_AHEAD_DAYS = 180;
 
-/* A residents' group chat is a source too, but no office: it awaits no reply sheet, and the report
- * on orders leaves it out. */
+/* A residents' group chat is a source of work orders too, but not an office: it expects no reply
+ * sheet, and the report on orders leaves it out. */
 #define WORK_ORDER_GROUP "group"
 constexpr int WORK_ORDER_OFFICES = 4;
 constexpr int WORK_ORDER_SOURCES = WORK_ORDER_OFFICES + 1;
-/* These ids are stored. The offices come first. */
+/* The ids of the sources of work orders, offices first. They are stored in the database. */
 extern const char *const work_order_sources[WORK_ORDER_SOURCES];
 
 struct work_order {
-    char source[WORK_ORDER_SOURCE_SIZE]; /* "": the request is no work order */
+    char source[WORK_ORDER_SOURCE_SIZE]; /* "" if the request is not a work order */
     char number[WORK_ORDER_NUMBER_SIZE];
     instant due_at;
 };
 
 bool work_order_is_from_office(const struct work_order *order);
-/* Returns NULL if the id is no source. */
+/* Returns the name of a work order's source, or NULL if the id is unknown. */
 const char *work_order_say_source(enum lang lang, const char *id);
-/* The source and the number, or "". */
+/* Returns the work order's source and number as text, or "" if there is no work order. */
 const char *work_order_say(const struct work_order *order, enum lang lang, struct arena *arena);
-/* Drops spaces, and writes letters as ASCII capitals, so that two clerks get the same number.
- * False: it is too long. */
+/* Normalises a typed work order number: drops spaces and writes letters as ASCII capitals, so that
+ * two clerks get the same result. Returns false if it is too long. */
 bool work_order_tidy_number(const char *typed, char out[WORK_ORDER_NUMBER_SIZE]);
 bool work_order_is_in_reach(instant due_at, instant now);
-/* Adds the member to an op's whole body, unless the order has no source. */
+/* Adds the work order to an op's finished JSON body, unless the order has no source. */
 void work_order_add_to_body(const struct work_order *order, struct buf *body);
 
 struct work_order work_order_read(struct store *store, const char *ticket);
-/* Finds the station's request that has this order's source and number, and was not withdrawn. */
+/* Finds the station's request that has this work order's source and number, and was not
+ * withdrawn. */
 bool work_order_find(struct store *store, const char *station, const struct work_order *order,
                      char ticket[TICKET_SIZE]);
-/* Whether the first due time of the request's group is an order's deadline. */
+/* Returns whether the due time first promised for the request's merged group is a work order's
+ * deadline. */
 bool work_order_is_binding(struct store *store, const char *ticket);
-/* The earliest deadline in the request's group, or 0. */
+/* Returns the earliest work order deadline in the request's merged group, or 0. */
 instant work_order_find_deadline(struct store *store, const char *ticket);
-/* Whether the order can be corrected or added now, by somebody who may pass the request on. */
+/* Returns whether the request's work order can be corrected or added now, by somebody who may pass
+ * the request on. */
 bool work_order_may_correct(struct store *store, const char *ticket, instant now);
 
 /* ---- ops ---- */
 
 bool work_order_is_in_op(const struct application *a);
-/* These two complete an accepted filing, and do nothing unless it has an order. */
+/* These two functions add to the verdict and to the rows of a newly filed request, and do nothing
+ * unless it has a work order. */
 void work_order_judge(struct application *a, const struct request_kind *kind, const char *station);
 void work_order_write(struct application *a);
-/* After a filing's effect: finds the earlier request with the same order. */
+/* Finds an earlier request with the same work order. Call it after a filing's effect. */
 bool work_order_find_repeated(struct application *a, char ticket[TICKET_SIZE]);
-/* The same two steps for a note that has an order. */
+/* The rule and the effect for a note that corrects or adds a work order. */
 enum reason work_order_judge_correction(struct application *a);
 void work_order_write_correction(struct application *a);
 

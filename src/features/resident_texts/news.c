@@ -215,9 +215,8 @@ static void read_steps(const struct gathering *g, struct asked *r)
     }
 }
 
-/* Among the messages about an `event` (such as "taken") of this request that may have reached the
- * resident, returns the time of the latest event reported. Returns 0 if there is no such
- * message. */
+/* Returns the time of the request's latest `event` (such as "taken") for which a message may have
+ * reached the resident, or 0 if there is none. */
 static instant last_told_at(const struct gathering *g, const struct asked *r, const char *event)
 {
     return db_int(g->store->db, 0,
@@ -306,7 +305,7 @@ static void gather_lateness(struct gathering *g, const struct asked *r)
     }
 }
 
-/* The status takes several columns, so it must stay last. */
+/* REQUEST_STATUS_COLUMNS expands to several columns, so it must stay last in this list. */
 #define ASKED_COLUMNS(FIRST, NEXT)                                                                 \
     FIRST(ASKED_COLUMN_KIND, "kind")                                                               \
     NEXT(ASKED_COLUMN_URGENCY, "urgency")                                                          \
@@ -461,7 +460,7 @@ static bool has_changed_with_others(const struct gathering *g, instant changed_a
 }
 
 /* Returns the message template for a changed booking. Templates that give a time or room are used
- * only if the party has a seat and a time. If both start and end changed and the station has no
+ * only if the booking has a place and a time. If both start and end changed and the station has no
  * template for a new end, the message gives only the start, and staff must tell the end. */
 static enum news_kind choose_template(const struct gathering *g, const struct booked *b)
 {
@@ -508,8 +507,8 @@ static void gather_change(struct gathering *g, const struct booked *b)
     instant known_at = known->comes_at != 0 ? known->comes_at : known->starts_at;
     instant shown = news.kind == NEWS_SESSION_OFF ? known_at : truth->comes_at;
     if (news.kind == NEWS_PLACE_GIVEN || news.kind == NEWS_PLACE_OFFERED) {
-        /* A message that gives or offers a place from the waiting list expires when the party would
-         * have to arrive, since the place is of no use afterwards. */
+        /* A message that gives or offers a place from the waiting list expires when the resident
+         * would have to arrive, since the place is of no use afterwards. */
         news.useful_until = shown;
     }
     if (has_changed_with_others(g, heard->changed_at)) {
@@ -588,9 +587,9 @@ static void gather_booking(struct gathering *g, struct subject subject)
 
 /* ---- loans ---- */
 
-/* Adds the reminder to return a borrowed item. Only items with a code of their own (`thing`) get
- * one. Returns of other items, such as umbrellas, cannot be matched to a borrower, so the reminder
- * might go to a resident who has already brought the item back. */
+/* Adds the reminder to return a borrowed item. Only items with a label code of their own (`thing`)
+ * get one. Returns of other items, such as umbrellas, cannot be matched to a borrower, so the
+ * reminder might go to a resident who has already brought the item back. */
 static void gather_loan(struct gathering *g, struct subject subject)
 {
     constexpr int FRESH_LOAN_S = 30 * MINUTE_S;

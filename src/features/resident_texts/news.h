@@ -1,6 +1,6 @@
-/* Works out the news that the holder of a slip must be sent. News is computed from the present
- * state of the slip's tickets, so the same function says what to queue and whether a queued message
- * is still true. */
+/* Works out the SMS or calls that a resident must get about the tickets on one receipt. They are
+ * computed from the tickets' present state, so the same function says what to queue and whether a
+ * queued message is still true. */
 #ifndef FEATURES_RESIDENT_TEXTS_NEWS_H
 #define FEATURES_RESIDENT_TEXTS_NEWS_H
 
@@ -8,10 +8,11 @@
 #include "features/notifications/resident_templates.h"
 #include "lib/messaging/messaging.h"
 
-/* The topic of these messages in the outbox. Their ref is the number on the slip. */
+/* The topic of messages to residents in the outbox. Their `ref` is the ticket number on the
+ * receipt. */
 #define NEWS_TOPIC "resident"
 
-enum { NEWS_REMINDER_S = 16 * HOUR_S }; /* on the day before */
+enum { NEWS_REMINDER_S = 16 * HOUR_S }; /* reminders are sent at 16:00 on the day before */
 
 enum news_kind {
 #define NEWS_ENUM(constant, name, variables) NEWS_##constant,
@@ -27,19 +28,21 @@ struct news {
     int64_t envelope_op;
     instant happened_at; /* in the future for a reminder that is not due yet */
     instant useful_until;
-    unsigned names; /* the terms that its text gives (core/domain/terms.h) */
+    /* the set of the ticket's details (TERM_ bits, core/domain/terms.h) that the message states */
+    unsigned names;
     const struct news *next;
 };
 
-/* The news of a slip, in the arena; NULL if there is none. A slip without a phone has none. */
+/* Returns the messages for the receipt with the ticket number `slip`, in the arena, or NULL if
+ * there are none. A receipt without a phone number has none. */
 const struct news *news_list(struct store *store, const char *slip, instant now,
                              struct arena *arena);
 const char *news_template_name(enum news_kind kind, enum messaging_way way);
-/* The terms that the template gives. */
+/* Returns the set of a ticket's terms (core/domain/terms.h) that this kind's template states. */
 unsigned news_find_terms_named(enum news_kind kind);
-/* Whether `neutral_news` is sent in its place by a channel that lacks its template. */
+/* Returns whether a channel that lacks this kind's template may send `neutral_news` instead. */
 bool news_may_be_neutral(enum news_kind kind);
-/* `at` itself by day, and the next morning at night. */
+/* Returns `at` if it is in the daytime, and otherwise the next morning. */
 instant news_daytime_from(instant at);
 instant news_loan_reminder_at(instant lent_at, instant due_at);
 

@@ -1,4 +1,5 @@
-/* What a kind of news may replace, and when it may be sent. */
+/* For each kind of message to a resident: which details of the ticket it states, whether a neutral
+ * message may replace it, and at what time of day it may be sent. */
 #include "core/domain/terms.h"
 #include "features/resident_texts/news.h"
 
@@ -6,7 +7,8 @@
 
 constexpr int MORNING_S = 8 * HOUR_S;
 constexpr int EVENING_S = 20 * HOUR_S;
-constexpr int LAST_REMINDER_S = 19 * HOUR_S; /* of a short loan that is due at night */
+/* the latest time of day for the reminder of a short loan that is due at night */
+constexpr int LAST_REMINDER_S = 19 * HOUR_S;
 
 unsigned news_find_terms_named(enum news_kind kind)
 {

@@ -111,8 +111,8 @@ static void take_back(struct store *store, const char *ticket, instant changed_a
     }
 }
 
-/* Finds the text messages for the tickets on this slip that were not delivered, or went to a number
- * that was corrected since. The changes that they reported are marked as not yet told to the
+/* Finds the text messages for the tickets on this slip that were not delivered, or went to a phone
+ * number that was corrected since. The changes that they reported are marked as not yet told to the
  * resident. */
 static void take_back_undelivered(struct store *store, const char *slip, instant now)
 {
@@ -249,8 +249,8 @@ static const struct news *find_news(struct store *store, const struct message_re
     return nullptr;
 }
 
-/* Returns a code for why the resident cannot get this message, or NULL. `choice` is the resident's
- * chosen way of being notified. */
+/* Returns an error code that says why the resident cannot get this message, or NULL. `choice` is
+ * the resident's chosen way of being notified, and `dialled` the normalised phone number. */
 static const char *find_obstacle(const struct message_review *review, const struct news *news,
                                  const char *choice, const char *dialled)
 {

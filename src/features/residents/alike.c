@@ -9,8 +9,8 @@
 #include "features/residents/lookup.h"
 #include "lib/db/db.h"
 
-/* A row is compared with at most so many earlier ones, so a dormitory behind one door, or a table
- * with one phone number for everybody, costs no more than other rows. */
+/* A register entry is compared with at most this many earlier ones, so that a dormitory at one
+ * address, or an import with one phone number for everybody, costs no more than other entries. */
 constexpr int COMPARED_MOST = 32;
 constexpr int DAYS_IN_BIRTH = 100;
 
@@ -109,8 +109,8 @@ static void try_pair(struct pairing *pairing, uint32_t i, uint32_t k)
     }
 }
 
-/* Compares the rows that have the same key, unless that is 0. Few rows do, and a bitmap that fits
- * the processor's cache rules out nearly all others before they cost a look into a large table. */
+/* Compares the rows that share a key other than 0. Few rows do, so a bitmap that fits the
+ * processor's cache rules out nearly all others before the slower look-up in a large table. */
 static void pair_by_keys(struct pairing *pairing, uint32_t *keys, uint32_t n, struct arena *arena)
 {
     constexpr int BITS = 1 << 20;

@@ -5,12 +5,14 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/ever.h"
 
-/* A class of need in the register of residents (features/residents/people.h). */
+/* A category of need in the register of residents, such as living alone
+ * (features/residents/people.h). */
 struct hardship {
     const char *id, *station;
     struct text name, line;
-    struct text found_by; /* what else the tables of offices call it, with spaces between */
-    bool is_in_public;    /* how many there are may stand on screens for all */
+    /* other names for the class in government offices' tables, separated by spaces */
+    struct text found_by;
+    bool is_in_public; /* whether public screens may show how many residents are in the class */
 };
 
 CATALOGUE_LIST(catalogue_hardships, struct hardship, CONTENT_HARDSHIP)

@@ -6,7 +6,8 @@
 #include "core/store/internal.h"
 #include "lib/db/columns.h"
 
-/* A running import writes many times a second. */
+/* An import that has written nothing for this long has stopped, because a running one writes many
+ * times a second. */
 constexpr int SILENT_S = 10;
 
 /* ---- reading ---- */

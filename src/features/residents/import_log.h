@@ -24,7 +24,7 @@ enum { IMPORT_UNDO_DAYS = 30, IMPORT_ID_SIZE = 2 * OP_ID_SIZE + 1, IMPORT_BATCH_
 #define IMPORT_UNDO_DUE "import_undo"
 
 enum import_state {
-    IMPORT_OPEN,    /* it is being written, or was interrupted */
+    IMPORT_OPEN,    /* the import is being written, or was interrupted */
     IMPORT_PARTIAL, /* some rows were skipped */
     IMPORT_DONE,
     IMPORT_UNDOING,
@@ -34,7 +34,8 @@ enum import_state {
 
 struct import_run {
     char id[IMPORT_ID_SIZE], station[KIOSK_ID_SIZE], batch[IMPORT_BATCH_SIZE];
-    char by[CONTENT_ID_SIZE], undone_by[CONTENT_ID_SIZE]; /* "": the hub's operator */
+    /* the members who made and undid the import; "" for the hub's operator */
+    char by[CONTENT_ID_SIZE], undone_by[CONTENT_ID_SIZE];
     instant at, last_at;
     enum import_state state;
     int64_t total, done;
@@ -46,21 +47,22 @@ bool import_run_find(struct store *store, const char *id, struct import_run *out
 /* The imports of a station, the latest first. Returns how many there are. */
 size_t import_run_list(struct store *store, const char *station, struct arena *arena,
                        struct import_run **out);
-/* Whether it stopped before its end, or skipped rows. */
+/* Returns whether the import stopped before its end, or skipped rows. */
 bool import_run_is_unfinished(const struct import_run *run, instant now);
-/* How many of its rows are in the state "in", "reverted" or "kept". */
+/* Returns how many of the import's rows are in this state: "in", "reverted" or "kept". */
 int64_t import_run_count(struct store *store, const struct import_run *run, const char *state);
 
-/* For effects. Records a row if the op belongs to an import, and returns whether it does. `was` is
- * JSON or "". */
+/* Call it from an op's effect. If the op belongs to an import, records the row that it changed, so
+ * that the import can be undone, and returns true. `was` is the previous value as JSON, or "". */
 bool import_log_row(struct application *a, const char *kind, const char *subject, int64_t was_op,
                     const char *was);
-/* For effects: the op is the import's latest. */
+/* Records the op as the import's latest. Call it from an op's effect. */
 void import_log_touch(struct application *a, const char *id);
 
 /* ---- import_undo.c ---- */
 
-/* `member` is NULL for the hub's operator. */
+/* Returns why the import cannot be undone, or REASON_NONE. `member` is NULL for the hub's
+ * operator. */
 enum reason import_undo_why_not(struct store *store, const struct import_run *run,
                                 const struct member *member, instant now);
 /* Undoes the next rows of an import that is being undone, within the caller's batch. Returns

@@ -15,8 +15,9 @@
 #include "features/residents/quick_copy.h"
 #include "lib/db/columns.h"
 
-/* A block is the number of its rows, and then for each row its number, birth, door and flags, and
- * its name, phone number and classes with their NULs. Numbers are big-endian. */
+/* The cached list of a building's residents (a "block") is the count of its rows, and then for each
+ * row the fields `number`, `born`, `door` and `flags`, and `name`, `phone` and `classes` with their
+ * NULs. Integers are big-endian. */
 constexpr int COUNT_SIZE = 4;
 constexpr int NUMBERS_SIZE = 13;
 constexpr int TEXTS = 3;
@@ -44,7 +45,8 @@ struct block_place {
     int32_t building;
 };
 
-/* Copies and the search's blocks use the same key, with rows that are nearer to zero. */
+/* Returns the row number under which a building's block is encrypted. It is very negative, because
+ * residents' copies and the search's blocks use the same key with rows nearer to zero. */
 static int64_t row_of(struct block_place place)
 {
     uint64_t hash = hash_word(hash_part(hash_part(HASH_BEGIN, place.station), place.estate),
@@ -87,7 +89,7 @@ static unsigned flags_of(const char *state, bool has_file)
 #define SELECT_OCCUPANTS "SELECT " COLUMNS_SQL(OCCUPANT_COLUMNS)
 enum { COLUMNS_NUMBERED(OCCUPANT_COLUMNS) };
 
-/* Returns how many bytes their block needs. */
+/* Collects a building's residents in `out`, and returns how many bytes their block needs. */
 static size_t gather(const struct quick_reader *reader, struct block_place place,
                      struct arena *arena, struct buf *out)
 {
@@ -133,7 +135,7 @@ static void put_occupant(const struct occupant *one, struct lookup *homes, struc
     buf_append(out, row.classes, strlen(row.classes) + 1);
 }
 
-/* The caller wipes `out`. */
+/* Builds the block of one building's residents. The caller must wipe `out`. */
 static void make_block(const struct quick_reader *reader, struct block_place place, struct buf *out)
 {
     SCOPED_SECRET_ARENA scratch = {};
@@ -206,7 +208,7 @@ bool listing_catch_up(struct store *store, const struct hub_keys *keys, bool has
 
 struct block {
     struct listing_building building;
-    size_t rank; /* of its estate in the content */
+    size_t rank; /* the position of the building's estate in the content */
     const char *text;
 };
 
@@ -333,7 +335,9 @@ struct listing_words listing_parse_words(const char *typed, struct arena *arena)
     return words;
 }
 
-/* If each further digit narrowed the list, ten tries a digit would reveal a masked number. */
+/* Returns whether the resident matches the search. A phone number matches only whole or by its last
+ * four digits. If each further digit narrowed the list, ten tries a digit would reveal a masked
+ * phone number. */
 bool listing_has_words(const struct listing_row *row, const struct listing_words *words)
 {
     if (words->digits[0] == '\0') {

@@ -12,14 +12,16 @@
 #include "features/residents/people.h"
 
 struct listing_building {
-    const char *estate, *grid; /* the grid is "" if the content has lost the estate */
+    /* the ids of the housing estate and its area; `grid` is "" if the estate is no longer in the
+     * content */
+    const char *estate, *grid;
     int32_t number;
 };
 
 enum listing_flag {
-    LISTING_HAS_FILE = 1,    /* an open care file */
-    LISTING_IS_PARTIAL = 2,  /* The sex, the date of birth or the door is not known. */
-    LISTING_BEGINS_HOME = 4, /* the first of a household who still lives there */
+    LISTING_HAS_FILE = 1,    /* the resident has an open care file */
+    LISTING_IS_PARTIAL = 2,  /* The sex, the date of birth or the flat's number is not known. */
+    LISTING_BEGINS_HOME = 4, /* the first resident of a household who still lives there */
     LISTING_IS_IN_HOSPITAL = 8,
     LISTING_HAS_ENDED = 16,
 };
@@ -28,24 +30,26 @@ struct listing_row {
     const struct listing_building *building;
     const char *name, *phone, *classes;
     int32_t number;
-    int32_t born;  /* see details_read_birth */
-    uint32_t door; /* equal for the same unit and room; 0: not known */
+    int32_t born;  /* the date of birth, encoded as by details_read_birth */
+    uint32_t door; /* a hash that is equal for the same unit and room; 0 if they are unknown */
     unsigned flags;
 };
 
 struct listing {
-    struct listing_row *rows; /* by estate as in the content, by building and by door */
+    /* sorted by estate in the content's order, then by building and door */
+    struct listing_row *rows;
     size_t n;
 };
 
-/* The residents whom the member may see, also those who have ended and are not erased yet. It is
- * empty at a kiosk. The call's arena holds their names. */
+/* Returns the residents whom the member may see, including those who have moved away or died and
+ * are not erased yet. The list is empty at a kiosk. The call's arena holds their names. */
 struct listing listing_read(struct ledger_call *call);
-/* The row of somebody who is not in the register yet. It refers to the details. */
+/* Returns a row for somebody who is not in the register yet. The row points into `details`. */
 struct listing_row listing_make_row(const struct listing_building *building,
                                     const struct person_details *details);
 
-/* A part of the name, the resident's number, or the whole phone number or its last four digits. */
+/* A search of the register: a part of the name, the resident number, or the whole phone number or
+ * its last four digits. */
 struct listing_words {
     const char *name, *digits;
     int64_t number;
@@ -55,9 +59,11 @@ bool listing_has_words(const struct listing_row *row, const struct listing_words
 
 /* ---- writing ---- */
 
-/* From an effect: the residents of this building have changed. */
+/* Drops the cached list of this building's residents. Call it from the effect of an op that changes
+ * them. */
 void listing_drop(struct store *store, const char *station, const char *estate, int32_t building);
-/* In the writer's batch: stores one missing block if `has_time`. Returns whether it found one. */
+/* In the writer thread's transaction: if `has_time`, builds and stores the cached list of residents
+ * for one building that lacks it. Returns whether any building lacked it. */
 bool listing_catch_up(struct store *store, const struct hub_keys *keys, bool has_time);
 
 #endif

@@ -17,7 +17,7 @@ struct lookup {
     size_t size;
 };
 
-/* It holds any number of items, and is quick with about `expected`. */
+/* Returns an empty table. It holds any number of items, and is quick with about `expected`. */
 static inline struct lookup lookup_make(struct arena *arena, size_t expected)
 {
     size_t size = expected + 1021;
@@ -33,7 +33,8 @@ static inline void lookup_add(struct lookup *lookup, uint64_t key, void *item)
     *bucket = link;
 }
 
-/* The link with this key after `link`, or the first if that is NULL. NULL: there is none. */
+/* Returns the next link with this key after `link`, or the first if `link` is NULL. Returns NULL if
+ * there is none. */
 static inline const struct lookup_link *lookup_next(const struct lookup *lookup, uint64_t key,
                                                     const struct lookup_link *link)
 {

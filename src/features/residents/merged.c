@@ -130,7 +130,7 @@ static bool is_listed(struct store *store, const struct person *person)
     return !person_has_ended(person) && !people_is_erased(store, person);
 }
 
-/* -1: the op names no state that a merge can lead to. */
+/* Returns the resident's state from the op, or -1 if a merge cannot lead to that state. */
 static int read_state(const struct application *a)
 {
     int state = person_state_parse(row_text(a->body.json, "state"));
@@ -208,8 +208,9 @@ void merged_note_apart(struct application *a, const char *person)
     }
 }
 
-/* Staff get rid of a duplicate by closing its file or by saying that it has moved away. Such an op
- * is about the entry, and must not end the care of the resident. */
+/* Returns whether the op is about a register entry rather than the person. Staff get rid of a
+ * duplicate by closing its file or saying that it has moved away, and such an op must not end the
+ * real resident's care. */
 static bool is_about_entry(const struct application *a)
 {
     return a->kind == OP_RESIDENT || a->kind == OP_CARE_OPEN || a->kind == OP_CARE_CLOSE ||

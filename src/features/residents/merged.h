@@ -14,17 +14,19 @@
 #include "features/residents/lookup.h"
 #include "features/residents/people.h"
 
-/* The resident who has taken the place of this id. False: it was not merged. */
+/* Finds the resident into whom the entry with this id was merged. Returns false if it was not
+ * merged. */
 bool merged_find_kept(struct store *store, const char *id, struct person *out);
 
 struct former_entries {
     struct former_entry {
-        const char *duplicate; /* the id that the merge removed */
+        const char *duplicate; /* the id of the duplicate entry that the merge removed */
         struct person_details details;
     } *all;
     size_t n;
 };
-/* Two for each merge. Details that cannot be opened are empty. The caller checks the right. */
+/* Returns the resident's entries from before merges, two for each merge. Details that cannot be
+ * decrypted are empty. The caller checks the member's right. */
 struct former_entries merged_list(struct store *store, const struct hub_keys *keys,
                                   const char *person, struct arena *arena);
 bool merged_has_name(struct former_entries entries, const char *name);
@@ -35,15 +37,17 @@ struct lookup merged_index(struct store *store, const struct hub_keys *keys, con
 uint64_t merged_make_key(const char *estate, int32_t building,
                          const struct person_details *details);
 
-/* For an `attend`: the id that this op has merged into its `person`. NULL for every other op. */
+/* For an `attend` hook: returns the id that this op has merged into its `person`, or NULL for any
+ * other op. */
 const char *merged_find_duplicate(struct application *a);
-/* Deletes the duplicate's row in a table of the feed. */
+/* Removes the merged duplicate's row of this table from the feed, so that kiosks delete it. */
 void merged_recall(struct application *a, const char *table);
 
 /* ---- for the mechanism ---- */
 
 enum reason merged_why_not(struct application *a, const struct person *kept);
-/* `kept` is as it was before the op. Returns whether its envelope has to stay. */
+/* Applies a merge of two register entries. `kept` is the remaining resident as before the op.
+ * Returns whether that entry's previous envelope must be kept instead of erased. */
 bool merged_apply(struct application *a, const struct person *kept);
 void merged_note_apart(struct application *a, const char *person);
 void merged_redirect(struct application *a);

@@ -15,13 +15,15 @@
 #include "lib/db/columns.h"
 #include "lib/db/rehearsal.h"
 
-/* Of one call of quick_copy_catch_up, which kiosks wait for. */
+/* The most residents that one call of quick_copy_catch_up examines, and decrypts, because kiosks
+ * wait for it. */
 constexpr int LOOKED_AT_MOST = 1000;
 constexpr int OPENED_MOST = 100;
-/* The op up to which all residents have their copies. */
+/* The key in the table meta for the op row up to which all residents have a fast-to-decrypt copy of
+ * their details. */
 #define META_COPIED "residents_copied"
 
-/* A copy is these texts in this order, each with its NUL. */
+/* The copy of a resident's details consists of these strings in this order, each with its NUL. */
 #define FIELDS(details)                                                                            \
     {&(details)->name,    &(details)->phone,   &(details)->unit,                                   \
      &(details)->room,    &(details)->born,    &(details)->sex,                                    \
@@ -74,7 +76,8 @@ struct value_marks quick_copy_mark_values(const struct copy_key *key, const char
     return marks;
 }
 
-/* They are stored in hexadecimal, with the high byte of each first. */
+/* The size of an entry's value hashes. They are stored in hexadecimal, with the high byte of each
+ * first. */
 enum { VALUE_BYTES = 2 * ENTRY_VALUES };
 
 static void write_value_marks(struct value_marks marks, char out[2 * VALUE_BYTES + 1])
@@ -269,9 +272,9 @@ bool quick_copy_catch_up(struct store *store, const struct hub_keys *keys)
 {
     int64_t copied = store_meta_int(store, META_COPIED, 0);
     int looked_at = 0, opened = 0;
-    /* SQLite starts at the first of two lower bounds; the second only selects the partial index.
-     * Without the sum it would compile the statement again at each call, to test ?1 against that
-     * index. */
+    /* Of the two lower bounds on r.op, SQLite seeks to the first; the second only makes it use the
+     * partial index. Without the "+ 0" it would compile the statement again at each call, to test
+     * ?1 against that index. */
     struct query *query =
         db_query(store->db,
                  "SELECT r.op, EXISTS (SELECT 1 FROM resident_copy c WHERE c.op = r.op"
@@ -294,8 +297,8 @@ bool quick_copy_catch_up(struct store *store, const struct hub_keys *keys)
 
 /* ---- erasing ---- */
 
-/* False: the op has no copy, or its entry has left the register for good, as by an undone import.
- */
+/* Finds the resident whose details this op stored. Returns false if resident_copy has no row for
+ * the op, or the entry has left the register for good, as by an undone import. */
 static bool find_copied(struct store *store, int64_t op, struct person *out)
 {
     struct query *row = db_query(store->db,
@@ -308,7 +311,8 @@ static bool find_copied(struct store *store, int64_t op, struct person *out)
     return is_found;
 }
 
-/* Once a resident is erased, no cell has to be compared with her former values. */
+/* Deletes the hashes of an erased resident's values, because no imported cell has to be compared
+ * with them any more. */
 static void forget_values(struct db *db, const struct person *person)
 {
     db_run(db, "UPDATE resident_copy SET value_marks = '' WHERE op = ?1", "i", person->op);

@@ -23,20 +23,21 @@ enum { QUICK_COPY_MARK_DAYS = 3 * 365 };
 struct due_row;
 
 struct person_marks {
-    uint32_t home;  /* 16 bits, of the name and the building */
-    uint32_t birth; /* of the name and the day of birth; 0: that is not known */
-    uint32_t phone; /* 16 bits, of the name and the phone number; 0: it is not known */
+    uint32_t home;  /* a 16-bit hash of the name and the building */
+    uint32_t birth; /* a hash of the name and the date of birth; 0 if that is unknown */
+    uint32_t phone; /* a 16-bit hash of the name and the phone number; 0 if that is unknown */
 };
-/* Marks are made from the name's normal form. Releases before 0.7 used the name as typed. */
+/* Returns the marks (short keyed hashes) by which an import recognises a person. They are made from
+ * the name's normal form; releases before 0.7 used the name as typed. */
 struct person_marks quick_copy_make_marks(const struct copy_key *key, const char *estate,
                                           int32_t building, const struct person_details *details,
                                           bool is_as_typed);
 bool quick_copy_find_marks(struct store *store, int64_t op, struct person_marks *out);
 
-/* The values of an entry are those of enum detail, and then these. */
+/* The indexes of a register entry's values: first those of enum detail, and then these. */
 enum { ENTRY_BUILDING = DETAILS, ENTRY_UNIT, ENTRY_ROOM, ENTRY_VALUES };
 struct value_marks {
-    bool are_known; /* Releases up to 0.9 kept none. */
+    bool are_known; /* False for entries of releases up to 0.9, which kept no hashes of values. */
     uint16_t of[ENTRY_VALUES];
 };
 struct value_marks quick_copy_mark_values(const struct copy_key *key, const char *estate,
@@ -47,37 +48,41 @@ struct former_marks {
     struct value_marks values;
     const char *estate;
     int32_t building;
-    bool is_first; /* They are of the entry that made the resident. */
+    bool is_first; /* The hashes are those of the first version of the resident's entry. */
     bool is_imported;
 };
-/* The marks of all former entries, each under the hash_part of its resident's id. The latest
- * comes first. */
+/* Returns the hashes of all former versions of register entries, each under the hash_part of its
+ * resident's id. The latest comes first. */
 struct lookup quick_copy_index_former(struct store *store, struct arena *arena);
 
 /* Reads the details of many residents. */
 struct quick_reader {
     struct store *store;
-    const struct hub_keys *keys; /* NULL: nothing can be opened */
+    const struct hub_keys *keys; /* NULL if nothing can be decrypted */
     struct copy_key key;
 };
 void quick_reader_init(struct quick_reader *reader, struct store *store,
                        const struct hub_keys *keys);
 void quick_reader_fini(struct quick_reader *reader);
-/* The texts are in the arena. False: the envelope of that op is erased. */
+/* Reads the resident's details from this op, with texts in the arena. Returns false if the op's
+ * envelope is erased. */
 bool quick_reader_open(const struct quick_reader *reader, int64_t op, struct arena *arena,
                        struct person_details *out);
-/* The same for a caller that has selected resident_copy.box itself. `box` may be NULL. */
+/* Like quick_reader_open, for a caller that has selected resident_copy.box itself. `box` may be
+ * NULL. */
 bool quick_reader_open_box(const struct quick_reader *reader, int64_t op, const unsigned char *box,
                            size_t len, struct arena *arena, struct person_details *out);
 
-/* Stores the copy for a resident's current envelope. */
+/* Stores a copy of the resident's current details, encrypted with `key`, which is faster to read
+ * than the envelope. */
 void quick_copy_put(struct store *store, const struct copy_key *key, const struct person *person,
                     const struct person_details *details);
-/* Makes a few of the missing copies, within the caller's batch. Returns whether more may be
- * missing. */
+/* Makes a few of the missing fast-to-decrypt copies of residents' details, within the caller's
+ * transaction. Returns whether more may be missing. */
 bool quick_copy_catch_up(struct store *store, const struct hub_keys *keys);
 
-/* The feature's `heard`, which erases a copy with its envelope, and the job that deletes marks. */
+/* The feature's `heard` hook, which erases the copy of a resident's details when their envelope is
+ * erased, and the timed job that deletes the hashes of former details. */
 void quick_copy_hear(struct application *a);
 void quick_copy_forget_marks(struct store *store, const struct due_row *due, instant now);
 

@@ -1,4 +1,4 @@
-/* How residents refer to the content (core/store/records/reference.h). */
+/* Lists the content that residents refer to (core/store/records/reference.h). */
 #include <string.h>
 
 #include "base/str.h"
@@ -6,7 +6,8 @@
 #include "core/store/records/reference.h"
 #include "features/residents/content.h"
 
-/* The buildings of a removed estate count as found, because the estate itself is reported. */
+/* Looks up a building that residents refer to. The buildings of a removed estate count as found,
+ * because the missing estate itself is reported. */
 static const char *find_building(const struct reference_target *target)
 {
     return catalogue_find_estate(target->catalogue, strchr(target->id, ' ') + 1) != nullptr
@@ -35,7 +36,8 @@ static const struct reference_row references[] = {
      "SELECT station, building || ' ' || estate, count(*), '' FROM resident"
      " WHERE state NOT IN('moved', 'died') GROUP BY station, estate, building",
      find_building, MSG_DANGLING_RESIDENTS},
-    /* A resident's classes are encrypted, so everybody may be concerned. */
+    /* A resident's classes of need are encrypted, so every resident counts as possibly referring to
+     * each class. */
     {KIND(HARDSHIP),
      "SELECT p.station, c.id, p.n, '' FROM (SELECT station, count(*) AS n FROM resident"
      " WHERE state NOT IN('moved', 'died') GROUP BY 1) AS p JOIN content c ON c.kind = 'hardship'",

@@ -145,7 +145,8 @@ void card_find_erased(struct store *store, const struct hub_keys *keys,
     }
 }
 
-/* The next visitor's errand may name a card that was still in use, but has another phone number. */
+/* Returns whether the ticket in row `op` really belongs to the card. The next visitor's ticket may
+ * name a card that was still in use at the kiosk, but has another phone number. */
 static bool is_listed(struct store *store, const struct hub_keys *keys, const char *card,
                       int64_t op)
 {
@@ -160,7 +161,8 @@ bool card_find_of_errand(struct store *store, const struct hub_keys *keys, int64
     json_t *person = envelope_open(store, keys, op, nullptr);
     (void)str_copy(card, CARD_ID_SIZE, row_text(person, "card"));
     json_decref(person);
-    /* If the errand's visit made a card, that is the next card from its kiosk. */
+    /* If a card was issued during the same visit as the ticket, it is the next card issued by that
+     * kiosk. */
     struct query *query = db_query(store->db,
                                    "SELECT c.id, c.op, t.number, t.lead FROM ticket t"
                                    " JOIN op own ON own.n = t.op JOIN card c ON c.op > t.op"

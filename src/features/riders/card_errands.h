@@ -15,28 +15,31 @@
 #include "core/store/store.h"
 
 #define CARD_LINKS "card_links"
-/* The details also say when staff last corrected the "phone" and the "door". */
+/* The key under which a card's details record when staff last corrected its "phone" and "door". */
 #define CARD_CORRECTED "card_corrected"
 
-/* Returns the details in the envelope of this op and of its additions, or NULL if they are erased.
- * They always have CARD_LINKS. The caller releases them. */
+/* Returns the personal details saved on a card, from the envelope of the op in row `op` and those
+ * of later additions, or NULL if they are erased. They always have the key CARD_LINKS. The caller
+ * releases them. */
 json_t *card_open_details(struct store *store, const struct hub_keys *keys, int64_t op);
 
 struct card_errands {
     const int64_t *ops; /* the rows of the ops, newest first, in the arena */
     size_t n;
 };
-/* The errands that made or used this card or the cards that it replaced. */
+/* Returns the op rows of the tickets (requests, bookings and so on) with which this card, or a card
+ * that it replaced, was issued or used. */
 struct card_errands card_find_errands(struct store *store, const struct hub_keys *keys,
                                       const char *card, struct arena *arena);
 
 struct holder;
-/* Finds the cards with erased details that filled this phone number into errands which are still
- * kept. A card that was replaced counts as its last successor. */
+/* Finds the cards whose details are erased but which filled this phone number into tickets that are
+ * still kept. A card that was replaced counts as its last successor. */
 void card_find_erased(struct store *store, const struct hub_keys *keys,
                       const unsigned char phone[HASH_SIZE], struct holder *out);
 
-/* Finds the card that the errand in this row made or used. That card may have ended. */
+/* Finds the card that was issued or used with the ticket whose op is in row `op`. That card may no
+ * longer be valid. */
 bool card_find_of_errand(struct store *store, const struct hub_keys *keys, int64_t op,
                          char card[CARD_ID_SIZE]);
 

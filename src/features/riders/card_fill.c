@@ -17,15 +17,17 @@
 #include "features/riders/card_errands.h"
 #include "features/riders/card_relink.h"
 
-/* The table `stage` has such a row, with the op's row as its key, for each envelope that waits.
- * Its body is empty, or the row of the newest card that card_relink has tried. */
+/* The `tbl` value of the rows in the table `stage` for envelopes that wait to be filled from a
+ * card. The key is the op's row. The body is empty, or the row of the newest card that card_relink
+ * has tried. */
 #define WAITING "'by_card'"
-/* It has such a row, with the card's id as its body, for an addition that came before its card. */
+/* The `tbl` value of the rows in the table `stage` for ops that add to a card but arrived before
+ * it. The body is the card's id. */
 #define EARLY "'card_add'"
 
 /* ---- filling ---- */
 
-/* Returns NULL unless the card is in force and has saved details. */
+/* Returns the personal details saved on the card, or NULL if it is not valid or has none. */
 static json_t *open_details(struct store *store, const struct hub_keys *keys, const char *card)
 {
     if (card_find(store, card, store->env->wall(store->env->ctx)) != CARD_IN_FORCE ||
@@ -40,7 +42,8 @@ static json_t *find_door(const json_t *details, const char *part)
     return json_object_get(json_object_get(details, part), "door");
 }
 
-/* Jansson ignores a value that is NULL, so a missing detail changes nothing. */
+/* Copies the card's details that the op asks for into its personal data `person`. Jansson ignores a
+ * NULL value, so a missing detail changes nothing. */
 static void copy_details(const json_t *details, json_t *person)
 {
     const json_t *fill = json_object_get(person, "fill");
@@ -86,7 +89,8 @@ static void seal(struct store *store, const json_t *person, struct card_filling 
     xfree_wiped(text, plain.len);
 }
 
-/* An envelope that has to wait keeps the card's id as its contact key. */
+/* Fills the envelope in `out` with the details from the card that it names. An envelope that has to
+ * wait keeps the card's id as its contact key. */
 static void fill(struct store *store, const struct hub_keys *keys, struct card_filling *out)
 {
     struct envelope *envelope = &out->envelope;
@@ -109,7 +113,8 @@ static void fill(struct store *store, const struct hub_keys *keys, struct card_f
         memcpy(envelope->contact, card, HASH_SIZE);
     } else if (is_asked) {
         copy_details(details, person);
-        /* After a restore, another kiosk may still bring the missing detail. */
+        /* If the card lacks a detail, the "fill" request is kept, because after a restore another
+         * kiosk may still bring that detail. */
         if (details == nullptr || !lacks_detail(details, json_object_get(person, "fill"))) {
             json_object_del(person, "fill");
         }
@@ -147,7 +152,8 @@ static const char *find_grid(struct store *store, const char *id, const char *st
     return estate != nullptr && catalogue_is_for(estate->station, station) ? estate->grid : "";
 }
 
-/* The verdict keeps the grid, because a rebuild opens no envelope. */
+/* Sets the grid of a request whose address came from a card. The verdict stores the grid, because a
+ * rebuild decrypts no envelope. */
 static void set_grid(struct application *a)
 {
     char station[KIOSK_ID_SIZE];
@@ -194,8 +200,8 @@ static void note_waiting(struct application *a)
     }
 }
 
-/* A grid that the form, staff or a correction chose stays, because a rebuild would bring it back.
- */
+/* Sets the request's area (grid) from the estate on the card. An area that the form, staff or a
+ * correction chose is not replaced, because a database rebuild would bring it back. */
 void card_fill_set_grid(struct store *store, int64_t op, const char *estate)
 {
     struct verdict verdict;
@@ -230,7 +236,7 @@ void card_fill_set_grid(struct store *store, int64_t op, const char *estate)
 #define KEPT_ENVELOPE                                                                              \
     " FROM envelope e JOIN op o ON o.n = e.op WHERE e.op = ?1 AND e.box IS NOT NULL"
 
-/* Returns false if the envelope has to wait longer. */
+/* Fills a stored envelope from its card. Returns false if the envelope has to wait longer. */
 static bool fill_stored(struct store *store, const struct hub_keys *keys, int64_t op)
 {
     struct card_filling filling = {.box = nullptr};
@@ -261,7 +267,8 @@ static bool fill_stored(struct store *store, const struct hub_keys *keys, int64_
     return is_whole && !must_wait(envelope);
 }
 
-/* Returns false if the envelope has to wait longer. */
+/* Links a stored envelope to its card again (card_relink.h). Returns false if the envelope has to
+ * wait longer. */
 static bool relink_stored(struct store *store, const struct hub_keys *keys,
                           const struct contact_cost *cost, int64_t op, int64_t tried)
 {
@@ -345,7 +352,8 @@ static void add_parts(struct application *a)
     }
 }
 
-/* After a restore, the kiosks send their ops again in any order. */
+/* Remembers ops that add to a card but arrive before it, and applies them when the card comes.
+ * After a restore, the kiosks send their ops again in any order. */
 static void add_early_parts(struct application *a)
 {
     const char *card = row_text(a->body.json, "card");

@@ -18,25 +18,30 @@
 
 struct card_filling {
     struct envelope envelope;
-    unsigned char *box;           /* The caller frees it. */
-    char estate[CONTENT_ID_SIZE]; /* of the card's door, for apply_context */
+    unsigned char *box; /* The newly encrypted data, which the caller frees. */
+    /* the estate of the address saved on the card, for apply_context */
+    char estate[CONTENT_ID_SIZE];
 };
 
-/* Returns the envelope to apply the op with: `sent`, which may be NULL, or the one in *out. A card
- * that has ended fills in nothing, and the errand then has no contact. */
+/* Fills in an op's personal details from the visitor's card that it names. Returns the envelope to
+ * apply the op with: `sent`, which may be NULL, or the one in *out. A card that is no longer valid
+ * fills in nothing, and the ticket then has no contact details. */
 const struct envelope *card_fill(struct store *store, const struct hub_keys *keys, const char *body,
                                  const struct envelope *sent, struct card_filling *out);
 
-/* An op that its kiosk sends again after a restore has lost its contact key, without which nobody
- * could stop or replace a card. This derives the key again, and takes tens of milliseconds. */
+/* Derives an envelope's contact key (the hash of its phone number) again, which takes tens of
+ * milliseconds. An op that its kiosk sends again after a restore has lost that key, without which
+ * nobody could block or replace a card. */
 void card_recover_contact(struct store *store, const struct hub_keys *keys,
                           const struct contact_cost *cost, struct envelope *envelope);
 
-/* Hub: the request in this row took its door from a card, and that door is in this estate. */
+/* At the hub: sets the grid (网格) of the request in row `op`, whose address came from a card and
+ * is in this estate. */
 void card_fill_set_grid(struct store *store, int64_t op, const char *estate);
 
-/* Hub, in a batch: fills the envelopes that had to wait. A long voice note follows its op in parts,
- * and a restored hub may hear of an errand before it hears of the card. */
+/* At the hub, inside a transaction: fills in card details for the envelopes that had to wait. A
+ * long voice note follows its op in parts, and a restored hub may receive a ticket before its
+ * card. */
 void card_fill_catch_up(struct store *store, const struct hub_keys *keys,
                         const struct contact_cost *cost);
 

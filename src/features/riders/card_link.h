@@ -7,10 +7,11 @@
 
 #include "core/store/store.h"
 
-/* The staff page; the ticket follows. */
+/* The path of the staff page that links a ticket to a card. The caller appends the ticket
+ * number. */
 #define CARD_LINK_PATH "card_link/"
 
-/* Hub: whether a card could list this ticket. */
+/* At the hub: returns whether staff may link this ticket to a resident's card. */
 bool card_link_is_offered(struct store *store, const char *ticket);
 
 #endif

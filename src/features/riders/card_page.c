@@ -1,4 +1,5 @@
-/* The staff page on which a lost card is stopped, and replaced if there is a new one. */
+/* The staff page on which a resident's lost card is blocked ("stopped"), and replaced if there is a
+ * new one. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -17,12 +18,13 @@
 #include "features/riders/card_errands.h"
 #include "features/riders/confirmation.h"
 
-/* The same form without the question for the new card. */
+/* The path of the form that only stops a card, without asking for a new one. */
 #define STOP_PATH CARD_CONFIRMATION_PATH "/stop"
 #define NO_OLD_CARD "none"
 
-/* Staff name the card as well as the number, because a stranger may hold that number's newest card.
- * `id` stays empty unless the field has a card's code. */
+/* Asks for the code printed on the new card, and writes that card's id to `id`, which otherwise
+ * stays empty. The phone number alone is not enough, because a stranger may hold the newest card
+ * issued for it. */
 static void ask_new_card(struct ledger_call *call, char id[CARD_ID_SIZE])
 {
     struct code code;
@@ -44,7 +46,8 @@ static void ask_new_card(struct ledger_call *call, char id[CARD_ID_SIZE])
     }
 }
 
-/* A store does not record at which cost its contact keys were made, so both are tried. */
+/* Finds the cards issued for a phone number. A database does not record at which hashing cost its
+ * phone numbers were hashed, so both costs are tried. */
 static void find_cards(struct ledger_call *call, const char *phone, struct holder *out)
 {
     const struct contact_cost *const costs[] = {&contact_cost_least, &contact_cost_real};
@@ -74,7 +77,8 @@ static const char *ask_phone(struct ledger_call *call, const char *new_card, str
     return phone;
 }
 
-/* A plain card may have been ended by anybody. */
+/* Returns whether this phone number's holder may replace the card. An ended card that never had
+ * saved details qualifies too, because anybody may have ended it. */
 static bool can_be_replaced(struct ledger_call *call, const struct holder *holder, const char *card)
 {
     unsigned char phone[HASH_SIZE];
@@ -84,7 +88,7 @@ static bool can_be_replaced(struct ledger_call *call, const struct holder *holde
                 : card_find_parts(call->store, card) == 0);
 }
 
-/* The staff of any station read this, so a full name is cut to its first character. */
+/* Returns a name masked to its first character, because the staff of any station read it. */
 static const char *cut_name(struct ledger_call *call, const char *full)
 {
     size_t len = 0;
@@ -105,7 +109,9 @@ static const char *read_name(struct ledger_call *call, const char *card)
     return name;
 }
 
-/* An errand's "name" is a surname or a full name. A missing name or title differs from none. */
+/* Returns whether the personal data of a ticket (`errand`) names a different person than the card.
+ * A ticket's "name" is a surname or a full name, and "address" is the salutation. A missing name or
+ * salutation conflicts with nothing. */
 static bool names_another(const json_t *errand, const json_t *card)
 {
     const char *name = row_text(errand, "name"), *title = row_text(errand, "address");
@@ -115,8 +121,9 @@ static bool names_another(const json_t *errand, const json_t *card)
            (title[0] != '\0' && own_title[0] != '\0' && !str_equal(title, own_title));
 }
 
-/* A stopped card's own name is erased, but its errands, which would move, still have theirs.
- * Returns the first of those that is not the new card's, or "". */
+/* Returns the first name on the old card's tickets that is not the new card's, or "". A blocked
+ * card's own name is erased, but its tickets, which would move to the new card, still have
+ * theirs. */
 static const char *find_other_name(struct ledger_call *call, const struct holder *holder,
                                    const char *old, const char *new_card)
 {
@@ -158,8 +165,9 @@ static struct ledger_option describe(struct ledger_call *call, const char *card,
                                           text_clock(call->arena, at))};
 }
 
-/* Staff need not choose if the number's only old card has stopped, or has the new card's name.
- * The caller checks the names on a stopped card's errands. */
+/* Returns whether staff need not choose which old card is meant: the phone number has only one, and
+ * that is blocked or has the new card's name. The caller checks the names on a blocked card's
+ * tickets. */
 static bool is_obvious(struct ledger_call *call, const struct holder *holder,
                        const struct ledger_option *old, const char *new_card)
 {
@@ -181,7 +189,8 @@ static const char *ask_old_card(struct ledger_call *call, const struct holder *h
                                 const char *new_card)
 {
     bool has_new = new_card[0] != '\0';
-    struct holder erased = {.n = 0}; /* perhaps by a finder */
+    /* cards whose details were erased, perhaps by somebody who found them */
+    struct holder erased = {.n = 0};
     if (has_new) {
         card_find_erased(call->store, call->keys, holder->keys[0], &erased);
     }
@@ -229,7 +238,8 @@ static const char *ask_old_card(struct ledger_call *call, const struct holder *h
                                                     .options_len = n});
 }
 
-/* The old card's details are erased with it, so the op carries its links on. */
+/* Returns the page action whose op replaces the old card. The op carries the old card's links to
+ * tickets, because that card's details are erased with it. */
 static struct ledger_deed *make_deed(struct ledger_call *call, const char *old, const char *card,
                                      const char *phone)
 {

@@ -25,8 +25,8 @@ bool card_relink_is_needed(const struct application *a)
            (envelope->later_len > 0 || !has_hash(a->store, envelope, a->op->envelope_hash));
 }
 
-/* Without a phone number the key was the card's id. The op's hash covers the key, so only that card
- * fits. */
+/* Finds the card of a ticket without a phone number, whose contact key was the card's id, by trying
+ * each card after `*tried`. The op's hash covers that key, so only the right card fits. */
 static bool try_cards(struct store *store, struct envelope *envelope, const void *hash,
                       int64_t *tried)
 {

@@ -17,7 +17,8 @@ bool card_is_confirmed(struct store *store, const unsigned char key[HASH_SIZE])
 
 /* ---- the ops ---- */
 
-/* A card works at every station, so the staff of every station may confirm it. */
+/* Returns whether the op's author may confirm a card. A card works at every station, so the staff
+ * of any station may. */
 static bool may_confirm(struct application *a)
 {
     struct member member;
@@ -26,8 +27,9 @@ static bool may_confirm(struct application *a)
             member_may(member.role, RIGHT_THINGS, &(struct right_matter){.is_of_station = true}));
 }
 
-/* A card has at most one successor, so that two people never list the same errands. Only the
- * staff page can tell whose an erased card was, because that takes opening its errands. */
+/* Returns whether `card` may replace `old`. A card has at most one successor, so that two people
+ * never see the same tickets. Only the staff page can tell whose an erased card was, because that
+ * takes decrypting its tickets. */
 static bool can_replace(struct application *a, const char *card, const char *old)
 {
     struct holder holder;

@@ -13,18 +13,19 @@
 
 #include "core/store/store.h"
 
-/* The path of the staff page. */
+/* The path of the staff page for blocking and replacing a lost card. */
 #define CARD_CONFIRMATION_PATH "cards"
 extern const struct ledger card_staff_page;
 
-/* For so long, a stopped card can still be replaced. */
+/* A stopped card can still be replaced for this many days. */
 enum { CARD_STOP_KEPT_DAYS = 90 };
 
 /* Returns whether the card with this key has replaced another. */
 bool card_is_confirmed(struct store *store, const unsigned char key[HASH_SIZE]);
 
-/* Hub, in a batch: records that the holder of `card`, which is any text, has proved the number with
- * this contact key. ERR_NOT_FOUND: the card is not in force, or was made with another number. */
+/* At the hub, inside a transaction: records that the holder of `card`, an unchecked id, has
+ * verified the phone number whose hash is `contact`. Returns ERR_NOT_FOUND if the card is not
+ * valid, or was issued for another phone number. */
 enum status card_confirm_number(struct store *store, const char *card,
                                 const unsigned char contact[HASH_SIZE], instant now) MUST_CHECK;
 

@@ -16,7 +16,8 @@ static void read_amenity(struct reader *reader, const json_t *row, void *out)
     amenity->found_by = read_text(reader, row, "found_by");
     amenity->essential = essentials_read(reader, row);
     if (amenity->essential != ESSENTIAL_COUNT && strcmp(amenity->icon, "wrench") == 0) {
-        amenity->icon = essentials_get_icon(amenity->essential); /* That is the form's default. */
+        /* "wrench" is only the editor form's default, so use the essential's own icon. */
+        amenity->icon = essentials_get_icon(amenity->essential);
     }
     amenity->things = read_string(reader, row, "things");
     amenity->broken_until = read_day(reader, row, "broken_until");
@@ -84,7 +85,8 @@ static void add_amenities(struct search_list *items)
     }
 }
 
-/* The amenities that a page lists count as its line. Only this page answers for a lacking one. */
+/* Makes a page that lists amenities searchable by their names. It is also the only search result
+ * for an essential amenity that the station lacks. */
 static void describe_page(const struct search_list *items, const struct page *page,
                           struct search_item *item)
 {

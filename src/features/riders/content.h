@@ -8,22 +8,26 @@
 struct amenity {
     const char *id, *station, *icon;
     struct text name, line, found_by;
-    enum essential essential; /* ESSENTIAL_COUNT: it is none of them */
-    const char *things;       /* how the codes on its things begin (core/domain/code.h), or "" */
+    enum essential essential; /* ESSENTIAL_COUNT if the amenity is none of the essentials */
+    /* the prefix of the label codes on the amenity's items (core/domain/code.h), or "" */
+    const char *things;
     struct amenity_use use;
-    day_number broken_until; /* of no use until this day is over; 0: staff have said nothing */
+    /* the amenity is out of order until this day is over; 0 if staff have not said so */
+    day_number broken_until;
 };
 
 struct gift {
     const char *id, *station, *icon;
     struct text name, line;
-    day_number from, until; /* on these days; 0: no limit */
-    int32_t closes_s;       /* it is over at this second of the day; 0: it lasts all day */
-    uint32_t weekday_mask;  /* bit 0 Monday … */
+    day_number from, until; /* the days on which the gift is offered; 0 means no limit */
+    /* the second of the day at which the offer ends; 0 if it lasts all day */
+    int32_t closes_s;
+    uint32_t weekday_mask; /* one bit for each weekday; bit 0 is Monday */
 };
 
 const struct amenity *catalogue_find_amenity(const struct catalogue *catalogue, const char *id);
-/* The n-th of what there is now or later today for who checks in there; NULL: no more. */
+/* Returns the n-th gift that riders who check in at the station can get now or later today, or NULL
+ * after the last. */
 const struct gift *catalogue_gift(const struct catalogue *catalogue, const char *station,
                                   instant now, size_t n);
 

@@ -9,7 +9,8 @@
 const char *essentials_get_word(enum essential essential);
 struct text essentials_get_name(enum essential essential);
 const char *essentials_get_icon(enum essential essential);
-/* The words of an amenity's key `essential`. The last one has the value ESSENTIAL_COUNT. */
+/* The allowed values of an amenity's content key `essential`. The last one stands for
+ * ESSENTIAL_COUNT. */
 #define ESSENTIAL_OR_OTHER_LIST(X) ESSENTIAL_LIST(X) X(OTHER, "other")
 struct json_t;
 struct reader;
@@ -22,7 +23,8 @@ struct lacking_amenity {
     struct text name, nearest; /* `nearest` may be empty. */
     enum essential essential;
 };
-/* Leaves out an essential that the station has added as an amenity since. */
+/* Lists the essentials that the station says it lacks, except any that it has added as an amenity
+ * since. */
 size_t essentials_list_lacking(const struct catalogue *catalogue, const char *station_id,
                                struct lacking_amenity out[ESSENTIAL_COUNT]);
 

@@ -1,4 +1,4 @@
-/* How open reports about amenities refer to the content (core/store/records/reference.h). */
+/* Lists the content that open reports about amenities refer to (core/store/records/reference.h). */
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/content_checks.h"
 #include "core/store/records/reference.h"

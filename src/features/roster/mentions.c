@@ -25,12 +25,12 @@ enum scope { SCOPE_ALL, SCOPE_STALE, SCOPE_PRESSING };
 
 struct finder {
     enum scope scope;
-    const char *id; /* NULL: everybody */
+    const char *id; /* the member to search for, or NULL for everybody */
     const struct mention_search *search;
     const struct catalogue *catalogue;
     struct colleagues staff;
     const struct member *member;
-    const struct named_text *texts; /* that may name somebody who is asked for */
+    const struct named_text *texts; /* the content that may name one of the members searched for */
     const struct mention *first, **end;
 };
 
@@ -44,7 +44,8 @@ static bool has_left(const struct finder *finder, const char *station)
     return departed_has_left(&finder->staff, finder->member, station);
 }
 
-/* A member's former posts come first, so a place that is found twice is stale if it ever was. */
+/* Adds a mention, unless it is listed already. A member's former posts are searched first, so a
+ * place that is found twice keeps its stale flag. */
 static void add(struct finder *finder, enum mention_kind kind, bool is_stale, const char *label,
                 const char *path)
 {
@@ -56,7 +57,8 @@ static void add(struct finder *finder, enum mention_kind kind, bool is_stale, co
         (!is_stale || (finder->scope == SCOPE_PRESSING && !is_pressing))) {
         return;
     }
-    /* An object with a rule of its own is not listed again for its text, nor a phone twice. */
+    /* Skip duplicates: a content object that was already found as a duty, area or the like is not
+     * listed again because its text has the name, nor is a phone listed twice. */
     for (const struct mention *old = finder->first; old != nullptr; old = old->next) {
         bool is_same_place = path != nullptr && old->path != nullptr && str_equal(old->path, path);
         if (str_equal(old->member, finder->member->id) && is_same_place &&
@@ -91,7 +93,8 @@ static const char *editor_path(const struct finder *finder, enum content_kind ki
                         station[0] != '\0' ? "?station=" : "", station);
 }
 
-/* The station's phone takes her place, which is of no use if it is her own. */
+/* Adds a mention if the member's mobile number is also one of the station's phones. The station's
+ * phone stands in for a member who has left, which is of no use if it is that member's own. */
 static void compare_phone(struct finder *finder, const char *of_station, const char *phone,
                           bool is_stale)
 {
@@ -109,10 +112,10 @@ static void compare_phone(struct finder *finder, const char *of_station, const c
     }
 }
 
-/* Its weekdays or else its next date, and its hours. */
+/* Returns a duty's weekdays, or else its next date, and its hours. */
 static const char *say_shift(const struct mention_search *search, const struct duty *duty)
 {
-    /* 5 January 1970 */
+    /* A_MONDAY is the day number of 5 January 1970. */
     constexpr int DAYS = 7;
     constexpr int A_MONDAY = 4;
     const char *days[DAYS] = {nullptr};
@@ -198,7 +201,8 @@ static void find_grid(struct finder *finder, const struct grid *grid)
     }
     bool is_named = departed_is_in_grid(&finder->staff, finder->member, grid);
     bool is_alone = member_has_grid(finder->member, grid->id) && !has_other_officer(finder, grid);
-    /* This goes through all accounts, so it is asked only for a grid that has a mention. */
+    /* departed_has_left_grid goes through all accounts, so it is called only for a grid that has a
+     * mention. */
     bool is_stale =
         (is_named || is_alone) && departed_has_left_grid(&finder->staff, finder->member, grid);
     if (is_named) {
@@ -272,7 +276,8 @@ static void find_posts(struct finder *finder, const char *station)
     }
 }
 
-/* Makes this the member whose mentions are found. False: she is unknown, or not asked for. */
+/* Selects the member whose mentions are found next. Returns false if the member is unknown or not
+ * searched for. */
 static bool choose(struct finder *finder, const char *id)
 {
     for (size_t i = finder->staff.len; i-- > 0;) {
@@ -309,8 +314,9 @@ static void find_files(struct finder *finder, const char *station)
     }
 }
 
-/* An officer may end a colleague's card, but only a manager changes an account. The manager may
- * want it to stay as it is, so this lapses when the card's name is erased. */
+/* Finds accounts that still have an area (grid) although their roster card has ended. A community
+ * worker may end a colleague's card, but only a manager changes an account. The manager may want it
+ * to stay as it is, so this is reported only until the name on the card is erased. */
 static void find_rights(struct finder *finder, const char *station)
 {
     const struct mention_search *search = finder->search;
@@ -383,7 +389,8 @@ static void find_card(struct finder *finder, const struct warden_link *link, con
     }
 }
 
-/* Only a warden who has moved can have something at another station than her own. */
+/* Finds a warden's mentions at one station. Only a warden who has moved can have any at another
+ * station than their own. */
 static void find_warden(struct finder *finder, const struct warden_link *link, const char *station)
 {
     const struct estate *estate = catalogue_find_estate(finder->catalogue, link->estate);
@@ -413,7 +420,8 @@ static const char *name_object(const json_t *object, enum lang lang)
     return own[0] != '\0' ? own : row_text(object, "id");
 }
 
-/* A duty that is over, and a helper's badge that is retired, send nobody to her. */
+/* Returns whether this content object has the staff member's name but directs nobody to that
+ * person, as with a duty that is over or a retired helper's badge. */
 static bool is_harmless(const struct finder *finder, enum content_kind kind, const json_t *object)
 {
     const char *member = row_text(object, "member");
@@ -503,7 +511,8 @@ static const struct named_text *read_texts(const struct finder *finder)
     return named_texts_find(finder->search->store, names, n, arena);
 }
 
-/* The catalogue is not read anew, because callers hold it. */
+/* Lists the places that name staff members. It uses the content version that the callers already
+ * hold, without reloading it. */
 static const struct mention *list(const struct mention_search *search,
                                   struct mention_accounts accounts, enum scope scope,
                                   const char *id)

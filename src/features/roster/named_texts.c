@@ -5,15 +5,16 @@
 #include "base/str.h"
 #include "lib/db/db.h"
 
-/* A name's beginning is two Chinese characters. */
+/* Names are looked up by their beginning, which is two Chinese characters. */
 constexpr int BEGINNING_BYTES = 6;
 constexpr int SLOT_BITS = 16;
 
 struct names {
     const char *const *all;
     size_t n;
-    bool has_short;                /* Some name is shorter than a beginning. */
-    bool has_slot[1 << SLOT_BITS]; /* by the hash of a beginning */
+    bool has_short; /* Some name is shorter than BEGINNING_BYTES. */
+    /* for each hash of a name's beginning: whether any name has it */
+    bool has_slot[1 << SLOT_BITS];
 };
 
 /* Hashes the last BEGINNING_BYTES that were shifted into the window. */

@@ -9,7 +9,7 @@ struct named_text {
     const struct named_text *next;
 };
 
-/* In the order of kinds and ids. */
+/* Returns the content objects that contain any of the names, in the order of kinds and ids. */
 const struct named_text *named_texts_find(struct store *store, const char *const *names, size_t n,
                                           struct arena *arena);
 

@@ -1,4 +1,4 @@
-/* How the people in posts refer to the content (core/store/records/reference.h). */
+/* Lists the content that the people on the roster refer to (core/store/records/reference.h). */
 #include "core/i18n/msg/content_checks.h"
 #include "core/store/records/reference.h"
 #include "features/roster/content.h"

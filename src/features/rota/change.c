@@ -37,13 +37,14 @@ const char *rota_name_attends(enum duty_attends attends)
 
 /* ---- the copy ---- */
 
-/* A duty as the editor has it now, for `put`. */
+/* Returns a copy of a duty as the editor has it now, to be changed and passed to `put`. */
 static json_t *take(const struct page_edit *editor, const char *id)
 {
     return json_deep_copy(copy_object(editor->after, content_kind_word(CONTENT_DUTY), id));
 }
 
-/* Takes over the duty. One that has no day left is removed. */
+/* Stores the duty in the editor's content, and takes ownership of it. A duty that has no day left
+ * is removed. */
 static void put(struct page_edit *editor, json_t *duty)
 {
     struct thing thing = {content_kind_word(CONTENT_DUTY), json_word(duty, "id"), "", ""};
@@ -53,7 +54,8 @@ static void put(struct page_edit *editor, json_t *duty)
     json_decref(duty);
 }
 
-/* Adds the day to the duty's dates or weekdays, or takes it out. Dates before the last week go. */
+/* Adds the day to the duty's dates or weekdays, or takes it out. Dates before the last week are
+ * dropped. */
 static void set_day(const struct page_edit *editor, json_t *duty, day_number day, bool is_in)
 {
     const json_t *dates = json_object_get(duty, "dates");
@@ -103,7 +105,8 @@ static bool is_alike(const json_t *a, const json_t *b)
     return is;
 }
 
-/* Gives the day to a duty like this one, which is taken over. It is new only if there is none. */
+/* Adds the day to an existing duty that is like `like`, or else to a new one. Takes ownership of
+ * `like`. */
 static void give(struct page_edit *editor, json_t *like, day_number day, bool is_weekly)
 {
     struct ledger_call *call = editor->call;
@@ -163,8 +166,8 @@ static void replace_all(struct page_edit *editor, const struct rota_change *chan
             rota_is_person_of(duty, &old)) {
             json_t *object = take(editor, duty->id);
             struct duty shift = *duty;
-            /* The form has shown the replaced duty's phone, which her other shifts need not have.
-             */
+            /* The form showed the replaced duty's phone. If it is unchanged, each of the person's
+             * other shifts keeps its own. */
             shift.phone =
                 str_equal(change->shift.phone, rota_find_kept_phone(call, change->replaced))
                     ? rota_find_kept_phone(call, duty)
@@ -175,8 +178,8 @@ static void replace_all(struct page_edit *editor, const struct rota_change *chan
     }
 }
 
-/* A dated duty replaces all weekly ones of its day, so the others get the date too. Not on a
- * holiday: nobody has agreed to come then. */
+/* Gives the day's other weekly duties its date too, because a dated duty replaces all weekly ones
+ * of its day. A holiday is the exception, because nobody has agreed to come then. */
 static void keep_others(struct page_edit *editor, const struct rota_change *change)
 {
     const struct ledger_call *call = editor->call;
@@ -186,7 +189,8 @@ static void keep_others(struct page_edit *editor, const struct rota_change *chan
         if (duty != change->replaced &&
             week_lists(call->catalogue, duty, call->station, change->day)) {
             json_t *dated = take(editor, duty->id);
-            /* The date alone would put its person at the station. */
+            /* A dated duty without `attends` would put its person at the station, so say "by_phone"
+             * explicitly. */
             if (duty->attends == DUTY_UNCHOSEN && rota_exceeds_desk(call, duty)) {
                 json_object_set_new(dated, "attends", json_string("by_phone"));
             }

@@ -70,7 +70,9 @@ const char *rota_say_duty(struct ledger_call *call, const struct duty *duty)
 
 bool rota_show_attends(struct ledger_call *call)
 {
-    constexpr int ASKED_MAX = LEDGER_TYPED_MAX - 4; /* The reminder leads to the rest. */
+    /* One form asks about at most this many duties. The reminder on the staff page stays until all
+     * are answered, and leads to the rest. */
+    constexpr int ASKED_MAX = LEDGER_TYPED_MAX - 4;
     struct page_edit edit = page_edit_begin(call);
     int asked = 0;
     ledger_form(call, MSG_ROTA_TITLE, "rota/attends");

@@ -1,5 +1,5 @@
-/* Offers to let duties follow the station where their hours or phones look like copies of its own.
- * The rota of earlier releases made such copies. */
+/* Finds duties whose hours or phone look like copies of the station's, and offers to make them
+ * follow the station's settings instead. The rota of earlier releases made such copies. */
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
 #include "core/i18n/msg/tables.h"
@@ -10,10 +10,13 @@
 
 struct copied {
     bool has_hours, has_phone;
-    bool is_misleading; /* The kiosk promises staff in a break, or shows an empty desk's phone. */
+    /* Because of the copy, the kiosk promises staff during a break or shows an empty desk's
+     * phone. */
+    bool is_misleading;
 };
 
-/* On a day without staff, the desk's usual hours are the duty's own. */
+/* Returns whether the duty's hours look like a copy of the desk's. On a day without staff they do
+ * not: the same hours are then the duty's own. */
 static struct copied compare_hours(const struct ledger_call *call, const struct station *station,
                                    const struct duty *duty)
 {
@@ -54,7 +57,8 @@ static struct copied find_copied(const struct ledger_call *call, const struct du
         duty->follows_hours ? (struct copied){} : compare_hours(call, station, duty);
     bool is_desks = !duty->follows_phone && str_equal(duty->phone, station->phone);
     bool has_night = station->night_phone[0] != '\0';
-    /* Without a night phone, the station's number may be the mobile that she carries. */
+    /* Without a night phone, the station's phone number may be that of the mobile which the person
+     * on duty carries. */
     copied.has_phone = (is_desks && (has_night || duty->attends != DUTY_BY_PHONE)) ||
                        (!duty->follows_phone && str_equal(duty->phone, station->night_phone));
     copied.is_misleading |= is_desks && has_night && duty->attends == DUTY_BY_PHONE &&
@@ -89,7 +93,7 @@ static void remove_copies(struct page_edit *edit, const struct duty *duty)
         (void)copy_set(edit->after, &(struct thing){"duty", duty->id, "", "starts"}, nullptr);
         (void)copy_set(edit->after, &(struct thing){"duty", duty->id, "", "ends"}, nullptr);
     }
-    /* A day shift until midnight would otherwise become the night shift. */
+    /* Clears "overnight" too, or a day shift until midnight would become the night shift. */
     const struct station *station = catalogue_find_station(edit->call->catalogue, duty->station);
     if (copied.has_hours && duty->starts_s == station->desk.opens_s) {
         (void)copy_set(edit->after, &(struct thing){"duty", duty->id, "", "overnight"}, nullptr);
@@ -107,7 +111,9 @@ static const char *say_copied(struct ledger_call *call, const struct duty *duty,
 
 bool rota_show_copies(struct ledger_call *call)
 {
-    constexpr int ASKED_MAX = 16; /* The reminder leads to the rest. */
+    /* One form asks about at most this many duties. The reminder on the staff page stays, and leads
+     * to the rest. */
+    constexpr int ASKED_MAX = 16;
     struct ledger_option options[ASKED_MAX];
     const struct duty *duties[ASKED_MAX];
     const char *all = "";

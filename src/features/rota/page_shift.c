@@ -1,4 +1,5 @@
-/* The form behind a cell of the week: who takes that shift, and how often. */
+/* The form behind a cell of the weekly rota table: who takes that shift, and whether once or every
+ * week. */
 #include "features/rota/pages.h"
 
 #include <jansson.h>
@@ -13,16 +14,17 @@
 #include "features/notifications/staff_phone.h"
 #include "features/rota/change.h"
 
-constexpr int NAME_MOST = 8; /* characters of a duty's name */
+constexpr int NAME_MOST = 8; /* the most characters in a duty's name */
 
 struct candidates {
     struct rota_person *people;
     struct ledger_option *options;
     size_t n;
-    const struct duty *replaced; /* Its person can be chosen again, for other hours. */
+    /* The replaced duty's person can be chosen again, for other hours. */
+    const struct duty *replaced;
 };
 
-/* Her name as the rota has it, if it does. */
+/* Returns the person with the name that the rota already uses for them, if it has one. */
 static struct rota_person look_up(const struct ledger_call *call, struct rota_person person)
 {
     struct rota_person found = person;
@@ -66,7 +68,8 @@ static void add(struct ledger_call *call, struct candidates *all, const struct w
                        (all->replaced == nullptr || !rota_is_person_of(all->replaced, &person))};
 }
 
-/* The colleagues who sign in here, and those whom the rota names without an account. */
+/* Lists the people who can take the shift: the station's staff accounts, and those whom the rota
+ * names without an account. */
 static struct candidates list_candidates(struct ledger_call *call, const struct week *week,
                                          const struct week_cell *cell, const struct duty *replaced)
 {
@@ -157,7 +160,8 @@ static enum rota_scope ask_scope(struct ledger_call *call, const struct week_cel
     return str_equal(id, "weekly") ? ROTA_WEEKLY : ROTA_ONCE;
 }
 
-/* Returns the duty that the path names, if any, and offers the others. */
+/* Returns the cell's duty that the URL path names, or NULL. If the cell has several duties, it also
+ * adds links to the others to the page. */
 static const struct duty *choose_duty(struct ledger_call *call, const struct week_cell *cell,
                                       const char *path)
 {

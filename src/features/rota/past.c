@@ -33,7 +33,8 @@ static void keep_station(struct db *db, const struct catalogue *catalogue, const
         }
     }
     SCOPED_FREE char *text = json_dumps(duties, JSON_COMPACT);
-    /* A later version comes from a clock that was ahead. */
+    /* Deletes versions that are too old, and those dated now or later, which came from a clock that
+     * was ahead. */
     db_run(db,
            "DELETE FROM rota_version WHERE station = ?1 AND (since >= ?2 OR since <"
            " (SELECT max(since) FROM rota_version WHERE station = ?1 AND since < ?3))",
@@ -55,7 +56,8 @@ static void keep(struct store *store, instant now)
     }
 }
 
-/* A change of an account can leave a duty vacant. */
+/* Saves a new version of the rota after an op that changes content or a staff account. Accounts
+ * count because closing one can leave a duty vacant. */
 void rota_hear(struct application *a)
 {
     if (a->kind == OP_PUBLISH || a->kind == OP_EDIT || a->kind == OP_EDIT_BACK ||

@@ -8,8 +8,8 @@
 
 enum { ROTA_KEPT_DAYS = 366 };
 
-/* The call's catalogue with the duties that its station had at that time, without their phones.
- * NULL: that is not known. */
+/* Returns the call's catalogue with the duties that its station had at the time `at`, without their
+ * phone numbers. Returns NULL if they are not known. */
 const struct catalogue *rota_recall(struct ledger_call *call, instant at);
 
 /* ---- for the mechanism ---- */

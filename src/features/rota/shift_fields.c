@@ -1,4 +1,5 @@
-/* The hours, the place and the phone of a shift. A field that stays empty follows the station. */
+/* The form fields for a shift's hours, place and phone. If a field is left empty, the shift uses
+ * the station's setting. */
 #include "base/str.h"
 #include "core/content/catalogue/during.h"
 #include "core/content/catalogue/presence.h"
@@ -35,7 +36,8 @@ static bool is_desk_shared(const struct shift_form *form)
     return false;
 }
 
-/* A part of the desk's day is cut to one staffed span, so that no suggestion erases a break. */
+/* Returns the shift to suggest for an empty cell of the rota table. A shift that covers only part
+ * of the desk's hours is cut to one staffed period, so that it does not run through a break. */
 static struct duty suggest_shift(const struct shift_form *form, const struct week_cell *cell)
 {
     struct desk_hours desk = form->station->desk;
@@ -60,7 +62,8 @@ static struct duty suggest_shift(const struct shift_form *form, const struct wee
     return shift;
 }
 
-/* Returns -1 if the field has no time. */
+/* Adds a form field for a time of day, and returns the entered time in seconds after midnight, or
+ * -1 if there is none. */
 static int32_t ask_time(const struct shift_form *form, struct ledger_field field, int32_t second)
 {
     struct ledger_call *call = form->call;
@@ -109,7 +112,8 @@ static void ask_hours(const struct shift_form *form)
     shift->ends_s = bounds.until_s;
 }
 
-/* In a closure, "at the station" is never chosen beforehand, because it overrules the closure. */
+/* Adds the form field for where the person on duty is. During a closure "at the station" is never
+ * preselected, because it overrules the closure. */
 static void ask_place(const struct shift_form *form)
 {
     struct ledger_call *call = form->call;
@@ -177,7 +181,8 @@ void rota_ask_shift(struct ledger_call *call, const struct week_cell *cell,
             station->desk.opens_s <= shift->starts_s && shift->ends_s <= station->desk.closes_s;
         shift->attends = is_by_day ? DUTY_AT_STATION : DUTY_BY_PHONE;
     }
-    /* A stored copy of the desk's hours is not passed on to the next person. */
+    /* Hours that merely copy the desk's are not passed on to the next person, whose shift follows
+     * the station instead. */
     if (form.staffed.n > 0 && shift->attends == DUTY_AT_STATION &&
         (change->replaced != nullptr || !is_desk_shared(&form)) &&
         shift->starts_s == station->desk.opens_s && shift->ends_s == station->desk.closes_s) {

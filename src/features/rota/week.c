@@ -36,7 +36,8 @@ bool week_is_holiday(const struct catalogue *catalogue, day_number day)
 struct opening_day week_find_desk(const struct catalogue *catalogue, const struct station *station,
                                   day_number day)
 {
-    /* Neither a holiday nor a closure shortens this duty. */
+    /* Compute the desk's hours as those of a dummy duty. It is a duty by phone, because neither a
+     * holiday nor a closure shortens that. */
     const struct duty duty = {
         .dates = &day, .dates_len = 1, .attends = DUTY_BY_PHONE, .follows_hours = true};
     return presence_find_shift(catalogue, station, &duty, day);
@@ -59,7 +60,8 @@ static int compare_rows(const void *a, const void *b)
     return ((const struct week_row *)a)->starts_s - ((const struct week_row *)b)->starts_s;
 }
 
-/* Counts the duty in its row. A weekly one has a row even in a week that has replaced it. */
+/* Counts the duty in its row, which is created if needed. A weekly duty has a row even in a week in
+ * which dated ones replace it. */
 static void add_duty(struct week *week, const struct duty *duty, size_t days)
 {
     struct week_row *row = week->rows;
@@ -139,7 +141,8 @@ static void list_rows(const struct catalogue *catalogue, const struct station *s
 
 /* ---- cells ---- */
 
-/* Whether rows with more duties have all its hours, so that their cells show its gaps. */
+/* Returns whether rows with more duties cover all this row's hours, so that their cells already
+ * show its gaps. */
 static bool is_within_others(const struct week *week, const struct week_row *row)
 {
     int32_t reach = row->starts_s;

@@ -1,4 +1,5 @@
-/* A station's rota as a week: a row for each shift, and a cell for each of its days. Pure. */
+/* Lays out a station's duty rota as a table for one week: a row for each shift, and a cell for each
+ * of its days. The functions have no side effects. */
 #ifndef FEATURES_ROTA_WEEK_H
 #define FEATURES_ROTA_WEEK_H
 
@@ -9,37 +10,38 @@
 enum { WEEK_DAYS = 7, WEEK_CELL_DUTIES_MAX = 32 };
 
 enum week_state {
-    WEEK_OVER, /* The content does not say who was there; past.h does. */
+    WEEK_OVER, /* The shift is over. The content does not say who was there; past.h does. */
     WEEK_MANNED,
-    WEEK_LEFT,      /* One of its duties names a colleague who has left. */
-    WEEK_HOLIDAY,   /* It has only weekly duties, which do not count on a holiday. */
-    WEEK_CLOSED,    /* A closure keeps its people away. */
-    WEEK_DESK,      /* It has no duty, and lies within the desk's hours. */
-    WEEK_OTHER,     /* It has no duty, and another row says who is there. */
+    WEEK_LEFT,      /* One of the shift's duties names a colleague who has left. */
+    WEEK_HOLIDAY,   /* The shift has only weekly duties, which do not count on a holiday. */
+    WEEK_CLOSED,    /* A closure keeps the shift's people away. */
+    WEEK_DESK,      /* The shift has no duty, and lies within the desk's hours. */
+    WEEK_OTHER,     /* The shift has no duty, and another row says who is there. */
     WEEK_NIGHT,     /* The rota has no such shift, and the station has a night phone. */
-    WEEK_UNSTAFFED, /* The station's week has nobody there then. */
+    WEEK_UNSTAFFED, /* The station's weekly hours have no staff at that time. */
     WEEK_GAP,
 };
 
 struct week_cell {
     day_number day;
-    int32_t starts_s, ends_s; /* of its first duty, or else of its row */
+    int32_t starts_s, ends_s; /* the hours of the cell's first duty, or else of its row */
     enum week_state state;
     const struct duty **duties; /* those of colleagues who have left come first */
     size_t n;
 };
 
-/* The duties that begin at one time of the day. Hours that no row has get a row of their own. */
+/* A row of the weekly rota table: the duties that begin at one time of day. Hours that no such row
+ * covers get a filler row. */
 struct week_row {
     int32_t starts_s, ends_s;
-    size_t duties; /* in this week */
+    size_t duties; /* how many duties the row has in this week */
     bool is_filler;
     struct week_cell cells[WEEK_DAYS];
 };
 
 struct week {
     day_number monday;
-    struct week_row *rows; /* by their start */
+    struct week_row *rows; /* sorted by their start */
     size_t n;
 };
 

@@ -22,7 +22,8 @@ static bool is_fire_id(const char *id)
     return str_starts(id, "smoke") || str_starts(id, "fire") || str_starts(id, "gas");
 }
 
-/* The editor of release 110ee341 put "no-" before the id when its box for a fire was cleared. */
+/* Returns whether the sensor event is a fire. The editor of release 110ee341 put "no-" before an
+ * event's id when its "fire" checkbox was cleared. */
 bool sensor_event_is_fire(const json_t *type, const json_t *event)
 {
     const json_t *key = json_object_get(event, "fire");

@@ -24,33 +24,39 @@ struct sensor_event {
     const char *id;
     struct text name;
     const char *field;
-    const char *is; /* "": any value */
-    int32_t below;  /* 0: any value */
+    const char *is; /* the value that the field must have; "" for any */
+    int32_t below;  /* the field's value must be below this; 0 for any */
     enum sensor_meaning meaning;
-    bool is_fire;         /* an alarm for a fire or a gas leak */
-    bool is_fire_assumed; /* The content does not say whether, so the names decide. */
+    bool is_fire; /* an alarm for a fire or a gas leak */
+    /* The content does not say whether the event is a fire, so `is_fire` was inferred from its
+     * names. */
+    bool is_fire_assumed;
 };
 
 struct sensor_type {
     const char *id, *station;
     struct text name;
-    int32_t silent_hours; /* 0: the device reports only when something happens */
-    int32_t life_hours;   /* 0: nobody waits for a sign of life */
+    /* the hours without a report after which the device counts as silent; 0 if it reports only when
+     * something happens */
+    int32_t silent_hours;
+    /* the hours within which the resident must give a sign of life; 0 if this type of sensor does
+     * not watch for that */
+    int32_t life_hours;
     const struct sensor_event *events;
     size_t events_len;
 };
 
 CATALOGUE_LIST(catalogue_sensor_types, struct sensor_type, CONTENT_SENSOR)
 
-/* NULL: the content has no such type. */
+/* Returns the sensor type with this id, or NULL if the content has none. */
 const struct sensor_type *catalogue_find_sensor_type(const struct catalogue *catalogue,
                                                      const char *id);
 
 extern const struct schema sensor_schema;
 extern const struct catalogue_part sensor_catalogue;
 
-/* Whether this event of this type, both as rows of the content, is a fire. Its key `fire` says so,
- * or else the ids and names of both. */
+/* Returns whether this event of this sensor type, both given as JSON from the content, is a fire.
+ * The event's key `fire` decides, or else the ids and names of both. */
 bool sensor_event_is_fire(const struct json_t *type, const struct json_t *event);
 
 #endif

@@ -7,8 +7,9 @@
 #include "features/sensors/content.h"
 #include "features/sensors/device.h"
 
-/* Kiosks get only the device's type and the event's name with an alarm, so the event is found by
- * those. Any type will do if the content has lost that one. */
+/* Returns whether the sensor event behind the alarm is a fire. Kiosks get only the device's type
+ * and the event's name with an alarm, so the event is found by those. If that type is no longer in
+ * the content, every type is searched. */
 bool sensor_alarm_is_fire(const struct catalogue *catalogue, const struct alarm *alarm)
 {
     const struct sensor_type *own =
@@ -25,7 +26,8 @@ bool sensor_alarm_is_fire(const struct catalogue *catalogue, const struct alarm 
     return false;
 }
 
-/* The place of such a device is the station's name (sensor_device_place). */
+/* Returns whether this is a fire alarm from a detector in the station itself. Such a device has the
+ * station's name as its place (sensor_device_place). */
 bool sensor_alarm_is_inside(const struct catalogue *catalogue, const struct alarm *alarm,
                             const char *station)
 {

@@ -8,7 +8,8 @@
 
 /* Whether the alarm is for a fire or a gas leak. The catalogue may be NULL. */
 bool sensor_alarm_is_fire(const struct catalogue *catalogue, const struct alarm *alarm);
-/* Whether 119 is offered before 120. The fire brigade also frees people who are trapped. */
+/* Returns whether 119 (fire brigade) is offered before 120 (ambulance). The fire brigade also frees
+ * people who are trapped. */
 static inline bool sensor_alarm_needs_119(const struct catalogue *catalogue,
                                           const struct alarm *alarm)
 {
@@ -18,17 +19,19 @@ static inline bool sensor_alarm_needs_119(const struct catalogue *catalogue,
 bool sensor_alarm_is_inside(const struct catalogue *catalogue, const struct alarm *alarm,
                             const char *station);
 
-/* Refuses a load after which an open fire alarm would no longer be known as one. */
+/* Refuses new content under which an open fire alarm would no longer be known as one. */
 void sensor_judge_load(struct application *a, const struct catalogue *next);
 
 struct sensor_door {
-    const char *place;                 /* with the door, if the device is a resident's */
-    const char *phone, *contact_phone; /* "": not known */
+    /* the device's address, with the unit and room if it is a resident's */
+    const char *place;
+    /* the phone numbers of the resident and of the emergency contact; "" if not known */
+    const char *phone, *contact_phone;
 };
 
-/* Hub: false if no attached device raised the alarm. Without the asker's keys it finds only the
- * building. The caller checks the asker's right, and records that the resident's data was opened.
- */
+/* At the hub: finds the address of the device that raised the alarm, and returns false if no
+ * attached device did. Without the asker's keys it finds only the building. The caller checks the
+ * asker's right, and records that the resident's data was opened. */
 bool sensor_alarm_find_door(const struct ledger_asker *asker, const char *alarm,
                             struct arena *arena, struct sensor_door *out);
 

@@ -38,7 +38,8 @@ enum { COLUMNS_NUMBERED(DEVICE_COLUMNS) };
     " LEFT JOIN sensor_seen s ON s.device = id LEFT JOIN sensor_home h ON h.device = id"
 #define COPY(to, text) (void)str_copy((to), sizeof(to), (text))
 
-/* A change of door gives the resident another household, so no envelope has to be opened. */
+/* Notes whether the resident has a new address. A change of flat gives the resident another
+ * household, so no envelope has to be decrypted. */
 static void compare_address(struct store *store, const struct person *person, const char *household,
                             struct sensor_device *out)
 {
@@ -234,7 +235,8 @@ const char *sensor_device_place(const struct catalogue *catalogue,
         if (device->other_estate[0] == '\0') {
             return own;
         }
-        /* A text or a call has little room, so an estate is named once. */
+        /* An SMS or a call has little room, so if both possible buildings are in one estate, name
+         * the estate only once. */
         const struct estate *estate = catalogue_find_estate(catalogue, device->estate);
         const char *other =
             estate != nullptr && str_equal(device->estate, device->other_estate) &&

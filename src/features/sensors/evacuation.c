@@ -4,8 +4,9 @@
 #include "core/i18n/text.h"
 #include "features/sensors/danger.h"
 
-/* Taking the alarm does not make the room safe. But an alarm that staff have forgotten to take or
- * to close must not keep people out for days. */
+/* Returns whether people must still stay out of the station because of this alarm. Staff taking the
+ * alarm does not make the room safe, but one that they have forgotten to take or close must not
+ * keep people out for days. */
 static bool is_current(const struct alarm *alarm, instant now)
 {
     return now < (alarm->taken_at != 0 ? alarm->taken_at + ALARM_TAKEN_SHOWN_S

@@ -3,7 +3,8 @@
 #include "core/store/internal.h"
 #include "features/notifications/notification.h"
 
-/* A restart or an upgrade must not delay a true alert by a whole day. */
+/* Shorter outages are not gaps, so that a restart or an upgrade does not delay a true alert by a
+ * whole day. */
 constexpr int LATE_S = 2 * HOUR_S;
 
 void sensor_gap_detect(struct store *store, instant planned_at, instant now)
@@ -15,7 +16,8 @@ void sensor_gap_detect(struct store *store, instant planned_at, instant now)
     bool is_restored = restored_at > last_at && restored_at <= now &&
                        restored_at >= planned_at - SENSOR_WATCH_EVERY_S;
     if (is_restored || (now - planned_at > LATE_S && last_at <= planned_at)) {
-        /* A backup may have been made just after the last watch. */
+        /* After a restore the gap begins one interval earlier, because the backup may have been
+         * made just after the last check. */
         instant began_at = is_restored ? planned_at - SENSOR_WATCH_EVERY_S : planned_at;
         db_run(store->db, "INSERT INTO sensor_gap(began_at, ended_at) VALUES(?1, ?2)", "ii",
                began_at, now);
@@ -35,7 +37,8 @@ instant sensor_gap_find_due(struct store *store, instant heard_at, instant patie
         latest_at = latest_at < INT64_MAX ? latest_at : ended_at + patience_s;
     }
     query_end(gaps);
-    /* A restored backup does not know whether its silences went on, so they are not cut short. */
+    /* After a restore from backup the limit `latest_at` does not apply, because the backup does not
+     * show whether the device or resident stayed silent. */
     bool is_restored = due_at > latest_at && notification_restored_at(store) > heard_at;
     return due_at < latest_at || is_restored ? due_at : latest_at;
 }

@@ -8,11 +8,12 @@
 
 enum { SENSOR_WATCH_EVERY_S = HOUR_S };
 
-/* In a batch. Notes a gap if the watch that was planned for `planned_at` is hours late, or was
- * planned before a restore. */
+/* Records a gap if the periodic check planned for `planned_at` is hours late, or was planned before
+ * a restore. Call it in a batch. */
 void sensor_gap_detect(struct store *store, instant planned_at, instant now);
-/* Returns when the hub has listened for `patience_s` since `heard_at`. A hub that is switched off
- * every night would need days for that, so only one patience passes after the first gap. */
+/* Returns the time at which the hub will have been running for `patience_s` seconds since
+ * `heard_at`, not counting gaps. A hub that is switched off every night would need days for that,
+ * so the result is at most `patience_s` after the first gap. */
 instant sensor_gap_find_due(struct store *store, instant heard_at, instant patience_s);
 
 #endif

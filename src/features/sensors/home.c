@@ -29,7 +29,8 @@ void sensor_home_set_door(struct application *a, const struct sensor_device *dev
     a->stays_open = true;
 }
 
-/* An entry that an import has replaced stays for as long as the import could be undone. */
+/* Schedules the erasure of the register entry that a device no longer needs for its address. An
+ * entry that an import has replaced stays for as long as the import could be undone. */
 void sensor_home_release(struct application *a, int64_t entry)
 {
     if (a->store->is_rebuilding) {
@@ -80,7 +81,8 @@ void sensor_home_record_rules(struct application *a)
     }
 }
 
-/* A device at the same address takes the new entry, and any other keeps its old one. */
+/* Follows a change of the resident's register entry. A device at the same address takes the new
+ * entry, and any other keeps its old one. */
 static void follow_entry(struct application *a, const char *person, int64_t moves_along)
 {
     SCOPED_ARENA arena = {};

@@ -9,16 +9,17 @@
 
 #include "features/sensors/device.h"
 
-/* The device is at its resident's present address. */
+/* Records that the device is at its resident's present address. */
 void sensor_home_set(struct application *a, const char *device);
-/* The device has no resident, and this op's envelope holds its door. */
+/* Records that the device has no resident, and that this op's envelope holds its address. */
 void sensor_home_set_door(struct application *a, const struct sensor_device *device);
 /* Has the envelope of the op `entry` erased, unless something else needs it. */
 void sensor_home_release(struct application *a, int64_t entry);
-/* The resident is erased. Her devices keep their buildings, so that a smoke alarm still rings. */
+/* Handles the erasure of a resident. The devices keep their buildings, so that a smoke alarm still
+ * rings. */
 void sensor_home_forget(struct application *a, const char *person);
 
-/* The feature's `vet`, and a part of its `attend`. */
+/* The feature's `vet` hook, and a part of its `attend` hook. */
 void sensor_home_record_rules(struct application *a);
 void sensor_home_follow(struct application *a);
 

@@ -4,9 +4,10 @@
 
 #include "features/sensors/device.h"
 
-/* Adds the question and its answers, if the place is in doubt. The caller checks the right. */
+/* If it is unclear whether the device moved with its resident, adds that question to the page, with
+ * a button for each answer. The caller checks the staff member's right. */
 void sensor_home_ask(struct ledger_call *call, const struct sensor_device *device);
-/* Adds a row to 今天 if the member has such questions to answer. */
+/* Adds a row to the staff page 今天 (Today) if the member has devices whose place is in doubt. */
 void sensor_home_remind(struct ledger_call *call);
 
 #endif

@@ -122,7 +122,7 @@ static void decide_attach(struct application *a)
     verdict_set_by_hub(a, read_fate(a)[0] != '\0' ? check_fate(a) : check_attach(a));
 }
 
-/* Returns the device with its id, which is the op's. */
+/* Inserts the device into sensor_device, and returns it with its new id, which is the op's. */
 static struct sensor_device insert_device(struct application *a, struct sensor_device device)
 {
     hex_encode(a->op->id.bytes, OP_ID_SIZE, device.id);
@@ -156,7 +156,8 @@ static void decide_named(struct application *a)
     verdict_set_by_hub(a, object_to_named(a));
 }
 
-/* The watch withdraws the task that asked where the device is. */
+/* Schedules the device's periodic check at once, which withdraws the task that asked where the
+ * device is. */
 static void watch_at_once(struct application *a, const struct sensor_device *device)
 {
     if (device->has_new_address && !a->store->is_rebuilding) {
@@ -164,7 +165,8 @@ static void watch_at_once(struct application *a, const struct sensor_device *dev
     }
 }
 
-/* An alert stays until somebody knows how the resident is, so detaching does not end it. */
+/* Detaches a device. A care alert that it raised is not ended, because somebody must still find out
+ * how the resident is. */
 static void apply_detach(struct application *a)
 {
     struct sensor_device device;
@@ -178,8 +180,8 @@ static void apply_detach(struct application *a)
     }
 }
 
-/* The device begins a new record, because its past belongs to the resident and its future does not.
- */
+/* Creates a new device record without a resident, for a device that stays behind when its resident
+ * moves. The old record keeps the history, which is the resident's data. */
 static void leave_behind(struct application *a, const struct sensor_device *old)
 {
     struct sensor_device device = *old;
@@ -218,7 +220,7 @@ static void apply_attach(struct application *a)
     }
 }
 
-/* An `at` of 0 ends the silence. */
+/* Records since when a resident has given no sign of life. An `at` of 0 ends the silence. */
 static void set_silence(struct store *store, const char *person, instant at)
 {
     db_run(store->db, "DELETE FROM care_silence WHERE person = ?1", "s", person);
@@ -273,7 +275,9 @@ static void link_to_device(struct application *a)
            device, event, a->body.ticket);
 }
 
-/* A sign of life from after the alert ends it by itself. One from before it needs the content. */
+/* Schedules a check when an op with a resident's sign of life arrives after a no-sign-of-life alert
+ * but is dated before it, because deciding on that needs the content. A sign dated after the alert
+ * ends it by itself. */
 static void notice_late_sign(struct application *a)
 {
     char id[SENSOR_ID_SIZE];
@@ -330,7 +334,8 @@ static void follow_merge(struct application *a)
     }
 }
 
-/* A care file that is opened again does not begin with an old alert. */
+/* Closing a care file ends the resident's silence, so that a reopened file does not begin with an
+ * old alert. */
 static void attend(struct application *a)
 {
     const char *person = a->kind == OP_CARE_CLOSE ? row_text(a->body.json, "person") : "";
@@ -367,8 +372,8 @@ static void merge_silence(struct store *store, const char *person,
 #define OF_DEVICES "raised_by LIKE '% (IoT)'"
 #define NO_PLACE "—"
 
-/* Follows the alarm's own merge. A kiosk needs the building only while the alarm is open, and a
- * restored hub may open one again. */
+/* At a kiosk: stores an alarm's building, after the alarm itself was merged. The building is needed
+ * only while the alarm is open, and a restored hub may open one again. */
 static void merge_alarm_place(struct store *store, const char *key,
                               [[maybe_unused]] const char *text, const struct json_t *body)
 {

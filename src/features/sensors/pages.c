@@ -35,7 +35,8 @@ static const char *describe_time(struct ledger_call *call, instant at)
                    : say(call, MSG_SENSOR_NEVER);
 }
 
-/* A station without estates has a manager too. */
+/* Returns whether the member may see the sensor pages. The first test admits the manager of a
+ * station that has no estates. */
 static bool may_see_pages(const struct ledger_call *call)
 {
     return people_may(call, "") || people_may_any(call);
@@ -91,7 +92,7 @@ static const char *describe_stray(struct ledger_call *call, const struct sensor_
                   : say(call, MSG_SENSOR_HEARD_AT, describe_time(call, stray->heard_at)));
 }
 
-/* Finds only a stray that the page's station is in charge of. */
+/* Finds an unattached device (a stray), but only if the page's station is in charge of it. */
 static bool find_stray(struct ledger_call *call, const char *id, struct sensor_stray *out)
 {
     return sensor_stray_find(call->store, id, out) &&
@@ -134,7 +135,7 @@ static bool show_strays(struct ledger_call *call)
     return true;
 }
 
-/* Returns whether a stray has reported an alarm within a day, and then adds a row. */
+/* Adds a row and returns true if an unattached device has reported an alarm within a day. */
 static bool put_stray_alarms(struct ledger_call *call)
 {
     struct sensor_stray *strays = nullptr;
@@ -170,12 +171,14 @@ static const char *say_other_station(struct ledger_call *call, const struct sens
               phone[0] != '\0' ? say(call, MSG_ESCALATION_PHONE, phone) : "");
 }
 
-/* Everybody who may answer an open alarm sees the door. The hub records that they did. */
+/* Adds the device's address to an alarm's page. All staff who may respond to an open alarm see it,
+ * and the hub logs that access. */
 static void put_door(struct ledger_call *call, const struct sensor_device *device, bool is_open)
 {
     struct person person;
     bool has_person = people_find(call->store, device->person, &person);
-    /* The register hides the door from a resident's steward who works in another grid. */
+    /* put_device follows the register's rights, which would hide the address from a resident's
+     * community worker who works in another area (grid). */
     if (may_manage(call, device) && (!is_open || !has_person || people_may(call, person.grid))) {
         put_device(call, device);
     } else if (is_open && device->entry != 0) {
@@ -190,8 +193,9 @@ static void put_door(struct ledger_call *call, const struct sensor_device *devic
     }
 }
 
-/* Everybody who may answer the alarm needs the ID, and also those of the devices that the limit
- * kept from ringing while it was open. */
+/* Shows the ID of the unattached device that raised the alarm to all staff who may respond to it.
+ * It also lists the unattached devices whose alarms were suppressed by SENSOR_STRAY_ALARMS_MAX
+ * while this one was open. */
 static void put_stray(struct ledger_call *call, const struct alarm *alarm, const char *source,
                       const char *code)
 {
@@ -212,7 +216,7 @@ static void put_stray(struct ledger_call *call, const struct alarm *alarm, const
         }
     }
     ledger_fact(call, say(call, MSG_SENSOR_OTHER_STRAYS), others);
-    struct sensor_device device; /* Staff may have attached it since. */
+    struct sensor_device device; /* Staff may have attached the device since the alarm. */
     if (sensor_device_find_attached(call->store, source, code, &device) &&
         str_equal(device.station, alarm->station)) {
         put_door(call, &device, true);
@@ -261,8 +265,8 @@ static void put_obstacles(struct ledger_call *call)
     }
 }
 
-/* The tasks of the device that could not be filed; "" if there are none.
- */
+/* Returns the texts of the device's tasks for staff that could not be filed as requests, or "" if
+ * there are none. */
 static const char *describe_unfiled(struct ledger_call *call, const struct sensor_device *device)
 {
     const char *text = "";
@@ -554,7 +558,7 @@ static bool show(struct ledger_call *call)
                                             : str_equal(call->args[0], "new") && show_new(call));
 }
 
-/* A station sees the pages once its operator has added a source. */
+/* Adds the menu entry, once the operator has added a source of sensor reports. */
 static void offer(struct ledger_call *call)
 {
     if (may_see_pages(call) &&

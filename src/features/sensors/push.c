@@ -28,8 +28,8 @@ int sensor_format_parse(const char *word)
     return -1;
 }
 
-/* One odd value must not cost the alarm beside it: a text may be padded with NULs, and a SIM card's
- * number has more digits than an integer holds. */
+/* Parses JSON leniently, so that one odd value does not lose the alarm beside it: a text may be
+ * padded with NULs, and a SIM card's number has more digits than an integer holds. */
 static json_t *load_json(const char *text, size_t len)
 {
     json_error_t error;
@@ -39,7 +39,8 @@ static json_t *load_json(const char *text, size_t len)
                : root;
 }
 
-/* Platforms send the same value as a number in one product and as a string in the next. */
+/* Returns a JSON value as text, because platforms send the same value as a number in one product
+ * and as a string in the next. */
 static const char *text_of(const json_t *value, struct arena *arena)
 {
     if (json_is_string(value)) {
@@ -49,7 +50,7 @@ static const char *text_of(const json_t *value, struct arena *arena)
         return arena_printf(arena, "%lld", (long long)json_integer_value(value));
     }
     if (json_is_real(value)) {
-        /* From a million on, %g would round a time or a device's number. */
+        /* From a million on, %g would round a timestamp or a device's numeric ID. */
         double number = json_real_value(value);
         return arena_printf(arena, number < 1e6 ? "%g" : "%.0f", number);
     }
@@ -107,20 +108,22 @@ static const char *read_onenet(const json_t *root, struct arena *arena, struct s
     bool is_object = json_is_object(msg);
     out->device = field_text(msg, "deviceName", arena);
     out->is_offline = str_equal(row_text(data, "status"), "offline");
-    /* The times inside msg come first, because a retry does not change them. */
+    /* The times inside `msg` are preferred, because a retry does not change them. */
     out->at = field_time(data, "time", MS_PER_S, arena);
     json_object_foreach(params, field, value)
     {
         instant at = field_time(value, "time", MS_PER_S, arena);
         out->at = at > out->at ? at : out->at;
     }
-    /* A device may set them by its own clock. A wrong one must not make an alarm look old. */
+    /* A device may set the times in `msg` by its own clock, and a wrong one must not make an alarm
+     * look old. If they are missing or too early, the push's time replaces them. */
     out->pushed_at = field_time(root, "time", MS_PER_S, arena);
     out->is_undated = out->at == 0 || out->at < out->pushed_at - SENSOR_LATE_S;
     if (out->is_undated) {
         out->at = out->pushed_at;
     }
-    /* A device whose clock has stopped may send the same msg for each new alarm. */
+    /* The identity includes the push's id, because a device whose clock has stopped may send the
+     * same `msg` for each new alarm. */
     const char *id = field_text(root, "id", arena);
     out->identity = id[0] != '\0' ? arena_printf(arena, "%s/%s", id, out->msg)
                                   : arena_printf(arena, "%lld/%s", (long long)out->at, out->msg);

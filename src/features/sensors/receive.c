@@ -25,13 +25,14 @@
 #include "features/sensors/stray.h"
 
 enum {
-    NOTED_EVERY_S = 10 * MINUTE_S, /* A talkative device causes no more writes than this. */
+    /* A device's last-heard time is written at most this often, however often it reports. */
+    NOTED_EVERY_S = 10 * MINUTE_S,
     SILENT_AGAIN_S = 7 * DAY_S,
     UNFILED_KEPT_S = 7 * DAY_S,
     NUMBER_BITS = 30,
 };
 
-/* Begins the event of a task for alarm reports that seem late. */
+/* The prefix of a task's event for alarm reports that seem to have arrived late. */
 #define LATE_EVENT "late:"
 
 /* The context for handling one report of a device, or one periodic check of the device. */
@@ -41,7 +42,9 @@ struct report {
     struct sensor_device device;
     const char *identity;
     instant at, now;
-    instant pushed_at; /* If the device's clock is slow, the report was made as late as this. */
+    /* When the platform sent the report. If the device's clock is slow, the report may have been
+     * made as late as this. */
+    instant pushed_at;
     bool is_undated;
     struct arena arena;
 };
@@ -60,7 +63,8 @@ static bool is_submitted(struct report *report, enum op_kind kind, const char *e
     return query_op_verdict(report->store, &id, &verdict, &is_final);
 }
 
-/* The op's id depends on the report, so the same report never makes it twice. Ends `body`. */
+/* Submits an op for this report, and releases `body`. The op's id depends on the report, so the
+ * same report never makes it twice. */
 static void submit(struct report *report, enum op_kind kind, const char *event, json_t *body)
 {
     struct store *store = report->store;
@@ -107,8 +111,8 @@ static void make_ticket(struct store *store, char ticket[TICKET_SIZE])
     } while (ticket_is_known(store, ticket));
 }
 
-/* Nothing is filed while the last such task is open, or if it was closed after `since`. False:
- * the task is due, but the station cannot get it. */
+/* Files a task for staff, unless the device's last task for this event is open or was closed after
+ * `since`. Returns false if a task is needed but cannot be filed for the station. */
 static bool try_task(struct report *report, const char *event, const char *text, instant since)
 {
     char kiosk[KIOSK_ID_SIZE], ticket[TICKET_SIZE];
@@ -137,7 +141,8 @@ static bool try_task(struct report *report, const char *event, const char *text,
     return true;
 }
 
-/* A task that cannot be filed waits in a list that staff see. */
+/* Files a task for staff. A task that cannot be filed is stored in sensor_unfiled, which staff can
+ * see, and tried again later. */
 static void file_task(struct report *report, const char *event, const char *what, instant since)
 {
     const struct sensor_device *device = &report->device;
@@ -151,7 +156,8 @@ static void file_task(struct report *report, const char *event, const char *what
     }
 }
 
-/* The watch's own tasks, whose events begin with _, are dropped: it finds them again. */
+/* Tries again to file the device's waiting tasks. Those of the periodic check, whose events begin
+ * with _, are dropped, because the check finds them again. */
 static void retry_tasks(struct report *report)
 {
     struct db *db = report->store->db;
@@ -200,7 +206,8 @@ static enum sensor_repeat find_repeat(struct report *report, const char *event)
                : SENSOR_SAME_PUSH;
 }
 
-/* Two long names are cut, because an alarm with too long a place would be refused. */
+/* Returns the place for an alarm, cut to fit, because an alarm with too long a place would be
+ * refused. */
 static const char *say_place(struct report *report, enum lang lang)
 {
     const char *place =
@@ -212,7 +219,8 @@ static const char *say_place(struct report *report, enum lang lang)
     return arena_strndup(&report->arena, place, len);
 }
 
-/* No clock is trusted enough to drop a report. One that seems late becomes a task instead. */
+/* Raises an alarm for the report. A report that seems late becomes a task instead, because no clock
+ * is trusted enough to drop it. */
 static void raise_alarm(struct report *report, const struct sensor_event *event)
 {
     struct arena *arena = &report->arena;
@@ -221,15 +229,16 @@ static void raise_alarm(struct report *report, const struct sensor_event *event)
         submit(report, OP_WHISTLE, event->id,
                make_alarm(report, event, say_place(report, LANG_ZH), say_place(report, LANG_EN)));
     } else if (repeat == SENSOR_OF_PAST_ALARM && !is_submitted(report, OP_WHISTLE, event->id)) {
-        /* Each hour has a task of its own, so a forgotten one hides nothing. */
+        /* Each hour gets its own task, so that a task which staff forgot does not hide later
+         * reports. */
         file_task(
             report,
             arena_printf(arena, LATE_EVENT "%s:%lld", event->id, (long long)(report->now / HOUR_S)),
             text_fmt(arena, LANG_ZH, MSG_SENSOR_LATE_REPORT, text_in(event->name, LANG_ZH)),
             report->now);
     }
-    /* The other home gets an alarm of its own, so that taking or closing one does not silence both.
-     */
+    /* If the resident was transferred, the new home gets an alarm of its own, so that taking or
+     * closing one does not silence both. */
     const struct sensor_device own = report->device;
     const char *moved = arena_printf(arena, SENSOR_EVENT_MOVED "%s", event->id);
     if (sensor_device_follow_transfer(report->store, &report->device) &&
@@ -244,10 +253,11 @@ static void raise_alarm(struct report *report, const struct sensor_event *event)
 
 struct guess {
     const struct sensor_type *type;
-    const struct sensor_event *alarm; /* NULL: there is none */
+    const struct sensor_event *alarm; /* the alarm event that the push matches, or NULL */
 };
 
-/* Finds an alarm of any type that the push would raise. */
+/* For a device whose type is unknown: finds an alarm event of any sensor type that the push
+ * matches. */
 static struct guess guess_alarm(const struct catalogue *catalogue, const struct sensor_push *push)
 {
     for (size_t i = 0; catalogue != nullptr && i < catalogue_len(catalogue, CONTENT_SENSOR); i++) {
@@ -262,8 +272,9 @@ static struct guess guess_alarm(const struct catalogue *catalogue, const struct 
     return (struct guess){nullptr, nullptr};
 }
 
-/* An installer may set off a whole box of detectors. The limit counts only alarms that still call
- * staff, and their pages list the other devices, so it never keeps a report from a person. */
+/* Returns whether the source's unattached devices have reached their limit of alarms, as when an
+ * installer sets off a whole box of detectors. Only alarms that still call staff count, and their
+ * pages list the other devices, so no report is hidden. */
 static bool has_enough_stray_alarms(const struct report *report)
 {
     return db_int(report->store->db, 0,
@@ -274,8 +285,8 @@ static bool has_enough_stray_alarms(const struct report *report)
                   report->now - SENSOR_SAME_ALARM_S) >= SENSOR_STRAY_ALARMS_MAX;
 }
 
-/* Nobody knows where an unregistered device is, so its alarm rings at the station in charge of its
- * source. */
+/* Handles a report from a device that staff have not attached. Nobody knows where it is, so an
+ * alarm is raised at the station in charge of its source. */
 static void receive_stray(struct report *report, const char *source, const struct sensor_push *push)
 {
     struct sensor_device *device = &report->device;
@@ -291,7 +302,8 @@ static void receive_stray(struct report *report, const char *source, const struc
     (void)str_copy(device->station, sizeof device->station,
                    sensor_source_find_station(report->store, report->catalogue, source));
     (void)str_copy(device->code, sizeof device->code, push->device);
-    /* A task would name no place to check, so a report that only seems late rings too. */
+    /* A report that seems late rings too, because a task for an unattached device would name no
+     * place to check. */
     enum sensor_repeat repeat = find_repeat(report, guess.alarm->id);
     if (repeat == SENSOR_SAME_PUSH || repeat == SENSOR_OF_OPEN_ALARM ||
         has_enough_stray_alarms(report)) {
@@ -308,7 +320,7 @@ static void receive_stray(struct report *report, const char *source, const struc
 
 /* ---- reports ---- */
 
-/* Returns whether the event is a sign of life. */
+/* Raises the event's alarm or files its task. Returns whether the event is a sign of life. */
 static bool act_on(struct report *report, const struct sensor_event *event)
 {
     if (event->meaning == SENSOR_ALARM) {
@@ -326,7 +338,8 @@ static bool has_open_file(struct store *store, const struct sensor_device *devic
     return care_file_find(store, device->person, &file) && !file.is_over;
 }
 
-/* A time in the future comes from a clock that has since been corrected. */
+/* Returns whether the stored time is recent enough to skip writing `at`. A stored time in the
+ * future does not count, because it came from a clock that has since been corrected. */
 static bool is_noted(instant noted_at, instant at, instant now)
 {
     return at < noted_at + NOTED_EVERY_S && noted_at <= now;
@@ -348,8 +361,8 @@ static instant find_silence(const struct report *report)
                   report->device.person);
 }
 
-/* Returns how long the resident may give no sign, by the strictest of their devices. `*device` is
- * that device. 0: none of them watches for signs of life. */
+/* Returns how long the resident may give no sign of life, by the strictest of their devices, which
+ * is stored in `*device`. Returns 0 if no device watches for signs of life. */
 static instant find_patience(struct report *report, const char *person,
                              struct sensor_device *device)
 {
@@ -371,7 +384,8 @@ static instant find_patience(struct report *report, const char *person,
     return sensor_device_find(report->store, id, device) ? patience_s : 0;
 }
 
-/* One note is enough to have the steward asked whether the resident is home from hospital. */
+/* Records a sign of life at the home of a resident who is in hospital. One such record is enough to
+ * have the community worker asked whether the resident is back. */
 static void note_sign_of_return(struct report *report)
 {
     struct care_file file;
@@ -393,7 +407,8 @@ static void note_heard(struct report *report, bool is_alive)
         struct sensor_device strictest;
         instant silent_at = find_silence(report);
         device->life_at = later_of(device->life_at, report->at);
-        /* A sign from before the alert ends it only if the next one is not overdue as well. */
+        /* A sign of life from before the alert ends it only if the next sign is not overdue as
+         * well. */
         if (silent_at != 0 &&
             (report->at >= silent_at ||
              report->at + find_patience(report, device->person, &strictest) > report->now)) {
@@ -409,7 +424,8 @@ static void receive_attached(struct report *report, const struct sensor_push *pu
     const struct sensor_device *device = &report->device;
     const struct sensor_type *type = catalogue_find_sensor_type(report->catalogue, device->type);
     bool is_alive = false;
-    /* A report that may be from the former place raises its alarm, but is no sign of life. */
+    /* A report that may be from the device's former place raises its alarm, but is no sign of
+     * life. */
     bool is_dated_before =
         report->at < device->attached_at - MINUTE_S && device->attached_at <= report->now;
     bool is_pushed_before = is_dated_before && report->pushed_at < device->attached_at - MINUTE_S;
@@ -424,7 +440,8 @@ static void receive_attached(struct report *report, const struct sensor_push *pu
             is_alive = act_on(report, &type->events[i]) || is_alive;
         }
     }
-    /* Somebody else may live behind the resident's former door. */
+    /* A device that may have stayed at the resident's former address gives no sign of life, because
+     * somebody else may live there. */
     note_heard(report, is_alive && !is_dated_before && device->other_estate[0] == '\0');
 }
 
@@ -490,7 +507,8 @@ enum sensor_news sensor_weigh(struct store *store, const char *source,
 
 /* ---- silence ---- */
 
-/* Any of the resident's devices counts, and so does a visit or a call that reached them. */
+/* Returns the time of the resident's last sign of life. Any of their devices counts, and so does a
+ * visit or a call that reached them. */
 static instant find_last_sign(struct store *store, const struct care_file *file)
 {
     const char *person = file->person.id;
@@ -510,7 +528,8 @@ static instant find_last_sign(struct store *store, const struct care_file *file)
     return later_of(later_of(by_device, by_staff), later_of(opened_at, file->person.state_at));
 }
 
-/* Returns when the next sign is due. */
+/* Raises an alert if the resident has given no sign of life for `hours`. Returns when the next sign
+ * is due. */
 static instant watch_life(struct report *report, int32_t hours)
 {
     struct care_file file;
@@ -527,7 +546,8 @@ static instant watch_life(struct report *report, int32_t hours)
     }
     instant last = later_of(find_last_sign(report->store, &file), report->device.attached_at);
     instant silent_at = find_silence(report);
-    /* The note is repeated daily, because it calls nobody while the resident is said to be away. */
+    /* The alert is recorded again daily, because it alerts no staff while the resident is recorded
+     * as away. */
     instant due_at = silent_at > last
                          ? later_of(last + hours * (instant)HOUR_S, silent_at + DAY_S)
                          : sensor_gap_find_due(report->store, last, hours * (instant)HOUR_S);
@@ -537,8 +557,8 @@ static instant watch_life(struct report *report, int32_t hours)
     return due_at;
 }
 
-/* Drops the sign of life of a closed care file, and corrects the times of a clock that was ahead.
- */
+/* Clears the device's last sign of life if the resident has no open care file, and corrects stored
+ * times that came from a clock that was ahead. */
 static void tidy_times(struct report *report)
 {
     struct sensor_device *device = &report->device;
@@ -559,7 +579,8 @@ static bool has_lost_resident(const struct report *report)
             person_has_ended(&person));
 }
 
-/* The hub tries once. A task on which work has begun is left for staff to finish. */
+/* Withdraws the task that asks where the device is. The hub tries once, and leaves a task on which
+ * work has begun for staff to finish. */
 static void withdraw_home_task(struct report *report)
 {
     struct query *query =
@@ -600,11 +621,12 @@ void sensor_watch(struct store *store, const struct due_row *due, instant now)
     } else if (type == nullptr) {
         file_task(&report, "_type", text_get(LANG_ZH, MSG_SENSOR_TYPE_LOST), now - DAY_S);
     } else if (sensor_device_is_silent(store, device, type, now)) {
-        /* A silence that began after the last task was closed is a new one. */
+        /* A silence that began after the last task was closed gets a new task. */
         file_task(&report, "_silent", text_get(LANG_ZH, MSG_SENSOR_SILENT),
                   later_of(heard_at, now - SILENT_AGAIN_S));
     }
-    /* Nobody may have seen the question, as after an import. */
+    /* File a task that asks where the device is, because staff may not have seen that question on a
+     * page, as when an import changed the resident's address. */
     if (device->has_new_address && !has_lost_resident(&report)) {
         file_task(&report, "_home", text_get(LANG_ZH, MSG_SENSOR_HOME_TASK), now - DAY_S);
     }

@@ -1,6 +1,7 @@
-/* Turns a device's reports, and the lack of them, into ops at the hub. An alarm is a `whistle` and
- * a task is a `file` of the station's form for staff, so every kiosk and page already knows them.
- * Both name the device as "sensor", and the row of its table as "event". */
+/* Turns a device's reports, and the lack of them, into ops at the hub. An alarm is a `whistle` op
+ * and a task is a request filed on the station's form for staff, so every kiosk and page already
+ * handles them. Both ops name the device as "sensor", and the event of its sensor type as
+ * "event". */
 #ifndef FEATURES_SENSORS_RECEIVE_H
 #define FEATURES_SENSORS_RECEIVE_H
 
@@ -9,7 +10,8 @@
 
 #define SENSOR_DUE "sensor"
 #define SENSOR_LATE_SIGN_DUE "sensor_sign"
-/* Of a sensor_event: a sign of life from the home of a resident who is recorded as in hospital. */
+/* The name of the event for a sign of life from the home of a resident who is recorded as in
+ * hospital. */
 #define SENSOR_EVENT_HOME "home"
 
 enum sensor_news {
@@ -18,13 +20,15 @@ enum sensor_news {
     SENSOR_HAS_EVENT,
 };
 
-/* Only reads. */
+/* Returns what news a push brings, without writing anything. */
 enum sensor_news sensor_weigh(struct store *store, const char *source,
                               const struct sensor_push *push, instant now, bool *is_attached);
-/* In a batch. A push that comes again changes nothing. False: no such device is attached. */
+/* Handles a push, in a batch. A push that comes again changes nothing. Returns false if no such
+ * device is attached. */
 bool sensor_receive(struct store *store, const char *source, const struct sensor_push *push,
                     instant now);
-/* Looks whether the device `due->key`, or its resident, has been silent for too long. */
+/* The periodic check of whether the device `due->key`, or its resident, has been silent for too
+ * long. */
 void sensor_watch(struct store *store, const struct due_row *due, instant now);
 /* Ends the alert of the resident `due->key` if staff had seen them in time, but a kiosk told the
  * hub only after the alert was raised. */

@@ -8,7 +8,7 @@
 /* By a device's own clock, a late report may be this much older than the one that overtook it. */
 constexpr int OVERTAKEN_S = 15 * MINUTE_S;
 
-/* This long after arriving, staff may have left again without closing the alarm. */
+/* This long after arriving at an alarm, staff may have left again without closing it. */
 constexpr int STAY_S = 10 * MINUTE_S;
 
 constexpr int PUSH_KEPT_S = 3 * DAY_S;
@@ -26,17 +26,19 @@ bool sensor_repeat_note_push(struct store *store, const char *id, instant now)
 struct earlier_alarm {
     instant reported_at, raised_at, arrived_at, closed_at;
     bool is_own_time;
-    bool is_of_former_place; /* It was raised before the device was attached where it is now. */
+    /* The alarm was raised before the device was attached where it is now. */
+    bool is_of_former_place;
 };
 
-/* When an alarm that nobody closes stops taking in reports. */
+/* Returns when new reports stop joining an alarm that nobody closes. */
 static instant find_lapse(const struct earlier_alarm *alarm)
 {
     instant latest = alarm->raised_at + SENSOR_SAME_ALARM_S, gone_at = alarm->arrived_at + STAY_S;
     return alarm->arrived_at != 0 && gone_at < latest ? gone_at : latest;
 }
 
-/* No sensor's clock decides this. The hub's may have been set back since the alarm. */
+/* Returns whether new reports still join the alarm. Only the hub's clock is used, and it may have
+ * been set back since the alarm. */
 static bool is_open(const struct earlier_alarm *alarm, instant now)
 {
     return !alarm->is_of_former_place && alarm->closed_at == 0 && now < find_lapse(alarm) &&
@@ -49,7 +51,8 @@ static instant find_end(const struct earlier_alarm *alarm, const struct sensor_d
     return alarm->is_of_former_place && device->attached_at < end ? device->attached_at : end;
 }
 
-/* The clock that dated both reports can be as slow as the first report seemed late. */
+/* Returns whether the report was made before `end`. It allows for a clock that is slow by as much
+ * as the alarm's first report seemed late. */
 static bool is_made_before(const struct earlier_alarm *alarm, struct sensor_times times,
                            instant end)
 {

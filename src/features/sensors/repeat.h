@@ -4,20 +4,22 @@
 
 #include "features/sensors/device.h"
 
-/* An open alarm takes in reports for this long, so a forgotten one cannot hide next week's fire. */
+/* New reports join an open alarm only for this long, so that a forgotten alarm cannot hide next
+ * week's fire. */
 enum { SENSOR_SAME_ALARM_S = HOUR_S };
 
 struct sensor_times {
-    instant at;        /* as the report says */
-    instant pushed_at; /* as the platform says; not before `at` */
-    instant now;       /* as the hub says; not before `pushed_at` */
+    instant at;        /* the time according to the report */
+    instant pushed_at; /* the time according to the platform; not before `at` */
+    instant now;       /* the time according to the hub; not before `pushed_at` */
 };
 
 enum sensor_repeat {
     SENSOR_NEW_ALARM,
     SENSOR_SAME_PUSH,
     SENSOR_OF_OPEN_ALARM,
-    /* This is only likely: a new report looks the same if a clock has just been changed. */
+    /* The report probably belongs to a past alarm. A new report looks the same if a clock has just
+     * been changed. */
     SENSOR_OF_PAST_ALARM,
 };
 

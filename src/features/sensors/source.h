@@ -20,17 +20,17 @@ struct sensor_source {
     char name[SENSOR_NAME_SIZE];
     enum sensor_format format;
     char token[SENSOR_SECRET_SIZE];
-    char hash[SENSOR_HASH_SIZE]; /* of its secret */
-    char station[KIOSK_ID_SIZE]; /* "": the operator named none */
-    instant revoked_at;          /* 0: it is in force */
+    char hash[SENSOR_HASH_SIZE]; /* the hash of the source's secret */
+    char station[KIOSK_ID_SIZE]; /* "" if the operator named no station */
+    instant revoked_at;          /* 0 while the source is in force */
 };
 
 bool sensor_source_is_name(const char *name);
 void sensor_source_hash_secret(const struct env *env, const char *secret,
                                char out[SENSOR_HASH_SIZE]);
-/* Finds a source by its name, also a revoked one. */
+/* Finds a source (a platform that pushes sensor reports) by its name, even a revoked one. */
 bool sensor_source_find(struct store *store, const char *name, struct sensor_source *out);
-/* Finds the source in force that has this secret, which is any text. */
+/* Finds the unrevoked source that has this secret. `secret` is untrusted input. */
 bool sensor_source_find_presented(struct store *store, const char *secret,
                                   struct sensor_source *out);
 /* Returns the station in charge of the source's devices that are not attached. That is the station
@@ -44,7 +44,7 @@ size_t sensor_source_list(struct store *store, struct arena *arena, struct senso
  * shows `secret` once. ERR_CONFLICT: a source of this name is in force. */
 enum status sensor_source_add(struct store *store, struct sensor_source *source,
                               char secret[SENSOR_SECRET_SIZE]) MUST_CHECK;
-/* ERR_CONFLICT: no source of this name is in force. */
+/* Revokes a source. Returns ERR_CONFLICT if no source of this name is in force. */
 enum status sensor_source_revoke(struct store *store, const char *name) MUST_CHECK;
 
 #endif

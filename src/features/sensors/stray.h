@@ -11,14 +11,15 @@
 enum {
     SENSOR_STRAYS_MAX = 50,
     SENSOR_STRAY_KEPT_S = 7 * DAY_S,
-    SENSOR_STRAY_ALARMS_MAX = 3, /* of one source that nobody has taken, in the last hour */
+    /* the most untaken alarms from one source's unattached devices in the last hour */
+    SENSOR_STRAY_ALARMS_MAX = 3,
 };
 
 struct sensor_stray {
     char id[SENSOR_ID_SIZE];
     char source[SENSOR_NAME_SIZE], code[SENSOR_CODE_SIZE];
     instant heard_at;
-    instant alarm_at; /* 0: no report looked like an alarm */
+    instant alarm_at; /* when a report last looked like an alarm, or 0 */
 };
 
 void sensor_stray_make_id(struct store *store, const char *source, const char *code,
@@ -29,7 +30,8 @@ bool sensor_stray_find(struct store *store, const char *id, struct sensor_stray 
 size_t sensor_stray_list(struct store *store, const struct catalogue *catalogue,
                          const char *station, struct arena *arena, struct sensor_stray **out);
 
-/* In a batch. A source keeps SENSOR_STRAYS_MAX strays, and drops those without an alarm first. */
+/* Records a report from an unattached device, in a batch. A source keeps SENSOR_STRAYS_MAX such
+ * devices, and drops those without an alarm first. */
 void sensor_stray_note(struct store *store, const char *source, const char *code, bool is_alarm,
                        instant now);
 void sensor_stray_remove(struct store *store, const char *source, const char *code);

@@ -14,7 +14,7 @@ enum role {
     ROLE_TOTAL,
     ROLE_AGE,
     ROLE_REMARK,
-    ROLE_UNUSED, /* A booking has no use for it, such as for an address. */
+    ROLE_UNUSED, /* A column that a booking has no use for, such as an address. */
     ROLE_UNKNOWN,
 };
 
@@ -76,7 +76,9 @@ static void add_cell(enum role role, const char *cell, struct arena *arena,
 {
     struct signup_pieces own = {};
     signup_pieces_cut(cell, arena, &own);
-    if (own.n == 0 && role != ROLE_REMARK) { /* A dash for the party may mean nobody. */
+    /* A cell with only separators counts as unknown, because a dash for the number of people may
+     * mean nobody. */
+    if (own.n == 0 && role != ROLE_REMARK) {
         signup_pieces_add(out, (struct signup_piece){PIECE_UNKNOWN, .text = cell});
     }
     for (size_t i = 0; i < own.n; i++) {

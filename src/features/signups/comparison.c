@@ -18,7 +18,8 @@ static bool contains(const char *text, const char *part)
     return part[0] != '\0' && strstr(text, part) != nullptr;
 }
 
-/* Without a phone number, two lines of 王阿姨 may be two people. */
+/* Returns whether a line repeats an earlier one. That needs the same phone number, because two
+ * lines with only 王阿姨 (Auntie Wang) may be two people. */
 static bool repeats(const struct signup *line, const struct signup *earlier)
 {
     bool are_clear = line->doubt == SIGNUP_CLEAR && earlier->doubt == SIGNUP_CLEAR;
@@ -29,7 +30,8 @@ static bool repeats(const struct signup *line, const struct signup *earlier)
              str_equal(line->remark, earlier->remark)));
 }
 
-/* Whether the text has the line's number, as in 3号不去了. */
+/* Returns whether the text mentions the line with this list number, as in 3号不去了 (no. 3 is not
+ * coming). */
 static bool has_number(const char *text, int number)
 {
     for (const char *at = text; *at != '\0' && number > 0;) {
@@ -48,7 +50,8 @@ static bool names(const char *text, const struct signup *line)
            contains(text, line->phone);
 }
 
-/* The two lines differ, and `other` has its own doubt or none. */
+/* Flags `line` as doubtful if the different line `other` mentions it or may be the same person.
+ * `other` has only the doubt from its own text, if any. */
 static void compare(struct signup *line, const struct signup *other, bool is_later)
 {
     bool is_note =
@@ -61,7 +64,8 @@ static void compare(struct signup *line, const struct signup *other, bool is_lat
     if (is_mentioned && !is_same) {
         signup_doubt(line, SIGNUP_MENTIONED, other->text);
     } else if (is_same || contains(other->text, line->name) || contains(line->text, other->name)) {
-        signup_doubt(line, SIGNUP_ALIKE, other->text); /* 王芳, and 李明+王芳 */
+        /* For example, one line is 王芳 and another 李明+王芳. */
+        signup_doubt(line, SIGNUP_ALIKE, other->text);
     }
 }
 

@@ -40,7 +40,8 @@ struct tally {
     struct arena *arena;
     struct signup *line;
     const struct signup_piece *names[SIGNUP_PIECES_MAX], *phone, *total;
-    enum signup_piece_kind labels[SIGNUP_PIECES_MAX]; /* of the names */
+    /* for each name, the kind of the piece before it, such as a label for a child */
+    enum signup_piece_kind labels[SIGNUP_PIECES_MAX];
     size_t names_n, joined_n;
     int companions, flats;
     const char *unknown, *first_unknown, *digits;
@@ -61,7 +62,8 @@ static void add_unknown(struct tally *tally, const struct signup_piece *piece)
     }
 }
 
-/* "+2" may be the total or two more, and "-1" one fewer, unless the sign is only a separator. */
+/* Returns whether the sign before a count is only a separator. Otherwise "+2" may be the total or
+ * two more, and "-1" one fewer. */
 static bool is_plain_sign(const struct tally *tally, char sign)
 {
     return sign == 0 || (tally->phone != nullptr && tally->phone->sign == sign &&
@@ -71,7 +73,8 @@ static bool is_plain_sign(const struct tally *tally, char sign)
 static void add_total(struct tally *tally, const struct signup_piece *piece)
 {
     const struct signup_piece *first = tally->total;
-    /* "3人（一大两小）" says one thing twice, but "1位 1位" counts two people. */
+    /* "3人（一大两小）" (3 people: one adult, two children) gives one total twice, but "1位 1位"
+     * counts two people. */
     bool is_same = first != nullptr && first->value == piece->value &&
                    (first->kind == PIECE_MIXED) != (piece->kind == PIECE_MIXED);
     tally->has_unsure_party = tally->has_unsure_party || (first != nullptr && !is_same) ||
@@ -96,14 +99,16 @@ static void add_digits(struct tally *tally, const struct signup_piece *piece)
 static void add_name(struct tally *tally, const struct signup_piece *piece,
                      enum signup_piece_kind before)
 {
-    /* WeChat fills in the nickname, and its owner may type the same name after it. */
+    /* A repeated name counts once: WeChat fills in the nickname, and its owner may type the same
+     * name after it. */
     bool is_joined = piece->sign == '+' || before == PIECE_AND;
     if (tally->names_n == 1 && !is_joined && str_equal(tally->names[0]->text, piece->text)) {
         return;
     }
     tally->joined_n += tally->names_n > 0 && is_joined;
     tally->has_plus = tally->has_plus || (tally->names_n > 0 && piece->sign == '+');
-    /* "2人+李明" may be two people or three. */
+    /* A name after a total is unclear: "2人+李明" (2 people + Li Ming) may be two people or
+     * three. */
     tally->has_unsure_party =
         tally->has_unsure_party || (tally->names_n > 0 && tally->total != nullptr);
     tally->labels[tally->names_n] = before;
@@ -130,7 +135,8 @@ static void add_piece(struct tally *tally, const struct signup_piece *piece,
         tally->has_unsure_party = tally->has_unsure_party || before == PIECE_AND;
         break;
     case PIECE_COMPANIONS:
-        /* "2人 带孙女" may be two people or three. */
+        /* Companions after a total are unclear: "2人 带孙女" (2 people, with granddaughter) may be
+         * two people or three. */
         tally->has_unsure_party = tally->has_unsure_party || tally->total != nullptr;
         tally->companions += piece->value;
         break;
@@ -150,7 +156,8 @@ static void add_piece(struct tally *tally, const struct signup_piece *piece,
         }
         break;
     case PIECE_FLAT:
-        if (tally->flats++ > 0) { /* Two flats may be two households, or a broken phone number. */
+        /* Two flat numbers in one line may be two households, or a broken phone number. */
+        if (tally->flats++ > 0) {
             add_unknown(tally, piece);
         }
         break;
@@ -178,7 +185,8 @@ static void explain_adults(const struct tally *tally)
     bool are_several =
         tally->names_n > 1 && (are_joined || (are_full && (size_t)total == tally->names_n));
     for (size_t i = 0; i < tally->names_n; i++) {
-        /* Of a nickname and a name, the name comes last. */
+        /* If the names are one person's, the last is kept, because the real name follows the
+         * nickname. */
         line->name =
             append(tally->arena, are_several ? line->name : "", "+", tally->names[i]->text);
     }
@@ -211,7 +219,8 @@ static void explain_children(const struct tally *tally)
             unlabelled += tally->labels[i] != PIECE_CHILD_LABEL;
         }
     }
-    /* An unlabelled name may be the parent's. With an age it still may, as in "王芳 7岁". */
+    /* An unlabelled name may be the parent's and not the child's, even with an age, as in "王芳
+     * 7岁" (Wang Fang, 7 years). */
     bool is_told = unlabelled == 0 || (line->party == 1 && tally->format->asks_for_child);
     if (line->party == 0 || adults > 1 || !is_told) {
         signup_doubt(line, SIGNUP_CHILD, "");
@@ -245,7 +254,8 @@ static void doubt_pieces(const struct tally *tally)
     }
 }
 
-/* Proposes the first unknown piece as a missing name, and keeps the others as a remark. */
+/* If the line has no name, proposes its first unrecognised word as the name. The other unrecognised
+ * words are kept as a remark. */
 static void propose_unknown(const struct tally *tally)
 {
     struct signup *line = tally->line;
@@ -269,7 +279,7 @@ void signup_explain(const struct signup_format *format, const struct signup_piec
     for (size_t i = 0; i < pieces->n; i++) {
         add_piece(&tally, &pieces->all[i], i > 0 ? pieces->all[i - 1].kind : PIECE_NOTHING,
                   i + 1 < pieces->n ? pieces->all[i + 1].kind : PIECE_NOTHING);
-        /* The 2 of "3栋2" may be a unit, a room or the party. */
+        /* The 2 of "3栋2" (building 3, then 2) may be a unit, a room or the number of people. */
         if (i > 0 && pieces->all[i - 1].lacks_room && pieces->all[i].kind == PIECE_DIGITS) {
             tally.has_unsure_party = true;
         }

@@ -5,12 +5,12 @@
 enum signup_name_kind {
     SIGNUP_NO_NAME,
     SIGNUP_FULL_NAME,  /* 王秀兰 */
-    SIGNUP_ADULT_NAME, /* 周阿姨, 老刘, 豆豆妈 */
+    SIGNUP_ADULT_NAME, /* a form of address that only adults have, such as 周阿姨, 老刘 or 豆豆妈 */
     SIGNUP_PET_NAME,   /* 豆豆 */
 };
 
-/* `text` has only Chinese characters. A rare name is not recognised, so that no remark passes for
- * one. */
+/* Returns what kind of name the text is, which must have only Chinese characters. A rare name is
+ * not recognised, so that no remark passes for one. */
 enum signup_name_kind signup_name_classify(const char *text);
 
 #endif

@@ -21,7 +21,8 @@ static const char *skip_spaces(const char *at)
     return at + strspn(at, " ");
 }
 
-/* Takes one or two digits, or one Chinese numeral: two of those, as in 两三个, are an estimate. */
+/* Reads a number of one or two digits, or one Chinese numeral. Two numerals, as in 两三个 (two or
+ * three), are only an estimate. */
 static bool take_small(const char **at, int *out)
 {
     size_t digits = ascii_count_digits(*at);
@@ -39,7 +40,8 @@ static bool take_small(const char **at, int *out)
 
 /* ---- phone numbers and flats ---- */
 
-/* Each digit of `shape` is the length of a group; "b" and "c" stand for 11 and 12. */
+/* Matches groups of digits, and returns their end or NULL. Each digit of `shape` is the length of a
+ * group; "b" and "c" stand for 11 and 12. */
 static const char *match_groups(const char *at, const char *shape)
 {
     for (; *shape != '\0'; shape++) {
@@ -53,7 +55,8 @@ static const char *match_groups(const char *at, const char *shape)
     return at;
 }
 
-/* Other groupings could join a flat or a count to a number that lacks a digit. */
+/* Accepts only the usual groupings of a phone number. Others could join a flat number or a count to
+ * a phone number that lacks a digit. */
 const char *signup_read_phone(const char *at, char out[PHONE_SIZE])
 {
     static const char *const mobile[] = {"b", "344", "38", nullptr};
@@ -73,7 +76,8 @@ const char *signup_read_phone(const char *at, char out[PHONE_SIZE])
     return nullptr;
 }
 
-/* A room is a floor and two digits, such as 501 or 1203. */
+/* Matches a room number, which is a floor and two digits, such as 501 or 1203. Returns its end, or
+ * NULL. */
 static const char *read_room(const char *at)
 {
     char phone[PHONE_SIZE];
@@ -116,7 +120,7 @@ const char *signup_read_flat(const char *at, struct signup_piece *out)
 
 /* ---- people ---- */
 
-/* Takes a number with one of these nouns, such as 2个大人. */
+/* Reads a number with one of these nouns, such as 2个大人 (2 adults). */
 static bool take_counted(const char **at, enum msg nouns, int *out)
 {
     const char *end = *at;
@@ -167,7 +171,8 @@ const char *signup_read_total(const char *at, struct signup_piece *out)
     return signup_words_take(&end, MSG_SIGNUP_WORD_PEOPLE) || is_labelled ? end : nullptr;
 }
 
-/* A word such as 孩子 may mean several people, so it counts only with a number. */
+/* Reads a piece that says who comes along, such as 带两个孩子 (with two children). A word such as
+ * 孩子 may mean one or several people, so it counts only with a number. */
 const char *signup_read_companions(const char *at, struct signup_piece *out)
 {
     out->kind = PIECE_COMPANIONS;

@@ -25,7 +25,8 @@ static bool is_chinese_at(const char *at)
     return utf8_is_chinese(peek(at, &len));
 }
 
-/* Flowers, animals, hearts and smiles. Crosses, people and sad faces may mean something. */
+/* Returns whether the character is a mere ornament: a flower, animal, heart or smile. Crosses,
+ * people and sad faces are not, because they may mean something. */
 static bool is_ornament(uint32_t point)
 {
     static const struct {
@@ -63,7 +64,8 @@ static const char *read_worded(const char *at, struct signup_piece *out)
     return end;
 }
 
-/* A name must end where something known begins, and in only one way. */
+/* Reads a person's name, and returns its end or NULL. The name must be followed by a separator or a
+ * recognised piece, and there must be only one such possible end. */
 static const char *read_name(const char *at, struct signup_piece *out)
 {
     char name[4 * NAME_CHARACTERS_MAX + 1] = "";
@@ -87,7 +89,8 @@ static const char *read_name(const char *at, struct signup_piece *out)
     return found;
 }
 
-/* Reads the words that count only if they stand alone. */
+/* Reads the labels and remarks that count only as a whole word between separators, such as one for
+ * a child or a sex. */
 static const char *read_alone(const char *at, struct signup_piece *out)
 {
     static const struct {
@@ -106,7 +109,8 @@ static const char *read_alone(const char *at, struct signup_piece *out)
     return nullptr;
 }
 
-/* A number that runs on into an unknown word, such as 2份, is part of that word. */
+/* Reads a bare number or an unknown word. A number that runs on into an unknown word, such as 2份
+ * (2 portions), is part of that word. */
 static const char *read_rest(const char *at, struct signup_piece *out)
 {
     size_t digits = ascii_count_digits(at), len = 0;

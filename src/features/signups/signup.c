@@ -19,8 +19,10 @@
 
 constexpr size_t LINES_MAX = SIGNUPS_MAX + SIGNUP_HEADING_LINES_MAX;
 constexpr size_t NUMBER_DIGITS_MAX = 3;
-constexpr int SKIPPED_MAX = 2; /* numbers, before one that has no mark after it */
-/* A longer line is a notice, and is not cut into pieces. */
+/* A list number without punctuation after it counts only if it skips at most this many numbers
+ * after the previous one. */
+constexpr int SKIPPED_MAX = 2;
+/* A line with more bytes than this is taken for an announcement, and is not parsed. */
 constexpr size_t LINE_BYTES_MAX = 600;
 constexpr uint32_t CIRCLED_ONE = 0x2460;
 constexpr uint32_t CIRCLED_TWENTY = 0x2473;
@@ -51,8 +53,8 @@ enum signup_batch signup_find_batch(const struct signup *line)
 /* ---- lines ---- */
 
 struct pasted_line {
-    const char *whole, *text; /* with and without its number */
-    int number;               /* 0: it has none */
+    const char *whole, *text; /* the line with and without its list number */
+    int number;               /* the list number with which the line begins, or 0 */
     bool follows_gap;
 };
 
@@ -91,7 +93,8 @@ static char *normalise_text(const char *text, struct arena *arena)
     return arena_strdup(arena, out.data);
 }
 
-/* Whether the digits before `at` are a line's number. A date such as 1.30 and a count are not. */
+/* Returns whether the digits before `at` are the line's list number, and not a date such as 1.30 or
+ * a count of people. */
 static bool ends_number(const char *at, bool is_next)
 {
     struct signup_piece piece = {};
@@ -127,7 +130,8 @@ static void take_number(struct pasted_line *line, int previous)
     }
 }
 
-/* Returns the number of lines that are not blank, or LINES_MAX + 1 if there are too many. */
+/* Splits the text into its non-blank lines. Returns how many there are, or LINES_MAX + 1 if there
+ * are too many. */
 static size_t split(char *text, struct pasted_line *lines)
 {
     size_t n = 0;
@@ -155,7 +159,7 @@ static size_t split(char *text, struct pasted_line *lines)
 
 struct pasted_list {
     const struct pasted_line *lines;
-    size_t n, first; /* `first` lines are the heading. */
+    size_t n, first; /* `n` is the number of lines, of which the first `first` are the heading. */
     const char *heading;
     struct signup_format format;
     struct arena *arena;
@@ -183,8 +187,9 @@ static void add_stray(const struct pasted_list *list, struct signup line)
     list->out->all[list->out->n++] = line;
 }
 
-/* People may have signed up above the first number, which is likely if that is not 1. A heading
- * also has its example, and its organiser's number. */
+/* Looks for sign-ups among the heading's lines. People may have signed up above the first numbered
+ * line, which is likely if its number is not 1. But a heading may also hold an example entry and
+ * the organiser's phone number. */
 static void read_heading(const struct pasted_list *list)
 {
     for (size_t i = 0; i < list->first; i++) {
@@ -207,7 +212,8 @@ static void doubt_all(struct signups *list, const char *about)
     }
 }
 
-/* The numbers begin again. If no line so far is a clear sign-up, they have numbered the notice. */
+/* Handles a list whose numbering starts again. If no line so far is a clear sign-up, the earlier
+ * numbered lines were items of the announcement, and are flagged as not part of the list. */
 static void doubt_notice(struct signups *list)
 {
     for (size_t i = 0; i < list->n; i++) {
@@ -222,7 +228,8 @@ static void doubt_notice(struct signups *list)
     }
 }
 
-/* A line without a number may continue the one above it, or head those below it. */
+/* Reads the lines of a 接龙 (a chat list to which each person adds a line). A line without a list
+ * number may continue the one above it, or be the title of those below it. */
 static void read_chain(const struct pasted_list *list)
 {
     struct signups *out = list->out;
@@ -252,7 +259,8 @@ static void read_chain(const struct pasted_list *list)
         if (section != nullptr) {
             signup_doubt(&one, SIGNUP_SECTION, section);
         }
-        /* The first part's title is in the heading, so its lines are in doubt too. */
+        /* The list has sections. The first one's title is in the heading, so the lines read so far
+         * are doubtful too. */
         if (section != nullptr && line->number > 0 &&
             !signup_words_occur(section, MSG_SIGNUP_WORD_RESERVES)) {
             doubt_all(out, section);
@@ -283,7 +291,8 @@ static void read_sheet(const struct pasted_list *list, const char *heads)
     }
 }
 
-/* A list without numbers has no heading that could be left out, but it may still say its format. */
+/* Finds the heading above the first numbered line, and reads the list's format from it. In a list
+ * without numbering no line is skipped as a heading, but its text may still give the format. */
 static void find_heading(struct pasted_list *list, bool is_for_children)
 {
     SCOPED_SECRET_BUF heading = {};

@@ -27,7 +27,8 @@ constexpr size_t SIGNUP_TEXT_BYTES_MAX = 128 * 1024;
     X(CHILD, "child")         /* It does not say which name is a child's. */                       \
     X(ALIKE, "alike")         /* The line in `about` has the same name or number. */               \
     X(MENTIONED, "mentioned") /* The line in `about` may be about this one. */                     \
-    X(SECTION, "section")     /* The list has parts, which may be for other sessions. */
+    /* The list has sections, which may be for other sessions of the event. */                     \
+    X(SECTION, "section")
 
 enum signup_doubt {
 #define SIGNUP_DOUBT_ENUM(name, word) SIGNUP_##name,
@@ -35,36 +36,42 @@ enum signup_doubt {
 #undef SIGNUP_DOUBT_ENUM
 };
 
-/* No text is NULL. */
+/* One line of the pasted sign-up list. None of its strings is NULL. */
 struct signup {
-    int number;       /* that the line begins with, or 0 */
-    const char *text; /* without that number, and with ASCII for wide letters and signs */
-    const char *name; /* of the adult; a children's session needs none */
+    int number; /* the list number with which the line begins, or 0 */
+    /* the line without its list number, and with ASCII for full-width letters and signs */
+    const char *text;
+    const char *name; /* the adult's name; a children's session needs none */
     const char *phone;
-    const char *children; /* their names, with "+" between them */
+    const char *children; /* the children's names, with "+" between them */
     const char *remark;
-    int party; /* in a children's session, the number of children */
+    int party; /* the number of people; in a children's session, of children */
     enum signup_doubt doubt;
     const char *about;
-    bool has_name;        /* A name was recognised, and is not only proposed. */
-    bool has_more_doubts; /* `doubt` is only the first. */
+    /* `name` was recognised as a name, and is not just a guess from an unknown word. */
+    bool has_name;
+    bool has_more_doubts; /* The line has further doubts, of which `doubt` is only the first. */
     bool is_repeat;       /* An earlier line says the same. */
 };
 
-/* Headings and empty lines are not listed. */
+/* The sign-ups of a pasted list, without its headings and empty lines. */
 struct signups {
     struct signup *all;
     size_t n;
 };
 
-/* ERR_LIMIT: the text is beyond one of the limits above. It may be any bytes. */
+/* Reads a pasted list, which may be any bytes. Returns ERR_LIMIT if the text is beyond one of the
+ * limits above. */
 enum status signups_read(const char *text, bool is_for_children, struct arena *arena,
                          struct signups *out) MUST_CHECK;
-/* Doubtful lines that staff can answer together, after looking them over. */
+/* The groups of doubtful lines that staff can accept or leave out all at once, after looking them
+ * over. */
 enum signup_batch {
     SIGNUP_BATCH_NONE,
-    SIGNUP_BATCH_TAKE,  /* It has a name and a number, and its other words hint at nobody else. */
-    SIGNUP_BATCH_LEAVE, /* It stands outside the list, and has neither. */
+    /* The line has a name and a phone number, and its other words hint at nobody else. */
+    SIGNUP_BATCH_TAKE,
+    /* The line is outside the list, and has neither a name nor a phone number. */
+    SIGNUP_BATCH_LEAVE,
 };
 enum signup_batch signup_find_batch(const struct signup *line);
 const char *signup_doubt_word(enum signup_doubt doubt);

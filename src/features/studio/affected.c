@@ -1,4 +1,5 @@
-/* The bookings, waiting lists and other records that the draft would affect. */
+/* Describes the bookings, waiting lists and other records that publishing the draft would
+ * affect. */
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/i18n/msg/studio.h"
@@ -6,17 +7,18 @@
 #include "features/booking/promise.h"
 #include "features/studio/objects_private.h"
 
-/* The parties of one activity or room. */
+/* Counts the affected parties (groups that booked together) of one activity or room. */
 struct tally {
     const struct series *series;
     int64_t news[PROMISE_NEWS_COUNT];
     int64_t waiting;     /* parties whose entry on a waiting list is cancelled */
-    int64_t misinformed; /* parties that have booked at another cost */
-    int64_t turnless;    /* parties whose turn lies after the new end */
+    int64_t misinformed; /* parties that booked when the cost was different */
+    int64_t turnless;    /* parties whose time slot lies after the session's new end */
     int64_t overfull;    /* sessions with more people than the new capacity */
-    int64_t seats;       /* of the session that is being counted */
-    const char *station; /* its name, if it is not the editor's station */
-    const char **off;    /* the times of the sessions whose bookings are called off */
+    int64_t seats;       /* the booked seats of the session that is being counted */
+    /* the name of the activity's station, if that is not the editor's station */
+    const char *station;
+    const char **off; /* the times of the sessions whose bookings are called off */
     size_t off_n;
 };
 

@@ -1,11 +1,13 @@
-/* Tries the take-back of a publication in a second studio, so that the review can describe it. */
+/* Simulates undoing a publication in a second, temporary studio (content editor), so that the
+ * review page can describe the effects. */
 #include "base/str.h"
 #include "core/content/diff/tile_order.h"
 #include "features/publishing/completion.h"
 #include "features/publishing/turn.h"
 #include "features/studio/state.h"
 
-/* Returns the content after the row's end and its completion. The caller owns it. */
+/* Returns the content as it would be after this publication ends, including any follow-up changes
+ * that the ending needs. The caller owns the result. */
 static json_t *foresee_end(struct back_trial *back, struct publication_row *row,
                            struct publication_rows others)
 {
@@ -27,7 +29,8 @@ static json_t *foresee_end(struct back_trial *back, struct publication_row *row,
     return settled;
 }
 
-/* Makes the end of the publication the draft, for each station at which it would end. */
+/* Loads the edits that would end the publication as the trial editor's draft, and notes the other
+ * stations at which it would end too. */
 static void load_end(struct back_trial *back, const struct publication *ending)
 {
     struct studio *trial = back->studio;
@@ -43,7 +46,8 @@ static void load_end(struct back_trial *back, const struct publication *ending)
             studio_step_to(trial, edits);
         } else if (row->state == PUBLICATION_PLANNED && str_equal(row->station, trial->station) &&
                    edits_are_daily(trial->features, row->edits)) {
-            /* Today's content stays, but visitors may have booked by the planned timetable. */
+            /* Cancelling a planned publication leaves today's content unchanged, but visitors may
+             * already have booked by the planned timetable. */
             trial->unplanned = json_incref(row->edits);
             studio_step_to(trial, json_array());
         } else if (row->state == PUBLICATION_IN_FORCE && trial->member.station[0] == '\0' &&
@@ -67,7 +71,8 @@ const struct studio *studio_try_back(const struct studio *studio,
     back->publication = publication;
     back->needs_completion = false;
     struct studio *trial = back->studio;
-    /* Its own planned end will not come. */
+    /* Mark the publication as taken back, so that the trial does not also expect its planned
+     * end. */
     for (size_t i = 0; i < trial->pending.n; i++) {
         if (str_equal(trial->pending.all[i].id, publication->id)) {
             trial->pending.all[i].state = PUBLICATION_BACK;

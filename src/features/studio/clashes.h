@@ -4,13 +4,16 @@
 
 #include "core/content/diff/edit_merge.h"
 
-/* Returns one clash for each thing, with what was wanted last. A later edit of the draft replaces a
- * clash, except in a list, where it may concern another entry. */
+/* Returns the edits in `unfit` that conflict with other people's changes, keeping the last one for
+ * each edited value. A conflict is dropped if the draft edits the same value again later, unless
+ * the value is a list, where the later edit may concern another entry. */
 json_t *clashes_list(const json_t *unfit, const json_t *draft);
-/* Appends the clashes that the step to `after` does not decide by setting their value anew. */
+/* Appends to `edits` the clashes that remain open. A clash is resolved when the change from
+ * `before` to `after` sets its value again. */
 void clashes_add_undecided(const json_t *clashes, const json_t *before, const json_t *after,
                            json_t *edits);
-/* Returns whether some of the draft is in force. Such edits leave it, whatever their last day. */
+/* Returns whether some of the draft's edits are already in the published content `in_force`. Such
+ * edits drop out of the draft, even if the draft has an end date. */
 bool clashes_has_published(const json_t *draft, const json_t *in_force);
 
 #endif

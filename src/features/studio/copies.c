@@ -1,5 +1,5 @@
-/* The review offers an edit wherever the edited thing has been copied: in prepared seasons, and at
- * the other stations to which it was published. */
+/* Offers, on the review page, to repeat an edit wherever the edited thing has been copied: in
+ * prepared seasonal menus, and at the other stations to which it was published. */
 #include "base/str.h"
 #include "core/i18n/msg/editor.h"
 #include "core/i18n/say.h"
@@ -16,7 +16,7 @@ static bool is_over_before(const struct edit *edit, const json_t *season)
            json_day(edit->now) <= first;
 }
 
-/* Returns the draft's content after its edits of the usual menu are also made in the season. The
+/* Returns the draft's content with its edits of the usual menu repeated in this seasonal menu. The
  * caller owns the result. */
 static json_t *merge_into_season(const struct studio *studio, const json_t *copy,
                                  const json_t *season, enum merge_rule rule)
@@ -40,8 +40,9 @@ static json_t *merge_into_season(const struct studio *studio, const json_t *copy
     return after;
 }
 
-/* The season may differ on purpose, so edits that would replace its own values are offered
- * separately, once it has the others. The caller owns the result. */
+/* Returns the content with the draft's menu edits repeated in the seasonal menu. The season may
+ * differ on purpose, so edits that would overwrite its own values are applied only when no other
+ * edit is left to repeat. The caller owns the result. */
 static json_t *carry_to_season(const struct studio *studio, const json_t *copy,
                                const json_t *season)
 {
@@ -96,7 +97,8 @@ static void put_season(struct maker *maker, const json_t *copy, const json_t *se
     }
 }
 
-/* Returns the draft's content with the seasons of planned publications. The caller owns it. */
+/* Returns the draft's content with the seasonal menus of planned publications added. The caller
+ * owns it. */
 static json_t *add_planned_seasons(const struct studio *studio)
 {
     json_t *copy = json_incref(studio->copy);

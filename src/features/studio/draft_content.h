@@ -1,4 +1,5 @@
-/* The content that an open studio is editing, for a preview that another program draws. */
+/* Exposes the content that an open studio (content editor) is editing, so that another program can
+ * draw a preview. */
 #ifndef FEATURES_STUDIO_DRAFT_CONTENT_H
 #define FEATURES_STUDIO_DRAFT_CONTENT_H
 
@@ -7,10 +8,11 @@ struct studio;
 
 struct draft_content {
     const char *station;
-    const struct json_t *copy; /* with the draft in it (core/content/diff/copy.h) */
+    const struct json_t *copy; /* the content with the draft applied (core/content/diff/copy.h) */
 };
 
-/* The result is valid until the studio changes. */
+/* Returns the content with the studio's draft applied. The result is valid until the studio
+ * changes. */
 struct draft_content studio_draft_content(const struct studio *studio);
 
 #endif

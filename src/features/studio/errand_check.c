@@ -20,7 +20,8 @@ static void confirm(struct doing *doing, const struct studio_deed *deed)
     (void)studio_step(doing->studio, after, STEP_LENIENT, doing->lang);
 }
 
-/* The deed's word is the id of the errand that goes. */
+/* Marks the entry of the errand guide in deed->thing as replacing the older entry whose id is
+ * deed->word. */
 static void replace(struct doing *doing, const struct studio_deed *deed)
 {
     json_t *after = json_copy(doing->studio->copy);
@@ -50,7 +51,8 @@ static bool replaces(const json_t *page, const json_t *old)
                       json_word(old, "id")) >= 0;
 }
 
-/* Returns the errands in force that no other replaces. The caller owns the list. */
+/* Returns the published entries of the errand guide that no other entry replaces. The caller owns
+ * the list. */
 static json_t *list_unreplaced(const json_t *base)
 {
     json_auto_t *pages = copy_list(base, "page");
@@ -94,7 +96,8 @@ static void put_namesakes(struct maker *maker, const json_t *page, const json_t 
     for (size_t i = 0, asked = 0; i < json_array_size(errands); i++) {
         const json_t *old = json_array_get(errands, i);
         const char *old_name = json_text(json_object_get(old, "name"), maker->lang);
-        /* The catalogue hides an unconfirmed errand of the same name by itself (errands_link). */
+        /* Report the replacement if it is explicit, or if the catalogue will hide the old errand
+         * anyway because it is unconfirmed and has the same name (errands_link). */
         if (replaces(page, old) ||
             (is_confirmed(page) && !is_confirmed(old) && is_same_errand(page, old, maker->arena))) {
             maker_put_note(maker, OUTLINE_INFO, say(maker, MSG_NAMESAKE_REPLACED, name, old_name),

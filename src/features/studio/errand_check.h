@@ -1,6 +1,7 @@
-/* Offers in the review to confirm an errand that staff have edited. An edit alone does not confirm
- * it, so visitors would still read that it is general information. Of a new errand it asks whether
- * it replaces one with a like name. Private to studio/. */
+/* Offers, on the review page, to confirm an entry of the errand guide that staff have edited. An
+ * edit alone does not confirm the entry, so visitors would still read that it is only general
+ * information. For a new entry, the review asks whether it replaces one with a similar name.
+ * Private to studio/. */
 #ifndef FEATURES_STUDIO_ERRAND_CHECK_H
 #define FEATURES_STUDIO_ERRAND_CHECK_H
 

@@ -7,7 +7,8 @@
 constexpr int PARTY = 4;
 constexpr int WAITING = 5;
 constexpr int KIOSK_SHARE = 4;
-/* The first is what a missing `opens_days` means, and the last is its limit. */
+/* Values for `opens_days`, the number of days ahead that booking opens. USUAL_DAYS applies if the
+ * key is missing, and YEAR_DAYS is the maximum. */
 constexpr int USUAL_DAYS = 14;
 constexpr int MONTH_DAYS = 35;
 constexpr int QUARTER_DAYS = 92;
@@ -34,7 +35,7 @@ static json_int_t fit_kiosk_places(const json_t *event)
     return get_number(event, "capacity") / KIOSK_SHARE;
 }
 
-/* Returns 0 if the event has no last date. */
+/* Returns the event's last date, or 0 if it has none. */
 static day_number find_last_day(const json_t *event)
 {
     const json_t *repeat = json_object_get(event, "repeat");
@@ -47,7 +48,8 @@ static day_number find_last_day(const json_t *event)
     return last;
 }
 
-/* Without a last date, the next session is to be open at all times. */
+/* Returns how many days ahead booking should open: far enough to reach the event's last date or, if
+ * it has none, to keep the next session always bookable. */
 static json_int_t fit_opening(const json_t *event, day_number today)
 {
     const char *every = json_word(json_object_get(event, "repeat"), "every");
@@ -111,7 +113,7 @@ void event_defaults_follow(const json_t *was, json_t *now, day_number today)
         get_number(was, "kiosk_places") == fit_kiosk_places(was)) {
         set_number(now, "kiosk_places", fit_kiosk_places(now));
     }
-    /* An event that was open up to its last date stays so when that date moves. */
+    /* If booking was open up to the event's last date, keep it so when that date moves. */
     json_int_t days =
         json_object_get(was, "opens_days") != nullptr ? get_number(was, "opens_days") : USUAL_DAYS;
     day_number last = find_last_day(was);

@@ -1,5 +1,6 @@
 /* The booking rules that a new event gets unless its editor decides otherwise. They are written
- * into the event, because a missing key means what it has always meant in a file. */
+ * into the event explicitly, so that the meaning of a missing key in existing content files does
+ * not change. */
 #ifndef FEATURES_STUDIO_EVENT_DEFAULTS_H
 #define FEATURES_STUDIO_EVENT_DEFAULTS_H
 
@@ -7,13 +8,14 @@
 
 #include "core/domain/calendar.h"
 
-/* Sets the keys that the web form (core/content/load/key_forms.c) begins with. */
+/* Sets the initial values of the web form for a new event (core/content/load/key_forms.c). */
 void event_defaults_begin(json_t *event);
-/* Fits a new event's party to its places, keeps some of them for the kiosk, and opens booking up
- * to the last date. An event that needs no booking loses the rules. */
+/* Completes a new event's booking rules: limits the people per booking to the number of places,
+ * reserves some places for the kiosk, and opens booking up to the last date. If the event needs no
+ * booking, the rules are removed. */
 void event_defaults_complete(json_t *event, day_number today);
-/* After a change of places or dates, fits those of these keys again that were at their defaults
- * and that the change has left alone. */
+/* Recomputes the default booking rules after an event's places or dates have changed. A rule is
+ * updated only if it had its default value and the editor did not change it. */
 void event_defaults_follow(const json_t *was, json_t *now, day_number today);
 
 #endif

@@ -1,4 +1,4 @@
-/* What the review says of events that clash or cannot be booked
+/* Writes the review page's warnings about events that clash or cannot be booked
  * (core/content/catalogue/event_faults.h). */
 #include "core/content/catalogue/event_faults.h"
 #include "core/i18n/msg/editor.h"
@@ -10,7 +10,7 @@
 
 constexpr int DEADLINE_DAYS = 31;
 
-/* With a NULL id, any object of the kind counts. */
+/* Returns whether the draft edits this object, or any object of this kind if `id` is NULL. */
 static bool is_edited(const struct studio *studio, enum content_kind kind, const char *id)
 {
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
@@ -85,7 +85,8 @@ static void note_shut_window(struct survey *survey, const struct series *one, bo
     }
 }
 
-/* The deadline of an older event passes in the ordinary way. */
+/* Warns if booking has already closed for an upcoming session of a new event. Existing events are
+ * skipped, because a passed deadline is normal for them. */
 static void note_passed_deadline(struct survey *survey, const struct series *event)
 {
     instant now = survey->studio->now;

@@ -1,10 +1,11 @@
-/* The review offers to hold the room for an event that only names it as its place. */
+/* Offers, on the review page, to reserve a room for an event that only mentions the room as its
+ * location. */
 #include "core/content/catalogue/event_faults.h"
 #include "core/i18n/msg/editor.h"
 #include "core/i18n/say.h"
 #include "features/studio/pages.h"
 
-/* The deed's word is the room's id. */
+/* Changes the draft so that the event reserves the room whose id is deed->word. */
 static void hold_room(struct doing *doing, const struct studio_deed *deed)
 {
     json_t *after = json_copy(doing->studio->copy), *room = json_string(deed->word);
@@ -22,7 +23,8 @@ static bool is_published(const struct studio *studio, const struct series *event
 void event_rooms_put_offers(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
-    /* The list of events leads here, with or without a draft. A kiosk has no such list. */
+    /* The staff's list of events links here, so the offer is made for unedited events too. A kiosk
+     * has no such list, so it offers this only for edited events. */
     for (size_t i = 0; i < studio->catalogue.series_len; i++) {
         const struct series *event = &studio->catalogue.series[i];
         const struct series *room =

@@ -19,7 +19,7 @@ static bool has_many_updates(const json_t *copy, const json_t *edits)
     return has && json_array_size(edits) > LISTED_MAX;
 }
 
-/* `index` is of edits_index_by_id. */
+/* Returns whether the edit is in `index`, which comes from edits_index_by_id. */
 static bool contains(const json_t *index, const json_t *edit)
 {
     const json_t *edits = json_object_get(index, json_word(edit, "id"));
@@ -73,7 +73,8 @@ const bool *fold_put(struct maker *maker, const json_t *edits)
     if (str_equal(whole.kind, UNFOLDED) || !has_many_updates(studio->copy, edits)) {
         return is_folded;
     }
-    /* The draft's other steps stay in sight. */
+    /* Find the step in the draft's undo history that brought the update of the shipped content.
+     * Only its edits are collapsed, and those of other steps stay visible. */
     size_t step = studio->step;
     while (has_many_updates(studio->copy, json_array_get(studio->history, step - 1))) {
         step--;

@@ -20,7 +20,8 @@
 #include "features/studio/pages.h"
 
 #define STEP_INSTEAD "instead"
-/* The id of the second button, which only puts the tile into the draft. */
+/* The id of the tile group form's second button, which puts the tile into the draft without
+ * publishing it. */
 #define GROUP_LOOK "look"
 
 static bool is_at_once(const struct place *place)
@@ -34,7 +35,8 @@ static bool needs_room(const struct studio *view, const struct thing *tile)
            tiles_are_full(view, copy_object(view->copy, tile->kind, tile->id));
 }
 
-/* Returns the answers so far, which begin as those of the tile. The caller owns them. */
+/* Returns the answers given so far in the tile group's form, which start as the tile's current
+ * values. The caller owns them. */
 static json_t *read_answers(const struct studio *studio, const struct place *place,
                             struct arena *arena)
 {
@@ -49,7 +51,8 @@ static json_t *read_answers(const struct studio *studio, const struct place *pla
                      KEY_HOLDS, holds != nullptr ? json_deep_copy(holds) : json_array());
 }
 
-/* The same, to be changed. The studio owns them. */
+/* Like read_answers, but stores the answers in the studio, which owns them, so that the caller can
+ * change them. */
 static json_t *keep_answers(struct studio *studio, const struct place *place, struct arena *arena)
 {
     json_t *answers = read_answers(studio, place, arena);
@@ -60,7 +63,8 @@ static json_t *keep_answers(struct studio *studio, const struct place *place, st
 
 /* ---- finishing ---- */
 
-/* A tile for one thing opens that thing, without a list in between. */
+/* Builds the home screen tile from the answers in the tile group's form. A tile that holds only one
+ * item opens it directly, without a list in between. */
 static json_t *make_tile(const struct doing *doing, const struct studio *view,
                          const json_t *answers)
 {
@@ -84,7 +88,8 @@ static json_t *make_tile(const struct doing *doing, const struct studio *view,
         "name", name, "target", "services", KEY_HOLDS, holds);
 }
 
-/* Returns the content with the tile, and gives a new tile its id. The caller owns the content. */
+/* Returns the content with the tile group's form applied to its tile. A new tile's id is written to
+ * `thing`. The caller owns the content. */
 static json_t *apply_answers(const struct doing *doing, const struct studio *view,
                              const json_t *answers, struct thing *thing)
 {
@@ -180,7 +185,8 @@ void studio_choose(struct studio *studio, const char *path, const char *const *i
             json_array_append(holds, entry);
         }
     }
-    /* The form lists the things in its own order, which is no wish of the member's. */
+    /* The form submits the ticked items in its own order, so restore the order in which the tile
+     * already held them. */
     const json_t *before = json_object_get(answers, KEY_HOLDS);
     for (size_t i = json_array_size(before); i-- > 0;) {
         for (size_t k = 0; k < json_array_size(holds); k++) {

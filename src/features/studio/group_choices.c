@@ -1,5 +1,5 @@
-/* The things that staff can tick for a group. A kiosk's page has room for only a few, so its first
- * tab has those that the group's name suggests. */
+/* Lists the services, events and forms that staff can tick for a group tile. A kiosk's page has
+ * room for only a few, so its first tab shows those that the group's name suggests. */
 #include "features/studio/group_choices.h"
 
 #include <string.h>

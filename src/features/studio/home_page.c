@@ -69,7 +69,8 @@ static void put_move(struct maker *maker, const char *id, enum msg label, const 
                                          : nullptr});
 }
 
-/* While nothing waits to be published, the form of a group can publish it by itself. */
+/* Returns GROUP_AT_ONCE if the draft is empty, so that a tile group's form publishes its tile
+ * directly. Otherwise returns "". */
 static const char *choose_when(const json_t *edits)
 {
     return json_array_size(edits) == 0 ? GROUP_AT_ONCE : "";
@@ -98,7 +99,8 @@ static void put_buttons(struct maker *maker, const json_t *edits)
     }
 }
 
-/* Each tile is followed by its button to hide or show it, and the chosen one also by the others. */
+/* Adds the menu's tiles, each followed by its hide or show button. The selected tile also gets its
+ * other buttons. */
 static void put_tiles(struct maker *maker, const json_t *edits)
 {
     const struct menu *menu = maker->page.menu;
@@ -122,15 +124,15 @@ static void put_tiles(struct maker *maker, const json_t *edits)
     }
 }
 
-/* ---- the changes that wait ---- */
+/* ---- the unpublished changes ---- */
 
 static void discard(struct doing *doing, [[maybe_unused]] const struct studio_deed *deed)
 {
     studio_step_to(doing->studio, json_array());
 }
 
-/* The review page decides on a draft that has errors, dates, other stations or clashes, or that
- * changes more than menus. */
+/* Lists the draft's unpublished changes. Staff must go to the review page if the draft has errors
+ * or conflicts, has a start or end date, goes to other stations, or changes more than menus. */
 static void put_changes(struct maker *maker, const json_t *edits)
 {
     const struct studio *studio = maker->studio;
@@ -190,7 +192,7 @@ static void put_rows(struct maker *maker, struct thing menu, const json_t *edits
     }
 }
 
-/* Adds a tab for each of today's menus, and gives the page the one that its path names. */
+/* Adds a tab for each audience's menu of today, and selects the menu that the page's path names. */
 static void put_audiences(struct maker *maker)
 {
     static const struct {
@@ -211,7 +213,8 @@ static void put_audiences(struct maker *maker)
             continue;
         }
         if (copy_object(studio->base, "season", menu->id) == nullptr || str_equal(id, usual->id)) {
-            menu = usual; /* The season is only a draft, or she has asked for the usual menu. */
+            /* The seasonal menu is not published yet, or the path asks for the usual menu. */
+            menu = usual;
         }
         bool is_shown = maker->page.menu == nullptr && (id[0] == '\0' || str_equal(id, menu->id));
         maker->page.menu = is_shown ? menu : maker->page.menu;

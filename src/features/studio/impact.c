@@ -33,7 +33,8 @@ static bool edits_station(const struct studio *studio, const char *key)
 
 /* ---- other stations ---- */
 
-/* `leading` is of edits_list_leading. */
+/* Returns whether the edit changes a shared object that this other station uses. `leading` comes
+ * from edits_list_leading. */
 static bool reaches(const struct survey *survey, const json_t *leading, const struct edit *edit,
                     const char *station)
 {
@@ -123,7 +124,8 @@ static json_t *list_missed(const struct survey *survey, const struct impact *imp
     return missed;
 }
 
-/* A kiosk has only its own station's content, so it can only give the rule. */
+/* Warns about the chosen stations that cannot use all of the draft. A kiosk has only its own
+ * station's content and cannot name them, so it shows the general rule instead. */
 static void note_missed(struct survey *survey, const json_t *missed)
 {
     const struct studio *studio = survey->studio;
@@ -147,7 +149,8 @@ static void note_missed(struct survey *survey, const json_t *missed)
 
 enum alarm_level { LEVEL_NONE, LEVEL_URGENT, LEVEL_DANGER };
 
-/* Returns the level of one urgency of the form, or with -1 its highest. The form may be NULL. */
+/* Returns the alarm level of the form's urgency `only`, or the highest level of all its urgencies
+ * if `only` is -1. The form may be NULL. */
 static enum alarm_level find_level(const struct survey *survey, const struct catalogue *catalogue,
                                    const struct request_kind *form, int32_t only)
 {
@@ -194,7 +197,8 @@ static void note_alarms(struct survey *survey, const struct request_kind *was)
     if (!catalogue_is_for(was->station, station)) {
         return;
     }
-    /* A shared form that is not offered here can still be changed for the other stations. */
+    /* Find the form's new version. A shared form that this station does not offer can still be
+     * changed for the other stations, so look it up by id then. */
     const struct request_kind *now = request_is_offered(was, station)
                                          ? catalogue_find_offered(survey->after, was->id, station)
                                          : catalogue_find_request(survey->after, was->id);
@@ -211,7 +215,9 @@ static void note_alarms(struct survey *survey, const struct request_kind *was)
 
 /* ---- promises ---- */
 
-/* New hours are held against every form. Otherwise only what the draft brings about is named. */
+/* Warns about request forms whose promised time limit the station's hours cannot keep. If the draft
+ * changes the weekly hours, every such form is named; otherwise only problems that the draft
+ * introduces. */
 static void note_promises(struct survey *survey)
 {
     constexpr int NAMED_MAX = 3;
@@ -245,8 +251,9 @@ static void note_promises(struct survey *survey)
     }
 }
 
-/* New hours leave due times as they are, so they can take away the last shift before one. Today's
- * shift does not count for a later day, because the manager should learn of this while it lasts. */
+/* Warns about open requests for which the new hours leave no staffed shift before their due time,
+ * since changing hours does not move due times. Today's shift is ignored for requests due on a
+ * later day, so that the manager is warned while that shift still lasts. */
 static void note_stranded_requests(struct survey *survey)
 {
     const struct studio *studio = survey->studio;
@@ -310,7 +317,9 @@ static void note_shut_sessions(struct survey *survey)
     }
 }
 
-/* A changed session has hours of its own, even if staff chose only another day or place for it. */
+/* Warns about individually changed sessions that keep their old times when the event's usual times
+ * change. A changed session stores its own times, even if staff only moved it to another day or
+ * place. */
 static void note_kept_hours(struct survey *survey)
 {
     const char *names = nullptr;
@@ -369,7 +378,9 @@ static const struct menu_item *find_tile(const struct catalogue *catalogue, cons
     return nullptr;
 }
 
-/* A line in the manager's own words cannot follow a promise, so she is asked to read it again. */
+/* Warns about tiles whose subtitle stays the same while the time limit promised by their form
+ * changes. A subtitle that the manager wrote cannot be updated automatically, so the manager is
+ * asked to check it. */
 static void note_tiles(struct survey *survey)
 {
     const char *station = survey->studio->station, *lines = nullptr;
@@ -452,7 +463,8 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
         struct edit edit = edit_at(studio->edits, i);
         kinds |= UINT64_C(1) << thing_kind(&edit.thing);
     }
-    /* A kiosk's screens hold on to its catalogue, which therefore must not be read anew here. */
+    /* On a kiosk, use the catalogue that is already loaded. The screens hold pointers into it, so
+     * it must not be reloaded here. */
     const struct catalogue *before = nullptr;
     if (kinds != 0) {
         before = studio->is_at_kiosk ? store_catalogue_locked(store) : store_catalogue(store);

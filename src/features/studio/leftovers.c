@@ -8,7 +8,8 @@
 #include "features/publishing/leftover.h"
 #include "features/studio/pages.h"
 
-/* The caller owns the result, which is NULL if this release cannot read them. */
+/* Parses the list of changes that the publication could not make. The caller owns the result, which
+ * is NULL if this release cannot read them. */
 static json_t *read_leftovers(const struct mechanism *const *features,
                               const struct publication *publication)
 {

@@ -43,7 +43,8 @@ static const char *path_with_days(struct maker *maker, const char *question, con
                      &(struct thing){question, thing->id, thing->item, days}, "");
 }
 
-/* Returns the number in DAYS if that begins with this letter, and otherwise 0. */
+/* Parses the days chosen for a new activity: "w" and a bit mask of weekdays, or "d" and a day
+ * number. Returns the number if the letter is `letter`, and otherwise 0. */
 static int number_of_days(const char *days, char letter)
 {
     int64_t number = 0, most = letter == 'w' ? (1 << WEEK_DAYS) - 1 : 100000;
@@ -84,7 +85,7 @@ static int minutes_of(const json_t *clock)
     return (int)(60 * hours + strtol(colon + 1, nullptr, 10));
 }
 
-/* The end is no later than the day's last minute. */
+/* Returns the start and end times as JSON. The end is capped at the day's last minute. */
 static json_t *make_times(int starts, int length)
 {
     int ends = starts + length < DAY_MINUTES ? starts + length : DAY_MINUTES - 1;
@@ -92,8 +93,8 @@ static json_t *make_times(int starts, int length)
                      "ends", json_sprintf("%02d:%02d", ends / 60, ends % 60));
 }
 
-/* Sets these keys, which it takes, and leads to the activity's page. A null removes a key. If the
- * checker objects, the page stays and says why. */
+/* Sets these keys on the activity and goes to its page. Takes ownership of `keys`, in which a null
+ * removes a key. If the content checker objects, the current page stays and shows why. */
 static void put_keys(struct doing *doing, json_t *keys)
 {
     const char *id = doing->place.thing.id;
@@ -134,7 +135,8 @@ static void choose_category(struct doing *doing, const struct studio_deed *deed)
     }
 }
 
-/* Returns NULL unless the activity is new in the draft and one that these pages can describe. */
+/* Returns the activity with this id, or NULL unless it is new in the draft and simple enough for
+ * these pages to describe. */
 static const struct series *find_activity(struct maker *maker, const char *id)
 {
     const struct series *series = catalogue_find_series(&maker->studio->catalogue, id);
@@ -171,7 +173,8 @@ static void ask_category(struct maker *maker, const struct series *series)
     maker->page.title = say(maker, MSG_NEW_ACTIVITY_CATEGORY);
     if (series == nullptr) {
         if (maker->studio->news != nullptr) {
-            maker_put_travel(maker); /* to bring back an activity that was just deleted */
+            /* Offer undo, to bring back an activity that was just deleted. */
+            maker_put_travel(maker);
         }
         put_unpublished(maker);
     }
@@ -205,7 +208,8 @@ static void ask_category(struct maker *maker, const struct series *series)
 
 /* ---- the days ---- */
 
-/* The deed's word is the letter of DAYS. */
+/* Records the days chosen for a new activity as the letter deed->word ("w" for weekdays, "d" for
+ * one date) followed by deed->number (the weekday mask or the day number). */
 static void choose_days(struct doing *doing, const struct studio_deed *deed)
 {
     struct place place = doing->place;
@@ -329,7 +333,7 @@ static void write_key(struct doing *doing, const json_t *value)
     put_keys(doing, json_pack("{s:O?}", doing->place.thing.kind, value));
 }
 
-/* An activity that starts at another time lasts as long as it did. */
+/* Sets the activity's start time. The end moves with it, so that the duration stays the same. */
 static void write_start(struct doing *doing, const json_t *starts)
 {
     const json_t *object = copy_object(doing->studio->copy, "series", doing->place.thing.id);
@@ -382,7 +386,8 @@ static void ask_typed(struct maker *maker, const json_t *object)
 
 /* ---- the activity's page ---- */
 
-/* Chinese puts another comma between the words of a list than between clauses. */
+/* Joins the words into a list. Chinese uses a different comma (、) between list items than between
+ * clauses. */
 static const char *enumerate(struct maker *maker, const char *const *words, size_t n)
 {
     const char *list = n > 0 ? words[0] : "";
@@ -407,7 +412,8 @@ static const char *words_of_days(struct maker *maker, const struct recurrence *r
     return say(maker, MSG_NEW_ACTIVITY_EVERY, enumerate(maker, names, n));
 }
 
-/* A session that has begun today can no longer be booked, so it is not named. */
+/* Adds the activity's next dates to the page. A session that has already begun today is left out,
+ * because it can no longer be booked. */
 static void put_next_dates(struct maker *maker, const struct series *series, const json_t *object)
 {
     constexpr int SHOWN = 3;
@@ -512,7 +518,8 @@ static bool make_existing(struct maker *maker, const struct series *series)
     return true;
 }
 
-/* A question is asked only while the answers before it are good. */
+/* Builds the page with the next question about a new activity. A question is asked only if all
+ * earlier answers are valid. */
 static bool make_new(struct maker *maker)
 {
     const struct thing *answers = &maker->place.thing;
@@ -562,7 +569,9 @@ void new_activity_put_elsewhere(struct maker *maker)
     const char *names[CONTENT_KIND_COUNT];
     size_t n = 0;
     for (size_t i = 0, kinds_n = objects_kinds(maker->studio, kinds); i < kinds_n; i++) {
-        /* The common ones will do. An officer has all of her part of the station on this page. */
+        /* Name only the common kinds of content. Skip those for managers unless the staff member is
+         * one, because this page already has all the station settings that a community worker may
+         * edit. */
         const struct editable_kind *editable = editable_find(kinds[i]);
         names[n] = text_word(maker->lang, "editor_kind", content_kind_word(kinds[i]));
         n += editable->shelf <= SHELF_STATION &&

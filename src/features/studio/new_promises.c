@@ -115,7 +115,8 @@ static json_int_t get_number(const json_t *object, const char *key)
     return json_integer_value(json_object_get(object, key));
 }
 
-/* A unit is written in Chinese only. */
+/* Formats a quantity of a supply. The unit is added only in Chinese, because the content has no
+ * English units. */
 static const char *say_amount(const struct wording *wording, const json_t *supply, json_int_t n)
 {
     const char *number = text_number(wording->arena, n), *unit = json_word(supply, "unit");
@@ -145,7 +146,8 @@ static const char *say_supply(const struct wording *wording, const json_t *suppl
     return join(wording, line, text_get(wording->lang, MSG_QUESTIONS_FREE));
 }
 
-/* say_times has a deadline on the day before. */
+/* Describes the event's booking deadline. Returns NULL if there is none, or if it is on the day
+ * before, which say_times already describes. */
 static const char *say_deadline(const struct wording *wording, const json_t *event)
 {
     int32_t before_s = (int32_t)get_number(event, "closes_minutes") * MINUTE_S;

@@ -1,5 +1,6 @@
-/* The days of the draft's notices. A notice is still read on later days, so the review offers dates
- * for words such as 明天, and warns if it ends too soon. */
+/* Checks the dates of the draft's notices. A notice is still read on later days, so the review page
+ * offers to replace words such as 明天 (tomorrow) with dates, and warns if a notice ends too
+ * soon. */
 #include "features/studio/notice_dates.h"
 
 #include "base/str.h"
@@ -11,8 +12,9 @@
 
 static const char *const text_keys[] = {"title", "body"};
 
-/* Returns the day that 今天 means in this text. A text that is as it was published keeps its
- * meaning, and any other counts from the day on which it is written or first shown. */
+/* Returns the day that 今天 (today) means in this notice text. For an unchanged published text,
+ * that is the notice's first day. For any other text, it is the day on which the text is written or
+ * first shown. */
 static day_number find_day_meant(const struct studio *studio, const struct thing *text)
 {
     const json_t *published = copy_object(studio->base, text->kind, text->id);
@@ -25,7 +27,8 @@ static day_number find_day_meant(const struct studio *studio, const struct thing
     return from > start ? from : start;
 }
 
-/* Returns the text with dates, which the caller owns, or NULL if the text needs none. */
+/* Returns the notice text with words such as 明天 (tomorrow) replaced by dates, or NULL if it has
+ * no such words. The caller owns the result. */
 static json_t *make_dated(const struct studio *studio, const struct thing *text,
                           struct arena *arena)
 {
@@ -44,8 +47,9 @@ static json_t *make_dated(const struct studio *studio, const struct thing *text,
     return differs && has_other_days ? json_make_text(words[LANG_ZH], words[LANG_EN]) : nullptr;
 }
 
-/* Whether the notice says something new. It does not while 明天 in an old text needs the old day.
- */
+/* Returns whether the notice was reworded enough to count as newly posted. Returns false if an
+ * unchanged text has a word such as 明天 (tomorrow), whose meaning depends on the old posting
+ * day. */
 static bool is_reworded(const json_t *was, const json_t *now, struct arena *arena)
 {
     bool is = false;
@@ -61,7 +65,8 @@ static bool is_reworded(const json_t *was, const json_t *now, struct arena *aren
     return is;
 }
 
-/* The public board is a record of when each notice was posted, so a correction keeps that day. */
+/* Returns whether the notice is already on the public board and stays there. The board records when
+ * each notice was posted, so a correction keeps the original day. */
 static bool stays_on_board(const json_t *was, const json_t *now, day_number today)
 {
     return json_is_true(json_object_get(was, "board")) &&
@@ -91,7 +96,8 @@ void notice_dates_post(const struct studio *studio, json_t *after, struct arena 
     json_decref(notices);
 }
 
-/* If a text becomes too long, the review says so and leads to it. */
+/* Replaces words such as 明天 (tomorrow) in the notice with dates. If a text becomes too long, the
+ * review page says so and links to it. */
 static void use_dates(struct doing *doing, const struct studio_deed *deed)
 {
     json_t *after = json_copy(doing->studio->copy);

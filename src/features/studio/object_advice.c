@@ -1,5 +1,6 @@
-/* Warnings about a change that is valid, but probably not what the editor meant. Unlike the
- * checker's, they compare the object with its earlier version or with the rest of the station. */
+/* Produces warnings about a change that is valid, but probably not what the editor meant. Unlike
+ * the content checker's warnings, they compare the object with its earlier version or with the
+ * station's other content. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -24,7 +25,8 @@ static void warn(struct advisor *advisor, const char *path, const char *text)
     }
 }
 
-/* Returns the entry of the earlier list that has this entry's id, or else its place. */
+/* Returns the entry of the list `earlier` that corresponds to list[place]: the one with the same id
+ * or, if the entry has no id and both lists are equally long, the one at the same index. */
 static const json_t *find_earlier(const json_t *earlier, const json_t *list, size_t place)
 {
     const char *id = json_word(json_array_get(list, place), "id");
@@ -38,7 +40,7 @@ static const json_t *find_earlier(const json_t *earlier, const json_t *list, siz
                : nullptr;
 }
 
-/* ---- English that was left behind ---- */
+/* ---- English that was not updated with its Chinese ---- */
 
 static bool has_same(const json_t *a, const json_t *b, enum lang lang)
 {
@@ -47,7 +49,8 @@ static bool has_same(const json_t *a, const json_t *b, enum lang lang)
 
 json_t *objects_drop_old_english(const json_t *published, const json_t *was, const json_t *now)
 {
-    /* Search words have both languages too, but neither is a translation of the other. */
+    /* Treat `now` as a bilingual text only if it has no id. An object of search words also has "zh"
+     * and "en", but they are not translations of each other. */
     if (json_word(now, "zh")[0] != '\0' && json_object_get(now, "id") == nullptr) {
         bool is_written_ahead =
             has_same(published, was, LANG_ZH) && !has_same(published, was, LANG_EN);
@@ -75,10 +78,10 @@ json_t *objects_drop_old_english(const json_t *published, const json_t *was, con
     return result;
 }
 
-/* ---- a promise that is not the time limit ---- */
+/* ---- a promise text that disagrees with the time limit ---- */
 
-/* Whether the text has numbers, and none of them is this one in the same or the next larger unit.
- */
+/* Returns whether the text contains numbers and none of them equals `number`, either as it is or
+ * converted to the next larger unit (hours or days). */
 static bool names_other_number(const char *text, json_int_t number)
 {
     constexpr int HOUR_MINUTES = 60;
@@ -113,7 +116,7 @@ static void check_promises(struct advisor *advisor, const json_t *earlier, const
     }
 }
 
-/* ---- a sentence about the old times ---- */
+/* ---- a sentence that still names the old times ---- */
 
 static bool has_changed(const json_t *was, const json_t *now, const char *key)
 {
@@ -138,9 +141,10 @@ static void check_when(struct advisor *advisor, const json_t *was, const json_t 
     }
 }
 
-/* ---- an object that nothing leads to ---- */
+/* ---- an object that no tile or link opens ---- */
 
-/* Whether the value has a tile or a link that opens the object, or a list that shows it. */
+/* Returns whether the JSON `value` contains a visible tile or link that opens `object`, or opens a
+ * list that shows it. */
 static bool leads_to(const json_t *value, const json_t *object, const char *list)
 {
     const char *ref = json_word(value, "ref"), *key;
@@ -149,7 +153,9 @@ static bool leads_to(const json_t *value, const json_t *object, const char *list
         return false;
     }
     if (json_object_get(value, KEY_HOLDS) != nullptr) {
-        return false; /* A new object is in no tile's group yet. */
+        /* A tile that holds a group of other tiles cannot lead to a new object, which is in no
+         * group yet. */
+        return false;
     }
     const json_t *also_in = json_object_get(object, KEY_ALSO_IN);
     const char *target = json_word(value, "target");
@@ -180,8 +186,9 @@ static bool lacks_way(const struct mechanism *const *features, const json_t *aft
 {
     const char *list = offer_list_target(features, thing->kind);
     enum content_kind kind = thing_kind(thing);
-    /* A new activity brings the tile for all activities, an activity's page offers the queue that
-     * is held during it, the list of services has the forms too, and the guide has each errand. */
+    /* These objects are reachable without their own tile: a new activity adds the tile for all
+     * activities, the errand guide lists each errand, an activity's page offers the queue held
+     * during it, and the list of services includes the forms. */
     bool is_listed = kind == CONTENT_SERIES || json_object_get(object, "card") != nullptr ||
                      json_object_get(object, "during") != nullptr ||
                      (kind == CONTENT_REQUEST && leads_to(after, object, "services"));

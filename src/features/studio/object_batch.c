@@ -113,7 +113,9 @@ struct object_sentences objects_try_batch(const struct studio *studio, const jso
     return list_obstacles(studio, after, edits, false, lang, arena);
 }
 
-/* Most drafts have no problem at all, and then one check does for the step and for the draft. */
+/* Makes the content `after` the draft, and returns false if there is an obstacle. If the content
+ * checker finds no problem in `after`, `studio->flawless` records that, so that the checker need
+ * not run on the same content again. */
 bool objects_put_batch(struct studio *studio, const json_t *after, enum lang lang,
                        struct arena *arena)
 {

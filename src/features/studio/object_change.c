@@ -1,4 +1,5 @@
-/* Creating and changing an object: the content that a change leads to, and its problems. */
+/* Creates and changes objects in the draft: computes the content that results from a change, and
+ * lists its problems. */
 #include <string.h>
 
 #include "base/str.h"
@@ -27,7 +28,7 @@ struct attempt {
     json_t *after; /* owned: the draft's content with the change */
     struct object_problem *problems;
     size_t n, errors;
-    bool is_split; /* A shared form changes for this station alone. */
+    bool is_split; /* whether a shared form is changed for this station alone */
 };
 
 static void add_problem(struct attempt *attempt, enum content_severity severity, const char *path,
@@ -81,8 +82,8 @@ static json_t *normalise(const json_t *value)
     return plain;
 }
 
-/* Returns a copy with the members of the object normalised. Search words have a key "zh" that is no
- * text, so the object itself never becomes a string. */
+/* Returns a copy of the object with its fields normalised. The object itself is never reduced to a
+ * string, because an object of search words has a key "zh" without being a text. */
 static json_t *normalise_object(const json_t *object)
 {
     json_auto_t *named = json_is_object(object) ? json_copy((json_t *)object) : json_object();
@@ -153,7 +154,8 @@ static void change_keys(struct attempt *attempt, const json_t *current, const js
     }
 }
 
-/* An activity that gets a room takes place there, unless the editor has named another place. */
+/* Sets an activity's location to its newly assigned room, unless the editor has named another
+ * location. */
 static void follow_room(const struct studio *studio, const json_t *current, json_t *activity)
 {
     const json_t *was = copy_object(studio->copy, "room", json_word(current, "room"));
@@ -166,7 +168,8 @@ static void follow_room(const struct studio *studio, const json_t *current, json
     }
 }
 
-/* Returns false if the change cannot even be tried. */
+/* Applies the change to a copy of the draft's content, `attempt->after`. Returns false if the
+ * change cannot be applied, so that there is nothing to check. */
 static bool apply(struct attempt *attempt)
 {
     const struct studio *studio = attempt->studio;
@@ -212,7 +215,8 @@ static bool apply(struct attempt *attempt)
     return !is_new || attempt->errors == 0;
 }
 
-/* This comes after follow_changes, which can translate a new price or time. */
+/* Drops English texts whose Chinese has changed. It must run after follow_changes, which can carry
+ * a new price or time into the English. */
 static void drop_old_english(struct attempt *attempt)
 {
     const struct studio *studio = attempt->studio;
@@ -226,9 +230,10 @@ static void drop_old_english(struct attempt *attempt)
     }
 }
 
-/* ---- checks beside those of files ---- */
+/* ---- checks in addition to those for content files ---- */
 
-/* Refuses an object that is less private than `before`, which may be NULL. */
+/* Reports an error if the changed object protects personal data less than its version `before`,
+ * which may be NULL. Free-text questions are marked as personal data instead of being reported. */
 static void keep_private(struct attempt *attempt, const json_t *before)
 {
     const json_t *marks = guard_find_marks(attempt->studio->marks, &attempt->thing);
@@ -248,8 +253,9 @@ static void keep_private(struct attempt *attempt, const json_t *before)
     }
 }
 
-/* The hub has the first rule too (features/publishing/guard.h). It cannot know what a copy was made
- * from, so the second rule holds only here. */
+/* Refuses a change that makes the object less private than its published version, or than the
+ * object that it was copied from. The hub enforces the first rule too
+ * (features/publishing/guard.h), but cannot know what a copy was made from. */
 static void check_privacy(struct attempt *attempt)
 {
     keep_private(attempt, copy_holder(attempt->studio->base, &attempt->thing));
@@ -274,8 +280,8 @@ static void check_letter(struct attempt *attempt, const json_t *queue)
 
 /* ---- the checker ---- */
 
-/* Another object's error counts if this change causes it, and so does the warning of a home screen
- * that gets a tile. */
+/* Adds a problem that the content checker found. An error in another object is added if this change
+ * causes it, and so is a warning about a home screen that gets a new tile. */
 static void add_checked(struct attempt *attempt, const struct content_problem *problem)
 {
     struct thing where = {problem->kind, problem->id, "", ""};
@@ -312,7 +318,8 @@ static void run_checker(struct attempt *attempt)
                 objects_refuse_size(studio, attempt->after, edits, wording->lang, wording->arena));
 }
 
-/* During a season, visitors do not see the usual menu that gets the tile. */
+/* Warns if a seasonal menu is in force, because visitors then do not see the usual menu that gets
+ * the new tile. */
 static void check_season(struct attempt *attempt, enum visitor visitor)
 {
     const struct studio *studio = attempt->studio;
@@ -326,7 +333,8 @@ static void check_season(struct attempt *attempt, enum visitor visitor)
     }
 }
 
-/* Tiles repeat the object's texts, so they are made only from an object without errors. */
+/* Updates the object's home screen tiles and adds the requested ones. Tiles repeat the object's
+ * texts, so this is done only for an object without errors. */
 static void place_tiles(struct attempt *attempt)
 {
     const struct object_change *change = attempt->change;
@@ -347,7 +355,7 @@ static void place_tiles(struct attempt *attempt)
         is_unreached = true;
     }
     if (attempt->errors == 0 && !json_equal(without, attempt->after)) {
-        attempt->n = 0; /* the checker repeats its warnings */
+        attempt->n = 0; /* Clear the warnings, because the checker will report them again. */
         run_checker(attempt);
     }
     for (enum visitor visitor = 0; visitor < VISITOR_COUNT; visitor++) {
@@ -361,7 +369,8 @@ static void place_tiles(struct attempt *attempt)
     }
 }
 
-/* Advice knows the earlier version too, so it replaces the checker's warning about the same box. */
+/* Removes the content checker's warnings about the field at `path`. The warning from objects_advise
+ * replaces them, because that function also knows the object's earlier version. */
 static void drop_warnings(struct attempt *attempt, const char *path)
 {
     size_t kept = attempt->errors;
@@ -385,15 +394,16 @@ static void advise(struct attempt *attempt)
         }
     }
     for (size_t i = 0; i < n; i++) {
-        /* A tile that was refused has its error. */
+        /* If the editor asked for a tile, skip the warning that the object has none: a refused tile
+         * already has its own error. */
         if (attempt->change->homes == 0 || !str_equal(advice[i].path, OBJECT_PATH_HOMES)) {
             add_problem(attempt, CONTENT_WARNING, advice[i].path, advice[i].text);
         }
     }
 }
 
-/* The change was checked as one of the shared form, so the copy keeps all of that form's privacy.
- */
+/* Turns the changed shared form into this station's own copy, and restores the shared original. The
+ * change was checked against the shared form, so the copy keeps all of that form's privacy. */
 static void split(struct attempt *attempt)
 {
     const struct studio *studio = attempt->studio;
@@ -407,7 +417,8 @@ static void split(struct attempt *attempt)
         arena_strdup(attempt->wording.arena,
                      shared_make_own(studio->features, attempt->after, studio->station, shared.id));
     (void)copy_set(attempt->after, &shared, original);
-    /* The station's tiles and services follow only a form of their own station. */
+    /* Update the station's tiles and services again, because they follow changes only of a form
+     * that belongs to their own station. */
     follow_changes(studio->copy, attempt->after, FOLLOW_OUTSIDE_FORMS, attempt->wording.arena);
     struct object_sentences obstacles =
         objects_try_batch(studio, attempt->after, attempt->wording.lang, attempt->wording.arena);

@@ -1,5 +1,6 @@
-/* The names that staff never type: ids, stock groups and the letters of queues. Old records keep
- * the id of an object, question or option that is gone, so a new one never gets a used id. */
+/* Generates the names that staff never type: ids, stock groups and the letters of queues. Old
+ * records keep the id of a removed object, question or option, so a new one never gets an id that
+ * was used before. */
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -7,7 +8,8 @@
 #include "base/str.h"
 #include "features/studio/objects_private.h"
 
-/* Returns another number for each member, moment, draft step, label and attempt. */
+/* Returns a hash for generating a name. It differs for each staff member, moment, draft step, label
+ * and attempt. */
 static uint64_t draw(const struct studio *studio, const json_t *object, uint64_t attempt)
 {
     uint64_t hash = hash_part(hash_part(HASH_BEGIN, studio->station), studio->member.id);
@@ -44,7 +46,8 @@ void objects_name_entries(const struct studio *studio, enum content_kind kind, j
                           (struct editable_namer){name_entry, studio});
 }
 
-/* Whether an object of the draft, or one that is still in force, has this word under the key. */
+/* Returns whether any object in the draft or in the published content has the string `word` in its
+ * field `key`. */
 static bool is_taken(const struct studio *studio, const char *key, const char *word)
 {
     const json_t *copies[] = {studio->copy, studio->base};
@@ -61,7 +64,8 @@ static bool is_taken(const struct studio *studio, const char *key, const char *w
     return false;
 }
 
-/* Staff may have to type a group from an item's label, so it has no letters that look alike. */
+/* Gives a stock item an unused random group code. Staff may have to type the code from the item's
+ * label, so it has no letters that look alike. */
 static void name_group(const struct studio *studio, json_t *object)
 {
     static const char letters[] = "abcdefghjkmnpqrstuvwxyz";

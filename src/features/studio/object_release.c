@@ -9,14 +9,16 @@
 #include "features/studio/objects_private.h"
 
 static const struct {
-    const char *kind, *path; /* the path leads through every entry of a list */
+    /* `path` is a dotted list of JSON keys; where it reaches a list, it applies to every entry */
+    const char *kind, *path;
 } mentions[] = {
     {"team", "meet.series"}, {"team", "learn.series"},       {"occasion", "series"},
     {"wall", "series"},      {"matching", "series"},         {"roster", "routines.series"},
     {"roster", "requests"},  {"care", "abilities.services"}, {"figure", "of"},
 };
 
-/* Removes the id, and each list or object that this leaves empty. Returns whether `value` goes. */
+/* Removes the id at `path`, and each list or object that this leaves empty. Returns whether the
+ * caller should remove `value` too. */
 static bool remove_id(json_t *value, const char *path, const char *id)
 {
     size_t len = strcspn(path, ".");
@@ -43,7 +45,9 @@ static void release_from(json_t *after, const struct thing *holder, const struct
             (void)remove_id(object, mentions[i].path, retired->id);
         }
     }
-    /* A figure without `of` would count everything. One of events keeps its past months instead. */
+    /* A statistic (figure) that loses the last id in its filter `of` would count everything. If the
+     * retired object is an event, room or occasion, the statistic switches to numbers that staff
+     * enter, which keeps its past months. */
     bool counts_all = thing_kind(holder) == CONTENT_FIGURE &&
                       json_object_get(copy_holder(after, holder), "of") != nullptr &&
                       json_object_get(object, "of") == nullptr;

@@ -1,4 +1,5 @@
-/* Retiring an object, with the things that only lead to it. */
+/* Retires (removes) an object from the draft, together with the things that only lead to it, such
+ * as its tiles. */
 #include "base/str.h"
 #include "core/content/diff/release.h"
 #include "core/content/diff/shared.h"
@@ -20,11 +21,12 @@ struct retiring {
     const struct studio *studio;
     struct wording wording;
     struct thing thing;
-    json_t *after; /* owned */
+    json_t *after; /* owned: the draft's content without the object */
     struct sentences obstacles, also;
     struct object_user *users;
     size_t users_len;
-    bool is_declining; /* A shared form goes at this station alone. */
+    /* whether the object is a form shared by all stations, and is removed at this station only */
+    bool is_declining;
 };
 
 static void add_once(struct sentences *sentences, const char *sentence)
@@ -42,7 +44,8 @@ static const char *name_holder(const struct retiring *retiring, const char *kind
     return words_with_kind(&retiring->wording, kind, copy_object(retiring->studio->copy, kind, id));
 }
 
-/* The member needs the right to each thing that goes with the object. */
+/* Lists the things that are changed or removed along with the object. The staff member needs the
+ * right to edit each of them. */
 static void list_released(struct retiring *retiring)
 {
     const struct studio *studio = retiring->studio;
@@ -83,7 +86,8 @@ static void add_user(struct retiring *retiring, const struct content_problem *er
     }
 }
 
-/* A declined form still exists, so figures go on counting it and shared objects may name it. */
+/* Returns whether this object may still refer to a shared form that the station has declined. The
+ * form still exists, so figures go on counting it and shared objects may name it. */
 static bool may_name_declined(const char *name, const json_t *object)
 {
     return copy_is_of_kind(name, "figure") || json_word(object, "station")[0] == '\0';
@@ -102,7 +106,8 @@ static void restore_for_declined(struct retiring *retiring)
     }
 }
 
-/* When a station's own version goes, the shared form must not come back in its place. */
+/* Marks a shared form as declined at this station. This is also done when the station's own version
+ * of the form is retired, so that the shared form does not come back in its place. */
 static void decline(struct retiring *retiring)
 {
     const struct studio *studio = retiring->studio;
@@ -123,7 +128,8 @@ static void list_errors(struct retiring *retiring)
 {
     const struct studio *studio = retiring->studio;
     const struct wording *wording = &retiring->wording;
-    /* An object that only the draft had leaves no edit, but its users are checked as changed. */
+    /* Retiring an object that was never published leaves no edit of its own. The objects that refer
+     * to it are still checked, because they differ from the published content. */
     json_auto_t *edits = edits_between(studio->features, studio->base, retiring->after);
     struct content_problems problems = edits_check(studio->features, retiring->after, edits,
                                                    wording->today, wording->lang, wording->arena);
@@ -146,10 +152,12 @@ static void list_errors(struct retiring *retiring)
              objects_refuse_size(studio, retiring->after, edits, wording->lang, wording->arena));
 }
 
-/* A wall's page and its form for proposals are objects of their own, which other things may use. */
+/* Lists the page and the proposal form that remain after a wall (public board) is retired. They are
+ * separate objects, which other things may use. */
 static void list_left_by_wall(struct retiring *retiring)
 {
-    static const char *const kinds[] = {"page", "request"}; /* also the wall's keys for them */
+    /* These kinds are also the keys under which a wall names the two objects. */
+    static const char *const kinds[] = {"page", "request"};
     const json_t *wall = copy_object(retiring->studio->copy, "wall", retiring->thing.id);
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         const char *id = json_string_value(json_object_get(wall, kinds[i]));

@@ -1,4 +1,5 @@
-/* The tiles that lead to an object. */
+/* Finds, adds and updates the home screen tiles that open a content object, such as an event or a
+ * form. */
 #include <string.h>
 
 #include "base/str.h"
@@ -35,7 +36,8 @@ static bool opens(const struct studio *studio, const json_t *tile, const struct 
     return offer != nullptr && offer_is_of(offer, tile);
 }
 
-/* A ready-made service, such as the haircut, has the tile of the event that visitors book. */
+/* Returns whether the tile opens a ready-made service, such as the haircut, whose bookable event is
+ * `thing`. That tile counts as the event's tile. */
 static bool opens_by_service(const struct studio *studio, const json_t *tile,
                              const struct thing *thing)
 {
@@ -79,7 +81,8 @@ enum tile_offer tiles_find_offer(const struct studio *studio, const struct menu_
                             item, studio->now);
 }
 
-/* Returns the id of a tile of the usual size whose target has ended, or NULL. */
+/* Returns the id of a normal-sized tile in `menu` that opens something which has ended, such as a
+ * past event. It skips the first `skipped` such tiles, and returns NULL if none is left. */
 static const char *find_ended(const struct studio *studio, const json_t *menu, size_t skipped)
 {
     const struct catalogue *catalogue = &studio->catalogue;
@@ -209,7 +212,8 @@ const char *objects_add_tile(const struct studio *studio, const struct wording *
     return refusal;
 }
 
-/* A hidden tile counts too, because the manager has chosen to hide it. */
+/* Returns whether the menu has a tile for this event or for the list of events. A hidden tile
+ * counts too, because the manager has chosen to hide it. */
 static bool leads_to_events(const struct studio *studio, const json_t *menu,
                             const struct thing *event)
 {

@@ -1,4 +1,4 @@
-/* Reading the draft's objects, and the member's rights to them. */
+/* Reads the content objects of a draft, and decides which of them the staff member may edit. */
 #include "features/studio/objects.h"
 
 #include <string.h>
@@ -19,7 +19,8 @@ const char *objects_refuse(const struct studio *studio, enum content_kind kind, 
     if (editable == nullptr || kind == CONTENT_ORIGIN) {
         return text_get(lang, MSG_OBJECTS_NOT_MADE_HERE);
     }
-    /* An officer edits the station's hours and phones. */
+    /* The station object is an exception to the managers-only rule, because an officer may edit its
+     * hours and phones. */
     if (editable->is_for_heads && kind != CONTENT_STATION && studio->member.role != MEMBER_HEAD) {
         return text_get(lang, MSG_OBJECTS_HEADS_ONLY);
     }
@@ -55,7 +56,8 @@ bool objects_may_edit(const struct studio *studio, enum content_kind kind)
 
 bool objects_may_create(const struct studio *studio, enum content_kind kind)
 {
-    /* A recording reaches the hub only with a load. */
+    /* Sounds cannot be created here, because a recording reaches the hub only when content files
+     * are loaded. */
     return objects_may_edit(studio, kind) && editable_find(kind)->comes_and_goes &&
            kind != CONTENT_SOUNDS &&
            !(editable_is_single(studio->features, kind) && objects_count(studio, kind) > 0);
@@ -122,7 +124,8 @@ const json_t *objects_locate(const struct studio *studio, enum content_kind kind
     return editable_is_id(thing->id) ? copy_holder(studio->copy, thing) : nullptr;
 }
 
-/* Due times and activities are counted by the calendars of this year and of later ones. */
+/* Returns whether the thing is a published holiday calendar of this year or a later one. Due times
+ * and activity dates are computed from such calendars. */
 static bool is_calendar_in_use(const struct studio *studio, const struct thing *thing)
 {
     int64_t year = 0;

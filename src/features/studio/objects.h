@@ -15,47 +15,51 @@
 
 /* ---- reading ---- */
 
-/* Fills in the kinds that this member may edit, in the order in which to offer them. Returns their
- * number. */
+/* Writes to `out` the kinds of content that the staff member may edit, in display order, and
+ * returns their number. */
 size_t objects_kinds(const struct studio *studio, enum content_kind out[CONTENT_KIND_COUNT]);
 bool objects_may_edit(const struct studio *studio, enum content_kind kind);
-/* False also for a kind that is only changed, such as the station itself, and for one of which the
- * draft has the only one that there can be. */
+/* Returns whether the staff member may create an object of this kind. It is false for a kind that
+ * can only be changed, such as the station itself, and for a kind limited to one object if the
+ * draft already has it. */
 bool objects_may_create(const struct studio *studio, enum content_kind kind);
-/* Whether the member can edit this outermost key. An object keeps its values of the keys that
- * nobody can edit, such as a station's printer, whatever is put. The id is never editable, except
- * that of a new calendar or text. */
+/* Returns whether the staff member can edit this top-level key. Keys that nobody can edit, such as
+ * a station's printer, keep their values whatever is passed to objects_put. The id is never
+ * editable, except that of a new calendar or text. */
 bool objects_may_edit_key(const struct studio *studio, enum content_kind kind, const char *key);
-/* Counts what objects_list would list. */
+/* Returns the number of the draft's objects of this kind, as objects_list would. */
 size_t objects_count(const struct studio *studio, enum content_kind kind);
 
 enum object_state { OBJECT_PUBLISHED, OBJECT_NEW, OBJECT_CHANGED };
 struct object_entry {
     const char *id, *name;
-    enum object_state state; /* in the draft */
-    bool is_shared;          /* all stations have it */
+    enum object_state state; /* the object's state in the draft */
+    bool is_shared;          /* whether all stations share the object */
     bool may_edit, may_retire;
-    unsigned homes; /* 1 << enum visitor for each usual home screen that has a tile for it */
+    /* bit mask: 1 << enum visitor for each non-seasonal home screen with a tile for the object */
+    unsigned homes;
 };
-/* Lists the draft's objects of any kind, also of one that cannot be edited, in the order of their
- * files. Returns their number. */
+/* Lists the draft's objects of this kind in the order of their files, and returns their number. It
+ * also works for a kind that cannot be edited. */
 size_t objects_list(const struct studio *studio, enum content_kind kind, enum lang lang,
                     struct arena *arena, const struct object_entry **out);
-/* Returns false if the draft has no such object. */
+/* Describes the draft's object with this id in *out. Returns false if there is no such object. */
 bool objects_find(const struct studio *studio, enum content_kind kind, const char *id,
                   enum lang lang, struct arena *arena, struct object_entry *out);
 bool objects_may_edit_one(const struct studio *studio, enum content_kind kind, const char *id);
-/* Returns the draft's object without the members that no file has (`order`, `station`), or NULL.
- * The caller owns it and may change it. To copy an object, put this with no id. */
+/* Returns the draft's object without the internal fields that content files lack (`order`,
+ * `station`), or NULL. The caller owns it and may change it. To duplicate an object, pass the
+ * result to objects_put without an id. */
 json_t *objects_get(const struct studio *studio, enum content_kind kind, const char *id);
 
 struct object_tile {
     const char *id, *name;
 };
 struct object_home {
-    const struct object_tile *tiles; /* in the order of the screen, without the bar */
+    /* the tiles in screen order, without those in the home screen's button bar */
+    const struct object_tile *tiles;
     size_t n;
-    bool is_full; /* a further tile must replace one of them */
+    bool is_full; /* whether a further tile would have to replace an existing one */
 };
 /* Describes the draft's usual home screen for these visitors. Returns false if there is none. */
 bool objects_find_home(const struct studio *studio, enum visitor visitor, enum lang lang,
@@ -65,55 +69,67 @@ bool objects_find_home(const struct studio *studio, enum visitor visitor, enum l
 
 /* Where a new tile goes on a home screen. */
 struct object_place {
-    const char *tile; /* the id of the tile whose place it takes; NULL: it comes last */
-    bool replaces;    /* that tile is removed, instead of moving one place on */
+    /* the id of the tile whose place the new tile takes; NULL appends the new tile */
+    const char *tile;
+    bool replaces; /* whether the tile at that place is removed, instead of moving on by one */
 };
 
 struct object_change {
     enum content_kind kind;
     const char
-        *id; /* NULL or "" creates an object. A new calendar or text has its "id" in object. */
-    /* Keys that are left out are removed. Entries of lists that need an id and have none get one,
-     * and so do a stock item's `group` and a queue's `letter`. Free text is made personal. */
+        /* the object to change; NULL or "" creates one. A new calendar or text gives its "id" in
+         * `object`. */
+        *id;
+    /* The object's new state. Keys that are left out are removed. List entries that need an id and
+     * have none get one, and a stock item's `group` and a queue's `letter` are generated too.
+     * Free-text questions are marked as personal data. */
     const json_t *object;
-    /* Optional: the object as the editor saw it when the form was opened. Then only the keys that
-     * differ from it are set, and a key that a colleague has changed meanwhile is a problem.
-     * For a new object this is its model, and the copy may not be less private than that. */
+    /* Optional: the object as the editor saw it when the form was opened. If given, only the keys
+     * that differ from it are set, and a key that a colleague has changed meanwhile is reported as
+     * a problem. For a new object this is the original that it was copied from, and the copy may
+     * not be less private. */
     const json_t *seen;
-    unsigned homes; /* 1 << enum visitor for each home screen that is to get a tile for it */
+    /* bit mask: 1 << enum visitor for each home screen that is to get a tile for the object */
+    unsigned homes;
     struct object_place places[VISITOR_COUNT];
-    bool is_shared; /* a new object, or the change of a shared form, is for all stations */
+    /* whether the new object, or the change to a shared form, applies to all stations */
+    bool is_shared;
 };
 
 struct object_problem {
     enum content_severity severity;
-    /* The keys and list places from 0 that lead to the value, as in "name", "repeat.weekdays" or
-     * "fields.2.options.0.name". A missing key has the path that it would have. A text's path has
-     * no language. "" is the object as a whole, and OBJECT_PATH_HOMES its new tiles. */
+    /* The location of the problem, as keys and 0-based list indexes: "name", "repeat.weekdays" or
+     * "fields.2.options.0.name". A missing key has the path that it would have, and a text's path
+     * has no language. "" is the whole object, and OBJECT_PATH_HOMES its new tiles. */
     const char *path;
     const char *text;
 };
 #define OBJECT_PATH_HOMES "homes"
 
 struct object_result {
-    const char *id;                        /* of the object, also of a new one */
+    /* the object's id, which is generated for a new object */
+    const char *id;
     const struct object_problem *problems; /* errors come first */
-    size_t n, errors;                      /* with an error, the draft is unchanged */
-    bool is_step;                          /* objects_put has changed the draft */
+    /* the numbers of problems and of errors; any error leaves the draft unchanged */
+    size_t n, errors;
+    bool is_step; /* whether objects_put has changed the draft */
 };
 
-/* Checks the change with the rules of `yizhanctl check` and the member's rights. If `content` is
- * not NULL, it gets a copy of the content (core/content/diff/copy.h) with the draft and the change,
- * for a preview. The caller owns that copy, which is NULL if there are errors. */
+/* Checks the change against the rules of `yizhanctl check` and the staff member's rights, without
+ * changing the draft. If `content` is not NULL, it gets a copy of the content
+ * (core/content/diff/copy.h) with the draft and the change, for a preview. The caller owns that
+ * copy, which is NULL if there are errors. */
 struct object_result objects_try(const struct studio *studio, const struct object_change *change,
                                  enum lang lang, struct arena *arena, json_t **content);
-/* Checks the change in the same way and, if it has no error, makes it one step of the draft. */
+/* Checks the change as objects_try does and, if it has no error, makes it one undoable step of the
+ * draft. */
 struct object_result objects_put(struct studio *studio, const struct object_change *change,
                                  enum lang lang, struct arena *arena);
-/* Undoes the draft's last step, after the caller has failed to store it. */
+/* Undoes the draft's last change. Call it if storing the changed draft has failed. */
 void objects_undo(struct studio *studio);
 /* Gives an id to each entry of the object's lists that needs one and has none. objects_put does
- * this too; a form calls it earlier so that an option can name an urgency that was just added. */
+ * this too, but the editing page calls it earlier, so that a question's option can refer to an
+ * urgency level that was just added. */
 void objects_name_entries(const struct studio *studio, enum content_kind kind, json_t *object);
 
 /* ---- retiring, and the people who are affected ---- */
@@ -127,15 +143,18 @@ struct object_user {
     const char *id, *name;
 };
 struct object_retirement {
-    struct object_sentences obstacles; /* it cannot be retired while there is one */
-    struct object_sentences also;      /* the changes that go with it, such as its tiles */
-    const struct object_user *users;   /* the obstacles that the member can edit or retire */
+    struct object_sentences obstacles; /* the reasons why the object cannot be retired */
+    /* the other changes that retiring makes, such as removing the object's tiles */
+    struct object_sentences also;
+    /* the objects that block the retirement and that the member can edit or retire */
+    const struct object_user *users;
     size_t users_len;
 };
-/* Says what retiring the object would do, and changes nothing. */
+/* Returns the obstacles to retiring (removing) the object, and the other changes that this would
+ * make. Changes nothing. */
 struct object_retirement objects_try_retire(const struct studio *studio, enum content_kind kind,
                                             const char *id, enum lang lang, struct arena *arena);
-/* Retires it as one step of the draft, unless there is an obstacle. */
+/* Retires the object as one undoable step of the draft, unless there is an obstacle. */
 struct object_retirement objects_retire(struct studio *studio, enum content_kind kind,
                                         const char *id, enum lang lang, struct arena *arena);
 
@@ -146,9 +165,9 @@ struct object_sentences objects_affected(const struct studio *studio, enum lang 
 
 /* ---- publishing ---- */
 
-/* Does what the review page's main button does. If next.body is not NULL, the caller sends that op
- * and calls studio_answered. Otherwise next.path is the review page, which says what is in the way.
- */
+/* Starts publishing the draft, as the review page's main button does. If the result's `body` is not
+ * NULL, the caller submits it as an op and then calls studio_answered. Otherwise the result's
+ * `path` is the review page, which says what prevents publishing. */
 struct studio_next objects_publish(struct studio *studio, enum lang lang);
 
 #endif

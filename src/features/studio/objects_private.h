@@ -14,23 +14,26 @@
  * found as a request form. */
 const json_t *objects_locate(const struct studio *studio, enum content_kind kind, const char *id,
                              struct thing *thing);
-/* Returns why the member may not edit this kind, or an object of it that all stations share; NULL
- * if the member may. */
+/* Returns why the staff member may not edit this kind of object or, with `is_shared`, one that all
+ * stations share. Returns NULL if editing is allowed. */
 const char *objects_refuse(const struct studio *studio, enum content_kind kind, bool is_shared,
                            enum lang lang);
 bool objects_is_shared(enum content_kind kind, const json_t *object);
-/* Whether the draft has this error already. */
+/* Returns whether the draft already has this content error, before the change that is being
+ * tried. */
 bool objects_has_error(const struct studio *studio, const struct content_problem *problem,
                        enum lang lang);
-/* Returns why one publication cannot carry these edits, or NULL if it can. */
+/* Returns a message if these edits are too large for one publication, or else NULL. */
 const char *objects_refuse_size(const struct studio *studio, const json_t *after,
                                 const json_t *edits, enum lang lang, struct arena *arena);
-/* Makes this copy, which is taken, the draft. Returns false while the draft is being published. */
+/* Makes the content `after` the draft, and takes ownership of it. Returns false while the draft is
+ * being published. */
 bool objects_step(struct studio *studio, json_t *after, enum lang lang);
 
 /* ---- affected.c ---- */
 
-/* The sentences of objects_affected that are about bookings and waiting lists. */
+/* Returns the sentences of objects_affected that say which bookings and waiting lists the draft
+ * affects. */
 struct object_sentences affected_bookings(const struct studio *studio, enum lang lang,
                                           struct arena *arena);
 
@@ -38,7 +41,7 @@ struct object_sentences affected_bookings(const struct studio *studio, enum lang
 
 enum { OBJECT_ADVICE_MAX = 20 };
 /* Fills in the warnings about the object as it is in `after`, and returns their number. `earlier`
- * is its version in the draft, its model, or NULL. */
+ * is its previous version in the draft, the original that it was copied from, or NULL. */
 size_t objects_advise(const struct wording *wording, const json_t *after, const struct thing *thing,
                       const json_t *earlier, struct object_problem out[OBJECT_ADVICE_MAX]);
 
@@ -49,18 +52,20 @@ void objects_name_new(const struct studio *studio, enum content_kind kind, json_
 
 /* ---- object_release.c ---- */
 
-/* Takes the retired thing out of the lists and optional keys in `after` that only mention it. */
+/* Removes the id of the `retired` object from the lists and optional fields of other objects in the
+ * content `after`, where they can do without it. */
 void objects_release(const struct wording *wording, json_t *after, const struct thing *retired);
 
 /* ---- object_tiles.c ---- */
 
-/* The draft's usual menu for each kind of visitor, or NULL. Finding one reads all the content, so a
- * list of objects does it only once. */
+/* The draft's non-seasonal home menu for each kind of visitor, or NULL. Finding a menu scans all
+ * the content, so code that lists many objects looks the menus up once. */
 struct object_menus {
     const json_t *of[VISITOR_COUNT];
 };
 struct object_menus objects_find_menus(const struct studio *studio);
-/* Returns 1 << enum visitor for each of the menus that has a tile for the object. */
+/* Returns a bit mask with 1 << enum visitor set for each of `menus` that has a tile for the
+ * object. */
 unsigned objects_find_homes(const struct studio *studio, const struct object_menus *menus,
                             const struct thing *thing);
 /* Adds the tile for all events to each usual home screen that the new event is for, and that has

@@ -10,9 +10,10 @@
 
 constexpr int QUOTED_MAX = 120;
 
-/* Returns content whose station has the old details. With 0 that is the content in force. With N it
- * is the draft's station with the Nth former detail, unless that detail is still in force. The
- * caller owns the result. */
+/* Returns content in which the station still has its old phone numbers, address or hours; the
+ * caller owns it. If `former` is 0, that is the published content. Otherwise it is the draft with
+ * the old values from entry `former` - 1 of `studio->former` put back, except values that are still
+ * published. */
 static json_t *make_before(const struct studio *studio, int former)
 {
     if (former == 0) {
@@ -126,8 +127,9 @@ static void put_all_waiting(struct maker *maker, const struct stale_detail *list
     }
 }
 
-/* Warns of each text in `all` that is not in `known`, and offers the new details for its object.
- * `former` is the number of `replace`. */
+/* Warns of each outdated text in `all` that is not in `known`, and offers to put the new details
+ * into its object. `former` is passed on to `replace`, and selects the old details as in
+ * make_before. */
 static void put_offers(struct maker *maker, const struct stale_detail *all,
                        const struct stale_detail *known, int former)
 {
@@ -162,8 +164,8 @@ static void put_offers(struct maker *maker, const struct stale_detail *all,
     }
 }
 
-/* Returns the objects that the draft edits as this content has them, and the draft's station. The
- * caller owns the result. */
+/* Returns a subset of `content`: the objects that the draft edits, plus the draft's station object.
+ * The caller owns the result. */
 static json_t *pick_edited(const struct studio *studio, const json_t *content)
 {
     char name[THING_NAME_SIZE];
@@ -178,8 +180,9 @@ static json_t *pick_edited(const struct studio *studio, const json_t *content)
     return picked;
 }
 
-/* A draft may be older than the publication that changed a number or the address. Texts that are in
- * force are left out, because the review of that publication has listed them. */
+/* Warns of texts in the draft that contain one of the station's former phone numbers or addresses,
+ * because a draft may be older than the publication that changed them. Published texts are left
+ * out, because that publication's review page has already listed them. */
 static void put_former(struct maker *maker, int former)
 {
     const struct studio *studio = maker->studio;

@@ -1,5 +1,5 @@
-/* Lists the texts that still have the station's old number, address or hours in the review, and
- * offers to replace those. Private to studio/. */
+/* Lists, on the review page, the texts that still contain the station's old phone number, address
+ * or hours, and offers to update them. Private to studio/. */
 #ifndef FEATURES_STUDIO_OLD_DETAILS_H
 #define FEATURES_STUDIO_OLD_DETAILS_H
 

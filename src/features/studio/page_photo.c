@@ -22,7 +22,8 @@ static json_t *find_shown(const json_t *copy)
     return shown;
 }
 
-/* The id follows from what the photo is, so saving the same picture again changes nothing. */
+/* Moves a page's inline picture into a photo object. The photo's id is derived from its data, so
+ * saving the same picture again changes nothing. */
 static void add_photo(json_t *copy, const char *kind, const json_t *page, const char *station)
 {
     char id[CONTENT_NAME_MAX + 1];

@@ -7,9 +7,9 @@
 
 #include <jansson.h>
 
-/* Makes a photo of the station from each such value in the copy `after`, and puts its id into the
- * page. Removes the photos that were made in this way and have lost their last page since `before`.
- * Photos from content files stay, because walls may show them. */
+/* Turns each inline `photo` value of a page in `after` into a photo object of the station, and puts
+ * the photo's id into the page. Removes photos that were made in this way if no page has used them
+ * since `before`. Photos from content files stay, because walls may show them. */
 void page_photos_settle(const json_t *before, json_t *after, const char *station);
 
 #endif

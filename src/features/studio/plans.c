@@ -1,5 +1,6 @@
-/* The review looks ahead: it plays the station's planned starts and ends with and without the
- * draft, and names each change that would fail because of the draft. */
+/* Warns on the review page about planned changes that the draft would break. It simulates the
+ * planned starts and ends of the station's publications with and without the draft, and compares
+ * the failures. */
 #include <stdlib.h>
 
 #include "base/scope.h"
@@ -11,7 +12,8 @@
 #include "features/publishing/turn.h"
 #include "features/studio/pages.h"
 
-/* An object that comes or goes may be the target of any other. */
+/* Returns whether two lists of edits could affect each other. Adding or removing an object other
+ * than a notice always counts, because any other object may refer to it. */
 static bool are_related(const json_t *edits, const json_t *others)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {
@@ -27,8 +29,8 @@ static bool are_related(const json_t *edits, const json_t *others)
     return false;
 }
 
-/* Returns the publications that have yet to begin or end, with room for one more. With `draft`, it
- * returns only those that these edits could affect. */
+/* Returns the publications that have yet to begin or end, in an array with room for one more. If
+ * the edits `draft` are given, it returns only the publications that they could affect. */
 static struct publication_rows list_plans(const struct studio *studio, const json_t *draft)
 {
     struct publication_rows rows = {xalloc((studio->records_n + 1) * sizeof *rows.all), 0};
@@ -58,8 +60,10 @@ static struct publication_rows list_plans(const struct studio *studio, const jso
     return rows;
 }
 
-/* Returns the content at that instant, and ends the rows. Each leftover is added to `failures`
- * under a name of its own, with the members "name", "at" and "ends" of its turn. */
+/* Simulates the starts and ends of the publications in `rows` up to `until`, updating the rows, and
+ * returns the resulting content. Each edit that could not be applied is added to `failures` under a
+ * unique key, with its publication's "name", the time "at", and whether the publication "ends"
+ * then. */
 static json_t *play(const struct studio *studio, struct publication_rows rows, const json_t *today,
                     instant until, json_t *failures)
 {
@@ -118,7 +122,8 @@ static void put_failure(struct maker *maker, const json_t *failure)
                    say(maker, MSG_PLANS_FAILS, words_of_edit(&maker->wording, &edit).what));
 }
 
-/* A planned timetable or removal takes place whatever the draft has changed. */
+/* Warns about the draft's changes that a later planned publication will overwrite. A planned
+ * timetable change or removal takes effect whatever the draft has changed. */
 static void put_overrides(struct maker *maker, const struct publication_row *plan,
                           const struct publication_row *draft)
 {

@@ -1,4 +1,5 @@
-/* Lists the member's other drafts and those of colleagues, with buttons that open or copy them. */
+/* Lists the staff member's other content drafts and those of colleagues, with buttons that open or
+ * copy them. */
 #include "base/str.h"
 #include "core/fleet/name.h"
 #include "core/i18n/msg/editor.h"

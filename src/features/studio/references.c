@@ -1,4 +1,5 @@
-/* Reads the records and the bookings that the draft could affect, at every station it goes to. */
+/* Reads the database records and bookings that a content draft could affect, at every station where
+ * it will be published. */
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy_catalogue.h"
@@ -19,7 +20,8 @@ static void add_edits_at(const struct studio *studio, struct store *store, const
     outcome_fini(&outcome);
 }
 
-/* Returns the draft's edits at every station to which it goes. The caller owns them. */
+/* Returns the edits that the draft makes at all stations where it will be published. The caller
+ * owns the list. */
 static json_t *list_edits_everywhere(const struct studio *studio, struct store *store)
 {
     json_t *edits = json_copy(studio->edits), *name = nullptr;
@@ -33,7 +35,8 @@ static json_t *list_edits_everywhere(const struct studio *studio, struct store *
     return edits;
 }
 
-/* Returns the catalogue of all stations with the draft, or NULL. */
+/* Returns a catalogue of all stations' content with the draft applied, or NULL if it cannot be
+ * loaded. */
 static const struct catalogue *load_everywhere(struct studio *studio, struct store *store)
 {
     struct catalogue *catalogue = arena_alloc(&studio->read, sizeof *catalogue);
@@ -57,7 +60,8 @@ static const struct catalogue *load_everywhere(struct studio *studio, struct sto
     return is_loaded ? catalogue : nullptr;
 }
 
-/* A year's first holiday may begin in December. */
+/* Returns whether the draft edits the holiday calendar of a year that existing bookings may reach.
+ * 31 days are added because a year's first holiday may begin in the December before. */
 static bool edits_booked_year(const struct studio *studio)
 {
     instant last = studio->now;
@@ -79,7 +83,9 @@ static bool edits_booked_year(const struct studio *studio)
 void studio_read_references(struct studio *studio, struct store *store)
 {
     uint64_t kinds = 0;
-    json_t *own = json_array(); /* What all stations share has no copies. */
+    /* Collect the edits of the station's own objects. Shared objects have no copies at other
+     * stations. */
+    json_t *own = json_array();
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);
         if (!edit_is_shared(studio->base, &edit)) {
@@ -98,7 +104,8 @@ void studio_read_references(struct studio *studio, struct store *store)
     json_decref(studio->copies);
     studio->copies = publication_find_copies(store, studio->station, own);
     json_decref(own);
-    kinds &= ~KIND(STATION); /* the studio changes a station's hours, but removes none */
+    /* The studio never removes a station, so references to stations need not be read. */
+    kinds &= ~KIND(STATION);
     studio->lacks_references = (kinds & KIND(CALENDAR)) != 0 && !is_hub(store);
     studio->references = references_read(store, kinds, studio->now, &studio->read);
     bool may_affect =

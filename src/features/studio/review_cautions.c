@@ -1,5 +1,5 @@
-/* The review's warnings: edits that nobody would see, and the records and texts that a draft
- * leaves behind. */
+/* Writes the warnings of a draft's review page: edits that nobody would see, and the records and
+ * texts that the draft makes outdated. */
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/catalogue/unkept.h"
@@ -14,7 +14,8 @@
 #include "features/studio/pages.h"
 #include "features/studio/review_parts.h"
 
-/* Returns a warning about the move of this session, or nullptr. */
+/* Returns a warning if the draft moves this event session in a way that looks like a mistake, or
+ * else nullptr. */
 static const char *doubt_move(struct maker *maker, const char *session)
 {
     const struct studio *studio = maker->studio;
@@ -40,7 +41,8 @@ static const char *doubt_move(struct maker *maker, const char *session)
                : nullptr;
 }
 
-/* Why nobody would see anything of its object's edits; nullptr: somebody would. */
+/* Returns a warning if no visitor would ever see the object that `edit` changes, or else
+ * nullptr. */
 static const char *why_in_vain(struct maker *maker, const struct edit *edit)
 {
     const struct studio *studio = maker->studio;
@@ -111,8 +113,8 @@ static void put_stale_sentences(struct maker *maker)
     }
 }
 
-/* Only a manager may change forms, so their choices do not follow the teams of an officer's draft.
- */
+/* Warns about forms whose choices no longer match the teams in the draft. Only a manager may change
+ * forms, so an officer's edit of a team does not update them. */
 static void put_stale_choices(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
@@ -163,7 +165,8 @@ void review_put_back_warnings(struct maker *maker, const struct publication *pub
     plans_put_conflicts(maker);
     review_put_left_behind(maker);
     for (size_t i = first; i < maker->page.n; i++) {
-        maker->parts[i].go = nullptr; /* There is no draft to correct. */
+        /* Remove the warning's link, because undoing a publication has no draft to correct. */
+        maker->parts[i].go = nullptr;
     }
     maker->studio = own;
     maker->wording.copy = own->copy;

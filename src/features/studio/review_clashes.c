@@ -1,11 +1,12 @@
-/* The review's questions about edits that clash with a colleague's change. */
+/* Asks, on the review page, how to resolve edits that clash with a colleague's change. */
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
 #include "core/i18n/msg/studio.h"
 #include "features/studio/pages.h"
 #include "features/studio/review_parts.h"
 
-/* The deed's number is the rule. Either way, the parts of the edit that do not clash stay. */
+/* Resolves one conflict between the draft and a colleague's change, using the enum merge_rule in
+ * deed->number. Whichever side wins, the parts of the edit that do not conflict are kept. */
 static void decide(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
@@ -28,7 +29,7 @@ static void put_clash(struct maker *maker, size_t i)
     bool is_gone = edit_fit(maker->studio->copy, &mine) == EDIT_IS_GONE;
     const char *who = records_find_editor(maker, &mine.thing);
     struct edit theirs = {mine.thing, mine.was, now};
-    /* Of a list, only the entries that clash are named. */
+    /* For a list, merge both ways to find the entries that clash, so that only those are named. */
     json_t *lost = edit_merge_value(&(struct merge){.rule = MERGE_STRICT}, &mine, now);
     json_t *won =
         edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL, .is_for_editor = true}, &mine, now);

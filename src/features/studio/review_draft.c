@@ -1,4 +1,4 @@
-/* What the parts of the review ask about a draft's edits. */
+/* Queries about a draft's edits that several parts of the review page share. */
 #include "base/hash.h"
 #include "base/str.h"
 #include "features/studio/review_parts.h"

@@ -5,8 +5,9 @@
 #include "features/studio/maker.h"
 
 /* ---- review_draft.c ---- */
-/* Returns the id of a button about this thing. It does not depend on the thing's place in the list,
- * which colleagues' publications change. */
+/* Returns the id of the review page's button `what` for the content object `thing`. The id does not
+ * depend on the object's position in the list of edits, because colleagues' publications can change
+ * that position. */
 const char *review_name_part(struct maker *maker, const char *what, const struct thing *thing);
 void review_remove_edits(json_t *edits, const struct thing *thing);
 /* Whether the draft edits an object of this kind. */
@@ -15,13 +16,14 @@ bool review_edits_kind(const struct studio *studio, const char *kind);
 bool review_ends_too_soon(const struct studio *studio);
 
 /* ---- review_plan.c ---- */
-/* Names the stations that the draft goes to. */
+/* Returns text that names the stations at which the draft will be published. */
 const char *review_say_where(struct maker *maker);
 void review_put_plan(struct maker *maker);
 
 /* ---- review_cautions.c ---- */
 void review_put_cautions(struct maker *maker);
-/* Warns of the records, sentences and choices that the draft makes outdated. */
+/* Adds warnings to the review page about stored records, texts and form choices that the draft
+ * makes outdated. */
 void review_put_left_behind(struct maker *maker);
 
 /* ---- review_publish.c ---- */

@@ -1,4 +1,5 @@
-/* The review's rows and pages for whom a draft concerns, where it goes and when. */
+/* Builds the review page's rows, and their subpages, that say whom a draft concerns, to which
+ * stations it goes, and when. */
 #include "base/str.h"
 #include "core/content/diff/other_station.h"
 #include "core/i18n/msg/content_keys.h"
@@ -12,7 +13,7 @@
 #include "features/studio/pages.h"
 #include "features/studio/review_parts.h"
 
-/* ---- whom it concerns ---- */
+/* ---- whom the draft concerns ---- */
 
 static void add_once(const char **parts, size_t *n, size_t most, const char *words)
 {
@@ -24,7 +25,7 @@ static void add_once(const char **parts, size_t *n, size_t most, const char *wor
     }
 }
 
-/* Returns nullptr if the edit concerns all visitors. */
+/* Names the visitors whom the edit concerns, or returns nullptr if it concerns all visitors. */
 static const char *whom_of(struct maker *maker, const struct edit *edit, bool affects_bookings)
 {
     const struct studio *studio = maker->studio;
@@ -61,7 +62,7 @@ static struct outline_part make_whom(struct maker *maker)
 {
     constexpr int MOST = 8;
     const char *parts[MOST];
-    /* Only the hub can know that no booking is affected. */
+    /* Only the hub knows all bookings, so a kiosk assumes that some are affected. */
     bool affects_bookings = maker->studio->is_at_kiosk ||
                             affected_bookings(maker->studio, maker->lang, maker->arena).n > 0;
     bool is_for_all = false;
@@ -91,7 +92,9 @@ static bool is_to_all(const struct studio *studio)
     return json_place(studio->to, ALL_STATIONS) >= 0;
 }
 
-/* A member who has chosen stations before a further edit can still take that choice back. */
+/* Returns whether the staff member may choose other stations at which to publish the draft. Once
+ * stations are chosen, this stays true even if later edits cannot apply to other stations, so that
+ * the choice can be undone. */
 static bool may_choose_stations(const struct studio *studio)
 {
     return studio->member.station[0] == '\0' &&
@@ -176,7 +179,8 @@ bool studio_make_where(struct maker *maker)
     return may_choose_stations(studio);
 }
 
-/* Returns the first or last day that the review shows, or 0 for now or for good. */
+/* Returns the first or last day that the review page shows. 0 means "from now" for the first day
+ * and "no end" for the last. */
 static day_number find_day(const struct studio *studio, bool is_last)
 {
     const json_t *notice = notice_dates_find_only(studio);
@@ -194,7 +198,7 @@ static void choose_day(struct doing *doing, const struct studio_deed *deed)
     const json_t *notice = notice_dates_find_only(studio);
     doing->next = STUDIO_REVIEW;
     if (notice != nullptr) {
-        /* A notice always has a last day. */
+        /* A notice must have a last day, so the choice "no end" (0) is ignored for it. */
         if (deed->number != 0 || (!is_last && find_day(studio, false) != 0)) {
             json_t *after = json_copy(studio->copy);
             json_t *day = json_make_day(deed->number != 0 ? deed->number : studio_today(studio));
@@ -244,7 +248,8 @@ bool studio_make_when(struct maker *maker)
     return true;
 }
 
-/* Whether the edit adds the tile of a new object, which ends with that object. */
+/* Returns whether `edit` adds a tile for an object that `edits` creates. Such a tile ends when its
+ * object ends. */
 static bool adds_own_tile(const json_t *edits, const struct edit *edit)
 {
     bool does = false;
@@ -256,8 +261,9 @@ static bool adds_own_tile(const json_t *edits, const struct edit *edit)
     return does;
 }
 
-/* "No end date" would be false for a draft of dated notices, duties, events and supplies. A kiosk
- * does not list the dates of an event. */
+/* Returns the label for a publication without a last day. If the draft only adds notices, duties,
+ * events and supplies with their own dates, "No end date" would be false. On a kiosk an event's
+ * dates do not count, because the kiosk does not list them. */
 static enum msg name_open_end(const struct studio *studio)
 {
     const json_t *edits = studio->edits;
@@ -287,7 +293,8 @@ void review_put_plan(struct maker *maker)
     maker_put_heading(maker, T(maker, MSG_STUDIO_HOW));
     maker_put(maker, make_whom(maker));
     const char *go = may_choose_stations(studio) ? "where" : nullptr;
-    /* A kiosk that has not heard from its hub does not know how many stations there are. */
+    /* Show the row unless there is known to be only one station. A kiosk that has not heard from
+     * its hub does not know how many there are. */
     if (!studio->is_alone && json_object_size(studio->stations) != 1) {
         maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "where",
@@ -297,7 +304,7 @@ void review_put_plan(struct maker *maker)
                                                .go = go});
     }
     if (timetable_is_edited(studio)) {
-        return; /* The dates were asked for at the top. */
+        return; /* A timetable change asks for its dates at the top of the page instead. */
     }
     maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = "first",

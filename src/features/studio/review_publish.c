@@ -1,4 +1,4 @@
-/* The review's main button, which makes the draft's op. */
+/* The main button of the review page, which builds the op that publishes the draft. */
 #include <string.h>
 
 #include "base/scope.h"

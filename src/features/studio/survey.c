@@ -37,8 +37,8 @@ static void note_former_phones(struct survey *survey)
     }
 }
 
-/* Returns a coming day on which the duty follows a desk that has no hours, or 0. A weekly duty is
- * held against an ordinary week. */
+/* Returns an upcoming day on which the duty has no shift because it uses the desk's hours and the
+ * desk has none, or 0. A weekly duty is checked against an ordinary week without holidays. */
 static day_number find_empty_day(const struct survey *survey, const struct station *station,
                                  const struct duty *duty)
 {

@@ -30,9 +30,11 @@ static inline const char *join(const struct survey *survey, const char *list, co
                : text_join(survey->arena, survey->lang, (const char *[]){list, more}, 2);
 }
 
-/* Notes the duties and sessions that would not count, and the duties that keep a former phone. */
+/* Warns about duties and sessions that would have no effect, and about duties that still have a
+ * former phone number. */
 void survey_note_presence(struct survey *survey);
-/* Notes the events that need one room at once, and those that nobody could book at the station. */
+/* Warns about events that need the same room at the same time, and events that nobody could book at
+ * the station. */
 void survey_note_events(struct survey *survey);
 
 #endif

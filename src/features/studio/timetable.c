@@ -1,4 +1,5 @@
-/* Asks from which date a new timetable applies, and closes a room for some days. */
+/* Builds the content editor's controls for choosing the date from which a new timetable applies,
+ * and for closing a room on certain days. */
 #include "core/content/catalogue/timetable.h"
 #include "core/i18n/msg/studio.h"
 #include "core/i18n/msg/timetable.h"
@@ -10,7 +11,8 @@
 
 /* ---- from which date ---- */
 
-/* Whether the edit changes days or hours. A list of single days has its dates in itself. */
+/* Returns whether the edit changes days or hours, so that staff must say from which date it
+ * applies. A list of single days needs no such date. */
 static bool needs_date(const struct edit *edit)
 {
     enum content_kind kind = thing_kind(&edit->thing);
@@ -106,7 +108,8 @@ void timetable_put_question(struct maker *maker)
     }
 }
 
-/* The value is a date or a session's id. Returns its day if the publication misses it, or 0. */
+/* Returns the day of `value`, which is a date or a session's id, if it lies outside the
+ * publication's period. Otherwise returns 0. */
 static day_number find_missed(const struct studio *studio, const json_t *value)
 {
     struct session_ref ref;
@@ -125,7 +128,8 @@ day_number timetable_find_missed_day(const struct studio *studio, const struct t
         json_object_get(copy_object(studio->base, thing->kind, thing->id), "repeat");
     const json_t *date = json_object_get(now, "date");
     day_number day = find_missed(studio, json_object_get(now, "session"));
-    /* A move must begin by the old day, and last until the new one. */
+    /* For a moved session, the publication must begin by the session's old day and last until its
+     * new one. */
     if (date != nullptr && (day == 0 || day >= studio->first)) {
         day = find_missed(studio, date);
     }
@@ -150,8 +154,9 @@ static struct thing closed_days_of(const char *room)
     return (struct thing){"room", room, "", "repeat.except"};
 }
 
-/* Returns a copy of the list with or without the day, or NULL if that is empty. Past days are left
- * out, because the timetable of their time still has them. */
+/* Returns a copy of the list of dates with `day` added (if `is_in`) or removed, or NULL if the
+ * result is empty. Past dates are dropped, because the earlier versions of the timetable still have
+ * them. */
 static json_t *set_day(const json_t *list, day_number day, bool is_in, day_number today)
 {
     json_t *days = json_array();
@@ -199,7 +204,8 @@ static void toggle_closed(struct doing *doing, const struct studio_deed *deed)
     json_t *after = json_copy(studio->copy);
     struct thing thing = closed_days_of(doing->place.thing.id);
     put_day(after, thing, deed->number, !is_closed, studio_today(studio));
-    if (is_extra && !is_closed) { /* An extra day would win over a closed one. */
+    /* Also remove the day from the extra opening days, which would override the closure. */
+    if (is_extra && !is_closed) {
         thing.key = "repeat.also";
         put_day(after, thing, deed->number, false, studio_today(studio));
     }

@@ -1,4 +1,5 @@
-/* The SQL with which the statistics count the rows of this feature. */
+/* The SQL with which the statistics count the teams feature's records, such as volunteers and their
+ * hours. */
 #ifndef FEATURES_TEAMS_MEASURE_SQL_H
 #define FEATURES_TEAMS_MEASURE_SQL_H
 
@@ -13,7 +14,8 @@
     " FROM volunteer v JOIN volunteer_hours h ON h.volunteer = v.id WHERE v.station = ?1" ON_DAYS(                        \
         "h.day") " AND h.minutes > 0 GROUP BY h.event, h.day"
 
-/* The list of volunteers and its figure. A volunteer whose name was erased has left both. */
+/* The FROM and WHERE clauses shared by the list of volunteers and the statistic that counts them. A
+ * volunteer whose name was erased is left out of both. */
 #define VOLUNTEER_NAMED                                                                            \
     " FROM volunteer v JOIN envelope e ON e.op = v.op WHERE e.box IS NOT NULL AND v.station = ?1"
 #define VOLUNTEERS "SELECT 0, 1, '', '', '', ''" NOWHERE VOLUNTEER_NAMED

@@ -78,7 +78,8 @@ bool recap_photo_is_in_op(const struct application *a)
     return json_is_true(json_object_get(a->body.json, "photo"));
 }
 
-/* Returns the row of the photo that the op names, also if it is erased already; or 0. */
+/* Returns the row number of the op that uploaded the photo to which the current op refers, even if
+ * the photo is already erased. Returns 0 if the event has no such photo. */
 static int64_t find_named(const struct application *a)
 {
     return db_int(a->store->db, 0,

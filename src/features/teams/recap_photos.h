@@ -12,7 +12,8 @@
 #include "features/teams/recap.h"
 
 constexpr size_t RECAP_PHOTOS_MAX = 6;
-/* January's photos must outlast the report on that year, which is written in the next spring. */
+/* Photos are kept for two years, so that those from January still exist when the annual report is
+ * written in the next spring. */
 constexpr int RECAP_PHOTO_KEPT_DAYS = 731;
 
 struct recap_photo {
@@ -20,17 +21,19 @@ struct recap_photo {
     int64_t op;
 };
 
-/* Hub: lists those that are not erased, the oldest first, and returns their number. */
+/* Lists the event's photos that are not erased, oldest first, and returns their number. Hub
+ * only. */
 size_t recap_photos_list(struct store *store, const char *event,
                          struct recap_photo out[RECAP_PHOTOS_MAX]);
-/* `id` may be any text. */
+/* Finds one of the event's photos by its id. `id` need not be validated first. */
 bool recap_photo_find(struct store *store, const char *event, const char *id,
                       struct recap_photo *out);
-/* Decrypts the JPEG into the arena. The caller has checked the right, and records the look. */
+/* Decrypts the JPEG into the arena. The caller must check the viewer's right and log the access. */
 enum status recap_photo_open(struct store *store, const struct hub_keys *keys,
                              const struct recap_photo *photo, struct arena *arena, char **jpeg,
                              size_t *len) MUST_CHECK;
-/* Whether staff have recorded this event at this station, and it is not confidential. */
+/* Returns whether photos may be added to this event: staff have written its record at this station,
+ * and it is not confidential. */
 bool recap_takes_photos(struct store *store, const struct catalogue *catalogue, const char *station,
                         const char *event);
 

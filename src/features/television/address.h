@@ -13,13 +13,14 @@ struct television_address {
     char code[TELEVISION_CODE_SIZE];
 };
 
-/* Lists the addresses that are in force, in the arena. */
+/* Lists the television addresses that are currently valid, in the arena, and returns their
+ * number. */
 size_t television_list(struct store *store, const struct hub_keys *keys, struct arena *arena,
                        struct television_address **out);
 bool television_find(struct store *store, const struct hub_keys *keys, const char *station,
                      struct television_address *out);
-/* Issues or revokes the station's address. It changes nothing if that has been done already, so a
- * form that is sent twice leaves the first address in force. */
+/* Issues or revokes the address of the station's television page. Repeating the call changes
+ * nothing, so a form that is sent twice leaves the first address valid. */
 enum status television_set(struct store *store, const struct member *by, const char *station,
                            bool is_issued, enum admin_refusal *refusal) MUST_CHECK;
 

@@ -1,4 +1,4 @@
-/* A booking's state and time, and how it differs from its slip. */
+/* Describes a booking's state and time, and what has changed since its slip was printed. */
 #include "base/str.h"
 #include "core/content/catalogue/bilingual.h"
 #include "core/content/catalogue/own_time.h"
@@ -30,7 +30,7 @@ const char *ticket_say_use(struct arena *arena, enum lang lang, const struct ser
     return n > 0 ? text_join(arena, lang, parts, n) : nullptr;
 }
 
-/* Returns the note of the first such event, or NULL if there is none. */
+/* Returns the note of the ticket's first event of this kind, or NULL if there is none. */
 static const char *find_note(const struct ticket_view *view, const char *kind)
 {
     for (size_t i = 0; i < view->events_len; i++) {
@@ -41,7 +41,9 @@ static const char *find_note(const struct ticket_view *view, const char *kind)
     return nullptr;
 }
 
-/* The holder has read her hours and her place when she last changed the booking. */
+/* Returns the note of the first history event of this kind since the holder last changed the
+ * booking, or NULL. Earlier notes are skipped, because the holder saw the current time and place
+ * when rebooking. */
 static const char *find_note_since_rebooking(const struct ticket_view *view, const char *kind)
 {
     const char *note = nullptr;
@@ -84,7 +86,8 @@ static void add_offer(struct ticket_builder *b)
 {
     instant by = b->view->answer_by;
     enum msg words = by <= b->now ? MSG_OFFER_LATE : MSG_OFFER_BY;
-    /* Her hours begin when staff tell her. Until then, the offer lasts until the start. */
+    /* The deadline for accepting a place from the waiting list is set only when staff tell the
+     * holder. Until then, the offer lasts until the session starts. */
     if (by == 0) {
         by = b->view->starts_at;
         words = by <= b->now ? MSG_OFFER_LATE : MSG_OFFER_SAY;
@@ -93,7 +96,9 @@ static void add_offer(struct ticket_builder *b)
     ticket_add_notice(b, TICKET_WARNING, "calendar", say(b, MSG_OFFER_TITLE), line);
 }
 
-/* A reason could reveal what a confidential booking is for. */
+/* Returns the reason for a session's change in the reader's language. Returns NULL if it is empty
+ * or the reader may not know the programme, because a reason could reveal what a confidential
+ * booking is for. */
 static const char *say_reason(const struct ticket_builder *b, struct text reason)
 {
     return b->shows_programme && !text_is_empty(reason) ? text_in(reason, b->lang) : nullptr;
@@ -107,7 +112,9 @@ static void add_changes(struct ticket_builder *b)
     const char *was = nullptr;
     if (view->was_at != 0) {
         was = ticket_say_time(b, view->was_at, 0);
-    } else if (view->turn_at == 0) { /* The session's end does not concern a time slot's holder. */
+        /* The holder of a time slot is not told about the session's end, which does not affect the
+         * slot. */
+    } else if (view->turn_at == 0) {
         was = find_note_since_rebooking(view, "resized");
     }
     if (was != nullptr && !str_equal(was, text_span(b->arena, view->starts_at, view->ends_at))) {
@@ -117,7 +124,8 @@ static void add_changes(struct ticket_builder *b)
     struct session_plan plan;
     if (catalogue_find_session(catalogue, view->session, &plan) &&
         (plan.is_elsewhere || find_note_since_rebooking(view, "relocated") != nullptr)) {
-        /* A typed number is told the new place too, so that nobody goes to the old one. */
+        /* Even a reader who only typed the ticket number is told the new place, so that nobody goes
+         * to the old one. A confidential event only says that it has moved. */
         const char *words = plan.series->is_confidential
                                 ? say(b, MSG_SESSIONS_ELSEWHERE)
                                 : say(b, MSG_SESSIONS_RELOCATED,
@@ -126,7 +134,8 @@ static void add_changes(struct ticket_builder *b)
     }
 }
 
-/* The page is that of one date, and she may not look at the others. */
+/* Warns if the times of the slip's other dates have changed. The page shows only one date, and the
+ * holder might not open the others. */
 static void add_retimed_dates(struct ticket_builder *b)
 {
     const struct ticket_reading *reading = b->reading;
@@ -147,7 +156,8 @@ static void add_retimed_dates(struct ticket_builder *b)
     }
 }
 
-/* The session's hours would mislead the holder of a turn. */
+/* Lists the slip's dates if it has several. The sessions' hours are left out for a booking with its
+ * own time slot, because they would mislead. */
 static void add_dates(struct ticket_builder *b)
 {
     const struct ticket_reading *reading = b->reading;
@@ -199,7 +209,8 @@ static void add_facts(struct ticket_builder *b)
 void ticket_build_booking(struct ticket_builder *b)
 {
     const struct ticket_view *view = b->view;
-    bool has_time = view->starts_at != 0; /* A kiosk may have been told only the state. */
+    /* A kiosk may have received only the booking's state, without its times. */
+    bool has_time = view->starts_at != 0;
     b->booking = has_time ? booking_status_at(view->state, view->is_offered, view->ends_at, b->now)
                           : booking_status_of(view->state);
     set_state(b);

@@ -1,4 +1,4 @@
-/* What the files that build a ticket's description share. */
+/* The builder and helpers shared by the files that build a ticket's description. */
 #ifndef FEATURES_TICKETS_BUILDER_H
 #define FEATURES_TICKETS_BUILDER_H
 
@@ -16,10 +16,16 @@ struct ticket_builder {
     instant now;
     struct arena *arena;
     bool shows_programme, shows_history;
-    const struct request_wording *wording; /* It is empty unless the programme is shown. */
+    /* The request form's custom wording; empty unless the reader may know which programme the
+     * ticket is for. */
+    const struct request_wording *wording;
     struct request_limit limit;
-    instant answered_at; /* of the first reply within that limit, if a reply was promised; or 0 */
-    instant replied_at;  /* of the first reply within that limit, while nobody has taken it; or 0 */
+    /* time of staff's first reply since the time limit last began, if a reply was promised; else
+     * 0 */
+    instant answered_at;
+    /* time of staff's first reply since the time limit last began, while nobody has taken the
+     * request; else 0 */
+    instant replied_at;
     bool had_job;
     enum booking_status booking;
 };
@@ -44,7 +50,7 @@ static inline void ticket_add_notice(struct ticket_builder *b, enum ticket_tone 
     ticket_add_line(b, (struct ticket_line){LINE_NOTICE, icon, title, more, .tone = tone});
 }
 
-/* `until` is 0 for a moment. */
+/* Formats the span from `at` to `until`, or a single moment if `until` is 0. */
 static inline const char *ticket_say_time(const struct ticket_builder *b, instant at, instant until)
 {
     if (until == 0 && !b->reading->is_kept) {
@@ -56,7 +62,7 @@ static inline const char *ticket_say_time(const struct ticket_builder *b, instan
                         until != 0 ? text_span(b->arena, at, until) : text_clock(b->arena, at));
 }
 
-/* These two set the state and add the lines. */
+/* ticket_build_request and ticket_build_booking set the description's state and add its lines. */
 void ticket_build_request(struct ticket_builder *b);
 void ticket_build_booking(struct ticket_builder *b);
 void ticket_build_history(struct ticket_builder *b);

@@ -36,7 +36,7 @@ const char *date_tally_say_count(struct date_tally tally, enum lang lang, struct
 
 struct noted_day {
     struct date date;
-    const char *hours, *state; /* The state is "" if the date has its place. */
+    const char *hours, *state; /* `state` is "" if the date has a confirmed place. */
 };
 
 static bool shares_words(const struct noted_day *a, const struct noted_day *b)

@@ -1,4 +1,4 @@
-/* Decides how much a reader may know, and puts the description together. */
+/* Decides how much a reader may know about a ticket, and assembles its description. */
 #include "features/tickets/description.h"
 
 #include "base/str.h"
@@ -45,7 +45,8 @@ struct facts ticket_find_guide(const struct ticket_reading *reading)
         if (subject->has_own_cost) {
             facts.cost = (struct text){subject->cost[LANG_ZH], subject->cost[LANG_EN]};
         }
-        /* A form's cautions are for deciding whether to file it. */
+        /* Leave the form's list of what the station does not do off receipts and phones. It only
+         * helps a visitor to decide whether to file the request. */
         facts.not_done = reading->is_kept ? (struct text){} : facts.not_done;
     } else {
         bool is_planned = catalogue_find_session(reading->catalogue, reading->view.session, &plan);
@@ -58,7 +59,8 @@ struct facts ticket_find_guide(const struct ticket_reading *reading)
 static void add_guide(struct ticket_builder *b, const struct facts *facts)
 {
     const struct ticket_view *view = b->view;
-    /* The content says how the station does such work, which is untrue of an outside party. */
+    /* Skip the programme's facts if the ticket is over or was passed to an outside party, because
+     * they describe how the station itself does such work. */
     if (view->is_request ? !b->out->is_open || view->status.passed != PASSED_NO
                          : !booking_is_current(b->booking)) {
         return;
@@ -93,7 +95,8 @@ static void add_guide(struct ticket_builder *b, const struct facts *facts)
     }
 }
 
-/* The usual sentences promise a time limit, and ask for a confirmation or a reopening. */
+/* Returns whether the standard "what happens next" sentence fits this request. Those sentences
+ * promise a time limit, or ask for a confirmation or a reopening, which does not always apply. */
 static bool is_usual(const struct ticket_builder *b)
 {
     const struct request_status *status = &b->view->status;
@@ -106,8 +109,9 @@ static bool is_usual(const struct ticket_builder *b)
            (!status->is_unrated || status->is_referred || status->state == REQUEST_WITHDRAWN);
 }
 
-/* A kiosk has buttons and a timeline instead. Where a phone can make the move itself, its sentence
- * does not send the holder to a kiosk. */
+/* Returns the standard "what happens next" sentence for a slip or phone, or NULL. A kiosk screen
+ * has buttons and a timeline instead. If a phone can take the next action itself, the sentence does
+ * not send the holder to a kiosk. */
 static const char *say_usual_next(const struct ticket_builder *b)
 {
     bool is_request = b->view->is_request;

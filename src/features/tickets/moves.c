@@ -1,4 +1,4 @@
-/* The moves that a ticket's holder is offered, and their words. */
+/* Decides which actions (moves) a ticket's holder is offered, and how they are worded. */
 #include "base/str.h"
 #include "core/content/catalogue/alternatives.h"
 #include "core/content/catalogue/own_time.h"
@@ -61,7 +61,8 @@ static bool may_arrive(const struct ticket_reading *reading)
     return booking_judge_check_in(&facts, reading->now).code == VERDICT_ACCEPTED;
 }
 
-/* Returns the booking's programme as on its date, or NULL if the booking cannot be changed. */
+/* Returns the booking's programme as it applies on the booked date, or NULL if the booking cannot
+ * be changed. */
 static const struct series *find_changeable(const struct ticket_reading *reading)
 {
     const struct ticket_view *view = &reading->view;
@@ -75,7 +76,8 @@ static const struct series *find_changeable(const struct ticket_reading *reading
                : nullptr;
 }
 
-/* The same for a change that keeps the length. Rooms are not booked on phones. */
+/* Like find_changeable, for a change that keeps the booking's length. Also returns NULL for a room
+ * booking that spans several slots, or on a phone, where rooms cannot be booked. */
 static const struct series *find_movable(const struct ticket_reading *reading)
 {
     const struct series *series = find_changeable(reading);
@@ -166,7 +168,8 @@ static bool may_change_hours(const struct ticket_reading *reading)
     return series != nullptr && series->is_room;
 }
 
-/* Fewer people are always possible, and more of them until the deadline. */
+/* Returns whether the holder may change the number of people. Reducing it is always possible, and
+ * increasing it only until the booking deadline. */
 static bool may_change_party(const struct ticket_reading *reading)
 {
     const struct series *series = find_movable(reading);
@@ -200,13 +203,16 @@ int32_t ticket_count_children(const struct ticket_reading *reading)
     return most;
 }
 
-/* The holder proves herself with the booking's phone number. Staff correct a record at any time. */
+/* Returns whether the booking's names and form answers may be corrected. The holder can do so only
+ * if the booking has a phone number, which proves identity, and is not over. Staff at the desk may
+ * correct at any time. */
 static bool may_correct(const struct ticket_reading *reading)
 {
     return reading->way == WAY_DESK || (reading->view.has_phone && ticket_is_ahead(reading));
 }
 
-/* The person who booked for children collects them, and a phone replaces no collector. */
+/* Returns whether the booker's name may be changed. For a children's event it cannot be changed
+ * from a phone, because the booker is allowed to collect the children. */
 static bool may_rename(const struct ticket_reading *reading)
 {
     return reading->series != nullptr && reading->series->contact.name != NAME_NONE &&
@@ -237,20 +243,24 @@ static const struct {
     bool (*is_possible)(const struct ticket_reading *reading);
 } booking_moves[HOLDER_MOVE_COUNT] = {
     [HOLDER_CANCEL] = {KIOSK | PHONE | DESK, may_cancel},
-    /* Staff note the holder's answer on their list of people to tell. */
+    /* Accepting a place from the waiting list is not offered at the desk, where staff record the
+     * holder's decision on their list of people to notify. */
     [HOLDER_ACCEPT] = {KIOSK | PHONE, may_accept},
     [HOLDER_CHANGE_DATE] = {KIOSK | PHONE | DESK, may_change_date},
     [HOLDER_CHANGE_TURN] = {KIOSK | PHONE | DESK, may_change_turn},
-    /* Only the hub knows which slots a booking holds. */
+    /* Changing a room booking's hours is offered only at the desk, because only the hub knows which
+     * time slots a booking holds. */
     [HOLDER_CHANGE_HOURS] = {DESK, may_change_hours},
     [HOLDER_CHANGE_PARTY] = {KIOSK | PHONE | DESK, may_change_party},
     [HOLDER_RENAME] = {KIOSK | PHONE | DESK, may_rename},
     [HOLDER_RENAME_CHILDREN] = {KIOSK | PHONE | DESK, may_rename_children},
-    /* The desk asks for the name when it enlarges the party. */
+    /* Adding a child's name is not offered at the desk, whose form asks for the name when the
+     * number of people is raised. */
     [HOLDER_NAME_CHILD] = {KIOSK | PHONE, may_name_child},
-    /* It takes a visit in person, because a link can be forwarded and a caller can be anybody. */
+    /* Naming who may collect a child needs a visit in person, because a link can be forwarded and a
+     * caller can be anybody. */
     [HOLDER_NAME_COLLECTORS] = {KIOSK, may_name_collectors},
-    /* A phone does not show that its holder has come. */
+    /* Checking in is not offered on a phone, which cannot prove that the holder is on site. */
     [HOLDER_ARRIVE] = {KIOSK | DESK, may_arrive},
 };
 
@@ -261,8 +271,9 @@ bool ticket_offers(const struct ticket_reading *reading, enum holder_move move)
            booking_moves[move].is_possible(reading);
 }
 
-/* Only somebody who has not come asks for leave. A scan checks her in, so she may still give up her
- * place afterwards, but in other words. */
+/* Returns the labels and messages for cancelling a booking. The wording "ask for leave" is only for
+ * a holder who has not arrived. Scanning the receipt checks the holder in; the place can still be
+ * given up after that, but with different wording. */
 static struct ticket_move describe_cancel(const struct ticket_reading *reading)
 {
     struct ticket_move move = {ticket_offers(reading, HOLDER_CANCEL), MSG_TICKET_CANCEL,
@@ -298,7 +309,8 @@ static struct ticket_move describe_for_booking(const struct ticket_reading *read
 
 static struct ticket_move describe_for_request(const struct ticket_view *view, enum op_kind kind)
 {
-    /* A party's unconfirmed work is rated together with the confirmation. */
+    /* When an outside party has finished the work, the holder rates it while confirming it, so
+     * rating is offered whenever confirming is. */
     bool is_with_confirmation = kind == OP_RATE && view->status.passed == PASSED_FINISHED;
     bool is_offered =
         request_offers(&view->status, is_with_confirmation ? OP_CONFIRM : kind, MOVER_VISITOR);
@@ -339,7 +351,8 @@ static struct ticket_move describe_addition(const struct ticket_reading *reading
         move.is_main = kind == OP_REPLY || (move.is_main && kind != OP_ADD_WORDS &&
                                             kind != OP_REOPEN && kind != OP_DELAY);
     }
-    move.is_main &= view->status.passed != PASSED_FINISHED; /* Then she is asked to confirm. */
+    /* If an outside party has finished, the main action is to confirm the work instead. */
+    move.is_main &= view->status.passed != PASSED_FINISHED;
     return move;
 }
 
@@ -352,7 +365,8 @@ struct consent_words ticket_word_consent(const struct ticket_reading *reading)
         facts.subject = CONSENT_RIDERS_REQUEST;
     }
     struct consent_words words = consent_word(&facts, reading->lang, reading->arena);
-    /* These two are true of every kind, so they do not tell a confidential one from its twin. */
+    /* These two sentences are true of every kind of request, so they do not reveal whether the
+     * request is confidential. */
     if (facts.erase_days == 0) {
         words.who = text_get(reading->lang, MSG_ADDITION_WHO);
         words.kept = text_get(reading->lang, MSG_ADDITION_KEPT);
@@ -367,7 +381,8 @@ struct ticket_move ticket_describe_move(const struct ticket_reading *reading, en
     }
     struct ticket_move move = kind == OP_ADD_WORDS ? describe_addition(reading)
                                                    : describe_for_request(&reading->view, kind);
-    /* While a move awaits the hub's answer, nobody knows which one may follow it. */
+    /* Offer no action while an earlier one awaits the hub's verdict, because the ticket's state is
+     * then unknown. */
     move.is_offered &= reading->may_move && !reading->is_pending;
     return move;
 }

@@ -41,7 +41,9 @@ static bool has_event(const struct ticket_view *view, enum op_kind kind, instant
     return false;
 }
 
-/* Only a first promise to come or to answer gives a request `came_at`. */
+/* Returns whether the request's `came_at` is the time at which staff arrived on site, rather than
+ * the time of a reply. `came_at` is set only if the request's first promise was an arrival or a
+ * reply. */
 static bool was_arrival_kept(const struct ticket_builder *b)
 {
     return b->view->came_at != 0 && find_urgency(b) != nullptr &&
@@ -55,13 +57,15 @@ static bool was_answer_promised(const struct ticket_builder *b)
            (!urgency->is_arrival || has_event(b->view, OP_REPLY, b->view->came_at));
 }
 
-/* As PROMISED_IS_FIRST_LIMIT. */
+/* Returns whether the request still has its original time limit: the due time is unchanged and the
+ * request was never reopened. It mirrors the SQL macro PROMISED_IS_FIRST_LIMIT. */
 static bool is_first_limit(const struct ticket_view *view)
 {
     return view->first_due_at == view->due_at && !has_event(view, OP_REOPEN, 0);
 }
 
-/* The first such event of the present time limit, or 0. A change of kind may have begun that. */
+/* Returns the time of the first event of kind `wanted` within the current time limit, or 0. A
+ * reopening starts a new limit, and a change of the request's kind may do so. */
 static instant find_in_limit(const struct ticket_view *view, enum op_kind wanted)
 {
     instant at = 0;
@@ -87,7 +91,8 @@ static instant find_answer(const struct ticket_builder *b)
     return is_promised ? find_in_limit(b->view, OP_REPLY) : 0;
 }
 
-/* Staff may reply without taking the request, and the holder then no longer waits for a sign. */
+/* Returns when staff first replied to a request that nobody has taken yet, or 0. After such a
+ * reply, the holder is no longer waiting for a first response. */
 static instant find_early_reply(const struct ticket_builder *b)
 {
     const struct request_status *status = &b->view->status;
@@ -97,7 +102,8 @@ static instant find_early_reply(const struct ticket_builder *b)
                                                                   : 0;
 }
 
-/* Returns when staff came or answered, if that is the present promise, and otherwise 0. */
+/* Returns when staff arrived on site or replied, if that is what the request's current time limit
+ * promises, and otherwise 0. */
 static instant find_arrival(const struct ticket_builder *b)
 {
     const struct urgency *urgency = find_urgency(b);
@@ -120,7 +126,8 @@ static instant find_due(const struct ticket_builder *b)
                           view->due_at, b->arena);
 }
 
-/* After a late arrival the holder reads that it was late, and gets no countdown either. */
+/* Returns whether the request is on time or late. An arrival by staff stops the countdown, even a
+ * late one; the holder is then told that it was late. */
 static struct timeliness judge_time(const struct ticket_builder *b)
 {
     const struct ticket_view *view = b->view;
@@ -175,7 +182,8 @@ static void set_mark(struct ticket_builder *b)
         b->out->tone = is_completed ? TICKET_GOOD : TICKET_WARNING;
         return;
     }
-    /* A helper may have kept her agreed time, although staff have not noted it yet. */
+    /* A claim (a neighbour's offer to fulfil a wish) with an agreed time is never shown as overdue,
+     * because the neighbour may have come without staff noting it yet. */
     bool is_due = b->out->is_timed && !b->reading->is_unheard &&
                   (status->role != REQUEST_ROLE_CLAIM || b->view->agreed_at == 0);
     enum request_mark mark =
@@ -190,7 +198,8 @@ static void set_mark(struct ticket_builder *b)
     }
 }
 
-/* A reply is the state of an open request if it is all that was promised, or all that happened. */
+/* Returns whether an open request's state should read "replied". That is so if a reply is all that
+ * was promised, or all that has happened. */
 static bool is_answered(const struct ticket_builder *b)
 {
     return b->replied_at != 0 ||
@@ -198,7 +207,8 @@ static bool is_answered(const struct ticket_builder *b)
             request_is_open(b->view->status.state) && b->view->status.passed == PASSED_NO);
 }
 
-/* Returns NULL where the usual sentence applies, and "" where none does. */
+/* Returns the request's own "what happens next" sentence. Returns NULL if the standard sentence
+ * applies, and "" if there should be none. */
 static const char *say_next(const struct ticket_builder *b, const struct wording_step *own)
 {
     const struct ticket_view *view = b->view;
@@ -238,7 +248,8 @@ static void add_party(struct ticket_builder *b)
     }
 }
 
-/* Staff note with the visit whether she must be at home. */
+/* Adds a notice that says whether the resident must be at home for the agreed visit. Staff record
+ * this in the note of the latest OP_AGREE event. */
 static void add_home(struct ticket_builder *b)
 {
     const char *note = "";
@@ -261,7 +272,8 @@ static void add_visit(struct ticket_builder *b)
     ticket_add_fact(b, LINE_TIME, "calendar", is_claim ? MSG_WALL_CLAIM_AGREED : MSG_TICKET_AGREED,
                     ticket_say_time(b, view->agreed_at, view->agreed_until));
     if (is_claim) {
-        return; /* Nobody comes to the helper's door. */
+        /* A claim (a neighbour's offer) has no home visit, so skip the lines about who comes. */
+        return;
     }
     const char *party = b->lang == LANG_EN ? view->party_en : view->party;
     bool is_outsider = party[0] != '\0' || view->status.passed != PASSED_NO;
@@ -312,7 +324,7 @@ static void add_due(struct ticket_builder *b)
 {
     const struct ticket_view *view = b->view;
     bool is_completed = request_is_completed(view->status.state);
-    /* An agreed visit takes the place of the promised time. */
+    /* Show no due time if none applies, or if an agreed visit has replaced the promised time. */
     if (!b->out->is_timed || b->reading->is_unheard || view->due_at == 0 ||
         view->due_at == view->agreed_until || (is_completed && view->status.is_unrated)) {
         return;
@@ -325,7 +337,7 @@ static void add_due(struct ticket_builder *b)
     } else if (find_arrival(b) != 0 && (!is_completed || view->came_at == 0)) {
         add_arrival(b, view->due_at, find_arrival(b));
     } else if (is_judged && b->limit.done_at != 0 && b->shows_history) {
-        /* The state says that it is done, so only lateness is news. */
+        /* The state already says that the request is done, so add a line only if it was late. */
         if (request_is_late(view->first_due_at, time.judged_at)) {
             add_outcome(b, view->first_due_at, time.judged_at, MSG_COUNT, MSG_TICKET_DONE_LATE,
                         MSG_TICKET_DONE_LINE);

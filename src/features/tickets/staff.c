@@ -17,7 +17,7 @@ static const char *pick(const struct staff_reading *reading, const json_t *words
     return row_text(words, reading->lang == LANG_EN ? "en" : "zh");
 }
 
-/* A line that has nothing to say is left out. */
+/* Appends the line to the description, unless it is empty or the description is full. */
 static void add(struct staff_description *out, struct ticket_line line)
 {
     if ((line.role == LINE_NOTICE ? line.label : line.value)[0] != '\0' &&
@@ -26,7 +26,7 @@ static void add(struct staff_description *out, struct ticket_line line)
     }
 }
 
-/* Says whose turn it is, if this member can do nothing or an outside party has the work. */
+/* Says who must act next, if this staff member can do nothing or an outside party has the work. */
 static const char *say_turn(const struct staff_reading *reading, const json_t *matter,
                             const struct request_status *status)
 {
@@ -136,7 +136,8 @@ static void add_moves(const struct staff_reading *reading, const json_t *matter,
     out->if_done = pick(reading, json_object_get(step, "if_done"));
     out->main_move = ticket_choose_main_move(status, out->moves[OP_TAKE],
                                              out->moves[OP_DONE] && step == nullptr);
-    /* Agreeing a time with the resident confirms a visit that a phone has ordered. */
+    /* A visit that was ordered from a phone is confirmed by agreeing a time with the resident, so
+     * that becomes the main action. */
     if (out->main_move == OP_DONE && out->moves[OP_AGREE] &&
         row_int(matter, "is_visit_unconfirmed") != 0) {
         out->main_move = OP_AGREE;

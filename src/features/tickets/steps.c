@@ -1,4 +1,5 @@
-/* A ticket's history, and the steps from its beginning to its end. */
+/* Builds two lists for a ticket's description: the history of its events, and its progress through
+ * the stages from start to end. */
 #include "base/str.h"
 #include "core/content/catalogue/own_time.h"
 #include "core/i18n/helped.h"
@@ -15,7 +16,8 @@
 
 /* ---- history ---- */
 
-/* The latest event of each topic is news, and so is every unread reply. */
+/* The topics of a ticket's events. The latest event of each topic is highlighted as news, and so is
+ * every unread reply. */
 enum {
     TOPIC_RESULT = 1,
     TOPIC_REPLY = 2,
@@ -25,7 +27,8 @@ enum {
     TOPIC_WORDS = 32
 };
 
-/* The events whose notes are written for the holder. A reply does not hide why it was closed. */
+/* The events whose notes are written for the holder, with each event's topic and the topics that it
+ * makes outdated. A reply outdates nothing, so it never hides why a request was closed. */
 static const struct event_rule {
     const char *kind;
     int topic, outdates;
@@ -55,7 +58,9 @@ static const struct event_rule *find_rule(const struct ticket_event *event)
     return rule;
 }
 
-/* Events are passed from the latest to the first. */
+/* Returns whether the history event still matters to the ticket's holder. Call it from the latest
+ * event to the first, because it collects in `*outdated` the topics that later events supersede,
+ * and counts down `*unread` at each reply. */
 static bool is_news(const struct ticket_view *view, const struct ticket_event *event, int *outdated,
                     int32_t *unread)
 {
@@ -89,7 +94,9 @@ static const char *name_event(const struct ticket_builder *b, const struct ticke
         return helped;
     }
     if (b->had_job && str_equal(event->kind, op_kind_word(OP_TAKE))) {
-        return say(b, MSG_PASSED_STEP_TAKEN); /* A party accepts too, so this names the station. */
+        /* The history also shows an outside party accepting the job, so this wording says that it
+         * was the station that accepted the request. */
+        return say(b, MSG_PASSED_STEP_TAKEN);
     }
     const struct wording_step *own = wording_find_event(b->wording, event->kind);
     const char *name =
@@ -97,7 +104,8 @@ static const char *name_event(const struct ticket_builder *b, const struct ticke
     return name != nullptr ? name : event->kind;
 }
 
-/* The note of a changed booking is its former time, hours or number of people. */
+/* Returns the note that is shown with an event. For a changed booking, the note holds its former
+ * time, hours or number of people. */
 static const char *say_note(const struct ticket_builder *b, const struct ticket_event *event)
 {
     instant was_at = 0;
@@ -106,7 +114,8 @@ static const char *say_note(const struct ticket_builder *b, const struct ticket_
         !str_starts(event->kind, JOB_EVENT_START)) {
         return "";
     }
-    /* A phone folds the history away. Anybody may find a slip, so her words are not repeated. */
+    /* On a receipt or phone, only acknowledge a message that the holder added. Anybody may find the
+     * receipt, so the message is not repeated. */
     if (b->reading->is_kept && find_rule(event)->topic == TOPIC_WORDS) {
         return say(b, MSG_ADDITION_RECEIVED);
     }
@@ -114,7 +123,8 @@ static const char *say_note(const struct ticket_builder *b, const struct ticket_
         return say(b, MSG_SLIP_CODE_REPLY_WAITS);
     }
     if ((is_rebook || str_equal(event->kind, "moved")) && minute_read(event->note, &was_at)) {
-        /* Beside an earlier step's date, "today" would be read as that day. */
+        /* Give the booking's former time with a full date if this history event is from an earlier
+         * day, because "today" beside the event's date would be read as that date. */
         const char *was = day_of_instant(event->at) == day_of_instant(b->now)
                               ? ticket_say_time(b, was_at, 0)
                               : arena_printf(b->arena, "%s %s", text_day(b->arena, b->lang, was_at),
@@ -154,7 +164,9 @@ void ticket_build_history(struct ticket_builder *b)
     size_t first = view->events_len;
     int64_t seats = view->seats, former = 0;
     int outdated = 0;
-    constexpr int UNFOLDED_MAX = 10; /* A page stays small, however much staff write. */
+    /* Limits the history entries that stay visible when the history is collapsed, so that the page
+     * stays small however much staff write. */
+    constexpr int UNFOLDED_MAX = 10;
     int32_t unread = view->unread < UNFOLDED_MAX ? view->unread : UNFOLDED_MAX;
     for (size_t i = view->events_len; i > 0; i--) {
         const struct ticket_event *event = &view->events[i - 1];
@@ -166,7 +178,8 @@ void ticket_build_history(struct ticket_builder *b)
             steps[first--] = make_step(b, event, &outdated, &unread);
         }
     }
-    /* A room that is booked as a whole has one seat, so "1 person" could be untrue. */
+    /* Name the number of people only if it is above 1. A room that is booked as a whole has one
+     * seat, so "1 person" could be untrue. */
     const char *party = seats > 1 ? say(b, MSG_SESSION_PARTY_COUNT, seats) : "";
     steps[first] =
         (struct ticket_step){text_word(b->lang, "event", made), party, .at = view->created_at};
@@ -176,7 +189,8 @@ void ticket_build_history(struct ticket_builder *b)
 
 /* ---- progress ---- */
 
-/* `done` and `ahead` are its usual names once it is reached, and before. */
+/* Appends a stage to the ticket's progress list. Unless the form has its own name for the stage, it
+ * is labelled `done` once it is reached, and `ahead` before. */
 static struct ticket_step *add_step(struct ticket_builder *b, const char *event, bool is_reached,
                                     enum msg done, enum msg ahead)
 {
@@ -216,7 +230,8 @@ static void add_request_steps(struct ticket_builder *b)
                  names_station ? MSG_PASSED_STEP_TAKE : MSG_PHONES_STEP_TAKE)
             ->is_state = !has_own_end;
     }
-    /* Staff may settle it without the wall. */
+    /* Add the progress stage "posted on the public board", unless staff completed the request
+     * without posting it. */
     if (wording_find(b->wording, WORDING_POSTED) != nullptr && (b->limit.is_posted || !is_done)) {
         add_step(b, EVENT_POSTED, b->limit.is_posted, MSG_EVENT_POSTED, MSG_EVENT_POSTED);
     }

@@ -1,22 +1,25 @@
-/* Whether a request is on time. A ticket's description, the staff's pages and lists, and the export
- * all ask here. core/store/records/promised.h has the SQL for these facts and the figures. Pure. */
+/* Judges whether a request is on time, for a ticket's description, the staff's pages and lists, and
+ * the export. core/store/records/promised.h has the SQL for these facts and for the statistics. The
+ * functions are pure. */
 #ifndef FEATURES_TICKETS_TIMELINESS_H
 #define FEATURES_TICKETS_TIMELINESS_H
 
 #include "core/domain/request.h"
 
-/* A time that does not apply is 0. */
+/* The state and times from which a request is judged on time or late. A time that does not apply is
+ * 0. */
 struct timeliness_facts {
     enum request_state state;
     instant due_at, first_due_at, closed_at;
-    instant came_at; /* when staff first came or answered, if that was the promise */
-    bool has_come;   /* They have done so within the present time limit. */
+    instant came_at; /* when staff first arrived or replied, if that is what was promised */
+    bool has_come;   /* Staff have arrived or replied since the current time limit began. */
 };
 
 struct timeliness {
-    instant deadline;  /* that is still running or is overdue, or 0 */
-    instant judged_at; /* the time that is compared with the first due time */
-    /* Any request can be late, but only a completed one is on time, as in the figures. */
+    instant deadline; /* the deadline that is still running or has been missed, or 0 */
+    /* the time compared with the first due time: of arrival or reply, else of closing, else now */
+    instant judged_at;
+    /* Any request can be late, but only a completed one counts as on time, as in the statistics. */
     bool is_late, is_on_time;
 };
 

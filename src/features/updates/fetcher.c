@@ -23,16 +23,17 @@
 enum {
     LINE_SIZE = 512,
     PART_MIN = 4096,
-    QUICK_MS = 500, /* After a part that came this quickly, the next one is larger. */
+    /* If a part of the download arrives within this time, the next part is made larger. */
+    QUICK_MS = 500,
     SYNC_GAP_MS = 1000,
     PAUSE_MS = 20 * 1000,
     RETRY_MS = HOUR_S * 1000,
     DOWNLOADS_MAX = 2,
 };
 
-/* What the kiosk has done about one offer since its start. */
+/* The kiosk's progress with one offered update since the program started. */
 struct progress {
-    struct update update; /* The id is "" if nothing is offered. */
+    struct update update; /* The offered update. Its id is "" if nothing is offered. */
     enum update_state state;
     int64_t fetched, part_bytes;
     int64_t paused_until_ms, requested_ms;
@@ -66,7 +67,7 @@ static int64_t now_ms(const struct update_fetcher *fetcher)
     return fetcher->env->mono_ms(fetcher->env->ctx);
 }
 
-/* A missing file gives "". */
+/* Reads one line from the file into `out`. A missing file gives "". */
 static void read_line(const char *folder, const char *name, char out[LINE_SIZE])
 {
     char path[PATH_MAX];
@@ -120,7 +121,8 @@ static int open_to_write(const struct update_fetcher *fetcher, const char *name)
     return open(path_of(fetcher, name).text, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
 }
 
-/* Deletes every download but the one named, and the request unless it is for that one. */
+/* Deletes every downloaded update except the one named `kept`. The file that asks the installer to
+ * run is deleted too, unless the download `kept` exists. */
 static void clear_folder(const struct update_fetcher *fetcher, const char *kept)
 {
     DIR *folder = opendir(path_of(fetcher, "").text);
@@ -138,7 +140,8 @@ static void clear_folder(const struct update_fetcher *fetcher, const char *kept)
     closedir(folder);
 }
 
-/* Returns UPDATE_OFFERED if the installer has said nothing about this update. */
+/* Reads the installer's status for the current update. Returns UPDATE_OFFERED if the installer has
+ * reported nothing about it. */
 static enum update_state read_status(const struct update_fetcher *fetcher)
 {
     char line[LINE_SIZE];
@@ -169,7 +172,8 @@ static bool is_download_sound(const struct update_fetcher *fetcher)
 
 /* ---- the next step ---- */
 
-/* Parts are not synced to the disk, so a power cut can damage a download. */
+/* Checks the download's progress, and verifies it once it is complete. Parts are not synced to
+ * disk, so a power cut can damage a download. */
 static enum update_state check_download(struct update_fetcher *fetcher)
 {
     struct progress *progress = &fetcher->progress;
@@ -190,13 +194,13 @@ static enum update_state check_download(struct update_fetcher *fetcher)
     if (progress->bad_downloads >= DOWNLOADS_MAX) {
         return UPDATE_DAMAGED;
     }
-    /* The download must not take the room that bookings need. */
+    /* Keep a reserve of disk space, so that the download cannot keep bookings from being stored. */
     int64_t needed = progress->update.size - progress->fetched + DISK_FULL_BYTES;
     return file_disk_free(fetcher->data) < needed ? UPDATE_NO_SPACE : UPDATE_FETCHING;
 }
 
-/* Writing the request starts the installer. It misses a request that comes while it is running, so
- * the request is repeated. */
+/* Writes the file "request", which starts the installer. The installer misses a request that comes
+ * while it is running, so the file is written again at intervals. */
 static enum update_state request_installation(struct update_fetcher *fetcher,
                                               enum update_state status)
 {
@@ -223,7 +227,7 @@ static enum update_state take_next_step(struct update_fetcher *fetcher)
     if (str_equal(fetcher->progress.update.version, version_text)) {
         status = is_installer_unfinished(fetcher) ? UPDATE_ON_TRIAL : UPDATE_INSTALLED;
     } else if (status == UPDATE_INSTALLED) {
-        status = UPDATE_NOT_NEWER; /* Somebody has installed another version by hand since. */
+        status = UPDATE_NOT_NEWER; /* Another version has since been installed by hand. */
     }
     if (status == UPDATE_OFFERED || status == UPDATE_WAITING || update_state_is_retried(status)) {
         enum update_state download = check_download(fetcher);

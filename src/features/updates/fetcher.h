@@ -15,21 +15,27 @@
 
 struct update_fetcher;
 
-/* Returns NULL if the kiosk takes no updates. `installer` may be NULL. The arguments outlive it. */
+/* Creates the kiosk's downloader of software updates. Returns NULL if the kiosk takes no updates.
+ * `installer` may be NULL. The arguments must outlive the fetcher. */
 struct update_fetcher *update_fetcher_open(const char *data, const char *installer,
                                            const struct env *env);
 void update_fetcher_close(struct update_fetcher *fetcher);
 
-/* The installer asks this address whether the hub is up, if a new version does not get online. */
+/* Stores the hub's URL for the installer. If a new version does not get online, the installer uses
+ * the URL to check whether the hub is up. */
 void update_fetcher_set_hub(struct update_fetcher *fetcher, const char *url);
 void update_fetcher_fill_vitals(const struct update_fetcher *fetcher, struct vitals *vitals);
-/* Takes the field `update` of each sync's answer, which is NULL if nothing is offered. */
+/* Tells the fetcher which update the hub offers. `offer` is the field `update` of a sync response,
+ * or NULL if nothing is offered. */
 void update_fetcher_take_offer(struct update_fetcher *fetcher, const struct json_t *offer);
-/* Whether the download has kept the kiosk from syncing for long enough. */
+/* Returns whether the kiosk should interrupt the download to sync, because it has not synced for
+ * too long. */
 bool update_fetcher_is_sync_due(const struct update_fetcher *fetcher);
-/* Replaces `out` with the question for the next part. False: none is needed now. */
+/* Replaces `out` with the request for the next part of the download. Returns false if no part is
+ * needed now. */
 bool update_fetcher_put_question(struct update_fetcher *fetcher, struct buf *out);
-/* An answer without bytes pauses the download. */
+/* Stores the next part of the download from the hub's response. A response without bytes pauses the
+ * download. */
 void update_fetcher_take_part(struct update_fetcher *fetcher, const struct json_t *answer);
 
 #endif

@@ -13,7 +13,8 @@
 
 constexpr int SOURCES_MAX = 4096;
 
-/* Returns when the image's settings first named the present mirror, or 0 if they name none. */
+/* Returns the modification time of etc/apt/sources.list, which is when the present APT mirror was
+ * set, or 0 if the file names no mirror. */
 static instant find_mirror_named_at(const char *root, struct arena *arena)
 {
     const char *path = arena_printf(arena, "%s/etc/apt/sources.list", root);
@@ -25,7 +26,8 @@ static instant find_mirror_named_at(const char *root, struct arena *arena)
     return has_mirror ? file.st_mtime : 0;
 }
 
-/* APT gives a list the time that it has on the mirror. Returns 0 if there is none. */
+/* Returns the modification time of the newest package list, or 0 if there is none. APT gives each
+ * list the time that it has on the mirror. */
 static instant find_newest_list(const char *root, struct arena *arena)
 {
     DIR *folder = opendir(arena_printf(arena, "%s/var/lib/apt/lists", root));

@@ -5,12 +5,13 @@
 
 #include "base/instant.h"
 
-/* Debian signs its list of security updates anew at least once a week. */
+/* After this many days without a new package list, security updates count as overdue. Debian signs
+ * its list of security updates anew at least once a week. */
 enum { SECURITY_UPDATES_OVERDUE_DAYS = 14 };
 
-/* Whether the image names a mirror, and has no list from it that is recent enough. A mirror that
- * answers but is not kept up to date counts too. False on any other machine. `root` is the
- * machine's root folder, which is "" for the running system. */
+/* Returns whether the disk image names an APT mirror but has no recent package list from it. That
+ * includes a mirror that answers but is out of date. Always false on a machine that does not run
+ * the image. `root` is the machine's root folder, or "" for the running system. */
 bool security_updates_are_overdue(const char *root, instant now);
 
 #endif

@@ -17,7 +17,8 @@ struct update {
     bool is_for_all;
 };
 
-/* ERR_PARSE: the bytes are no update. ERR_CONFLICT: they are damaged or incomplete. */
+/* Reads an update file's description. Returns ERR_PARSE if the bytes are not an update, and
+ * ERR_CONFLICT if they are damaged or incomplete. */
 enum status update_file_describe(const struct env *env, const char *bytes, size_t len,
                                  struct update *out) MUST_CHECK;
 void update_file_compute_id(const struct env *env, const void *bytes, size_t len,

@@ -22,7 +22,8 @@ void answered_put_shown(const struct answered_posting *posting, struct buf *out)
     if (posting->id[0] != '\0') {
         buf_puts(out, "\"" QUERY_SHOWN_POSTING "\":[");
         buf_put_json(out, posting->wall);
-        buf_puts(out, ",\"\"]"); /* core/store/records/filing.h adds the words. */
+        /* The posting's text is left empty here; core/store/records/filing.h fills it in. */
+        buf_puts(out, ",\"\"]");
     }
 }
 

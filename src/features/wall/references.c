@@ -1,4 +1,4 @@
-/* How open postings refer to the content (core/store/records/reference.h). */
+/* Describes how open postings refer to objects of the content (core/store/records/reference.h). */
 #include "core/i18n/msg/content_checks.h"
 #include "core/store/records/reference.h"
 #include "features/wall/content.h"

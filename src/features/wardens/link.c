@@ -148,7 +148,8 @@ static enum reason judge_pass(struct application *a)
     return has_room(&charge, &given, person) ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
 }
 
-/* A kiosk knows no wardens, so it checks only the right. */
+/* Decides the verdict of an op that links a warden (building rep) to a roster entry. A kiosk has no
+ * data on wardens, so it checks only the signer's right. */
 static void judge(struct application *a)
 {
     struct member by;
@@ -173,7 +174,8 @@ static void write_link(struct db *db, const char *member, const char *card, bool
            "ssi", member, card, (int64_t)has_left);
 }
 
-/* A card has one account, so its earlier one is asked about again. */
+/* Links a roster entry (card) to a warden's account. An entry belongs to one account, so its link
+ * to any other account is deleted, and managers are asked again which entry that account has. */
 static void link_effect(struct application *a)
 {
     if (is_hub(a->store)) {
@@ -208,9 +210,11 @@ static void pass_effect(struct application *a)
     db_run(db, "DELETE FROM warden WHERE member = ?1", "s", from);
 }
 
-/* ---- the ops of others ---- */
+/* ---- reacting to other features' ops ---- */
 
-/* An officer may end a card, so the op must not reach the account of another card or station. */
+/* Refuses an op that ends a roster entry (card) if the warden account that the op names belongs to
+ * another entry or station. Community workers may end entries, and must not affect unrelated
+ * accounts that way. */
 static void vet(struct application *a)
 {
     struct member warden;
@@ -230,7 +234,8 @@ static void attend(struct application *a)
 {
     struct db *db = a->store->db;
     if (a->kind == OP_ROSTER_END) {
-        /* A warden who has moved keeps her post at the other station. */
+        /* Mark the warden as having left only if the account is still at this station. A warden who
+         * has moved keeps the post at the new station. */
         db_run(db,
                "UPDATE warden_card SET has_left = 1 WHERE card = ?1 AND EXISTS (SELECT 1"
                " FROM member m WHERE m.id = warden_card.member AND m.station = ?2)",

@@ -15,26 +15,34 @@
 #include "features/wardens/warden.h"
 
 struct warden_link {
-    struct member account; /* only id, station, name, role and is_active */
-    bool is_answered;      /* A manager has said whether she has a card at her present station. */
+    /* the warden's (building rep's) account; only id, station, name, role and is_active are filled
+     * in */
+    struct member account;
+    /* A manager has said whether the warden (building rep) has an entry (card) in the current
+     * station's roster. */
+    bool is_answered;
     bool has_left;
-    const char *card, *card_station, *card_post; /* "": she has no card that is in use */
-    const char *card_estate;                     /* "": the card has no building */
+    /* The id, station and post of the warden's entry (card) in the roster; "" if no entry is in
+     * use. */
+    const char *card, *card_station, *card_post;
+    /* the estate on the roster card; "" if the card has no building */
+    const char *card_estate;
     int32_t card_building;
-    const char *estate; /* of her account, as it was assigned; "": none */
+    const char *estate; /* the estate assigned to the warden's account, or "" */
     int32_t building;
 };
 
 struct warden_links {
-    const struct warden_link *all; /* by name */
+    const struct warden_link *all; /* sorted by name */
     size_t n;
 };
 
-/* Lists the wardens of all stations, also those whose accounts have ended. */
+/* Lists the wardens (building reps) of all stations with their roster entries, including those
+ * whose accounts were closed. */
 struct warden_links warden_list_links(struct store *store, struct arena *arena);
-/* NULL: no warden has this card. */
+/* Returns the warden who has this roster card, or NULL if there is none. */
 const struct warden_link *warden_find_by_card(struct warden_links links, const char *card);
-/* Whether she is in post at this station. */
+/* Returns whether the warden currently serves at this station. */
 bool warden_is_in_post(const struct warden_link *link, const char *station);
 
 #endif

@@ -1,4 +1,5 @@
-/* How building heads refer to the content (core/store/records/reference.h). */
+/* Describes how wardens (building heads) refer to objects of the content
+ * (core/store/records/reference.h). */
 #include "core/i18n/msg/content_checks.h"
 #include "core/store/records/reference.h"
 

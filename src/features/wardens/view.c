@@ -126,7 +126,8 @@ void warden_list_reports(const struct warden_reader *reader, const char *warden,
     }
 }
 
-/* NULL: the request is not about this building, or is not public. */
+/* Returns the title that a warden may see, or NULL if the request is not public or not about the
+ * warden's building. */
 static const char *find_public_title(const struct warden_reader *reader,
                                      const struct warden_charge *charge,
                                      const struct request_kind *kind, const json_t *filing)

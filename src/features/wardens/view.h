@@ -18,29 +18,32 @@ struct warden_reader {
 struct warden_elder {
     const struct care_file *file;
     const char *name, *building, *door;
-    const char *phone; /* for the request that staff read; a warden is not shown it */
+    const char *phone; /* only for the request that staff read; never shown to the warden */
 };
-/* It adds the elder to `shown`, which the caller records. */
+/* Decrypts an elder's details for the warden, and adds the elder to `shown`, which the caller
+ * writes to the access log. */
 struct warden_elder warden_open_elder(const struct warden_reader *reader,
                                       const struct care_file *file, struct access_shown *shown);
 
 struct warden_visits {
     bool has_alert, is_due;
     enum care_place place;
-    bool is_away;       /* She is not expected at home today. */
-    day_number next_on; /* 0: no visits are agreed */
-    instant seen_at;    /* today, by anybody, and with no unanswered door since; else 0 */
-    instant knocked_at; /* 0 unless the last visit found the door shut */
-    bool has_only_day;  /* That visit was entered on a later day, so its hour is unknown. */
-    char own_entry[2 * OP_ID_SIZE + 1]; /* that of seen_at, if it is the warden's; else "" */
+    bool is_away;       /* The elder is not expected at home today. */
+    day_number next_on; /* the day of the next visit, or 0 if no visits are agreed */
+    /* when anybody saw the elder today, unless nobody answered the door at a later visit; else 0 */
+    instant seen_at;
+    instant knocked_at; /* the time of the last visit, if nobody answered the door; else 0 */
+    bool has_only_day;  /* The last visit was entered on a later day, so its hour is unknown. */
+    /* the id of the visit record that gave seen_at, if this warden made it; else "" */
+    char own_entry[2 * OP_ID_SIZE + 1];
 };
 struct warden_visits warden_find_visits(const struct warden_reader *reader, const char *warden,
                                         const struct care_file *file);
 
-/* A request that is open, or was closed in the last days. */
+/* A request as a warden (building rep) sees it. It is open, or was closed in the last few days. */
 struct warden_matter {
     const char *title;
-    const char *person; /* of a report about an elder; else "" */
+    const char *person; /* the elder, if the request is a report about one; else "" */
     enum request_state state;
     instant filed_at, due_at; /* due_at is 0 once staff have come as promised. */
 };
@@ -51,11 +54,12 @@ struct warden_matters {
 };
 void warden_list_reports(const struct warden_reader *reader, const char *warden,
                          struct warden_matters *out);
-/* The requests whose form asks for the building in a question of the class `open`. Their titles
- * have only the content's words. */
+/* Lists the requests about the warden's building whose form asks for the building in a question of
+ * the privacy class `open`. Their titles use only words from the content, never typed text. */
 void warden_list_public(const struct warden_reader *reader, const struct warden_charge *charge,
                         struct warden_matters *out);
-/* Whether the warden has reported this door today, and that request is still open. */
+/* Returns whether the warden has already reported today that this elder did not answer the door,
+ * and that request is still open. */
 bool warden_has_reported_door(const struct warden_reader *reader, const char *warden,
                               const char *person);
 

@@ -12,7 +12,7 @@
 #include "core/store/internal.h"
 #include "features/residents/merged.h"
 
-/* ---- a warden's charge ---- */
+/* ---- a warden's building and elders ---- */
 
 static const struct estate *find_estate(struct store *store, const struct member *warden,
                                         const char *id, int64_t building)
@@ -164,7 +164,9 @@ static void follow_merge(struct db *db, const char *duplicate, const char *perso
     db_run(db, "UPDATE warden_report SET person = ?2 WHERE person = ?1", "ss", duplicate, person);
 }
 
-/* An account that is opened again begins with nothing, and an erased resident leaves no finding. */
+/* Updates the wardens' tables after another feature's op. Closing an account clears its
+ * assignments, so that a reopened account starts empty. Merging two residents moves the duplicate's
+ * rows, and erasing a resident removes the wardens' reports about that resident. */
 static void attend(struct application *a)
 {
     struct person erased;
@@ -185,7 +187,8 @@ static bool may_enter(const struct application *a)
 {
     const json_t *body = a->body.json;
     int result = care_result_parse(row_text(body, "result"));
-    /* The form may have been sent just before midnight. */
+    /* A warden may enter only today's visits. One minute of slack allows for a form sent just
+     * before midnight. */
     return care_way_parse(row_text(body, "way")) == CARE_BY_VISIT &&
            (result == CARE_SEEN || result == CARE_NO_ANSWER) &&
            row_int(body, "day") >= day_of_instant(a->judged_at - MINUTE_S);
@@ -201,7 +204,8 @@ static bool may_undo(const struct application *a)
                "ssi", id, a->context->member, (int64_t)day_of_instant(a->judged_at)) != 0;
 }
 
-/* The right is settled, so the rule of this kind is asked as if the operator had made the op. */
+/* Decides the op's verdict with the rule for ops of `kind`. The warden's right has been checked
+ * already, so the rule runs without a signer, as if the hub's administrator had made the op. */
 static void judge_as(struct application *a, enum op_kind kind)
 {
     const struct apply_context *own = a->context;
@@ -248,7 +252,8 @@ static void judge_warden(struct application *a)
     }
 }
 
-/* A transfer takes a name that is no colleague's for an office outside. */
+/* Refuses to transfer a request to an account that is not a colleague's. The transfer would
+ * otherwise treat the name as an outside office. */
 static void vet(struct application *a)
 {
     if (a->kind == OP_TRANSFER && colleagues_is_outsider(a->store, a->body.to)) {
@@ -258,13 +263,15 @@ static void vet(struct application *a)
 
 /* ---- reports ---- */
 
-/* This rule is asked only if no warden has signed the op. */
+/* Refuses a warden's (building rep's) report. This rule runs only if no warden has signed the
+ * op. */
 static void refuse_report(struct application *a)
 {
     verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
 }
 
-/* The steward, or else the grid's first officer. A request without either waits for anybody. */
+/* Assigns the request to the community worker `steward`, or else to the first community worker of
+ * the area `grid`. Without either, it stays unassigned for any staff member to take. */
 static void pass_to_officer(struct application *a, const char *station, const char *grid,
                             const char *steward)
 {
@@ -321,7 +328,8 @@ static void report_effect(struct application *a)
     db_run(a->store->db,
            "INSERT INTO warden_report(member, op, person, is_door) VALUES(?1, ?2, ?3, ?4)", "sisi",
            a->body.by, a->n, person, (int64_t)(row_int(a->body.json, "door") != 0));
-    if (has_file) { /* The elder's file and page then list it. */
+    /* Record the report in the elder's care file, so that the file and its page list it. */
+    if (has_file) {
         care_event_add(a, person, OP_CARE_WISH, filed.body.ticket);
     }
 }

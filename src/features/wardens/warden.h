@@ -21,29 +21,34 @@
 
 enum {
     WARDEN_ELDERS_MAX = 12,
-    /* A finding that is marked `soon` is due after this long at the latest. */
+    /* A warden's (building rep's) report that is marked `soon` is due after this many seconds at
+     * most. */
     WARDEN_SOON_S = 2 * HOUR_S,
 };
 
 struct warden_charge {
-    /* Of the store's catalogue. NULL: none was given, or the warden's station has it no more. */
+    /* The warden's estate in the store's catalogue. NULL if none was assigned, or the warden's
+     * station no longer has it. */
     const struct estate *estate;
     int32_t building;
-    struct care_file elders[WARDEN_ELDERS_MAX]; /* only those whose files are open */
+    struct care_file elders[WARDEN_ELDERS_MAX]; /* only the elders whose care files are open */
     size_t elders_len;
 };
 
 /* Whether the warden has left the team (features/wardens/link.h). */
 bool warden_has_left(struct store *store, const char *id);
-/* A warden who has left the team has no charge. */
+/* Finds the building and the elders that the warden looks after. A warden who has left the team has
+ * none. */
 void warden_find_charge(struct store *store, const struct member *warden,
                         struct warden_charge *out);
-/* Also finds the charge that such a warden had, as long as it has not been handed over. */
+/* Like warden_find_charge, but also finds the building and elders of a warden who has left, until
+ * they are handed over. */
 void warden_find_kept(struct store *store, const struct member *warden, struct warden_charge *out);
-/* NULL: this is none of the warden's elders. */
+/* Returns this person's care file, or NULL if the person is not one of the warden's elders. */
 const struct care_file *warden_find_elder(const struct warden_charge *charge, const char *person);
 
-/* Makes warden_assign. `wanted` is a JSON object with estate, building and people. */
+/* Submits a warden_assign op, which sets the warden's building and elders. `wanted` is a JSON
+ * object with estate, building and people. */
 enum status warden_assign(struct store *store, const struct member *by, const char *warden,
                           const char *wanted, enum admin_refusal *refusal) MUST_CHECK;
 

@@ -7,9 +7,10 @@
 #include "features/residents/lookup.h"
 
 enum {
-    SINGLE_MOST = 3,     /* so many remarks that are alike still get a line each */
-    TEXTS_MOST = 200,    /* of one column and remark; all further texts form one group */
-    DOUBTFUL_MOST = 200, /* rows of one group */
+    SINGLE_MOST = 3, /* up to this many similar remarks are each listed separately */
+    /* the most distinct texts for one column and remark; all further texts form one group */
+    TEXTS_MOST = 200,
+    DOUBTFUL_MOST = 200, /* a remark about more rows than this does not flag them as doubtful */
     RUNS_SHOWN = 60,
     MEMORY_SIZE = 4096,
 };
@@ -87,7 +88,8 @@ static bool is_about_looks(enum msg remark)
            remark == MSG_CELL_STRUCK;
 }
 
-/* These say how a value was read, and give no reason to doubt the person. */
+/* Returns whether the remark only says how a value was read, and so gives no reason to doubt the
+ * row. */
 static bool is_routine(enum msg remark)
 {
     return remark == MSG_CELL_AS_ABOVE || remark == MSG_CELL_SECOND_PHONE ||
@@ -114,7 +116,8 @@ static struct group *group_for(struct account *account, size_t row, int column, 
         lookup_add(&account->texts, kind, texts);
     }
     for (const char *at = text; *at != '\0'; at++) {
-        /* A single digit is often a code, so 0 and 1 are different texts. */
+        /* Digits are ignored when grouping cells, unless the text is a single digit. That often
+         * encodes a category, so 0 and 1 count as different texts. */
         if (*at < '0' || *at > '9' || text[1] == '\0') {
             key = hash_word(key, (unsigned char)*at);
         }
@@ -154,9 +157,9 @@ void account_remark(struct import *import, size_t row, int column, enum msg rema
     }
 }
 
-/* ---- telling ---- */
+/* ---- reporting ---- */
 
-/* The cells after the group's first, such as C5, C8–C20. */
+/* Returns the names of the group's cells after its first, such as C5, C8–C20. */
 static const char *other_cells(struct account *account, const struct group *group)
 {
     SCOPED_ARENA scratch = {};
@@ -191,7 +194,8 @@ static void tell_row(struct import *import, const struct group *group, size_t ro
     import_tell(import, IMPORT_REMARK, row_place(&view, 0), text);
 }
 
-/* What most rows of a table have in common singles none of them out. */
+/* Reports a group of similar remarks, and flags its rows as doubtful. A remark that applies to most
+ * rows of the table flags none of them. */
 static void tell_group(struct import *import, const struct group *group, size_t entries,
                        const char **doubts)
 {

@@ -6,7 +6,7 @@
 #include "core/i18n/say.h"
 #include "core/store/internal.h"
 
-/* How a resident came by the value that she has now. */
+/* How a resident's current value got into the register. */
 enum origin { IMPORTED, TYPED, CORRECTED };
 
 struct entry_comparison {
@@ -14,7 +14,8 @@ struct entry_comparison {
     const struct person *resident;
     const struct person_details *stored;
     const struct listed_person *listed;
-    const char *kept[ENTRY_VALUES]; /* the labels of the values that are kept */
+    /* the labels of the stored values that are kept although the imported row differs */
+    const char *kept[ENTRY_VALUES];
     size_t kept_len;
     const char *doubt;
 };
@@ -42,8 +43,9 @@ static bool is_typed(struct corrections *corrections, const struct person *resid
     return lookup_next(&corrections->typed, (uint64_t)resident->op, nullptr) != nullptr;
 }
 
-/* Goes back to the entry that brought the value. Where marks are missing, any entry by staff counts
- * as a correction. */
+/* Finds how the resident's current value of this detail got into the register, by going back
+ * through the entry's versions. Where the hashes of former values are missing, any version entered
+ * by staff counts as a correction. */
 static enum origin find_origin(const struct entry_comparison *comparison, int value)
 {
     const struct person *resident = comparison->resident;
@@ -65,7 +67,8 @@ static enum origin find_origin(const struct entry_comparison *comparison, int va
     return has_first ? TYPED : CORRECTED;
 }
 
-/* Whether a former entry had the value that these details have, in the row's building. */
+/* Returns whether a former version of the resident's entry had the same value of this detail as
+ * `details`, assuming the imported row's building. */
 static bool was_stored(const struct entry_comparison *comparison, int value,
                        const struct person_details *details)
 {
@@ -81,8 +84,8 @@ static bool was_stored(const struct entry_comparison *comparison, int value,
     return false;
 }
 
-/* Judges a value that the row would change, and returns whether the stored one is kept. `merged` is
- * what would be stored, which differs from the row because classes are added up. */
+/* Returns whether the stored value is kept although the row would change it. `merged` is what would
+ * be stored, which differs from the row because classes of need are added up. */
 static bool keeps(struct entry_comparison *comparison, int value,
                   const struct person_details *merged, bool replaces)
 {

@@ -43,7 +43,8 @@ static uint32_t mark_home(const struct departed *departed, const struct listed_p
         .home;
 }
 
-/* Looks for the row's name among those who lived in one building. `marks` are the row's own. */
+/* Looks for the row's name among the departed residents of one building. `marks` are the hashes of
+ * the row's details. */
 static void search(const struct departed *departed, uint64_t building, struct person_marks marks,
                    bool is_here, struct departed_match *best)
 {

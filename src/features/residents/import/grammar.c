@@ -12,7 +12,8 @@
 #include "core/parse/person_name.h"
 #include "features/residents/import/sheet_people.h"
 
-/* A longer text is never harmless, which also bounds the work for one cell. */
+/* A cell's text that is longer than this always gets a remark, which also bounds the work for one
+ * cell. */
 constexpr int WORD_MOST = 150 /* bytes */;
 constexpr int PROPER_MOST = 3;
 constexpr int GIVEN_MOST = 2 /* characters */;
@@ -32,7 +33,8 @@ static bool speaks_of_leaving(const char *word)
            sheet_find(word, MSG_CELL_AWAY) != nullptr;
 }
 
-/* In the following, ends[n] is set if the first n bytes of `at` form one piece. */
+/* In the following functions, ends[n] is set if the first n bytes of `at` form one recognised
+ * word. */
 
 static void reach_words(const char *at, enum msg words, bool *ends)
 {
@@ -59,7 +61,8 @@ static void reach_classes(const struct import *import, const char *at, bool *end
     }
 }
 
-/* A proper name cannot be listed, so it is a few characters before a word such as 街道. */
+/* Finds the place names with which `at` begins. Proper names cannot all be listed, so any few
+ * characters before a word such as 街道 (subdistrict) count as one. */
 static void reach_places(struct import *import, const char *at, bool *ends)
 {
     char proper[PROPER_MOST * 4 + 1];
@@ -120,7 +123,8 @@ static size_t count_chinese(const char **at)
     return n;
 }
 
-/* 阿依古丽·买买提, with any of the dots that people type. */
+/* Returns whether the text is a name with a middle dot, such as 阿依古丽·买买提, with any of the
+ * dots that people type. */
 static bool is_dotted_name(const char *at)
 {
     constexpr int PART_MOST = 6;

@@ -18,7 +18,8 @@ struct import_entry {
     const struct sheet_row *row;
     int name_column;
     const char *doubt;
-    const char *left_out;        /* her mark, if an earlier import left her out; else NULL */
+    /* the person's checksum (left_out.h), if staff left them out of an earlier import; else NULL */
+    const char *left_out;
     const struct person *person; /* set only for a person from the register */
     uint64_t name_hash;
     bool is_unsure;             /* Several other entries match this person equally well. */
@@ -42,14 +43,16 @@ bool entry_values_agree(const char *a, const char *b);
 /* Returns whether two birth dates are compatible. Either may lack the day, or be empty. */
 bool entry_births_agree(const struct import_entry *a, const struct import_entry *b);
 bool entry_shares_building(const struct import_entry *a, const struct import_entry *b);
-/* These two compare the names too. */
+/* These two return whether both entries have the same name and the same address; the second also
+ * compares the birth dates. */
 bool entry_is_at_door(const struct import_entry *a, const struct import_entry *b);
 bool entry_is_alike_at_door(const struct import_entry *a, const struct import_entry *b);
-/* The name agrees, and so does the day of birth or the phone number. */
+/* Returns whether the names agree, and so does the date of birth or the phone number, whatever the
+ * addresses are. */
 bool entry_has_moved(const struct import_entry *a, const struct import_entry *b);
 
-/* The number of tests for the same person. The most reliable has the rank 0. Only the last,
- * entry_has_moved, looks beyond the building. */
+/* The number of tests for whether two entries are the same person. The most reliable has the rank
+ * 0. Only the last, entry_has_moved, looks beyond the building. */
 constexpr size_t ENTRY_LIKENESSES = 6;
 /* Returns the person in `among` who passes the test of this rank and best matches `one`. People who
  * are already matched or come from the same worksheet are skipped. Returns NULL if there is none,

@@ -9,7 +9,7 @@
 #include "base/scope.h"
 #include "core/parse/person_name.h"
 
-/* The stored text has the marks one after the other. */
+/* The length of one checksum. The stored text has the checksums one after the other. */
 constexpr size_t MARK_LEN = 8;
 #define META_KEY "import_left_out.%s"
 

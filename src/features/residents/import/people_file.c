@@ -96,8 +96,8 @@ static void add_to_file(struct people_planner *p, struct import_entry one)
     }
 }
 
-/* It makes two passes. People without a room number come second, so that every fuller entry that
- * they could be merged with is already there. */
+/* Reads the listed people into `p->file` in two passes. People without a room number come second,
+ * so that every fuller entry that they could be merged with is already there. */
 void people_file_read(struct people_planner *p, const struct listed_person *listed, size_t n)
 {
     for (size_t k = 0; k < 2 * n && !import_gives_up(p->import); k++) {

@@ -42,8 +42,9 @@ static bool has_lost_marks(const struct people_planner *p, const struct person *
                                 person->op, person->id) != 0;
 }
 
-/* Adds a resident who moved away or died to `p->departed`. `details` is NULL once she is erased. If
- * some of her marks are missing, the new rows of her building are doubted. */
+/* Adds a resident who moved away or died to `p->departed`. `details` is NULL if the resident is
+ * erased. If some of the resident's hashes are missing, new rows for that building are flagged as
+ * doubtful. */
 static void note_gone(struct people_planner *p, const struct import_entry *one,
                       const struct person_details *details)
 {
@@ -210,7 +211,7 @@ static const struct lookup_link *next_renamed(const struct people_planner *p,
 }
 
 /* Returns whether a former entry of the resident has the name and building of the imported person
- * `one`, and also her room, birth date or phone. One short hash alone collides too often. */
+ * `one`, and also the same room, birth date or phone. One short hash alone collides too often. */
 static bool had_entry(const struct people_planner *p, const struct import_entry *one,
                       const struct import_entry *resident)
 {
@@ -233,7 +234,7 @@ static bool had_entry(const struct people_planner *p, const struct import_entry 
     return had;
 }
 
-/* Returns the resident whom the imported person `one` describes as she was before a correction, or
+/* Returns the resident whose details before a correction match the imported person `one`, or
  * NULL. */
 static struct import_entry *find_former(const struct people_planner *p,
                                         const struct import_entry *one)
@@ -247,7 +248,9 @@ static struct import_entry *find_former(const struct people_planner *p,
     return nullptr;
 }
 
-/* Each likeness has a round. Two more rounds follow, for residents whose details have changed. */
+/* Returns the registered resident who matches the imported person `one` by the test with index
+ * `round`, or NULL. The first ENTRY_LIKENESSES tests compare current details, and two more compare
+ * details that have since been corrected. */
 static struct import_entry *find_in_round(struct people_planner *p, struct import_entry *one,
                                           size_t round)
 {

@@ -9,19 +9,19 @@
 void people_match_read_register(struct people_planner *p);
 /* Matches the imported people with registered residents, trying the most reliable tests first. Two
  * rows that differ only in the phone number are reported as a duplicate, unless the register has
- * both people with those numbers. */
+ * two such people with those phone numbers. */
 void people_match_rows(struct people_planner *p);
 
 /* The functions below take an entry of the file that has no match. */
 
-/* Returns a resident at its address whose name it may misspell, or NULL. */
+/* Returns a resident at the entry's address whose name the entry may misspell, or NULL. */
 const struct import_entry *people_match_find_misspelt(const struct people_planner *p,
                                                       const struct import_entry *one);
-/* Returns a resident of its name who has no row of her own and may have moved, or NULL. Another
- * birth date or sex rules that out, but another phone number does not. */
+/* Returns a resident with the entry's name who matches no other row and may have moved, or NULL.
+ * Another birth date or sex rules that out, but another phone number does not. */
 const struct import_entry *people_match_find_namesake(const struct people_planner *p,
                                                       const struct import_entry *one);
-/* Whether a resident has had its name in its building. */
+/* Returns whether a resident of the entry's building formerly had the entry's name. */
 bool people_match_is_former_name(const struct people_planner *p, const struct import_entry *one);
 
 #endif

@@ -160,8 +160,8 @@ static const char *doubt_of(struct people_planner *p, const struct import_entry 
 
 /* Returns true, and adds a remark to the import's preview, if the imported person is a resident who
  * moved away or died, or a duplicate that staff have merged. The caller skips such a row, so that
- * an old spreadsheet does not bring the entry back. A row that has only such a resident's name gets
- * a doubt. */
+ * an old spreadsheet does not bring the entry back. A row that shares only the name with such a
+ * resident is flagged as doubtful. */
 static bool tell_if_gone(struct people_planner *p, struct import_entry *one)
 {
     struct import *import = p->import;

@@ -11,7 +11,7 @@ struct listed_person {
     int32_t building;
     struct person_details details;
     const struct sheet_row *row;
-    int name_column;   /* for row_place and row_mistake */
+    int name_column;   /* the column of the name, for row_place and row_mistake */
     const char *doubt; /* names a cell of the row that should be checked, or is NULL */
 };
 

@@ -14,12 +14,12 @@ struct people_planner {
     struct import_entry *file;
     size_t n;
     struct lookup in_file, in_register;
-    /* This table lists residents by address, so that a new resident joins her household. */
+    /* This table lists residents by address, so that a new resident joins the household there. */
     struct lookup homes;
     struct lookup namesakes; /* living residents, by name alone */
     struct departed departed;
     struct left_out left_out;
-    /* The buildings of erased residents of whom not all marks are known. */
+    /* The buildings of erased residents for whom some of the identifying hashes are missing. */
     struct lookup gone;
     struct corrections corrections;
     /* The register's duplicate entries that staff have merged into other entries. */

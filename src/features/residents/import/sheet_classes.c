@@ -1,4 +1,5 @@
-/* Finds the station's classes of need in the texts of a sheet. */
+/* Finds the station's categories of need, such as living alone, in the texts of an imported sheet
+ * of residents. */
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
@@ -27,14 +28,16 @@ const struct hardship *people_class_called(const struct import *import, const ch
     return nullptr;
 }
 
-/* 80岁以上 can name a class, but in 80岁以上独居老人 it only narrows another. */
+/* Returns whether an age in the text only narrows another class. 80岁以上 (over 80) can name a
+ * class, but not in 80岁以上独居老人 (over 80 and living alone). */
 static bool is_only_an_age(const char *name, const char *rest)
 {
     return isdigit((unsigned char)name[0]) && rest[0] != '\0' &&
            sheet_begins(rest, MSG_TITLE_AFTER_CLASS) == 0;
 }
 
-/* The short English names are not searched for, because "old" also occurs in "household". */
+/* Finds the longest name of this category of need within `word`, and returns what follows it, or
+ * NULL. The short English names are not searched for, because "old" also occurs in "household". */
 const char *people_class_within(const struct import *import, const struct hardship *hardship,
                                 const char *word, bool *is_full_name)
 {

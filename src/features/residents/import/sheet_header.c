@@ -33,7 +33,8 @@ static struct party *add_party(struct people_table *table, struct party party)
     return &table->parties[table->n++];
 }
 
-/* An office hides a column that a newer one has replaced. */
+/* Returns whether this column is hidden and a visible one has the same meaning. Offices hide
+ * outdated columns instead of deleting them. */
 static bool is_replaced(const struct finding *f, const struct people_table *table, size_t column)
 {
     const struct heading *own = &f->headings[column];
@@ -46,7 +47,8 @@ static bool is_replaced(const struct finding *f, const struct people_table *tabl
     return false;
 }
 
-/* Gives each column of names a party, and returns the one that the rows are about. */
+/* Creates a party (a person with columns in the table) for each column of names, and returns the
+ * one that the rows are about. */
 static struct party *find_parties(struct finding *f, struct people_table *table)
 {
     struct party *main = nullptr;
@@ -66,7 +68,7 @@ static struct party *find_parties(struct finding *f, struct people_table *table)
     return main;
 }
 
-/* The party that a heading such as 子女电话 names. */
+/* Returns the person whom a heading such as 子女电话 (child's phone) names. */
 static struct party *party_named(struct people_table *table, struct party *main,
                                  const struct party *whose, size_t column)
 {
@@ -112,8 +114,8 @@ static bool holds_names(const struct finding *f, size_t column)
     return false;
 }
 
-/* Whether a column of names with an unknown heading comes between this one and the last known
- * person: 护工, 关系, 电话. */
+/* Returns whether a column of names with an unknown heading comes between this column and the last
+ * known person, as in 护工, 关系, 电话 (carer, relation, phone). */
 static bool follows_stranger(struct finding *f, size_t column)
 {
     for (size_t i = column; i-- > 0 && f->headings[i].field != FIELD_NAME;) {
@@ -132,11 +134,13 @@ static void give_column(struct finding *f, struct people_table *table, struct pa
     bool is_unowned = f->tells && f->headings[column].whose.role == PARTY_UNSAID &&
                       field > FIELD_NAME && field < FIELD_CLASSES && column > 0;
     if (is_unowned && *at >= 0 && follows_stranger(f, column)) {
-        /* The party has such a column already, so this one is the stranger's. */
+        /* The known person already has such a column, so this one belongs to the person under the
+         * unknown heading. */
         table->columns[column].form = FORM_UNKNOWN;
         return;
     }
-    /* Any column that is not understood may name a person, whose 电话 then follows. */
+    /* Warn that it is unclear whose column this is: a preceding column that is not understood may
+     * name a person, whose 电话 (phone) then follows. */
     if (is_unowned && party->role < PARTY_CONTACT &&
         (is_unknown(f, column - 1) || follows_stranger(f, column))) {
         tell_about(f, column, MSG_CELL_WHOSE_COLUMN);
@@ -154,7 +158,8 @@ static void give_column(struct finding *f, struct people_table *table, struct pa
     }
 }
 
-/* The party of a column whose heading names nobody; `last` was named last before it. */
+/* Returns the person to whom a column belongs if its heading names nobody. `last` is the person
+ * named last before it. */
 static struct party *party_implied(struct finding *f, struct party *main, struct party *last,
                                    size_t column)
 {
@@ -170,7 +175,8 @@ static struct party *party_implied(struct finding *f, struct party *main, struct
         }
         return last->role == PARTY_CONTACT && main->at[field] >= 0 ? last : main;
     }
-    /* After 联系人电话, a plain 电话 is probably not a second number of the contact. */
+    /* After 联系人电话 (contact's phone), a plain 电话 (phone) is probably the resident's, not a
+     * second number of the contact. */
     if (is_reference && main->at[field] < 0 && last->at[field] >= 0 &&
         f->headings[last->at[field]].whose.role != PARTY_UNSAID &&
         !f->headings[column].is_grouped) {
@@ -189,7 +195,8 @@ static void share_columns(struct finding *f, struct people_table *table, struct 
         const struct heading *heading = &f->headings[i];
         last = was_grouped && !heading->is_grouped ? main : last;
         was_grouped = heading->is_grouped;
-        /* 上次探访 is about the resident, so it ends the columns of the visitor before it. */
+        /* 上次探访 (last visit) is about the resident, so the columns from here on no longer belong
+         * to the visiting person named before it. */
         if (last->role == PARTY_OTHER && (int)i > main->at[FIELD_NAME] &&
             sheet_is_among(heading->word, MSG_COLUMN_LAST_VISIT)) {
             last = main;
@@ -230,7 +237,8 @@ static bool is_described(const struct party *party)
     return party->at[FIELD_BORN] >= 0 || party->at[FIELD_IDENTITY] >= 0;
 }
 
-/* A table that gives a spouse's birth lists a couple, and not somebody to phone. */
+/* Treats a spouse as a resident if the table gives the spouse's birth. Such a table lists a couple,
+ * not an emergency contact. */
 static void admit_spouses(struct people_table *table)
 {
     for (struct party *party = table->parties; party < table->parties + table->n; party++) {
@@ -256,7 +264,7 @@ static bool read_table(struct finding *f, size_t left, size_t right, struct peop
            main->at[COLUMN_ROOM] >= 0;
 }
 
-/* ---- telling ---- */
+/* ---- reporting ---- */
 
 static bool is_field_read(const struct people_table *table, const struct party *party, int field)
 {
@@ -269,7 +277,8 @@ static bool is_field_read(const struct people_table *table, const struct party *
     return field >= FIELD_NAME && (party->role == PARTY_MEMBER || party->role == PARTY_TENANT);
 }
 
-/* A relative may or may not live in the home, so the clerk is told which was assumed. */
+/* Tells the clerk whether a relative in the table was imported as a resident or as a contact, since
+ * a relative may or may not live in the home. */
 static void tell_residence(const struct finding *f, const struct people_table *table,
                            const struct party *party)
 {
@@ -330,7 +339,8 @@ static void tell_table(struct finding *f, struct people_table *table)
     }
 }
 
-/* A second table begins where the first heading comes again, if both halves are whole tables. */
+/* Returns the column at which the table ends. A second table begins where the first heading comes
+ * again, if both halves are whole tables. */
 static size_t end_of_table(struct finding *f, size_t left, size_t right, struct people_table *trial)
 {
     for (size_t i = left + 1; i < right; i++) {

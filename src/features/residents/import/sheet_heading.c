@@ -34,13 +34,14 @@ static const struct {
 
 /* ---- one heading ---- */
 
-/* The person who is named last in the words counts: 老人子女 is a child of the resident. */
+/* Finds the person whom a heading names. The last one named counts: 老人子女 (elder's child) is a
+ * child of the resident. */
 static bool read_role(const char *word, struct arena *arena, struct party *out)
 {
     const char *end = nullptr;
     for (const char *at = word; *at != '\0'; at++) {
         if (utf8_is_continuation(*at)) {
-            continue; /* No word begins inside a character. */
+            continue; /* No word begins inside a UTF-8 character. */
         }
         for (enum party_role role = PARTY_RESIDENT; role < PARTY_ROLES; role++) {
             size_t len = sheet_begins(at, role_words[role]);
@@ -58,7 +59,7 @@ static bool read_role(const char *word, struct arena *arena, struct party *out)
     return end != nullptr;
 }
 
-/* Passes a number at the end of the word: 电话2 is a phone. */
+/* Returns the word without a number at its end, so that 电话2 (phone 2) is read as 电话. */
 static const char *without_number(const char *word, struct arena *arena)
 {
     size_t len = strlen(word);
@@ -72,7 +73,8 @@ static const char *without_number(const char *word, struct arena *arena)
     return arena_strndup(arena, word, len);
 }
 
-/* Online forms export their questions as headings: 1、您的姓名. */
+/* Skips a leading question number, as in 1、您的姓名 (1. Your name). Online forms export their
+ * questions as headings. */
 static const char *without_question_number(const char *word)
 {
     const char *rest = word + ascii_count_digits(word);
@@ -81,7 +83,8 @@ static const char *without_question_number(const char *word)
                : word;
 }
 
-/* A heading without a field: a class to tick, a date of death, or a person alone. */
+/* Reads a heading that names no field: a class of need to tick, a date of death, or only a
+ * person. */
 static void read_other_heading(struct finding *f, const char *word, struct heading *out)
 {
     const struct hardship *hardship =
@@ -90,7 +93,8 @@ static void read_other_heading(struct finding *f, const char *word, struct headi
     if (hardship != nullptr) {
         out->field = FIELD_TICK;
         out->class_id = hardship->id;
-    } else if (sheet_is_among(word, MSG_COLUMN_BARE_NOTE)) { /* 情况, but not 就业情况 */
+        /* 情况 (situation) alone heads a column of notes, but 就业情况 (employment) does not. */
+    } else if (sheet_is_among(word, MSG_COLUMN_BARE_NOTE)) {
         out->field = FIELD_NOTE;
     } else if (sheet_is_among(word, MSG_COLUMN_SERVED)) {
         out->field = FIELD_NAME;
@@ -122,8 +126,9 @@ static bool is_qualifier(struct finding *f, const char *word)
                            MSG_COLUMN_CLASSES, MSG_COLUMN_ADDRESS, MSG_SHEET_PIECES);
 }
 
-/* A name or an address is still read, with a remark, because no table works without them. Any
- * other column with an unknown qualifier is given to nobody. */
+/* Marks a heading that has unknown extra words. A column of names or addresses is still read, with
+ * a remark, because no table works without them. A column of notes stays one, and any other such
+ * column is not imported. */
 static void set_unclear(struct heading *heading)
 {
     heading->is_unclear = true;
@@ -154,13 +159,16 @@ struct heading heading_read(struct finding *f, const char *text)
     } else if (heading.field == FIELD_RELATION) {
         heading.field = before[0] == '\0' ? FIELD_RELATION : FIELD_NONE;
     } else if (before[0] == '\0' && heading.field < FIELDS) {
-        read_role(after, f->scratch, &heading.whose); /* 电话(子女) */
+        /* The person may follow in brackets, as in 电话(子女): phone (child). */
+        read_role(after, f->scratch, &heading.whose);
     } else if (before[0] != '\0' && !read_role(before, f->scratch, &heading.whose)) {
-        /* 户籍地址 is no address of ours, and an unknown person is no resident. */
+        /* An unknown prefix means that the column is not the resident's. For example, 户籍地址
+         * (registered address) is not where the resident lives. */
         heading.whose = (struct party){.role = PARTY_OTHER, .word = before};
         heading.field = heading.field == FIELD_NAME ? FIELD_NAME : FIELD_NONE;
     }
-    /* 电话(本人/家属) and 联系人员电话 do not say whose number a cell holds. */
+    /* Headings such as 电话(本人/家属) (phone: own or family) and 联系人员电话 do not say whose
+     * phone number a cell holds. */
     bool is_either =
         (sheet_find(after, MSG_ROLE_RESIDENT) != nullptr &&
          sheet_find(after, MSG_ROLE_CONTACT) != nullptr) ||
@@ -212,7 +220,8 @@ bool headings_have_two_rows(struct finding *f, size_t row)
     return own > 1 && known > 0 && below > 0;
 }
 
-/* Under 联系方式, the headings 本人 and 子女 say whose phone a column holds. */
+/* Returns whether the heading says whose phone a column holds, as 本人 (self) and 子女 (child) do
+ * under 联系方式 (contact details). */
 static bool is_phone_of(struct finding *f, const char *group, const char *word)
 {
     return (sheet_is_among(word, MSG_ROLE_RESIDENT) || sheet_is_among(word, MSG_ROLE_CONTACT)) &&
@@ -227,7 +236,8 @@ void headings_read_two_rows(struct finding *f, size_t row)
         struct cell upper = sheet_cell(f->sheet, row, i), lower = sheet_cell(f->sheet, row + 1, i);
         struct heading *heading = &f->headings[i];
         bool is_single = lower.text[0] == '\0' || lower.text == upper.text;
-        /* A CSV has no merged cells, so there a group reaches over the empty cells to its right. */
+        /* A CSV file has no merged cells, so there an upper heading also covers the empty cells to
+         * its right. */
         if (is_single) {
             group = "";
         } else if (upper.text[0] != '\0') {
@@ -280,7 +290,8 @@ void headings_read_short(struct finding *f)
     }
 }
 
-/* A bare number counts only if it cannot be a building of another estate. */
+/* Returns whether the text names one of the station's village groups. A bare number counts only if
+ * it cannot be a building of another estate. */
 static bool names_group(const struct import *import, const char *text)
 {
     bool is_group = false;

@@ -1,12 +1,14 @@
-/* The parts of reading a sheet of people. sheet_header.c finds out what each column holds and whose
- * it is, sheet_people.c goes through the lines of a sheet, and sheet_person.c reads one row. */
+/* The parts of reading an imported sheet of people. sheet_header.c finds out what each column holds
+ * and whose it is, sheet_people.c goes through the rows of a sheet, and sheet_person.c reads one
+ * row. */
 #ifndef FEATURES_RESIDENTS_IMPORT_SHEET_PEOPLE_H
 #define FEATURES_RESIDENTS_IMPORT_SHEET_PEOPLE_H
 
 #include "features/residents/import/people_plan.h"
 #include "features/residents/lookup.h"
 
-/* These follow the columns of the address, which all people of a row share. */
+/* What a column can hold about one person. The values continue after those for the address columns,
+ * which all people of a row share. */
 enum people_field {
     FIELD_NAME = ADDRESS_COLUMNS,
     FIELD_PHONE,
@@ -21,8 +23,8 @@ enum people_field {
     FIELD_NOTE = FIELDS,
     FIELD_TICK,
     FIELD_DEPARTED,
-    FIELD_PRESENT, /* 是否健在 */
-    FIELD_DOOR,    /* 户号, which is a room or the number of a household */
+    FIELD_PRESENT, /* 是否健在 (still alive?) */
+    FIELD_DOOR,    /* 户号, which is either a room number or a household number */
     FIELD_NONE
 };
 
@@ -38,21 +40,23 @@ enum party_role {
     PARTY_ROLES
 };
 
-/* A person whom the header gives columns: the resident, a son, the grid officer. */
+/* A person for whom the header has columns, such as the resident, a son or the community worker. */
 struct party {
     enum party_role role;
-    const char *word; /* what the header calls the person */
-    int number;       /* the 2 of 联系人2, or 0 */
-    bool is_spouse;   /* a member who is never the head under another heading */
-    int at[FIELDS];   /* the sheet's column for each field, or -1 */
+    const char *word; /* the word that the heading uses for the person, such as 子女 (children) */
+    /* the person's number in the heading, such as the 2 of 联系人2 (contact 2), or 0 */
+    int number;
+    /* the person is a spouse, and so never the head of the household listed again */
+    bool is_spouse;
+    int at[FIELDS]; /* the sheet's column for each field, or -1 */
 };
 
 /* What the cells of a column may hold without a remark, although they are not imported. */
 enum column_form {
-    FORM_UNKNOWN, /* nothing, because the heading is not understood */
-    FORM_READ,    /* only what a reader has taken */
+    FORM_UNKNOWN, /* nothing: every cell gets a remark, because the heading is not understood */
+    FORM_READ,    /* only texts that the import has read */
     FORM_NOTE,
-    FORM_FACT, /* an age, an amount, 汉族 */
+    FORM_FACT, /* a plain fact, such as an age, an amount or 汉族 (Han ethnicity) */
     FORM_DAY,
     FORM_KIN,
     FORM_NAME,
@@ -69,14 +73,14 @@ struct people_table {
     int registered;           /* the column of the registered address (户籍地址), or -1 */
     struct table_column {
         enum people_field field;
-        const char *class_id; /* of FIELD_TICK */
+        const char *class_id; /* the class of need, for a FIELD_TICK column */
         enum column_form form;
     } columns[SPREADSHEET_COLUMNS_MAX];
 };
 
 /* One or two rows of headings, over one table or over several side by side. */
 struct people_header {
-    size_t row; /* the last */
+    size_t row; /* the last row of the header */
     struct people_table *tables[TABLES_ABREAST_MAX];
     size_t n;
 };
@@ -84,8 +88,8 @@ struct people_header {
 /* What the titles above a row say about it. */
 struct people_titles {
     struct whereabouts place;
-    const char *class_id; /* NULL if they name none */
-    bool is_skipped;      /* they list people who have left, or staff */
+    const char *class_id; /* the class of need that the titles name, or NULL */
+    bool is_skipped;      /* the titles say that the rows list people who have left, or staff */
 };
 
 /* The people of all sheets so far. */
@@ -95,31 +99,38 @@ struct people_reading {
     size_t rows, headers, titles;
     struct lookup left_out; /* by name: a struct sheet_row of somebody who is not imported */
     bool has_given_up;
-    bool has_sought_legend, has_legend; /* whether any text of the file speaks of colours */
+    /* whether the file was searched for a text that explains cell colours, and whether it has
+     * one */
+    bool has_sought_legend, has_legend;
 };
 
 /* ---- sheet_header.c ---- */
 
-/* Whether a header of people begins in this row. If `tells`, its doubts go into the plan. */
+/* Reads the header of a table of people if one begins in this row, and returns whether it does.
+ * With `tells`, doubts about the header are reported to the clerk. */
 bool people_header_read(struct import *import, const struct sheet *sheet, size_t row, bool tells,
                         struct people_header *out);
 
 /* ---- sheet_rest.c ---- */
 
-/* The row in which our own export says who made it, or 0 if the sheet is no such export. */
+/* If the sheet was exported by this product, returns the row that says who made the export.
+ * Otherwise returns 0. */
 size_t people_find_export_stamp(const struct sheet *sheet);
-/* Records a cell of the row as understood if it has this form. `column` is the sheet's. */
+/* Marks a cell that is not imported as understood if its text is of the kind `form`, so that it
+ * gets no remark. `column` counts from the sheet's first column. */
 void people_cell_settle(const struct sheet_row *row, int column, enum column_form form);
-/* Does so for each column. If the clerk was told that the row is left out, its cells need no more.
- */
+/* Calls people_cell_settle for each column of the row. If the clerk was told that the row is left
+ * out, its cells need no further remark. */
 void people_row_settle(const struct sheet_row *row, const struct people_table *table,
                        bool is_left_out);
-/* Names the people under unknown headings, who may live where the row's own person does not. */
+/* Reports to the clerk the names in columns with unknown headings. Those people may live at the
+ * address even if the row's main person does not. */
 void people_strangers_tell(const struct sheet_row *row, const struct people_table *table);
-/* Names all that is not accounted for: texts, comments, hidden rows, colours and the sheet's name.
- */
+/* Reports to the clerk everything in the sheet that was neither understood nor reported yet: texts,
+ * comments, hidden rows, colours and the sheet's name. */
 void people_rest_tell(struct import *import, const struct sheet *sheet);
-/* After the last sheet, names the people whom another row lists as dead or moved away. */
+/* After the last sheet, reports the imported people whom another row lists as dead or moved
+ * away. */
 void people_left_out_tell(struct import *import);
 
 /* ---- sheet_classes.c ---- */
@@ -131,7 +142,7 @@ const char *people_class_within(const struct import *import, const struct hardsh
                                 const char *word, bool *is_full_name);
 /* The class whose short English name is a whole word of the text, or NULL. */
 const struct hardship *people_class_among_words(const struct import *import, const char *text);
-/* Whether the text names a class anywhere. */
+/* Returns whether the text names one of the station's categories of need anywhere. */
 bool people_class_is_mentioned(const struct import *import, const char *text);
 
 /* ---- sheet_person.c ---- */

@@ -15,7 +15,8 @@
 #include "features/residents/import/grammar.h"
 #include "features/residents/import/sheet_people.h"
 
-/* The row as it looks for one of its people, or for one of its columns. */
+/* Returns a copy of the row in which `at` maps each field to its column, so that the fields of one
+ * of the row's people can be read. */
 static struct sheet_row row_with(const struct sheet_row *row, const int *at)
 {
     struct sheet_row view = *row;
@@ -28,7 +29,7 @@ static struct cell cell_at(const struct sheet_row *row, int column)
     return sheet_cell(row->sheet, row->row, (size_t)column);
 }
 
-/* A reader calls this once it has accounted for every character of a cell. */
+/* Marks a cell as understood. Call it once every character of the cell is accounted for. */
 static void understand(const struct sheet_row *row, int field)
 {
     account_mark(row->import, row->row, row->at[field], MARK_UNDERSTOOD);
@@ -113,7 +114,8 @@ static const char *add_ticks(const struct sheet_row *row, const struct people_ta
 
 /* ---- one person ---- */
 
-/* Returns the first blank that is not beside a dot, as those of 古丽 · 艾山 are, or NULL. */
+/* Returns the first blank that separates two words, or NULL. Blanks beside a name's middle dot, as
+ * in 古丽 · 艾山, do not count. */
 static const char *find_parting_blank(const char *text)
 {
     const char *blank = nullptr;
@@ -133,7 +135,8 @@ static const char *find_parting_blank(const char *text)
     return nullptr;
 }
 
-/* Two words of two characters or more are two names; 李 梅 is one. */
+/* Returns whether a cell holds several names. Two words of two characters or more are two names,
+ * but 李 梅 is one. */
 static bool has_several_names(const char *text, const char *word)
 {
     const char *blank = find_parting_blank(text);
@@ -147,7 +150,7 @@ static bool has_several_names(const char *text, const char *word)
             utf8_count(blank + 1) > 1);
 }
 
-/* "" if the cell names no resident, which is told. */
+/* Returns the name in the row's name cell, or "" with a remark if the cell names no resident. */
 static const char *take_name(const struct sheet_row *row)
 {
     struct cell_text text;
@@ -169,7 +172,8 @@ static const char *take_name(const struct sheet_row *row)
     if (bracket != nullptr) {
         *bracket = '\0';
     }
-    /* The English words also occur within names. */
+    /* English words for "dead" or "moved" count only with a bracket, because they also occur within
+     * names. */
     has_departed = has_departed && (bracket != nullptr || (unsigned char)word[0] >= 0x80);
     if (has_departed || word[0] == '\0' || sheet_is_among(word, MSG_CELL_VACANT) ||
         sheet_is_among(word, MSG_CELL_LET) || sheet_is_among(word, MSG_CELL_NO_SPOUSE)) {
@@ -196,8 +200,9 @@ static const char *take_name(const struct sheet_row *row)
     return arena_strndup(row->import->arena, name, len - (len > 0 && name[len - 1] == ' '));
 }
 
-/* What a heading such as 性别(1男2女) says that a digit means, or else the word itself. The list
- * must begin with a digit, because 男1女2 contains 1女 too. */
+/* Returns what a digit means according to a heading such as 性别(1男2女) (sex: 1 male, 2 female),
+ * or else the word itself. The heading's list must begin with a digit, because 男1女2 contains 1女
+ * too. */
 static const char *decode_sex(const struct sheet_row *row, const char *word)
 {
     struct cell_text text;
@@ -230,9 +235,9 @@ static const char *take_sex(const struct sheet_row *row)
     return "";
 }
 
-/* Names a value that was taken from a merged cell, because it may be another person's. A contact
- * may be merged over the rows of a household without a remark, but not with the column beside it.
- */
+/* Returns `value`, with a remark if it came from a merged cell, because it may be another person's.
+ * An emergency contact may be merged over the rows of a household without a remark, but not with
+ * the column beside it. */
 static const char *tell_merged(const struct sheet_row *row, int field, const char *value,
                                bool is_contact)
 {
@@ -261,7 +266,8 @@ static const char *take_phone(const struct sheet_row *row, bool is_contact)
     return phone;
 }
 
-/* An ID number that is merged over a household is that of its first person only. */
+/* Reads the birth date and sex. An ID number in a cell that is merged over a household is only that
+ * of its first person. */
 static void take_birth_and_sex(const struct sheet_row *row, struct person_details *out)
 {
     const char *born = "", *sex = "";
@@ -305,8 +311,8 @@ static void take_contact(const struct sheet_row *row, const struct people_table 
     }
 }
 
-/* Names the struck-through cells that are read for a resident. The first resident of a row also has
- * its address, its ticks and its contact. */
+/* Reports the struck-through cells that are read for a resident. For the first resident of a row
+ * these include the address, the ticked categories of need and the emergency contact. */
 static void tell_struck(const struct sheet_row *view, const struct people_table *table,
                         bool is_first)
 {
@@ -425,8 +431,9 @@ static const struct party *first_member(const struct people_table *table)
     return nullptr;
 }
 
-/* Beside a column of members, the head's name labels a household of several rows. It is a resident
- * only in the first of those rows, and only if the head is not listed among the members too. */
+/* Returns whether the household head's name in this row only labels a household of several rows,
+ * beside a column of members. The head is a resident only in the first of those rows, and only if
+ * not listed among the members too. */
 static bool is_head_a_label(const struct sheet_row *row, const struct party *head,
                             const struct party *member)
 {
@@ -457,7 +464,8 @@ static const int *joined(const struct sheet_row *row, const struct party *party,
     return at;
 }
 
-/* The details of an owner who lives elsewhere, or of a head who is repeated from the row above. */
+/* Accounts for the cells of a person who is not imported from this row: an owner who lives
+ * elsewhere, or a household head repeated from the row above. */
 static void settle_unread(const struct sheet_row *row, const struct party *party)
 {
     for (int field = FIELD_NAME; field < FIELDS; field++) {
@@ -470,7 +478,7 @@ static void settle_unread(const struct sheet_row *row, const struct party *party
     }
 }
 
-/* The columns of a resident in this row, or NULL if the party is none here. */
+/* Returns the columns of this person if they are a resident in this row, and otherwise NULL. */
 static const int *resident_columns(const struct sheet_row *row, const struct people_table *table,
                                    const struct party *party, enum use use)
 {
@@ -502,7 +510,8 @@ static const int *resident_columns(const struct sheet_row *row, const struct peo
                : party->at;
 }
 
-/* A row without any name is an empty flat if it has nothing but a door. */
+/* Returns whether the row has no resident's name, and reports that. A row with nothing but an
+ * address is taken for an empty flat. */
 static bool tell_nameless(const struct sheet_row *row, const struct people_table *table)
 {
     struct cell_text word;
@@ -527,7 +536,8 @@ static bool tell_nameless(const struct sheet_row *row, const struct people_table
     return true;
 }
 
-/* A class that stands once for several people may belong to only one of them. */
+/* Reports a class of need that is given once for several people, because it may apply to only one
+ * of them. */
 static void tell_shared_classes(const struct sheet_row *row, const struct people_table *table,
                                 size_t people)
 {
@@ -545,11 +555,13 @@ static void tell_shared_classes(const struct sheet_row *row, const struct people
     }
 }
 
-/* `has_name` tells whether the name of a resident was read, and `listed` how many were added. */
+/* Accounts for the row's remaining cells. `has_name` tells whether a resident's name was read, and
+ * `listed` how many residents were added. */
 static void settle_row(const struct sheet_row *row, const struct people_table *table, bool has_name,
                        size_t listed)
 {
-    /* A mistake in the address, or a remark on a name, has said why nobody was taken. */
+    /* A mistake in the address, or a remark on a name, has already told the clerk why nobody was
+     * imported from the row. */
     bool is_explained = has_name;
     for (const struct party *party = table->parties; party < table->parties + table->n; party++) {
         is_explained =
@@ -589,7 +601,8 @@ void people_row_read(const struct sheet_row *row, const struct people_table *tab
         details.phone = take_phone(&view, false);
         take_birth_and_sex(&view, &details);
         details.classes = take_classes(&view);
-        /* What the row says without naming anyone is about its first resident. */
+        /* A category of need from the title above the row applies only to the row's first
+         * resident. */
         bool has_no_class =
             details.classes[0] == '\0' && cell_at(row, view.at[FIELD_CLASSES]).text[0] != '\0';
         if (is_first && titles->class_id != nullptr && !has_no_class &&

@@ -1,5 +1,5 @@
-/* Deals with the cells of a sheet of people that no reader has taken. Each is either plainly
- * harmless for its column or is named to the clerk. */
+/* Deals with the cells of an imported sheet of people that were not read. Each is either plainly
+ * harmless for its column or is reported to the clerk. */
 #include <string.h>
 
 #include "base/hash.h"
@@ -19,7 +19,8 @@ static bool is_fact(struct import *import, const char *word)
                            MSG_CELL_PLAIN_NOTES);
 }
 
-/* Where a text that our own exports write begins, if the word ends with it; otherwise NULL. */
+/* If the word ends with a text that this product's exports write, returns where that text begins.
+ * Otherwise returns NULL. */
 static const char *find_own_text(const char *word, enum msg text)
 {
     struct cell_text own;
@@ -45,7 +46,8 @@ size_t people_find_export_stamp(const struct sheet *sheet)
     return 0;
 }
 
-/* Our export names key workers as their accounts do, for instance 李姐. */
+/* Returns whether a staff account has this name. This product's own exports name a resident's key
+ * worker by the account's name, for instance 李姐. */
 static bool is_colleague(const struct import *import, const char *name)
 {
     return db_int(store_db(import->request->store), 0,
@@ -87,7 +89,8 @@ void people_cell_settle(const struct sheet_row *row, int column, enum column_for
     }
     const char *text = row_cell(&view, 0);
     uint64_t key = hash_word(hash_part(HASH_BEGIN, text), (uint64_t)form);
-    /* Under a heading that is not understood, even 无 may be the answer that matters. */
+    /* Mark the cell as understood if its text is harmless. No cell under an unknown heading is,
+     * because even 无 (none) may be significant there. */
     if (form != FORM_UNKNOWN && (text[0] == '\0' || account_recalls(import, key) ||
                                  has_form(import, form, sheet_word_in(&word, text)) ||
                                  (form == FORM_NAME && is_colleague(import, text)))) {
@@ -118,7 +121,8 @@ static void note_left_out(const struct sheet_row *row)
 void people_left_out_tell(struct import *import)
 {
     struct people_reading *people = import->people;
-    /* A row with a mistake is left out too, and then nobody is imported. */
+    /* Skip this if the file has mistakes: a row with a mistake counts as left out too, and nobody
+     * is imported then anyway. */
     for (size_t i = 0; i < people->n && import->plan.lines[IMPORT_MISTAKE].n == 0; i++) {
         struct listed_person *one = &people->all[i];
         const struct lookup_link *link =
@@ -181,8 +185,9 @@ static bool is_entry_text(const struct import *import, const struct sheet *sheet
            sheet_cell(sheet, row, column).text[0] != '\0';
 }
 
-/* Stripes colour every other row. So without a legend, only a colour that is rarer than that is
- * named; with a legend, every colour is, unless the whole column has it. */
+/* Reports cell colours that may carry meaning. Stripes colour every other row, so without a legend
+ * only rarer colours are reported. With a legend every colour is, unless the whole column has
+ * it. */
 static void tell_colours(struct import *import, const struct sheet *sheet, size_t column,
                          bool *is_told)
 {
@@ -212,7 +217,8 @@ static void tell_colours(struct import *import, const struct sheet *sheet, size_
 
 /* ---- the sheet ---- */
 
-/* A place or a class says something about the rows below, so it must not be passed over. */
+/* Returns whether the text names a place or a class of need. That says something about the rows
+ * below, so the text must not be ignored. */
 static bool would_matter(struct import *import, const char *word)
 {
     struct whereabouts place = {};

@@ -47,8 +47,9 @@ static void mark_used(struct application *a, const char *subject)
     }
 }
 
-/* Every feature names a resident `person` and an event `event`. A correction of a resident shows in
- * the resident's row, from which it goes again when its own import is undone. */
+/* Records the rows that imports create, and marks such a row as used when a later op names it in
+ * `person` or `event`, so that undoing the import keeps it. A correction of a resident is not
+ * marked: it shows in the resident's row, and is reverted if its own import is undone. */
 static void attend(struct application *a)
 {
     const json_t *body = a->body.json;
@@ -64,7 +65,8 @@ static void attend(struct application *a)
     if (a->kind != OP_RESIDENT) {
         mark_used(a, row_text(body, "person"));
     }
-    /* An event that a later import replaces comes back unchanged if that import is undone. */
+    /* Replacing an event by a later import does not mark it as used, because it comes back
+     * unchanged if that import is undone. */
     if (a->kind != OP_RESIDENT &&
         !(a->kind == OP_RECAP && json_object_get(body, "was") != nullptr)) {
         mark_used(a, row_text(body, "event"));

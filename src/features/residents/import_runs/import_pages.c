@@ -131,7 +131,8 @@ size_t import_words_kept(struct ledger_call *call, const struct import_run *run,
 
 /* ---- pages ---- */
 
-/* A manager sees all imports of the station, and an officer their own. */
+/* Returns whether the staff member may see this import. A manager sees all imports of the station,
+ * and a community worker only their own. */
 static bool is_seen(const struct ledger_call *call, const struct import_run *run)
 {
     return str_equal(run->station, call->station) &&
@@ -235,12 +236,12 @@ static bool show(struct ledger_call *call)
     return true;
 }
 
-/* The register's first page leads here. */
+/* Adds no menu entry, because the register's first page leads here. */
 static void offer([[maybe_unused]] struct ledger_call *call)
 {
 }
 
-/* A later import by the same person is taken for the remedy. */
+/* Reminds staff of recent unfinished imports, unless the same person has imported again since. */
 static void remind(struct ledger_call *call)
 {
     struct import_run run;

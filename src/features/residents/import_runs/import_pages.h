@@ -8,16 +8,18 @@
 
 extern const struct ledger import_ledger;
 
-/* These use the call's store, catalogue, time, language and arena only. */
+/* Texts that describe an import. The functions use only the call's store, catalogue, time, language
+ * and arena. */
 
-/* When and by whom it was imported. */
+/* Returns a text that says when and by whom the import was made. */
 const char *import_words_origin(struct ledger_call *call, const struct import_run *run);
-/* How far it has come, as a note. */
+/* Returns a note for the page that says how far the import has progressed. */
 struct outline_part import_words_state(struct ledger_call *call, const struct import_run *run);
-/* What undoing it would do. */
+/* Returns a text that says what undoing the import would do. */
 const char *import_words_undo(struct ledger_call *call, const struct import_run *run);
-/* A row for each of at most `most` things that undoing it kept, from the `from`-th on. Residents
- * are given by number. Returns how many rows there are. */
+/* Makes a page row for each record that was kept when the import was undone: at most `most`, from
+ * the `from`-th on. Residents are identified by their resident number. Returns how many rows there
+ * are. */
 size_t import_words_kept(struct ledger_call *call, const struct import_run *run, size_t from,
                          size_t most, struct outline_part **out);
 

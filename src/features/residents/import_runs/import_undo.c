@@ -1,4 +1,4 @@
-/* Undoing an import, a slice at a time (features/residents/import_log.h). */
+/* Undoes an import, a few rows (one "slice") at a time (features/residents/import_log.h). */
 #include <string.h>
 
 #include <jansson.h>
@@ -48,7 +48,8 @@ enum reason import_undo_why_not(struct store *store, const struct import_run *ru
                : REASON_NONE;
 }
 
-/* Only the hub knows the import. */
+/* Decides on an op that undoes an import. A kiosk can check only the signature, because only the
+ * hub has the record of imports. */
 void import_undo_judge(struct application *a)
 {
     struct member member;
@@ -88,7 +89,8 @@ struct row {
     bool is_used;
 };
 
-/* An erased envelope cannot be restored, so a rebuild does not touch envelopes. */
+/* Erases the op's envelope. A rebuild does not touch envelopes, because an erased one cannot be
+ * restored. */
 static void erase(struct application *a, int64_t op)
 {
     struct db *db = a->store->db;
@@ -132,7 +134,8 @@ static bool revert_resident(struct application *a, const struct import_run *run,
     return true;
 }
 
-/* False: the row is kept. Events and amounts go with their batch. */
+/* Undoes one imported row. Returns false if the row is kept. Imported past events and statistical
+ * figures need no work here, because they are removed with their import batch. */
 static bool revert_row(struct application *a, const struct import_run *run, const struct row *row)
 {
     if (str_equal(row->kind, "new") || str_equal(row->kind, "changed")) {
@@ -194,8 +197,9 @@ void import_revert_effect(struct application *a)
     import_log_touch(a, run.id);
 }
 
-/* Whether a former envelope of the next slice is erased already: the hub was off when the time for
- * undoing ran out. The op says so, because a rebuild cannot tell when an envelope was erased. */
+/* Returns whether an envelope that the next slice of the undo would restore is erased already,
+ * because the hub was off when the time for undoing ran out. The op records this, because a rebuild
+ * cannot tell when an envelope was erased. */
 static bool is_late(struct store *store, const char *id)
 {
     return db_int(store->db, 0,

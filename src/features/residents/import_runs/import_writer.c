@@ -38,8 +38,8 @@ void import_writer_fini(struct import_writer *writer)
     arena_fini(&writer->slice_arena);
 }
 
-/* The envelopes have no erase_days: that of a refused op is erased at once, and the register sets
- * the time of the others. */
+/* Encrypts the personal data of the next slice of rows. The envelopes get no erase_days: that of a
+ * refused op is erased at once, and the register schedules the erasure of the others. */
 void import_writer_prepare(struct import_writer *writer)
 {
     const unsigned char *key = writer->request.keys->box_public;
@@ -88,7 +88,9 @@ static void note_edits(struct import_writer *writer, struct store *store)
     quick_reader_fini(&reader);
 }
 
-/* The rule for residents refuses the change of one who was corrected meanwhile. */
+/* Returns whether a planned step must be skipped because of a change since the plan was made. A
+ * resident who was corrected meanwhile needs no check here, because the op's rule refuses that
+ * change. */
 static bool is_outdated(const struct import_writer *writer, struct store *store,
                         const struct import_step *step)
 {

@@ -8,7 +8,8 @@
 #include "features/stats/check_ins/tally.h"
 #include "features/stats/indicators/pages.h"
 
-/* A single kiosk's column would only repeat the total. */
+/* Returns the kiosks that get a column. A single kiosk gets none, because its column would only
+ * repeat the total. */
 static const struct check_in_kiosk *list_columns(const struct check_in_tally *tally)
 {
     return tally->kiosks->next != nullptr ? tally->kiosks : nullptr;
@@ -43,7 +44,7 @@ static void put_table(struct ledger_call *call, const struct check_in_tally *tal
     put_row(call, tally, (struct outline_part){.label = say(call, MSG_CHECK_INS_TOTAL)},
             tally->period.first, tally->period.last);
     end = end < tally->period.last ? end : tally->period.last;
-    /* The page begins with the latest, and an export with the earliest. */
+    /* The page begins with the latest day, and an export with the earliest. */
     for (day_number day = call->is_export ? tally->period.first : end;
          tally->period.first <= day && day <= end;) {
         struct months month = months_around(day, A_MONTH);
@@ -89,7 +90,7 @@ static bool show(struct ledger_call *call)
     return true;
 }
 
-/* A station that has stopped its check-ins can still read the old ones. */
+/* Adds the menu entry. A station that has stopped its check-ins keeps it, to read the old ones. */
 static void offer(struct ledger_call *call)
 {
     if (is_available(call)) {

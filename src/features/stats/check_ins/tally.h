@@ -6,7 +6,7 @@
 #include "core/store/store.h"
 #include "features/stats/indicators/months.h"
 
-/* The path of their page, which a word of months_parse may follow. */
+/* The path of the check-ins page. A period, as months_parse reads it, may follow. */
 #define CHECK_INS_PATH "check-ins"
 
 struct check_in_kiosk {
@@ -17,14 +17,15 @@ struct check_in_kiosk {
 
 struct check_in_tally {
     struct months period;
-    struct check_in_kiosk *kiosks; /* those with a check-in, also if they are retired by now */
-    instant last_at;               /* 0: there is none in the period */
+    struct check_in_kiosk *kiosks; /* the kiosks with a check-in, even if they are retired by now */
+    instant last_at;               /* the time of the last check-in, or 0 if the period has none */
 };
 
-/* It takes one statement. */
+/* Counts the station's check-ins in the period, with a single SQL statement. */
 struct check_in_tally check_ins_read(struct store *store, const char *station, struct months period,
                                      struct arena *arena);
-/* Both days count, and must lie in the period. `only` is NULL for all kiosks. */
+/* Sums the check-ins from `first` to `last` inclusive, which must lie in the period. `only` is NULL
+ * for all kiosks. */
 int64_t check_ins_sum(const struct check_in_tally *tally, const struct check_in_kiosk *only,
                       day_number first, day_number last);
 

@@ -5,7 +5,8 @@
 #include "core/store/internal.h"
 #include "core/store/records/counted_changes.h"
 
-/* The facts must come out exactly as in format_12_figures.c, or a rebuild reports a difference. */
+/* The rows written here must be exactly those that the migration format_12_figures.c writes, or a
+ * database rebuild reports a difference. */
 static void record_content(struct application *a)
 {
     db_run(
@@ -25,7 +26,8 @@ static void record_content(struct application *a)
         "ii", a->n, a->judged_at);
 }
 
-/* The ticket of a care wish is not in its op's body. */
+/* Marks the statistics of a new request as changed. The ticket number is looked up, because an
+ * OP_CARE_WISH does not have it in its body. */
 static void mark_new_request(struct application *a)
 {
     char ticket[TICKET_SIZE];
@@ -38,7 +40,8 @@ static void mark_new_request(struct application *a)
     }
 }
 
-/* A check-in, loan or hand-out counts on the day of its op. */
+/* Marks the statistics of a check-in, loan or hand-out as changed. Each counts on the day of its
+ * op. */
 static void mark_service(struct application *a)
 {
     char station[KIOSK_ID_SIZE];

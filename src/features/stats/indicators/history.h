@@ -1,6 +1,6 @@
-/* Records the facts that keep the figures of past months from following later changes: the first
- * due time of each request, and the versions of the content that subjects.h reads. It also notes
- * which months an op has changed (core/store/records/counted_changes.h). */
+/* Records the facts that keep the statistics of past months from changing with later edits: the
+ * first due time of each request, and the versions of the content that subjects.h reads. It also
+ * notes which months an op has changed (core/store/records/counted_changes.h). */
 #ifndef FEATURES_STATS_INDICATORS_HISTORY_H
 #define FEATURES_STATS_INDICATORS_HISTORY_H
 

@@ -4,8 +4,8 @@
 
 #include "core/domain/content.h"
 
-/* What a figure can count; features/stats/indicators/measure.c says how. A stock is what is so on a
- * day, a flow what happened in a period. */
+/* What a statistical figure can count; features/stats/indicators/measure.c says how. A "stock"
+ * measure is a state on one day, and a "flow" measure counts what happened in a period. */
 #define MEASURE_LIST(X)                                                                            \
     X(RESIDENTS, "residents")                                                                      \
     X(IN_NEED, "in-need")                                                                          \
@@ -50,7 +50,7 @@
     X(ALARMS_IN_TIME, "alarms-in-time")                                                            \
     X(POSTED, "posted")                                                                            \
     X(FULFILLED, "fulfilled")                                                                      \
-    X(ENTERED, "entered") /* nothing but what staff enter */
+    X(ENTERED, "entered") /* only the amounts that staff enter */
 
 #define MEASURE_ENUM(name, word) MEASURE_##name,
 enum measure { MEASURE_LIST(MEASURE_ENUM) MEASURE_COUNT };
@@ -61,7 +61,8 @@ static inline bool measure_is_stock(enum measure measure)
     return measure < MEASURE_FILED;
 }
 
-/* The kinds of content that its rows are of, and by which a figure chooses among them. */
+/* Returns the kinds of content that the measure's rows belong to, and by which a figure can filter
+ * them. */
 static inline uint64_t measure_kinds(enum measure measure)
 {
     switch (measure) {
@@ -109,12 +110,12 @@ static inline uint64_t measure_kinds(enum measure measure)
     }
 }
 
-/* Of which days a column of a report tells, beside the period that is asked for. */
+/* Which days a column of a report covers, relative to the period that is asked for. */
 #define REPORT_SPAN_LIST(X)                                                                        \
     X(PERIOD, "period")                                                                            \
     X(BEFORE, "before")           /* 上月, 上季度 */                                               \
     X(YEAR_SO_FAR, "year-so-far") /* 本年累计 */                                                   \
-    X(YEAR_BEFORE, "year-before") /* 上年同期 */
+    X(YEAR_BEFORE, "year-before") /* the same period of the year before (上年同期) */
 
 enum {
     TABLE_FIGURES_MAX = 12,

@@ -19,7 +19,8 @@ static struct text say_in_both(enum msg msg)
 
 /* ---- endings ---- */
 
-/* No id of the content has an underscore. */
+/* Returns the id of the content's unfiltered figure for this measure. If there is none, returns an
+ * id that begins with an underscore, which no id in the content can have. */
 static const char *choose_id(const struct count *count, enum measure measure)
 {
     for (size_t i = 0; i < catalogue_len(count->catalogue, CONTENT_FIGURE); i++) {
@@ -67,8 +68,9 @@ const struct figure *ending_find_figure(const struct count *count, const char *i
 /* ---- parties ---- */
 
 /* clang-format off */
-/* The first arrival since the last reopening, if the job was passed on under a promise to come. The
- * turn of an op is its row times 1024. */
+/* Joins, as `came`, the first on-site arrival since the request was last reopened, if the job was
+ * passed on under a promise that staff would come. An event's `turn` is its op's row number times
+ * 1024, so j.op * 1024 is the moment of passing on. */
 #define ARRIVAL                                                                                    \
     " LEFT JOIN ticket_event came ON came.ticket = j.ticket AND came.turn = (SELECT min(w.turn)"   \
     " FROM ticket_event w WHERE w.ticket = j.ticket AND CASE WHEN w.kind = 'work'"                 \
@@ -77,7 +79,8 @@ const struct figure *ending_find_figure(const struct count *count, const char *i
     "  AND (x.kind IN('delay', 'agree') OR x.kind = 'reopen' AND x.turn > w.turn)"                 \
     "  AND NOT EXISTS (SELECT 1 FROM ticket_event y WHERE y.ticket = j.ticket"                     \
     "   AND y.kind = 'reopen' AND y.turn > x.turn AND y.turn < j.op * 1024)) ELSE FALSE END)"
-/* A party's accepted jobs come first, the fastest at the top, which gives the median. */
+/* SQL that selects the jobs, sorted by outside party. Each party's accepted jobs come first,
+ * ordered by the time until acceptance, so that the median can be read from the middle row. */
 #define JOB_ROWS                                                                                   \
     "SELECT j.party, j.name, j.name_en, j.state, j.passed_at, j.accepted_at, j.finished_at,"       \
     " j.ended_at, j.due_at, j.disputes, j.reopened_at, j.rating, came.at,"                         \
@@ -106,7 +109,8 @@ enum {
     AT_GRID
 };
 
-/* A partner that has left the content keeps a name that it had. */
+/* Returns empty statistics for the party in this row. A partner that was removed from the content
+ * gets the name that is stored with its job. */
 static struct party_figures begin_party(const struct count *count, struct query *row)
 {
     struct party_figures party = {.id = arena_strdup(count->arena, query_text(row, AT_PARTY))};
@@ -122,8 +126,9 @@ static struct party_figures begin_party(const struct count *count, struct query 
     return party;
 }
 
-/* A job that was finished in time counts for the rate only once somebody has confirmed it. If
- * staff had come as promised before they passed it on, the party had no due time to keep. */
+/* Adds one job to the party's on-time rate. A job that was finished in time counts only once it is
+ * confirmed. If staff had already come as promised before passing the job on, the party had no due
+ * time to keep. */
 static void add_timeliness(struct party_figures *party, struct query *row, bool is_confirmed,
                            instant now)
 {
@@ -160,7 +165,7 @@ static void add_job(struct party_figures *party, struct query *row, instant now)
 static int64_t measure_wait(struct query *row)
 {
     int64_t wait = query_int(row, AT_ACCEPTED) - query_int(row, AT_PASSED);
-    return wait > 0 ? wait : 0; /* The clock may have been set back. */
+    return wait > 0 ? wait : 0; /* The wait can be negative if the clock was set back. */
 }
 
 const struct counted_job *parties_list_jobs(const struct count *count, struct months months)

@@ -7,36 +7,42 @@
 #include "core/i18n/text.h"
 #include "features/stats/indicators/count.h"
 
-/* The step of the page figures/MONTHS/outcomes, and the kind of its paper. */
+/* The last segment of the page address figures/MONTHS/outcomes. It also names the kind of the
+ * page's printable document. */
 #define OUTCOMES_WORD "outcomes"
 
 enum ending { ENDING_SETTLED, ENDING_REFERRED, ENDING_REFUSED, ENDINGS };
 
-/* The figure that counts the requests with this ending. If the content has one that counts the
- * same, it has that one's id, so that manual entries count and the two agree. */
+/* Returns the figure that counts the requests that ended in this way. If the content defines an
+ * equivalent figure, the result takes its id, so that manual entries are included and both figures
+ * agree. */
 const struct figure *ending_figure(const struct count *count, enum ending ending);
-/* NULL: no ending has a figure with this id. */
+/* Returns the figure of request endings that has this id, or NULL if there is none. */
 const struct figure *ending_find_figure(const struct count *count, const char *id);
 
-/* The jobs that were passed to one party in some months, as they stand now. */
+/* Statistics of the jobs that were passed to one outside party, such as a repairer, in a period.
+ * Each job counts in its current state. */
 struct party_figures {
-    const char *id; /* of the partner; "": all offices that are not in the content */
+    const char *id; /* the partner's id, or "" for all offices that the content does not list */
     struct text name;
     int64_t jobs, declined;
-    int64_t accepted, accept_s; /* the median time until the first acceptance */
-    int64_t done;               /* confirmed, and not reopened since */
-    int64_t on_time, due;       /* by the request's due time when it was passed on */
-    int64_t reopened;           /* before or after confirmation */
+    /* accept_s is the median number of seconds until a job was first accepted */
+    int64_t accepted, accept_s;
+    int64_t done; /* jobs that were confirmed as done and not reopened since */
+    /* jobs done on time and jobs due, judged by the request's due time when it was passed on */
+    int64_t on_time, due;
+    int64_t reopened; /* jobs that were reopened, before or after their confirmation */
     int64_t rated, stars;
 };
 struct parties {
     struct party_figures *all; /* the busiest partner first, the other offices last */
     size_t n;
 };
-/* It lies in the count's arena. */
+/* Returns each outside party's job statistics for these months, allocated in the count's arena. */
 struct parties parties_count(const struct count *count, struct months months);
 
-/* One of those jobs, with what it adds to its party's figures. */
+/* One job that was passed to an outside party, and the amounts that it adds to the party's
+ * statistics. */
 struct counted_job {
     struct party_figures party;
     struct counted request;
@@ -56,7 +62,8 @@ enum party_column {
     PARTY_COLUMNS
 };
 enum msg party_column_name(enum party_column column);
-/* 12, 96.0%, 4.5, or NULL where there is nothing to divide by. */
+/* Formats one column of a party's statistics, such as 12, 96.0% or 4.5. Returns NULL for a rate or
+ * average whose divisor is 0. */
 const char *party_number(const struct party_figures *party, enum party_column column,
                          struct arena *arena);
 

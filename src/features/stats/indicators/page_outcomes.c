@@ -1,4 +1,5 @@
-/* The page of how requests ended, with a row for each outside party. */
+/* The staff page with the statistics of how requests ended, and a row for each outside party that
+ * was given jobs. */
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/work_orders.h"
 #include "core/i18n/say.h"

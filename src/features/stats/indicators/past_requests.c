@@ -8,9 +8,9 @@
 #include "features/stats/indicators/measure.h"
 
 /* clang-format off */
-/* One row for each event of each request that may have been open before ?2. A confirmation dates
- * the closing back to the end of the party's work, with an event between two turns. That event is
- * left out, and the others count from the times of their ops. */
+/* Selects one row for each event of each request that may have been open before the time ?2.
+ * Confirming an outside party's work inserts a backdated closing event, whose position `turn` %
+ * 1024 is 512. That event is left out, and all other events take the times of their ops. */
 #define HISTORIES                                                                                  \
     "SELECT r.ticket, r.kind, r.grid, r.filed_at, CAST(filing.data ->> 'due_at' AS BIGINT),"       \
     " r.due_at, " REQUEST_IS_UNMERGED ", " REQUEST_IS_UNTAKEN ", e.kind, o.judged_at,"             \
@@ -49,7 +49,7 @@ enum {
     AT_FOUND,
     AT_FIRST_KIND,
     AT_NEW_KIND,
-    AT_DUPLICATE_DUE, /* of a merge: when the duplicate was due before it */
+    AT_DUPLICATE_DUE, /* for a merge: the duplicate request's due time before the merge */
     AT_IS_CLAIM
 };
 
@@ -84,7 +84,8 @@ static void follow_event(struct past_request *request, struct query *row)
     if (kind == OP_RECLASSIFY && query_int(row, AT_NEW_DUE) != request->due_at) {
         request->limit.came_at = 0;
     }
-    /* A promised reply counts like an arrival. */
+    /* If what was promised is a reply from staff, that reply meets the time limit just as an
+     * arrival on site does. */
     if (query_int(row, AT_KEEPS_PROMISE) != 0 && query_int(row, AT_FOUND) != request->due_at) {
         request_limit_follow(&request->limit, op_kind_word(OP_WORK), query_int(row, AT_TIME));
     } else if (kind != OP_WORK) {
@@ -92,7 +93,9 @@ static void follow_event(struct past_request *request, struct query *row)
     }
     if (query_int(row, AT_NEW_DUE) != 0) {
         request->due_at = query_int(row, AT_NEW_DUE);
-    } else if (str_equal(event, EVENT_POSTED)) { /* Its verdict lacks the later due time. */
+        /* Posting a request on a public wall postpones its due time, but the op's verdict does not
+         * record the new one, so use the current due time. */
+    } else if (str_equal(event, EVENT_POSTED)) {
         request->due_at = request->due_today;
     }
     instant duplicate_due_at = query_int(row, AT_DUPLICATE_DUE);
@@ -109,7 +112,8 @@ static void follow_event(struct past_request *request, struct query *row)
     } else if (kind == OP_MERGE && query_int(row, AT_IS_OWN) != 0) {
         request->is_merged = true;
     } else if (str_equal(event, "carried_on") && query_int(row, AT_IS_UNMERGED) != 0) {
-        request->is_merged = false; /* Its lead was withdrawn. */
+        /* The request into which this one was merged has been withdrawn. */
+        request->is_merged = false;
     }
 }
 
@@ -153,6 +157,7 @@ struct counted_rows past_requests_list(const struct count *count, const struct f
         }
     }
     add_request(reading, &request);
-    then->readings = reading; /* The figure's filters choose among these rows, not today's. */
+    /* Make count_rows filter the reconstructed past rows instead of today's. */
+    then->readings = reading;
     return count_rows(then, figure, months, WHOLE_STATION);
 }

@@ -1,5 +1,5 @@
-/* How manual entries, snapshots and map pins refer to the content (core/store/records/reference.h).
- */
+/* Describes how manual entries, monthly snapshots and map pins refer to objects of the content
+ * (core/store/records/reference.h). */
 #include "core/i18n/msg/content_checks.h"
 #include "core/store/records/reference.h"
 #include "features/stats/indicators/content.h"

@@ -3,20 +3,22 @@
 #include "base/str.h"
 #include "features/stats/indicators/measure.h"
 
-/* The other measures of requests and events are derived from these. */
+/* The measures whose totals are cached. The other measures of requests and events are derived from
+ * them. */
 static const enum measure measures[] = {MEASURE_FILED,      MEASURE_SETTLED,   MEASURE_LATE,
                                         MEASURE_RATED,      MEASURE_CHECK_INS, MEASURE_HAND_OUTS,
                                         MEASURE_ATTENDANCE, MEASURE_LOANS};
 
 struct row_total {
     enum measure measure;
-    day_number day; /* of the first of its rows */
+    day_number day; /* the day of the first row in this total */
     unsigned traits;
     int64_t n;
     char grid[CONTENT_ID_SIZE], subject[CONTENT_ID_SIZE];
 };
 
-/* Adds the row to one of the totals from the byte `from` on. Returns false if none is like it. */
+/* Adds the row to a matching total in the buffer, searching from the byte offset `from`. Returns
+ * false if no total matches. */
 static bool add_to_total(const struct buf *totals, size_t from, const struct counted *row)
 {
     for (size_t at = from; at < totals->len; at += sizeof(struct row_total)) {
@@ -37,7 +39,8 @@ void row_totals_append(struct count *count, struct months month, struct buf *tot
         size_t from = totals->len;
         for (size_t i = 0; i < reading->n; i++) {
             const struct counted *row = &reading->rows[i];
-            /* Each row of attendance also counts as one event, so those rows stay apart. */
+            /* Each attendance record also counts as one event held, so those records are not added
+             * together. */
             if (measures[m] == MEASURE_ATTENDANCE || !add_to_total(totals, from, row)) {
                 struct row_total total = {measures[m], row->day, row->traits, row->n, "", ""};
                 str_copy(total.grid, sizeof total.grid, row->grid);

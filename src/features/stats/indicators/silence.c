@@ -11,7 +11,7 @@
 struct search {
     struct silence_question question;
     struct arena *arena;
-    struct buf silent; /* struct silence */
+    struct buf silent; /* an array of struct silence */
 };
 
 struct silence {
@@ -19,7 +19,8 @@ struct silence {
     instant until;
 };
 
-/* Returns when the kiosk was retired after its last contact, or 0. */
+/* Returns when the kiosk was taken out of service, if that was after its last contact with the hub,
+ * or 0. */
 static instant find_retirement(struct store *store, const struct fleet_status *status)
 {
     return db_int(store_db(store), 0,
@@ -29,8 +30,9 @@ static instant find_retirement(struct store *store, const struct fleet_status *s
                   "sis", status->kiosk.station, status->last_contact, status->kiosk.id);
 }
 
-/* A kiosk's last contact is the last time at which it had nothing more to send. A kiosk that was
- * retired while it was silent still holds its records of the days until then. */
+/* Records the kiosk if it may hold records of the requested months that the hub lacks. Its last
+ * contact is the last time at which it had nothing more to send. A kiosk that was retired while out
+ * of contact still holds its records up to the retirement. */
 static void keep_if_silent(void *ctx, const struct fleet_status *status)
 {
     struct search *search = ctx;

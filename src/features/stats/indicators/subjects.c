@@ -15,7 +15,8 @@ struct version {
     instant at;
     bool is_removal;
     struct subject subject;
-    struct id_list members; /* a figure's `of`, or an occasion's series */
+    /* the ids that the object lists: a figure's filter `of`, or the events of an occasion */
+    struct id_list members;
     struct version *earlier;
 };
 
@@ -82,7 +83,8 @@ static void take_facts(struct arena *arena, const json_t *facts, struct version 
 enum { COLUMNS_NUMBERED(VERSION_COLUMNS) };
 #define SELECT_VERSION_COLUMNS "SELECT " COLUMNS_SQL(VERSION_COLUMNS)
 
-/* Objects that have only one version are left out, because the catalogue describes them. */
+/* Reads the version history of the content's objects. Objects with only one version are skipped,
+ * because the current catalogue describes them. */
 static void read_versions(struct subjects *subjects)
 {
     struct query *query =
@@ -117,7 +119,8 @@ static void read_versions(struct subjects *subjects)
     subjects->is_read = true;
 }
 
-/* A moment in the history of the content: before this time, and before this op. */
+/* A moment in the history of the content. A version precedes it if it is earlier than both the time
+ * `at` and the op row `op`. */
 struct moment {
     instant at;
     int64_t op;
@@ -187,7 +190,9 @@ static void apply_version(const struct subjects *subjects, const struct versione
         subject = &list->all[list->n++];
         *subject = latest->earlier->subject;
         subject->removed_by = latest->op;
-        if (text_is_empty(subject->name)) { /* a version has no name that lacks English */
+        /* The version history does not store a name that has no English version, so look it up
+         * among the removed objects. */
+        if (text_is_empty(subject->name)) {
             subject->name =
                 retired_find_name(subjects->store, subject->kind, subject->id, "", subjects->arena);
         }
@@ -207,7 +212,8 @@ static void apply_version(const struct subjects *subjects, const struct versione
     }
 }
 
-/* A series belongs to the occasion that listed it then, or last before it was removed. */
+/* Assigns this occasion, such as a festival, to each event (series) that it listed at the end of
+ * the month. For a removed event, the last list before the removal counts. */
 static void apply_occasion(const struct versioned_object *occasion, struct moment month_end,
                            struct month_subjects *list)
 {
@@ -278,8 +284,8 @@ const struct subject *subject_find(struct subjects *subjects, uint64_t kinds, co
 
 /* ---- which of them a figure selects ---- */
 
-/* Staff note anything at all with their form (记一笔). It therefore does not count for a category
- * that it shares with visitors' requests. */
+/* Returns whether the subject counts towards its category. The staff's note form (记一笔) can be
+ * about anything, so it does not count for a category that also has a visitors' request form. */
 static bool counts_for_category(const struct month_subjects *list, const struct subject *subject)
 {
     for (size_t i = 0; subject->kind == CONTENT_JOT && i < list->n; i++) {
@@ -291,7 +297,9 @@ static bool counts_for_category(const struct month_subjects *list, const struct 
     return true;
 }
 
-/* The checker makes an editor take a removed id out of `of`, which must not lower past figures. */
+/* Returns whether the figure's filter `of` named the subject until the subject was removed. The
+ * content checker forces editors to take a removed id out of `of`, and that must not lower past
+ * figures. */
 static bool was_named_until_removed(const struct subjects *subjects, const struct figure *figure,
                                     const struct subject *subject)
 {

@@ -11,10 +11,12 @@
 #include "core/store/records/counted_changes.h"
 #include "features/stats/indicators/row_totals.h"
 
-/* In January the page offers last year, and compares it with the year before. */
+/* Two years and a month are kept fresh, because in January the page shows last year and compares it
+ * with the year before. */
 constexpr int REFRESHED_MONTHS = 2 * A_YEAR + 1;
 
-/* What a month's sums were counted from. */
+/* The state of the content, the records and the clock when a month was counted. It tells whether
+ * the cached sums are still valid. */
 struct basis {
     uint64_t terms;
     int64_t stamp;
@@ -26,7 +28,7 @@ struct kept_month {
     struct basis basis;
     struct key_sums *sums;
     size_t regions;
-    struct buf totals; /* features/stats/indicators/row_totals.h */
+    struct buf totals; /* the month's row totals; see features/stats/indicators/row_totals.h */
     struct kept_month *next;
 };
 
@@ -67,7 +69,8 @@ void key_cache_destroy(struct key_cache *cache)
     free(cache);
 }
 
-/* Adds an empty month if there is none. The mutex is held. */
+/* Returns the cache entry of this station and month, and adds an empty one if there is none. The
+ * caller holds the mutex. */
 static struct kept_month *find_month(struct key_cache *cache, const char *id, day_number first)
 {
     struct kept_station *station = cache->stations;
@@ -91,8 +94,9 @@ static struct kept_month *find_month(struct key_cache *cache, const char *id, da
     return month;
 }
 
-/* A request becomes late without any op, and a month follows today's content until it is over. The
- * clock may also have gone back. */
+/* Returns whether the passing of time alone may have changed the month's sums since `then`. A
+ * request becomes overdue without any op, and a month uses today's content only until it ends. The
+ * clock may also have been set back. */
 static bool has_time_mattered(const struct key_station *station, struct months month, instant then)
 {
     instant end = instant_of_day(month.last + 1, 0), now = station->now;
@@ -104,7 +108,8 @@ static bool has_time_mattered(const struct key_station *station, struct months m
                   "sii", station->id, then < now ? then : now, then < now ? now : then) != 0;
 }
 
-/* Writes the month's sums, and appends its row totals unless `totals` is NULL. */
+/* Writes the month's sums for each region to `out`, from the cache if it is still valid, and
+ * appends the month's row totals to `totals` unless that is NULL. */
 static void read_month(struct key_cache *cache, const struct key_station *station,
                        struct months month, struct key_sums *out, struct buf *totals)
 {
@@ -145,7 +150,8 @@ static void read_month(struct key_cache *cache, const struct key_station *statio
     buf_fini(&own);
 }
 
-/* An imported amount of a whole quarter or year counts there, but in none of its months. */
+/* Returns whether the period's sums equal the sums of its months. They do not if an amount was
+ * imported for a whole quarter or year, because that amount counts in none of the single months. */
 static bool is_sum_of_months(const struct key_station *station, struct months months)
 {
     constexpr int LONGEST_MONTH_DAYS = 31;
@@ -178,7 +184,8 @@ struct key_sums *key_cache_read(struct key_cache *cache, const struct key_statio
     return total;
 }
 
-/* Only whole months are kept, so these days of one month are counted anew. */
+/* Counts part of one month from the database and appends its row totals. The cache holds only whole
+ * months. */
 static void append_days(const struct key_station *station, struct months days, struct buf *totals)
 {
     SCOPED_SECRET_ARENA arena = {};
@@ -203,7 +210,8 @@ void key_cache_prepare_count(struct key_cache *cache, const struct key_station *
     row_totals_use(count, months, &totals);
 }
 
-/* False: the catalogue has no station at that index. */
+/* Refreshes the cached months of the station at this index. Returns false if the catalogue has no
+ * such station. */
 static bool refresh_station(struct key_cache *cache, struct store *store, size_t index, instant now)
 {
     SCOPED_ARENA arena = {};

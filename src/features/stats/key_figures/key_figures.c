@@ -6,14 +6,16 @@
 #include "core/store/internal.h"
 #include "features/stats/indicators/row_totals.h"
 
-/* No figure of the content can have this id, so no manual entry belongs to it. */
+/* The id for built-in key figures. No figure in the content can have this id, so no manual entry
+ * matches it. */
 #define BUILT_IN "_key"
 
 static const struct {
     enum msg name;
     enum measure measure;
-    bool takes_entries;          /* Manual entries count. Rates leave them out. */
-    enum key_figure part, whole; /* of a rate */
+    /* whether manual entries are added to this figure; rates always ignore them */
+    bool takes_entries;
+    enum key_figure part, whole; /* for a rate: its numerator and denominator */
 } keys[KEY_FIGURES] = {
     [KEY_FILED] = {MSG_TREND_FILED, MEASURE_FILED, .takes_entries = true},
     [KEY_SETTLED] = {MSG_TREND_SETTLED, MEASURE_SETTLED, .takes_entries = true},
@@ -91,8 +93,9 @@ static void find_figures(struct key_station *station, const struct catalogue *ca
     }
 }
 
-/* A kiosk that moves takes its requests along, and an event counts in the grid of its activity or
- * room, so those are part of the terms. */
+/* Hashes the settings on which the station's sums depend. They include the station's kiosks,
+ * because a moved kiosk takes its requests along, and the grids of activities and rooms, because an
+ * event counts in that grid. */
 static uint64_t hash_terms(const struct key_station *station, const struct catalogue *catalogue)
 {
     uint64_t hash = hash_word(HASH_BEGIN, (uint64_t)count_first_day(station->count));
@@ -152,7 +155,9 @@ void key_amount_add(struct amount *sum, struct amount more)
     sum->is_supplemented = sum->is_supplemented || more.is_supplemented;
 }
 
-/* The rows are freed after each period, because a street's year has several hundred thousand. */
+/* Counts the station's sums for the period from the database. It uses its own arena to free the
+ * counted rows after each period, because a subdistrict's year has several hundred thousand
+ * rows. */
 void key_station_count(const struct key_station *station, struct months months,
                        struct key_sums *out, struct buf *totals)
 {

@@ -269,7 +269,8 @@ static struct group make_room(struct making *making, const struct key_summary *s
         .rows = arena_array(making->arena, summary->rows_len + 1, sizeof(const struct key_row *))};
 }
 
-/* The columns of other periods show only amounts, so they can be counted from the kept totals. */
+/* Adds the station's own report form. Its columns for other periods show only amounts, so they can
+ * be computed from the cached totals. */
 static void put_own_form(struct making *making, const struct key_summary *summary,
                          const struct report *report)
 {

@@ -1,19 +1,21 @@
-/* The one report of a station or of the street. A station's report is a form of its content, and
- * the street's has one sheet for all stations whose forms are alike. */
+/* Builds the key figures report of one station or of the whole subdistrict (street office). A
+ * station's report uses a report form from its content. The subdistrict's report has one sheet for
+ * each group of stations whose forms are alike. */
 #ifndef FEATURES_STATS_KEY_FIGURES_REPORT_H
 #define FEATURES_STATS_KEY_FIGURES_REPORT_H
 
 #include "features/stats/key_figures/summary.h"
 #include "features/stats/reports/making.h"
 
-/* Returns the station's first form without a column for grids, or else its first. NULL: it has no
- * form, and its report then has the key figures. */
+/* Returns the station's first report form that has no column for grids, or else its first report
+ * form. Returns NULL if it has none; its report then shows the key figures. */
 const struct report *key_report_find(const struct catalogue *catalogue, const char *station);
 
-/* Adds the sheets of the report, and returns their number. Each begins with its table. A sheet of
- * how requests ended may follow them. The summary is that of the making's order. */
+/* Adds the report's sheets to the document, and returns their number. Each sheet begins with its
+ * table, and a sheet on how requests ended may follow them. `summary` must be for the station and
+ * months of making->order. */
 size_t key_report_add(struct making *making, const struct key_summary *summary);
-/* Adds a sheet with 服务人次 and its parts. */
+/* Adds a sheet with 服务人次 (instances of service) and the figures of which it is the sum. */
 void key_report_add_services(struct making *making, const struct key_summary *summary);
 
 #endif

@@ -47,8 +47,10 @@ static bool is_alike(const struct table_amount *a, const struct table_amount *b)
            a->months.last == b->months.last;
 }
 
-/* An imported flow is stored either by grid or for the station, so a larger total replaces its
- * grids. An amount is removed by clearing its figure. */
+/* Keeps an imported total for a station and its amounts by area (grid) from counting twice. The
+ * total is dropped if the areas add up to it. If it is larger, and counts what happened in a period
+ * rather than a state on one day, the areas' amounts are dropped instead. An amount is dropped by
+ * setting its figure to NULL. */
 static void settle_total(struct import *import, struct table_amount *total,
                          struct table_amount *all, size_t n)
 {

@@ -1,5 +1,6 @@
-/* Recognises the hub's own reports when they are imported, so that no figure counts twice. Unlike
- * an office's table, they can repeat a figure, and their totals include what lies in no grid. */
+/* Recognises an imported spreadsheet as a report that the hub itself exported, so that no figure
+ * counts twice. Unlike an office's table, such a report can repeat a figure, and its totals include
+ * records that belong to no grid. */
 #ifndef FEATURES_STATS_MANUAL_ENTRY_OWN_REPORT_H
 #define FEATURES_STATS_MANUAL_ENTRY_OWN_REPORT_H
 
@@ -7,13 +8,16 @@
 
 struct own_report {
     bool is_own;
-    int headings; /* A CSV has the form's headings, such as 上期, in this column; otherwise -1. */
+    /* In a CSV file, the column with the form's headings, such as 上期 (previous period); otherwise
+     * -1. */
+    int headings;
 };
 
 struct own_report own_report_find(const struct sheet *sheet);
-/* A subtitle describes a report, and says nothing about its months: 一季度、一年做了多少. */
+/* Returns whether the text is the subtitle of a report or overview in the content. A subtitle such
+ * as 一季度、一年做了多少 mentions periods, but does not say which months the report covers. */
 bool own_report_is_subtitle(const struct catalogue *catalogue, const char *text);
-/* Removes those of the gathered amounts from `first` on that would count twice. */
+/* Removes the import's amounts that would count twice, among those from index `first` on. */
 void own_report_settle(struct import *import, size_t first);
 
 #endif

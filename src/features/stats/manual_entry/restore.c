@@ -17,7 +17,8 @@ struct entry {
     json_t *body;
 };
 
-/* Reads the op with this id, if it lies before the row `before`. The caller releases the body. */
+/* Reads the op with this id, if its row number in the log is below `before`. The caller releases
+ * the body. */
 static bool read_entry(struct store *store, const char *hex, int64_t before, struct entry *out)
 {
     struct op_id id;
@@ -36,7 +37,8 @@ static bool read_entry(struct store *store, const char *hex, int64_t before, str
     return true;
 }
 
-/* It does nothing if another import has brought an amount for those days since. */
+/* Inserts a replaced amount again, unless another import has since supplied an amount for the same
+ * days. */
 static void insert_again(struct application *a, const char *id, const struct entry *entry)
 {
     const json_t *body = entry->body;
@@ -57,7 +59,8 @@ static void insert_again(struct application *a, const char *id, const struct ent
            row_text(a->body.json, "batch"));
 }
 
-/* Follows the replaced amounts back from this op, to the first whose import was not dropped. */
+/* Follows the chain of replaced amounts back from the op `newest`, and restores the first amount
+ * whose import was not dropped. */
 static void restore_before(struct application *a, const char *newest)
 {
     char id[ID_SIZE];
@@ -78,7 +81,7 @@ static void restore_before(struct application *a, const char *newest)
 void supplement_restore_replaced(struct application *a, const char *batch)
 {
     SCOPED_BUF ids = {};
-    /* The amounts that the import still has, and its ops that only removed an amount. */
+    /* Select the import's remaining amounts, and also its ops that only removed an amount. */
     struct query *query =
         db_query(a->store->db,
                  "SELECT id FROM supplement WHERE station = ?1 AND batch = ?2"

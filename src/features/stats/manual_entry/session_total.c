@@ -94,7 +94,8 @@ static void add_sessions(struct ledger_call *call, const struct series *series, 
     }
 }
 
-/* A label begins with the time, whose hour has one digit or two. */
+/* Orders options by the time at the start of their labels. The hour has one or two digits, so the
+ * shorter time comes first. */
 static int compare_times(const void *a, const void *b)
 {
     const struct ledger_option *first = a, *second = b;
@@ -119,7 +120,8 @@ const char *session_total_ask(struct ledger_call *call, const struct figure *fig
     if (options.len == 0) {
         return nullptr;
     }
-    /* The id names the day, so the form asks again when the day changes. */
+    /* The id of the option "another event" is the date, so that the form asks again when the day
+     * changes. */
     struct ledger_option other = {.id = teams_date(call, day),
                                   .label = say(call, MSG_ATTENDANCE_OTHER_EVENT)};
     qsort(options.data, options.len / sizeof other, sizeof other, compare_times);
@@ -188,7 +190,7 @@ struct ledger_deed *session_total_record(struct ledger_call *call, const char *s
     bool is_recorded = recap_find(call->store, session, call->arena, &was) && was.minutes > 0;
     int64_t counted = count_people(call, session);
     int64_t minutes = is_recorded ? was.minutes : (plan.ends_at - plan.starts_at) / MINUTE_S;
-    if (total < counted) { /* She has probably typed only the people who were not ticked. */
+    if (total < counted) { /* Staff have probably typed only the people who were not checked in. */
         ledger_field_error(call, field, say(call, MSG_ATTENDANCE_TOO_FEW, counted));
     }
     json_t *body =

@@ -6,8 +6,9 @@
 #include "core/pages/outline.h"
 
 struct map_picture {
-    const char *hash;  /* NULL: content has no such map, or that has no picture */
-    int width, height; /* above 0 in any case */
+    /* the picture's hash; NULL if the content has no such map, or the map has no picture */
+    const char *hash;
+    int width, height; /* always above 0, even without a picture */
 };
 struct map_picture map_picture_of(const struct catalogue *catalogue,
                                   const struct outline_part *map);

@@ -1,5 +1,6 @@
-/* How requests ended, how many work orders each source sent, and how each outside party did: a
- * paper of its own, and the second sheet of a form that counts requests. */
+/* Builds the tables of how requests ended, how many work orders each source sent, and how each
+ * outside party performed. They form a document of their own, and also the second sheet of a report
+ * form that counts requests. */
 #include "features/stats/indicators/outcomes.h"
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/work_orders.h"
@@ -40,7 +41,8 @@ static struct paper_cell make_cell(struct making *making, const char *number, bo
 
 static void fill_parties(struct making *making, struct paper_table *table, struct parties parties)
 {
-    /* Each English head fits without breaking a word, and the table fits an upright page. */
+    /* The column widths let each English heading fit without breaking a word, and the table fit a
+     * portrait page. */
     static const double ems[PARTY_COLUMNS] = {5, 5.4, 5.4, 5, 5, 6.2, 5, 5};
     struct paper_head heads[1 + PARTY_COLUMNS] = {{MSG_OUTCOMES_PARTY, {EM_NAME - 1.5, true}}};
     for (enum party_column column = 0; column < PARTY_COLUMNS; column++) {
