@@ -1,4 +1,4 @@
-# The words of a crisis are compiled in, so that the search knows them with any content.
+# The words that indicate a crisis are compiled in, so that the search knows them with any content.
 set(crisis_words ${PROJECT_SOURCE_DIR}/assets/search/crisis.txt)
 set(crisis_table ${PROJECT_BINARY_DIR}/generated/service/crisis_table.c)
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/generated/service)
@@ -18,7 +18,7 @@ add_custom_command(OUTPUT ${transcript_table}
 yizhan_library(service SOURCES ${crisis_table} ${transcript_table}
   LINKS features tones segment ${STEMMER_LIBRARY} m PkgConfig::ZLIB)
 
-# A new station is made from these examples, which the programs look for beside themselves.
+# A new station is made from these examples, which the programs look for in their own directory.
 set(examples ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/examples)
 set(programmes ${PROJECT_SOURCE_DIR}/assets/setup/programmes.yaml
   ${PROJECT_SOURCE_DIR}/assets/setup/kinds.yaml ${PROJECT_SOURCE_DIR}/assets/setup/errands.yaml)

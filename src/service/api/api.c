@@ -34,7 +34,8 @@ const struct api_endpoint api_endpoints[] = {
     {0},
 };
 
-/* A read that fails finds nothing, and that must not be passed on as a fact. */
+/* Runs one step of an API call, and answers "busy" if the database failed meanwhile. A failed read
+ * finds nothing, and the client must not be told that nothing exists. */
 static void run_step(struct api_call *call, struct store *store,
                      void (*step)(struct api_call *call))
 {
@@ -125,7 +126,8 @@ static bool check_right(struct api_call *call)
                     api_right_word((enum api_right)right));
 }
 
-/* A mistyped filter must not go unnoticed, because the answer would look right. */
+/* Rejects any query parameter that the endpoint does not know. A mistyped filter would otherwise
+ * give an answer that looks right. */
 static bool check_parameters(struct api_call *call)
 {
     const char *known = arena_printf(call->arena, " %s", call->endpoint->parameters);
@@ -154,7 +156,8 @@ void api_read(struct api_call *call, struct store *reader)
     }
 }
 
-/* The key may have been revoked while the call waited for the writer. */
+/* Runs the endpoint's change after checking the API key again, because it may have been revoked
+ * while the call waited for the writer thread. */
 static void change(struct api_call *call)
 {
     struct api_key key = call->key;

@@ -16,22 +16,25 @@
 #define API_ROOT "/api/v1"
 
 struct api_endpoint {
-    const char *method;     /* NULL ends the list. */
-    const char *path;       /* as in the OpenAPI file; {number} stands for a ticket's number */
-    int right;              /* an enum api_right, or -1 if any key will do */
-    const char *parameters; /* of the query, each followed by a space */
-    /* It answers, or leaves the call unanswered for the two other steps. */
+    const char *method; /* NULL ends the list. */
+    const char *path;   /* as in the OpenAPI file; {number} stands for a ticket number */
+    int right;          /* an enum api_right, or -1 if any key will do */
+    /* the names of the allowed query parameters, each followed by a space */
+    const char *parameters;
+    /* The endpoint's steps. `read` runs first. It either sets the response, or leaves the call to
+     * `change`, which runs on the writer thread, and then `finish`. */
     void (*read)(struct api_call *call);
     void (*change)(struct api_call *call);
     void (*finish)(struct api_call *call);
 };
 extern const struct api_endpoint api_endpoints[];
 
-/* Sets the call's key, or answers it and returns false. */
+/* Stores the request's API key in the call. If there is no valid key, it answers the call and
+ * returns false. */
 bool api_authenticate(struct api_call *call, struct store *reader);
 void api_read(struct api_call *call, struct store *reader);
 void api_change(struct api_call *call, struct store *store);
-/* It keeps an answer that api_change has given. */
+/* Runs the endpoint's `finish` step. An HTTP response that api_change has already set is kept. */
 void api_finish(struct api_call *call, struct store *reader);
 void api_end(struct api_call *call);
 

@@ -32,7 +32,8 @@ void api_answer(struct api_call *call, int status, json_t *json)
     call->json = text;
 }
 
-/* It releases `more`, which may be NULL. */
+/* Sets an error response with the extra JSON member `name`: `more`, and returns false. It takes
+ * ownership of `more`, which may be NULL. */
 static bool fail_with(struct api_call *call, enum api_error error, const char *message,
                       const char *name, json_t *more)
 {

@@ -1,4 +1,5 @@
-/* One call of the API, and the ways of answering it. service/api/api.h has its steps. */
+/* One call of the hub's HTTP API, and the functions that set its response. service/api/api.h runs
+ * the call's steps. */
 #ifndef SERVICE_API_CALL_H
 #define SERVICE_API_CALL_H
 
@@ -41,12 +42,12 @@ enum api_error { API_ERROR_LIST(API_ERROR_ENUM) API_ERROR_COUNT };
 #undef API_ERROR_ENUM
 
 struct api_parameter {
-    const char *name, *value; /* any bytes */
+    const char *name, *value; /* not validated, so they may hold any bytes */
     struct api_parameter *next;
 };
 
 struct api_call {
-    /* The caller zeroes the struct and sets these. No text is NULL. */
+    /* The caller zeroes the struct and sets the members in this first group. No text is NULL. */
     const struct env *env;
     const struct hub_keys *keys;
     const struct contact_cost *cost;
@@ -54,57 +55,60 @@ struct api_call {
     struct arena *arena; /* The caller wipes it after the answer. */
     instant now;
     const char *method, *path;                   /* the path after API_ROOT */
-    const char *authorization, *idempotency_key; /* the headers */
+    const char *authorization, *idempotency_key; /* the values of these HTTP headers */
     const char *body;
     size_t body_len;
     const struct api_parameter *parameters;
 
-    /* The answer. The status is 0 until there is one. */
+    /* The HTTP response. `status` is 0 until it has been set. */
     int status;
     const char *json;
-    const char *allow; /* with status 405 */
+    const char *allow; /* the Allow header, for status 405 */
 
-    /* The rest belongs to the files of this folder. */
-    struct store *store; /* of the present step */
+    /* The remaining members are private to the files of this folder. */
+    struct store *store; /* the store that the current step uses */
     struct api_key key;
     const struct api_endpoint *endpoint;
-    char ticket[TICKET_SIZE]; /* from the path */
-    struct op_id op_id;       /* from the idempotency key */
+    char ticket[TICKET_SIZE]; /* the ticket number from the path */
+    struct op_id op_id;       /* derived from the idempotency key */
     char digest[2 * API_MAC_SIZE + 1];
     struct outside_op op;
     struct access access;
-    bool is_withheld; /* The answer says that the resident has not agreed. */
-    /* A refusal of personal data, which waits until it is recorded. */
+    /* The response must say that the resident has not consented to sharing the personal data. */
+    bool is_withheld;
+    /* A response that refuses personal data is held here until the attempt has been written to the
+     * access log. */
     int refusal_status;
     const char *refusal_json;
 };
 
-/* A value in the body of a call that is wrong. */
+/* One invalid value in the body of a call. */
 struct api_problem {
     const char *field, *message;
     struct api_problem *next;
 };
 
 const char *api_error_code(enum api_error error);
-/* These set the answer, in the place of any earlier one. api_answer releases `json`. The others
- * return false, so that a check can end with them. Their texts must be valid UTF-8. */
+/* These functions set the call's answer, replacing any earlier one. api_answer releases `json`. The
+ * others return false, so that a check can return their result. Their texts must be valid UTF-8. */
 void api_answer(struct api_call *call, int status, struct json_t *json);
 [[gnu::format(printf, 3, 4)]] bool api_fail(struct api_call *call, enum api_error error,
                                             const char *format, ...);
 bool api_fail_field(struct api_call *call, const char *field, const char *message);
 bool api_fail_fields(struct api_call *call, const struct api_problem *problems);
-/* The hub is overloaded or its disk fails. */
+/* Answers that the hub is overloaded or that its disk fails. */
 bool api_fail_busy(struct api_call *call);
-/* The hub's rules have refused the op. */
+/* Answers that the hub's rules have refused the op. */
 bool api_fail_refused(struct api_call *call, enum reason reason, const char *message);
 
-/* NULL: the address has no such parameter, or it is empty. */
+/* Returns the value of a query parameter, or NULL if it is missing or empty. */
 const char *api_parameter(const struct api_call *call, const char *name);
-/* It leaves *out as it is without the parameter, and answers the call if the value is wrong. */
+/* Reads a numeric query parameter into *out, which is unchanged if the parameter is missing. If the
+ * value is invalid, it answers the call and returns false. */
 bool api_take_number(struct api_call *call, const char *name, int64_t least, int64_t most,
                      int64_t *out);
-/* Returns the station with this id. If it is NULL, unknown or not the key's, it answers the call
- * and returns NULL. */
+/* Returns the station with this id. If the id is NULL, unknown or not among the API key's stations,
+ * it answers the call and returns NULL. */
 const struct station *api_find_station(struct api_call *call, const char *id);
 
 #endif

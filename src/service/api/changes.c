@@ -33,8 +33,8 @@ static bool take_cursor(struct api_call *call, struct api_cursor *out)
 
 enum { AT_TURN, AT_TICKET, AT_STATION, AT_KIND, AT_OWNER };
 
-/* Every change of a request adds an event, or a row of `consent`. A request without either is as it
- * was filed. */
+/* Finds the requests that changed after the cursor. Every change adds an event or a row of
+ * `consent`, so a request with neither is unchanged since its filing. */
 static struct query *find_changes(struct store *store, const struct api_cursor *after,
                                   int64_t before_op)
 {
@@ -61,8 +61,9 @@ static struct query *find_changes(struct store *store, const struct api_cursor *
         "isi", after->turn, after->ticket, before_op);
 }
 
-/* A number lets its holder follow and withdraw the request at a kiosk, so a system does not learn
- * the numbers of confidential requests. The webhooks leave them out too. */
+/* Returns whether this request is listed for the calling system. Confidential requests and
+ * complaints about staff are not, unless that system filed them. They are left out of webhooks too,
+ * because a ticket number lets anyone follow and withdraw the request at a kiosk. */
 static bool is_listed(const struct api_call *call, const struct listing *page, struct query *row)
 {
     const char *station = query_text(row, AT_STATION);
@@ -73,8 +74,8 @@ static bool is_listed(const struct api_call *call, const struct listing *page, s
               complaint_is_about_staff(call->store, query_text(row, AT_TICKET))));
 }
 
-/* The cursor stays at the last request if it can, because a restore is less likely to lose an
- * earlier op. */
+/* Fills one page of changed requests. The cursor stays at the last listed request if possible,
+ * because a restore from backup is less likely to lose an earlier op. */
 static void fill_page(struct api_call *call, struct listing *page)
 {
     const struct api_cursor after = page->cursor;

@@ -8,7 +8,7 @@
 enum {
     API_PAGE_USUAL = 50,
     API_PAGE_MAX = 100,
-    /* One call looks at no more ops than this, however few of them concern the key. */
+    /* One call scans at most this many ops, however few of them concern the API key's stations. */
     API_WINDOW_OPS = 20000,
 };
 

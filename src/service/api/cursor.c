@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "lib/db/db.h"
 
-/* It leaves room for adding to a turn. */
+/* This limit lets a cursor's `turn` be increased without overflow. */
 #define TURN_MAX (INT64_MAX / 2)
 
 void api_cursor_write(const struct api_cursor *cursor, char out[API_CURSOR_TEXT_SIZE])

@@ -1,4 +1,4 @@
-/* GET /figures */
+/* GET /figures, which returns the stations' key statistics. */
 #include <jansson.h>
 
 #include "features/stats/key_figures/cache.h"
@@ -20,7 +20,8 @@ static const char *const names[KEY_FIGURES] = {
     [KEY_SATISFACTION] = "satisfied_permille",
 };
 
-/* A figure is left out where the staff web page shows a dash. */
+/* Returns a station's key statistics as a JSON object. A figure is left out if it is unknown, which
+ * the staff web page shows as a dash. */
 static json_t *make_figures(const struct key_station *station, const struct key_sums *sums)
 {
     json_t *figures = json_object();

@@ -18,12 +18,14 @@ bool api_may_file(const struct catalogue *catalogue, const char *station,
     if (request_kind_is_discreet(catalogue, kind) || !request_is_offered(kind, station)) {
         return false;
     }
-    /* A system cannot name the posting that a following needs. */
+    /* A form that follows a posting on a public board cannot be filed, because the API has no way
+     * to name the posting. */
     const struct wall *wall = catalogue_wall_answered_by(catalogue, station, kind->id);
     return wall == nullptr || !str_equal(wall->follows, kind->id);
 }
 
-/* False: it has answered the call. */
+/* Reads the body's `order` member into *out. If it is invalid, this answers the call and returns
+ * false. */
 static bool take_order(struct api_call *call, const json_t *body, struct work_order *out)
 {
     static const char *const members[] = {"source", "number", "deadline", nullptr};
@@ -56,8 +58,8 @@ static bool take_order(struct api_call *call, const json_t *body, struct work_or
                           " and at most 180 days ahead.");
 }
 
-/* The seed gives only the ticket's number. It is random, so that a call that has met a number in
- * use gets another one when it is sent again. */
+/* Prepares the op that files the request. `seed` decides only the ticket number. It is random, so
+ * that a call whose ticket number was already in use gets another one when it is retried. */
 static void make_op(struct api_call *call, const char *station, const struct intent *intent,
                     const struct work_order *order)
 {

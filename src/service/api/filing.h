@@ -4,7 +4,7 @@
 
 #include "service/api/call.h"
 
-/* Whether a system can file this kind at the station. */
+/* Whether an outside system may file this kind of request at the station through the API. */
 bool api_may_file(const struct catalogue *catalogue, const char *station,
                   const struct request_kind *kind);
 void api_prepare_filing(struct api_call *call);

@@ -52,7 +52,8 @@ static const char *get(const struct phone_in *form, const char *name)
     return value->text;
 }
 
-/* These two return "" if the value is missing or wrong. */
+/* take_string and take_integer return a JSON value as text, or "" if it is missing or invalid. An
+ * invalid value is also recorded as a problem. */
 static const char *take_string(struct form_values *values, const char *field, const json_t *value)
 {
     if (json_is_string(value) && !api_text_has_controls(json_string_value(value))) {
@@ -89,7 +90,8 @@ static void add_part(const struct answer *answer, const char *part, const char *
     add(values, answer->field, phone_in_name(&values->form, answer->question, part), text);
 }
 
-/* The value is OPTION or OPTION.DETAIL. */
+/* Adds the answer to a multiple-choice question. `value` must be a JSON string of the form OPTION
+ * or OPTION.DETAIL. */
 static void add_option(const struct answer *answer, const json_t *value)
 {
     struct arena *arena = answer->values->form.arena;
@@ -141,7 +143,8 @@ static void add_each(const struct answer *answer, const json_t *list,
     }
 }
 
-/* The form takes a building as people name it, but the API's `building` is the stored number. */
+/* Adds the building of an address to the form's values. The API's `building` is the building's
+ * stored number, which is converted to the name that people use, because the form expects that. */
 static void add_building(const struct answer *part, const json_t *place, const char *name,
                          const json_t *value)
 {
@@ -281,7 +284,8 @@ static bool is_salutation(const struct catalogue *catalogue, const char *text)
     return false;
 }
 
-/* The telephone form offers only valid values for these, and ignores any others. */
+/* Validates the contact's values. The telephone form offers only valid choices for them, and would
+ * silently ignore any other. */
 static void check_contact(struct form_values *values, const json_t *contact)
 {
     const char *phone = row_text(contact, "phone"), *notify = row_text(contact, "notify");
@@ -325,7 +329,8 @@ static void add_contact(struct form_values *values, const json_t *contact)
 
 /* ---- the form's own errors ---- */
 
-/* Finds the place in the JSON where a value of the form is, or is missing. */
+/* Returns the JSON path that corresponds to a value of the form, whether the value is present or
+ * missing. */
 static const char *find_field(const struct form_values *values, const char *name)
 {
     const struct phone_in *form = &values->form;
@@ -350,8 +355,8 @@ static const char *find_field(const struct form_values *values, const char *name
     return "answers";
 }
 
-/* Staff read the answers in Chinese, but the API's messages are in English. The form's messages
- * are written for a clerk who chooses from lists, so one of them is replaced. */
+/* Collects the form's errors by composing it again in English, the language of the API's messages.
+ * One message is replaced, because it is written for a clerk who chooses from lists. */
 static void add_form_errors(struct form_values *values, struct intent *intent)
 {
     struct phone_in *form = &values->form;
@@ -368,7 +373,8 @@ static void add_form_errors(struct form_values *values, struct intent *intent)
     }
 }
 
-/* A building with one unit is not asked for it, but an address may still name it. */
+/* Returns whether the value is unit 1, which may go unused. The form does not ask for the unit of a
+ * building that has only one, but a client may still send it. */
 static bool is_needless(const struct form_value *value)
 {
     const char *last = strrchr(value->name, '.');

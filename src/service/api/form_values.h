@@ -8,7 +8,7 @@
 #include "service/web_form/phone_in.h"
 
 struct form_value {
-    const char *name, *text; /* as the form has them */
+    const char *name, *text; /* the value's name and text in the telephone form */
     const char *field;       /* its place in the JSON, such as answers.door.room */
     bool is_used;
     struct form_value *next;
@@ -16,14 +16,14 @@ struct form_value {
 
 /* The caller sets `form`, apart from `get`, and zeroes the rest. */
 struct form_values {
-    struct phone_in form; /* first, so that one leads to the other */
+    struct phone_in form; /* the first member, so that a pointer to it can be cast to this struct */
     struct form_value *values;
     struct api_problem *problems;
 };
 
 /* Reads `answers`, `contact` and `urgency` of the body, and fills the zeroed intent, which the
- * caller wipes. False: `problems` say what is wrong. A value that the form has no use for is a
- * problem too, because it would be lost. */
+ * caller wipes. If it returns false, `problems` says what is wrong. A value that the form does not
+ * use is a problem too, because it would be lost. */
 bool form_values_compose(struct form_values *values, const struct json_t *body, struct intent *out);
 
 #endif

@@ -1,4 +1,4 @@
-/* GET /kinds */
+/* GET /kinds, which lists the request forms that an outside system can fill in. */
 #include <jansson.h>
 
 #include "service/api/filing.h"

@@ -11,7 +11,8 @@
 #include "service/api/values.h"
 #include "service/api/write.h"
 
-/* A system cannot name a colleague, so its transfer gives the request back to the station. */
+/* The API's names for the staff actions (moves) on a request, and their ops. An outside system
+ * cannot name a staff member, so its "transfer" gives the request back to the station. */
 static const struct move {
     const char *word;
     enum op_kind kind;
@@ -82,7 +83,9 @@ void api_prepare_move(struct api_call *call)
     }
 }
 
-/* A system may finish a request that it had before its kind became confidential or was removed. */
+/* Checks that the calling system may perform this action on the request, and otherwise sets an
+ * error response. It may still finish a request that it took before the request's kind became
+ * confidential or was removed. */
 static bool check_rights(struct api_call *call)
 {
     struct api_request request;
@@ -96,13 +99,14 @@ static bool check_rights(struct api_call *call)
     enum member_role role = api_member(&call->key, request.station).role;
     bool is_allowed = kind == OP_REPLY ? request_notes_may_write(role, kind, &request.rights)
                                        : member_may(role, right_of_move(kind), &request.rights);
-    /* An officer may assign any waiting request, but a system can give back only its own. */
+    /* A community worker may assign any waiting request, but an outside system can give back only a
+     * request that it has taken. */
     return (is_allowed && (kind == OP_TAKE || request.rights.is_own)) ||
            api_fail(call, API_NOT_YOURS, "This system does not have the request. Take it first.");
 }
 
-/* The rights are checked in the writer's transaction, because staff may take the request at any
- * moment. */
+/* Submits the op for the action if the calling system has the right to it. That is checked here, in
+ * the writer thread's transaction, because staff may take the request at any moment. */
 void api_submit_move(struct api_call *call)
 {
     if (api_write_is_repeat(call) || check_rights(call)) {

@@ -1,4 +1,5 @@
-/* POST /requests/{number}/moves makes one of the staff's own ops, in the name of the system. */
+/* POST /requests/{number}/moves performs a staff action on a request, such as taking or finishing
+ * it, in the name of the calling system. */
 #ifndef SERVICE_API_MOVES_H
 #define SERVICE_API_MOVES_H
 

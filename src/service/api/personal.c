@@ -9,7 +9,9 @@
 #include "service/api/values.h"
 #include "service/staff_api/requests/request_summary.h"
 
-/* Data that is withheld looks like none, so that earlier clients need no change. */
+/* Returns whether the resident has consented to sharing personal data with the calling system, and
+ * sets the response if not. Withheld data is reported as if there were none, so that older clients
+ * need no change. */
 static bool check_consent(struct api_call *call)
 {
     const char *why = api_find_withheld(call, call->ticket);
@@ -22,7 +24,9 @@ static bool check_consent(struct api_call *call)
     return why == nullptr;
 }
 
-/* False: the call is answered. The resident may withdraw between two steps, so each one asks. */
+/* Finds the request if the system may read its personal data; otherwise answers the call and
+ * returns false. Each step checks this again, because the resident may withdraw consent in
+ * between. */
 static bool find_readable(struct api_call *call, struct api_request *out)
 {
     return api_find_request(call, out) &&
@@ -37,7 +41,7 @@ void api_prepare_personal(struct api_call *call)
     struct access_shown shown = {.n = 0};
     if (find_readable(call, &request)) {
         access_add_shown(&shown, call->ticket);
-        /* With this path the manager's log links to the request. */
+        /* This path lets the manager's access log link to the request. */
         access_describe_reading(call->key.actor, request.station,
                                 arena_printf(call->arena, "matter/%s", call->ticket), &shown,
                                 &call->access);
@@ -109,7 +113,8 @@ void api_show_personal(struct api_call *call)
     } else if (query_int(row, 1) == 0) {
         state = "none";
     } else {
-        /* A kiosk sends a large envelope after its op. */
+        /* The envelope is either erased or has not arrived yet, because a kiosk sends a large
+         * envelope after its op. */
         state = query_is_null(row, 2) ? "erased" : "unavailable";
     }
     query_end(row);

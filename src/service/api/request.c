@@ -58,7 +58,8 @@ const char *api_find_withheld(const struct api_call *call, const char *ticket)
 
 json_t *api_answers_json(struct store *store, const char *ticket, const json_t *said)
 {
-    /* The API promises the language of filing, which an English reader always gets. */
+    /* The API returns answers in the language in which they were filed, which is what answers_read
+     * gives for LANG_EN. */
     json_t *pairs = answers_read(store, ticket, said, LANG_EN), *pair = nullptr;
     json_t *answers = json_array();
     size_t i = 0;
@@ -76,7 +77,8 @@ json_t *api_answers_json(struct store *store, const char *ticket, const json_t *
     return answers;
 }
 
-/* These steps are the staff's own business, and most of them do not count as a change. */
+/* Returns whether a step of a request's history is internal to staff and is hidden from the API.
+ * Most such steps do not count as a change. */
 static bool is_internal(const char *step)
 {
     return str_equal(step, op_kind_word(OP_REQUEST_NOTE)) ||
@@ -88,8 +90,8 @@ static bool is_internal(const char *step)
            str_starts(step, op_kind_word(OP_CALL_BACK)) || str_starts(step, HEARD_STEP);
 }
 
-/* Words that others typed are personal, so they are there only with `is_personal`, unless they are
- * addressed to this system. */
+/* Builds a request's history. Text that others typed is personal, so it is included only with
+ * `is_personal`, unless it is addressed to this system. */
 static json_t *make_history(const struct api_call *call, struct request_reader reader,
                             const char *ticket, bool is_personal)
 {
@@ -101,7 +103,8 @@ static json_t *make_history(const struct api_call *call, struct request_reader r
     reader.shown = &shown;
     for (size_t i = request_timeline_read(&reader, ticket, &steps); i-- > 0;) {
         const struct request_step *step = &steps[i];
-        /* Taking back a job that the party no longer has is no change either. */
+        /* A step in which staff recall work from an outside party is also hidden if that party has
+         * already declined or stopped the work. */
         bool is_recall = str_equal(step->kind, op_kind_word(OP_JOB_RECALL));
         is_back = str_equal(step->kind, op_kind_word(OP_JOB_DECLINE)) ||
                   str_equal(step->kind, op_kind_word(OP_JOB_STOP)) ||
@@ -129,7 +132,8 @@ json_t *api_personal_history_json(const struct api_call *call, const char *ticke
     struct member member = api_member(&call->key, "");
     struct request_reader reader = {
         .store = call->store, .member = &member, .arena = call->arena, .now = call->now};
-    member.role = MEMBER_HEAD; /* The key's right has been checked. */
+    /* Read with a manager's role, because the API key's right has already been checked. */
+    member.role = MEMBER_HEAD;
     return make_history(call, reader, ticket,
                         agreement_find(call->store, ticket, call->key.reader).answer ==
                             CONSENT_AGREED);
@@ -167,7 +171,8 @@ static void add_filed(const struct api_call *call, const char *ticket, json_t *r
     }
 }
 
-/* The words open the resident's door, so only the system that has the request gets them. */
+/* Adds the agreed home visit. Its password gets a visitor into the resident's home, so only the
+ * system that has taken the request receives it. */
 static void add_visit(const struct api_call *call, const struct request_summary *summary,
                       json_t *request)
 {
@@ -194,7 +199,8 @@ static void add_order(const struct work_order *order, json_t *request)
     }
 }
 
-/* The reader has no keys, so none of the encrypted answers can get in here. */
+/* Builds the request's JSON. The reader is given no decryption keys, so none of the encrypted form
+ * answers can get into it. */
 json_t *api_request_json(const struct api_call *call, const char *ticket)
 {
     char number[NUMBER_SHOWN_SIZE];

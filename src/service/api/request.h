@@ -1,6 +1,6 @@
-/* A request as another system sees it. The system has the rights of a grid officer without grids.
- * Of a discreet request (core/content/catalogue/discreet.h) it learns only the neutral title, the
- * state and its times. */
+/* Presents a request to an outside system, which has the rights of a community worker with no areas
+ * assigned. Of a confidential (discreet) request it learns only the neutral title, the state and
+ * its times (core/content/catalogue/discreet.h). */
 #ifndef SERVICE_API_REQUEST_H
 #define SERVICE_API_REQUEST_H
 
@@ -13,23 +13,25 @@ struct api_request {
     bool is_discreet;
 };
 
-/* The staff member whose place the system takes in the rules. */
+/* Returns the staff member that represents the calling system in the permission rules. */
 struct member api_member(const struct api_key *key, const char *station);
 /* Finds the request that the path names. If it is not at one of the key's stations, this answers
  * the call and returns false. */
 bool api_find_request(struct api_call *call, struct api_request *out);
-/* Returns a new object, or NULL if there is no such request. The caller has checked the station. */
+/* Returns the request as a new JSON object, or NULL if there is no such request. The caller must
+ * have checked that the API key covers its station. */
 struct json_t *api_request_json(const struct api_call *call, const char *ticket);
-/* Its history for a key with the right `personal`. It has the words that staff typed only with the
- * resident's consent, even if the request has no other personal part. */
+/* Returns a request's history for an API key with the right `personal`. Text that staff typed is
+ * included only with the resident's consent, even if the request has no other personal data. */
 struct json_t *api_personal_history_json(const struct api_call *call, const char *ticket);
-/* Returns a new array of the answers in an op's body or envelope, as the visitor read them. */
+/* Returns a new JSON array of the form answers in `said`, an op's body or decrypted personal data,
+ * worded as the visitor read them. */
 struct json_t *api_answers_json(struct store *store, const char *ticket, const struct json_t *said);
 
 /* GET /requests/{number} */
 void api_show_request(struct api_call *call);
-/* Says why the calling system does not get the request's personal part. NULL: it does, or there is
- * none. */
+/* Returns why the request's personal data is withheld from the calling system. Returns NULL if it
+ * is not withheld, or if there is none. */
 const char *api_find_withheld(const struct api_call *call, const char *ticket);
 
 #endif

@@ -1,4 +1,4 @@
-/* GET /sessions */
+/* GET /sessions, which lists the coming sessions of a station's events. */
 #include <jansson.h>
 
 #include "service/api/station.h"
@@ -37,7 +37,8 @@ static json_t *make_session(const struct session_info *info)
     }
     if (info->capacity > 0) {
         json_object_set_new(session, "capacity", json_integer(info->capacity));
-        /* A client is told only what the hub would promise at once, without the lent places. */
+        /* A client is told only of the places that the hub could confirm at once, without those
+         * reserved for kiosks. */
         json_object_set_new(session, "places_left",
                             json_integer(info->left > 0 ? info->facts.pool_left : 0));
         json_object_set_new(session, "waiting", json_integer(info->facts.waiting_seats));

@@ -6,7 +6,8 @@
 
 enum { API_DAYS_USUAL = 7, API_DAYS_MAX = 31 };
 
-/* GET /stations, with the places that an answer can name */
+/* GET /stations: the stations, with the estates and other places that an address in a form can
+ * name */
 void api_list_stations(struct api_call *call);
 /* GET /kinds: the forms that a system can fill in */
 void api_list_kinds(struct api_call *call);

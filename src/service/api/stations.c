@@ -1,4 +1,4 @@
-/* GET /stations */
+/* GET /stations, which lists the stations and the places that an address in a form can name. */
 #include <jansson.h>
 
 #include "core/content/catalogue/building.h"
@@ -20,7 +20,10 @@ static json_t *make_estate(const struct estate *estate)
         const struct building_run *run = &estate->buildings[i];
         json_t *one = json_pack("{si si si si si}", "first", run->first, "last", run->last, "units",
                                 run->units, "floors", run->floors, "rooms", run->rooms);
-        if (run->has_typed_doors) { /* A client that knows only the counts must allow any door. */
+        /* If flat numbers in these buildings are typed freely, report the largest possible counts
+         * of units, floors and rooms, so that a client that validates by the counts accepts any
+         * flat. */
+        if (run->has_typed_doors) {
             json_object_update_new(one, json_pack("{si si si sb}", "units", BUILDING_UNITS_MAX,
                                                   "floors", BUILDING_FLOORS_MAX, "rooms",
                                                   BUILDING_ROOMS_MAX, "typed_doors", 1));

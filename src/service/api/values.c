@@ -22,7 +22,8 @@ void api_time_write(instant at, char out[API_TIME_SIZE])
                    second / MINUTE_S % 60, second % 60);
 }
 
-/* Reads one of the characters `before` and two digits, and moves past them. */
+/* Reads one of the characters in `before`, followed by a two-digit number of at most `most`, into
+ * *out, and moves *at past them. Returns false if the text is different. */
 static bool take_pair(const char **at, const char *before, int most, int *out)
 {
     const char *text = *at;

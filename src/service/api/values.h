@@ -1,4 +1,4 @@
-/* Texts and times as the API writes and reads them. They have the forms of the webhooks. */
+/* Texts and times as the API writes and reads them. The formats are the same as in the webhooks. */
 #ifndef SERVICE_API_VALUES_H
 #define SERVICE_API_VALUES_H
 
@@ -15,7 +15,7 @@ bool api_time_parse(const char *text, instant *out);
 
 /* Whether a text has a control character other than a line feed. */
 bool api_text_has_controls(const char *text);
-/* Whether a member is missing or an empty string. */
+/* Whether a JSON value is missing or an empty string. */
 bool api_is_blank(const struct json_t *value);
 
 /* These add a member to an object, unless the value is empty or 0. */

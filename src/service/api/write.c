@@ -22,7 +22,7 @@ static bool is_good_key(const char *key)
     return key[len] == '\0' && len > 0 && len <= API_IDEMPOTENCY_KEY_MAX;
 }
 
-/* Windows ends a line with CR LF. */
+/* Converts Windows line endings (CR LF) in a JSON string to LF. */
 static void tidy_string(json_t *string)
 {
     const char *text = json_string_value(string);
@@ -45,7 +45,7 @@ static bool is_whole_real(const json_t *value)
            number == (double)(int32_t)number;
 }
 
-/* Libraries write a member without a value as null, and some write 3 as 3.0. */
+/* Normalises the body's JSON. Client libraries may write a missing member as null, or 3 as 3.0. */
 static void tidy(json_t *value)
 {
     const char *name = nullptr;
@@ -92,7 +92,8 @@ static json_t *read_body(struct api_call *call)
     return body;
 }
 
-/* Spaces and the order of members do not count, so a client may write its JSON anew. */
+/* Computes the digest by which a repeated call is recognised. White space and the order of members
+ * do not affect it, so a client may serialise its JSON again. */
 static void make_digest(struct api_call *call, const json_t *body)
 {
     unsigned char mac[API_MAC_SIZE];
@@ -149,7 +150,7 @@ void api_write_complete(struct api_call *call)
 {
     struct jot *jot = &call->op.jot;
     jot->op = call->op_id;
-    jot->body.len--; /* its closing brace */
+    jot->body.len--; /* Remove the body's closing brace, so that a member can be appended. */
     put_text(&jot->body, "digest", call->digest);
     buf_putc(&jot->body, '}');
     call->op.is_authorised = true;
@@ -229,7 +230,8 @@ void api_write_answer(struct api_call *call)
     } else if (!query_op_verdict(call->store, &call->op_id, &verdict, &is_final)) {
         api_fail_busy(call);
     } else if (is_filing && verdict.reason == REASON_ALREADY_HERE) {
-        /* The station has this work order already (features/requests/work_order.h). */
+        /* The station has already filed a request for this outside work order, so respond with that
+         * request (features/requests/work_order.h). */
         (void)str_copy(call->ticket, sizeof call->ticket, verdict.next);
         call->op.is_repeat = true;
         answer_accepted(call, is_filing);

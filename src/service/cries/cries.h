@@ -11,8 +11,9 @@
 #include "core/crypto/keys.h"
 #include "core/store/store.h"
 
-/* In a batch. Checks the texts that have arrived, and returns whether a ladder has work to do.
- * `next_due` is what store_run_due has just given, and spares most steps a query. */
+/* Checks the texts that residents have newly submitted for signs of a crisis, and returns whether
+ * staff must now be called (an escalation has work to do). Call it inside a write batch. `next_due`
+ * is the latest result of store_run_due, and saves a query on most calls. */
 bool cries_catch_up(struct store *store, const struct hub_keys *keys, instant next_due,
                     instant now);
 

@@ -1,7 +1,8 @@
-/* The description of one thing that a station offers, such as an event, a notice or an errand.
- * Each kind of thing has one pure function in this folder that makes it. Screens, pages, slips and
- * posters take every fact, label and action from it, and add only layout and words of navigation.
- * Its layouts are kiosk/layout/described.h and hub/public/station/described.h. */
+/* The description of one thing that a station offers, such as an event, a notice or a guide to an
+ * official errand. Each kind of thing has one pure function in this folder that makes it. Screens,
+ * pages, slips and posters take every fact, label and action from it, and add only layout and
+ * navigation texts. It is laid out by kiosk/layout/described.h and
+ * hub/public/station/described.h. */
 #ifndef SERVICE_DESCRIBE_DESCRIPTION_H
 #define SERVICE_DESCRIBE_DESCRIPTION_H
 
@@ -9,18 +10,20 @@
 #include "core/content/catalogue/fact_table.h"
 #include "service/search/functions.h"
 
-/* Where the description is read. Paper also stands for a text that is passed on. It is read on
- * other days, so it never says "today". */
+/* Where the description is read. READ_ON_PAPER also covers a text that is passed on. Such a
+ * description is read on other days, so it never says "today". */
 enum read_on { READ_ON_KIOSK, READ_ON_PHONE, READ_ON_PAPER };
 
-/* It has `lang` and `arena`, so say() takes it. */
+/* The context for making a description: the content, the station, the reader and the time. It has
+ * `lang` and `arena`, so it can be passed to say(). */
 struct describer {
     const struct catalogue *catalogue;
     const struct station *station; /* NULL on a kiosk whose content lacks its station */
     enum read_on read_on;
     enum lang lang;
     instant now;
-    bool has_lost_time; /* `now` may be wrong, so nothing may be said about today. */
+    /* The device's clock may be wrong, and `now` with it, so nothing may be said about today. */
+    bool has_lost_time;
     struct arena *arena;
 };
 
@@ -39,7 +42,7 @@ struct destination {
         LEADS_TO_OBJECT,   /* the page of the object `id` of the kind `of` */
         LEADS_TO_SESSION,  /* the page of the session `id` */
         LEADS_TO_FORM,     /* the form `id`, which `service` may have led to */
-        LEADS_TO_FUNCTION, /* a list, such as the notices, or another of the kiosk's functions */
+        LEADS_TO_FUNCTION, /* a list such as the notices, or another of the kiosk's functions */
         LEADS_TO_CALL,     /* the phone number `id`, which only a phone can dial */
         LEADS_ON,          /* the next step on the page itself, such as its booking form */
     } kind;
@@ -50,31 +53,33 @@ struct destination {
 };
 
 struct description_action {
-    const char *id; /* of the kiosk's control */
+    const char *id; /* the id of the kiosk's control for this action */
     const char *label, *icon;
     struct destination to;
     bool is_main;
 };
 
-/* Layouts place a line by its role, so a new line needs no change in any of them. */
+/* What a line of a description is about. Layouts place a line by its role, so a new line needs no
+ * change in any of them. */
 enum description_role {
-    /* How things stand. The label is a sentence, and the value may be a second one. */
+    /* A status message. The label is a sentence, and the value may be a second one. */
     SAYS_STATE,
     SAYS_PLACES_LEFT,    /* the state of a session's places */
     SAYS_PRESENCE,       /* the state of the station's desk */
     SAYS_NOTHING_LISTED, /* the state of an empty list */
-    SAYS_ANSWER,         /* What the visitor came for, such as a password, in large type. */
-    /* The facts, each with a label and a value. A layout may give the first four a special place.
-     */
+    /* The fact that the visitor came for, such as a password, in large type. */
+    SAYS_ANSWER,
+    /* The facts, each with a label and a value. A layout may give time, place, cost and audience a
+     * special position. */
     SAYS_TIME,
     SAYS_PLACE,
     SAYS_COST,
     SAYS_WHOM,
     SAYS_FACT,
     SAYS_CONTACT, /* The value is a phone number. */
-    SAYS_HEADING, /* of the lines that follow */
+    SAYS_HEADING, /* the heading of the lines that follow */
     SAYS_PASSAGE, /* a text of any length, with or without a label */
-    SAYS_PICTURE, /* `photo`; the label says what it shows */
+    SAYS_PICTURE, /* a picture in `photo`; the label says what it shows */
     SAYS_ENTRY,   /* Another thing in a list. The label is its name. */
     /* A row of a table of hours. The label is the day, the value says when the door is open, and
      * the note when staff are there. The head has the titles of these columns. */
@@ -92,36 +97,42 @@ constexpr unsigned ROLES_LIST = 1U << SAYS_HEADING | 1U << SAYS_ENTRY | 1U << SA
 constexpr unsigned ROLES_DAYS = 1U << SAYS_DAYS_HEAD | 1U << SAYS_DAY;
 constexpr unsigned ROLES_ALL = (1U << SAYS_COUNT) - 1;
 
-/* Every text may be NULL. */
+/* One line of a description. Every text may be NULL. */
 struct description_line {
     enum description_role role;
-    const char *id; /* of an entry's control on the kiosk, or of a passage's anchor on a phone */
+    /* the id of an entry's control on the kiosk, or of a passage's anchor on a phone */
+    const char *id;
     const char *icon, *label, *value;
-    const char *note;     /* less important than the value */
-    const char *lead;     /* of an entry: its day or time */
-    const char *sentence; /* for speech and paper: both hours of a day, or more about an entry */
-    enum mood mood;       /* of a state; today's row of hours is MOOD_GOOD */
+    const char *note; /* less important than the value */
+    const char *lead; /* an entry's day or time */
+    /* a fuller wording for speech and paper: a day's opening and staffed hours, or more about an
+     * entry */
+    const char *sentence;
+    enum mood mood; /* the mood of a status line; today's row of hours has MOOD_GOOD */
     struct description_tag tag;
-    const char *audience; /* of an entry that is mainly for this `visitor` */
+    const char *audience; /* the audience's name, for an entry that is mainly for `visitor` */
     enum visitor visitor;
     const struct photo *photo;
-    struct event_cover cover; /* of an entry that is an event or a session */
+    struct event_cover cover; /* the cover of an entry that is an event or a session */
     struct destination to;
-    const char *button; /* An entry with this label has a button, and is not touched itself. */
-    bool is_main;       /* That button is filled. A poster has such a fact in large type. */
+    /* If this label is set, the entry has a button, and only the button can be tapped. */
+    const char *button;
+    /* The entry's button is drawn filled. On a poster, a fact with this flag is in large type. */
+    bool is_main;
 };
 
 constexpr size_t DESCRIPTION_ACTIONS_MAX = 3;
 
-/* Every text but the title may be NULL. */
+/* A whole description: a title, lines and actions. Every text but the title may be NULL. */
 struct description {
     const char *title;
     const char *line; /* below the title */
-    const char *when; /* above the title, of something that happens once */
+    const char *when; /* the time of a one-off event, shown above the title */
     const char *icon;
-    /* Of an event or a session, unless the page is about one person's booking. */
+    /* The cover of an event or a session. It is left out if the page is about one person's
+     * booking. */
     struct event_cover cover;
-    enum mood mood; /* of a notice */
+    enum mood mood; /* the mood of a notice */
     struct description_tag tag;
     struct description_line *lines;
     size_t n, room;
@@ -133,9 +144,11 @@ struct description {
 
 /* Returns a text of the content in the reader's language. It is "" if there is none. */
 const char *describe_text(const struct describer *by, struct text text);
-/* The same for a place that the visitor must find. A reader of English also gets its Chinese. */
+/* Returns the name of a place that the visitor must find, in the reader's language. A reader of
+ * English also gets its Chinese. */
 const char *describe_place(const struct describer *by, struct text place);
-/* Whether an object of the content with this `station` is for the reader's station. */
+/* Returns whether a content object whose `station` field has this value applies to the reader's
+ * station. */
 bool describer_is_at(const struct describer *by, const char *station);
 /* Whether the reader's station offers this page to phones. */
 bool describer_has_phone_page(const struct describer *by, enum station_page page);
@@ -143,10 +156,11 @@ bool describer_has_phone_page(const struct describer *by, enum station_page page
  * picture. An empty text becomes NULL. */
 void description_add(const struct describer *by, struct description *description,
                      struct description_line line);
-/* Adds the facts that the table of facts lists for this surface. */
+/* Adds a line for each of `facts` that fact_table.h lists for `surface`, the kind of page or
+ * printout being described. */
 void description_add_facts(const struct describer *by, struct description *description,
                            const struct facts *facts, enum fact_surface surface);
-/* Adds nothing for a NULL photo. */
+/* Adds a line with the picture, or nothing if `photo` is NULL. */
 void description_add_picture(const struct describer *by, struct description *description,
                              const struct photo *photo);
 void description_add_action(struct description *description, struct description_action action);

@@ -24,7 +24,8 @@ struct elsewhere elsewhere_list(const struct describer *by)
     return (struct elsewhere){.offers = shown, .n = n};
 }
 
-/* Returns NULL if the change is over or still far off. */
+/* Describes a change to a session at another station. Returns NULL if the change is over or still
+ * far off. */
 static const char *say_change(const struct describer *by, const struct elsewhere_change *change)
 {
     instant first = change->moved_to != 0 && change->moved_to < change->usual_at ? change->moved_to
@@ -38,7 +39,8 @@ static const char *say_change(const struct describer *by, const struct elsewhere
                                        text_moment(by->arena, by->lang, change->moved_to, by->now));
 }
 
-/* A visitor may set off from the row alone, so a change comes before the usual time. */
+/* Returns the note of an offer's row. A coming change is preferred to the usual time, because a
+ * visitor may set off after reading only the row. */
 static const char *say_note(const struct describer *by, const struct elsewhere_offer *offer)
 {
     const struct elsewhere_change *next = nullptr;
@@ -59,7 +61,8 @@ static const char *say_note(const struct describer *by, const struct elsewhere_o
     return offer->is_event && when[0] != '\0' ? when : nullptr;
 }
 
-/* A narrow row drops its tag and its lines, so the label itself names the station. */
+/* Returns the list entry for another station's offer. The label itself names that station, because
+ * a narrow row drops its tag and its subtitles. */
 struct description_line describe_elsewhere_entry(const struct describer *by,
                                                  const struct elsewhere_offer *offer)
 {
@@ -95,7 +98,8 @@ static void add_closures(const struct describer *by, const struct elsewhere_stat
     }
 }
 
-/* A long break would fill the page, so its further sessions are only counted. */
+/* Adds the offer's changed sessions. Only the first few are named and the rest are counted, because
+ * a long break would fill the page. */
 static void add_changes(const struct describer *by, const struct elsewhere_offer *offer,
                         struct description *out)
 {
@@ -114,7 +118,8 @@ static void add_changes(const struct describer *by, const struct elsewhere_offer
     }
 }
 
-/* The address comes first, so that a wide screen has it on its first page. */
+/* Adds the facts of another station's offer. The address comes first, so that a wide screen has it
+ * on its first page. */
 static void add_facts(const struct describer *by, const struct elsewhere_offer *offer,
                       struct description *out)
 {

@@ -62,8 +62,9 @@ struct errand_guide describe_errand_guide(const struct describer *by, const char
 static const char *const icons[ERRAND_FACTS] = {ERRAND_FACT_LIST(X)};
 #undef X
 
-/* A place that staff have confirmed is an address. In general information it only names the kind
- * of office that knows more. */
+/* Returns whether the guide's entry has no facts beyond whom to ask. The phone never counts. The
+ * place counts only if staff have confirmed the entry, because it is then an address, and otherwise
+ * only the kind of office to ask. */
 bool errand_only_refers(const struct page *errand)
 {
     const struct policy_card *card = &errand->card;
@@ -126,7 +127,9 @@ static void add_fact(const struct describer *by, struct description *description
                                               .label = label, .value = value});
 }
 
-/* Outside the desk's hours, its number alone would promise an answer. */
+/* Adds the phone number to ask about an official errand. If the guide's entry has none, the
+ * station's phone is given. Outside its hours the label says to call later, because the bare phone
+ * number would suggest that a call is answered. */
 static void add_referral_phone(const struct describer *by, struct description *description,
                                const struct policy_card *card)
 {
@@ -241,7 +244,8 @@ struct description describe_errand_outlook(const struct describer *by, const str
         [OUTLOOK_UNLIKELY] = {MSG_POLICY_UNLIKELY, MSG_POLICY_UNLIKELY_NEXT,
                               MSG_POLICY_UNLIKELY_LINE},
     };
-    /* On paper, a question's own advice would tell a finder what the visitor has answered. */
+    /* A question's specific advice is not printed, because it would reveal the visitor's answers to
+     * a finder of the slip. */
     const char *advice = outlook == OUTLOOK_UNLIKELY && by->read_on != READ_ON_PAPER
                              ? describe_text(by, errand->card.questions[at].otherwise)
                              : "";

@@ -1,5 +1,5 @@
-/* Describes 办事指南, the errand guide: its lists, and an errand's facts and questions. page.h has
- * an errand's whole page. */
+/* Describes 办事指南, the guide to official errands such as applying for a benefit: its lists, and
+ * each errand's facts and eligibility questions. page.h describes an errand's whole page. */
 #ifndef SERVICE_DESCRIBE_ERRAND_H
 #define SERVICE_DESCRIBE_ERRAND_H
 
@@ -9,29 +9,33 @@ struct errand_guide {
     /* An entry for a topic leads to FUNCTION_ERRANDS, and has the topic's id. */
     struct description description;
     bool is_of_topic;
-    size_t end, left; /* the index after these entries, and how many follow */
+    size_t end, left; /* the index after the listed entries, and how many entries follow them */
 };
-/* Lists the errands of the topic with this id. Without such a topic it lists the topics, or all
- * errands if they are few. It gives `most` entries from `first` on, and leaves no single one over.
- */
+/* Lists the errands of the topic with this id. If there is no such topic, it lists the topics, or
+ * all errands if they are few. It gives `most` entries from `first` on, and never leaves just one
+ * for the next page. */
 struct errand_guide describe_errand_guide(const struct describer *by, const char *topic,
                                           size_t first, size_t most);
 
-/* Whether the errand only says whom to ask, so that nothing is worth printing. */
+/* Whether this entry of the guide to official errands only says whom to ask, so that nothing is
+ * worth printing. */
 bool errand_only_refers(const struct page *errand);
-/* Adds the caveat and the facts, with the papers and the place first. Missing papers, a missing
- * place and a missing fee are said to be missing, so that a blank never reads as "none". */
+/* Adds an official errand's caveat and facts, with the required documents and the place first. If
+ * the documents, the place or the fee are not known, that is stated, so that a blank never reads as
+ * "none". */
 void errand_add_facts(const struct describer *by, struct description *description,
                       const struct page *errand);
-/* Adds each question with the answers that it needs, for a reader who is not asked them. */
+/* Adds each eligibility question with the answers that qualify, for a phone or paper, where the
+ * questions are not asked one by one. */
 void errand_add_conditions(const struct describer *by, struct description *description,
                            const struct page *errand);
 
-/* The office decides, so no outlook refuses or promises. */
+/* How likely the visitor is to qualify for a benefit. Only the responsible office decides, so none
+ * of these is a refusal or a promise. */
 enum outlook { OUTLOOK_LIKELY, OUTLOOK_UNSURE, OUTLOOK_UNLIKELY, OUTLOOK_COUNT };
 
 struct errand_question {
-    const char *errand, *label, *hint; /* The hint also counts the questions. */
+    const char *errand, *label, *hint; /* The hint also says how many questions there are. */
     const struct errand_answer {
         const char *id, *label;
         enum outlook outlook;
@@ -40,8 +44,8 @@ struct errand_question {
 };
 struct errand_question describe_errand_question(const struct describer *by,
                                                 const struct page *errand, size_t at);
-/* Describes the outlook after the question `at`. Its first line says what to do next, and the
- * errand's facts follow. */
+/* Describes how likely the visitor is to qualify, after answering the eligibility question at index
+ * `at`. The first line says what to do next, and the errand's facts follow. */
 struct description describe_errand_outlook(const struct describer *by, const struct page *errand,
                                            size_t at, enum outlook outlook);
 

@@ -121,7 +121,8 @@ void describe_moves(const struct describer *by, day_number first, day_number las
     }
 }
 
-/* One notice may call off many sessions, and is added once. */
+/* Adds a notice's status line unless it is already there, because one notice may call off many
+ * sessions. */
 static void add_notice(const struct describer *by, const struct notice *notice,
                        struct description *out)
 {

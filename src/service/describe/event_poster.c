@@ -15,7 +15,8 @@ constexpr int DAYS_AHEAD = 366;
 constexpr int DATES_LISTED = 6;
 constexpr int DATES_BESIDE_RHYTHM = 3;
 
-/* It has one more than is listed, to tell whether there are further dates. */
+/* An event's next sessions. The array holds one more than is listed, to tell whether there are
+ * further dates. */
 struct dates {
     struct session_plan all[DATES_LISTED + 1];
     size_t n;
@@ -48,7 +49,8 @@ static const char *say_difference(const struct describer *by, struct text own, s
     return str_equal(own.zh, usual.zh) ? "" : describe_text(by, own);
 }
 
-/* Paper and messages are read days later, so no date is called "tomorrow". */
+/* Returns up to `most` of the event's dates, one a line. Paper and messages are read days later, so
+ * no date is called "tomorrow". */
 static const char *say_dates(const struct describer *by, const struct dates *dates, size_t most,
                              const struct facts *usual)
 {
@@ -73,7 +75,7 @@ static void add_time(const struct describer *by, struct description *out, enum m
                                               .is_main = is_main});
 }
 
-/* The main facts come first. */
+/* Adds the event's facts for a poster, with the main ones first. */
 static void add_facts(const struct describer *by, const struct facts *facts,
                       struct description *out)
 {
@@ -88,7 +90,8 @@ static void add_facts(const struct describer *by, const struct facts *facts,
     }
 }
 
-/* A rhythm that is about to end or to change would mislead, so only the dates are given then. */
+/* Adds the event's times. If its regular schedule is about to end or change, only the dates are
+ * given, because the schedule would mislead. */
 static void add_times(const struct describer *by, const struct dates *dates,
                       const struct facts *usual, struct description *out)
 {
@@ -147,7 +150,9 @@ bool describe_event_poster(const struct describer *by, const struct series *even
                                 .icon = event->icon,
                                 .cover = cover_find(by->catalogue, event)};
     add_times(by, &dates, &facts, out);
-    /* The deadline is left out only if the times above have stated it. */
+    /* The list of facts omits a booking deadline that `facts.when` already contains. So clear
+     * `when` unless the times above were given in exactly those words, or the deadline would appear
+     * nowhere. */
     if (!str_equal(out->lines[0].value, describe_text(by, facts.when))) {
         facts.when = (struct text){};
     }

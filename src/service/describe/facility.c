@@ -33,8 +33,9 @@ static bool is_outdoors(const struct plan_point *point)
                                 point->kind == POINT_REPAIR);
 }
 
-/* Returns how long the hours on the site map keep visitors waiting. A facility without a point of
- * its own is indoors, so it waits for the next door of the station to open. */
+/* Returns how long a visitor must wait for the facility, by the opening hours on the site map. A
+ * facility without its own point on the map is indoors, so the wait lasts until a door of the
+ * station opens. */
 static int32_t measure_wait(const struct describer *by, const struct plan_point *own)
 {
     const struct ground_plan *plan = catalogue_find_plan(by->catalogue, by->station->id);
@@ -50,7 +51,8 @@ static int32_t measure_wait(const struct describer *by, const struct plan_point 
     return least_s % DAY_S;
 }
 
-/* Returns when the facility can be reached again: now if it can, and 0 if no day is in sight. */
+/* Returns when the facility can next be reached: now if it is open, and 0 if no opening is
+ * planned. */
 static instant find_opening(const struct describer *by, const struct amenity *amenity)
 {
     if (by->has_lost_time) {
@@ -61,7 +63,8 @@ static instant find_opening(const struct describer *by, const struct amenity *am
     if (is_outdoors(own)) {
         return at;
     }
-    /* The hours on the site map replace those of the week, but not a closure. */
+    /* A facility's own hours on the site map override the station's weekly hours, but not a
+     * closure. */
     struct station_presence presence = presence_find(by->catalogue, by->station, at);
     return presence.door == STATION_DOOR_SHUT && (own == nullptr || presence.closure != nullptr)
                ? presence_find_change(by->catalogue, by->station, PRESENCE_OPEN, at)
@@ -177,8 +180,8 @@ static const char *say_repair(const struct describer *by, const struct amenity_n
     return say(by, amenity->use.places > 1 ? MSG_AMENITY_ONE_FILED : MSG_AMENITY_FILED);
 }
 
-/* What goes with a facility, such as its cups, is reported on the form. The entry quotes the form's
- * ready-made phrases. */
+/* Adds a link to the repair form, on which visitors report a lack of a facility's supplies, such as
+ * cups. The entry quotes the form's ready-made phrases. */
 static void add_form(const struct describer *by, const struct offer_news *news,
                      struct description *description)
 {

@@ -14,9 +14,9 @@
 #include "service/describe/scene.h"
 #include "service/describe/session.h"
 
-/* ---- what the hall must not learn ---- */
+/* ---- what the public television must not reveal ---- */
 
-/* The id may be NULL or "". */
+/* Returns whether the event with this id is confidential. The id may be NULL or "". */
 static bool is_discreet_event(const struct describer *by, const char *id)
 {
     const struct series *event =
@@ -24,7 +24,8 @@ static bool is_discreet_event(const struct describer *by, const char *id)
     return event != nullptr && series_is_discreet(by->catalogue, event);
 }
 
-/* A closure's words name no session, although it calls them all off. */
+/* Returns whether a notice concerns a confidential session. A closure never counts, because its
+ * text names no session although it cancels them all. */
 static bool is_discreet_notice(const struct describer *by, const struct notice *notice)
 {
     for (size_t i = 0; notice->closure == nullptr && i < notice->sessions_len; i++) {
@@ -37,7 +38,8 @@ static bool is_discreet_notice(const struct describer *by, const struct notice *
     return is_discreet_event(by, notice->series);
 }
 
-/* Returns NULL for a queue that the television leaves out. */
+/* Returns the queue with this id, or NULL if the television leaves it out: it is unknown, belongs
+ * to another station, or runs during a confidential event. */
 static const struct queue *find_queue(const struct describer *by, const char *id)
 {
     const struct queue *queue = catalogue_find_queue(by->catalogue, id);
@@ -99,7 +101,8 @@ static struct description list_posters(const struct describer *by)
 
 /* ---- the number that is called ---- */
 
-/* Between two calls, the hall still sees how far a queue has come, for as long as it is in use. */
+/* Finds the queue number that was called most recently in any queue that is still in use, so that
+ * the television shows the queue's progress between two calls. */
 static struct queue_number find_earlier_call(const struct describer *by, struct store *store)
 {
     struct queue_number latest = {};

@@ -12,11 +12,11 @@
 
 constexpr size_t HALL_NEXT_NUMBERS = 3;
 
-/* The latest call of a queue's number. There is none if `number` is NULL. */
+/* The queue number that was called last. There is none if `number` is NULL. */
 struct hall_call {
     const char *title, *number, *where;
-    bool is_fresh; /* It was made a moment ago. */
-    /* The other calls of that moment, each as a sentence. */
+    bool is_fresh; /* The call was made a moment ago. */
+    /* The other queue numbers called at that moment, each as a sentence. */
     const char *others[QUEUE_CALLS_MAX];
     size_t others_n;
     const char *next[HALL_NEXT_NUMBERS];
@@ -26,15 +26,15 @@ struct hall_call {
 struct described_hall {
     const char *station, *date, *clock;
     const struct photo *logo; /* may be NULL */
-    /* If its label is set, people must leave, and the rest below is empty. */
+    /* If its label is set, people must leave the building, and the members below are empty. */
     struct description_line evacuation;
     struct description events;  /* an entry for each of today's sessions that is not over */
-    struct description notices; /* a state for each notice */
+    struct description notices; /* a status line for each notice */
     struct description posters; /* a picture for each poster, whose value is its caption */
     struct hall_call call;
 };
 
-/* It needs the describer's station. */
+/* Describes what the television in the hall shows. The describer must have a station. */
 struct described_hall describe_hall(const struct describer *by, struct store *store);
 
 #endif

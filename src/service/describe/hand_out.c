@@ -67,7 +67,8 @@ static const char *say_day(const struct describer *by, day_number day)
     return text_day(by->arena, by->lang, instant_of_day(day, 0));
 }
 
-/* Returns NULL if it has neither a last day nor a first day that is still to come. */
+/* Returns the hand-out's period in words, or NULL if it has neither a last day nor a first day that
+ * is still to come. */
 static const char *say_dates(const struct describer *by, const struct supply_terms *terms)
 {
     if (terms->until == 0) {
@@ -88,7 +89,8 @@ static bool has_month(uint32_t mask, int month)
     return (mask >> (month + MONTHS) % MONTHS & 1U) != 0;
 }
 
-/* "Nov to Feb, Jun". Returns NULL for the whole year. */
+/* Returns the months in `mask` as ranges, such as "Nov to Feb, Jun". Returns NULL for the whole
+ * year. */
 static const char *say_months(const struct describer *by, uint32_t mask)
 {
     static const enum msg names[MONTHS] = {
@@ -120,7 +122,8 @@ static const char *say_when(const struct describer *by, const struct supply_term
     return parts[0] != nullptr ? parts[0] : parts[1];
 }
 
-/* Returns NULL if this station does not hand it out within a year. */
+/* Says when the supply is next handed out. Returns NULL if this station does not hand it out within
+ * a year. */
 static const char *say_next_season(const struct describer *by, const struct supply *supply)
 {
     day_number today = day_of_instant(by->now);

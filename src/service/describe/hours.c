@@ -23,7 +23,8 @@ static const char *say_day(const struct describer *by, enum presence_aspect aspe
 {
     const char *text = nullptr;
     instant midnight = instant_of_day(day, 0), end = midnight + DAY_S;
-    /* Hours that staff entered today count from that minute, but visitors read them whole. */
+    /* Hours that staff entered today take effect only from that minute. For display they are
+     * extended back to midnight, so that visitors see the whole span. */
     const struct station_period so_far = {CONTENT_STATION, by->now - second_of_instant(by->now),
                                           by->now, station_find_hours(by->station, by->now),
                                           .next = by->station->periods};
@@ -55,7 +56,8 @@ static const char *say_events(const struct describer *by, day_number day)
 
 /* ---- the parts ---- */
 
-/* A station without a week has only the hours of its desk. */
+/* Returns today's opening hours in words. A station without weekly opening hours shows the hours of
+ * its desk instead. */
 const char *describe_today(const struct describer *by)
 {
     day_number today = day_of_instant(by->now);
@@ -71,7 +73,8 @@ const char *describe_today(const struct describer *by)
     return say(by, has_door ? MSG_OPENING_SHUT_TODAY : MSG_OPENING_NO_DESK_TODAY);
 }
 
-/* Each group of days starts a line, so that no day seems to belong to the hours before it. */
+/* Returns the usual staffed hours. Each group of days starts a line, so that no day seems to belong
+ * to the hours before it. */
 const char *describe_usual_week(const struct describer *by)
 {
     const char *rest = station_say_kind(by->station, OPENING_STAFFED, by->now, by->lang, by->arena);
@@ -90,7 +93,9 @@ const char *describe_address(const struct describer *by)
     return describe_text(by, by->station->address);
 }
 
-/* A clock that is wrong names the wrong person. The night phone is answered at more hours. */
+/* Returns the phone that is answered now. If the kiosk's clock has lost the time, the duty roster
+ * would name the wrong person. The night phone is then used if there is one, because it is answered
+ * at more hours. */
 struct desk_phone describe_find_phone(const struct describer *by)
 {
     const struct station *station = by->station;
@@ -142,7 +147,7 @@ void describe_closures(const struct describer *by, instant until, struct descrip
 /* The hours of one row. Each is NULL if there are none. */
 struct day_hours {
     const char *open, *events, *staffed;
-    bool has_door; /* The station has a week, and so hours at which it is open. */
+    bool has_door; /* The station has weekly opening hours. */
 };
 
 static struct description_line make_row(const struct describer *by, const char *day,
@@ -199,7 +204,7 @@ static void add_days(const struct describer *by, struct description *out)
             description_add(by, out, row);
         }
     }
-    /* On paper, the usual hours have named those of holidays. */
+    /* On paper the row for holidays is left out, because the usual hours already include it. */
     if (week != nullptr && by->read_on != READ_ON_PAPER) {
         const struct opening_day *usual = week->days[OPENING_HOLIDAYS];
         const struct day_hours hours = {
@@ -246,7 +251,8 @@ struct description describe_hours(const struct describer *by)
                         (struct description_line){SAYS_TIME, .label = say(by, MSG_OPENING_USUAL),
                                                   .value = usual});
     } else if (by->has_lost_time || !has_week(by, by->now)) {
-        /* The table also knows the duties, so it replaces the usual hours where it is complete. */
+        /* The usual hours are shown only if the table is incomplete. A complete table is better,
+         * because it includes the duties. */
         hours.line = usual;
     }
     if (by->has_lost_time) {

@@ -7,7 +7,8 @@
 #include "core/i18n/say.h"
 #include "service/describe/event.h"
 
-/* Paper is read on other days, so its title has the day of posting, and never says "tomorrow". */
+/* Returns a notice's title. Paper is read on other days, so there the title uses dates, and never
+ * says "tomorrow". */
 static const char *say_title(const struct describer *by, const struct notice *notice)
 {
     struct session_plan plan;

@@ -4,12 +4,14 @@
 
 #include "service/describe/description.h"
 
-/* It has its text as a passage without a label, and its picture. On paper the title has dates. */
+/* Describes a notice, with its text as a passage without a label, and its picture. On paper the
+ * title includes dates. */
 struct description describe_notice(const struct describer *by, const struct notice *notice);
-/* Its title and text, for another thing's page. */
+/* Returns a status line with the notice's title and text, for use on another page. */
 struct description_line describe_notice_state(const struct describer *by,
                                               const struct notice *notice);
-/* Its title, for a list. Only a closure has a value, which says when the station opens again. */
+/* Returns a list entry with the notice's title. Only a closure has a value, which says when the
+ * station opens again. */
 struct description_line describe_notice_entry(const struct describer *by,
                                               const struct notice *notice);
 /* Says why a session is called off, for that session's page. */
@@ -17,8 +19,8 @@ const char *describe_call_off(const struct describer *by, const struct notice *n
 /* A notice with a photo, for the idle screen. Its title may be "", and it has an action if it
  * advertises an event. */
 struct description describe_poster(const struct describer *by, const struct notice *notice);
-/* What the list of notices says beside them: which sessions have moved, or that there is no news.
- */
+/* Describes what the list of notices shows besides the notices: which sessions have moved, or that
+ * there is no news. */
 struct description describe_notice_list(const struct describer *by);
 
 #endif

@@ -10,7 +10,7 @@
 #include "service/describe/notice.h"
 #include "service/describe/time_limit.h"
 
-/* The icon is NULL if the content lacks the object. */
+/* A content object's icon, name and subtitle. The icon is NULL if the content lacks the object. */
 struct entry_texts {
     const char *icon;
     struct text name, line;

@@ -6,8 +6,8 @@
 #include "service/describe/description.h"
 #include "service/describe/offer_news.h"
 
-/* The entry leads to the object's page, and its control is "item.ID". It has no label if the
- * content lacks the object. `id` must outlive the entry. */
+/* Returns the list entry for a content object. It leads to the object's page, and its control's id
+ * is "item.ID". It has no label if the content lacks the object. `id` must outlive the entry. */
 struct description_line describe_offer_entry(const struct describer *by,
                                              const struct offer_news *news, enum content_kind kind,
                                              const char *id);

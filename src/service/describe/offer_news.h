@@ -1,5 +1,5 @@
-/* What a description of a service, a page or a facility needs to know beside the content. The
- * caller reads it from its store. All zeros stand for a station about which nothing is known. */
+/* The live state that a description of a service, a page or a facility needs besides the content.
+ * The caller reads it from its store. A zeroed struct means that nothing is known. */
 #ifndef SERVICE_DESCRIBE_OFFER_NEWS_H
 #define SERVICE_DESCRIBE_OFFER_NEWS_H
 

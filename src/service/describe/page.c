@@ -126,7 +126,8 @@ static const struct request_kind *find_form(const struct describer *by, const ch
     return form != nullptr && form->visitors != 0 ? form : nullptr;
 }
 
-/* Paper leads nowhere, so there a section always has its text. */
+/* Returns the page that a section links to, or NULL. It is always NULL on paper, where links cannot
+ * be followed and the section's text is printed. */
 static const struct page *find_linked(const struct describer *by,
                                       const struct page_section *section)
 {
@@ -174,7 +175,8 @@ static struct destination find_appointment(const struct describer *by, const str
                            : (struct destination){};
 }
 
-/* Only a kiosk asks an errand's questions. */
+/* Adds the page's actions. Only a kiosk asks an official errand's eligibility questions; elsewhere
+ * they are listed as conditions. */
 static void add_actions(const struct describer *by, struct description *description,
                         const struct page *page)
 {
@@ -261,7 +263,8 @@ const char *describe_desk_hours(const struct describer *by)
     return hours[0] == '\0' ? closures : arena_printf(by->arena, "%s\n%s", hours, closures);
 }
 
-/* The words may be read later, so they give the desk's own number and not that of the duty. */
+/* Returns a status line that refers the reader to the station's desk. The text may be read later,
+ * so it gives the desk's own phone number and not that of the person now on duty. */
 struct description_line describe_desk(const struct describer *by)
 {
     const char *hours = describe_desk_hours(by), *phone = by->station->phone;

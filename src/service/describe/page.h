@@ -1,5 +1,5 @@
-/* Describes a page of information. It may be an errand, and may list the facilities or the
- * community workers. */
+/* Describes a page of information. It may be an entry of the guide to official errands, and may
+ * list the facilities or the community workers. */
 #ifndef SERVICE_DESCRIBE_PAGE_H
 #define SERVICE_DESCRIBE_PAGE_H
 
@@ -7,21 +7,24 @@
 #include "service/describe/offer_news.h"
 
 struct described_page {
-    /* An action that leads on begins an errand's questions. */
+    /* The whole page. An action of the kind LEADS_ON starts the eligibility questions of an
+     * official errand. */
     struct description whole;
-    size_t facts_n; /* An errand's caveat and facts are its first lines. */
+    size_t facts_n; /* The number of leading lines that hold an errand's caveat and facts. */
     /* The index of each section's first line, and after them the end of the last one. */
     const size_t *section_starts;
     size_t sections_n;
-    bool is_index;    /* A section leads to another page. */
-    bool is_plain;    /* It has only its text. */
-    bool may_print;   /* It says more than whom to ask. */
-    bool names_hours; /* An errand names the hours of its own office. */
+    bool is_index;  /* At least one section leads to another page. */
+    bool is_plain;  /* The page has only its text. */
+    bool may_print; /* The page is worth printing, because it says more than whom to ask. */
+    /* The page is about an official errand, and names the opening hours of the responsible
+     * office. */
+    bool names_hours;
 };
 
 struct described_page describe_page(const struct describer *by, const struct offer_news *news,
                                     const struct page *page);
-/* Returns the whole with only the lines above the sections. */
+/* Returns the page's description with only the lines above its sections. */
 struct description page_get_top(const struct described_page *page);
 /* Returns the section at this index, with its heading as the title. Its first line is its text, or
  * else the entry of the page to which it leads. */
@@ -29,8 +32,9 @@ struct description page_get_section(const struct described_page *page, size_t at
 
 /* Returns the hours in which the desk can be asked, or "". */
 const char *describe_desk_hours(const struct describer *by);
-/* Returns a state which says that the desk knows where to go, and when somebody is there. It is for
- * a reader at the station. Elsewhere she would take the hours for those of the page's subject. */
+/* Returns a status line which says that the desk can give directions, and when it is staffed. Use
+ * it only for a reader at the station; any other would mistake the hours for those of the page's
+ * subject. */
 struct description_line describe_desk(const struct describer *by);
 
 #endif

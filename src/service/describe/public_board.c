@@ -16,7 +16,8 @@ static const char *say_date(const struct describer *by, day_number day)
     return text_date_year(by->arena, by->lang, instant_of_day(day, 0));
 }
 
-/* This is the title of its first day. The board gives the date apart, with its year. */
+/* Returns the notice's title as it read on its first day. The board shows the date separately, with
+ * the year. */
 static const char *say_title(const struct describer *by, const struct notice *notice)
 {
     return notices_say_title(by->catalogue, notice, instant_of_day(notice->from, 0), by->lang,

@@ -15,7 +15,7 @@ static int compare_point(const void *point, const void *row)
     return (a > b) - (a < b);
 }
 
-/* Returns NULL for a digit, a letter or a sign. */
+/* Returns a character's pinyin syllable, or NULL for a digit, a letter or punctuation. */
 static const char *find_syllable(uint32_t point)
 {
     constexpr int TONES = 8;
@@ -39,7 +39,7 @@ static void put_syllable(struct buf *spelt, const char *syllable, bool begins_wo
     if (begins_word && spelt->len > 0 && spelt->data[spelt->len - 1] != ' ') {
         buf_putc(spelt, ' ');
     } else if (!begins_word && strchr("aeo", syllable[0]) != nullptr) {
-        buf_putc(spelt, '\''); /* as in Xi'an */
+        buf_putc(spelt, '\''); /* an apostrophe separates the syllables, as in Xi'an */
     }
     buf_putc(spelt, (char)(begins_word ? syllable[0] - 'a' + 'A' : syllable[0]));
     for (const char *at = syllable + 1; *at != '\0'; at++) {
@@ -53,7 +53,7 @@ const char *romanised_say_name(struct arena *arena, struct text name, enum lang 
     if (lang == LANG_ZH || text_is_empty(name) || !str_equal(text_in(name, lang), chinese)) {
         return text_in(name, lang);
     }
-    /* Most words of a name have two syllables. */
+    /* Syllables are grouped in pairs, because most words of a name have two. */
     SCOPED_BUF spelt = {};
     for (size_t at = 0, len = strlen(chinese), bytes = 0, run = 0; at < len; at += bytes) {
         const char *syllable = find_syllable(utf8_next(chinese + at, len - at, &bytes));

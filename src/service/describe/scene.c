@@ -12,7 +12,9 @@ constexpr uint32_t WHITE = 0xFFFFFFFF;
 
 static const struct festival {
     int32_t month, day;
-    int32_t days_after; /* the holiday that the law gives, for a year without a calendar */
+    /* the length of the statutory holiday after the day, used if the content has no calendar for
+     * that year */
+    int32_t days_after;
     enum msg before, during;
     struct described_scene scene;
 } festivals[] = {
@@ -56,7 +58,8 @@ static const struct festival *find_festival_on(day_number day)
     return nullptr;
 }
 
-/* The holiday is recognised by its dates, because a manager may rename it. */
+/* Returns the last day of a festival's holiday. The content's holiday is matched by its dates,
+ * because a manager may rename it. */
 static day_number find_last_day(const struct catalogue *catalogue, const struct festival *festival,
                                 day_number day)
 {
@@ -93,7 +96,8 @@ static bool is_rest_stop(const struct describer *by)
     return menu != nullptr && menu->visitor == VISITOR_RIDER;
 }
 
-/* Nobody is invited in unless the door is known to be open, or staff are there. */
+/* Returns whether the greeting may invite visitors in, which needs a door that is known to be open,
+ * or staff who are present. */
 static bool is_open(const struct describer *by)
 {
     if (by->station == nullptr || by->has_lost_time) {

@@ -26,11 +26,12 @@
 #include "service/describe/elsewhere.h"
 #include "service/describe/offer_entry.h"
 
-/* The share of its score that is left to an activity without free places, and to an item that
- * leads to the same form, page or dates as a better one. */
+/* Factors that lower a hit's score: for an event without free places, and for an item that leads to
+ * the same form, page or dates as a better hit. */
 constexpr float CLOSED_SHARE = 0.7F;
 constexpr float REPEATED_SHARE = 0.6F;
-/* One way to a service is listed by itself only if it fits clearly better than the service. */
+/* One variant (way) of a service is listed separately only if it scores this many times as high as
+ * the service. */
 constexpr float WAY_LEAD = 1.1F;
 
 /* ---- describing one hit ---- */
@@ -51,7 +52,8 @@ static const enum msg kind_labels[CONTENT_KIND_COUNT] = {
     [CONTENT_QUEUE] = MSG_SEARCH_KIND_QUEUE,     [CONTENT_NOTICE] = MSG_SEARCH_KIND_NOTICE,
 };
 
-/* The entry has no label if the offer has ended. */
+/* Returns the list entry for a search hit at a neighbouring station. It has no label if that offer
+ * has ended. */
 static struct description_line describe_hit_elsewhere(const struct describer *by,
                                                       const struct search_hit *hit)
 {
@@ -77,7 +79,8 @@ const char *search_results_name(const struct describer *by, const struct search_
     return say(by, is_own_list ? MSG_MINE_TITLE : faces[hit->function].title);
 }
 
-/* An entry has room for either the exceptions or the usual hours. Its page shows both. */
+/* Returns the hours for a search result. An entry has room for either the exceptions or the usual
+ * hours, so exceptions win; the page shows both. */
 static const char *say_hours(const struct describer *by)
 {
     const struct station *station = by->station;
@@ -153,7 +156,8 @@ static bool is_offered(const struct describer *by, const struct search_hit *hit)
     }
 }
 
-/* Whether a visitor could do nothing but read: the next session, if any, takes nobody. */
+/* Returns whether the hit is an event that a visitor cannot join, because it has no next session or
+ * that session accepts no more bookings. */
 static bool is_closed(const struct results_reader *reader, const struct search_hit *hit)
 {
     if (hit->kind != CONTENT_SERIES) {
@@ -197,7 +201,8 @@ static bool leads_to(const struct describer *by, const struct search_hit *from,
             (service->action == SERVICE_ACTION_PAGE && to->kind == CONTENT_PAGE));
 }
 
-/* A service that shares a general form with other services says more than that form. */
+/* Returns whether an earlier result already leads to this hit. A service is more specific than the
+ * general form that it shares with other services. */
 static bool is_repeated(const struct describer *by, const struct search_results *results,
                         const struct search_hit *hit)
 {
@@ -209,8 +214,8 @@ static bool is_repeated(const struct describer *by, const struct search_results 
     return false;
 }
 
-/* Two results are the same to a visitor if they have one name, or if one is a service and the other
- * its own form, page or dates. */
+/* Returns whether an equivalent result is already listed. Two results are equivalent if they have
+ * the same name, or if one is a service and the other is its own form, page or dates. */
 static bool is_listed(const struct describer *by, const struct search_results *results,
                       const struct search_hit *hit)
 {
@@ -228,7 +233,7 @@ static bool is_listed(const struct describer *by, const struct search_results *r
     return false;
 }
 
-/* Puts a hit behind those that score as well. The list has room for it. */
+/* Inserts a hit after all hits that score at least as high. The list must have room for it. */
 static void insert(struct search_results *results, struct search_hit hit)
 {
     size_t at = results->n++;
@@ -280,12 +285,13 @@ struct search_results search_results_choose(const struct results_reader *reader,
 /* ---- the neighbours' offers ---- */
 
 constexpr size_t ELSEWHERE_HITS_MAX = 4;
-/* A visitor is sent to another station only by a sure hit. */
+/* The least score at which a hit may send a visitor to another station. */
 constexpr float ELSEWHERE_SCORE_LEAST = 0.55F;
-/* A result with this share of another's score fits about as well. */
+/* A result with at least this share of another's score counts as about equally good. */
 constexpr float ALIKE_SHARE = 0.62F;
 
-/* A page or a notice only tells about a thing, and may well say that the station lacks it. */
+/* Returns whether this station has its own result that is about as good as the hit. Pages and
+ * notices do not count, because they may well say that the station lacks the thing. */
 static bool is_had_here(const struct search_results *results, const struct search_hit *hit)
 {
     for (size_t i = 0; results->is_found && i < results->n; i++) {
@@ -305,7 +311,8 @@ struct chosen_offers {
     size_t n;
 };
 
-/* A service and its event often have one name. */
+/* Adds an offer, unless one of the same station and name is already chosen. A service and its event
+ * often have the same name. */
 static void choose_offer(struct chosen_offers *chosen, const struct elsewhere_offer *offer,
                          float score)
 {
@@ -321,7 +328,8 @@ static void choose_offer(struct chosen_offers *chosen, const struct elsewhere_of
     }
 }
 
-/* A visitor who asks for events in general gets the first ones of the neighbours. */
+/* Chooses the neighbouring stations' offers to show. A search for events in general gets their
+ * first events. */
 static struct chosen_offers choose_offers(const struct describer *by, const struct search_hit *hits,
                                           size_t n, float least)
 {

@@ -37,14 +37,16 @@ struct agenda service_load_dates(const struct agenda_source *source, const struc
     return all;
 }
 
-/* A station may keep its events off phones. */
+/* Returns whether the description shows event dates. A station may choose not to show its events on
+ * phones. */
 static bool tells_dates(const struct describer *by)
 {
     return by->read_on == READ_ON_KIOSK ||
            (by->read_on == READ_ON_PHONE && describer_has_phone_page(by, STATION_PAGE_ACTIVITIES));
 }
 
-/* Tells the visitor why the next pages and her slip have another title. */
+/* Tells the visitor why the next pages and the slip of a confidential service have a neutral
+ * title. */
 static void add_disguise(const struct describer *by, struct description *out, struct text neutral)
 {
     if (by->read_on == READ_ON_KIOSK) {
@@ -100,7 +102,8 @@ static void add_dates_of_way(const struct describer *by, struct description *out
     }
 }
 
-/* It gives the ordinary promise without a date, which would read as the last day to apply. */
+/* Adds the entry for one variant (way) of a service. It gives the ordinary time limit without a
+ * date, which visitors would read as the last day to apply. */
 static void add_service_of_way(const struct describer *by, const struct offer_news *news,
                                struct description *out, const struct service_way *way)
 {
@@ -211,7 +214,8 @@ struct description describe_service(const struct describer *by, const struct off
 
 /* ---- a form ---- */
 
-/* An urgency's name only tells it from the others, so a single one is not named. */
+/* Adds the form's time limits, one for each urgency. If there is only one urgency, its name is left
+ * out. */
 static void add_promises(const struct describer *by, const struct offer_news *news,
                          struct description *out, const struct request_kind *form)
 {
@@ -245,7 +249,8 @@ void describe_form_facts(const struct describer *by, const struct request_kind *
 struct description describe_form_page(const struct describer *by, const struct offer_news *news,
                                       const struct request_kind *form)
 {
-    /* The line often names a time limit, so a warning takes its place if that does not hold. */
+    /* The form's subtitle often names a time limit, so a warning replaces it if that limit cannot
+     * be promised now. */
     bool warns = by->read_on != READ_ON_PAPER && !time_limit_holds_for_form(by, news, form);
     struct description out = {.title = describe_text(by, form->name),
                               .line = warns ? time_limit_say_warning(by)

@@ -23,7 +23,7 @@ static bool can_book(const struct describer *by, const struct session_info *info
 
 /* ---- places ---- */
 
-/* Booking mostly opens at midnight, and then the day alone is clearer. */
+/* Says when booking opens. If that is at midnight, as it usually is, the day alone is clearer. */
 static const char *say_opening(const struct describer *by, instant at)
 {
     return day_of_instant(at - 1) != day_of_instant(at)
@@ -71,8 +71,9 @@ const char *describe_places(const struct describer *by, const struct session_inf
     return "";
 }
 
-/* It is no longer without a network than with one, because a row that grew would push away what
- * the visitor aims at. An offline kiosk counts only its own places, so it never says "only". */
+/* Returns the short tag about a session's free places. The offline tag is never longer than the
+ * online one, because a row that grew would move what the visitor is about to tap. An offline kiosk
+ * counts only the places reserved for it, so it never says "only N left". */
 struct description_tag describe_places_briefly(const struct describer *by,
                                                const struct session_info *info)
 {
@@ -103,7 +104,9 @@ static enum mood find_mood(const struct session_info *info)
                                                                           : MOOD_WARNING;
 }
 
-/* The places count people, but a rank counts parties. */
+/* Returns the sentence with the position that a new booking would get on the waiting list. The
+ * position counts parties, whereas places count people, so the wording says so if the two
+ * differ. */
 static const char *say_rank(const struct describer *by, const struct booking_facts *facts)
 {
     bool has_parties = facts->waiting_seats > facts->waiting_parties;
@@ -111,7 +114,8 @@ static const char *say_rank(const struct describer *by, const struct booking_fac
                facts->waiting_parties + 1);
 }
 
-/* It names no total, because an offline kiosk counts only its own pool. */
+/* Makes the line about free places. It names no total, because an offline kiosk counts only the
+ * places that are reserved for it. */
 static struct description_line make_places(const struct describer *by,
                                            const struct session_info *info)
 {
@@ -146,7 +150,8 @@ static const char *say_when(const struct describer *by, const struct session_inf
 {
     instant ends_at =
         info->ends_at + (slots > 1 ? slots - 1 : 0) * (instant)info->series->bookable.slot_s;
-    /* A phone's page may still be open on another day. */
+    /* Only a kiosk uses words such as "tomorrow", because a phone's page may still be open on
+     * another day. */
     const char *day = by->read_on == READ_ON_KIOSK
                           ? text_day_near(by->arena, by->lang, info->starts_at, by->now)
                           : text_day(by->arena, by->lang, info->starts_at);
@@ -173,7 +178,8 @@ struct text describe_deadline(const struct describer *by, const struct bookable 
     return (struct text){words, words};
 }
 
-/* "On the day" and "the day before" need no counting. */
+/* Returns the booking deadline. It names the date unless the deadline is "on the day" or "the day
+ * before", which are clear without one. */
 static struct text say_deadline(const struct describer *by, const struct session_info *info)
 {
     const struct bookable *rules = &info->series->bookable;
@@ -236,7 +242,8 @@ struct description describe_session(const struct describer *by, const struct ses
     struct facts facts = series->facts;
     facts.where = info->where;
     facts.deadline = say_deadline(by, info);
-    /* The usual time is not that of a session which has moved. */
+    /* Leave out the event's usual time if this session has moved, or if the description is
+     * brief. */
     if (info->was_at != 0 || choice.is_brief) {
         facts.when = (struct text){};
     }
@@ -261,7 +268,8 @@ struct description describe_session(const struct describer *by, const struct ses
 
 /* ---- in a list ---- */
 
-/* An event has an audience only if it is for one of these, with or without the residents. */
+/* Names the event's audience in the entry, but only if the event is for exactly one of these
+ * groups, with or without residents in general. */
 static void name_audience(const struct describer *by, const struct series *series,
                           struct description_line *entry)
 {

@@ -57,7 +57,8 @@ static bool has_number(const char *text, long number)
     return false;
 }
 
-/* Content that has no English is shown in Chinese, so the words of both languages are tried. */
+/* Returns whether the line contains a word for a time. The words of both languages are tried,
+ * because content without English is shown in Chinese. */
 static bool has_time_word(const char *line, struct arena *arena)
 {
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
@@ -72,7 +73,8 @@ static bool has_time_word(const char *line, struct arena *arena)
     return false;
 }
 
-/* A number tells which urgency the line is about. A time in words may be about any of them. */
+/* Returns whether the line names a time limit that cannot be promised now. A number in the line
+ * identifies one urgency, whereas a time in words may refer to any of them. */
 static bool promises_too_much(const struct describer *by, const struct offer_news *news,
                               const struct request_kind *form, const char *line)
 {
@@ -135,7 +137,9 @@ static bool asks_for_time(const struct request_kind *form)
     }
     for (size_t i = 0; i < form->urgencies_len; i++) {
         if (form->urgencies[i].term.unit == TERM_SAME_DAY) {
-            return true; /* It offers a call by some hour, which may be after the staffed ones. */
+            /* This urgency promises a call by a certain hour, which may be after the staffed
+             * hours. */
+            return true;
         }
     }
     return false;

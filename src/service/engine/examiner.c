@@ -11,7 +11,7 @@
 #define LOG_MODULE "examiner"
 #include "base/log.h"
 
-/* A large database waits until the kiosks have caught up after the start. */
+/* After the start, the check of a large database is delayed until the kiosks have caught up. */
 constexpr int LARGE_DELAY_MS = 10 * MINUTE_S * 1000;
 constexpr int PAUSE_MS = DAY_S * 1000;
 
@@ -47,7 +47,7 @@ static void examine_once(struct examiner *self)
     }
 }
 
-/* Returns false if the thread must end. */
+/* Sleeps for `ms`, or until the thread is told to stop. Returns false if the thread must end. */
 static bool sleep_for(struct examiner *self, int64_t ms)
 {
     thread_lock(&self->thread);

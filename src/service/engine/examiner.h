@@ -9,15 +9,15 @@
 struct examiner;
 
 struct examiner_setup {
-    const char *db_path; /* must outlive the examiner, like env */
+    const char *db_path; /* db_path and env must outlive the examiner */
     const struct env *env;
     void (*found)(void *ctx); /* called on the thread after damage was noted; may be NULL */
     void *ctx;
 };
 
-/* Call examiner_end even if this fails. */
+/* Starts the thread that checks the database for damage. Call examiner_end even if this fails. */
 enum status examiner_start(const struct examiner_setup *setup, struct examiner **out) MUST_CHECK;
-/* Interrupts a search that is under way. NULL is allowed. */
+/* Stops the thread, interrupting a check for damage that is under way. `examiner` may be NULL. */
 void examiner_end(struct examiner *examiner);
 
 #endif

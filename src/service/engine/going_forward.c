@@ -24,26 +24,31 @@
 #define LOG_MODULE "hub"
 #include "base/log.h"
 
-#define META_NEWEST "newest_release"       /* that has started on this database */
-#define META_NEWEST_AT "newest_release_at" /* when it took over from another release */
-#define META_CHECKED "checked_restore"     /* the time of the last restore that was looked at */
-#define META_PENDING "mend_since"          /* `since` of a mending that is not done, or 0 */
-#define META_RUNNING "mend_running"        /* 1 from the start of an attempt to its end */
+/* the newest release that has started on this database */
+#define META_NEWEST "newest_release"
+#define META_NEWEST_AT "newest_release_at" /* when the newest release took over from another one   \
+                                            */
+#define META_CHECKED "checked_restore"     /* the time of the last restore that was checked */
+/* the time from which a pending repair must start, or 0 */
+#define META_PENDING "mend_since"
+#define META_RUNNING "mend_running" /* 1 while a repair attempt is running */
 
-/* A copy from before an upgrade bears no trace of the newer release. So each upgrade writes its
- * version into a file with this ending, which a restore leaves alone. */
+/* Each upgrade writes its version into a file with this ending, which a restore leaves alone. A
+ * backup from before the upgrade has no trace of the newer release. */
 #define RELEASE_ENDING ".release"
 
 enum {
-    /* The copy from before an upgrade is kept this long, so a restore replays no older op. */
+    /* The backup from before an upgrade is kept this long, so a restore never replays an op that is
+     * older. */
     REPLAYED_S = 30 * DAY_S,
-    /* systemd ends an attempt after this time, and the hub then starts without it. */
+    /* systemd ends a repair attempt after this time, and the hub then starts without the repair. */
     ATTEMPT_MAX_S = HOUR_S,
 };
 
 /* ---- the file of the newest release ---- */
 
-/* Gives "" if the hub has not been upgraded on this machine. */
+/* Reads the version in the release file. It is "" if the hub has not been upgraded on this
+ * machine. */
 static void read_release_file(const char *db, char out[META_VALUE_MAX])
 {
     SCOPED_ARENA arena = {};
@@ -56,7 +61,8 @@ static void read_release_file(const char *db, char out[META_VALUE_MAX])
     }
 }
 
-/* A full disk must not keep the hub from starting. */
+/* Records this release's version. A failure is only logged, because a full disk must not keep the
+ * hub from starting. */
 static void write_release_file(const char *db)
 {
     char path[PATH_MAX];
@@ -85,7 +91,8 @@ static bool can_read(struct store *store, const char *kind_word, const char *tex
     return true;
 }
 
-/* Returns the arrival of the first op that was parked as unreadable and can now be read, or 0. */
+/* Returns the arrival time of the first op that an older release parked (stored without effect) as
+ * unreadable and that this release can read, or 0. */
 static instant find_first_parked(struct store *store)
 {
     instant first = 0;
@@ -101,7 +108,8 @@ static instant find_first_parked(struct store *store)
     return first;
 }
 
-/* Whether an accepted publication of that time is missing, or in force only in part. */
+/* Returns whether a publication that was accepted between `from` and `to` is missing from the
+ * content, or applied only in part. */
 static bool lacks_publication(struct store *store, instant from, instant to)
 {
     return db_int(store->db, 0,
@@ -111,8 +119,9 @@ static bool lacks_publication(struct store *store, instant from, instant to)
                   "ii", from, to) != 0;
 }
 
-/* Returns since when the last restore may have replayed a newer release's ops, or 0. On a new
- * machine, the only sign of that is a publication which the restore could not apply. */
+/* Returns the time from which the last restore may have replayed ops that only a newer release
+ * understands, or 0 if there is no such risk. On a new machine, the only sign of that is a content
+ * publication which the restore could not apply. */
 static instant find_replayed(struct store *store, bool was_upgraded)
 {
     instant restored_at = notification_restored_at(store), since = restored_at - REPLAYED_S;
@@ -129,7 +138,8 @@ static void plan_mending(struct store *store, instant since)
     }
 }
 
-/* A restore stays unchecked until the newest release returns. Call it inside a batch. */
+/* Plans the repair that a restore may need. An older release skips this, so the restore stays
+ * unchecked until the newest release runs again. Call it inside a batch. */
 static void check_restore(struct store *store, const char *on_file, instant restored_at)
 {
     if (strverscmp(version_text, on_file) >= 0) {
@@ -150,7 +160,8 @@ enum status going_forward_note_restore(struct store *store, const char *db, inst
     return store_commit(store);
 }
 
-/* Call it inside a batch if this release is newer than the last one, and so can do better. */
+/* Plans a repair of what the previous release could not apply, and records the newest release. Call
+ * it inside a batch, if this release is newer than the one that ran last. */
 static enum status check_upgrade(struct store *store, const char *last)
 {
     char newest[META_VALUE_MAX] = "";
@@ -208,7 +219,8 @@ static void prove(struct store *store, const struct op *op, instant made_at,
     context->proof = context->by_staff ? PROOF_GENUINE : token_check_body(store, op->body);
 }
 
-/* A database that needs no mending stays exactly as it was. */
+/* Makes one attempt to rebuild the tables from the ops, in one transaction. A database that needs
+ * no repair stays exactly as it was. */
 static enum status try_mending(struct store *store, struct mending *mending)
 {
     enum status status = store_begin(store);
@@ -233,7 +245,8 @@ static enum status try_mending(struct store *store, struct mending *mending)
     return status;
 }
 
-/* Returns whether the rebuild has succeeded. */
+/* Repairs the tables by checking them against the ops, and returns whether that succeeded. The
+ * older release has applied no op that arrived before `since`. */
 static bool mend(struct store *store, instant since)
 {
     struct mending mending = {.since = since, .verdicts = json_object(), .prove = prove};

@@ -1,4 +1,4 @@
-/* The intent that adds words to a request, at a kiosk or from a phone. */
+/* The intent that adds a resident's remark to a filed request, at a kiosk or from a phone. */
 #ifndef SERVICE_INTENT_ADDITION_H
 #define SERVICE_INTENT_ADDITION_H
 
@@ -7,7 +7,8 @@
 
 enum { ADDITION_POINTS_MAX = MESSAGE_CHARACTERS };
 
-/* Sets the kind and the personal part for features/requests/additions.h. False: it is too long. */
+/* Sets the intent's kind and personal part for a remark (features/requests/additions.h). Returns
+ * false if the text is too long. */
 bool intent_compose_addition(const char *text, struct intent *out);
 
 #endif

@@ -15,7 +15,8 @@ bool sighting_needs_words(const struct request_kind *kind, const struct option *
     return false;
 }
 
-/* A problem inside a building is not the same as one in the next building. */
+/* Returns whether two reports are about the same problem at the same place. A problem inside a
+ * building is not the same as one in the next building. */
 bool sighting_is_alike(const struct catalogue *catalogue, const struct request_kind *kind,
                        const struct draft_sighting *seen, const struct sighting *other)
 {
@@ -54,7 +55,9 @@ enum crisis draft_find_crisis(const struct draft *draft, const struct request_ki
     return crisis;
 }
 
-/* An open report of the same thing is only sure to have the urgency that goes with that thing. */
+/* Returns whether the draft tells of danger, and so must be sent as a new request. An existing
+ * report of the same problem may have only that problem's usual urgency, so a more urgent draft
+ * must not join it. */
 bool sighting_tells_of_danger(const struct draft *draft, const struct request_kind *kind)
 {
     struct draft_sighting seen;

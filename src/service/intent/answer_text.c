@@ -14,7 +14,7 @@ static const char *own(const struct phrasing *as, struct text text)
     return text_in(text, as->lang);
 }
 
-/* With its road; a crossing by both roads. */
+/* Names a landmark together with its road, or a crossing by both its roads. */
 static const char *landmark_words(const struct phrasing *as, const struct road *road,
                                   const struct landmark *landmark)
 {
@@ -67,7 +67,7 @@ static const char *tapped_words(const struct phrasing *as, const struct draft_pl
     return arena_strdup(as->arena, words.data ? words.data : "");
 }
 
-/* Both, or the one that is there. */
+/* Joins two texts, or returns the one that is not empty. */
 static const char *join_two(const struct phrasing *as, const char *first, const char *second)
 {
     if (first[0] == '\0') {

@@ -14,10 +14,11 @@ struct phrasing {
 };
 
 const char *place_text(const struct phrasing *as, const struct draft_place *place);
-/* "": the question was not answered. */
+/* Returns the answer to the question at `index` in words, or "" if it was not answered. */
 const char *answer_text(const struct phrasing *as, const struct draft *draft,
                         const struct request_kind *kind, size_t index);
-/* Adds the questions and answers to a composed request. False: it grew too large. */
+/* Adds the questions and answers to a composed request. Returns false if the request becomes too
+ * large. */
 bool answer_text_attach(const struct phrasing *as, const struct draft *draft,
                         const struct request_kind *kind, struct intent *intent);
 

@@ -5,7 +5,8 @@
 #include "features/riders/content.h"
 #include "service/intent/intent.h"
 
-/* Adds the amenity to a request, in front of its other answers. False: it grew too large. */
+/* Adds the amenity to a request, in front of its other answers. Returns false if the request
+ * becomes too large. */
 bool intent_name_amenity(struct intent *intent, const struct amenity *amenity);
 
 #endif

@@ -23,7 +23,8 @@ bool draft_is_discreet(const struct draft *draft, const struct catalogue *catalo
            (kind != nullptr && request_is_discreet(catalogue, kind));
 }
 
-/* A question with the option `me` asks whom the errand is for. */
+/* Returns whether the answer says that the request is for another person. A question with the
+ * option `me` asks whom it is for. */
 static bool is_for_another(const struct field *field, const struct draft_answer *answer)
 {
     const struct option *me = field_find_option(field, "me");
@@ -31,8 +32,8 @@ static bool is_for_another(const struct field *field, const struct draft_answer 
            (answer->chosen & ~(UINT64_C(1) << (me - field->options))) != 0;
 }
 
-/* Returns the field that must be answered with her home, or -1. A form with two doors does not say
- * which is the visitor's. */
+/* Returns the index of the field that asks for the visitor's home address, or -1. It is also -1 if
+ * the form has two address fields, because either might be the visitor's. */
 static int find_door(const struct draft *draft, const struct request_kind *kind)
 {
     int found = -1, doors = 0;
@@ -50,7 +51,8 @@ static int find_door(const struct draft *draft, const struct request_kind *kind)
     return doors == 1 ? found : -1;
 }
 
-/* Returns the part of the card that serves as the name, or 0. */
+/* Returns which of the details saved on the card (`parts`) serves as the name that the form needs:
+ * CARD_SURNAME, CARD_FULL_NAME, or 0 for none. */
 static int choose_name(enum name_need need, int parts)
 {
     if (need == NAME_SURNAME && (parts & CARD_SURNAME) != 0) {
@@ -64,7 +66,8 @@ void draft_use_card(struct draft *draft, const struct catalogue *catalogue, int 
     struct draft_contact *contact = &draft->contact;
     bool uses = parts != 0;
     if (uses != draft->card.is_used) {
-        /* The review asks for the consent. A loan has none, so its own page does. */
+        /* With a card, consent is asked on the review page. A loan has no review page, so its
+         * separate consent page must still be shown. */
         contact->has_agreed = uses && draft->kind != DRAFT_LOAN;
     }
     if (uses || contact->choice == PHONE_CHOICE_CARD) {
@@ -72,7 +75,8 @@ void draft_use_card(struct draft *draft, const struct catalogue *catalogue, int 
     }
     int door = (parts & CARD_DOOR) != 0 ? find_door(draft, find_kind(draft, catalogue)) : -1;
     bool is_for_children = draft_is_for_children(draft, catalogue);
-    /* A sharer has another name, unless the card is hers or she books for a further child. */
+    /* A visitor who shares a phone number with another person does not get the card's name, unless
+     * the visitor holds the card or books for another child. */
     bool is_holder = uses && contact->name[0] == '\0' &&
                      (is_for_children || !draft->extras.is_sharer || draft->is_holders);
     draft->is_holders = draft->is_holders && uses;
@@ -86,7 +90,7 @@ void draft_use_card(struct draft *draft, const struct catalogue *catalogue, int 
                         draft->children[0][0] == '\0' && draft->seats == parts / CARD_CHILD};
 }
 
-/* Takes over the object. */
+/* Writes the object as JSON into *out, and releases it. Returns false if it does not fit. */
 static bool write_person(json_t *object, struct intent_person *out)
 {
     size_t len = json_dumpb(object, out->json, sizeof out->json - 1, JSON_COMPACT);
@@ -127,7 +131,8 @@ bool intent_use_card(struct intent *intent, const struct draft *draft,
     return write_person(person, &intent->person);
 }
 
-/* Returns whether the errand has that detail. */
+/* Copies the member `name` of `person` to `details` under the name `as`. Returns whether `person`
+ * has that detail. */
 static bool copy_text(const json_t *person, const char *name, json_t *details, const char *as)
 {
     return row_text(person, name)[0] != '\0' &&

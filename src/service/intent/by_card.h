@@ -6,26 +6,29 @@
 #include "service/intent/draft.h"
 #include "service/intent/intent.h"
 
-/* Whether the form is confidential, or must look like one that is. It never meets a card. */
+/* Returns whether the form is confidential, or must look like one that is. Such a form never uses a
+ * station card. */
 bool draft_is_discreet(const struct draft *draft, const struct catalogue *catalogue);
 
-/* Leaves to a card with these parts what the form asks and the visitor has not entered. With 0,
- * the form asks for all of it again, and for the consent. */
+/* Marks the details that the form asks for, and the visitor has not entered, as coming from a card
+ * that has these `parts`. If `parts` is 0, the form asks for all of them again, and for the
+ * consent. */
 void draft_use_card(struct draft *draft, const struct catalogue *catalogue, int parts);
-/* Asks the hub to fill in what the draft has left to the card. False: the envelope has no room. */
+/* Makes the intent ask the hub to fill in the details that come from the card. Returns false if the
+ * envelope has no room. */
 bool intent_use_card(struct intent *intent, const struct draft *draft,
                      const struct catalogue *catalogue, const char *card);
 
-/* Details that a visitor has just typed, as the envelope of a card. */
+/* The details that a visitor has just typed, in the form in which a card stores them. */
 struct card_details {
-    int parts; /* 0: there are none */
+    int parts; /* the set of details that are present; 0 if there are none */
     struct intent_person person;
 };
-/* Takes those of the `wanted` parts that were typed for this errand. */
+/* Copies those of the `wanted` details that the visitor typed for this booking or request. */
 void card_details_take(const struct intent *intent, const struct draft *draft,
                        const struct catalogue *catalogue, int wanted, struct card_details *out);
 void card_details_drop_door(struct card_details *details);
-/* One of the parts as it would be saved, or "". */
+/* Returns one of the details as it would be saved, or "". */
 const char *card_details_say(const struct card_details *details, int part, struct arena *arena);
 
 #endif

@@ -1,4 +1,4 @@
-/* The children's names in a draft (draft.h). */
+/* The functions of draft.h that handle the children's names in a booking's draft. */
 #include <string.h>
 
 #include "base/str.h"

@@ -34,8 +34,9 @@ static bool is_changeable(const struct ticket_reading *reading)
            ticket_is_ahead(reading);
 }
 
-/* The questions of a confidential form would tell it from its twin. A request whose kind staff have
- * changed no longer says which form it was filed with. */
+/* Returns whether the form's answers may be corrected. They may not if the questions would
+ * distinguish a confidential form from the ordinary one that disguises it. Nor may they after staff
+ * have changed the request's kind, because its original form is then unknown. */
 static bool offers_questions(const struct ticket_reading *reading)
 {
     const struct ticket_view *view = &reading->view;
@@ -135,7 +136,8 @@ void correction_begin(const struct ticket_reading *reading, const struct correct
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         draft->answers[i].is_settled = !correcting_includes(kind, item->field, &kind->fields[i]);
     }
-    draft->contact.choice = PHONE_CHOICE_NONE; /* A station card then fills in no door. */
+    /* This also keeps a station card from filling in an address. */
+    draft->contact.choice = PHONE_CHOICE_NONE;
 }
 
 bool correction_is_answered(const struct ticket_reading *reading,
@@ -150,7 +152,7 @@ static bool is_spoken(const struct ticket_reading *reading, const struct correct
     return draft->answers[get_index(reading, item->field)].note_s > 0;
 }
 
-/* ---- what she is told ---- */
+/* ---- what the visitor is told ---- */
 
 static enum correcting_effect find_effect(const struct ticket_reading *reading,
                                           const struct field *field)
@@ -207,7 +209,8 @@ static bool dump(const json_t *object, char *out, size_t size)
     return fits;
 }
 
-/* An alarm about her words needs the station, which a booking from a phone does not have. */
+/* Completes the correction's intent. For a booking it adds the station, which an alarm about the
+ * typed words needs and which a booking from a phone does not have. */
 static bool finish(const struct ticket_reading *reading, json_t *body, json_t *person,
                    const char *typed, struct intent *out)
 {
@@ -239,7 +242,8 @@ bool correction_compose_phone(const struct ticket_reading *reading, const char *
     if (former == nullptr) {
         json_object_set_new(body, "same_visit", json_integer(1));
     }
-    /* The desk's list of a booking's changes knows a new number by this. */
+    /* This marker tells the desk's list of a booking's changes that the phone number was
+     * changed. */
     (void)str_copy(out->move.who, sizeof out->move.who, RENAME_PHONE);
     return finish(reading, body, person, "", out);
 }
@@ -259,7 +263,7 @@ static void copy_answers(const struct ticket_reading *reading, const struct corr
     }
 }
 
-/* The crisis check and staff's lists read these words. */
+/* Joins the texts that the visitor typed, for the crisis check and the staff's lists. */
 static const char *join_typed(const struct ticket_reading *reading, const struct draft *draft)
 {
     const struct request_kind *form = correction_find_form(reading);
@@ -273,8 +277,9 @@ static const char *join_typed(const struct ticket_reading *reading, const struct
     return text_join(reading->arena, reading->lang, parts, n);
 }
 
-/* An answer leaves the open part if the new one is personal, or if its question no longer applies.
- * The second would give a personal answer away, so it is left out after one. */
+/* Lists the answers to remove from the request's unencrypted part: those whose new value is
+ * personal, and those whose question no longer applies. The latter are kept if the corrected answer
+ * is personal, because removing them would reveal it. */
 static json_t *list_drops(const struct ticket_reading *reading, const struct correction_item *item,
                           const struct draft *draft)
 {
@@ -294,7 +299,8 @@ static json_t *list_drops(const struct ticket_reading *reading, const struct cor
     return drops;
 }
 
-/* A follow-up that she is asked again and leaves empty keeps its earlier answer. */
+/* Lists the answers that the correction replaces. A follow-up question that is asked again and left
+ * empty keeps its earlier answer. */
 static json_t *list_replaced(const struct ticket_reading *reading,
                              const struct correction_item *item, const struct draft *draft)
 {
@@ -310,7 +316,8 @@ static json_t *list_replaced(const struct ticket_reading *reading,
     return ids;
 }
 
-/* Adds what a filing derives from these answers. */
+/* Adds to the op's body the values that filing a request derives from its answers, such as the area
+ * (grid) and the chosen problem. */
 static void put_headings(const struct ticket_reading *reading, const struct draft *draft,
                          json_t *body)
 {
@@ -341,7 +348,8 @@ static void put_headings(const struct ticket_reading *reading, const struct draf
     }
 }
 
-/* The answers are stored as a filing would store them, and so are as private as there. */
+/* Composes the corrected answers exactly as a new request would, so that the same ones are
+ * encrypted. */
 static bool compose_answers(const struct ticket_reading *reading,
                             const struct correction_item *item, const struct draft *draft,
                             const char *typed, bool has_recording, struct intent *out)
@@ -383,7 +391,8 @@ static bool compose_answers(const struct ticket_reading *reading,
     return finish(reading, body, person, typed, out);
 }
 
-/* All of a booking's answers are personal, so the op's body only names the question. */
+/* Composes the correction of an answer on a booking's form. All of a booking's answers are personal
+ * and so encrypted, and the op's body only names the question. */
 static bool compose_event_answer(const struct ticket_reading *reading,
                                  const struct correction_item *item, const struct draft *draft,
                                  const char *typed, struct intent *out)

@@ -14,7 +14,8 @@ unsigned field_find_halves(const struct field *field, const struct catalogue *ca
 static int32_t days_to_contact(const struct field *field, const struct catalogue *catalogue,
                                const char *station, day_number today)
 {
-    /* An answer holds only so many half days, and two weeks of them must be left to choose from. */
+    /* An answer can hold only FIELD_HALFDAYS_MAX half days. The wait is capped so that two weeks of
+     * them remain to choose from. */
     enum { WAIT_DAYS_MAX = FIELD_HALFDAYS_MAX / 2 - HALFDAYS_DAYS_MAX - 1 };
     if (field->contact_days <= 0) {
         return -1;
@@ -37,7 +38,8 @@ size_t field_list_days(const struct field *field, const struct catalogue *catalo
 {
     size_t n = 0;
     int32_t ahead = 0, contact = days_to_contact(field, catalogue, station, today);
-    /* If staff return only after the last day, the first day that is possible then is offered. */
+    /* At least one day is offered. If staff return only after the question's last day, it is the
+     * first possible day after that. */
     bool must_offer = true;
     const struct station *found = catalogue_find_station(catalogue, station);
     for (int32_t d = 0; d < FIELD_DAYS_MAX && (ahead <= field->max || must_offer); d++) {
@@ -78,7 +80,8 @@ uint64_t field_offer_halfdays(const struct field *field, const struct catalogue 
         }
         halves &= find_halves_ahead(d, second);
         offered |= halves << (2 * d);
-        /* A day that is over counts among the days, unless nothing would be left. */
+        /* A day whose morning and afternoon have both passed still counts towards the number of
+         * days offered, unless no day would remain. */
         left -= halves != 0 || left > 1;
     }
     return offered;

@@ -6,11 +6,13 @@
 
 enum { FIELD_DAYS_MAX = 201, FIELD_HALFDAYS_MAX = 64 };
 
-/* The halves of a day in which the service comes: 1 for the morning, plus 2 for the afternoon. At a
- * station with a week, `working` means the times at which staff are there. A closure has none. */
+/* Returns the halves of a day in which the service comes: 1 for the morning, plus 2 for the
+ * afternoon. At a station with weekly hours, `working` means the staffed times. A closed day has
+ * none. */
 unsigned field_find_halves(const struct field *field, const struct catalogue *catalogue,
                            const char *station, day_number day);
-/* The first day whose halves can be offered, counted from today. It follows a promised contact. */
+/* Returns the first day, counted from today, whose morning or afternoon the question can offer. It
+ * comes after the day by which staff promise to contact the resident. */
 int32_t field_first_day(const struct field *field, const struct catalogue *catalogue,
                         const char *station, day_number today);
 /* Lists the days that a date question offers, and returns how many there are. */

@@ -26,7 +26,8 @@ static instant find_hour(const struct form_setting *setting, const struct option
                : 0;
 }
 
-/* This afternoon comes before tomorrow morning. Other options keep their places. */
+/* Sorts the options that name an hour by their due time, so that this afternoon comes before
+ * tomorrow morning. Other options keep their places. */
 static void sort_by_hour(const struct form_setting *setting, struct form_choice *choices, size_t n)
 {
     for (size_t i = 1; i < n; i++) {

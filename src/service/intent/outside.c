@@ -15,7 +15,8 @@
 #include "features/contacts/correcting_op.h"
 #include "service/intent/body.h"
 
-/* A form that is loaded again suggests another turn, and is still the same booking. */
+/* Writes the intent's body without a booking's time slot. A form that is reloaded may suggest
+ * another slot, and must still count as the same booking. */
 static void put_form(const struct intent *intent, struct buf *text)
 {
     if (intent->kind != OP_BOOK || intent->is_whole) {
@@ -47,7 +48,7 @@ void outside_make_ids(const struct outside_source *source, const struct intent *
 
 static void add_member(struct buf *body, const char *name, const char *value)
 {
-    body->len--; /* its closing brace */
+    body->len--; /* Remove the body's closing brace, so that members can be appended. */
     buf_printf(body, "%s\"%s\":", body->data[body->len - 1] == '{' ? "" : ",", name);
     buf_put_json(body, value);
     buf_putc(body, '}');
@@ -102,7 +103,8 @@ static enum status make_body(const struct outside_source *source, const struct i
     return OK;
 }
 
-/* Deriving a contact key is slow, so a further op takes that of the first. */
+/* Adds a further op to a booking. It reuses the first op's contact key, because deriving one is
+ * slow. */
 static enum status add_further(const struct outside_source *source, struct intent *intent,
                                struct outside_op *first)
 {
@@ -142,7 +144,9 @@ static enum status make_further(const struct outside_source *source, const struc
     if (status == OK && intent->person.collector[0] != '\0') {
         name_collector(intent, first->jot.ticket, one);
         status = add_further(source, one, first);
-        first->further[first->further_n - 1].proof = PROOF_GENUINE; /* It comes with the booking. */
+        /* The op that names who collects a child needs no slip token, because it is submitted
+         * together with the booking. */
+        first->further[first->further_n - 1].proof = PROOF_GENUINE;
     }
     xfree_wiped(one, sizeof *one);
     return status;

@@ -8,7 +8,9 @@
 
 constexpr int ATTEMPTS_MAX = 100;
 
-/* A booking may have been changed at a kiosk since. A claim whose wish was granted still holds. */
+/* Returns whether the existing ticket still matches what the form asks for. A booking may have been
+ * changed at a kiosk since. An offer to fulfil a posting of the public board still matches once it
+ * is completed. */
 static bool is_as_asked(const struct public_ticket *ticket, const struct intent *intent,
                         instant now)
 {
@@ -21,7 +23,8 @@ static bool is_as_asked(const struct public_ticket *ticket, const struct intent 
            (intent->file.posting[0] != '\0' && request_is_completed(view->status.state));
 }
 
-/* The first of several dates may have been refused. */
+/* Returns whether any date of the booking is still open. Checking only the first would not do,
+ * because it may have been refused. */
 static bool has_open_date(struct store *store, const char *ticket, instant now)
 {
     struct slip_date dates[BOOKING_DATES_MAX];
@@ -47,14 +50,17 @@ static bool still_holds(struct store *store, const struct jot *ids, const struct
         return false;
     }
     if (ids->ticket[0] == '\0') {
-        return true; /* It has joined a report, and only open reports can be chosen for that. */
+        /* The op has no ticket because it joined an existing report, and only an open report can be
+         * joined. */
+        return true;
     }
     struct public_ticket *ticket = arena_alloc(arena, sizeof *ticket);
     public_ticket_find(store, arena, ids->ticket, "", now, ticket);
     return ticket->access == ACCESS_NUMBER && is_as_asked(ticket, intent, now);
 }
 
-/* By chance, the number may belong to somebody else's ticket. */
+/* Returns whether the op's id or its ticket number is already in use. By chance, the ticket number
+ * may belong to another visitor's ticket. */
 static bool are_taken(struct store *store, const struct jot *ids)
 {
     struct verdict verdict;

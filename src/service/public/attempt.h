@@ -11,11 +11,15 @@
 
 enum public_attempt {
     ATTEMPT_NEW,
-    ATTEMPT_REPEATED, /* The hub has the op. It needs no confirmation code and is not counted. */
-    ATTEMPT_TOO_MANY, /* This form has been used up. */
+    /* The hub already has this op. The repeat needs no SMS confirmation code, and does not count as
+     * another submission. */
+    ATTEMPT_REPEATED,
+    ATTEMPT_TOO_MANY, /* This form has been submitted too many times. */
 };
 
-/* Replaces the source's seed with that of the attempt, which lies in the arena. */
+/* Decides whether a form posted from a phone is a new submission or a repeat, and replaces the
+ * source's seed, from which the op id is derived, with the one for that attempt. The new seed is
+ * allocated in the arena. */
 enum public_attempt public_attempt_choose(struct outside_source *source,
                                           const struct intent *intent, instant now,
                                           struct arena *arena);

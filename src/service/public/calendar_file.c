@@ -28,7 +28,8 @@ bool calendar_file_is_offered(const struct public_ticket *ticket, instant now)
     return ticket->access == ACCESS_CODE && !ticket->view.is_request && has_date;
 }
 
-/* A line has at most 75 bytes. It is folded between characters, which have up to four. */
+/* Appends an iCalendar property. A line has at most 75 bytes, so a longer one is folded between two
+ * UTF-8 characters, which have up to four bytes. */
 static void put_property(struct buf *out, const char *name, const char *text)
 {
     constexpr int FOLD_AFTER = 71;
@@ -66,7 +67,8 @@ static void put_times(struct buf *out, const struct ticket_reading *reading)
     const struct ticket_view *view = &reading->view;
     struct own_time own = own_time_find(reading->catalogue, BOOKED_TIME(view));
     put_time(out, "DTSTAMP", reading->now);
-    /* An entry needs a time, so without hers it spans the session. */
+    /* A calendar entry needs a time, so it spans the whole session if the visitor has no time
+     * slot. */
     put_time(out, "DTSTART", own.comes_at != 0 ? own.comes_at : view->starts_at);
     put_time(out, "DTEND", own.comes_at != 0 ? own.leaves_at : view->ends_at);
 }
@@ -80,7 +82,8 @@ static const char *say_fact(const struct ticket_reading *reading, enum msg label
                                        text_get(reading->lang, label), value));
 }
 
-/* The place has a property of its own. */
+/* Returns the event's facts as text for the calendar entry. The place is left out, because the
+ * entry has a separate property for it. */
 static const char *say_facts(const struct ticket_reading *reading, struct facts facts)
 {
     const char *all = "";
@@ -93,7 +96,8 @@ static const char *say_facts(const struct ticket_reading *reading, struct facts 
     return all;
 }
 
-/* Calendars are shared, and a hash of the ticket's short number would give that number away. */
+/* Derives the calendar entry's id from the op's id. Calendars are shared, and a hash of the short
+ * ticket number would give that number away. */
 static uint64_t make_id(struct store *store, const char *ticket)
 {
     uint64_t id = HASH_BEGIN;
@@ -107,7 +111,8 @@ static uint64_t make_id(struct store *store, const char *ticket)
     return id;
 }
 
-/* The id stays and the sequence grows, so a file that is added again replaces the old entry. */
+/* Appends the VEVENT for one booked date. Its UID stays the same and its SEQUENCE grows, so a file
+ * that is imported again replaces the old entry. */
 static void put_event(struct buf *out, uint64_t id, const struct station *station,
                       const struct ticket_reading *reading)
 {
@@ -132,7 +137,8 @@ static void put_event(struct buf *out, uint64_t id, const struct station *statio
                               say_fact(reading, MSG_TO_CALENDAR_PHONE,
                                        station != nullptr ? station->phone : ""),
                               text_get(lang, MSG_TO_CALENDAR_FIXED)));
-    /* A reminder appears on the locked screen, where others can see it. */
+    /* Add a reminder only if the programme is not confidential, because it appears on the locked
+     * screen, where others can see it. */
     if (ticket_shows_programme(reading)) {
         buf_puts(out, "BEGIN:VALARM\r\nACTION:DISPLAY\r\nTRIGGER:-PT1H\r\n");
         put_property(out, "DESCRIPTION", title);

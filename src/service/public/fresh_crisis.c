@@ -46,7 +46,8 @@ struct fresh_crisis fresh_crisis_find(struct store *store, const struct hub_keys
         catalogue_find_request(store_catalogue(store), row_text(body, "request"));
     found.urgency =
         kind != nullptr ? request_find_urgency(kind, row_text(body, "urgency")) : nullptr;
-    /* The page of a danger has its own numbers. */
+    /* A request with a dangerous urgency is skipped, because its page already shows emergency
+     * numbers. */
     if (str_equal(row_text(body, "via"), OUTSIDE_VIA_PHONE) &&
         (found.urgency == nullptr || !found.urgency->is_danger)) {
         json_auto_t *person = envelope_open(store, keys, op, nullptr);

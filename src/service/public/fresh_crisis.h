@@ -1,6 +1,6 @@
-/* Decides whether a ticket's page offers help because the resident has just sent words of a crisis
- * from a phone. The words are checked anew, so neither the address nor the database needs a
- * mark. */
+/* Decides whether a ticket's page offers crisis help because of words that the resident has just
+ * sent from a phone. The words are checked again each time, so neither the URL nor the database has
+ * to record the crisis. */
 #ifndef SERVICE_PUBLIC_FRESH_CRISIS_H
 #define SERVICE_PUBLIC_FRESH_CRISIS_H
 
@@ -12,7 +12,8 @@ struct fresh_crisis {
     const struct urgency *urgency; /* may be NULL */
 };
 
-/* Finds one only in the first minutes, because others may open the page later. */
+/* Looks for a crisis in the ticket's words, but only in the first minutes, because others may open
+ * the page later. */
 struct fresh_crisis fresh_crisis_find(struct store *store, const struct hub_keys *keys,
                                       const char *ticket, instant now);
 

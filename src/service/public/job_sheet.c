@@ -36,7 +36,7 @@ static json_t *load_filing(struct store *store, const char *ticket)
     return body;
 }
 
-/* NULL: there is none, or it is erased. */
+/* Decrypts the request's personal data. Returns NULL if there is none, or if it is erased. */
 static json_t *open_personal(const struct job_reader *reader, const char *ticket)
 {
     int64_t op =
@@ -60,7 +60,8 @@ static bool is_released(const json_t *filing, const struct field *place)
            (place->class == FIELD_CLASS_STAFF && row_int(filing, "picked") != 0);
 }
 
-/* Paper gets the chosen parts of a released place, and never typed words or a room. */
+/* Adds the place to the job's sheet. Of a personal place that staff have released, it includes only
+ * the parts chosen from lists, and never typed words or a room. */
 static void add_place(const struct job_reader *reader, const char *ticket, const json_t *filing,
                       const struct field *field, struct job_sheet *sheet)
 {
@@ -98,7 +99,8 @@ static void add_answers(const struct job_reader *reader, const char *ticket, con
     }
 }
 
-/* The answers belong to the form that was filed, also if staff have changed the kind since. */
+/* Reads the job's details. The answers are read by the form that was filed, even if staff have
+ * changed the request's kind since. */
 struct job_sheet job_sheet_read(const struct job_reader *reader, const struct job *job)
 {
     struct store *store = reader->store;
@@ -118,7 +120,8 @@ struct job_sheet job_sheet_read(const struct job_reader *reader, const struct jo
 
 /* ---- when the party comes ---- */
 
-/* `value` is a day, which may end in ".am" or ".pm". Returns the list's new length. */
+/* Adds a time that the resident chose to the list, and returns the list's new length. `value` is a
+ * day, which may end in ".am" or ".pm". */
 static size_t add_wish(const struct job_reader *reader, const char *value, struct job_time *out,
                        size_t n)
 {
@@ -194,7 +197,9 @@ size_t job_sheet_list_times(const struct job_reader *reader, const char *ticket,
 bool job_sheet_is_held(struct store *store, const struct job *job, instant now)
 {
     struct restore_loss loss;
-    (void)restore_loss_read(store, now, &loss); /* A loss that is too old to be shown counts too. */
+    /* The return value is ignored, because a loss that is too old to be shown to staff counts here
+     * too. */
+    (void)restore_loss_read(store, now, &loss);
     return loss.restored_at != 0 && (!loss.is_counted || loss.others > 0) &&
            job->passed_at <= loss.to &&
            db_int(store->db, 0,
@@ -204,7 +209,8 @@ bool job_sheet_is_held(struct store *store, const struct job *job, instant now)
 
 /* ---- the resident ---- */
 
-/* A form may ask for the flat in words, and no key says so. Her other words are for staff alone. */
+/* Returns a typed answer only if its question asks for the flat, which must be inferred from the
+ * question's label. The resident's other typed words are only for staff. */
 static const char *say_typed_door(const struct job_reader *reader, const struct field *field,
                                   const json_t *personal)
 {

@@ -64,7 +64,7 @@ const char *report_code_make_link(struct store *store, const struct report_code 
     return arena_printf(arena, "%s" REPORT_PATH "%s", url, text);
 }
 
-/* The comparison takes the same time wherever the two differ. */
+/* Verifies the signature in a poster's report code, in constant time. */
 static bool is_signed(const struct hub_keys *keys, const struct report_code *code)
 {
     struct report_code right;
@@ -76,7 +76,8 @@ static bool is_signed(const struct hub_keys *keys, const struct report_code *cod
     return difference == 0;
 }
 
-/* A rider reports to the station whose kiosk made the card. */
+/* Checks the report code of a rider's card, and fills *out. The rider's reports go to the station
+ * whose kiosk made the card. */
 static enum report_code_state check_card(struct store *store, instant now,
                                          struct report_origin *out)
 {

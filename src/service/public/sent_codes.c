@@ -37,7 +37,8 @@ bool sent_codes_may_probe(struct store *store, const char *station, instant now)
                   "iiss", now - PROBE_GAP_S, now, CODE_TEXT_TOPIC, station) == 0;
 }
 
-/* The time is a part of the mark, so the log does not show which codes went to the same number. */
+/* Derives the identifier of one sent confirmation code from the phone number and the time. Because
+ * it includes the time, the log does not show which codes went to the same phone number. */
 static void make_mark(const struct hub_keys *keys, const char *phone, instant at,
                       char out[PHONE_MARK_SIZE])
 {
@@ -61,7 +62,7 @@ void sent_codes_find(struct store *store, const struct hub_keys *keys, const cha
                      instant now, struct sent_codes *out)
 {
     *out = (struct sent_codes){};
-    /* The expression keeps the search on the index of the time. */
+    /* The expression topic || '' keeps the planner on the index of the time. */
     struct query *query = db_query(store->db,
                                    "SELECT key, happened_at, state FROM notification"
                                    " WHERE created_at BETWEEN ?1 AND ?2 AND topic || '' = ?3"
@@ -120,7 +121,8 @@ bool sent_codes_add(struct store *store, const struct hub_keys *keys, const char
     if (!code_text_queue(store, keys, station, phone, now)) {
         return false;
     }
-    /* The row loses its number when the text has gone, so it is found again by its key. */
+    /* The row's phone number is erased once the text is sent, so give the row a key by which it can
+     * be found again. */
     make_mark(keys, phone, now, mark);
     (void)snprintf(key, sizeof key, KEY_START "%s", mark);
     db_run(store->db,

@@ -39,7 +39,9 @@ static bool is_current(struct store *store, const char *number, instant now,
 struct search {
     struct store *store;
     instant now;
-    const struct short_code_second *second; /* NULL: the code is enough */
+    /* The ticket number or phone number that the ticket must also match, or NULL if the short code
+     * is enough. */
+    const struct short_code_second *second;
     int found;
     struct slip_match match;
     enum verdict_code verdict;
@@ -103,8 +105,8 @@ bool short_code_find_with(struct store *store, const struct hub_keys *keys, uint
                 (struct slip_keys){.hub = keys}, "", code, out);
 }
 
-/* Returns the code in groups of two digits, or NULL if its length is wrong. Two groups of four
- * would look like a telephone number. */
+/* Returns the short code in groups of two digits, or NULL if its length is wrong. Two groups of
+ * four would look like a telephone number. */
 const char *short_code_show(struct arena *arena, const char *digits)
 {
     return strlen(digits) != NUMBER_SHORT_DIGITS

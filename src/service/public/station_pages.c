@@ -1,5 +1,5 @@
-/* Also the staff page that lists the addresses, so that staff can share them in residents' groups.
- */
+/* Implements station_pages.h, and the staff page that lists the URLs of a station's phone pages, so
+ * that staff can share them in residents' chat groups. */
 #include "service/public/station_pages.h"
 
 #include <string.h>
@@ -32,8 +32,8 @@ bool station_page_is_offered(const struct station *station, enum station_page pa
     return (station->not_on_phone & 1U << page) == 0;
 }
 
-/* The setting is in capitals for QR codes, but chat apps recognise addresses in small letters. A
- * path keeps its capitals. */
+/* The setting public_url is in capitals for QR codes, but chat apps recognise links only in small
+ * letters. The host is therefore lowered, and the path keeps its capitals. */
 const char *station_page_link_home(struct store *store, const char *station, struct arena *arena)
 {
     char url[META_VALUE_MAX];

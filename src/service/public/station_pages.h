@@ -4,10 +4,11 @@
 
 #include "core/content/catalogue/catalogue.h"
 
-/* A page's path is this, the station's id, and then "/" and the page's word. */
+/* A phone page's path is this prefix, the station's id, "/" and the page's name
+ * (station_page_word). */
 #define STATION_PAGES_PATH "/S/"
-/* The page with the tickets that a phone keeps. It also leads from a phone number to its bookings.
- */
+/* The name of the page that lists the tickets remembered by a phone's browser. It also finds the
+ * bookings of a phone number. */
 #define STATION_MINE_WORD "mine"
 
 struct store;

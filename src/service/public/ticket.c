@@ -41,7 +41,8 @@ static bool read_view(struct store *store, struct arena *arena, const char *numb
     if (!is_known) {
         return false;
     }
-    /* A booking may be for a neighbouring station's activity, or come from no kiosk. */
+    /* A booking's station is that of its event, because the booking may have been made at another
+     * station's kiosk, or at none. */
     const struct series *series =
         out->view.is_request ? nullptr : retired_find_bookable(store, out->view.programme, arena);
     out->station = series != nullptr ? catalogue_find_station(catalogue, series->station) : nullptr;
@@ -54,7 +55,8 @@ static bool read_view(struct store *store, struct arena *arena, const char *numb
     return true;
 }
 
-/* A retired kiosk's key may be in other hands, so it proves only tickets that the hub has. */
+/* Verifies a slip's token. A retired kiosk's key may have been stolen, so its tokens are accepted
+ * only for tickets that the hub already has. */
 static enum token_proof check_token(struct store *store, const char *number, const char *token,
                                     bool is_known)
 {
@@ -116,7 +118,7 @@ void public_ticket_find(struct store *store, struct arena *arena, const char *re
     size_t len = strcspn(reference, ".");
     const char *token = reference + len + (reference[len] == '.');
     *out = (struct public_ticket){.access = ACCESS_UNKNOWN};
-    /* A typed number may have dashes and spaces. */
+    /* A typed ticket number may have dashes and spaces. */
     if (len > 2 * TICKET_SIZE || !number_parse(arena_strndup(arena, reference, len), out->number)) {
         return;
     }
@@ -131,7 +133,8 @@ void public_ticket_find(struct store *store, struct arena *arena, const char *re
         return;
     }
     out->dates_n = proof == PROOF_GENUINE ? query_dates(store, out->number, out->dates) : 0;
-    if (out->dates_n > 0) { /* also where the first date was refused */
+    /* A slip with several dates is found even if its first date was refused. */
+    if (out->dates_n > 0) {
         is_known = read_view(store, arena, choose_date(out, date, now), out);
     }
     if (!is_known) {

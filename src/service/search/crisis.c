@@ -8,13 +8,15 @@
 #include "service/search/health_answer.h"
 #include "service/search/transcript.h"
 
-/* How many characters, syllables or English words may be between two slots that ~ joins. */
+/* The most characters, syllables or English words between two parts of a rule that are joined with
+ * ~ in crisis.txt. */
 constexpr int NEAR_UNITS = 6;
 
 struct reading {
     struct crisis_spans *spans;
-    bool *has_set;         /* by set: one of its words was found */
-    uint64_t after_things; /* the positions that follow a word of SET_THING */
+    bool *has_set; /* for each set of words, whether one of them was found */
+    /* a bit mask of the positions in the text that directly follow a word of SET_THING */
+    uint64_t after_things;
 };
 
 static const uint16_t *sets_of(const struct crisis_word *word)
@@ -47,7 +49,9 @@ static bool hides(const struct crisis_span *other, const struct crisis_span *spa
            !other->is_faint && is_in_set(other, SET_HARMLESS);
 }
 
-/* A syllable within the text may be the end of another word, as fang is in chufang. */
+/* Returns whether `other` is a negation directly before `span`. An uncertain match counts only at
+ * the start of the text, because elsewhere a syllable may end another word, as fang does in
+ * chufang. */
 static bool negates(const struct crisis_span *other, const struct crisis_span *span)
 {
     return other->end == span->start && (!other->is_faint || other->start == 0) &&
@@ -55,7 +59,8 @@ static bool negates(const struct crisis_span *other, const struct crisis_span *s
            !is_in_set(span, SET_SETTLED);
 }
 
-/* A word with a slip may reach a character beyond the phrase. */
+/* Returns whether the certain match `other` covers `span`. For an uncertain `span` an overlap is
+ * enough, because a word with a typo may reach one character beyond the phrase. */
 static bool covers(const struct crisis_span *other, const struct crisis_span *span)
 {
     bool overlaps = other->start < span->end && span->start < other->end;
@@ -104,7 +109,9 @@ static void drop_spans(struct crisis_spans *spans,
 
 /* ---- rules ---- */
 
-/* Returns the ends of the set's words that begin at one of these positions. */
+/* Returns a bit mask of the positions in the text at which a word of `set` ends, counting only
+ * words that begin at a position in the mask `starts`. Uncertain matches count only if
+ * `may_be_faint`. */
 static uint64_t follow_set(const struct reading *reading, size_t set, uint64_t starts,
                            bool may_be_faint)
 {
@@ -139,7 +146,8 @@ static uint64_t skip_units(const struct crisis_spans *spans, uint64_t positions)
     return near;
 }
 
-/* Returns the starts of the single syllables of pinyin that no word of SET_DONE follows. */
+/* Returns a bit mask of the positions at which a word of `set` was matched only as a single
+ * uncertain pinyin syllable, with no word of SET_DONE after it. */
 static uint64_t find_bare_syllables(const struct reading *reading, size_t set)
 {
     uint64_t bare = 0, other = 0;
@@ -154,8 +162,9 @@ static uint64_t find_bare_syllables(const struct reading *reading, size_t set)
     return bare & ~other;
 }
 
-/* Returns the positions at which the chain ends. A faint word is no reason to withhold help. A bare
- * syllable says too little to end a chain, unless it directly follows the word before it. */
+/* Returns the positions at which a chain of a rule's words ends. An uncertain word never vetoes a
+ * rule. A lone syllable says too little to end a chain, unless it directly follows the word before
+ * it. */
 static uint64_t follow_chain(const struct reading *reading, const struct crisis_rule *rule,
                              const struct crisis_slot *chain, size_t len)
 {
@@ -181,7 +190,8 @@ static bool has_word(const struct reading *reading, size_t set)
     return follow_set(reading, set, UINT64_MAX, false) != 0;
 }
 
-/* Whether the text only names the crisis, whose words end at these positions, as a subject. */
+/* Returns whether the text merely mentions the crisis as a topic, instead of reporting one. `ends`
+ * are the positions at which the crisis's words end. */
 static bool is_only_subject(const struct reading *reading, uint64_t ends)
 {
     bool has_happened = follow_set(reading, SET_DONE, ends, true) != 0 ||
@@ -207,7 +217,7 @@ static bool rule_holds(const struct reading *reading, const struct crisis_rule *
     return rule->is_sure || !is_only_subject(reading, all_ends);
 }
 
-/* The last three are health answers. */
+/* The kinds of text to check. The last three are answers about health (health_answer.h). */
 enum text_sort {
     TEXT_TYPED,
     TEXT_HEARD,
@@ -237,11 +247,13 @@ static enum crisis find_crisis(const char *text, enum text_sort sort)
             reading.has_set[sets_of(word)[k]] = true;
         }
     }
-    /* A word such as "risk" describes the condition, and does not make the rest a mere subject. */
+    /* In a health answer about something that is happening, a word such as "risk" describes the
+     * condition. It must not turn the text into a mere mention of a topic. */
     reading.has_set[SET_TALK] &= sort != TEXT_HAPPENING;
     reading.after_things =
         skip_fillers(&reading, follow_set(&reading, SET_THING, UINT64_MAX, false));
-    /* A fraud's story often has an accident in it, so only a wish to die overrules a fraud. */
+    /* Once a fraud is found, only self-harm overrides it, because a fraudster's story often has an
+     * accident in it. */
     for (size_t i = 0; i < crisis_rules_len && !crisis_is_danger(crisis); i++) {
         const struct crisis_rule *rule = &crisis_rules[i];
         bool counts = (crisis == CRISIS_NONE || rule->crisis == CRISIS_SELF_HARM) &&
@@ -278,8 +290,8 @@ enum crisis crisis_find_in_health_answer(const char *typed, struct health_signs 
     return find_crisis(typed, signs.has_occasion ? TEXT_STANDING_WITH_OCCASION : TEXT_STANDING);
 }
 
-/* The characters are tried first, so that a harmless word that only sounds alike hides no crisis.
- */
+/* Finds a crisis in a speech transcript. Each part is matched by its characters first and by their
+ * sound second, so that a harmless word that only sounds alike hides no crisis. */
 enum crisis crisis_find_heard(const char *transcript)
 {
     constexpr int PARTS_MAX = 33;
@@ -295,7 +307,8 @@ enum crisis crisis_find_heard(const char *transcript)
 
 /* ---- the help ---- */
 
-/* Only 110, 119 and 120 are answered at all hours, so every crisis has one of them. */
+/* The help for each kind of crisis. Only the emergency numbers 110, 119 and 120 are answered at all
+ * hours, so every crisis has one of them. */
 static const struct crisis_help helps[CRISIS_COUNT] = {
     [CRISIS_SELF_HARM] = {"self_harm",
                           MSG_CRISIS_NOT_ALONE,

@@ -35,8 +35,8 @@ static inline enum crisis crisis_pick(enum crisis first, enum crisis second)
     return crisis_is_danger(first) || second == CRISIS_NONE ? first : second;
 }
 
-/* The text may be any bytes. Only as much is read as a search can have; crisis_form.h reads more.
- */
+/* Finds a crisis in the text, which may be any bytes. It reads only the length of a search;
+ * crisis_form.h handles longer texts. */
 enum crisis crisis_find(const char *typed);
 
 enum { CRISIS_LINES_MAX = 2 };
@@ -49,13 +49,16 @@ struct crisis_help {
         enum msg purpose;
     } lines[CRISIS_LINES_MAX];
     size_t lines_len;
-    /* The sentence below the numbers. The page completes MSG_CRISIS_ALSO_DUTY with the duty phone,
-     * MSG_CRISIS_BY_TEXT with the police's number, and MSG_CRISIS_HERE with the address. */
+    /* The sentence below the phone numbers. The page completes MSG_CRISIS_ALSO_DUTY with the duty
+     * phone, MSG_CRISIS_BY_TEXT with the police's SMS number, and MSG_CRISIS_HERE with the
+     * address. */
     enum msg note;
-    bool is_red; /* Bystanders notice red, so the more private crises are shown calmly. */
+    /* Whether the help is shown in red. Bystanders notice red, so the more private crises are shown
+     * in calmer colours. */
+    bool is_red;
 };
 
-/* Not for CRISIS_NONE. */
+/* Returns the phone numbers and advice for a crisis, which must not be CRISIS_NONE. */
 const struct crisis_help *crisis_find_help(enum crisis crisis);
 
 #endif

@@ -14,10 +14,11 @@
 #include "service/search/transcript.h"
 #include "service/search/typed.h"
 
-/* A long text is read in parts. */
+/* A long text is checked in parts, and at most this many. */
 constexpr int PARTS_MAX = 16;
 
-/* `signs` is NULL unless the text is a health answer. */
+/* Finds a crisis in a text of any length, one part at a time. `signs` is NULL unless the text
+ * answers a question about health. */
 static enum crisis find_in_parts(const char *text, const struct health_signs *signs)
 {
     enum crisis crisis = CRISIS_NONE;
@@ -76,7 +77,8 @@ static enum crisis find_in_answers(const json_t *person, enum crisis (*find)(con
                     find(row_text(person, BOOKING_ANSWERS_OLD_TEXT)));
     json_object_foreach(json_object_get(person, "fields"), id, value)
     {
-        /* A chosen option is a string too, but its name follows the question in `shown`. */
+        /* Only typed text is checked. A chosen option is a string too, but differs in having its
+         * name after the question in `shown`. */
         bool is_typed = json_is_string(value) &&
                         json_array_size(json_object_get(json_object_get(person, "shown"), id)) < 2;
         const char *text = is_typed ? json_string_value(value) : row_text(value, "words");

@@ -1,5 +1,5 @@
-/* assets/search/crisis.txt as crisis_table.py compiles it. That file explains the terms. Private to
- * this folder. */
+/* The tables that crisis_table.py compiles from assets/search/crisis.txt, which explains the terms.
+ * Private to this folder. */
 #ifndef SERVICE_SEARCH_CRISIS_TABLE_H
 #define SERVICE_SEARCH_CRISIS_TABLE_H
 
@@ -9,18 +9,19 @@
 
 /* A Chinese character, or a run of letters or digits. */
 struct crisis_symbol {
-    uint32_t point;   /* 0 for a run */
+    uint32_t point;   /* the character's code point; 0 for a run */
     uint16_t letters; /* an offset in crisis_letters */
     bool is_prefix;
 };
 
-/* The numbers of its symbols begin at crisis_numbers[first], and those of its sets follow them. */
+/* One word of the table. The indexes of its symbols begin at crisis_numbers[first], and the indexes
+ * of the word sets that it belongs to follow them. */
 struct crisis_word {
     uint32_t first;
     uint8_t symbols_len, sets_len;
 };
 
-/* The classes that have a meaning of their own are the first sets. */
+/* The first sets are the word classes of crisis.txt that the code treats specially. */
 enum {
     SET_HARMLESS,
     SET_NEGATION,
@@ -38,7 +39,8 @@ enum {
     SET_SYMPTOM
 };
 
-/* How a slot is joined to the one before it. The first three begin a chain. */
+/* How a slot of a rule, which matches any word of one set, is joined to the slot before it. The
+ * first three values begin a new chain of slots. */
 enum crisis_join { JOIN_AND, JOIN_UNLESS, JOIN_WHOLE, JOIN_NEXT, JOIN_NEAR };
 
 struct crisis_slot {
@@ -48,7 +50,7 @@ struct crisis_slot {
 
 struct crisis_rule {
     enum crisis crisis;
-    uint16_t first, len; /* in crisis_slots */
+    uint16_t first, len; /* the rule's range in crisis_slots */
     bool is_sure, is_loose, is_of_people, may_be_standing;
 };
 

@@ -7,11 +7,12 @@ import re
 import sys
 from pathlib import Path
 
-# In the order of the SET_ constants.
+# The word classes of crisis.txt that the C code treats specially, in the order of the SET_
+# constants in crisis_table.h.
 SPECIAL = ('@harmless', '@negation', '@filler', '@talk', '@settled', '@now', '@done', '@written',
            '@thing', '@plain', '@standing', '@happening', '@occasion', '@symptom')
 JOINS = {'+': 'AND', '-': 'UNLESS', '=': 'WHOLE', '>': 'NEXT', '~': 'NEAR'}
-# In the order of the flags of struct crisis_rule.
+# The characters that flag a rule in crisis.txt, in the order of the flags of struct crisis_rule.
 MARKS = ('!', '?', '*', '%')
 SYMBOL = r'[\u4e00-\u9fff]|[a-z]+\*?|[0-9]+'
 
@@ -46,7 +47,8 @@ def read_words(tokens: list[str], classes: dict[str, frozenset[Word]]) -> frozen
 
 
 def read_slots(tokens: list[str], classes: dict[str, frozenset[Word]]) -> list[Slot]:
-    """Splits a rule at its signs."""
+    """Splits a rule's tokens into slots at its operators (JOINS), and returns each slot's operator
+    and words."""
     parts: list[list[str]] = []
     for token in tokens if tokens[0] == '=' else ['+', *tokens]:
         if token in JOINS:
@@ -56,7 +58,8 @@ def read_slots(tokens: list[str], classes: dict[str, frozenset[Word]]) -> list[S
 
 
 def read_file(path: str) -> tuple[list[frozenset[Word]], list[Rule]]:
-    """Returns the special classes and the rules, each with its section and marks."""
+    """Parses crisis.txt. Returns the words of the SPECIAL classes, and the rules, each with its
+    section, its flag characters (MARKS) and its slots."""
     classes: dict[str, frozenset[Word]] = {}
     rules, section = [], ''
     text = re.sub(r'(?m)^#.*\n', '', Path(path).read_text(encoding='utf-8'))

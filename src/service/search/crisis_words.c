@@ -10,17 +10,20 @@
 #include "service/search/words.h"
 
 enum {
-    SOUNDS_MAX = 16,     /* that begin at one position */
-    ACCENT_LEAST = 3,    /* characters of a word in which z for zh and the like is forgiven */
-    HOMOPHONE_LEAST = 4, /* characters of a word in which a wrong character is forgiven */
-    EXTRA_LEAST = 4,     /* symbols of a word in which an extra one is forgiven */
-    STRAY_RUN_LEAST = 9, /* letters of a run that is pinyin although one letter fits no syllable */
-    TYPO_LEAST = 8,      /* letters of an English word in which a typo is forgiven */
+    SOUNDS_MAX = 16, /* the most syllables that can begin at one position */
+    /* the least length, in characters, of a word in which confusing similar sounds, such as z and
+     * zh, is forgiven */
+    ACCENT_LEAST = 3,
+    HOMOPHONE_LEAST = 4, /* the least characters of a word in which a wrong character is forgiven */
+    EXTRA_LEAST = 4,     /* the least symbols of a word in which an extra one is forgiven */
+    /* the least letters of a run that counts as pinyin although one letter fits no syllable */
+    STRAY_RUN_LEAST = 9,
+    TYPO_LEAST = 8, /* the least letters of an English word in which a typo is forgiven */
     STRAY_COST = POSITIONS
 };
 
 struct sound {
-    uint16_t name; /* in tone_names */
+    uint16_t name; /* an index into tone_names */
     uint8_t end;
     enum slip slip;
 };
@@ -39,9 +42,12 @@ struct reader {
     char letters[POSITIONS];
     struct place places[POSITIONS];
     uint64_t run_starts;
-    uint64_t *sound_starts;  /* by sound */
-    uint64_t *symbol_starts; /* by symbol */
-    struct symbol *readings; /* by symbol */
+    /* for each pinyin syllable, a bit mask of the positions in the text at which it starts */
+    uint64_t *sound_starts;
+    /* for each symbol of the crisis table, a bit mask of the positions in the text at which it
+     * starts */
+    uint64_t *symbol_starts;
+    struct symbol *readings; /* indexed by symbol */
     char (*plain_names)[SPELT_MAX + 1];
     const struct sound_parts *heard; /* NULL unless the text is a transcript */
 };
@@ -93,8 +99,8 @@ static void split_run(const char *letters, size_t len, int *cost, uint8_t *lengt
     }
 }
 
-/* Only the splits with the fewest syllables count, so that xiang does not contain xi. Returns the
- * positions at which the units of the run end. */
+/* Splits a run of letters into pinyin syllables, and returns the positions at which they end. Only
+ * the splits with the fewest syllables count, so that xiang does not contain xi. */
 static uint64_t read_run(struct reader *reader, size_t start, size_t len)
 {
     int cost[POSITIONS];
@@ -205,7 +211,8 @@ static void find_symbols(struct reader *reader)
 
 /* ---- words ---- */
 
-/* The positions up to which the beginning of a word matches: exactly, and with one slip. */
+/* Bit masks of the positions in the text up to which the beginning of a word matches: exactly, and
+ * with one typing error. */
 struct reach {
     uint64_t exact, slipped;
 };
@@ -249,7 +256,7 @@ static struct reach follow_symbol(const struct reader *reader, struct reach from
     return to;
 }
 
-/* Returns the positions after the characters and English words that begin at these. */
+/* Advances each of the positions past the character or English word that begins there. */
 static uint64_t skip_token(const struct reader *reader, uint64_t positions)
 {
     uint64_t after = 0;
@@ -323,8 +330,9 @@ static int doubt_character(const struct reader *reader, size_t at, size_t symbol
     return least;
 }
 
-/* Returns by how many bits the text becomes more like Chinese with the word put in. 夹爆 gains
- * by becoming 家暴, but 相似 loses by becoming 想死. */
+/* Returns by how many bits the transcript becomes more likely as Chinese if the crisis word
+ * replaces the characters at `start`. 夹爆 gains by becoming 家暴, but 相似 loses by becoming
+ * 想死. */
 static int measure_gain(const struct reader *reader, const struct crisis_word *word, size_t start)
 {
     constexpr int AROUND = 2;
@@ -342,8 +350,9 @@ static int measure_gain(const struct reader *reader, const struct crisis_word *w
     return segment_measure_cost(heard, n) - segment_measure_cost(meant, n);
 }
 
-/* Returns whether other characters stand for the word. They may differ more if they make little
- * sense as they are, or if the word is long. */
+/* Returns whether the transcript's characters at `start` are probably this crisis word, misheard.
+ * Their sound may differ more from the word's if they make little sense as they are, or if the word
+ * is long. */
 static bool find_misheard_word(struct reader *reader, const struct crisis_word *word, size_t start)
 {
     constexpr int CREDIT_PER_CHARACTER = 3;

@@ -116,7 +116,8 @@ static uint32_t symbol_of(struct build *build, const struct token *token)
     return symbol;
 }
 
-/* A character is also found by the syllable that the content's readings give it. */
+/* Adds the pronunciation that the content gives for a word to the symbols of its characters, so
+ * that they are also found by those syllables. */
 static void add_reading(struct build *build, const struct word_reading *reading)
 {
     const char *at = reading->word, *end = at + strlen(at), *pinyin = reading->pinyin;
@@ -188,7 +189,8 @@ static void add_item_texts(struct build *build, const struct search_item *item, 
     add_text(build, item->more, SOURCE_MORE, owner);
 }
 
-/* Both languages list the items in the same order, but one of them may lack some. */
+/* Finds an item in the index, starting the search at `from`. Both languages list the items in the
+ * same order, but one of them may lack some. */
 static size_t find_item(const struct search_index *index, const struct search_item *item,
                         size_t from)
 {
@@ -223,7 +225,8 @@ static void add_items(struct build *build, const struct catalogue *catalogue, co
     }
 }
 
-/* The index outlasts the day, so the results check the dates. */
+/* Returns whether any notice belongs on the station's public board. Dates are ignored here, because
+ * the index lives longer than a day; they are checked for each result. */
 static bool may_have_board(const struct catalogue *catalogue, const char *station)
 {
     for (size_t i = 0; i < catalogue->notices_len; i++) {

@@ -16,14 +16,14 @@ struct symbol {
     uint32_t point;                     /* 0 for a stem */
     uint16_t sounds[SYMBOL_SOUNDS_MAX]; /* indices into tone_names, the usual reading first */
     uint8_t sounds_n;
-    bool is_filler;  /* says nothing by itself */
+    bool is_filler;  /* the symbol means nothing by itself */
     bool is_skipped; /* a word such as "the", which is left out of all other phrases */
 };
 
 /* A character, a word as it is written, or a stem, with its symbol. */
 struct spelling {
     const char *text;
-    uint32_t symbol, next; /* next: in its bucket */
+    uint32_t symbol, next; /* `next` is the next spelling in the same hash bucket */
     uint8_t len;
     bool is_stem;
 };
@@ -45,12 +45,15 @@ enum source {
 
 /* An entry of a list, or a text from one punctuation mark to the next. */
 struct phrase {
-    uint32_t first, len; /* in units */
-    uint32_t owner;      /* an item; from SOURCE_WORD on a subject; or 2 * pair + side */
+    uint32_t first, len; /* a range in the index's `units` */
+    /* What the phrase belongs to: the index of an item, or of a subject if `source` is SOURCE_WORD
+     * or later. For SOURCE_PAIR it is 2 * the pair's index + its side (0 or 1). */
+    uint32_t owner;
     enum source source;
 };
 
-/* How well an item serves a subject: about 1 if it is made for it. */
+/* Links a subject, a topic in the search vocabulary, to an item that serves it. `weight` is about 1
+ * if the item is made for that subject. */
 struct subject_link {
     uint32_t item;
     float weight;
@@ -74,7 +77,7 @@ struct search_index {
     uint32_t lacking; /* an item that stands for everything that the station does not offer */
     struct index_subject *subjects;
     size_t subjects_n;
-    uint32_t *pairs; /* the subject of each */
+    uint32_t *pairs; /* the subject of each pair */
     size_t pairs_n;
 };
 
@@ -92,14 +95,15 @@ INDEX_ARRAY(spellings, struct spelling)
 INDEX_ARRAY(phrases, struct phrase)
 INDEX_ARRAY(units, uint32_t)
 
-/* The index keeps nothing of the catalogue. Its subjects have no links yet. */
+/* Builds the index, which keeps no pointers into the catalogue. Its subjects are not yet linked to
+ * items; links_make does that. */
 struct search_index *search_index_build(const struct catalogue *catalogue, const char *station);
-/* Takes NULL. */
+/* Frees the index, which may be NULL. */
 void search_index_destroy(struct search_index *index);
 
 /* Returns the symbol of a character, a written word or a stem; SYMBOL_NONE if no text has it. */
 uint32_t index_find_symbol(const struct search_index *index, const char *text, bool is_stem);
-/* Returns NULL for a character without a known reading. */
+/* Returns the pinyin readings of a Chinese character, or NULL if none is known. */
 const struct tone_row *index_find_tones(uint32_t point);
 /* Returns a character's symbol, with all the ways in which it is read. */
 struct symbol index_read_character(uint32_t point);

@@ -8,26 +8,29 @@
 #include "service/search/index.h"
 
 static const float named_weight = 1.05F;
-/* Staff chose the item for these very words, because what they found before was wrong. */
+/* The weight of the item that a subject names in `leads_to`. It is high because staff chose the
+ * item for these very words, after the search had found the wrong thing. */
 static const float lead_weight = 2;
-/* Each entry of `offered_as` counts this much less than the one before it, down to the least. */
+/* Each entry of `offered_as` counts offered_step less than the one before it, but at least
+ * offered_least. */
 static const float offered_step = 0.07F, offered_least = 0.5F;
-/* A word that visitors say is weaker evidence than one by which offers are named. */
+/* The weight of finding, in an item's texts, a word that visitors use for the subject. It is weaker
+ * evidence than a word by which offers are named. */
 static const float said_weight = 0.5F;
-/* A second piece of evidence adds this share of its weight. */
+/* Further evidence for the same item and subject adds only this share of its weight. */
 static const float further_share = 0.1F;
 
-/* One place in the texts of the items. */
+/* One occurrence of a symbol in the items' texts. */
 struct occurrence {
     const struct phrase *phrase;
     uint32_t offset;
-    const struct occurrence *next; /* of the same symbol */
+    const struct occurrence *next; /* the next occurrence of the same symbol */
 };
 
 struct linker {
     struct search_index *index;
     const struct occurrence **of_symbol;
-    float *best, *sum; /* for each item, of the subject in hand */
+    float *best, *sum; /* the weights of each item for the subject that is being linked */
 };
 
 static void list_occurrences(struct linker *linker, struct arena *arena)
@@ -110,8 +113,8 @@ static void follow_lead(struct linker *linker, const char *id)
     }
 }
 
-/* A function of the kiosk that merely shares a word with a subject does not serve it: the switch
- * between the languages teaches no English. */
+/* Returns whether any item serves the current subject. A kiosk function that merely shares a word
+ * with it does not count: the language switch, for example, teaches no English. */
 static bool is_served(const struct linker *linker)
 {
     for (size_t item = 0; item < linker->index->items_n; item++) {

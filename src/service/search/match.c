@@ -4,7 +4,8 @@
 
 #include "service/search/words.h"
 
-/* What a slip takes from a match's fit, and the share of its value that it leaves. */
+/* For each kind of typing error (slip), the cost that is subtracted from a match's fit, and the
+ * factor for its value. */
 static const struct {
     float cost, share;
 } slips[SLIP_COUNT] = {
@@ -22,20 +23,23 @@ static const struct {
     [SLIP_OTHER_SOUND] = {4.4F, 0.5F},
     [SLIP_HEARD_NEAR] = {2, 0.75F},
 };
-/* The further cost and share of replacing a character of a transcript within a dictionary word. */
+/* The additional cost and factor for replacing a transcript's character that is inside a dictionary
+ * word. */
 static const float in_word_cost = 0.5F, in_word_share = 0.9F;
-/* What a match loses by being a word of its own. Fillers are the most common words. */
+/* The costs that a match pays for starting a new word. Filler words cost less, because they are the
+ * most common. */
 static const float word_cost = 1.5F, filler_cost = 1, part_cost = 0.7F, skip_cost = 1.2F;
 static const float english_bonus = 1, other_language_share = 0.8F;
-/* A pair says less if one half is a filler, which tells only who or where: "mum" and "alone". */
+/* A pair of words counts less if one of them is a filler that tells only who or where, as "mum"
+ * does in the pair "mum" and "alone". */
 static const float filler_half_share = 0.7F;
 constexpr int SKIPS_MAX = 3;
 constexpr int BRANCHES_MAX = 128;
 
-/* A match while it grows: `len` symbols of the phrase from `offset` on. */
+/* A partial match that is being extended: `len` symbols of the phrase from `offset` on. */
 struct trial {
     uint8_t offset, len, start, end;
-    uint8_t guesses; /* typos and homophones */
+    uint8_t guesses; /* the number of typos and homophones so far */
     uint8_t skips;
     bool has_typo, has_initial, has_sound, has_slip;
     float cost, share;
@@ -44,13 +48,13 @@ struct trial {
 struct matcher {
     struct arena *arena;
     const struct symbol *symbols;
-    const uint32_t *units; /* of the phrase in hand */
+    const uint32_t *units; /* the symbols of the phrase that is being matched */
     const struct phrase *phrase;
     struct typed *typed;
     struct matches *out;
     struct trial open[BRANCHES_MAX];
     size_t open_n;
-    uint64_t skip_starts; /* of the skipped words found so far */
+    uint64_t skip_starts; /* the start positions of the skipped words found so far */
 };
 
 static bool is_bound(uint64_t bounds, size_t position)
@@ -110,7 +114,8 @@ static float source_weight(const struct matcher *matcher, const struct trial *tr
     }
 }
 
-/* A longer match says more. One character says little, and one syllable still less. */
+/* Returns a weight for the match's length. A longer match says more; one character says little, and
+ * one syllable still less. */
 static float length_weight(const struct matcher *matcher, const struct trial *trial)
 {
     if (matcher->phrase->source == SOURCE_PAIR) {
@@ -131,7 +136,7 @@ static float length_weight(const struct matcher *matcher, const struct trial *tr
     return trial->has_sound ? 0.45F : 0.7F;
 }
 
-/* Whether a part of a phrase can be taken for a word. */
+/* Returns whether a match of only a part of a phrase says enough to count as a word. */
 static bool is_telling_part(const struct matcher *matcher, const struct trial *trial)
 {
     enum source source = matcher->phrase->source;
@@ -160,7 +165,7 @@ static bool is_plausible(const struct matcher *matcher, const struct trial *tria
     if (trial->has_initial && !fills_pieces) {
         return false;
     }
-    /* English words are full of syllables, which mean nothing there. */
+    /* In English text, a pinyin syllable inside a word is a coincidence, and does not count. */
     if (trial->has_sound && typed->lang == LANG_EN && !fills_pieces &&
         (typed->piece_bounds & ~position_bit(typed->len)) != position_bit(0)) {
         return false;
@@ -208,7 +213,8 @@ static void record(struct matcher *matcher, const struct trial *trial)
         } else if (trial->len == 1) {
             value *= 0.3F;
         } else {
-            /* In pinyin it is more often the filler than a word that sounds like it. */
+            /* Pinyin that spells a filler word more often means the filler than another word with
+             * the same sound. */
             value *= trial->has_sound ? 0.45F : 0.7F;
         }
     }
@@ -222,7 +228,8 @@ static void record(struct matcher *matcher, const struct trial *trial)
 
 /* ---- growing a match ---- */
 
-/* Typos are looked for only where a word is known to begin; elsewhere they would fit anything. */
+/* Returns whether this match may continue with a typo. In Chinese phrases, typos are looked for
+ * only where a word is known to begin; elsewhere they would fit anything. */
 static inline bool forgives_typos(const struct matcher *matcher, const struct trial *trial)
 {
     enum source source = matcher->phrase->source;
@@ -290,7 +297,8 @@ static void take_step(struct matcher *matcher, struct trial trial, const struct 
     }
 }
 
-/* 头有点晕 contains 头晕, and "walk the dog" contains "walk dog". */
+/* Lets a match skip unimportant words, so that 头有点晕 contains 头晕, and "walk the dog" contains
+ * "walk dog". */
 static void skip_words(struct matcher *matcher, const struct trial *trial)
 {
     bool chinese = is_chinese(matcher, trial);
@@ -335,9 +343,9 @@ static void grow(struct matcher *matcher, const struct trial *trial)
     }
 }
 
-/* Returns the positions at which a new trial may lead to a match. Nearly every character sounds
- * like some part of a long text, but one syllable of a longer phrase counts only if it is the whole
- * text. So the phrase's next symbol must be able to follow it. */
+/* Returns the positions at which a new match can start. Nearly every character sounds like some
+ * part of a long text, but one syllable of a longer phrase counts only if it is the whole text. A
+ * start is therefore kept only if the phrase's next symbol can follow it. */
 static uint64_t find_starts(const struct matcher *matcher, const struct trial *trial)
 {
     const struct typed *typed = matcher->typed;

@@ -7,18 +7,19 @@
 
 struct match {
     const struct phrase *phrase;
-    /* How likely it is that the visitor meant this: the letters that it explains, less a cost for
-     * being a word of its own and for each slip. */
+    /* How likely it is that the visitor meant this match: the number of letters that it explains,
+     * less a cost for starting a new word and for each typing error. */
     float fit;
-    float value;   /* how much it says about the phrase's owner; about 1 for a whole word */
-    bool is_whole; /* It is the whole phrase, typed without a slip. */
+    /* how much the match says about the phrase's item or subject; about 1 for a whole word */
+    float value;
+    bool is_whole; /* The match is the whole phrase, typed without an error. */
     const struct match *next;
 };
 
 /* The matches from one position of the typed text to another. */
 struct span {
     const struct match *matches;
-    float fit; /* the best of them, or of a filler */
+    float fit; /* the best fit among these matches, or that of a filler word */
     bool is_word, is_filler;
 };
 

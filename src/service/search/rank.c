@@ -10,36 +10,42 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A split that fits this many letters worse is less likely by the factor e. */
+/* A division of the text into words becomes e (2.718) times less likely for each `doubt` letters by
+ * which its fit is worse. */
 static const float doubt = 2;
-/* What a split loses, in letters, by a syllable or an English word that no text has, and by a
- * letter that belongs to nothing. */
+/* The costs, in letters, of a syllable or an English word that no indexed text has, and of a letter
+ * that belongs to nothing. */
 static const float syllable_cost = 2.1F, unknown_word_cost = 4, stray_cost = 2.6F;
-/* A text is taken for random letters if its best split loses more than this for each letter. */
+/* A text counts as random letters if its best division into words costs more than this for each
+ * letter. */
 static const float loss_most = 1.25F;
-/* What both halves of a pair say together, where a word says about 1. */
+/* The weight of finding both words of a pair. A single word weighs about 1. */
 static const float pair_weight = 1.3F;
-/* The share that the weaker of an item's own text and the vocabulary adds to the stronger. */
+/* An item can match both by its own text and through the vocabulary. This share of the weaker
+ * evidence is added to the stronger. */
 static const float agreement_share = 0.3F;
 /* An item is shown if it reaches this score, and this share of the best one. */
 static const float score_least = 0.07F, share_least = 0.25F;
-/* Beside an item that scores `clear_least`, the others need this share, or they only pad the list.
- */
+/* If the best item scores at least `clear_least`, the others need this larger share of its score to
+ * be shown. */
 static const float clear_least = 1, clear_share_least = 0.45F;
-/* A word that names something which the station lacks outweighs an ordinary word beside it, as in
- * "photocopy my ID card". It does not count if an item gets this share of its value from it. */
+/* A word for something that the station lacks outweighs an ordinary word beside it, as in
+ * "photocopy my ID card". It does not count as lacking if some item gets served_share of the word's
+ * value. */
 static const float lacking_weight = 1.4F, served_share = 0.62F;
-/* A lacking thing is only mentioned in passing if a pair describes an item with this score, as in
- * "the mahjong downstairs is too loud". */
+/* If a pair of words gives an item this score, a lacking thing is taken as only mentioned in
+ * passing, as in "the mahjong downstairs is too loud". */
 static const float described_least = 1.7F;
-/* An item that scores less than `sure_least` is an answer only if the text is one word among
- * fillers. A word says at least `word_least` about some item, and fewer letters than `rest_least`
- * are no word. */
+/* An item that scores less than `sure_least` counts as found only if the search text is one word
+ * among filler words. To count as a word, a match needs the value `word_least` for some item, and
+ * other text needs `rest_least` letters. */
 static const float sure_least = 0.55F, word_least = 0.15F, rest_least = 2;
-/* In a text of this many letters, an item that scores less than `chance_most` fits by chance. */
+/* In a text of at least `long_least` letters, an item that scores less than `chance_most` is taken
+ * to fit by chance. */
 static const float long_least = 9, chance_most = 0.35F;
 
-/* The best match of one half of a pair. */
+/* The best match for one of the two words of a pair in the vocabulary, and the positions that it
+ * covers. */
 struct side {
     float value;
     uint64_t positions;
@@ -49,13 +55,14 @@ struct ranker {
     const struct search_index *index;
     const struct typed *typed;
     const struct matches *matches;
-    float before[POSITIONS], after[POSITIONS]; /* the best fit of the text up to, and from there */
-    float *direct, *linked;                    /* for each item, of the span in hand */
+    /* the best fit of the text before and after each position */
+    float before[POSITIONS], after[POSITIONS];
+    float *direct, *linked; /* each item's score for the current span */
     struct side *sides;
     uint64_t word; /* the positions of the longest word */
 };
 
-/* How well the text from start to end does as one piece. */
+/* Returns how well the text from start to end fits as one word. */
 static float piece_fit(const struct ranker *ranker, size_t start, size_t end)
 {
     const struct typed *typed = ranker->typed;
@@ -112,7 +119,8 @@ static void spread(struct ranker *ranker, const struct match *match, float value
     if (phrase->source < SOURCE_WORD) {
         ranker->direct[phrase->owner] = fmaxf(ranker->direct[phrase->owner], value);
     } else if (phrase->source != SOURCE_PAIR) {
-        /* A hint or a part of a word is too little to tell a visitor that something is lacking. */
+        /* Only a whole vocabulary word may tell a visitor that the station lacks something. A hint
+         * or a part of a word is too little. */
         if ((phrase->source == SOURCE_WORD && match->is_whole) ||
             !is_lacking(ranker->index, phrase->owner)) {
             spread_subject(ranker, phrase->owner, value);
@@ -122,7 +130,7 @@ static void spread(struct ranker *ranker, const struct match *match, float value
     }
 }
 
-/* Leaves in `direct` what the span says about each item. */
+/* Computes each item's score for this span of the text, and leaves it in `direct`. */
 static void weigh_span(struct ranker *ranker, size_t start, size_t end)
 {
     size_t n = ranker->index->items_n;
@@ -143,7 +151,8 @@ static void weigh_span(struct ranker *ranker, size_t start, size_t end)
         best = fmaxf(best, value);
         squares += value * value;
     }
-    /* The inverse document frequency, where an item that fits weakly counts as part of one. */
+    /* Compute the inverse document frequency of this span. An item that fits it weakly counts as a
+     * fraction of a document. */
     float items = best * best > 0 ? 0.5F + 0.5F * squares / (best * best) : 1;
     float telling = logf(1 + (float)n / items) / logf(1 + (float)n);
     for (size_t i = 0; i < n; i++) {
@@ -230,7 +239,8 @@ struct ranking rank_items(struct arena *arena, const struct search_index *index,
     return (struct ranking){scores + typed->len * n, measure_rest(&ranker), width};
 }
 
-/* Of two items that fit alike, the one that does something for the visitor comes first. */
+/* Returns a weight for the item's kind, so that of two equal matches the one on which the visitor
+ * can act comes first. */
 static float kind_weight(const struct search_hit *item)
 {
     switch (item->kind) {

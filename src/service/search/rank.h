@@ -5,9 +5,9 @@
 #include "service/search/match.h"
 
 struct ranking {
-    const float *scores; /* for each of the index's items, in the arena */
-    float rest;          /* the letters beside the longest word and the fillers */
-    float width;         /* of the whole text, in letters */
+    const float *scores; /* a score for each of the index's items, in the arena */
+    float rest;          /* how many letters belong neither to the longest word nor to a filler */
+    float width;         /* the length of the whole text, in letters */
 };
 
 struct ranking rank_items(struct arena *arena, const struct search_index *index,

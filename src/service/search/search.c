@@ -18,7 +18,8 @@ struct search {
     const struct catalogue *catalogue;
     int64_t revision, edition;
     const char *station;
-    struct search *elsewhere; /* among the neighbours' offers; NULL until it is first needed */
+    /* the search among the neighbours' offers; NULL until it is first needed */
+    struct search *elsewhere;
 };
 
 void search_create(struct search **out)
@@ -74,7 +75,8 @@ bool search_prepare_elsewhere(struct search *search, const struct catalogue *cat
                           stand_in_make(catalogue, offers, &search->index->arena), station);
 }
 
-/* Somebody who may need help at once is never told that the station has none. */
+/* Returns whether the hits suggest an emergency. A visitor who may need help at once is never told
+ * that the station has no such offer. */
 static bool may_be_emergency(const struct search_question *question, const struct search_hit *hits,
                              size_t n)
 {
@@ -91,8 +93,8 @@ static bool may_be_emergency(const struct search_question *question, const struc
 
 /* Adjusts the scores for the date, because the index also holds items that are not on offer now.
  * Such items score 0. If no current item fits nearly as well, their best score goes to the entry
- * `lacking`, which says that the station has no such offer. A running notice whose title contains
- * the whole typed text counts as an answer, and clears the score of `lacking`. */
+ * `lacking`, which says that the station has no such offer. A current notice whose title contains
+ * the whole typed text counts as a result, and clears the score of `lacking`. */
 static const float *weigh_days(const struct search_index *index,
                                const struct search_question *question, const struct span *whole,
                                const float *scores, struct arena *arena)

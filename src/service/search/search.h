@@ -23,22 +23,24 @@
 #include "core/domain/session.h"
 #include "service/search/functions.h"
 
-enum { SEARCH_TYPED_MAX = 60 }; /* letters and characters; the rest is ignored */
+/* the most letters and characters that a search reads; the rest is ignored */
+enum { SEARCH_TYPED_MAX = 60 };
 
 struct search_hit {
     enum search_function function; /* FUNCTION_NONE for an item of the content */
     enum content_kind kind;        /* CONTENT_STATION for an offer of a neighbouring station */
     char id[CONTENT_ID_SIZE];
     float score; /* the higher, the better */
-    /* The station seems to lack what was asked for, so this is only related. It is the same in all
-     * hits of one search. */
+    /* The station seems to lack what was asked for, so this hit is only related to it. All hits of
+     * one search have the same value. */
     bool is_only_related;
 };
 
 struct search_question {
     const struct catalogue *catalogue;
     const char *station;
-    enum lang lang; /* of the screen; words of the other language count a little less */
+    /* the language of the screen; words of the other language count a little less */
+    enum lang lang;
     const char *typed;
     instant now; /* Items that are not on offer at this time are left out. 0 keeps all items. */
 };
@@ -54,7 +56,8 @@ bool search_prepare(struct search *search, const struct catalogue *catalogue, co
 /* Returns every item that fits, the best first, in the arena. */
 struct search_hit *search_ask(struct search *search, const struct search_question *question,
                               struct arena *arena, size_t *n);
-/* Returns "function", or the word of the hit's kind of content. */
+/* Returns the name of the hit's kind of content, or "function" for one of the kiosk's own
+ * functions. */
 const char *search_hit_kind(const struct search_hit *hit);
 
 #endif

@@ -8,7 +8,7 @@
 #include "service/search/words.h"
 
 /* The initials or finals in one group are easily confused. They are spelt as words_spell_plainly
- * does, and - is no initial. */
+ * spells them, and "-" means no initial. */
 static const char *const initial_groups[] = {
     "b p f", "b d", "b m w", "d t", "d l",   "d g",   "d z", "p t k h", "g k h", "h f",
     "j q x", "j z", "q c t", "x s", "z c s", "l r y", "l m", "- h w y", nullptr};
@@ -20,7 +20,7 @@ static const char *const final_groups[] = {
 
 struct sound_parts {
     char initial[2], final[SPELT_MAX + 1];
-    uint32_t initial_groups, final_groups; /* one bit for each */
+    uint32_t initial_groups, final_groups; /* one bit for each group that the sound belongs to */
 };
 
 static uint32_t find_groups(const char *const *groups, const char *part)

@@ -13,7 +13,8 @@
 constexpr int INVALID_POINT = 0xFFFD;
 constexpr int WIDE_FULL_STOP = 0x3002;
 
-/* A loop has at least three copies of a phrase, and is longer than a phone number in characters. */
+/* Recognisers sometimes repeat a phrase endlessly. Such a loop has at least three copies, and must
+ * be longer than a phone number written in characters. */
 constexpr int COPIES_LEAST = 3;
 constexpr int LOOP_BYTES_LEAST = 36;
 constexpr int PHRASE_BYTES_MAX = 180;
@@ -44,7 +45,8 @@ static int compare_variant(const void *point, const void *variant)
            ((const struct transcript_variant *)variant)->traditional;
 }
 
-/* A few traditional characters are right in certain words: 著火 becomes 着火, but 著名 stays. */
+/* Converts traditional characters to simplified ones, except in words where they are right: 著火
+ * becomes 着火, but 著名 stays. */
 static void simplify(char *text)
 {
     for (size_t at = 0, bytes = 0, len = strlen(text); at < len; at += bytes) {
@@ -90,7 +92,8 @@ static void cut_loop(char *text)
             len++;
         }
         if (len >= COPIES_LEAST * phrase && len >= LOOP_BYTES_LEAST) {
-            /* The recogniser's limit may have cut the last copy short. */
+            /* A loop at the end of the text is removed together with its last copy, which the
+             * recogniser's length limit may have cut short. */
             cut_bytes(text + phrase, len - phrase - (text[len] == '\0' ? 0 : len % phrase));
             return;
         }

@@ -5,14 +5,17 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Both characters take three bytes in UTF-8. */
+/* A traditional Chinese character and its simplified form, as code points. Both take three bytes in
+ * UTF-8. */
 struct transcript_variant {
     uint16_t traditional, simplified;
 };
 
-extern const struct transcript_variant transcript_variants[]; /* sorted */
+/* sorted by the traditional character */
+extern const struct transcript_variant transcript_variants[];
 extern const size_t transcript_variants_len;
-/* invented.txt and polite.txt of assets/search. Both lists end with NULL. */
+/* The sentences that recognisers invent (assets/search/invented.txt), and greetings and thanks
+ * (polite.txt). Both lists end with NULL. */
 extern const char *const transcript_inventions[], *const transcript_courtesies[];
 
 #endif

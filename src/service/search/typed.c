@@ -11,9 +11,9 @@
 
 enum {
     CHARACTER_WIDTH = 3,
-    TYPO_LEAST = 4,  /* letters of an English word in which a typo is forgiven */
-    LONG_WORD = 6,   /* … and from which the word is hardly in doubt */
-    BEGUN_LEAST = 3, /* letters of an unfinished word that follows other words */
+    TYPO_LEAST = 4,  /* the least letters of an English word in which a typo is forgiven */
+    LONG_WORD = 6,   /* from this length on, an English word with a typo is hardly in doubt */
+    BEGUN_LEAST = 3, /* the least letters of an unfinished word that follows other words */
 };
 
 struct lattice {
@@ -94,7 +94,8 @@ static void read_syllable(struct lattice *lattice, size_t start, size_t len)
     typed->syllable_ends[start] |= is_whole ? position_bit(end) : 0;
     for (size_t sound = 0; sound < tone_names_len; sound++) {
         const char *name = tone_names[sound];
-        /* With any slip, the two still share one of their first two letters. */
+        /* Skip sounds that cannot match. Even with a typing error, the typed letters and the
+         * syllable share one of their first two letters. */
         if (name[0] != letters[0] && plain[0] != lattice->plain_sounds[sound][0] &&
             (len == 1 ||
              (name[1] != letters[1] && name[0] != letters[1] && name[1] != letters[0]))) {
@@ -146,7 +147,8 @@ static void read_character(struct lattice *lattice, const struct token *token, s
     lattice->typed->syllable_ends[start] |= position_bit(start + 1);
 }
 
-/* A recogniser may write 4点半 for 四点半. */
+/* Lets a digit match the sound of its Chinese numeral, because a recogniser may write 4点半 for
+ * 四点半. */
 static void read_digit(struct lattice *lattice, char digit, size_t start)
 {
     static const char *const names[] = {"ling", "yi",  "er", "san", "si",

@@ -81,8 +81,8 @@ bool token_next(const char **at, const char *end, struct token *out)
     return out->len > 0;
 }
 
-/* The stemmer keeps the last word in a buffer. The longest possible word makes that buffer large
- * enough never to be moved, and overwrites what is in it. */
+/* Overwrites the buffer in which the stemmer keeps the last word. Stemming the longest possible
+ * word also makes that buffer so large that it is never reallocated. */
 static void fill_buffer(struct sb_stemmer *stemmer)
 {
     char blank[TOKEN_SIZE] = "";

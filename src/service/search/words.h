@@ -12,7 +12,7 @@ enum token_gap { GAP_NONE, GAP_HYPHEN, GAP_SPACE, GAP_PUNCTUATION };
 
 /* One Chinese character, a run of letters, or a run of digits. */
 struct token {
-    uint32_t point;        /* of the character; 0 for a run */
+    uint32_t point;        /* the character's code point; 0 for a run */
     char text[TOKEN_SIZE]; /* a run is in lower case ASCII, with v for ü and without apostrophes */
     size_t len;
     enum token_gap gap;
@@ -23,14 +23,14 @@ bool token_next(const char **at, const char *end, struct token *out);
 
 struct sb_stemmer;
 struct sb_stemmer *stemmer_open(void);
-/* The stemmer forgets the words that it was given. */
+/* Closes the stemmer and overwrites the words that it still holds. */
 void stemmer_close(struct sb_stemmer *stemmer);
 void stemmer_stem(struct sb_stemmer *stemmer, const char *word, char out[TOKEN_SIZE]);
 
 /* Whether one changed, added, missing or swapped letter turns a into b. */
 bool words_differ_by_one(const char *a, size_t a_len, const char *b, size_t b_len);
 
-enum { SPELT_MAX = 7 }; /* letters of the longest syllable with one too many */
+enum { SPELT_MAX = 7 }; /* the letters of the longest syllable, plus one extra */
 
 bool words_is_syllable(const char *letters, size_t len);
 /* Spells a syllable so that the sounds which many speakers do not tell apart are the same. */

@@ -291,7 +291,7 @@ static bool is_taken(const json_t *content, const char *key, const char *word)
 
 /* Changes the last character of the object's value for `key` to one of `letters` until no other
  * object has that value. Otherwise two items with one `group` would share their stock, and two
- * queues with one `letter` would issue the same numbers. */
+ * queues with one `letter` would issue the same queue numbers. */
 static void make_distinct(const json_t *content, json_t *object, const char *key,
                           const char *letters, struct arena *arena)
 {
@@ -352,9 +352,10 @@ static void add_station_keys(const struct installer *installer, json_t *content)
     }
 }
 
-/* Returns whether the programme's record may name the current edition (version of the shipped
- * examples). Its main object must be new, because one that the station already had may be older. If
- * the programme was added before, an object that is left from then keeps the earlier edition. */
+/* Returns whether the programme's installation record may name the current edition, which is the
+ * version of the shipped examples. Its main object must be newly added, because one that the
+ * station already had may be from an older edition. If the programme was installed before, any
+ * unshared object left from then keeps the record at the earlier edition. */
 static bool is_of_this_edition(const struct installed *installed)
 {
     bool was_dated = json_object_get(installed->origin, "edition") != nullptr;

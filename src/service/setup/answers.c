@@ -26,7 +26,8 @@ struct node *setup_make_keys(const struct setup_answers *answers, struct arena *
     struct node *map = tree_make(arena, NODE_MAP);
     for (int i = 0; i < SETUP_FIELDS; i++) {
         if (answers->texts[i][0] != '\0' || i != SETUP_TEXT_PHONE) {
-            /* The checker names a problem by its node's place, so the line is the field. */
+            /* The checker reports a problem by its node's line number, so each field gets its own
+             * line number. */
             tree_set(arena, map, setup_keys[i], tree_text(arena, answers->texts[i]))->at =
                 (struct place){i + 1, 1};
         }
@@ -34,7 +35,8 @@ struct node *setup_make_keys(const struct setup_answers *answers, struct arena *
     return map;
 }
 
-/* The hub calls these numbers in an alarm, and passes over any that it cannot dial. */
+/* Checks that one of the station's phone numbers can be dialled, and that `text_phone` is a mobile
+ * number. The hub calls these phone numbers in an alarm, and would skip an invalid one. */
 static void check_phone(struct checker *checker, const struct node *key)
 {
     if (str_equal(key->key, "text_phone") && !on_duty_is_mobile(key->text)) {
@@ -68,7 +70,8 @@ bool setup_check(struct store *store, struct setup_answers *answers, enum lang l
     if (setup_find_station(store, answers->texts[SETUP_NAME]) != nullptr) {
         check_say(&checker, (struct place){SETUP_NAME + 1, 1}, MSG_SETUP_NAME_TAKEN);
     }
-    /* The list has the latest note first, so the earliest note of a field is the one that stays. */
+    /* Keep each field's first problem. The checker's list has the latest problem first, so earlier
+     * ones overwrite later ones. */
     for (const struct note *one = checker.notes; one != nullptr; one = one->next) {
         answers->problems[one->note.line > 0 ? one->note.line - 1 : 0] = one->note.text;
     }

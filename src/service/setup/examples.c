@@ -24,7 +24,8 @@ struct checker examples_make_checker(const struct examples *examples)
                             .is_edit = true};
 }
 
-/* Finds the object, or adds one without a tree. */
+/* Returns the example with this section and id, after adding one without a YAML tree if there is
+ * none. */
 static struct example *find_or_add(struct examples *examples, const struct section *section,
                                    const char *id)
 {
@@ -119,7 +120,7 @@ static void add_sections(struct examples *examples, const struct node *root, enu
     }
 }
 
-/* Appends a copy of each object of the file, because the plan changes the original. */
+/* Appends a copy of each object of the file, because programmes.yaml later changes the original. */
 static struct example **keep_file(struct examples *examples, const struct node *root,
                                   bool is_shared, struct example **tail)
 {
@@ -210,7 +211,8 @@ static const char *read_text(const struct node *own, const struct node *example,
     return examples_text(yaml_get(yaml_get(own, key) != nullptr ? own : example, key), lang);
 }
 
-/* `name`, unless it is NULL, comes before the names that the entry takes. */
+/* Adds a programme. If `name` is not NULL, it is put first among the names of the objects that the
+ * programme installs. */
 static void add_programme(struct examples *examples, const struct node *group,
                           const struct node *entry, const char *name, enum lang lang,
                           struct buf *all)

@@ -7,7 +7,8 @@
 #include "core/i18n/pattern.h"
 #include "core/i18n/phrase.h"
 
-/* Even a station that is staffed once a week can keep a promise of a week. */
+/* A time limit of a week or more needs no adapting, because even a station that is staffed once a
+ * week can keep it. */
 constexpr int DAY_HOURS = 24;
 constexpr int WEEK_HOURS = 7 * DAY_HOURS;
 constexpr int HOUR_MINUTES = 60;
@@ -70,7 +71,8 @@ enum handling handling_read(const struct installer *installer, const struct stat
                       MSG_SETUP_PROMISE_RELAY_WHO)) {
             return HANDLING_RELAY;
         }
-        /* A form without a fitted line never ran at night, so it shows no choice. */
+        /* Only a form that has an adapted subtitle reveals the manager's choice. The others never
+         * had a limit that runs at night. */
         bool tells = yaml_get(yaml_get(kinds->root, "lines"), one->id) != nullptr;
         usual = !tells || runs_at_night(form) ? usual : HANDLING_BY_DAY;
     }
@@ -78,7 +80,8 @@ enum handling handling_read(const struct installer *installer, const struct stat
 }
 
 struct fitting {
-    const json_t *words; /* as for handling_fit_form */
+    /* the texts of an earlier release's wizard, or NULL for the current ones */
+    const json_t *words;
     struct arena *arena;
 };
 
@@ -110,7 +113,8 @@ static void set_limit(const struct fitting *fitting, json_t *urgency, const char
     json_object_set_new(urgency, "promise", make_text(fitting, promise, n));
 }
 
-/* A reply keeps this limit, however long the work takes. The first wizards did not record that. */
+/* Marks the time limit as met by a reply, however long the work takes. The setup wizard of the
+ * earliest releases did not set this flag, so it is omitted when their wording is reproduced. */
 static void mark_reply(const struct fitting *fitting, json_t *urgency)
 {
     if (fitting->words == nullptr ||
@@ -166,7 +170,8 @@ void handling_fit_form(const struct station_kinds *kinds, const struct example *
 {
     const struct fitting fitting = {words, arena};
     fit_line(kinds, example, words, form);
-    /* The public count of answers is in plain hours too, so the count is removed. */
+    /* Remove the form's public statistics of timely replies (`in_public`), because they also count
+     * hours around the clock. */
     bool is_concern = json_object_del(form, "in_public") == 0;
     json_t *urgencies = json_object_get(form, "urgencies");
     for (size_t i = 0, n = json_array_size(urgencies); i < n; i++) {

@@ -24,7 +24,8 @@ struct listing {
     json_t *listed;
     /* The next two fields are indexes, so that describing a programme need not search all content
      * and all shipped examples. */
-    /* Only the records of installed programmes, and the forms that replace a shared form. */
+    /* A small subset of the content: the records of installed programmes, and the forms that
+     * replace a shared form. */
     json_t *few;
     /* The set of the ids of the objects that were made from a shipped example. */
     json_t *examples;

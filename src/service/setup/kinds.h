@@ -19,12 +19,13 @@ struct station_kinds {
     size_t n;
 };
 
-/* It logs the reason for a failure. */
+/* Reads kinds.yaml, and logs the reason for a failure. */
 enum status kinds_read(struct arena *arena, struct station_kinds *out) MUST_CHECK;
-/* These two return NULL for an unknown id. */
+/* These two return the kind of station, or the bundle of programmes, with this id, or NULL if there
+ * is none. */
 const struct station_kind *kinds_find(const struct station_kinds *kinds, const char *id);
 const struct node *kinds_find_bundle(const struct station_kinds *kinds, const char *id);
-/* Whether a list of words, which may be NULL, has this one. */
+/* Whether the YAML list `list`, which may be NULL, contains `word`. */
 bool kinds_list_has(const struct node *list, const char *word);
 
 #endif

@@ -23,7 +23,8 @@ const char *lacking_check(const struct examples *examples, const char *nearest, 
         rule_find(section_of_kind(&checker.sections, CONTENT_STATION)->shape, "nearest");
     if (nearest[0] != '\0') {
         struct node *map = tree_make(examples->arena, NODE_MAP);
-        const char *word = essentials_get_word(ESSENTIAL_WATER); /* All five have the same rule. */
+        /* All five essential facilities have the same rule, so any of them serves for the check. */
+        const char *word = essentials_get_word(ESSENTIAL_WATER);
         json_decref(check_value(
             &checker, tree_set(examples->arena, map, word, tree_text(examples->arena, nearest)),
             rule_find(rule->shape, word)));

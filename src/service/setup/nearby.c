@@ -20,13 +20,13 @@ struct nearby_reader {
     struct nearby_target target;
     enum lang lang;
     struct arena *arena;
-    json_t *streets; /* those that were added */
+    json_t *streets; /* the streets that were added */
 };
 
 /* ---- words ---- */
 
-/* Moves past spaces and the first word of the list that the text begins with, in either language.
- */
+/* If the text at *at begins, after spaces, with one of the words in the message `list` in either
+ * language, moves *at past it and returns true. The message's words are separated by semicolons. */
 static bool take_word(const char **at, enum msg list)
 {
     const char *from = address_skip_spaces(*at);
@@ -93,7 +93,7 @@ static const char *judge_object_name(const struct nearby_reader *reader, const c
     return judge_name(reader, name, others);
 }
 
-/* Takes the object, and returns the id that it gets. */
+/* Adds the object to the content, takes ownership of it, and returns the id that it gets. */
 static const char *add_object(const struct nearby_reader *reader, const char *kind, json_t *object)
 {
     const struct nearby_target *to = &reader->target;
@@ -107,8 +107,8 @@ static const char *add_object(const struct nearby_reader *reader, const char *ki
     return id;
 }
 
-/* Officers' rights and the figures go by grid, so every place needs one. The streets share theirs.
- */
+/* Returns the grid (area) for the streets, and creates it if needed. Every place needs one, because
+ * community workers' rights and the statistics go by grid. */
 static const char *need_grid(struct nearby_reader *reader)
 {
     if (reader->target.grid == nullptr) {
@@ -121,8 +121,8 @@ static const char *need_grid(struct nearby_reader *reader)
 
 /* ---- estates ---- */
 
-/* Reads "12 栋" or "5-12 栋". Returns the rest of the line, or NULL if the text begins otherwise.
- */
+/* Reads an estate's buildings, as a count ("12 栋") or a range ("5-12 栋"), into *first and *last.
+ * Returns the rest of the line, or NULL if the text begins otherwise. */
 static const char *take_buildings(const char *text, int32_t *first, int32_t *last)
 {
     const char *at = skip_marks(text);
@@ -139,7 +139,8 @@ static const char *take_buildings(const char *text, int32_t *first, int32_t *las
         has_word = take_word(&at, MSG_NEARBY_WORDS_BUILDINGS) ||
                    address_take_word(&at, ADDRESS_BUILDING) != 0;
     }
-    /* A bare number before a comma begins a list of buildings, and is no part of the name. */
+    /* A bare number before a comma begins a list of buildings, and is not part of the estate's
+     * name. */
     size_t bytes = 0;
     uint32_t next = address_peek(address_skip_spaces(at), &bytes);
     bool is_count = has_word || is_mark(next) || (is_apart && (next == 0 || next == '.'));
@@ -174,8 +175,8 @@ static const char *add_estate(struct nearby_reader *reader, const char *line)
 
 /* ---- streets ---- */
 
-/* A space ends a name only between Chinese characters, as "Bus stop" and "地铁 A 口" are one name.
- */
+/* Reads the next name. A space ends a name only between two Chinese characters, because "Bus stop"
+ * and "地铁 A 口" are each one name. */
 static const char *take_name(const char **at, struct arena *arena)
 {
     const char *from = *at, *end = from;
@@ -231,8 +232,8 @@ static int find_crossing(const json_t *street, const json_t *other)
     return -1;
 }
 
-/* Content has a crossing under only one of its streets, but no street is left without a landmark.
- */
+/* Links two streets that cross. The content lists a crossing under only one of its streets, chosen
+ * so that no street is left without a landmark. */
 static void link_crossing(json_t *street, const json_t *other)
 {
     json_t *own = json_object_get(street, "landmarks");

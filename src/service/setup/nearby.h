@@ -15,19 +15,24 @@
 enum nearby_list { NEARBY_ESTATES, NEARBY_STREETS, NEARBY_LISTS };
 
 struct nearby {
-    const char *lines[NEARBY_LISTS];    /* NULL or "" if the manager has skipped the list */
-    const char *problems[NEARBY_LISTS]; /* about the first line that cannot be used */
+    const char *lines[NEARBY_LISTS]; /* NULL or "" if the manager has skipped the list */
+    /* for each list, the problem of its first line that cannot be used */
+    const char *problems[NEARBY_LISTS];
 };
 
 struct nearby_target {
     json_t *content; /* a copy (core/content/diff/copy.h) */
     const char *station;
-    const char *grid; /* If it is NULL, each estate gets a new grid, and the streets share one. */
-    const char *salt; /* It keeps the new ids apart from those of retired objects, and may be "". */
+    /* The grid (area) for the new places. If it is NULL, each estate gets a new grid, and the
+     * streets share one. */
+    const char *grid;
+    /* Text that is put into the new ids, so that they differ from those of removed objects. It may
+     * be "". */
+    const char *salt;
 };
 
-/* Adds the places to the content. After false, a list has a problem and the content is of no use.
- */
+/* Adds the places to the content. If it returns false, a list has a problem and the content must be
+ * discarded. */
 bool nearby_add(struct nearby *nearby, struct nearby_target target, enum lang lang,
                 struct arena *arena);
 /* Sets the problems that the lists would have at a new station. Returns whether there are none. */

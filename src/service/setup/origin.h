@@ -9,12 +9,13 @@
 
 /* The key of the programme that consists of what every station gets. */
 #define ORIGIN_ALWAYS "always"
-/* Returns the record, which belongs to the copy, or NULL. */
+/* Returns the installation record of this programme at this station, or NULL. The record belongs to
+ * `content`. */
 const json_t *origin_find(const json_t *content, const char *station, const char *programme);
 /* Returns a copy with only the records, in which origin_find is quick. The caller owns it. */
 json_t *origin_gather(const json_t *content);
-/* Sets one key of the record, and makes the record if there is none. It takes `value`. NULL, an
- * empty string or an empty list removes the key. */
+/* Sets one key of the record, and makes the record if there is none. It takes ownership of `value`.
+ * NULL, an empty string or an empty list removes the key. */
 void origin_set(json_t *content, const char *station, const char *programme, const char *key,
                 json_t *value);
 /* Returns KIND/ID of the object that gives the programme its name, or NULL. */

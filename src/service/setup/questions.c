@@ -27,7 +27,8 @@ static const json_t *find_object(const json_t *content, const struct example *ex
     return copy_holder(content, &thing);
 }
 
-/* Returns a copy of the station's object, or NULL. Without content it returns the example. */
+/* Returns a copy of the station's object that was made from this example, or NULL if there is none.
+ * If `content` is NULL, returns the example itself as an object. */
 static json_t *open_object(const struct examples *examples, const struct example *example,
                            const json_t *content)
 {
@@ -41,7 +42,7 @@ static json_t *open_object(const struct examples *examples, const struct example
     return object;
 }
 
-/* The same for a caller that only reads it. */
+/* Works like open_object for a caller that only reads the object, and avoids the copy if it can. */
 static json_t *view_object(const struct examples *examples, const struct example *example,
                            const json_t *content)
 {
@@ -50,7 +51,7 @@ static json_t *view_object(const struct examples *examples, const struct example
                : open_object(examples, example, content);
 }
 
-/* Takes the object. */
+/* Writes the object into the content if it has changed, and takes ownership of it. */
 static void store_object(json_t *content, const struct example *example, json_t *object)
 {
     const struct thing thing = name_object(example);
@@ -95,7 +96,8 @@ static const char *fill_pattern(const char *pattern, const char *words, struct a
                : pattern;
 }
 
-/* It adds either the question about the name or all others, as they may concern two objects. */
+/* Adds the questions about an example: either the one about its name, or all the others. These are
+ * separate because they may concern two different objects. */
 static void ask_about(struct questions *questions, const struct example *example, bool is_name)
 {
     const struct examples *examples = questions->examples;
@@ -140,7 +142,8 @@ static void ask_about(struct questions *questions, const struct example *example
     }
 }
 
-/* A service's facts are those of the event or form that it opens. */
+/* Returns the example that holds the times, place and other facts of the example `name`. For a
+ * service, that is the event or form that it opens. */
 static const struct example *find_home(const struct examples *examples, const char *name)
 {
     const struct example *example = examples_find(examples, name, nullptr);
@@ -164,7 +167,8 @@ static bool is_installed(const struct example *example)
     return example != nullptr && example->own != nullptr && !example->is_new;
 }
 
-/* Confidential programmes hide behind the name of an ordinary form, so that name stays. */
+/* Returns whether the example may be renamed. An ordinary form may not if a confidential programme
+ * uses its name as a disguise. */
 static bool can_rename(const struct examples *examples, const struct example *example)
 {
     const char *name = examples_text(yaml_get(example->node, "name"), LANG_ZH);
@@ -192,7 +196,8 @@ struct questions questions_list(const struct examples *examples, const struct pr
     for (const struct node *name = examples_first(about); name != nullptr;
          name = examples_next(about, name)) {
         const struct example *home = find_home(examples, name->text);
-        /* Adding a programme leaves alone what another one has brought. */
+        /* Ask nothing about an object that another programme has already installed, so that adding
+         * this one leaves it unchanged. */
         bool is_reused = name != examples_first(about) && is_installed(home) &&
                          !is_installed(find_home(examples, examples_first(about)->text));
         if (home != nullptr && !home->is_shared && !is_reused) {
@@ -235,7 +240,8 @@ static json_int_t get_number(const json_t *object, const char *key)
     return json_integer_value(json_object_get(object, key));
 }
 
-/* The limits of a booking follow the number of places. Returns false if no turn fits. */
+/* Adjusts an event's booking limits to its new number of places. Returns false if no time slot fits
+ * into the session. */
 static bool fit_places(const json_t *was, json_t *now, struct arena *arena)
 {
     json_int_t before = get_number(was, "capacity"), places = get_number(now, "capacity");
@@ -255,8 +261,8 @@ static bool fit_places(const json_t *was, json_t *now, struct arena *arena)
     return true;
 }
 
-/* A new event or room pauses on holidays if the door is shut then, and a queue if nobody is there.
- * Dates that the manager has named stay. */
+/* Makes a new event or room pause on holidays if the station is closed then, and a queue if it is
+ * unstaffed. Dates that the manager has named are kept. */
 static void fit_holidays(const struct example *example, json_t *object, const json_t *content,
                          struct arena *arena)
 {
@@ -293,7 +299,8 @@ static const char *find_error(const struct question *question, const json_t *obj
     return nullptr;
 }
 
-/* Whether she has typed a new number of places, which her people at a time have then replaced. */
+/* Returns whether the manager typed a new number of places, but the answer about people in each
+ * time slot has then replaced it. */
 static bool is_overruled(const struct question *question, const json_t *object)
 {
     int64_t typed = 0;
@@ -304,8 +311,8 @@ static bool is_overruled(const struct question *question, const json_t *object)
            typed != get_number(object, "capacity");
 }
 
-/* Answers the questions about one object. A fault that takes several answers is reported at the
- * last one that is always in view, other than the price. */
+/* Applies the answers about one object. A problem that involves several answers is reported at the
+ * last question that is always visible, other than the price. */
 static bool fill_object(struct question *first, size_t n, json_t *content)
 {
     struct arena *arena = first->examples->arena;
@@ -354,8 +361,8 @@ static bool fill_objects(struct questions *questions, json_t *content)
     return is_sound;
 }
 
-/* A confidential form hides behind an ordinary one's name, and another time limit would reveal it.
- */
+/* Copies an ordinary form's time limit to the confidential forms that share its name. A different
+ * limit would reveal which of them a request is. */
 static void match_twins(const json_t *ordinary, json_t *content, struct arena *arena)
 {
     json_t *within = question_find_value(ordinary, "urgencies.usual.within", arena);
@@ -374,7 +381,7 @@ static void match_twins(const json_t *ordinary, json_t *content, struct arena *a
     }
 }
 
-/* A programme that gets a new name has only that one. */
+/* Applies a programme's new name to its other objects, so that the old name appears nowhere. */
 static void spread_name(const struct questions *questions, const json_t *before, json_t *content)
 {
     const struct examples *examples = questions->examples;
@@ -400,7 +407,7 @@ static void spread_name(const struct questions *questions, const json_t *before,
     }
 }
 
-/* Takes `before`. */
+/* Applies the answers to the programme's other objects. It takes ownership of `before`. */
 static void spread_answers(const struct questions *questions, json_t *before, json_t *content)
 {
     const struct examples *examples = questions->examples;

@@ -16,10 +16,12 @@ struct questions {
     const struct examples *examples;
     const struct programme *programme;
     enum lang lang;
-    const struct station *station; /* A page may set it, so that limits are worded for it. */
+    /* The caller may set this station, so that time limits are worded for its opening hours. */
+    const struct station *station;
 };
 
-/* Required questions have no answer yet, and the others have a suggested one. */
+/* Lists a programme's questions. Required ones have no answer yet, and the others have a suggested
+ * one. */
 struct questions questions_list(const struct examples *examples, const struct programme *programme,
                                 enum lang lang);
 /* Takes the answers from a station's objects. Call it before you change an installed programme. A
@@ -27,16 +29,18 @@ struct questions questions_list(const struct examples *examples, const struct pr
 void questions_read(struct questions *questions, const json_t *content);
 /* Whether all questions have a usable answer. Sets each question's problem. */
 bool questions_check(struct questions *questions);
-/* Writes the answers, and what follows from them. After false the content is unchanged, and some
- * questions have a problem. */
+/* Writes the answers, and the values that follow from them, into the content. If it returns false,
+ * the content is unchanged and some questions have a problem. */
 bool questions_fill(struct questions *questions, json_t *content);
 /* Returns the object that holds this question's answer, or NULL. */
 const json_t *questions_find_object(const struct question *question, const json_t *content);
-/* The facts on one line, or the programme's own line if it has none. If `content` is NULL, they are
- * taken from the answers given so far. */
+/* Returns the answers to the programme's questions on one line, or the programme's own subtitle if
+ * it has none. The answers are read from `content`, or are those typed so far if `content` is
+ * NULL. */
 const char *questions_summarise(const struct questions *questions, const json_t *content);
 
-/* The answers as {name: typed}, which the caller owns. Loading passes over other names. */
+/* questions_save returns the answers as {name: typed}, which the caller owns. questions_load
+ * ignores unknown names. */
 json_t *questions_save(const struct questions *questions);
 void questions_load(struct questions *questions, const json_t *answers);
 

@@ -106,7 +106,8 @@ void rhythm_store(json_t *object, const struct recurrence *days)
     json_object_set_new(object, "repeat", repeat);
 }
 
-/* Reads "9:00" or "14:00" around this colon of the text. */
+/* Returns the time of day around this colon of the text, such as "9:00" or "14:00", as HH:MM.
+ * Returns "" if `colon` is NULL or too near the start. */
 static const char *find_clock(const char *text, const char *colon, struct arena *arena)
 {
     if (colon == nullptr || colon - text < 2) {

@@ -146,7 +146,8 @@ bool second_needs(const struct second_station *second, const char *name, const c
 {
     json_t *object = json_object_get(second->objects, name);
     SCOPED_FREE char *text = json_dumps(object, JSON_COMPACT);
-    /* The trial runs the checker, so it is spared for the many pairs without a reference. */
+    /* The trial removal below runs the content checker, so it is skipped for the many objects whose
+     * JSON does not mention the other's id. */
     if (text == nullptr || strstr(text, strchr(other, '/') + 1) == nullptr) {
         return false;
     }

@@ -26,7 +26,8 @@ constexpr int SHORT_ANSWER_MOST = 6;
 constexpr size_t NAMED_ERRANDS_MOST = 3;
 
 #define ERRANDS_KEY "errands"
-/* In a question's entry, the ids of the objects that it is asked for. */
+/* The key, in a question's YAML entry, that lists the ids of the objects that the question is asked
+ * for. */
 #define OBJECTS_KEY "objects"
 /* The kinds of object that the manager may leave out of the new station. */
 static const uint64_t optional_kinds = KIND(SERVICE) | KIND(SERIES) | KIND(ROOM) | KIND(QUEUE) |
@@ -35,7 +36,8 @@ static const uint64_t optional_kinds = KIND(SERVICE) | KIND(SERIES) | KIND(ROOM)
 /* The keys whose values name the model station's places, people and phone numbers. */
 static const char naming_keys[] = "name area address steward phone night_phone text_phone "
                                   "steward_phone";
-/* An errand's shipped words under these keys hold everywhere, even after a station confirms it. */
+/* In a guide to an official errand, the shipped texts under these keys are true at every station,
+ * even after one station has confirmed the guide. */
 static const char general_keys[] = "bring note whom";
 
 struct fact_search {
@@ -45,11 +47,12 @@ struct fact_search {
     enum lang lang;
     /* The set of all texts in the shipped examples. */
     json_t *shipped;
-    /* The set of the texts under `where` in the shipped errands. */
+    /* The set of the texts under `where` in the shipped guides to official errands. */
     json_t *advice;
     /* The set of the names and phone numbers of the station being copied. */
     json_t *names;
-    /* The set of its texts under `where`. Shipped texts use such words too, such as "the desk". */
+    /* The set of the texts under `where` of the station being copied. Shipped texts use such words
+     * too, such as "the desk". */
     json_t *wheres;
     /* Maps the form field name of each question so far to its index in its list. */
     json_t *asked;
@@ -254,7 +257,8 @@ static void ask(struct fact_search *search, struct fact_place place, enum questi
         (void)tree_set(search->arena, entry, OBJECTS_KEY, tree_make(search->arena, NODE_LIST));
         buf_append(search->questions, &question, sizeof question);
     }
-    /* All errands with the same text share one question, which lists their ids. */
+    /* All guides to official errands that have the same text share one question, which lists their
+     * ids. */
     const struct question *all = (const void *)search->questions->data;
     const struct question *first =
         &all[json_integer_value(json_object_get(search->asked, question.name))];
@@ -262,12 +266,14 @@ static void ask(struct fact_search *search, struct fact_place place, enum questi
                       tree_text(search->arena, search->example->own));
 }
 
-/* Returns whether the text is about the model, even if an example has the same words. */
+/* Returns whether the text is about the station being copied, even if a shipped example has the
+ * same words. */
 static bool is_own_detail(const struct fact_search *search, struct fact_place place,
                           const json_t *object, const char *text)
 {
     const json_t *card = json_object_get(object, "card");
-    /* A copy of a confirmed errand is confirmed too, so the manager must see its details. */
+    /* If the original station has confirmed this guide to an official errand, the copy counts as
+     * confirmed too, so the manager must review its details. */
     if (errands_count_date(json_day(json_object_get(card, "checked"))) != 0) {
         return place.is_local && str_starts(place.path, "card.") &&
                !key_list_has(general_keys, place.key);
@@ -428,7 +434,8 @@ static struct second_part describe_part(const struct fact_search *search, const 
             json_object_get(repeat, "dates") == nullptr && (last == 0 || last >= examples->today)};
 }
 
-/* Adds the names of its errands to the label of each question. */
+/* Adds to each question's label the names of the guides to official errands that it is asked
+ * for. */
 static void name_errands(const struct fact_search *search, struct buf *found)
 {
     struct question *all = (void *)found->data;
@@ -519,8 +526,8 @@ struct second_part *second_list_parts(const struct second_station *second,
     return offers;
 }
 
-/* Copies the manager's answer from the guide page `answered` to every other errand for which the
- * question was asked. */
+/* Copies the manager's answer from the guide page `answered` to every other guide page for which
+ * the question was asked. */
 static void spread_answer(const struct second_station *second, const struct question *question,
                           const json_t *answered, json_t *content)
 {

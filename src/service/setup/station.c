@@ -104,8 +104,8 @@ static void add_trees(const struct examples *examples, const struct setup_order 
     }
 }
 
-/* A new station comes after all others, so that it displaces none of the default neighbours
- * (features/elsewhere/digest.h). */
+/* Returns the sort position (`order`) for a new station. It comes after all others, so that it
+ * displaces none of the default neighbours (features/elsewhere/digest.h). */
 static json_int_t find_next_order(const struct examples *examples)
 {
     json_int_t next = 0;

@@ -70,7 +70,7 @@ struct node *tree_set(struct arena *arena, struct node *map, const char *key,
     return tree_append(arena, map, key, value);
 }
 
-/* The entry of a list with this id or at this place, or the child of a map with this key. */
+/* Returns the entry of a list whose id or index is `step`, or the child of a map with that key. */
 static struct node *find_step(struct node *parent, const char *step)
 {
     int64_t place = -1;

@@ -4,9 +4,9 @@
 
 #include "core/parse/yaml.h"
 
-/* An empty list or map. */
+/* Returns a new, empty list or map. */
 struct node *tree_make(struct arena *arena, enum node_kind kind);
-/* A quoted scalar. */
+/* Returns a new quoted scalar. */
 struct node *tree_text(struct arena *arena, const char *text);
 /* The child of this key, or NULL. `map` may be NULL. */
 struct node *tree_find(struct node *map, const char *key);
@@ -19,8 +19,9 @@ struct node *tree_set(struct arena *arena, struct node *map, const char *key,
                       const struct node *value);
 /* Sets every key of `changes`, which may be NULL. An empty text removes its key. */
 void tree_merge(struct arena *arena, struct node *map, const struct node *changes);
-/* Sets or removes the value at a path such as "fields.what.options.0". A step into a list is the id
- * or the place of an entry, or "+" for a new one. Returns false if the path leads nowhere. */
+/* Sets or removes the value at a path such as "fields.what.options.0". A path segment within a list
+ * is the id or the index of an entry, or "+" for a new one. Returns false if the path leads
+ * nowhere. */
 bool tree_change(struct arena *arena, struct node *root, const char *path,
                  const struct node *value);
 

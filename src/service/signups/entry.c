@@ -15,12 +15,12 @@
 constexpr size_t REMARK_CHARACTERS = 60;
 
 struct pasted_call {
-    struct phone_in call; /* first, so that one leads to the other */
+    struct phone_in call; /* the first member, so that a pointer to it can be cast to this struct */
     const char *session;
     const struct signup_row *row;
 };
 
-/* Returns the name of this child, counted from 0, or "". */
+/* Returns the name at index `child` in `children`, a list of names separated by "+", or "". */
 static const char *find_child(const char *children, size_t child, struct arena *arena)
 {
     for (; child > 0 && *children != '\0'; child--) {
@@ -70,8 +70,9 @@ static const char *check_line(const struct signup_plan *plan, const struct signu
                : nullptr;
 }
 
-/* Nobody has asked these people the event's own questions, so the envelope names none of those. The
- * name is kept even where the event asks for none, because staff know the line by it. */
+/* Writes the personal part of a pasted booking. It lists none of the event's own questions, because
+ * these people were not asked them. The name is kept even if the event asks for none, because staff
+ * recognise the line by it. */
 static bool write_person(const struct signup_row *row, struct intent_person *out)
 {
     json_auto_t *composed = json_loads(out->json, 0, nullptr);

@@ -1,4 +1,5 @@
-/* Turns one line of a pasted list into a booking, by the checks of the form for a caller. */
+/* Turns one line of a pasted list into a booking, with the same checks as the form that staff fill
+ * in for a caller. */
 #ifndef SERVICE_SIGNUPS_ENTRY_H
 #define SERVICE_SIGNUPS_ENTRY_H
 

@@ -18,7 +18,8 @@
 #include "lib/db/columns.h"
 
 constexpr int TAGS = 1000;
-/* A booking that was moved to a much earlier date is long over. */
+/* How far back to look for moved bookings. One that was moved to a much earlier date is long
+ * over. */
 constexpr instant MOVED_BACK_S = 62 * DAY_S;
 
 #define HELD_COLUMNS(FIRST, NEXT)                                                                  \

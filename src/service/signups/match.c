@@ -20,7 +20,9 @@ static bool has_same_name(const struct signup_row *row, const struct signup_held
                : line->name[0] != '\0' && person_name_equal(line->name, held->name);
 }
 
-/* A name without a number identifies a person only within the group that wrote the list. */
+/* Returns whether a line and a booking are for the same person. Without a phone number, a name
+ * matches only a booking that was pasted too, because it is unique only within the group that wrote
+ * the list. */
 static bool is_same_person(const struct signup_row *row, const struct signup_held *held)
 {
     return has_same_name(row, held) && str_equal(row->line.phone, held->phone) &&
@@ -60,7 +62,8 @@ static const char *say_doubt(const struct signup_plan *plan, const struct signup
                                         [SIGNUP_ALIKE] = MSG_SIGNUP_DOUBT_ALIKE,
                                         [SIGNUP_MENTIONED] = MSG_SIGNUP_DOUBT_MENTIONED,
                                         [SIGNUP_SECTION] = MSG_SIGNUP_DOUBT_SECTION};
-    /* A line that was found to be stray keeps the `about` of its earlier doubt. */
+    /* Only the messages for these doubts quote the text `line->about`. A line with another doubt
+     * may still have the `about` of an earlier one. */
     bool quotes = line->doubt == SIGNUP_UNEXPLAINED || line->doubt == SIGNUP_ALIKE ||
                   line->doubt == SIGNUP_MENTIONED || line->doubt == SIGNUP_SECTION;
     return quotes ? say(plan, messages[line->doubt], line->about)
@@ -75,8 +78,8 @@ static void ask(struct signup_plan *plan, struct signup_row *row, const char *qu
                         : question;
 }
 
-/* Staff have answered the question of an unchanged line already. Only a party that the list itself
- * has changed follows the list without a question. */
+/* Decides what a line does to its existing booking. Staff are not asked again about an unchanged
+ * line. The party's size is updated without a question only if the list itself has changed it. */
 static void follow_booking(struct signup_plan *plan, struct signup_row *row)
 {
     const struct signup *line = &row->line;

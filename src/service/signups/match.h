@@ -4,7 +4,8 @@
 
 #include "service/signups/plan.h"
 
-/* Sets each row's `held`, its step, and its question if it needs one. */
+/* For each pasted line, sets its existing booking (`held`), what to do with it (`step`), and the
+ * question for staff if it needs one. */
 void signup_match_rows(struct signup_plan *plan);
 
 #endif

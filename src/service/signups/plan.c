@@ -81,7 +81,8 @@ static void take_answer(const struct signup_plan *plan, size_t index)
 {
     struct signup_row *row = &plan->rows[index];
     const char *choice = plan->answer(plan, index, SIGNUP_CHOICE);
-    /* The typed text stays in its fields, also while the choice is missing. */
+    /* Apply the typed corrections even if no choice was made yet, so that the form's fields keep
+     * them. */
     if (plan->answer(plan, index, "shown")[0] != '\0') {
         take_corrections(plan, index, &row->line);
     }
@@ -118,7 +119,7 @@ static int count_sharers(const struct signup_plan *plan, const struct signup_row
     return n;
 }
 
-/* Turns a line that the rules would refuse into a question. */
+/* Turns a pasted line that the booking rules would refuse into a question for staff. */
 static void check_booking(const struct signup_plan *plan, struct signup_row *row,
                           struct intent *scratch)
 {
@@ -158,11 +159,14 @@ static void forecast_resizing(struct signup_row *row, struct booking_facts *fact
     if (row->forecast == VERDICT_ACCEPTED && is_waiting) {
         facts->waiting_seats += more;
     } else if (row->forecast == VERDICT_ACCEPTED && (more > 0 || facts->waiting_seats == 0)) {
-        facts->pool_left -= more; /* Freed places would go to those who wait already. */
+        /* Freed places count as available only if the waiting list is empty, because it would get
+         * them first. */
+        facts->pool_left -= more;
     }
 }
 
-/* The hub recalls the places that it has lent to kiosks, so those count as free. */
+/* Predicts the verdict of each pasted line. Places reserved for kiosks count as free, because the
+ * hub takes them back. */
 static void forecast(const struct signup_plan *plan)
 {
     struct store *store = plan->desk->store;

@@ -1,6 +1,7 @@
-/* What a pasted list of sign-ups (features/signups/signup.h) would do to a session. The preview,
- * the booking and the result all make this plan from the text and the bookings as they are then, so
- * nothing is stored between them, and pasting a list again adds only its new lines. Hub; reads. */
+/* Plans what a pasted list of sign-ups (features/signups/signup.h) would do to a session. The
+ * preview, the booking and the result each make this plan anew from the text and the current
+ * bookings. Nothing is stored between them, and pasting a list again adds only its new lines. Hub
+ * only; it writes nothing. */
 #ifndef SERVICE_SIGNUPS_PLAN_H
 #define SERVICE_SIGNUPS_PLAN_H
 
@@ -8,13 +9,14 @@
 #include "core/i18n/text.h"
 #include "service/signups/held.h"
 
-/* The parts of the answer to a line's question. */
+/* The name of the form field with staff's answer to the question about a pasted line, and its two
+ * values: book the line, or leave it out. */
 #define SIGNUP_CHOICE "do"
 #define SIGNUP_TAKE "take"
 #define SIGNUP_LEAVE "leave"
 
 enum signup_step {
-    SIGNUP_STEP_ASK, /* The question has no usable answer yet. */
+    SIGNUP_STEP_ASK, /* Staff have not yet given a usable answer to the question about this line. */
     SIGNUP_STEP_BOOK,
     SIGNUP_STEP_RESIZE,
     SIGNUP_STEP_KEEP,
@@ -27,23 +29,27 @@ struct signup_row {
     const char *mark;
     int tag;
     enum signup_step step;
-    const char *question;           /* NULL: there is none */
-    const char *error;              /* why the line cannot be booked as it is, or NULL */
-    enum signup_batch batch;        /* NONE also if a booking or a rule raises a question. */
+    const char *question; /* the question for staff about this line, or NULL */
+    const char *error;    /* why the line cannot be booked as it is, or NULL */
+    /* Which "same choice for all" button covers this line. It is SIGNUP_BATCH_NONE also if the
+     * question comes from an existing booking or a booking rule. */
+    enum signup_batch batch;
     const struct signup_held *held; /* the person's current booking, or NULL */
     bool is_sharer;
-    enum verdict_code forecast; /* of BOOK and RESIZE, by the rule and the places of now */
+    /* the expected verdict of a BOOK or RESIZE step, by the current rules and free places */
+    enum verdict_code forecast;
 };
 
 struct signup_plan {
-    /* The caller sets these. */
+    /* The caller sets the fields from here to `typed`. */
     const struct desk *desk;
     const char *session;
     enum lang lang;
     struct arena *arena;
-    /* Returns SIGNUP_CHOICE, "name", "children", "phone", "party" or "remark"; "" if not given. */
+    /* Returns what staff entered for one pasted line, or "" if nothing. `part` is SIGNUP_CHOICE,
+     * "name", "children", "phone", "party" or "remark". */
     const char *(*answer)(const struct signup_plan *plan, size_t row, const char *part);
-    const char *typed; /* for `answer` */
+    const char *typed; /* the submitted form, for the `answer` callback to read */
 
     struct session_plan of;
     struct signup_row *rows;
@@ -52,15 +58,16 @@ struct signup_plan {
     size_t held_n;
 };
 
-/* Whether this member may paste into this session now. */
+/* Whether this staff member may book a pasted list of sign-ups into this session now. */
 bool signup_plan_is_open(const struct member *member, const struct session_plan *session,
                          instant now);
-/* Finds the session. ERR_NOT_FOUND: there is none. ERR_AUTH: it is not this member's. */
+/* Finds the session. Returns ERR_NOT_FOUND if there is none, and ERR_AUTH if this member may not
+ * paste into it. */
 enum status signup_plan_begin(struct signup_plan *plan) MUST_CHECK;
-/* ERR_LIMIT: as of signups_read. */
+/* Makes the plan for the pasted text. It returns ERR_LIMIT when signups_read does. */
 enum status signup_plan_make(struct signup_plan *plan, const char *text) MUST_CHECK;
 size_t signup_plan_count(const struct signup_plan *plan, enum signup_step step);
-/* Whether this pasted booking stands although the list no longer has its line. */
+/* Returns whether this pasted booking is still valid although the list no longer has its line. */
 bool signup_held_has_gone(const struct signup_held *held);
 
 #endif

@@ -44,7 +44,7 @@ static const char *say_time(const struct ticket_reading *reading,
                     line->promise != nullptr ? line->promise : line->label, line->value);
 }
 
-/* Whether the holder is expected to check in later today. */
+/* Whether the booking's check-in has not opened yet, but opens later today. */
 static bool is_early(const struct ticket_reading *reading)
 {
     const struct ticket_view *view = &reading->view;
@@ -56,7 +56,8 @@ static bool is_early(const struct ticket_reading *reading)
            day_of_instant(booking_check_in_opens(view->starts_at)) == day_of_instant(reading->now);
 }
 
-/* Somebody who was marked as absent may try too, because the place may still be free. */
+/* Returns whether the holder may check in. A holder who was marked as absent may try too, because
+ * the place may still be free. */
 static bool may_arrive(struct ticket_reading reading)
 {
     reading.may_move = true;
@@ -64,7 +65,8 @@ static bool may_arrive(struct ticket_reading reading)
     return reading.series != nullptr && ticket_offers(&reading, HOLDER_ARRIVE);
 }
 
-/* The mark follows the buttons that the slip would lead to. */
+/* Returns what the holder is asked to do, judged by the buttons that the ticket's page would
+ * offer. */
 static enum card_need find_need(struct store *store, const struct ticket_reading *reading)
 {
     if (!reading->view.is_request || !reading->may_move) {
@@ -127,7 +129,8 @@ static void read_programme(struct store *store, struct ticket_reading *reading)
         store_db(store),
         "SELECT k.station FROM request r JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1", "s",
         view->ticket);
-    while (query_next(query)) { /* The words of a promise depend on the station's hours. */
+    /* Find the request's station, because the wording of a time limit depends on its hours. */
+    while (query_next(query)) {
         reading->station = catalogue_find_station(reading->catalogue, query_text(query, 0));
     }
     reading->is_unheard =
@@ -163,7 +166,9 @@ void card_row_put(struct store *store, const char *ticket, bool lacks_slip, inst
     json_auto_t *told = nullptr;
     if (query_ticket_json(store, ticket, &json, nullptr) &&
         ticket_view_parse(json.data, &arena, &reading.view) == OK) {
-        reading.view.status.is_unrated |= lacks_slip; /* Confirming needs the slip. */
+        /* Do not ask the resident to confirm that the request is done if they have no slip, because
+         * confirming needs one. */
+        reading.view.status.is_unrated |= lacks_slip;
         read_programme(store, &reading);
         told = describe(&reading, find_need(store, &reading));
     }

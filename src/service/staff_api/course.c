@@ -23,7 +23,8 @@ size_t course_list_dates(const struct agenda *agenda, const struct session_info 
     return n;
 }
 
-/* A visitor who is given a turn comes for one matter. */
+/* Returns whether the event can be booked for several dates at once. A room cannot, nor can an
+ * event with time slots, because its visitors come for a single matter. */
 bool course_suits(const struct series *series)
 {
     return !series->is_room && series->bookable.turn_s == 0;

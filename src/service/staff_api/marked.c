@@ -27,7 +27,8 @@ size_t marked_list_requests(const struct desk *desk, struct arena *arena,
     return n;
 }
 
-/* The mark is in the envelope, because it has the old and the new words. */
+/* Returns whether the booking has an unchecked change. That is recorded in the encrypted envelope,
+ * because it includes the old and the new answer. */
 static bool is_marked(const struct desk *desk, int64_t booking)
 {
     SCOPED_SECRET_ARENA arena = {};

@@ -1,4 +1,5 @@
-/* Finds the work that has the mark 有补充, for the page 今天. Hub only. */
+/* Finds the requests and bookings that are marked 有补充 (has new remarks), for the staff page 今天
+ * (Today). Hub only. */
 #ifndef SERVICE_STAFF_API_MARKED_H
 #define SERVICE_STAFF_API_MARKED_H
 
@@ -7,7 +8,8 @@
 
 constexpr size_t MARKED_REQUESTS_MAX = 10;
 
-/* Lists the member's own open requests that have it, the earliest due first. Returns how many. */
+/* Lists the member's own open requests that have new remarks, the earliest due first. Returns how
+ * many there are. */
 size_t marked_list_requests(const struct desk *desk, struct arena *arena,
                             const char *out[MARKED_REQUESTS_MAX]);
 
@@ -19,9 +21,10 @@ struct marked_session {
     struct marked_session *next;
 };
 
-/* Returns the coming sessions whose participants the member may read, and in which a holder has
- * changed an answer that staff have not checked, or NULL. The earliest is first. A slip of several
- * dates counts at its next one. No answer leaves this function. */
+/* Returns the coming sessions in which a resident has changed an answer on a booking form that
+ * staff have not checked, the earliest first, or NULL. Only sessions whose participants the staff
+ * member may read count, and a slip with several dates counts at its next one. The form answers
+ * themselves are not returned. */
 const struct marked_session *marked_list_sessions(const struct desk *desk, struct arena *arena);
 
 #endif

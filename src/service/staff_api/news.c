@@ -9,7 +9,8 @@
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
 
-/* After more ops than this, it is cheaper to make the page anew than to look through them. */
+/* After more new ops than this, it is cheaper to rebuild the staff page than to check whether any
+ * of them concerns it. */
 constexpr int NEWS_LOOKED_AT_MAX = 1000;
 
 enum reach { REACH_NOBODY, REACH_ITS_STATIONS, REACH_EVERYBODY };
@@ -27,7 +28,8 @@ static bool has_shared_queue(const struct catalogue *catalogue)
 static enum reach reach_of(struct store *store, const char *kind)
 {
     switch (op_kind_parse(kind)) {
-    /* No live page shows these. A page may record a look, so pages would refresh each other. */
+    /* No live page shows these ops. Opening a page may itself record one, so counting them would
+     * make pages refresh each other. */
     case OP_READ:
     case OP_OPEN:
     case OP_GRANT:
@@ -37,7 +39,8 @@ static enum reach reach_of(struct store *store, const char *kind)
     case OP_SEARCH_MISS:
     case OP_USE_DAY:
         return REACH_NOBODY;
-    /* Alarms ring at neighbouring stations too, and a member may have left the station. */
+    /* These ops concern every station. Alarms ring at neighbouring stations too, and a member may
+     * have left the station. */
     case OP_SOS:
     case OP_SOS_OFF:
     case OP_WHISTLE:
@@ -60,7 +63,8 @@ static const char *find_member_station(struct store *store, const char *id, stru
     return id[0] != '\0' && member_find(store, id, member) ? member->station : "";
 }
 
-/* An op that names no station in any of these ways concerns them all. */
+/* Returns whether the op concerns this station. An op that names no station through its kiosk,
+ * ticket, session or members concerns them all. */
 static bool is_about(struct store *store, struct query *op, const json_t *body, const char *station)
 {
     struct member by, to;
@@ -87,8 +91,8 @@ static bool is_about(struct store *store, struct query *op, const json_t *body, 
     return !names_any || str_equal(row_text(body, "to"), station);
 }
 
-/* Whether the op raises or answers an alarm that this station is not shown. The pages of such
- * stations would otherwise keep the hub from those that must sound. */
+/* Returns whether the op raises or answers an alarm that this station is not shown. Refreshing such
+ * stations' pages would delay those on which the alarm must sound. */
 static bool is_distant_alarm(struct store *store, struct query *op, const json_t *body,
                              const char *station)
 {
@@ -115,7 +119,8 @@ bool news_since(struct store *store, const char *station, int64_t after)
     if (news_last(store) - after > NEWS_LOOKED_AT_MAX) {
         return true;
     }
-    (void)store_catalogue(store); /* Loading it must not interrupt the query. */
+    /* Load the catalogue now, so that loading it does not interrupt the query below. */
+    (void)store_catalogue(store);
     struct query *op =
         db_query(store->db,
                  "SELECT o.kind, o.body, (SELECT k.station FROM kiosk k WHERE k.id = o.kiosk),"
@@ -141,7 +146,8 @@ bool news_since(struct store *store, const char *station, int64_t after)
 bool news_may_change_tickets(struct store *store, int64_t after)
 {
     bool may = news_last(store) - after > NEWS_LOOKED_AT_MAX;
-    (void)store_catalogue(store); /* Loading it must not interrupt the query. */
+    /* Load the catalogue now, so that loading it does not interrupt the query below. */
+    (void)store_catalogue(store);
     struct query *op = may ? nullptr
                            : db_query(store->db,
                                       "SELECT o.kind FROM op o WHERE o.n > ?1 AND NOT EXISTS"

@@ -1,5 +1,5 @@
-/* Whether anything has happened that staff of a station may see. It reads only the end of the log.
- */
+/* Finds out whether anything has happened that a station's open staff pages should show. It reads
+ * only the end of the op log. */
 #ifndef SERVICE_STAFF_API_NEWS_H
 #define SERVICE_STAFF_API_NEWS_H
 
@@ -7,7 +7,7 @@
 
 #include "core/store/store.h"
 
-/* The number of the last op that has arrived, or 0. */
+/* Returns the sequence number of the last op that has arrived, or 0. */
 int64_t news_last(struct store *store);
 /* Whether a later op than `after` may concern the station; "" means any station. An op concerns the
  * stations of its kiosk, its ticket, its session and the members whom it names. */

@@ -29,8 +29,10 @@ enum {
 struct found {
     const char *tickets[URGENCY_URGENT + 1][OFFICER_LIST_MAX];
     size_t n[URGENCY_URGENT + 1];
-    struct visit_tickets visits;             /* These are shown even if the list is full. */
-    const char *marked[MARKED_REQUESTS_MAX]; /* So are these. */
+    /* Requests with an agreed visit are shown even if the list is full. */
+    struct visit_tickets visits;
+    /* Requests with new remarks are also shown even if the list is full. */
+    const char *marked[MARKED_REQUESTS_MAX];
     size_t marked_n;
 };
 
@@ -44,14 +46,16 @@ static bool is_among(const char *const *tickets, size_t n, const char *ticket)
     return false;
 }
 
-/* OFFICER_LISTS: the request is not hers. A discreet request must not give its grid away. */
+/* Returns the list that a request belongs in, or OFFICER_LISTS if it is not this officer's. The
+ * choice must not reveal the area of a discreet request. */
 static enum officer_list choose_list(const struct request_reader *reader, struct query *row,
                                      bool is_discreet, enum request_urgency urgency)
 {
     bool is_own = str_equal(query_text(row, AT_OWNER), reader->member->id);
     bool is_filed = str_equal(query_text(row, AT_STATE), request_state_word(REQUEST_FILED));
     if (!is_own) {
-        const char *grid = query_text(row, AT_GRID); /* Without one, it is every officer's. */
+        /* A request without an area is shown to every officer. */
+        const char *grid = query_text(row, AT_GRID);
         return is_filed && !is_discreet &&
                        (grid[0] == '\0' || member_has_grid(reader->member, grid))
                    ? OFFICER_WAITING
@@ -138,7 +142,8 @@ static void find_calls(const struct request_reader *reader, struct found *found,
     day->untaken = calls.counts[REQUEST_TAB_WAITING].n;
 }
 
-/* The request would otherwise just vanish from her page, and she might go there for nothing. */
+/* Lists the officer's recently withdrawn requests. They would otherwise just vanish from the page,
+ * and the officer might visit for nothing. */
 static void find_withdrawn(const struct request_reader *reader, struct found *found,
                            struct officer_day *day)
 {
@@ -154,7 +159,8 @@ static void find_withdrawn(const struct request_reader *reader, struct found *fo
     }
 }
 
-/* Nothing of these is decrypted, because one record of a reading has only so much room. */
+/* Adds those of `tickets` that the list lacks, even though it is full. Their personal data is not
+ * decrypted, because one entry of the access log holds only a limited number of tickets. */
 static void add_beyond_limit(struct request_reader reader, const char *const *tickets, size_t n,
                              struct officer_requests *out)
 {

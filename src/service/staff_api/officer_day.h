@@ -1,16 +1,19 @@
-/* The requests of a grid officer's day. Hub only. */
+/* Lists the requests that a community worker (officer) has to deal with today. Hub only. */
 #ifndef SERVICE_STAFF_API_OFFICER_DAY_H
 #define SERVICE_STAFF_API_OFFICER_DAY_H
 
 #include "service/staff_api/requests/request_summary.h"
 
 enum officer_list {
-    OFFICER_TODAY,   /* She has taken them. They are urgent, marked, or due or agreed by tonight. */
-    OFFICER_WAITING, /* They were passed to her, or are in her grids and are nobody's. */
-    OFFICER_LATER,   /* She has taken them, and they can wait. */
-    OFFICER_TO_RING, /* Their residents are unhappy, or are to be asked how it went. */
-    OFFICER_WITHDRAWN, /* She had them, and they were withdrawn since yesterday. */
-    OFFICER_HELD,      /* For a manager: their visits are on hold. */
+    /* Requests that the officer has taken, and that are urgent, have new remarks, or are due or
+     * have a visit agreed by tonight. */
+    OFFICER_TODAY,
+    /* Requests that were passed to the officer, or are untaken in the officer's areas. */
+    OFFICER_WAITING,
+    OFFICER_LATER,     /* Requests that the officer has taken, and that can wait. */
+    OFFICER_TO_RING,   /* Requests whose residents are unhappy, or are to be asked how it went. */
+    OFFICER_WITHDRAWN, /* The officer's requests that were withdrawn since yesterday. */
+    OFFICER_HELD,      /* For a manager: requests whose visits are on hold. */
     OFFICER_LISTS
 };
 
@@ -20,10 +23,12 @@ enum { OFFICER_LIST_MAX = 6 };
 struct officer_day {
     struct officer_requests {
         struct request_summary *items;
-        size_t n;     /* of `items`; at most OFFICER_LIST_MAX, and all with a visit or 有补充 */
-        size_t total; /* with those that were left out */
+        /* the length of `items`: at most OFFICER_LIST_MAX, except that every request with a home
+         * visit or a new remark (有补充) is included */
+        size_t n;
+        size_t total; /* including the requests that were left out */
     } lists[OFFICER_LISTS];
-    size_t untaken; /* at the whole station */
+    size_t untaken; /* the number of untaken requests at the whole station */
 };
 
 struct officer_day officer_day_read(const struct request_reader *reader);

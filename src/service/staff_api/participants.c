@@ -29,7 +29,8 @@ bool participants_may_read(const struct member *member, const struct series *ser
     return member_may(member->role, RIGHT_OPEN_BOOKING, &matter);
 }
 
-/* False: the content has no such session. */
+/* Fills *out with the session's plan and its counts of booked and waiting places. Returns false if
+ * the content has no such session. */
 static bool read_session(struct store *store, const char *id, struct arena *arena,
                          struct listed_session *out)
 {
@@ -97,7 +98,7 @@ struct session_list participants_list_sessions(const struct desk *desk, const ch
     SCOPED_BUF found = {};
     day_number first = day_of_instant(from), day = first;
     day_number end = first + (programme != nullptr ? DAYS_OF_ONE : DAYS);
-    /* The days so far tell how many more are needed. */
+    /* Each round estimates from the sessions found so far how many more days to read. */
     for (size_t n = 0; day < end && n < ENOUGH_SESSIONS;
          n = found.len / sizeof(struct listed_session)) {
         day_number until = day + 2 + (day - first) * (ENOUGH_SESSIONS - (int)n) / ((int)n + 1);
@@ -146,7 +147,8 @@ static void add_named(const struct desk *desk, struct arena *arena, struct parti
     }
 }
 
-/* Returns whether anything was decrypted. */
+/* Fills *out with the participant in the query's current row. Returns whether any personal data was
+ * decrypted. */
 static bool read_participant(const struct desk *desk, const struct series *series,
                              struct query *query, struct arena *arena, struct participant *out)
 {

@@ -24,10 +24,11 @@
 struct gathering {
     struct ledger_call *call;
     const char *person;
-    unsigned char contact[HASH_SIZE]; /* Zeroes match nothing. */
+    /* The contact key derived from the resident's phone number. All zeros match nothing. */
+    unsigned char contact[HASH_SIZE];
     const struct person_details *details;
     struct former_entries former;
-    struct buf housemates; /* their names, as pointers into the arena */
+    struct buf housemates; /* the housemates' names, as pointers into the arena */
     struct buf entries;
     size_t of_others;
 };
@@ -56,7 +57,8 @@ static bool is_housemate(const struct gathering *gathering, const char *name)
     return false;
 }
 
-/* A name may be given as 老王 or 王阿姨. Names in Latin letters are not compared. */
+/* Returns whether `given`, the name entered on a ticket, lacks the resident's registered surname,
+ * which may be at any position, as in 老王 or 王阿姨. Names in Latin letters are not compared. */
 static bool lacks_surname(const char *given, const char *registered)
 {
     char surname[5] = "";
@@ -76,7 +78,8 @@ static bool is_other_sex(const char *title, const char *sex)
            (str_equal(sex, "m") && phrase_is(title, MSG_CONTACT_MS));
 }
 
-/* A wish may have been left with a phone number that is searched later. */
+/* Returns whether this op is already listed. A wish that the resident made can be found twice if it
+ * carries a former phone number, which is searched later. */
 static bool has_op(const struct gathering *gathering, int64_t op)
 {
     const struct history_entry *all = (const void *)gathering->entries.data;
@@ -158,7 +161,8 @@ static void gather_requests(struct gathering *gathering)
         "bs", gathering->contact, sizeof gathering->contact, gathering->person);
     while (query_next(query)) {
         struct history_entry entry = read_entry(gathering, HISTORY_REQUEST, query);
-        /* Listing a request that shares a confidential one's title would tell the two apart. */
+        /* An ordinary request that shares a confidential one's title needs the same right.
+         * Otherwise the list would tell the two apart. */
         bool is_discreet = request_kind_is_discreet(
             catalogue,
             retired_find_request(gathering->call->store, entry.subject, gathering->call->arena));
@@ -210,7 +214,8 @@ static void gather_loans(struct gathering *gathering)
     }
 }
 
-/* The daily looks at a curtain would bury everything else, so only the care file lists them. */
+/* Adds the care visits. Daily checks of a resident's curtain are left out, because they would bury
+ * everything else; only the care file lists them. */
 static void gather_visits(struct gathering *gathering)
 {
     struct query *query = db_query(store_db(gathering->call->store),
@@ -234,7 +239,8 @@ static void gather_tickets(struct gathering *gathering)
     gather_loans(gathering);
 }
 
-/* The phone numbers that the resident's entries had before they were merged. */
+/* Adds the tickets of the phone numbers that the resident's register entries had before they were
+ * merged. */
 static enum status gather_former(struct gathering *gathering, const struct contact_cost *cost)
 {
     const struct former_entry *all = gathering->former.all;

@@ -14,25 +14,29 @@ enum history_kind { HISTORY_REQUEST, HISTORY_BOOKING, HISTORY_LOAN, HISTORY_VISI
 
 struct history_entry {
     enum history_kind kind;
-    instant at; /* when it was filed, begins, was lent, or was made */
+    /* when the request was filed, the booking begins, the item was lent, or the visit was made */
+    instant at;
     int64_t op;
     const char *ticket;  /* "" for a visit */
-    const char *subject; /* the id of a series, room or item; the way of a visit */
-    const char *state;   /* of a booking, as people are told it; out, back or lost; a result */
-    const char *member;  /* who made the visit, or "" */
-    instant due_at;      /* of a loan */
+    const char *subject; /* the id of an event, room or item; for a visit, how it was made */
+    /* a booking's displayed status; out, back or lost for a loan; a visit's result */
+    const char *state;
+    const char *member; /* who made the visit, or "" */
+    instant due_at;     /* when a loan is due */
     int32_t seats;
-    bool is_uncertain; /* It has the resident's phone number, but not their whole name. */
+    bool is_uncertain; /* The ticket has the resident's phone number, but not their whole name. */
 };
 
 struct resident_history {
     struct history_entry *all; /* the latest first */
     size_t n, counts[HISTORY_KINDS];
-    size_t of_others; /* Tickets that are left out: they have the number, but another name. */
+    /* The number of tickets that are left out because they have the resident's phone number but
+     * another name. */
+    size_t of_others;
 };
 
-/* It takes tens of milliseconds if the resident has a phone number. Unless it returns OK, tickets
- * could not be looked for, and *out has only the rest. */
+/* Reads a resident's history, which takes tens of milliseconds if the resident has a phone number.
+ * Unless it returns OK, tickets could not be searched, and *out has only the other entries. */
 enum status resident_history_read(struct resident *resident, const struct contact_cost *cost,
                                   struct resident_history *out) MUST_CHECK;
 

@@ -10,7 +10,7 @@ struct room_booking {
     const char *session;
     instant starts_at, ends_at;
     int32_t seats;
-    bool has_place; /* Otherwise it waits. */
+    bool has_place; /* If false, the booking is on the waiting list. */
     const struct room_booking *next;
 };
 

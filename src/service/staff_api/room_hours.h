@@ -8,7 +8,7 @@
 enum room_use {
     ROOM_FREE, /* Staff can book it, or a seat in it. */
     ROOM_BOOKED,
-    ROOM_AWAITED, /* It is empty, but the waiting list comes first. */
+    ROOM_AWAITED, /* The room is empty, but the waiting list comes first. */
     ROOM_EVENT,
     ROOM_OPEN_TO_ALL,
     ROOM_NOT_YET,
@@ -20,8 +20,9 @@ enum room_use {
 struct room_stretch {
     enum room_use use;
     instant starts_at, ends_at;
-    char session[CONTENT_ID_SIZE]; /* its first slot, or that of its booking */
-    const struct series *event;    /* for ROOM_EVENT */
+    /* the session id of the stretch's first slot, or of its booking's first slot */
+    char session[CONTENT_ID_SIZE];
+    const struct series *event; /* for ROOM_EVENT */
     int32_t capacity, booked;
 };
 
@@ -31,7 +32,7 @@ struct room_hours {
     size_t n;
 };
 
-/* It runs one query, however many slots the days have. */
+/* Reads the room's use on these days with one query, however many slots they have. */
 struct room_hours room_hours_read(struct store *store, const struct series *room,
                                   struct day_span days, instant now, struct arena *arena);
 

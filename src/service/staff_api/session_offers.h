@@ -8,10 +8,10 @@
 
 struct session_offer {
     char id[CONTENT_ID_SIZE];
-    const struct series *series; /* as on that date */
+    const struct series *series; /* the event as it is defined on that date */
     instant starts_at, ends_at;
     struct text where;
-    struct booking_offer offer; /* If it is a refusal, the session is full. */
+    struct booking_offer offer; /* If the offer is a refusal, the session is full. */
 };
 
 /* Lists the sessions that are open for booking now, the earliest first, in the arena. */

@@ -65,7 +65,7 @@ static bool is_promoted(const struct concerned_row *row)
  * resident last heard that it was cancelled. */
 static instant find_former_time(const struct concerned_row *row)
 {
-    /* She may have heard of the offered place before its time changed. */
+    /* The resident may have heard of the offered place before its time changed. */
     bool knows_other_time = row->known.state == TERMS_PLACE && row->known.off == TERMS_ON &&
                             row->known.comes_at != row->truth.comes_at;
     if (is_promoted(row) && !knows_other_time) {

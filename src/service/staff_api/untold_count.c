@@ -1,5 +1,5 @@
-/* Counts the people to notify. Every staff page shows that number, so each connection keeps the
- * changed tickets of the stations that it has counted. */
+/* Counts the people to notify. Every staff page shows that count, so each database connection
+ * caches the changed tickets of the stations that it has counted. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,20 +12,23 @@
 #include "service/staff_api/news.h"
 #include "service/staff_api/untold.h"
 
-/* A shorter list is read anew after each commit, which costs less than checking it. */
+/* A list shorter than this is read anew after each commit, which costs less than checking whether
+ * it has changed. */
 constexpr int LONG_LIST = 40;
 
 struct untold_memo {
     uint64_t key;    /* a hash of the station and the minute; 0: the rows must not be used again */
-    int64_t version; /* of the data */
-    /* Only for a long list: the last op and heard_hash_listed, as they were with these rows. */
+    int64_t version; /* the database's data version when the rows were read */
+    /* Only for a long list: the last op and the result of heard_hash_listed when the rows were
+     * read. */
     int64_t last_op;
     uint64_t terms;
     size_t n;
     struct concerned_row rows[];
 };
 
-/* Most commits only add a ticket or record a look, and leave a long list as it is. */
+/* Returns whether the remembered rows are still valid. Most commits only add a ticket or log an
+ * access, and leave a long list unchanged. */
 static bool is_current(const struct desk *desk, struct untold_memo *memo, int64_t version)
 {
     struct store *store = desk->store;

@@ -1,4 +1,5 @@
-/* Sends a sync request's reads ahead, so that all kiosks of a batch share their round trips. */
+/* Sends the database reads of a kiosk's sync request in advance, so that all sync requests of a
+ * batch share their round trips to PostgreSQL. */
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/store/database/feed.h"
@@ -8,7 +9,9 @@
 #include "lib/db/read_ahead.h"
 #include "service/sync/server_private.h"
 
-/* A kiosk that is further behind may get a large page, and many of those would fill the memory. */
+/* The feed of changes is not read ahead for a kiosk that is more than this many entries behind,
+ * unless its request is a long poll. It may get a large page of the feed, and many of those would
+ * fill the memory. */
 constexpr int BEHIND_MAX = 256;
 
 void sync_server_read_ahead(struct sync_server *server, const struct sync_call *call, int64_t head)

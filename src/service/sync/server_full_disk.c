@@ -15,8 +15,10 @@ static bool is_urgent_request(struct handling *h, const struct op *op)
            escalation_is_urgent(catalogue_find_escalation(catalogue, h->session->station), urgency);
 }
 
-/* A kiosk's ops arrive in their order, so those before an alarm's op are stored with it. While an
- * alarm waits, its taking may be queued behind more ops than one request holds. */
+/* Returns whether a hub with a full disk must refuse this sync request's ops for now. Ops are
+ * stored in order, so those before an alarm's op are stored with it. While an alarm waits for a
+ * responder, the op in which staff accept it may be queued behind more ops than one sync request
+ * holds. */
 bool server_must_defer_ops(struct handling *h)
 {
     const struct sync_proof *proof = h->proof;

@@ -1,4 +1,5 @@
-/* The feed as an outdated kiosk gets it (core/fleet/level.h). */
+/* Reduces the feed of changes for a kiosk whose release is too old for the hub's data
+ * (core/fleet/level.h). */
 #include <stdlib.h>
 #include <string.h>
 
@@ -16,7 +17,8 @@ void server_outdated_mirror_run(char *run)
     }
 }
 
-/* The kiosk hears of no change to a session, so it must not promise places offline. */
+/* Takes back the session places that are reserved for an outdated kiosk. It hears of no changes to
+ * sessions, so it must not promise places offline. */
 static void recall_pools(const json_t *rows)
 {
     for (size_t i = 0; i < json_array_size(rows); i++) {
@@ -29,7 +31,8 @@ static void recall_pools(const json_t *rows)
 
 void server_outdated_reduce(struct arena *arena, struct buf *rows, struct feed_page *page)
 {
-    /* After a snapshot the kiosk would delete all that it was not sent, such as its content. */
+    /* Never send a snapshot, because the kiosk would then delete everything that it was not sent,
+     * such as its content. */
     page->is_snapshot = false;
     server_outdated_mirror_run(page->cursor.run);
     json_auto_t *list =

@@ -1,5 +1,6 @@
-/* The questions of own_question.h. No record is looked at before the code is right, so nothing can
- * tell of one earlier. */
+/* Answers a kiosk's queries that prove a phone number by an SMS confirmation code (own_question.h).
+ * No booking or request is read before the code is verified, so no earlier response can reveal that
+ * one exists. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -39,7 +40,7 @@ static bool open_secret(const struct handling *h, struct own_secret *out)
     return phone_is_mobile(out->phone);
 }
 
-/* Appends the refusal if the use is over its limit. */
+/* Returns whether this use is within its rate limit. If not, it appends the refusal. */
 static bool allow(const struct handling *h, enum own_use use, const char *phone, struct buf *out)
 {
     const struct own_setup *own = &h->server->own;
@@ -50,7 +51,8 @@ static bool allow(const struct handling *h, enum own_use use, const char *phone,
     return wait_s == 0;
 }
 
-/* The answer is the same whether the code is new or was sent earlier. */
+/* Handles a kiosk's query to send an SMS confirmation code to `phone`. The response is the same
+ * whether a new code is sent or an earlier one is still valid. */
 static void answer_code(struct handling *h, const char *phone, const struct sent_codes *codes,
                         struct buf *out)
 {
@@ -123,7 +125,9 @@ static void confirm_card(struct handling *h, const unsigned char contact[HASH_SI
     }
 }
 
-/* The hub computes the contact key itself, so that a code opens no other number's records. */
+/* Checks the SMS confirmation code that the visitor typed and, if it is right, answers the query.
+ * The hub derives the contact key from the phone number itself, so that a code cannot open another
+ * phone number's records. */
 static void answer_with_code(struct handling *h, enum own_ask ask, const struct own_secret *secret,
                              const struct sent_codes *codes, struct buf *out)
 {

@@ -1,5 +1,5 @@
-/* Answers a kiosk's `ticket` query on the hub. A visitor who scanned the slip's code gets all
- * details, and one who only typed the ticket's number may get fewer (core/staff/bare_number.h). */
+/* Answers a kiosk's `ticket` query on the hub. A visitor who scanned the slip's QR code gets all
+ * details, and one who only typed the ticket number may get fewer (core/staff/bare_number.h). */
 #include <stdlib.h>
 
 #include "base/scope.h"
@@ -216,8 +216,10 @@ static void put_code(struct handling *h, const char *number, const char *token, 
     put_text(out, "code", code);
 }
 
-/* The kiosk has shown the holder its answer of that time. An answer that was lost on the way, or
- * that came after she had left, has told her nothing. */
+/* Records that the kiosk has displayed the ticket's state to its holder. `seen_at` is the time of
+ * the hub's `ticket` response that was displayed, so changes up to then count as told. The kiosk
+ * must confirm this, because a response that was lost, or that arrived after the holder had left,
+ * has told the holder nothing. */
 static void record_look(struct handling *h, const char *number, bool has_slip, struct buf *out)
 {
     instant seen_at = wire_int(h->body, "seen_at", 0), now = now_of(h);

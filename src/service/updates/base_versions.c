@@ -303,9 +303,9 @@ static void lower(int *since, int edition)
     *since = edition > 0 && edition < *since ? edition : *since;
 }
 
-/* Gives a programme's main object the edition of the shipped content that the programme's
- * installation record names, as the oldest it can have. A station's copy of a shared form is
- * skipped, because the form that it was copied from may have been older. */
+/* Sets the edition of a programme's main object to the edition of the shipped content that the
+ * programme's installation `record` names; the object cannot be older. A station's copy of a shared
+ * form is skipped, because the form that it was copied from may have been older. */
 static void date_programme(struct base_versions *bases, const json_t *record)
 {
     const json_t *first = json_object_get(bases->content, origin_find_first(record));
@@ -316,8 +316,9 @@ static void date_programme(struct base_versions *bases, const json_t *record)
     }
 }
 
-/* Returns the oldest edition of the station's programmes that use the object. It is 0 if there is
- * none, or if one of them has no recorded edition. */
+/* Returns the oldest edition of the shipped content from which the station installed a programme
+ * that uses the object. Returns 0 if no programme uses it, or if one that does has no recorded
+ * edition. */
 static int find_oldest_user(const struct base_versions *bases, const json_t *records,
                             const struct installed_copy *one)
 {
@@ -338,8 +339,10 @@ static bool is_made_by_wizard(const struct base_versions *bases)
     return read_edition(origin_find(bases->content, bases->station, ORIGIN_ALWAYS), "edition") > 0;
 }
 
-/* At a station that the wizard made, every programme has a record. So an object such as a service's
- * event came with the oldest programme that uses it, unless an update has brought it. */
+/* Gives an edition of the shipped content to the station's own objects that still have none. At a
+ * station made by the setup wizard, every programme has an installation record, so an object such
+ * as a service's event came with the oldest programme that uses it, unless an update has brought
+ * it. */
 static void date_parts(struct base_versions *bases, const json_t *records)
 {
     for (struct installed_copy *one = bases->all; one != nullptr; one = one->next) {
@@ -372,8 +375,9 @@ static bool date_by_records(struct base_versions *bases)
     return is_dated;
 }
 
-/* The wizard has recorded the age of the station's own objects if it made the station. Old wording
- * in them, such as a price of "free", was then typed by staff. */
+/* Infers the edition of the shipped content that objects come from by their wording. If the setup
+ * wizard made the station, the station's own objects are skipped: their age is recorded, so old
+ * wording in them, such as a price of "free", was typed by staff. */
 static void date_by_wording(struct base_versions *bases)
 {
     bool is_own_dated = is_made_by_wizard(bases);

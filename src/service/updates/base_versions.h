@@ -17,9 +17,11 @@
 #include "service/setup/handling.h"
 #include "service/updates/editions.h"
 
-/* The `programme` of an update's record is this and the update's key. */
+/* The content record of an update (service/setup/origin.h) has, as its `programme`, this prefix
+ * followed by the update's key. */
 #define UPDATE_RECORD "update."
-/* The key of the one update that brings or corrects all errands, and their tile's target. */
+/* The key of the one update that adds or corrects all the guides to official errands. It is also
+ * the target of their home screen tile. */
 #define UPDATE_OF_ERRANDS "errands"
 
 /* One of the station's objects, or one that an update would add, with its shipped versions. */
@@ -33,9 +35,10 @@ struct installed_copy {
     bool is_offered; /* The new object is offered even if no other object needs it. */
     enum handling handling;
     int edition;
-    /* `base` and `shipped` have the station's ids, and no links to what the station lacks. `own`
-     * and `base` are NULL for an object that is new to the station, and `shipped` for a superseded
-     * one. */
+    /* `own` is the station's object, `base` the version that it was installed from, and `shipped`
+     * today's version. The last two have the station's ids, and no links to what the station lacks.
+     * `own` and `base` are NULL for an object that is new to the station, and `shipped` for a
+     * superseded one. */
     const json_t *own, *base, *shipped;
     const json_t *compared; /* the keys of `own` that an update may change */
     const json_t *versions[EDITIONS_MAX];
@@ -43,8 +46,8 @@ struct installed_copy {
     struct installed_copy *next;
 };
 
-/* One station's installed copies. They lie in the arena of the editions, which serve one station at
- * a time. */
+/* The objects that one station has installed from the shipped examples, with their shipped
+ * versions. They are allocated in the arena of `editions`, which serves one station at a time. */
 struct base_versions {
     struct editions *editions;
     const char *station;
@@ -57,15 +60,18 @@ struct base_versions {
     json_t *held;       /* owns the JSON of all installed copies */
 };
 
-/* `content` is a copy of one station's content, and must outlast the result. */
+/* Works out from which shipped version each of the station's objects was installed. `content` is a
+ * copy of one station's content, and must outlast the result. */
 void base_versions_find(struct editions *editions, const char *station, const json_t *content,
                         struct base_versions *out);
 void base_versions_fini(struct base_versions *bases);
-/* Takes the value, which may be NULL, and keeps it until base_versions_fini. */
+/* Takes ownership of the value, which may be NULL, and keeps it until base_versions_fini. */
 json_t *base_versions_hold(const struct base_versions *bases, json_t *value);
-/* Whether staff have changed more than the object's facts. */
+/* Whether staff have changed more of the object than its station-specific facts, such as times and
+ * places. */
 bool base_versions_is_changed(const struct base_versions *bases, const struct installed_copy *one);
-/* Returns the record of the object's update, or NULL. */
+/* Returns the station's content record for the update that this object belongs to, or NULL if there
+ * is none. */
 const json_t *base_versions_find_record(const struct base_versions *bases,
                                         const struct installed_copy *one);
 

@@ -1,11 +1,12 @@
-/* Lists the examples that a station's programmes would bring if it started them today. */
+/* Lists the shipped example objects that a station's programmes would install if the station added
+ * those programmes today. */
 #ifndef SERVICE_UPDATES_BROUGHT_H
 #define SERVICE_UPDATES_BROUGHT_H
 
 #include "service/setup/installer.h"
 
-/* Lists those that the station lacks: what its programmes take, and what comes `with` its objects.
- */
+/* Lists the shipped examples that the station lacks although its programmes would install them
+ * today. That includes examples whose `with` key ties them to an object that the station has. */
 struct need *brought_list_missing(const struct installer *installer);
 
 #endif

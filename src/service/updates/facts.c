@@ -4,7 +4,8 @@
 #include "core/content/diff/merge.h"
 #include "core/content/facts/follow.h"
 
-/* Returns a key of the entry that has this one's id in the object's list, or NULL. */
+/* Finds the entry with the same id as `entry` in the object's list, and returns its value for
+ * `key`, or NULL. */
 static json_t *find_value(const json_t *object, const char *list, const json_t *entry,
                           const char *key)
 {
@@ -17,7 +18,8 @@ static json_t *find_value(const json_t *object, const char *list, const json_t *
     return nullptr;
 }
 
-/* Gives the object its own copy of the list's entry, which other versions may share. */
+/* Replaces the object's list, and entry `i` in it, with copies and returns the copied entry. The
+ * entry can then be changed without affecting other versions of the object that share it. */
 static json_t *detach(json_t *object, const char *list, size_t i)
 {
     json_t *all = json_copy(json_object_get(object, list));
@@ -72,7 +74,8 @@ static void carry(struct base_versions *bases, bool is_base)
     json_decref(before);
 }
 
-/* Whether a form of the same update has days in the example that it has not at the station. */
+/* Returns whether a form in the same content update as `of` offers different weekdays in the
+ * shipped example than at the station. */
 static bool has_other_days(const struct base_versions *bases, const struct installed_copy *of)
 {
     for (const struct installed_copy *one = bases->all; one != nullptr; one = one->next) {
@@ -90,7 +93,8 @@ static bool has_other_days(const struct base_versions *bases, const struct insta
     return false;
 }
 
-/* The sentences of kiosk-config may name the example's days, and the wizard's do not. */
+/* Replaces the shipped `line` and `when` texts from the files in kiosk-config, which may name the
+ * example station's weekdays, with the setup wizard's texts, which do not. */
 static void drop_days(struct base_versions *bases, struct installed_copy *one)
 {
     static const char *const keys[] = {"line", "when"};
@@ -125,7 +129,8 @@ bool facts_contradict(const struct base_versions *bases, const struct installed_
                       const char *key)
 {
     const struct node *facts = yaml_first(yaml_get(bases->editions->rules, "states"), key);
-    /* A service states the facts of its event, which belongs to the same update. */
+    /* A service's texts state facts that are stored in its event, so look at every object of the
+     * same content update. */
     for (const struct installed_copy *one = bases->all; facts != nullptr && one != nullptr;
          one = one->next) {
         bool is_related = one->own != nullptr && str_equal(one->update, of->update);

@@ -21,7 +21,9 @@ static void hold(const struct updates *updates, struct update_object *object, co
 
 /* ---- scheduled changes ---- */
 
-/* An update may move a text from one key to another, or lead a service to another form. */
+/* Returns whether updating `object` affects `planned`, a value that a scheduled publication will
+ * change. The two need not have the same key, because an update may move a text to another key, or
+ * point a service at another form. */
 static bool meets_plan(const struct updates *updates, const struct update_object *object,
                        const struct thing *planned)
 {
@@ -60,7 +62,8 @@ static void hold_for_plan(struct updates *updates, const struct publication_row 
 
 /* ---- what a form accepts ---- */
 
-/* Whether the question is asked only after an option that the old questions lack. */
+/* Returns whether the form's question is asked only if the user picks an option that does not exist
+ * in `old`, the questions of the form's previous version. */
 static bool follows_new_option(const json_t *old, const json_t *question)
 {
     char id[CONTENT_ID_SIZE];
@@ -74,7 +77,8 @@ static bool follows_new_option(const json_t *old, const json_t *question)
            nullptr;
 }
 
-/* Every old entry must stay, and no new one may be required. */
+/* Compares two versions of one of a form's lists, such as its questions. Returns whether `now`
+ * keeps every entry of `was`, still accepts the same answers to it, and adds no required entry. */
 static bool keeps_entries(const json_t *was, const json_t *now)
 {
     bool keeps = true;
@@ -102,8 +106,10 @@ static bool keeps_limit(const json_t *was, const json_t *now, const char *key)
     return allows_longer_text || merge_is_same(old, value);
 }
 
-/* The comparison includes the form's questions, options and urgencies. The days that a question
- * offers depend on the promise and on the manager's answers, so such a form is never sure. */
+/* Returns whether the new version of a form (`now`) is sure to accept every submission that the old
+ * one (`was`) accepts, by comparing questions, options and urgencies. A form with a date question
+ * never counts as safe, because the dates on offer depend on the time limit and on what the manager
+ * enters for the update. */
 bool holds_keeps_answers(const json_t *was, const json_t *now)
 {
     static const char *const limits[] = {"kind",     "min",          "max",         "place",
@@ -130,8 +136,10 @@ bool holds_keeps_answers(const json_t *was, const json_t *now)
 
 /* ---- systems ---- */
 
-/* The API takes no form whose name disguises a confidential one. In a form for staff, the answers
- * decide which urgencies may be sent. */
+/* Returns whether the API might refuse submissions of `form` once `object` is updated. That can
+ * happen if another form takes this form's name as its cover name (`shown`), since the API accepts
+ * no form whose name disguises a confidential one. A change to a form for staff always counts,
+ * because its answers decide which urgencies may be sent. */
 static bool may_refuse(const struct updates *updates, const struct update_object *object,
                        const json_t *form)
 {

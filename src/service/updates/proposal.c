@@ -22,7 +22,9 @@ static const json_t *find_chosen(const struct updates *updates, const struct upd
                : updates_merge(updates, change, change->prevails);
 }
 
-/* A year is official only with its official holidays, so its other keys follow them. */
+/* Returns whether a calendar year's `announced` or `workdays` must keep the station's value. They
+ * do if the station keeps its own estimated holidays, because a year is official only with its
+ * official holidays. */
 static bool keeps_estimate(const struct updates *updates, const struct thing *thing)
 {
     if (!str_equal(thing->key, "announced") && !str_equal(thing->key, "workdays")) {
@@ -79,7 +81,8 @@ static void record(const struct updates *updates, const struct update *update, b
     }
 }
 
-/* Applies the objects of the steps from `first` on. */
+/* Returns a copy of the content `before` with the changes of every object whose `step` is at least
+ * `first`. Updates are chosen in numbered batches, called steps. */
 static json_t *apply(const struct updates *updates, const json_t *before, size_t first)
 {
     json_t *content = json_copy((json_t *)before);
@@ -123,8 +126,8 @@ struct choosing {
     struct updates *updates;
     bool may_edit_shared, may_take_held;
     size_t step;
-    json_t *content; /* after the steps before this one */
-    bool is_single;  /* The step has only one update. */
+    json_t *content; /* the station's content with the earlier batches (steps) of updates applied */
+    bool is_single;  /* The current batch (step) has only one update. */
     bool has_error;
 };
 
@@ -148,8 +151,9 @@ static bool is_about(const struct content_problem *error, const struct update_ob
     return str_equal(error->kind, object->of->kind) && str_equal(error->id, object->of->id);
 }
 
-/* Returns an object whose update may remove the error: a missing one, the faulty one, or a form
- * whose answers the faulty one names. */
+/* Returns a not yet chosen object whose update may fix this content error: an object that is
+ * missing, the one with the error, or a form whose answers the one with the error refers to.
+ * Returns NULL if there is none. */
 static struct update_object *find_remedy(const struct updates *updates, const json_t *after,
                                          const struct content_problem *error)
 {
@@ -181,7 +185,8 @@ static bool is_at(const struct content_problem *error, const struct thing *thing
                                         (error->path[len] == '\0' || error->path[len] == '.');
 }
 
-/* A superseded object stays while the station's content refers to it. */
+/* If the error shows that the station's content still refers to an object that the current batch of
+ * updates removes, blocks that removal and returns true. */
 static bool spare_target(const struct choosing *choosing, const struct content_problem *error)
 {
     for (struct update_object *one = choosing->updates->objects; one != nullptr; one = one->next) {
@@ -194,7 +199,9 @@ static bool spare_target(const struct choosing *choosing, const struct content_p
     return false;
 }
 
-/* Leaves out the changes of this step that are nearest to the error. False: none were left. */
+/* Blocks the changes in the current batch of updates that most likely caused the content error:
+ * those of the same key, else of the same object, else, in a batch of one update, all. Returns
+ * false if there was no change left to block. */
 static bool leave_out(const struct choosing *choosing, const struct content_problem *error)
 {
     bool is_found = false;
@@ -237,7 +244,8 @@ static bool guard_privacy(const struct choosing *choosing, const json_t *after)
     return false;
 }
 
-/* Returns true if it has changed the step in order to remove an error. */
+/* Validates `after`, the content with the current batch (step) of updates applied, and adds or
+ * blocks changes to fix an error. Returns whether it has altered the batch. */
 static bool repair(struct choosing *choosing, const json_t *after)
 {
     const struct wording *wording = &choosing->updates->wording;
@@ -276,7 +284,8 @@ static void undo_step(const struct choosing *choosing)
     }
 }
 
-/* Completes the step whose first objects are marked. Returns false if it cannot be taken. */
+/* Adjusts the current batch (step) of updates, whose first objects the caller has chosen, until no
+ * more content errors can be fixed. Returns false if the batch cannot be applied. */
 static bool finish_step(struct choosing *choosing)
 {
     const struct updates *updates = choosing->updates;
@@ -304,7 +313,8 @@ static bool finish_step(struct choosing *choosing)
     return is_allowed;
 }
 
-/* Checking is slow, so the updates are one step. If that fails, each half of them is tried. */
+/* Tries to choose all `n` wanted updates as one batch, because validating the content is slow. If
+ * that fails, it tries each half of them in the same way. */
 static void choose_updates(struct choosing *choosing, const struct update *const *wanted, size_t n)
 {
     for (struct update_object *one = choosing->updates->objects; one != nullptr; one = one->next) {

@@ -9,9 +9,9 @@ struct shipped {
     const struct env *env;
     pthread_mutex_t mutex;
     struct arena arena;
-    enum status status; /* Once the status is OK, the examples never change. */
+    enum status status; /* the result of parsing the examples; once it is OK, they never change */
     struct examples examples;
-    json_t *earlier; /* as in struct editions */
+    json_t *earlier; /* the earlier editions of the shipped content, as in struct editions */
 };
 
 struct shipped *shipped_create(const struct env *env)

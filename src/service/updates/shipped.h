@@ -10,10 +10,10 @@ struct shipped;
 struct shipped *shipped_create(const struct env *env);
 void shipped_destroy(struct shipped *shipped);
 
-/* As examples_read. */
+/* Works like examples_read. */
 enum status shipped_read_examples(struct shipped *shipped, struct store *store, enum lang lang,
                                   struct arena *arena, struct examples *out) MUST_CHECK;
-/* As editions_read and editions_fini. */
+/* These work like editions_read and editions_fini. */
 enum status shipped_begin_editions(struct shipped *shipped, struct store *store, enum lang lang,
                                    struct arena *arena, struct editions *out) MUST_CHECK;
 void shipped_end_editions(struct shipped *shipped, struct editions *editions);

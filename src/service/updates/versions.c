@@ -120,8 +120,9 @@ static bool has_tile(const json_t *menu, const struct node *tile)
     return false;
 }
 
-/* Returns the kind of station whose added tile is on this home screen, or NULL. A station does not
- * remember its kind, so only the tile tells. */
+/* The setup wizard adds a special home screen tile for some kinds of station. Returns the kind
+ * whose tile is on this home screen, or NULL. A station's kind is not stored, so only the tile
+ * reveals it. */
 static const struct station_kind *find_kind_by_tile(const struct base_versions *bases,
                                                     const struct installed_copy *one)
 {
@@ -141,7 +142,8 @@ static const struct station_kind *find_kind_by_tile(const struct base_versions *
     return nullptr;
 }
 
-/* Returns a copy of the menu that has the kind's tile as that edition's wizard wrote it. */
+/* Returns a copy of the menu with the extra tile that the setup wizard of this edition added for
+ * this kind of station. */
 static struct node *add_kind_tile(struct editions *editions, const struct station_kind *kind,
                                   int edition, const struct node *menu)
 {
@@ -180,7 +182,8 @@ json_t *versions_make(const struct base_versions *bases, const struct installed_
         example.node = add_kind_tile(bases->editions, kind, edition, example.node);
         example.has_references = false;
     }
-    /* An earlier edition has been reworded already, and the wizard rewords no shared object. */
+    /* Skip the wizard's rewording. An earlier edition is stored with it applied, and shared objects
+     * never get it. */
     if (earlier != nullptr || one->is_shared || one->is_copy) {
         examples.plan = bases->editions->ways[EDITION_FILES].plan;
         installer.examples = &examples;
@@ -198,7 +201,8 @@ json_t *versions_make(const struct base_versions *bases, const struct installed_
     return base_versions_hold(bases, object);
 }
 
-/* Returns whether the object is as that edition has it. `earlier` is as for versions_make. */
+/* Builds the object's version in this edition of the shipped content, stores it and its score in
+ * *one, and returns whether the station's object equals it. `earlier` is as for versions_make. */
 static bool score_version(const struct base_versions *bases, struct installed_copy *one,
                           int edition, struct node *earlier)
 {
@@ -220,7 +224,9 @@ void versions_score_earlier(const struct base_versions *bases, struct installed_
     bool is_plain = one->handling == HANDLING_ANY_HOUR && find_kind_by_tile(bases, one) == nullptr;
     editions_find_earlier(bases->editions, one->way, one->example, trees);
     for (int n = bases->editions->current - 1; n > 0; n--) {
-        /* A fitted form's words or a kind's tile may have changed although the example has not. */
+        /* If the example is the same as in the next edition, reuse that edition's version and
+         * score. That is not safe for a form adapted to the station or a menu with a station kind's
+         * tile, whose wording may have changed although the example did not. */
         if (trees[n] != nullptr && trees[n] == trees[n + 1] && (is_plain || is_found)) {
             one->versions[n] = one->versions[n + 1];
             one->scores[n] = one->scores[n + 1];

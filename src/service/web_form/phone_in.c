@@ -36,7 +36,8 @@ static bool is_withheld(const struct phone_in *call)
            call->get(call, PHONE_IN_WITHHELD)[0] != '\0';
 }
 
-/* A question that was left open gives no consent. */
+/* Reads, for each outside party that the form asks about, whether the person agrees that it may
+ * read the request. An unanswered question gives no consent. */
 static void read_readers(struct phone_in *call, struct draft *draft)
 {
     struct outside_readers readers = phone_in_list_readers(call);
@@ -52,7 +53,8 @@ static void read_readers(struct phone_in *call, struct draft *draft)
     }
 }
 
-/* NULL: none was chosen, or the form has an error. */
+/* Returns the amenity that is reported as broken, or NULL if none was chosen or the choice is
+ * invalid. */
 static const struct amenity *read_amenity(struct phone_in *call)
 {
     const char *id = call->get(call, PHONE_IN_AMENITY);
@@ -120,7 +122,7 @@ static enum status make_op(struct phone_in *call, const struct outside_source *s
 
 static void add_member(struct buf *body, const char *name, int64_t value)
 {
-    body->len--; /* its closing brace */
+    body->len--; /* Remove the body's closing brace, so that members can be appended. */
     buf_printf(body, ",\"%s\":%lld}", name, (long long)value);
 }
 

@@ -9,19 +9,23 @@
 #include "features/consent/answers.h"
 #include "features/requests/jot.h"
 
-/* The names of the form's values, apart from the answers (phone_in_name). */
+/* The names of the web form's inputs, except those for the answers to its questions, which
+ * phone_in_name makes. */
 #define PHONE_IN_PHONE "phone"
 #define PHONE_IN_NAME "f.name"
-#define PHONE_IN_ADDRESS "f.address" /* the Chinese words of a form of address */
-#define PHONE_IN_NOTIFY "f.notify"   /* "", "family" or "text" */
+/* how to address the person, as the Chinese words for that title */
+#define PHONE_IN_ADDRESS "f.address"
+#define PHONE_IN_NOTIFY "f.notify" /* "", "family" or "text" */
 #define PHONE_IN_URGENCY "f.urgency"
-#define PHONE_IN_ADDITION "f.addition" /* free words beside the answers */
+#define PHONE_IN_ADDITION "f.addition" /* free text that is added to the answers */
 #define PHONE_IN_AMENITY "f.amenity"   /* the id of the amenity that is broken */
-#define PHONE_IN_UNTIL "f.until"       /* the day by which a finding must be put right */
+/* the day by which a problem that staff found must be put right */
+#define PHONE_IN_UNTIL "f.until"
 #define PHONE_IN_SESSION "f.session"
 #define PHONE_IN_SEATS "f.seats"
 #define PHONE_IN_MINUTES "f.minutes"
-#define PHONE_IN_SLOTS "f.slots" /* Forms of releases up to 110ee341 send this instead. */
+/* Forms of releases up to 110ee341 send this number of time slots instead of PHONE_IN_MINUTES. */
+#define PHONE_IN_SLOTS "f.slots"
 #define PHONE_IN_GUESTS "f.guests"
 #define PHONE_IN_PURPOSE "f.purpose"
 #define PHONE_IN_CHILDREN "f.children" /* the first child; see phone_in_name_child */
@@ -30,10 +34,10 @@
 #define PHONE_IN_TURN "f.turn"               /* the chosen time, in seconds since 1970 */
 #define PHONE_IN_DATES "f.date"              /* further dates; see phone_in_name_date */
 #define PHONE_IN_COLLECTOR "f.collector"
-#define PHONE_IN_ANSWER "f.answer" /* to an event's `question` */
+#define PHONE_IN_ANSWER "f.answer" /* the answer to an event's `question` */
 #define PHONE_IN_ANSWER_CONSENT "f.may_answer"
-#define PHONE_IN_WITHHELD "f.withheld" /* a tick: the caller asks for confidence */
-/* The name of an error that belongs to no value. */
+#define PHONE_IN_WITHHELD "f.withheld" /* a checkbox: the caller asks for confidentiality */
+/* The input name under which an error of the whole form is recorded. */
 #define PHONE_IN_WHOLE "form"
 
 struct answered_posting;
@@ -42,27 +46,39 @@ struct form_question;
 
 struct phone_in_error {
     const char *name, *text;
-    enum msg msg; /* of the text; MSG_COUNT if the caller has composed it */
+    /* the message that `text` came from; MSG_COUNT if the text was given to phone_in_complain
+     * ready-made */
+    enum msg msg;
     struct phone_in_error *next;
 };
 
 struct phone_in {
     struct store *store;
     struct arena *arena;
-    const struct member *member; /* NULL: no staff member enters it. */
-    const char *via;             /* then one of OUTSIDE_VIA_… (service/intent/outside.h) */
+    const struct member *member; /* the staff member who enters the form, or NULL */
+    /* if `member` is NULL, the channel that the form came through: one of OUTSIDE_VIA_…
+     * (service/intent/outside.h) */
+    const char *via;
     const char *station;
     enum lang lang;
     instant now;
-    const struct request_kind *kind; /* One of these two is set. */
+    /* Either `kind` is set, for a request, or `series`, for booking an event. */
+    const struct request_kind *kind;
     const struct series *series;
-    const struct answered_posting *posting; /* that the request claims; may be NULL */
-    bool is_finding;  /* The member has seen it herself (features/requests/finding.h). */
-    bool is_reminder; /* It is a finding that only reminds her, and has just a line and a day. */
-    const char *(*get)(const struct phone_in *call, const char *name); /* "": not given */
-    const char *typed;                                                 /* for `get` */
+    /* the entry of a public board that this request responds to; may be NULL */
+    const struct answered_posting *posting;
+    /* The staff member found the problem in person (features/requests/finding.h). */
+    bool is_finding;
+    /* What the staff member found is only a reminder to that same person, with just a line of text
+     * and a due day. */
+    bool is_reminder;
+    /* returns the form's value with this name, or "" if it was not given */
+    const char *(*get)(const struct phone_in *call, const char *name);
+    /* the submitted values, for `get` to read */
+    const char *typed;
     struct phone_in_error *errors;
-    bool cannot_join; /* Composing sets it (service/intent/alike.h). */
+    /* set by phone_in_compose if the report must not join a similar one (service/intent/alike.h) */
+    bool cannot_join;
 };
 
 bool phone_in_may_file(const struct member *member, const char *station,
@@ -76,43 +92,52 @@ bool phone_in_may_book(const struct phone_in *call, const struct series *series)
  *   at             a place: estate/ID, road/ID/LANDMARK or plan/POINT
  *   building, unit, room, side, words */
 const char *phone_in_name(const struct phone_in *call, const struct field *field, const char *part);
-/* The name of the field for one child, counted from 0. */
+/* Returns the name of the form input for the child with this index, counted from 0. */
 const char *phone_in_name_child(const struct phone_in *call, size_t child);
-/* The name of the tick for a further date, by the day in its session's id. */
+/* Returns the name of the checkbox that adds a further session to a booking. `day` is the date in
+ * that session's id. */
 const char *phone_in_name_date(const struct phone_in *call, day_number day);
-/* The outside readers about whom the form asks, and the name of the answer for one of them. */
+/* phone_in_list_readers lists the outside parties that may read the request only with the consent
+ * that the form asks for. phone_in_name_reader returns the name of the input that holds the consent
+ * for one of them. */
 struct outside_readers phone_in_list_readers(const struct phone_in *call);
 const char *phone_in_name_reader(const struct phone_in *call, const struct outside_reader *reader);
-/* Staff must say how urgent their own note is, although the content leaves that optional. */
+/* Returns whether this question must be answered. Staff must say how urgent their own note is,
+ * although the form's definition leaves that optional. */
 bool phone_in_requires(const struct phone_in *call, const struct field *field);
-/* The question as this form asks it. The call needs no `kind` for a question that is asked alone.
- */
+/* Returns the description of the question as this web form shows it. `call->kind` may be NULL for a
+ * question that is asked outside a request form. */
 struct form_question phone_in_describe(const struct phone_in *call, const struct field *field);
-/* Reads the answer to one question into the zeroed `answer`, and notes what is wrong with it. */
+/* Reads the submitted answer to one question into the zeroed `answer`. Any problem with it is added
+ * to `call->errors`. */
 void phone_in_read_answer(struct phone_in *call, const struct field *field,
                           struct draft_answer *answer);
 /* Whether the form lets the caller say that this amenity is broken. */
 struct amenity;
 bool phone_in_offers_amenity(const struct phone_in *call, const struct amenity *amenity);
-/* The staff's own note takes the caller's name, even if the content asks for none. */
+/* Returns whether the form has an input for the telephone caller's name. A form that only staff
+ * fill in always has, even if its definition asks for no name. */
 bool phone_in_takes_name(const struct phone_in *call);
-/* Whether staff may choose this urgency, whatever the answers are. */
+/* Returns whether staff may pick the form's urgency level `index` by hand, regardless of the
+ * answers to the form's questions. */
 bool phone_in_offers_urgency(const struct phone_in *call, size_t index);
 
-/* Notes an error, unless that name has one already. */
+/* Records `text` as the error of the input `name`, unless that input already has an error. */
 void phone_in_complain(struct phone_in *call, const char *name, const char *text);
-/* The same with a message that has no placeholder. */
+/* Works like phone_in_complain, with a message that has no placeholder. */
 void phone_in_refuse(struct phone_in *call, const char *name, enum msg msg);
-/* NULL: that value has no error. */
+/* Returns the error of the value with this name, or NULL if it has none. */
 const char *phone_in_find_error(const struct phone_in *call, const char *name);
 
-/* Checks the values and fills the zeroed intent, which the caller wipes. False: call->errors say
- * what is wrong. The caller has checked that this form is offered. */
+/* Checks the submitted values and fills the zeroed intent, which the caller must wipe afterwards.
+ * Returns false if a value is invalid, with the reasons in call->errors. The caller must have
+ * checked that this form is on offer. */
 struct intent;
 bool phone_in_compose(struct phone_in *call, struct intent *out);
-/* Checks the values and makes the op, which is for stead_submit. ERR_PARSE: call->errors say what
- * is wrong. `seed` is secret and the same for one form, so that sending it twice gives one op. It
- * only reads, and takes tens of milliseconds with a phone number. */
+/* Checks the submitted values and builds the op, to be passed to stead_submit. Returns ERR_PARSE if
+ * a value is invalid, with the reasons in call->errors. `seed` is a secret that stays the same for
+ * one filled-in form, so that submitting it twice gives the same op. This writes nothing to the
+ * database, and takes tens of milliseconds if the form has a phone number. */
 enum status phone_in_make(struct phone_in *call, const struct env *env,
                           const struct contact_cost *cost, const char *seed,
                           struct jot *out) MUST_CHECK;

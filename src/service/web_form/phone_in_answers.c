@@ -23,7 +23,8 @@
 
 /* ---- single values ---- */
 
-/* Digits and codes are often typed in their wide forms. */
+/* Returns a value with its full-width digits and letters normalised, because they are often typed
+ * that way. */
 static const char *get_tidy(const struct phone_in *call, const char *name)
 {
     char *text = arena_strdup(call->arena, call->get(call, name));
@@ -36,7 +37,8 @@ static struct phrasing phrasing_of(const struct phone_in *call)
     return (struct phrasing){store_catalogue(call->store), call->arena, call->lang, call->now};
 }
 
-/* Stores a text that has been checked, or else notes its problem. */
+/* Copies `text` to `out` if `problem` is NULL. Otherwise, or if the text does not fit, records an
+ * error for the input `name`. */
 static void keep_checked(struct phone_in *call, const char *name, const char *text,
                          const char *problem, char *out, size_t size)
 {
@@ -78,8 +80,9 @@ static const char *drop_spaces(struct arena *arena, const char *text)
     return out;
 }
 
-/* A unit or a room is often typed with its word, as in "Unit 1". Returns the digits alone in that
- * case, and otherwise the whole text. The message lists the words, with semicolons between them. */
+/* Returns the input `name`, which is the unit or room of an address. If it was typed with its
+ * label, as in "Unit 1", only the digits are returned. The message `words` lists the labels,
+ * separated by semicolons. */
 static const char *get_bare(const struct phone_in *call, const char *name, enum msg words)
 {
     const char *text = get_tidy(call, name), *first = text + strcspn(text, "0123456789");
@@ -99,7 +102,8 @@ static const char *get_bare(const struct phone_in *call, const char *name, enum 
     return text;
 }
 
-/* False: it is wrong, which is noted. */
+/* Parses the input `name` as an integer from `least` to `most` into *out. If it is invalid, records
+ * an error and returns false. */
 static bool read_number(struct phone_in *call, const char *name, int32_t least, int32_t most,
                         int32_t *out)
 {
@@ -122,12 +126,12 @@ static bool is_given(const struct phone_in *call, const char *name)
 
 /* ---- places ---- */
 
-/* The parts of a home that were typed, from the large to the small. */
+/* The parts of a home address that the form has inputs for, from the largest to the smallest. */
 enum home_part { HOME_BUILDING, HOME_UNIT, HOME_ROOM, HOME_PARTS };
 
 static const struct {
     const char *name;
-    enum msg words; /* makes a bare number into words */
+    enum msg words; /* the message that adds the part's label to a bare number, as in "Unit 1" */
 } home_parts[HOME_PARTS] = {{"building", MSG_PLACE_BUILDING_NAME},
                             {"unit", MSG_PLACE_UNIT_NAME},
                             {"room", MSG_PLACE_ROOM_NAME}};
@@ -155,7 +159,8 @@ static bool is_bare_number(const char *text)
     return text[strspn(text, "0123456789-")] == '\0';
 }
 
-/* The lists do not have this part, so it and the smaller ones are kept as words, as at a kiosk. */
+/* Stores the address from the part `first` down as free text, as a kiosk does. It is used when the
+ * station's lists do not have that part. */
 static void keep_in_words(struct phone_in *call, const struct field *field, enum home_part first,
                           struct draft_place *place)
 {
@@ -173,7 +178,8 @@ static void keep_in_words(struct phone_in *call, const struct field *field, enum
     }
 }
 
-/* Returns false if the smaller parts have been kept as words. */
+/* Reads the unit (staircase) of a home address into *place. Returns false if the unit and room were
+ * stored as free text instead. */
 static bool read_unit(struct phone_in *call, const struct field *field,
                       const struct building_run *run, struct draft_place *place)
 {
@@ -197,7 +203,8 @@ static bool read_unit(struct phone_in *call, const struct field *field,
     return true;
 }
 
-/* Returns 0 unless the building has such a room. Typed doors may be numbered in any way. */
+/* Returns the typed room number, or 0 if the building has no such room. If the building's doors are
+ * not listed (`has_typed_doors`), any number up to DOOR_MAX is accepted. */
 static int64_t find_room(const struct building_run *run, const char *typed)
 {
     constexpr int DOOR_MAX = 99999;
@@ -217,7 +224,8 @@ static void read_door(struct phone_in *call, const struct field *field,
     int64_t number = find_room(run, get_bare(call, name, MSG_ADDRESS_ROOM));
     place->is_house = !run->has_typed_doors && run->floors == 1 && run->rooms == 1;
     if (place->is_house) {
-        /* As at a kiosk, a house in a village's group or a named hamlet is kept in the words. */
+        /* As at a kiosk, the house number is stored as free text if the house is in a numbered
+         * village group or a named hamlet. */
         if (typed[0] != '\0' && (is_named || number == 0)) {
             put_before_words(call, field,
                              is_bare_number(typed) ? say(call, MSG_BUILDING_HOUSE, typed) : typed,
@@ -263,7 +271,7 @@ static void read_home(struct phone_in *call, const struct field *field, const st
     }
 }
 
-/* False: this station has no such spot. */
+/* Reads a chosen spot into *place. Returns false if this station has no such spot. */
 static bool read_spot(struct phone_in *call, const struct field *field, const char *at,
                       struct draft_place *place)
 {
@@ -365,7 +373,8 @@ static void read_day(struct phone_in *call, const struct form_question *question
     }
 }
 
-/* The form may be from yesterday, so yesterday's half days are looked for too. */
+/* Reads the chosen half days. The form may have been loaded yesterday, so yesterday's fields are
+ * looked for too. */
 static void read_halfdays(struct phone_in *call, const struct field *field,
                           struct draft_answer *answer)
 {
@@ -446,7 +455,8 @@ void phone_in_read_request(struct phone_in *call, struct draft *draft)
     }
     read_text(call, PHONE_IN_ADDITION, ADDITION_POINTS_MAX, draft->addition.text,
               sizeof draft->addition.text);
-    /* A broken amenity is a whole report, as it is at a kiosk. */
+    /* If the form is for amenities and one was chosen as broken, its questions need no answers, as
+     * at a kiosk. */
     bool is_whole = kind->is_for_amenities && is_given(call, PHONE_IN_AMENITY);
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         if (draft_applies(draft, kind, i)) {
@@ -470,7 +480,8 @@ static void read_seats(struct phone_in *call, int32_t *seats)
     }
 }
 
-/* Returns 0 if the room cannot be booked for that length. */
+/* Returns how many of the room's time slots the requested booking length covers, or 0 if the room
+ * cannot be booked for that length. */
 static int32_t count_slots(const struct phone_in *call, const struct bookable *room)
 {
     int64_t number = 0, slot_minutes = room->slot_s / MINUTE_S;
@@ -538,8 +549,9 @@ static void read_children(struct phone_in *call, struct draft *draft)
     }
 }
 
-/* Reads the ticked dates other than `first`. Returns the booking's first session, which is the
- * earliest ticked one if none was chosen. A moved session keeps the day in its id. */
+/* Reads the ticked dates of a booking into `extras`, except the session `first`. Returns the id of
+ * the booking's first session, which is the earliest ticked one if `first` is empty. The search is
+ * wider than the booking period, because a moved session keeps its original date in its id. */
 static const char *read_dates(struct phone_in *call, const char *first,
                               struct booking_extras *extras)
 {

@@ -1,4 +1,5 @@
-/* Reads the values of a telephone form into a draft, and notes what is wrong with them. */
+/* These functions read the values of a request or booking form that was submitted to the hub into a
+ * draft. Invalid values are recorded in `call->errors`. */
 #ifndef SERVICE_WEB_FORM_PHONE_IN_ANSWERS_H
 #define SERVICE_WEB_FORM_PHONE_IN_ANSWERS_H
 
@@ -7,7 +8,8 @@
 
 void phone_in_read_request(struct phone_in *call, struct draft *draft);
 void phone_in_read_booking(struct phone_in *call, struct draft *draft);
-/* Reads who else may collect the children, once the person's phone number is set. */
+/* Reads who else may collect the children of a booking. The person's phone number must have been
+ * set first. */
 struct intent_person;
 void phone_in_read_collector(struct phone_in *call, struct intent_person *person);
 void phone_in_read_contact(struct phone_in *call, struct draft *draft);

@@ -1,4 +1,5 @@
-/* What a telephone form offers, what its values are called, and its errors. */
+/* For the request and booking forms that are filled in at the hub: which choices they offer, what
+ * their inputs are named, and their errors. */
 #include "base/str.h"
 #include "core/content/catalogue/event_form.h"
 #include "core/domain/passed.h"
@@ -21,7 +22,8 @@ bool phone_in_may_file(const struct member *member, const char *station,
     return request_is_offered(kind, station) && may(member, station, kind->is_confidential);
 }
 
-/* An event that needs no booking today may need one under a planned timetable. */
+/* Returns whether the event can be booked through this form. One that takes no bookings today may
+ * still take some under a future timetable. */
 bool phone_in_may_book(const struct phone_in *call, const struct series *series)
 {
     struct session_offer *offers = nullptr;
@@ -31,7 +33,8 @@ bool phone_in_may_book(const struct phone_in *call, const struct series *series)
             session_offers_list(call->store, series, call->now, call->arena, &offers) > 0);
 }
 
-/* The line of the staff's own note is "what", as in the forms and drafts of older releases. */
+/* Returns the name of the form input for a question, or for one `part` of its answer. The main text
+ * of a note by staff is named "what", as in the forms and drafts of older releases. */
 const char *phone_in_name(const struct phone_in *call, const struct field *field, const char *part)
 {
     if (call->kind != nullptr && call->kind->visitors == 0 && field == jot_find_line(call->kind)) {
@@ -75,8 +78,10 @@ static bool selects(const struct field *field, int32_t urgency)
     return false;
 }
 
-/* Colleagues pick a clerk's note by its topic. A finding is taken at once, and a system that
- * follows the API's list of kinds knows the topic as optional. */
+/* Returns whether `field` is the topic of a staff note and must be filled in. A clerk's note needs
+ * a topic, because colleagues pick notes by topic. A problem that staff found in person needs none,
+ * since it is taken on at once; nor does a note from an API client, for which the topic is
+ * documented as optional. */
 static bool requires_topic(const struct phone_in *call, const struct field *field)
 {
     return field == jot_find_topic_field(call->kind) && call->member != nullptr &&
@@ -121,7 +126,9 @@ bool phone_in_takes_name(const struct phone_in *call)
                : call->kind->contact.name != NAME_NONE || call->kind->visitors == 0;
 }
 
-/* A same-day term is a time that the caller chose, not a degree of urgency. */
+/* Returns whether staff may pick urgency level `index` by hand. Not offered are the last level, a
+ * level that an answer in a staff form selects, and a same-day time limit, which stands for a time
+ * that the telephone caller chose. */
 bool phone_in_offers_urgency(const struct phone_in *call, size_t index)
 {
     const struct request_kind *kind = call->kind;

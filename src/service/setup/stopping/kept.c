@@ -10,7 +10,8 @@
 #include "core/content/diff/shared.h"
 #include "service/setup/origin.h"
 
-/* The place of a tile matters more than that of another entry. */
+/* For a removed list entry, how many neighbouring entries are remembered in order to put it back in
+ * its place. A tile gets more, because its position matters more. */
 constexpr int NEIGHBOURS_OF_TILE = 16;
 constexpr int NEIGHBOURS = 3;
 
@@ -34,7 +35,8 @@ static bool has_tiles(const char *name)
 
 /* ---- putting back ---- */
 
-/* Staff may have given a new tile the id of one that is kept. */
+/* Returns whether a saved entry must be put back into the list. Its id alone does not tell, because
+ * staff may have given that id to a new tile. */
 static bool needs_entry(const json_t *list, json_t *entry, bool is_tile)
 {
     if (json_word(entry, "id")[0] == '\0') {
@@ -78,7 +80,8 @@ static void restore_part(json_t *content, const json_t *piece)
     }
     bool is_entry = json_object_get(piece, "after") != nullptr;
     const json_t *now = json_object_get(parent, key);
-    /* `instead` is the value that stopping has set. Any other one is a later edit, and stays. */
+    /* `instead` is the value that stopping the programme set. Any other value is a later edit, and
+     * is kept. */
     if (now == nullptr || json_equal(now, json_object_get(piece, "instead"))) {
         json_object_set_new(parent, key,
                             is_entry ? json_array() : json_incref(json_object_get(piece, "value")));
@@ -108,7 +111,8 @@ static bool is_whole(const json_t *piece)
     return json_array_size(json_object_get(piece, "path")) == 0;
 }
 
-/* Returns NULL for a text that is no piece. The caller owns the result. */
+/* Parses a saved piece of content. Returns NULL if the text is not one. The caller owns the
+ * result. */
 static json_t *read_piece(const json_t *text)
 {
     char kind[THING_NAME_SIZE];
@@ -173,7 +177,8 @@ static void compare_at(const struct comparison *comparison, const char *step, co
     json_array_remove(comparison->path, json_array_size(comparison->path) - 1);
 }
 
-/* Returns the piece, which belongs to the comparison. */
+/* Records `value` as a removed piece at the current path. Returns the piece, which the comparison
+ * owns. */
 static json_t *add_piece(const struct comparison *comparison, const json_t *value)
 {
     json_t *piece = json_pack("{s:s, s:o, s:O}", "of", comparison->name, "path",
@@ -218,13 +223,16 @@ static void compare(const struct comparison *comparison, const json_t *full, con
         {
             compare_at(comparison, key, value, json_object_get(left, key));
         }
-    } else if (!has_tiles(comparison->name)) { /* A tile that had to shrink stays so. */
+        /* A changed value of a home screen is not saved, so a tile that had to shrink stays small.
+         */
+    } else if (!has_tiles(comparison->name)) {
         json_object_set(add_piece(comparison, full), "instead", (json_t *)left);
     }
 }
 
-/* An object is kept as it was when it went, and the pieces that it lacked then stay in their
- * records. Stopping one programme thus seldom rewrites the record of another. */
+/* Returns the saved piece for a whole removed object, as the object was at its removal. Any parts
+ * that it lacked then stay in the records of their own programmes, so that stopping one programme
+ * seldom rewrites the record of another. */
 static json_t *make_whole_piece(const struct keeping *keeping, const char *name)
 {
     const json_t *value = json_object_get(keeping->before, name);
@@ -261,8 +269,8 @@ static bool agree_on(const json_t *a, const json_t *b, const char *key)
            json_equal(json_object_get(a, key), json_object_get(b, key));
 }
 
-/* Whether a stored piece is still needed. If it is one of the new pieces, it is taken out of them.
- */
+/* Returns whether a piece that a record has saved is still needed. If it is among the newly removed
+ * `pieces`, it is taken out of that list. */
 static bool claim(const json_t *stored, json_t *pieces, const json_t *after)
 {
     for (size_t i = 0; i < json_array_size(pieces); i++) {
@@ -293,8 +301,8 @@ static void prune_record(const struct keeping *keeping, const json_t *record, js
     origin_set(after, keeping->station, json_word(record, "programme"), "kept", staying);
 }
 
-/* Of programmes that stop together, each keeps its own first object, so that it restarts in a small
- * publication. */
+/* Saves a piece in a programme's record. If several programmes stop together, each saves its own
+ * first object, so that restarting it needs only a small publication. */
 static void store_piece(const struct keeping *keeping, const json_t *records, const json_t *piece,
                         json_t *after)
 {

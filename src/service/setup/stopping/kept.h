@@ -12,19 +12,24 @@
 
 #include "features/publishing/kept_follow.h"
 
-/* Puts the pieces of all records back into the copy, except single tiles. The records keep them. */
+/* Puts everything that stopped programmes have saved in their records back into the content, except
+ * single home screen tiles. The records keep their saved pieces. */
 void kept_restore(json_t *content, const char *station);
-/* Puts the tiles back, whether or not their home screens have room. */
+/* Puts the home screen tiles that stopped programmes have saved back into the content, whether or
+ * not their home screens have room. */
 void kept_restore_tiles(json_t *content, const char *station);
 
 struct keeping {
     const char *station;
-    const char *programme; /* Its record gets the pieces that no record has yet. */
-    const json_t *before;  /* the content before this change */
-    const json_t *grown;   /* the objects that an installer has changed since they were put back */
-    const json_t *full;    /* the content with all pieces put back */
+    /* The programme whose record gets those removed pieces of content that no record has saved
+     * yet. */
+    const char *programme;
+    const json_t *before; /* the content before this change */
+    const json_t *grown;  /* the objects that an installer has changed since they were put back */
+    const json_t *full;   /* the content with all saved pieces put back */
 };
-/* Makes the records in `after` keep all that it lacks of the full content. */
+/* Saves everything that `after` lacks of the full content in the programmes' records in `after`, so
+ * that a restart can put it back. */
 void kept_store(const struct keeping *keeping, json_t *after);
 
 #endif

@@ -16,8 +16,9 @@ static struct addition restart(const struct installer *now, const json_t *conten
     return stopping_start(&installer, key);
 }
 
-/* Returns whether the programme would restart one that `after` stops, or would return with another
- * activity than it does without that stop. An activity differs if it has lost its room. */
+/* Returns whether stopping a programme, which gives the content `after`, would hinder the planned
+ * restart of the paused programme `key`. It would if that restart also restarted the stopped
+ * programme, or brought back a different event, such as one that has lost its room. */
 static bool is_hindered(const struct installer *now, const json_t *after, const char *key)
 {
     struct addition planned = restart(now, now->content, key), real = restart(now, after, key);

@@ -14,7 +14,8 @@ static bool is_stopped(const json_t *content, const char *name)
     return json_object_get(json_object_get(content, name), "stopped") != nullptr;
 }
 
-/* Returns whether `changed` stops or starts a programme that the end has left as it was. */
+/* Returns whether `changed` stops or starts a programme that the end of the pause or trial did not
+ * touch. */
 static bool overrules(const json_t *ended, const json_t *content, const json_t *changed)
 {
     const char *name;
@@ -48,8 +49,8 @@ static bool stays_stopped(const json_t *undoing, const json_t *record)
            nullptr;
 }
 
-/* A programme that has gone may have been the last running one behind a tile or a page. Repeating
- * any earlier stop removes those too, and keeps them for a restart. The caller owns the result. */
+/* Removes the tiles and pages that no running programme uses any more, and saves them for a
+ * restart. It does so by repeating any earlier stop. The caller owns the result. */
 static json_t *remove_unused(const struct installer *ended)
 {
     const char *name;
@@ -120,7 +121,7 @@ static json_t *settle_checked(struct examples *examples, const char *station, co
     installer_begin(&ended, examples, station, content);
     json_t *settled = resettle_content(&ended, undoing, is_taken_back);
 
-    /* As with any stop, the kept pieces leave out the changes that have a last day. */
+    /* As with any stop, temporary changes that have a last day are not saved for the restart. */
     completion_apply(before, undoing);
     struct publication_rows others = publication_rows_current(store, station);
     struct publication_row row = {.edits = edits_between(examples->features, before, settled)};

@@ -6,7 +6,8 @@
 #include "service/setup/stopping/kept.h"
 #include "service/setup/stopping/withdrawal.h"
 
-/* Records and past reports depend on these, whichever programme has brought them. */
+/* Objects of these kinds are never removed with a programme, because records and past reports
+ * depend on them. */
 static const uint64_t lasting_kinds = KIND(STATION) | KIND(GRID) | KIND(ESTATE) | KIND(CATEGORY) |
                                       KIND(SUBJECT) | KIND(FIGURE) | KIND(HARDSHIP) | KIND(PHOTO) |
                                       KIND(JOT) | KIND(EMERGENCY) | KIND(ESCALATION);
@@ -32,17 +33,18 @@ struct change {
     const json_t *before;
     struct installed_list earlier; /* the programmes of `before` */
     const char *key;
-    const char *by;        /* NULL: the programme starts */
-    struct installer full; /* has begun on the content with everything put back */
-    /* The programmes of that content. Their `is_stopped` says how they are to be. */
+    const char *by;        /* who stops the programme; NULL if it is being started */
+    struct installer full; /* an installer on the content with all stopped programmes put back */
+    /* The programmes of the full content. Their `is_stopped` is the state that they will have after
+     * the change. */
     struct installed_list list;
     json_t *spared; /* the set of the objects that stay because another one depends on them */
 };
 
 /* ---- which programmes run ---- */
 
-/* A running programme needs the first object of a stopped one, so one of the two must follow the
- * other. Returns false if it cannot. */
+/* Resolves a running programme `user` that needs a stopped programme `used`: a start also starts
+ * `used`, and a stop also stops `user`. Returns false if `user` cannot be stopped. */
 static bool reconcile(const struct change *change, struct installed *user, struct installed *used)
 {
     if (change->by == nullptr) {
@@ -60,7 +62,8 @@ static bool is_switching(const struct change *change, const struct installed *ro
     return was == nullptr || was->is_stopped != row->is_stopped;
 }
 
-/* Reconciles the running programmes that have this object. Returns whether anything has changed. */
+/* Calls reconcile for each running programme that contains the object `name` of the stopped
+ * programme `used`. Returns whether anything has changed. */
 static bool reconcile_users(const struct change *change, const char *name, struct installed *used)
 {
     bool has_changed = false;
@@ -87,7 +90,8 @@ static void reconcile_all(const struct change *change)
     }
 }
 
-/* Staff may have linked objects that the examples do not. Returns whether anything has changed. */
+/* Resolves a dependency between objects that staff have linked, which the examples do not know.
+ * Returns whether anything has changed. */
 static bool meet(const struct change *change, const struct dependency *dependency)
 {
     size_t spared = json_object_size(change->spared);
@@ -169,7 +173,8 @@ static json_t *remove_stopped(const struct change *change)
     return after;
 }
 
-/* Other stations keep a shared form. It must also not reappear here when its copy goes. */
+/* Marks the removed shared forms as declined by this station. Other stations keep them, and a
+ * shared form must not reappear here when the station's own copy is removed. */
 static void decline_shared(const struct change *change, json_t *after)
 {
     const char *name, *station = change->full.station;
@@ -199,7 +204,9 @@ static void list_programmes(struct change *change)
         struct installed *row = &change->list.all[i];
         const struct installed *was = installed_find(change->earlier, row->key);
         if (row->is_stopped) {
-            row->objects_len = 0; /* Nothing of it was kept, so it is left alone. */
+            /* This programme is still stopped in the full content, so nothing of it was saved. It
+             * is left alone. */
+            row->objects_len = 0;
         } else {
             row->is_stopped =
                 str_equal(row->key, change->key) ? change->by != nullptr : was && was->is_stopped;
@@ -207,7 +214,8 @@ static void list_programmes(struct change *change)
     }
 }
 
-/* `result` has the full content without its kept tiles, and gets the content after the change. */
+/* Applies the change. On entry `result` has the full content without its saved tiles, and on return
+ * it has the content after the change. */
 static void settle(struct change *change, const json_t *grown, struct addition *result)
 {
     json_t *full = result->content, *after = nullptr;
@@ -234,7 +242,8 @@ static void settle(struct change *change, const json_t *grown, struct addition *
     json_decref(full);
 }
 
-/* A form may have been declined elsewhere than on this page, so that no record keeps it. */
+/* Makes the station offer the programme's shared forms again. Staff may have declined such a form
+ * on another staff page, and then no programme's record has saved that. */
 static void accept_shared(const struct installer *installer, const struct installed *row,
                           json_t *content)
 {

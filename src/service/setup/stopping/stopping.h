@@ -12,13 +12,15 @@
  * stations share, only forms can. */
 bool stopping_is_possible(const json_t *content, const struct installed *installed);
 
-/* These take an installer that has begun, and use its examples for another one. The caller ends the
- * result with addition_fini. */
+/* The functions below take an installer on which installer_begin has been called, and reuse its
+ * examples for a second installer. The caller releases the result with addition_fini. */
 
-/* The programmes that cannot do without this one stop with it. `by` is a member's name. */
+/* Stops a programme, and those that cannot do without it. `by` is the name of the staff member who
+ * stops it. */
 struct addition stopping_stop(const struct installer *now, const char *key, const char *by);
-/* Restarts a stopped programme, or else adds the one on offer. The stopped programmes that it needs
- * restart with it. The examples are left as installer_take leaves them. */
+/* Restarts the stopped programme `key`, or installs it from the shipped examples if the station
+ * does not have it. The stopped programmes that it needs restart with it. The examples are left as
+ * installer_take leaves them. */
 struct addition stopping_start(const struct installer *now, const char *key);
 /* Stops the programme, or starts it if `by` is NULL. Here a programme counts as stopped whenever
  * its record says so, even if some of its objects are back already. */

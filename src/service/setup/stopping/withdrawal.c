@@ -65,7 +65,7 @@ static void remove_choices(const struct installer *full, const struct node *node
     }
 }
 
-/* Takes the object. */
+/* Stores the object in `after` if it differs, and takes ownership of it. */
 static void replace(json_t *after, const char *name, json_t *object)
 {
     if (!json_equal(json_object_get(after, name), object)) {
@@ -80,7 +80,7 @@ static void remove_companions(const struct installer *full, json_t *after)
         const char *name = name_example(full, one);
         const json_t *object = json_object_get(after, name);
         if (json_word(object, "station")[0] == '\0' || one->section->kind == CONTENT_FIGURE) {
-            continue; /* A figure stays for the sake of past reports. */
+            continue; /* The definition of a statistic is kept, because past reports use it. */
         }
         if (has_lost_company(full, one->node, after)) {
             json_object_del(after, name);
@@ -94,7 +94,8 @@ static void remove_companions(const struct installer *full, json_t *after)
 
 /* ---- references ---- */
 
-/* Whether an object or entry is still true without this key. */
+/* Returns whether this key is only a mention, so that its object or entry stays valid without
+ * it. */
 static bool is_mention(const struct content_problem *error, const json_t *holder, const char *key)
 {
     if (str_equal(error->kind, "subject")) {
@@ -104,7 +105,7 @@ static bool is_mention(const struct content_problem *error, const json_t *holder
         return str_equal(error->path, key);
     }
     if (str_equal(error->kind, "notice") && str_equal(key, "series")) {
-        return false; /* A poster goes with its activity. */
+        return false; /* A poster is removed together with its event. */
     }
     return key_list_has("series room photo grid", key) && !str_equal(error->kind, "broadcast");
 }
@@ -146,7 +147,9 @@ static bool sweep(json_t *value)
     json_t *member;
     void *next;
     size_t len = json_array_size(value);
-    bool is_void = false; /* All that it held is gone, as with a group or a team's meetings. */
+    /* Set if everything that the value held is gone, as can happen to a group or to a team's
+     * meetings. */
+    bool is_void = false;
     for (size_t i = len; i-- > 0;) {
         if (sweep(json_array_get(value, i))) {
             json_array_remove(value, i);
@@ -198,10 +201,11 @@ static void release(struct round *round, const struct content_problem *first, co
     }
     (void)sweep(now);
     if (json_array_size(json_object_get(now, "ways")) == 1) {
-        json_object_del(now, "ways"); /* A service with one way left offers no choice. */
+        /* A service with only one variant (way) left offers no choice. */
+        json_object_del(now, "ways");
     }
-    /* A figure without `of` would count everything. One of events keeps its past months this way.
-     */
+    /* A statistic that has lost its filter `of` would count everything. A statistic about events is
+     * switched to manual entry instead, which keeps its past months. */
     if (has_lost(was, now, "of") && is_event(round->full->content, first->target)) {
         json_object_set_new(now, "counts", json_string("entered"));
     } else if (has_lost(was, now, "of") || has_lost(was, now, "sessions") ||
@@ -290,11 +294,13 @@ static bool has_way(const json_t *offers, const json_t *tile)
 }
 
 struct fitting {
-    const json_t *all, *left; /* the offers with and without what is stopped */
+    const json_t *all, *left; /* the station's offers with and without the stopped programmes */
     json_t *left_out;
 };
 
-/* `had` are the tiles that the home screen has had so far. */
+/* Fits a home screen's `tiles` to the station's offers: removes those that lead only to stopped
+ * programmes, and shrinks or drops newly restored ones that have no room. `had` are the tiles that
+ * the home screen has had so far. */
 static void fit_menu(const struct fitting *fitting, const json_t *had, json_t *tiles)
 {
     for (size_t i = json_array_size(tiles); i-- > 0;) {
@@ -307,7 +313,7 @@ static void fit_menu(const struct fitting *fitting, const json_t *had, json_t *t
         json_t *tile = json_incref(json_array_get(tiles, i));
         json_array_remove(tiles, i);
         if (!has_way(had, tile) && !installer_has_room(tiles, tile)) {
-            json_object_del(tile, "size"); /* It may still fit among the normal tiles. */
+            json_object_del(tile, "size"); /* A large tile may still fit at the normal size. */
         }
         if (has_way(had, tile) || installer_has_room(tiles, tile)) {
             json_array_insert_new(tiles, i, tile);

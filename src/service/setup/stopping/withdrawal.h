@@ -1,5 +1,5 @@
-/* Takes out of a copy whatever only leads to objects that were removed from it: tiles, links on
- * pages, choices of forms, and the objects that mean nothing alone. */
+/* After objects were removed from a copy of the content, this removes whatever only led to them:
+ * tiles, links on pages, choices of forms, and objects that mean nothing alone. */
 #ifndef SERVICE_SETUP_STOPPING_WITHDRAWAL_H
 #define SERVICE_SETUP_STOPPING_WITHDRAWAL_H
 
@@ -7,14 +7,14 @@
 
 /* An object that cannot do without a removed one. */
 struct dependency {
-    const char *holder; /* KIND/ID */
-    const char *target; /* an id */
+    const char *holder; /* the object that depends on the removed one, as KIND/ID */
+    const char *target; /* the id of the removed object */
     struct dependency *next;
 };
 
-/* The installer has begun on the content from which `after` was made by removing objects. `before`
- * is the station's content so far; all that differs from it is checked. Returns what could not be
- * taken out, in the examples' arena. */
+/* Removes the references to removed objects from `after`, which was made from the installer's
+ * content by removing them. Everything that differs from `before`, the station's current content,
+ * is checked. Returns the dependencies that could not be removed, in the examples' arena. */
 const struct dependency *withdrawal_follow(const struct installer *full, const json_t *before,
                                            json_t *after);
 /* Removes the tiles that lead nowhere now. It also removes those that `before` does not have if

@@ -7,12 +7,14 @@
 
 enum { COMING_VISITS_MAX = 24 };
 
-/* Each list has requests by their next visit. A duplicate's visit counts for its lead. */
+/* Each list has requests, sorted by their next visit. A merged duplicate's visit counts for the
+ * request that it was merged into. */
 struct coming_visits {
     struct visit_tickets {
         const char *all[COMING_VISITS_MAX];
         size_t n;
-    } own, held; /* Only a manager gets those that are on hold (core/domain/agreed_visit.h). */
+        /* Only a manager gets `held`, the visits that are on hold (core/domain/agreed_visit.h). */
+    } own, held;
 };
 
 struct coming_visits coming_visits_find(const struct request_reader *reader);

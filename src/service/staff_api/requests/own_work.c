@@ -18,7 +18,8 @@
 #define IS_HERS                                                                                    \
     "o.n > ?4 AND o.judged_at >= ?2 AND o.judged_at < ?3 AND o.code = 'accepted'"                  \
     " AND (o.helper = ?1 OR (o.body ->> 'by') = ?1)" IS_NOT_UNDONE
-/* A closing that was undone has lost its event (features/requests/undo_close.h). */
+/* Leaves out each op that closed a request and was then undone. Such an op has lost its row in
+ * ticket_event (features/requests/undo_close.h). */
 #define IS_NOT_UNDONE                                                                              \
     " AND (o.kind NOT IN('done', 'refuse')"                                                        \
     " OR EXISTS (SELECT 1 FROM ticket_event kept WHERE kept.turn = o.turn))"
@@ -37,7 +38,8 @@ bool own_work_may_read(const struct member *reader, const struct member *worker)
                       &(struct right_matter){.is_of_station = is_of_station});
 }
 
-/* Whoever passes a request to a partner keeps it, so that is following it up. */
+/* Returns the kind of action that an op counts as. Passing a request to a partner counts as
+ * following it up, because the member stays responsible. */
 static enum own_action find_action(struct query *row)
 {
     switch (op_kind_parse(query_text(row, AT_OP_KIND))) {
@@ -59,13 +61,15 @@ static enum own_action find_action(struct query *row)
     }
 }
 
-/* Her work on one request, together with the duplicates that were merged into it. */
+/* A member's work on one request, together with the duplicates that were merged into it. */
 struct worked {
     struct own_row row;
     const char *kind, *lead;
 };
 
-/* The row has the lead's number if she has worked on the lead, and else that of her duplicate. */
+/* Makes one row for each group of merged requests. The row has the main request's ticket number if
+ * the staff member worked on that, and otherwise the ticket number of the duplicate that the member
+ * worked on. */
 static size_t list_worked(const struct request_reader *reader, struct query *row,
                           struct worked **out)
 {
@@ -126,7 +130,8 @@ static void add_up(const struct request_reader *reader, const struct worked *one
     }
 }
 
-/* A reopened request has several completions, and a rating is about only one of them. */
+/* Returns whether a rating is about this worker's completion. A reopened request has several
+ * completions, and a rating is about only one of them. */
 static bool is_about(struct db *db, const struct counted_rating *rating, const char *worker)
 {
     return db_int(db, 0,
@@ -136,7 +141,8 @@ static bool is_about(struct db *db, const struct counted_rating *rating, const c
                   "sis", rating->lead, rating->completed_at, worker) != 0;
 }
 
-/* Counts the requests with a bad rating of her work, among the ratings that the figures count. */
+/* Counts the requests with a bad rating of this worker's work, among the ratings that the figures
+ * count. */
 static int64_t count_unhappy(struct store *store, const char *worker, instant from, instant until)
 {
     const struct catalogue *catalogue = store_catalogue(store);
@@ -163,7 +169,7 @@ struct own_work own_work_read(const struct request_reader *reader, const char *w
 {
     struct db *db = store_db(reader->store);
     struct worked *all = nullptr;
-    /* No index has the time, so this walks back from the latest op. */
+    /* The ops have no index on their time, so this walks back from the latest op. */
     int64_t before = db_int(db, 0, "SELECT n FROM op WHERE arrived_at < ?1 ORDER BY n DESC LIMIT 1",
                             "i", from - DAY_S);
     size_t n = list_worked(

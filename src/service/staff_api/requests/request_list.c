@@ -20,12 +20,13 @@
 
 static_assert(BAD_RATING_MAX == 2, "as the index request_to_call_back has it");
 
-/* The kiosks of the station ?1, or of all. The hub's operator files under the name "hub". */
+/* Selects the requests filed under the kiosks of the station ?1, or of all stations if ?1 is "".
+ * Requests that the hub's operator files have the kiosk id "hub". */
 #define OF_STATION                                                                                 \
     " r.kiosk IN (SELECT id FROM kiosk WHERE ?1 = '' OR station = ?1"                              \
     " UNION ALL SELECT 'hub' WHERE ?1 = '')"
-/* The parameters 1 to 7, as FILTER_VALUES gives them. The sums keep PostgreSQL from taking the
- * dates, which are mostly open, for a narrow range of an index. */
+/* The filter's conditions, with the parameters 1 to 7 from FILTER_VALUES. Adding 0 keeps PostgreSQL
+ * from treating the dates, which are usually unlimited, as a narrow index range. */
 #define FILTERED                                                                                   \
     " AND r.filed_at + 0 >= ?2 AND 0 + r.filed_at < ?3 AND (?4 = '' OR r.owner = ?4)"              \
     " AND (?5 = '' OR (instr(?5, r.grid) > 0 AND instr(?5, ' ' || r.grid || ' ') > 0))"            \
@@ -43,14 +44,14 @@ struct search {
     struct db *db;
     instant from, before;
     const char *station, *handler, *source;
-    const char *grid, *kinds; /* the ids that pass, each between two spaces; "": all */
+    const char *grid, *kinds; /* the allowed ids, each between two spaces; "" allows all */
 };
 
 struct entry {
     int64_t op;
     int64_t rank, at; /* the order: by rank, then by `at`, then by op */
     unsigned tabs;    /* a set of enum request_tab */
-    instant filed_at; /* only of an open request */
+    instant filed_at; /* set only for an open request */
     bool is_merged;
 };
 
@@ -130,7 +131,8 @@ size_t request_list_kinds(const struct request_reader *reader, const struct requ
         while (at < n && !is_same_title(kinds[at], kind)) {
             at++;
         }
-        /* The id shows in the address, so an ordinary kind stands for its title if there is one. */
+        /* Prefer an ordinary kind to a confidential one with the same title, because its id appears
+         * in the URL. */
         if (at == n || kinds[at]->is_confidential) {
             kinds[at] = kind;
             n += at == n;
@@ -183,7 +185,8 @@ static struct search begin_search(const struct request_reader *reader,
 
 /* ---- open requests ---- */
 
-/* Finding out how urgent a request is goes through the whole content, and most rows are alike. */
+/* Caches how urgent a kind of request is. Working that out goes through the whole content, and most
+ * rows are alike. */
 struct urgency_memo {
     char kind[CONTENT_ID_SIZE], urgency[CONTENT_ID_SIZE], station[KIOSK_ID_SIZE];
     const char *former;
@@ -218,8 +221,9 @@ static const struct urgency_memo *recall_urgency(const struct search *search,
     return memo;
 }
 
-/* Counts whether the job is back in the first and in the last second of the minute ?8. Without the
- * exact time and the member in it, all pages of a station can share the list's statement. */
+/* These test whether a job (work passed to an outside party) needs staff again at the first and at
+ * the last second of the minute ?8, and add the two results. The statement thus contains neither
+ * the exact time nor the staff member, so all pages of a station can share its cached result. */
 #define BACK_AT(at) "CAST(" JOB_IS_BACK(at) " AS INTEGER)"
 #define BACK_AT_ENDS BACK_AT("?8") " + " BACK_AT("?8 + 59")
 #define HAS_JOB "EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.ticket AND j.is_current = 1)"
@@ -231,8 +235,9 @@ static bool is_back(const struct search *search, int64_t op, int64_t ends)
            (ends == 1 && db_int(search->db, 0, sql, "ii", op, search->reader->now) != 0);
 }
 
-/* The rows of the open requests that are due by the end of this hour and to which staff have come
- * as promised, each between two spaces. Without the exact time, pages can share the result. */
+/* Returns the op row numbers, each between two spaces, of the open requests that are due by the end
+ * of this hour and to which staff have come as promised. The query omits the exact time, so that
+ * pages can share its cached result. */
 static const char *list_visited(const struct search *search)
 {
     instant now = search->reader->now;
@@ -263,7 +268,8 @@ static const char *list_visited(const struct search *search)
 enum { COLUMNS_NUMBERED(OPEN_COLUMNS) };
 #define SELECT_OPEN_COLUMNS "SELECT " COLUMNS_SQL(OPEN_COLUMNS)
 
-/* A merged duplicate is no work of its own, so only the tab of all requests has it. */
+/* Returns the set of tabs that an open request appears in. A merged duplicate appears only in the
+ * tab of all requests, because it needs no work of its own. */
 static unsigned find_tabs(const struct search *search, struct query *row, bool is_overdue)
 {
     if (query_int(row, OPEN_COLUMN_IS_UNMERGED) == 0) {
@@ -323,10 +329,12 @@ static struct request_entries find_open(const struct search *search)
 
 /* ---- settled requests ---- */
 
-/* The index is ordered by the time of closing, so these queries also bound that by the first day of
- * the filter. They allow a week for a kiosk whose clock was ahead. */
+/* The index request_listed is ordered by the time of closing, so the queries for settled requests
+ * also require that time to be after the filter's first day. They allow a week (604800 s) for a
+ * kiosk whose clock was ahead. */
 
-/* The kinds that no resident is asked to confirm, as a JSON array. */
+/* Returns, as a JSON array, the ids of the kinds of request whose completion no resident is asked
+ * to confirm. */
 static const char *list_unrated_kinds(const struct search *search)
 {
     const struct catalogue *catalogue = search->catalogue;
@@ -344,7 +352,7 @@ static const char *list_unrated_kinds(const struct search *search)
 }
 #define IS_UNRATED(ids) "(r.role <> 'resident' OR r.kind IN(SELECT value FROM json_each(" ids ")))"
 
-/* Counts no more than one beyond REQUEST_COUNT_MAX. */
+/* Counts the settled requests, and stops at REQUEST_COUNT_MAX + 1. */
 static void count_settled(const struct search *search, struct request_list *list)
 {
 #define COUNT(which)                                                                               \
@@ -366,7 +374,8 @@ static void count_settled(const struct search *search, struct request_list *list
     }
 }
 
-/* The latest ones. SQLite leaves each kiosk's part of the index as soon as it is too old. */
+/* Finds the most recently settled requests. SQLite stops reading each kiosk's part of the index as
+ * soon as its rows are too old. */
 static void find_latest_settled(const struct search *search, bool is_done_only, size_t most,
                                 bool is_part, struct request_entries *found)
 {
@@ -379,8 +388,8 @@ static void find_latest_settled(const struct search *search, bool is_done_only, 
         FILTER_TYPES "sssis", FILTER_VALUES(search), is_done_only ? "" : "confirmed",
         is_done_only ? "" : "refused", is_done_only ? "" : "withdrawn", (int64_t)most,
         list_unrated_kinds(search));
-    /* In a part of the list, rows that were closed in the same second keep the order in which they
-     * come. */
+    /* With is_part, rows that were closed in the same second keep the order in which the query
+     * returns them. */
     for (int64_t place = 0; query_next(query); place++) {
         add_entry(search->reader->arena, found,
                   (struct entry){query_int(query, 0), 2, is_part ? place : -query_int(query, 1),
@@ -390,8 +399,8 @@ static void find_latest_settled(const struct search *search, bool is_done_only, 
 
 /* ---- calls ---- */
 
-/* A discreet request of a colleague counts as confidential here, so that its being listed or not
- * says nothing about its kind. */
+/* Returns whether the member may call this request's resident. A colleague's discreet request
+ * always counts as confidential here, so that the list does not reveal its real kind. */
 static bool may_ring(const struct search *search, const char *ticket, const char *kind)
 {
     const struct member *member = search->reader->member;
@@ -407,7 +416,8 @@ static bool may_ring(const struct search *search, const char *ticket, const char
     return member_may(member->role, RIGHT_OPEN_REQUEST, &rights);
 }
 
-/* Nobody can be called back who left no details, or whose details have been erased. */
+/* Finds the badly rated requests that need a call back. Those whose resident left no details, or
+ * whose details are erased, are skipped. */
 static void find_bad_ratings(const struct search *search, struct request_entries *found)
 {
     size_t most = found->n + REQUEST_COUNT_MAX + 1;
@@ -445,7 +455,8 @@ static void find_follow_ups(const struct search *search, const struct request_ki
 {
     const struct request_reader *reader = search->reader;
     instant until = reader->now - kind->follow_up_days * (instant)DAY_S;
-    instant hour = until - until % HOUR_S; /* Pages can share the result for so long. */
+    /* Round to the hour, so that pages can share the query's result for that long. */
+    instant hour = until - until % HOUR_S;
     struct query *query = db_query(
         search->db,
         SELECT_RING_COLUMNS
@@ -495,7 +506,8 @@ static void find_calls(const struct search *search, struct request_entries *foun
 
 /* ---- what a search has found ---- */
 
-/* Drops the entries of other tickets, and adds the settled ones of these. */
+/* Limits the entries to the tickets that a search has found, and adds those of them that are
+ * settled. */
 static void keep_tickets(const struct search *search, const struct request_filter *filter,
                          struct request_entries *entries)
 {
@@ -555,7 +567,8 @@ static struct query *select_ticket(struct db *db, const struct entry *entry)
     return db_query(db, "SELECT ticket FROM request WHERE op = ?1", "i", entry->op);
 }
 
-/* Lists the entries that are in all these tabs. */
+/* Fills `list` with one page of the entries that are in all of `tabs`: at most `limit`, after the
+ * first `offset`. */
 static void cut_page(const struct request_reader *reader, const struct request_entries *entries,
                      unsigned tabs, size_t offset, size_t limit, struct request_list *list)
 {

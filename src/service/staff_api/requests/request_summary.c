@@ -107,7 +107,9 @@ struct answers {
     struct answer_reader words;
     json_t *open, *personal;
     bool may_decrypt, is_corrected;
-    bool hides_door; /* The typed words of a place may name a door, and are left out. */
+    /* Whether the typed words of a location are left out, because they may give a home's flat
+     * number. */
+    bool hides_door;
 };
 
 static const json_t *find_personal(struct answers *answers, const struct field *field)
@@ -401,7 +403,8 @@ static void describe_course(const struct request_reader *reader, struct query *r
     }
 }
 
-/* The name of the staff's own form says nothing about a note, so its topic is its kind. */
+/* Fills in the kind shown for a request that staff noted down. The name of the staff's form says
+ * nothing about the note, so its topic is shown instead. */
 static void describe_note(const struct request_reader *reader, const json_t *filing,
                           struct request_summary *out)
 {
@@ -436,9 +439,9 @@ static void describe(const struct request_reader *reader, const struct request_k
     answers.hides_door = !is_author && !(has_typed_it && may_open) &&
                          !charge_allows(reader->member->role, RIGHT_OPEN_REQUEST, rights);
     out->what = say_what(&answers, kind, form, out->filed_at);
-    /* If the encrypted text of a building warden's report was not opened for this reader, the title
-     * is the generic one that is also sent to the staff's group chat. So it is where doors are
-     * hidden, because the report's own title names one. */
+    /* A building rep's report gets the generic title that is also sent to the staff's group chat,
+     * if its encrypted text was not opened for this reader. It also does if flat numbers are hidden
+     * from the reader, because the report's own title names one. */
     if (str_equal(query_text(row, AT_OP_KIND), op_kind_word(OP_WARDEN_REPORT)) &&
         (answers.personal == nullptr || answers.hides_door)) {
         out->what =
@@ -508,7 +511,9 @@ static struct request_summary take_facts(const struct request_reader *reader, st
         .was_called_back = was_called_back};
 }
 
-/* Staff have typed the name of an office that is no partner, so it is personal. */
+/* Returns the name of the office that a job was passed to, if that is not a registered partner, or
+ * else "". Staff have typed the name, so it is treated as personal data: it is decrypted only if
+ * the access can be logged. */
 static const char *read_desk(const struct request_reader *reader, const struct job *job)
 {
     bool is_listed = reader->keys != nullptr && strstr(reader->shown->ids, job->ticket) != nullptr;
@@ -625,8 +630,9 @@ static void judge(const struct request_reader *reader, const struct right_matter
     }
 }
 
-/* An order's deadline replaces what its urgency promises. The earlier time limit of a merged group
- * shows only on its lead, and only while there is work to do. */
+/* Reads the request's work order from an outside office. The order's deadline replaces the time
+ * limit of the request's urgency. If a group of merged requests has an earlier limit, that is shown
+ * only on the request that the others were merged into, and only while it is open. */
 static void read_order(const struct request_reader *reader, struct request_summary *out)
 {
     out->order = work_order_read(reader->store, out->ticket);

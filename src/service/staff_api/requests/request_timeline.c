@@ -36,7 +36,8 @@ struct reading {
     bool may_open, is_confidential, has_jobs;
 };
 
-/* The id is kept for an office outside, and for a helper whom the content has lost. */
+/* Returns the name of a staff member or helper. For an outside office, or a helper who is no longer
+ * in the content, it returns the id itself. */
 static const char *find_name(const struct request_reader *reader, const char *id)
 {
     struct member member;
@@ -109,7 +110,7 @@ static struct request_words read_words(const struct reading *reading, struct que
     return words;
 }
 
-/* What the op has to do with a job, if anything. */
+/* Fills in the step's details about a job, if its op concerns one. */
 static void read_job(const struct reading *reading, int64_t op, struct request_step *step)
 {
     enum { NAME, NAME_EN, DESK, AT, UNTIL, IS_CONFIRMED };
@@ -150,7 +151,8 @@ static struct request_step read_step(const struct reading *reading, struct query
 {
     const struct request_reader *reader = reading->reader;
     json_auto_t *body = json_loads(query_text(row, AT_BODY), 0, nullptr);
-    bool is_own = str_equal(row_text(body, "ticket"), reading->ticket); /* not a duplicate's */
+    /* The op is about this request, and not about a duplicate that was merged into it. */
+    bool is_own = str_equal(row_text(body, "ticket"), reading->ticket);
     struct request_step step = {.at = query_int(row, AT_TIME),
                                 .op = query_int(row, AT_OP),
                                 .kind = find_kind(reading, row, body),
@@ -167,7 +169,7 @@ static struct request_step read_step(const struct reading *reading, struct query
         step.kiosk = kiosk_name(reader->store, reader->arena, reader->lang, id);
     }
     if (str_starts(step.kind, HEARD_STEP)) {
-        step.to = ""; /* That field of the op names a station. */
+        step.to = ""; /* In these ops, the field `to` names a station instead of a person. */
     }
     step.is_by_reprint = slip_is_reprint_used(reader->store, body);
     step.is_referral = row_int(body, "referred") == 1;
@@ -176,7 +178,7 @@ static struct request_step read_step(const struct reading *reading, struct query
          (str_starts(step.kind, JOB_EVENT_START) && !str_equal(step.kind, JOB_EVENT_NOT_MENDED)))) {
         read_job(reading, query_int(row, AT_OP), &step);
     }
-    /* These two events keep a colleague's name where the others keep words. */
+    /* These two events store a colleague's name in the column in which other events store text. */
     bool is_name = str_equal(step.kind, op_kind_word(OP_HAND_OVER)) ||
                    str_equal(query_text(row, AT_EVENT), op_kind_word(OP_REPRINT));
     if (!is_name && (reading->may_open || !reading->is_confidential)) {
@@ -189,16 +191,18 @@ static struct request_step read_step(const struct reading *reading, struct query
     return step;
 }
 
-/* Each photo is an op of its own. */
+/* Returns whether two steps are photos that were sent together. Each photo is a separate op, but
+ * they are shown as one step. */
 static bool are_photos_of_one_form(const struct request_step *step, const struct request_step *next)
 {
     return str_equal(step->kind, op_kind_word(OP_VISITOR_PHOTO)) &&
            str_equal(step->kind, next->kind) && next->at - step->at <= 1;
 }
 
-/* The events, the notes that came without an event, the resident's photos, the steps of jobs, the
- * tries to tell her, the corrections of her contact details, and the filing. An op's turn is 1024
- * times its row, unless it had to wait for its ticket. */
+/* Queries all steps of a request: its events, the notes that came without an event, the resident's
+ * photos, the steps of jobs passed to outside parties, the attempts to notify the resident, the
+ * corrections of the contact details, and the filing. They are ordered by `turn`, which for an op
+ * is 1024 times its row number, unless the op had to wait for its ticket to arrive. */
 static struct query *find_steps(struct db *db, const char *ticket)
 {
     return db_query(
@@ -264,7 +268,7 @@ size_t request_timeline_read(const struct request_reader *reader, const char *ti
     struct query *row = find_steps(db, ticket);
     while (n < room && query_next(row)) {
         struct request_step step = read_step(&reading, row);
-        /* A resident's confirmation of a job brings a `done` that no op has made. */
+        /* When a resident confirms a job, a `done` event is added that has no op of its own. */
         step.is_implied = job_steps > 0 && query_is_null(row, AT_OP) &&
                           str_equal(step.kind, op_kind_word(OP_DONE));
         if (n == 0 || !are_photos_of_one_form(&step, &(*out)[n - 1])) {
