@@ -29,7 +29,8 @@ target_compile_definitions(yizhan-preview PRIVATE
   YIZHAN_FACES_DIR="${PROJECT_SOURCE_DIR}/fonts"
   YIZHAN_ICONS_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
-# The messages need 2 MB of relocations, which each start would read and keep in memory.
+# Pack the relocations. The table of translated messages needs 2 MB of them, which each start would
+# otherwise read and keep in memory.
 if(CMAKE_BUILD_TYPE MATCHES "Rel")
   include(CheckLinkerFlag)
   check_linker_flag(C "LINKER:--fatal-warnings,-z,pack-relative-relocs" CAN_PACK_RELOCATIONS)
@@ -37,7 +38,8 @@ if(CMAKE_BUILD_TYPE MATCHES "Rel")
     if(CAN_PACK_RELOCATIONS)
       target_link_options(${program} PRIVATE LINKER:-z,pack-relative-relocs)
     endif()
-    # The loader looks for each of 8,000 symbols in one library after another, in this order.
+    # Link these libraries first to speed up the start: the loader searches the libraries in this
+    # order for each of 8,000 symbols.
     if(NOT YIZHAN_SANITIZE)
       target_link_options(${program} PRIVATE
         LINKER:--push-state,--no-as-needed,-lc,-lsqlite3,-lSDL2,--pop-state)

@@ -3,10 +3,13 @@
 #include "kiosk/app/screen.h"
 #include "kiosk/state.h"
 
-/* By then the screen's own pictures are decoded, and no visitor has read it yet. */
+/* The delay before prefetching. By then the shown screen's own pictures are decoded, and no visitor
+ * has finished reading it. */
 constexpr int AFTER_MS = 400;
 
-/* The next event changes with the hour. Returns 0 on a screen from which nothing is guessed. */
+/* Returns a hash of the screen, the content revision and the hour, which together decide what is
+ * prefetched. The hour counts because the next event changes with time. Returns 0 on a screen that
+ * prefetches nothing. */
 static uint64_t make_key(const struct shell *shell)
 {
     const struct app *app = &shell->app;
@@ -37,7 +40,7 @@ void shell_prefetch(struct shell *shell, int64_t now_ms)
         return;
     }
     prefetch->due_ms = 0;
-    /* The screen that a finger has chosen is being prepared already. */
+    /* While a finger is down, the screen that it leads to is already being prepared. */
     if (shell->app.visit.touch.is_down) {
         return;
     }

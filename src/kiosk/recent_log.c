@@ -16,7 +16,8 @@
 #include "core/domain/number.h"
 #include "features/remote_help/names.h"
 
-/* Lines are appended to the file until it has this size. It is then written anew. */
+/* Lines are appended to the file until it has this size. It is then rewritten with only the lines
+ * that are still in memory. */
 constexpr int FILE_MAX = 2 * REMOTE_LOG_MAX;
 constexpr int FILE_MODE = 0600;
 constexpr int PHONE_DIGITS_MIN = 7;
@@ -62,7 +63,8 @@ static void mask_numbers(char *text)
     }
 }
 
-/* The logger cuts a long line anywhere, and a power cut may leave anything in the file. */
+/* Appends the text as valid UTF-8. The input may be invalid, because the logger cuts a long line
+ * anywhere and a power cut may leave anything in the file. */
 static void append_valid(struct buf *out, const char *text, size_t len)
 {
     constexpr int REPLACEMENT = 0xFFFD;
@@ -88,7 +90,9 @@ static void drop_old_lines(struct buf *lines)
     }
 }
 
-/* After a failure the lines are still in memory, and the next line writes the whole file again. */
+/* Appends `added` to the log file, or rewrites the whole file if `added` is NULL or would make it
+ * too large. After a failure the lines are still in memory, and the next logged line rewrites the
+ * whole file. */
 static void write_file(struct recent_log *log, const struct buf *added)
 {
     bool is_whole = added == nullptr || log->file_len + added->len > FILE_MAX;

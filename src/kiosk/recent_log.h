@@ -10,13 +10,16 @@ struct recent_log;
 
 /* Collects every line that is logged from now on, at first in memory only. */
 struct recent_log *recent_log_start(void);
-/* Puts the lines of earlier runs before those, and keeps the file up to date from now on. */
+/* Loads the lines of earlier runs from the file, in front of the lines collected so far, and keeps
+ * the file up to date from now on. */
 void recent_log_use_file(struct recent_log *log, const char *dir);
-/* Keeps lines that hold nothing personal, with their numbers. */
+/* Adds lines to the recent log without masking ticket numbers and runs of digits. The text must
+ * hold nothing personal. */
 void recent_log_add(struct recent_log *log, const char *text);
-/* Appends whole lines of valid UTF-8, at most REMOTE_LOG_MAX bytes. */
+/* Appends the recent log to `out`, as whole lines of valid UTF-8 and at most REMOTE_LOG_MAX
+ * bytes. */
 void recent_log_read(struct recent_log *log, struct buf *out);
-/* Call it when no other thread logs any more. */
+/* Stops collecting and frees the recent log. Call it when no other thread logs any more. */
 void recent_log_end(struct recent_log *log);
 
 #endif

@@ -36,7 +36,8 @@ static enum remote_state print_test_page(struct shell *shell)
     return REMOTE_ASKED;
 }
 
-/* A message that staff have chosen at the kiosk stays. */
+/* Pauses or resumes the kiosk. If it is already paused, the pause message that staff chose at the
+ * kiosk is kept. */
 static enum remote_state set_pause(struct shell *shell, bool is_on)
 {
     struct pause pause = {.is_on = is_on, .words = PAUSE_PLAIN};
@@ -76,7 +77,8 @@ static void wake(void *ctx)
     post_merged(&shell->post);
 }
 
-/* The report goes into the log, so that a technician can fetch it without a visit. */
+/* Copies the last crash report into the log, so that a technician can fetch it without visiting the
+ * kiosk. */
 static void note_last_crash(struct shell *shell)
 {
     SCOPED_ARENA arena = {};
@@ -108,7 +110,7 @@ void remote_help_run(struct shell *shell)
     }
     enum remote_use use = app_find_use(&shell->app, shell->ending.quiet_ms, now_ms);
     if (use == REMOTE_USE_NONE && !app_is_settled(&shell->app)) {
-        return; /* The event that settles it begins another round. */
+        return; /* This function runs again after the event that makes the app idle. */
     }
     if (remote_agent_run(agent, use)) {
         link_kick(shell->link);
@@ -136,7 +138,8 @@ void remote_help_take_printer_notice(struct shell *shell, const struct printer_n
         notice->job == PRINTER_JOB_QUEUED || notice->job == PRINTER_JOB_SENDING) {
         return;
     }
-    /* The page must not come out hours later, in the middle of somebody's visit. */
+    /* Cancel a print job that is still waiting for the printer, so that the page is not printed
+     * hours later during a visit. */
     if (notice->job == PRINTER_JOB_WAITING) {
         printer_cancel(shell->printer, notice->job_id);
     }

@@ -4,7 +4,8 @@
 #include "kiosk/app/visit.h"
 #include "kiosk/state.h"
 
-/* The entry thread has closed its models by then, and a visitor who goes on has touched again. */
+/* The delay between the end of a visit and releasing memory. By then the text entry thread has
+ * closed its models, and a visitor who continues has touched the screen again. */
 constexpr int TRIM_AFTER_MS = 1000;
 
 void shell_rest(struct shell *shell, int64_t now_ms)
@@ -18,7 +19,8 @@ void shell_rest(struct shell *shell, int64_t now_ms)
     if (rest->is_visited) {
         *rest = (struct rest){.left_ms = now_ms, .trim_ms = now_ms + TRIM_AFTER_MS};
     }
-    /* A visitor who walks away from the home screen ends no visit, which would close the models. */
+    /* Close the text entry models after an idle time. The end of a visit normally closes them, but
+     * it is not triggered when a visitor walks away from the home screen. */
     if (shell->entry != nullptr && typing->was_asked &&
         now_ms - rest->left_ms >= IDLE_AFTER_S * 1000) {
         typing->was_asked = false;

@@ -5,7 +5,8 @@
 
 static bool serves(int kind, enum entry_purpose purpose)
 {
-    /* These name people or are written for staff alone. */
+    /* These kinds of content are left out, because they name people or are written only for
+     * staff. */
     const uint64_t left_out = KIND(NAMES) | KIND(STAFF) | KIND(DUTY) | KIND(ROSTER) | KIND(FIGURE) |
                               KIND(OVERVIEW) | KIND(REPORT) | KIND(ESCALATION);
     if (purpose == ENTRY_NAME) {

@@ -6,15 +6,17 @@
 #include "features/sensors/evacuation.h"
 #include "service/sync/client.h"
 
-/* An alarm that staff took and forgot to close must not say for days that they are on their way.
- * Once they have arrived, nobody waits, and the next visitor must not take that for an answer. */
+/* Returns whether the kiosk should still show the alarm. One that staff accepted and forgot to
+ * close must not say for days that they are on their way. Once they have arrived it is hidden, so
+ * that the next visitor does not mistake it for a response to their own call for help. */
 static bool is_current(const struct alarm *alarm, instant now)
 {
     return alarm->taken_at == 0 ||
            (alarm->arrived_at == 0 && now < alarm->taken_at + ALARM_TAKEN_SHOWN_S);
 }
 
-/* Looks for the alarm that the visitor's press has raised or joined, even if it is closed. */
+/* Loads into model.alert the alarm that the visitor's press of the SOS button has raised or joined,
+ * even if that alarm is closed. */
 static void load_pressed(struct app *app)
 {
     struct alert *alert = &app->model.alert;
@@ -70,7 +72,8 @@ void alert_load(struct app *app)
         alert->own = find_earlier(app, open, alarms.n);
     }
     if (alert->own != nullptr) {
-        /* An older hub gets the alarm ahead of its op, which waits (service/sync/exchange.h). */
+        /* With a version mismatch the alarm still counts as delivered: an older hub gets the alarm
+         * separately, while its op waits (service/sync/exchange.h). */
         alert->is_told = app->link.problem == SYNC_VERSION ||
                          (alarm_is_told(store, alert->own) && app->link.state != LINK_NONE);
         reach_find(store, REACH_ALARM, alert->own->id, &alert->reach);

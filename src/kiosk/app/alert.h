@@ -4,7 +4,7 @@
 
 #include "kiosk/app/app.h"
 
-/* Fills model.alert and model.evacuation, which are empty. It is called whenever a kiosk in use
+/* Fills model.alert and model.evacuation, which must be empty. It is called whenever a kiosk in use
  * loads a screen. */
 void alert_load(struct app *app);
 /* Whether an alarm that was raised at this kiosk is open, so that somebody may be waiting here. */

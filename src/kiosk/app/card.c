@@ -28,7 +28,8 @@ void card_drop(struct app *app)
 {
     struct visit *visit = &app->visit;
     wipe_memory(&visit->rider, sizeof visit->rider);
-    if ((visit->offer.parts & CARD_PHONE) == 0) { /* It was for this card. */
+    /* An offer to save details without a phone number was meant for the dropped card. */
+    if ((visit->offer.parts & CARD_PHONE) == 0) {
         wipe_memory(&visit->offer, sizeof visit->offer);
     }
     if (visit->kept.draft.card.is_used) {
@@ -38,7 +39,9 @@ void card_drop(struct app *app)
     app->is_stale = true;
 }
 
-/* Offline, staff read a request from the kiosk's own copy, so its details must be typed. */
+/* Returns whether a visitor's card could fill in the current form. It cannot fill in a request
+ * while offline, because staff then read the request from the kiosk's own copy and need typed
+ * details. */
 bool card_could_fill(const struct app *app)
 {
     const struct draft *draft = &app->visit.draft;
@@ -63,10 +66,12 @@ void card_take(struct app *app, const struct code *code)
     if (rider->has_card) {
         card_presence(code, rider->who);
     }
-    if (rider->parts != 0) { /* It may be the previous visitor's. */
+    /* Wipe the details remembered during this visit, which may be the previous visitor's. */
+    if (rider->parts != 0) {
         wipe_memory(&app->visit.memo, sizeof app->visit.memo);
     }
-    /* She has remembered her card after she began to type her number. */
+    /* If the visitor scans the card after starting to type a phone number, discard the typed digits
+     * so that the card fills the number in. */
     struct draft_contact *contact = &app->visit.draft.contact;
     if (rider->parts != 0 && contact->phone[0] != '\0' && contact->way == NOTIFY_OWN &&
         suits_form(app)) {
@@ -75,7 +80,8 @@ void card_take(struct app *app, const struct code *code)
     }
 }
 
-/* A form that asks for neither a name nor a phone number is anonymous. */
+/* Returns whether the visitor is in an anonymous request form, which is one that asks for neither a
+ * name nor a phone number. */
 static bool is_in_anonymous_form(const struct app *app)
 {
     return app->visit.draft.kind == DRAFT_REQUEST && app_is_on_trail(app, SCREEN_FORM) &&
@@ -102,8 +108,9 @@ static bool may_fill(const struct app *app)
 void card_fill_draft(struct app *app)
 {
     struct draft *draft = &app->visit.draft;
-    /* With another phone number, a finder could have the holder's door and name read to him.
-     * The card then fills in nothing. It stays in use only if it could list the errand. */
+    /* If the visitor chooses another phone number, the card fills in nothing, because somebody who
+     * found the card could otherwise have the holder's address and name read out. The card stays in
+     * use only if it could list the new ticket, which rules out a loan. */
     if (draft->kind == DRAFT_LOAN && draft->card.is_used &&
         draft->contact.choice != PHONE_CHOICE_CARD && draft->contact.choice != PHONE_CHOICE_NONE) {
         card_drop(app);
@@ -111,8 +118,9 @@ void card_fill_draft(struct app *app)
     draft_use_card(draft, app->setup.catalogue, may_fill(app) ? app->visit.rider.parts : 0);
 }
 
-/* Whether an errand that takes nothing from the card still counts for it. The card lists an errand
- * with a phone number only if that is the card's own. */
+/* Returns whether a submission that takes no details from the visitor's card is still linked to
+ * that card. The card lists a ticket that has a phone number only if it is the phone number saved
+ * on the card. */
 static bool counts_for_card(const struct app *app, const struct intent *intent)
 {
     enum screen_id screen = app_location(app)->screen;
@@ -308,7 +316,7 @@ void card_follow(struct app *app, struct effects *effects)
     bool is_home = app_location(app)->screen == SCREEN_HOME;
     bool had_card = rider->has_card;
     if (had_card) {
-        read_row(app); /* Staff may have stopped it meanwhile. */
+        read_row(app); /* Read the card again, because staff may have blocked it meanwhile. */
     }
     if (had_card != rider->has_card || (is_home && rider->is_spent)) {
         card_drop(app);
@@ -323,9 +331,12 @@ void card_follow(struct app *app, struct effects *effects)
         app_home(app);
     }
     if (rider->page != 0 && !app_is_on_trail(app, SCREEN_REPORTS)) {
-        rider_turn_page(app, 0, effects); /* The other screens show the first rows. */
+        /* Go back to the first page of the card's tickets, which is the page that the other screens
+         * show. */
+        rider_turn_page(app, 0, effects);
     }
-    /* The list also tells whether the card itself has made the booking that is in the way. */
+    /* The list of the card's tickets is also needed after an "already booked" refusal, to tell
+     * whether the existing booking was made with this card. */
     bool needs_list =
         is_home || (app_location(app)->screen == SCREEN_RESULT &&
                     app->visit.submission.state == SUBMISSION_ANSWERED &&

@@ -38,7 +38,8 @@ void card_note_errand(struct app *app)
     }
 }
 
-/* The errand whose result offers the card is listed in any case. */
+/* Counts this visit's earlier tickets with this phone number. The ticket whose result screen offers
+ * the card is not counted, because the card lists it in any case. */
 int64_t card_count_earlier(const struct app *app, const char *phone)
 {
     const struct memo *memo = &app->visit.memo;
@@ -93,8 +94,10 @@ void card_save_offer(struct app *app, struct effects *effects)
             (void)snprintf(intent.person.json + len - 1, sizeof intent.person.json - len + 1,
                            ",\"ticket\":\"%s\"}", visit->submission.answer.ticket);
         }
-        app_go_final(app, SCREEN_CARD_OFFER);       /* The result shows the last submission. */
-        app_location_mutable(app)->arg = CARD_DOOR; /* She has said whose door it is. */
+        /* Leave the result screen, which would otherwise show this new submission. */
+        app_go_final(app, SCREEN_CARD_OFFER);
+        /* The visitor has already said whose address it is, so that is not asked again. */
+        app_location_mutable(app)->arg = CARD_DOOR;
     }
     if (intent.kind == OP_CARD) {
         card_link_earlier(app, &intent.person);

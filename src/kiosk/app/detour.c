@@ -7,7 +7,7 @@
 #include "kiosk/app/screen.h"
 #include "service/intent/by_service.h"
 
-/* A request without questions begins with its next step. */
+/* Opens the screen. A request form without questions goes straight to its next step. */
 static void go_directly(struct app *app, enum screen_id screen, const char *ref)
 {
     const struct request_kind *kind =
@@ -24,7 +24,8 @@ static void go_directly(struct app *app, enum screen_id screen, const char *ref)
     app_go(app, screen, ref);
 }
 
-/* Anybody may make a report that can be joined, so its `whom` is no condition. */
+/* Returns whether the request's opening page has something to read before the form. Who may apply
+ * (`whom`) does not count for a report that others can join, because anybody may make one. */
 static bool needs_opening(const struct catalogue *catalogue, const struct request_kind *kind)
 {
     const struct facts *facts = &kind->facts;

@@ -6,7 +6,8 @@
 #include "kiosk/app/screen.h"
 #include "kiosk/app/speak.h"
 
-/* The visitor is told something within five seconds even if a thread hangs. */
+/* How long to wait for the microphone or the recogniser, so that the visitor gets a message within
+ * five seconds even if one of their threads hangs. */
 constexpr int PATIENCE_MS = 4500;
 
 bool listen_is_offered(const struct app *app)
@@ -34,8 +35,8 @@ static void ask(struct app *app, enum note_command command, struct effects *effe
                                           .lang = app->visit.lang});
 }
 
-/* The screen is shown. An outcome counts as a new page, so that a finger which was on its way to
- * 说完了 presses nothing there. */
+/* Changes the state while the voice search screen is shown. Each state after LISTEN_WAITING counts
+ * as a new page, so that a late tap meant for 说完了 (done speaking) presses nothing on it. */
 static void enter(struct app *app, enum listen_state state)
 {
     app->visit.listening.state = state;
@@ -71,7 +72,8 @@ void listen_start(struct app *app, struct effects *effects)
     listening->id = app_number(app);
     enter(app, LISTEN_OPENING);
     speak_forget(app, effects);
-    /* This also stops an announcement that belongs to no visit. */
+    /* Silence the loudspeaker before recording, including an announcement that belongs to no
+     * visit. */
     effects_add(effects, &(struct effect){.kind = EFFECT_HUSH});
     ask(app, NOTE_LISTEN, effects);
 }

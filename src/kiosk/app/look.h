@@ -4,8 +4,8 @@
 
 #include "kiosk/app/app.h"
 
-/* Sets the model's logo and poster. Posters take turns by the minute, when the clock is redrawn
- * anyway, so they need no timer. */
+/* Sets the model's logo and poster. Posters rotate on the minute, when the clock is redrawn anyway,
+ * so they need no timer. */
 void look_load(struct app *app);
 struct draw_image look_make_image(const struct photo *photo);
 

@@ -1,4 +1,5 @@
-/* A ticket that was found without the code on its slip (core/staff/bare_number.h). */
+/* Decides what a visitor may do with a ticket that was found without the code on its slip
+ * (core/staff/bare_number.h). */
 #include "kiosk/app/lookup_bare.h"
 
 #include <jansson.h>
@@ -29,7 +30,9 @@ bool lookup_has_old_code(const struct app *app)
            code == number_short(lookup->slip);
 }
 
-/* An old code checks in for an ordinary booking, which is the one ticket whose details it shows. */
+/* Returns whether the visitor may check in for the looked-up ticket. The non-secret short code on a
+ * release 0.8 slip suffices only for an ordinary booking, which is the only kind of ticket whose
+ * details that code reveals. */
 bool lookup_may_check_in(const struct app *app)
 {
     const struct lookup *lookup = &app->visit.lookup;
@@ -74,7 +77,8 @@ static struct number_rights find_rights(const struct app *app, const json_t *ans
     struct number_claim claim = lookup_find_claim(app);
     struct number_rights rights = {.shows_details = lookup_has_code(app)};
     if (answer != nullptr) {
-        /* The hub allows a date of a scanned slip for a while, even to the next visitor. */
+        /* Do not rely on the hub's `may_move` alone. After a slip is scanned, the hub allows
+         * changes to all the bookings on that slip for a while, even for the next visitor. */
         rights.shows_details = json_is_true(json_object_get(answer, "details"));
         rights.may_move = json_is_true(json_object_get(answer, "may_move")) &&
                           (claim.proof > NUMBER_WITH_OLD_CODE || lookup_staff(app)[0] != '\0');

@@ -6,7 +6,7 @@
 #include "core/store/records/query.h"
 #include "kiosk/app/event.h"
 
-/* What a code that was scanned to try the scanner is. */
+/* The kind of code that was scanned in the scanner test. */
 enum scanned {
     SCANNED_NOTHING,
     SCANNED_TICKET,
@@ -17,16 +17,16 @@ enum scanned {
 };
 
 enum trial { TRIAL_NONE, TRIAL_UNDER_WAY, TRIAL_OVER };
-/* The answer to whether the test sentence was heard. */
+/* The staff member's answer to whether the loudspeaker's test sentence could be heard. */
 enum hearing { HEARING_UNSAID, HEARING_YES, HEARING_NO };
 
-/* Where fingers were on the field of screen `fingers`: cells that light up. */
+/* The touch test on the screen `fingers` is a grid whose cells light up where they were touched. */
 enum { FINGER_CELLS = 12, DISPUTES_MAX = 8 };
 struct fingers {
-    bool is_marked[FINGER_CELLS][FINGER_CELLS]; /* row, column */
+    bool is_marked[FINGER_CELLS][FINGER_CELLS]; /* indexed by row, then column */
     int marked;
     bool is_down;
-    int64_t finger; /* the one whose last point this is */
+    int64_t finger; /* the id of the finger that touched the last point (x, y) */
     int x, y;
 };
 
@@ -34,32 +34,35 @@ struct fingers {
  * (src/kiosk/screens/maintenance). */
 struct machine {
     bool is_open;
-    char kiosk[META_VALUE_MAX]; /* its id; "": it is not enrolled */
+    char kiosk[META_VALUE_MAX]; /* the kiosk's id; "" if it is not enrolled */
     char given_name[KIOSK_NAME_SIZE];
-    int64_t look_at_ms; /* when the disk is looked at again */
+    int64_t look_at_ms; /* when the disk's state is next checked */
     struct disk_news disk;
-    int64_t waits_s; /* the oldest op without an answer: link.pending says how many there are */
+    /* how long the oldest op without a verdict from the hub has waited; link.pending says how many
+     * such ops there are */
+    int64_t waits_s;
     struct dispute disputes[DISPUTES_MAX];
     size_t disputes_n, disputes_more;
     bool has_offset;
-    int64_t offset_s; /* the hub's clock less this machine's */
-    int64_t slip;     /* the test slip's job; 0: none */
+    int64_t offset_s; /* the hub's clock minus this machine's */
+    int64_t slip;     /* the print job of the test slip, or 0 */
     int slip_state;   /* enum printer_job_state */
-    bool is_printing; /* it is on its way */
+    bool is_printing; /* the test slip is being printed */
     enum scanned scanned;
     char came[CONTENT_ID_SIZE]; /* what was scanned, shortened */
     struct fingers fingers;
     enum trial sound, microphone;
-    int64_t recording; /* id of the note that is recorded to be heard again */
-    bool was_steady;   /* that note seemed to hold only steady noise */
+    int64_t recording; /* the id of the test recording, which is played back */
+    bool was_steady;   /* the test recording seemed to hold only steady noise */
     struct sound_inputs inputs;
     enum hearing hearing;
-    bool had_headphones; /* when the sentence was played */
-    bool had_no_paper;   /* during this step of the acceptance test */
+    bool had_headphones; /* whether headphones were plugged in when the test sentence was played */
+    /* whether the printer ran out of paper during this step of the acceptance test */
+    bool had_no_paper;
 };
 
-/* The steps of the acceptance test, in the order of the list in hardware.md. The words are stored.
- */
+/* The steps of the acceptance test that staff run on a newly installed kiosk, in the order of the
+ * list in hardware.md. Their names are stored, so they must not change. */
 #define ACCEPT_LIST(X)                                                                             \
     X(TOUCH, "touch")                                                                              \
     X(PICTURE, "picture")                                                                          \
@@ -79,11 +82,13 @@ enum accept_step { ACCEPT_LIST(ACCEPT_ENUM) ACCEPT_STEPS };
 #undef ACCEPT_ENUM
 enum accept_result { ACCEPT_OPEN, ACCEPT_PASSED, ACCEPT_FAILED, ACCEPT_SKIPPED, ACCEPT_RESULTS };
 
-/* It outlasts visits and restarts, because its last step is a power cut. */
+/* The results of the acceptance test. They outlast visits and restarts, because the last step is a
+ * power cut. */
 struct acceptance {
     enum accept_result results[ACCEPT_STEPS];
-    instant first, last; /* when results were given; 0: none at a known time */
-    bool has_restarted;  /* the machine was started again since the last change */
+    /* when the first and last results were given; 0 if none was at a known time */
+    instant first, last;
+    bool has_restarted; /* the machine was started again since the last change */
     bool is_unsaved;
 };
 

@@ -1,5 +1,5 @@
-/* Notes the final words of a visitor's failed search, and leaves them for use_counter.h when the
- * search is over. Main thread. */
+/* Remembers the final text of a visitor's search that found nothing useful, and hands it to the
+ * usage statistics (use_counter.h) when the search is over. Main thread. */
 #ifndef KIOSK_APP_MISSED_H
 #define KIOSK_APP_MISSED_H
 
@@ -8,24 +8,27 @@
 
 struct app;
 
-/* The search in hand. It is a part of the finder. */
+/* The current search. It is part of the search screen's state (the finder). */
 struct missed_search {
-    char words[MISSED_WORDS_SIZE]; /* cleaned; "" if there is nothing to report */
+    char words[MISSED_WORDS_SIZE]; /* the cleaned search words; "" if there is nothing to report */
     bool is_missed;
-    char form[CONTENT_ID_SIZE]; /* the request into which the words were copied, or "" */
+    /* the id of the request form into which the search words were copied, or "" */
+    char form[CONTENT_ID_SIZE];
 };
 
-/* The finder has a new text, which is not just a shortened one. */
+/* Call this when the search field has a new text that is not just a shortened one. */
 void missed_note_text(struct app *app);
-/* The text tells of a crisis, so nothing is reported until the field has been emptied. */
+/* Call this when the search text suggests a personal crisis. No search words are then recorded for
+ * the usage statistics until the search field has been emptied. */
 void missed_note_crisis(struct app *app);
-/* The visitor has opened one of the results. */
+/* Call this when the visitor opens one of the results. */
 void missed_note_opened(struct app *app);
-/* The visitor has opened this request's form with the words in it. */
+/* Call this when the visitor opens this request's form with the search words in it. */
 void missed_note_form(struct app *app, const char *request);
-/* The search is over. */
+/* Call this when the search is over. */
 void missed_end_search(struct app *app);
-/* Call this after each event. Words that were sent in a form had no answer, whatever they found. */
+/* Call this after each event. A search whose words were sent in a form counts as failed, whatever
+ * it found. */
 void missed_follow(struct app *app);
 
 #endif

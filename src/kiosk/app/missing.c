@@ -19,8 +19,9 @@ struct tap missing_lead(struct tap tap, const char *id)
     return tap;
 }
 
-/* The id of what this button lacks, or NULL. Reopening and looking up always lack the same. A whole
- * phone number that cannot be looked up lacks the network, and no control supplies that. */
+/* Returns the id of the control whose input this disabled button lacks, or NULL. The buttons for
+ * reopening and looking up have fixed controls. If a complete phone number cannot be looked up, the
+ * network is missing, which no control can supply. */
 static const char *find_lack(const struct app *app, const struct draw_list *list,
                              const struct draw_node *node)
 {
@@ -42,7 +43,8 @@ static const char *find_lack(const struct app *app, const struct draw_list *list
     }
 }
 
-/* The next button that lacks something. after is NULL for the first. */
+/* Returns the next disabled button in the display list that names a missing input, or NULL. Pass
+ * NULL as `after` to get the first. */
 static const struct draw_cmd *find_button(const struct app *app, const struct draw_list *list,
                                           const struct draw_cmd *after)
 {
@@ -52,7 +54,8 @@ static const struct draw_cmd *find_button(const struct app *app, const struct dr
     return after;
 }
 
-/* The next control with this id or of this group. after is NULL for the first. */
+/* Returns the next control in the display list whose id is `id` or begins with `id` and a dot, or
+ * NULL. Pass NULL as `after` to get the first. */
 static const struct draw_cmd *find_control(const struct draw_list *list, const char *id,
                                            const struct draw_cmd *after)
 {
@@ -66,7 +69,8 @@ static const struct draw_cmd *find_control(const struct draw_list *list, const c
     return after;
 }
 
-/* NULL: no page has it, and the page stays as it was. */
+/* Turns to the page that has this control, and returns the control. Returns NULL, with the page
+ * unchanged, if no page has it. */
 static const struct draw_cmd *turn_to(struct app *app, const char *id)
 {
     int was = app_location(app)->page;

@@ -8,12 +8,15 @@
 #include "kiosk/app/app.h"
 #include "lib/ui/widget.h"
 
-/* Makes a disabled tap lead to this id. Any other tap is returned as it is, as is one with NULL. */
+/* Returns the button description `tap`, changed so that tapping the button while it is disabled
+ * leads to the control `id`. If the button is enabled or `id` is NULL, `tap` is returned
+ * unchanged. */
 struct tap missing_lead(struct tap tap, const char *id);
-/* A finger was lifted that had come down on nothing enabled. If both spots are on such a button,
- * this turns to the page with what is missing and marks it, or opens the screen for it. */
+/* Handles a touch that began on no enabled control. If it began and ended on a disabled button that
+ * names a missing input, this turns to that input's page and highlights it, or opens its screen. */
 void missing_tap(struct app *app, int from_x, int from_y, int x, int y, struct effects *effects);
-/* Draws the mark into the screen's list, for as long as the button asks for the same. */
+/* Adds the highlight around the missing input to the screen's display list, for as long as the
+ * tapped disabled button still lacks that input. */
 void missing_mark(const struct app *app, struct draw_list *list);
 
 #endif

@@ -46,8 +46,8 @@ enum diagnosis network_diagnose(const struct app *app)
     if (!network->has_news) {
         return DIAGNOSIS_WAITING;
     }
-    /* This comes first, because the link learns of a pulled cable only when its request times out.
-     */
+    /* Check the local link first, because the connection to the hub notices a pulled cable only
+     * when its request times out. */
     if (network->news.addresses_len == 0 && !app->link.is_hub_local) {
         return network->news.has_link ? DIAGNOSIS_NO_ADDRESS : DIAGNOSIS_NO_LINK;
     }
@@ -57,10 +57,11 @@ enum diagnosis network_diagnose(const struct app *app)
 bool network_may_change(const struct app *app)
 {
     if (app->setup.data_state == DATA_NEEDS_RESTORE) {
-        return false; /* It only seems new, because its database cannot be read. */
+        return false; /* This kiosk only seems new, because its database cannot be read. */
     }
-    /* Nobody can sign in before the first sync. A repaired database also lacks the content, but
-     * that kiosk is already among visitors. */
+    /* Anybody may change a new kiosk's network, because nobody can sign in before the first sync. A
+     * kiosk with a repaired database also lacks the content, but is not new: it already stands
+     * among visitors. */
     bool is_new = !app->link.is_enrolled || (!app->link.has_content && !app->setup.is_alone &&
                                              app->setup.data_state == DATA_SOUND);
     return is_new || (staff_may(app, RIGHT_MACHINE, false) &&
@@ -103,7 +104,8 @@ void network_join(struct app *app)
     if (!network_may_change(app)) {
         return;
     }
-    /* A scanner reads a code again for as long as the phone is held under it. */
+    /* Ignore a repeat of the join that is under way, because a scanner rereads a code for as long
+     * as the phone is held under it. */
     network->wants_join = !is_joining(network) || !began_with(&network->sent, &network->draft);
     network->tried = network->wants_join ? network->draft.name : network->sent.join.name;
     network->result = JOIN_UNDER_WAY;
@@ -137,7 +139,8 @@ static bool may_be_misread(const struct network_request *request, enum join_resu
     if (!str_equal(join->name.ssid, join->other.name.ssid)) {
         return result == JOIN_NOT_FOUND;
     }
-    /* A WPA3 router does not always say that the password was wrong. */
+    /* A general failure also counts as a possibly wrong password, because a WPA3 router does not
+     * always say that the password was wrong. */
     return (result == JOIN_WRONG_PASSWORD || result == JOIN_FAILED) &&
            !str_equal(join->password, join->other.password);
 }
@@ -174,7 +177,8 @@ static void take_news(struct app *app, const struct network_news *news, struct e
     if (!network->is_open) {
         return;
     }
-    /* A card that was plugged in meanwhile has not searched yet. */
+    /* Search for networks when Wi-Fi has just become ready, because a newly plugged-in adapter has
+     * not searched yet. */
     network->wants_list =
         network->wants_list || (news->command == NETWORK_STATUS && news->wifi == WIFI_READY &&
                                 network->news.wifi != WIFI_READY && network_may_change(app));
@@ -215,8 +219,8 @@ static void ask(struct app *app, struct effects *effects)
     effects_add(effects, &(struct effect){.kind = EFFECT_NETWORK, .network = &network->sent});
 }
 
-/* Only the request that is under way is kept, and a join that waits for it: the screen has already
- * said that the kiosk is joining. */
+/* Wipes the network screen's state, except for the request that is under way and a join that waits
+ * for it. The screen has already said that the kiosk is joining. */
 static void close_screen(struct network *network)
 {
     struct network_request sent = network->sent;

@@ -1,4 +1,4 @@
-/* The data of the network screen, and of its requests to the network helper. Pure data. */
+/* The data of the network screen, and of its requests to the network helper program. Pure data. */
 #ifndef KIOSK_APP_NETWORK_STATE_H
 #define KIOSK_APP_NETWORK_STATE_H
 
@@ -7,14 +7,14 @@
 
 enum {
     WIFI_SSID_MAX = 32,     /* bytes */
-    WIFI_PASSWORD_MAX = 64, /* the 64th only in a key of hexadecimal digits */
+    WIFI_PASSWORD_MAX = 64, /* a 64th character is allowed only in a key of hexadecimal digits */
     WIFI_SHOWN_SIZE = 3 * WIFI_SSID_MAX + 1,
     WIFI_NETWORKS_MAX = 40,
     NETWORK_ADDRESSES_MAX = 3,
     NETWORK_ADDRESS_SIZE = 46
 };
 
-/* SAE is WPA3. The last two are refused. */
+/* WIFI_SAE is WPA3. WIFI_WEP and WIFI_ENTERPRISE are refused. */
 enum wifi_security { WIFI_OPEN, WIFI_WPA, WIFI_SAE, WIFI_WEP, WIFI_ENTERPRISE };
 
 struct wifi_name {
@@ -27,7 +27,8 @@ struct wifi_join {
     enum wifi_security security;
     bool is_hidden;
     char password[WIFI_PASSWORD_MAX + 1];
-    /* The second way to read a scanned code (wifi_code.h). Without one, its name is empty. */
+    /* The second possible decoding of a scanned Wi-Fi QR code, in which %XX may or may not be an
+     * escape (wifi_code.h). If there is none, its name is empty. */
     struct wifi_reading {
         struct wifi_name name;
         char password[WIFI_PASSWORD_MAX + 1];
@@ -70,7 +71,8 @@ enum network_command { NETWORK_STATUS, NETWORK_LIST, NETWORK_JOIN };
 struct network_request {
     enum network_command command;
     struct wifi_join join;
-    bool is_second_try; /* the two readings have changed places */
+    /* the two possible decodings of the scanned Wi-Fi code have been swapped, to try the second */
+    bool is_second_try;
 };
 
 struct network_news {
@@ -90,19 +92,22 @@ struct network_news {
 };
 
 struct network {
-    bool is_asking; /* one request is under way, even if the screen was left since */
+    /* a request to the helper is under way, even if the screen has been left since */
+    bool is_asking;
     bool is_open, has_news;
     int64_t look_at_ms;
-    struct network_news news; /* the last */
-    /* The list changes only when it is searched for, so that no row moves under a finger. */
+    struct network_news news; /* the latest response of the network helper program */
+    /* The networks shown. The list changes only when a search is requested, so that no row moves
+     * under a finger. */
     struct wifi_network listed[WIFI_NETWORKS_MAX];
     size_t listed_len;
     bool wants_list, is_listing, wants_join;
     enum join_result result;
     struct wifi_name tried;
-    struct wifi_join draft;      /* being typed, or waiting to be sent */
-    bool is_scanned;             /* its password came from a code, and may serve for another name */
-    struct network_request sent; /* under way; wiped when it is answered */
+    struct wifi_join draft; /* the network being typed, or waiting to be sent */
+    /* the draft's password came from a scanned code, and may be used with another name */
+    bool is_scanned;
+    struct network_request sent; /* the request under way; wiped when it is answered */
 };
 
 #endif

@@ -101,7 +101,8 @@ static enum own_trouble trouble_of(const char *refused)
     return OWN_NO_ANSWER;
 }
 
-/* The way back from the result leads past the number and the code. */
+/* Shows the result, and removes the phone number and code screens from the history so that Back
+ * skips them. */
 static void show_result(struct app *app, enum screen_id screen)
 {
     app_forget(app, SCREEN_OWN_CODE);
@@ -143,7 +144,7 @@ bool own_lookup_answered(struct app *app, const struct event *event)
     }
     own->ask_id = 0;
     app->is_stale = true;
-    /* An answer for a visitor who has gone to another page is dropped. */
+    /* Drop the hub's response if the visitor has left the screen that asked for it. */
     if (app_location(app)->screen ==
         (own->asked == OWN_ASK_CODE ? SCREEN_OWN_PHONE : SCREEN_OWN_CODE)) {
         json_auto_t *answer = json_loads(event->text, JSON_REJECT_DUPLICATES, nullptr);

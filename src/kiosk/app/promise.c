@@ -45,7 +45,8 @@ bool promise_holds_for_kind(const struct app *app, const struct request_kind *ki
     return true;
 }
 
-/* A kiosk has no content of other stations. */
+/* Returns the station whose hours apply to the promise, or NULL for another station's ticket,
+ * because a kiosk has no content of other stations. */
 static const struct station *find_promiser(const struct app *app)
 {
     return app_location(app)->screen == SCREEN_TICKET && app->visit.lookup.home.is_elsewhere

@@ -1,11 +1,11 @@
-/* The state of a slip as the visitor is told it. */
+/* The printing state of a slip, as it is shown to the visitor. */
 #ifndef KIOSK_APP_SLIP_STATE_H
 #define KIOSK_APP_SLIP_STATE_H
 
 #include "kiosk/app/app.h"
 
-/* The printer takes a moment to report that a job must wait. A kiosk that knows of the trouble
- * already must not announce a slip meanwhile. */
+/* Returns the print job's state to show. The printer takes a moment to report that a job must wait,
+ * so a kiosk that already knows of printer trouble shows a queued job as waiting. */
 static inline enum printer_job_state slip_expect(const struct app *app, enum printer_job_state job)
 {
     return job == PRINTER_JOB_QUEUED && !printer_state_takes_jobs((enum printer_state)app->printer)
@@ -13,7 +13,7 @@ static inline enum printer_job_state slip_expect(const struct app *app, enum pri
                : job;
 }
 
-/* The same for the slip of the visitor's last errand. */
+/* Like slip_expect, for the slip of the visitor's last submission. */
 static inline enum printer_job_state slip_state(const struct app *app)
 {
     const struct submission *submission = &app->visit.submission;

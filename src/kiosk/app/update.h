@@ -4,8 +4,8 @@
 
 #include "kiosk/app/app.h"
 
-/* Clears the effects, and applies the event. Returns whether the second half will search, so that
- * the letter which the event has typed is worth showing first. */
+/* Clears the effects, and applies the event. Returns whether app_finish_update will run a search,
+ * in which case it is worth showing the typed letter first. */
 bool app_begin_update(struct app *app, const struct event *event, struct effects *effects);
 void app_finish_update(struct app *app, const struct event *event, struct effects *effects);
 

@@ -8,7 +8,7 @@ enum remote_use app_find_use(const struct app *app, int64_t quiet_ms, int64_t no
     if (clerk_is_in(&app->visit.staff.clerk)) {
         return REMOTE_USE_STAFF;
     }
-    /* The screen may name the home in which somebody needs help. */
+    /* An alarm counts as use, because the screen may name the home in which somebody needs help. */
     if (app->model.alert.ringing != nullptr || alert_is_waited_for(app)) {
         return REMOTE_USE_ALARM;
     }

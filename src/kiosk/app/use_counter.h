@@ -9,21 +9,22 @@
 #include "features/kiosk_use/use.h"
 #include "kiosk/app/app.h"
 
-/* It begins zeroed. */
+/* The state for counting the kiosk's use. Zero it before its first use. */
 struct use_counter {
     struct use_visit visit;
     bool has_visit, is_discreet;
-    bool was_visit_on, was_in_service; /* after the previous update */
-    day_number day;                    /* likewise */
+    bool was_visit_on, was_in_service; /* the state after the previous update */
+    day_number day;                    /* the day of the previous update */
     int64_t at_ms, touched_ms;
-    int64_t served_ms; /* in service, and not yet in an entry */
+    int64_t served_ms; /* the kiosk's running time that has not yet been stored in a usage entry */
 };
 
-/* Call it after each update. Returns whether *out is to be stored, and then wiped: when a visit or
- * a day has ended, and after an hour without either, so that a power cut loses little. */
+/* Updates the usage counts after each app_update. Returns true if it has filled *out with an entry,
+ * which the caller must store and then wipe. That happens when a visit or a day has ended, and
+ * after an hour without either, so that a power cut loses little. */
 bool use_counter_follow(struct use_counter *counter, struct app *app, const struct event *event,
                         struct use_entry *out);
-/* The program ends, and with it the visit. */
+/* Fills *out with the last entry when the program ends, which also ends the visit. */
 void use_counter_end(struct use_counter *counter, struct use_entry *out);
 
 #endif

@@ -23,7 +23,7 @@ struct fields {
     char values[FIELD_COUNT][VALUE_SIZE];
 };
 
-/* In any case, because Caps Lock inverts what a scanner types. */
+/* The prefix is matched in either case, because Caps Lock inverts what a scanner types. */
 bool wifi_code_is_meant(const char *text)
 {
     return strncasecmp(text, PREFIX, strlen(PREFIX)) == 0;
@@ -65,7 +65,8 @@ static const char *find_end(const char *at)
     return *at == ';' ? at : nullptr;
 }
 
-/* Quotation marks that are not escaped and enclose the value are no part of it. */
+/* Copies a field's value without its escapes. Unescaped quotation marks that enclose the value are
+ * dropped. */
 static bool read_value(const char *at, const char *end, char out[VALUE_SIZE])
 {
     bool is_quoted = *at == '"', ends_in_quote = false;
@@ -125,7 +126,8 @@ static bool read_fields(const char *at, struct fields *fields)
         }
         at = end + 1;
     }
-    /* Anything after the end means that a semicolon in a value was not escaped. */
+    /* Anything after the code's closing ";;" means that a semicolon inside a value was not
+     * escaped. */
     return at[strspn(at, "; ")] == '\0' && fields->has[FIELD_SSID];
 }
 
@@ -168,7 +170,8 @@ static enum join_result take_fields(struct fields *fields, struct wifi_join *out
         return JOIN_BAD_CODE;
     }
     out->is_hidden = strcasecmp(fields->values[FIELD_HIDDEN], "true") == 0;
-    /* A scanner leaves out the characters that it cannot type, or sends several for each. */
+    /* Treat an empty or overlong name as lost, because a scanner omits characters that it cannot
+     * type, or sends several for each. */
     if (ssid[0] == '\0' || strlen(ssid) > WIFI_SSID_MAX) {
         return JOIN_NOT_FOUND;
     }

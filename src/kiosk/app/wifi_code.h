@@ -8,12 +8,14 @@
 
 #include "kiosk/app/network_state.h"
 
-/* The text begins like such a code, so it may hold a password and must not be shown. */
+/* Returns whether the text begins like a Wi-Fi QR code. It may then hold a password, and must not
+ * be shown. */
 bool wifi_code_is_meant(const char *text);
-/* It also ends like one. */
+/* Returns whether the text both begins and ends like a Wi-Fi QR code. */
 bool wifi_code_is_whole(const char *text);
-/* Returns JOIN_NONE for a network that can be tried, else the reason why it cannot. With
- * JOIN_NOT_FOUND the scanner has lost the name, and *out has the rest. The caller wipes *out. */
+/* Parses a Wi-Fi QR code. Returns JOIN_NONE if the network can be tried, and otherwise the reason
+ * why not. JOIN_NOT_FOUND means that the scanner has dropped the network's name, and *out has the
+ * other fields. The caller wipes *out. */
 enum join_result wifi_code_parse(const char *text, struct wifi_join *out);
 /* Whether a network of that kind can have this password. */
 bool wifi_password_is_valid(enum wifi_security security, const char *password);

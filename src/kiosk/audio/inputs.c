@@ -26,7 +26,8 @@ struct input_meters {
     size_t n;
 };
 
-/* A device may give itself a name of any bytes, which the screen must be able to show. */
+/* Describes an input, with its name cut to valid UTF-8. A device may give itself a name of any
+ * bytes, and the screen must be able to show it. */
 static struct sound_input describe_input(const char *name, enum sound_input_state state)
 {
     struct sound_input input = {.state = state};
@@ -49,7 +50,7 @@ static bool has_part(const char *name, const char *part)
     return false;
 }
 
-/* Returns how many inputs fit. *found is SDL's name for one of them. */
+/* Returns how many inputs match `wanted`, and sets *found to SDL's name for one of them. */
 static int find_input(const char *wanted, const char **found)
 {
     int fits = 0;
@@ -104,7 +105,7 @@ void inputs_judge(const struct loudness *loudness, struct sound_input *input)
     input->level = loudness_grade_peak(loudness);
 }
 
-/* On the device's own thread. */
+/* SDL's audio callback, which measures an input. It runs on the device's own thread. */
 static void SDLCALL measure(void *ctx, Uint8 *bytes, int size)
 {
     struct input_meter *meter = ctx;

@@ -7,13 +7,14 @@
 
 enum {
     FRAME_SAMPLES = OPUS_RATE_HZ / LOUDNESS_FRAMES_PER_S,
-    LEVEL_PER_STEP = 16, /* the level of samples that are 1 away from their mean */
-    CLICK_FRAMES = 2,    /* a click or a knock on the screen takes no more */
-    PAUSE_FRAMES = 25,   /* an elder may look for a word for two seconds */
+    LEVEL_PER_STEP = 16, /* the level of a frame whose samples are 1 away from their mean */
+    CLICK_FRAMES = 2,    /* the most frames that a click or a knock on the screen takes */
+    /* the silence that ends a sentence; an elder may look for a word for two seconds */
+    PAUSE_FRAMES = 25,
     BEGIN_FRAMES = 80,
     SENTENCE_FRAMES = 150,
     SETTLED_FRAMES_LEAST = 10,
-    TONE_PURITY = 3000, /* a tone's power over that of everything else */
+    TONE_PURITY = 3000, /* how many times stronger than everything else a pure tone must be */
 };
 
 static int measure_frame(const int16_t *samples)
@@ -28,8 +29,10 @@ static int measure_frame(const int16_t *samples)
     return distance / (FRAME_SAMPLES / LEVEL_PER_STEP);
 }
 
-/* In a sine wave, each step between two samples is a fixed share of the sum of its neighbours. The
- * factor is twice the cosine of the angle per sample, and so tells a tone from mains hum. */
+/* Returns whether the frame is a pure tone. In a sine wave, each difference between two consecutive
+ * samples is in a fixed ratio to the sum of the differences before and after it. The sum divided by
+ * the difference is twice the cosine of the phase angle per sample, which gives the frequency and
+ * so tells a tone from mains hum. */
 static bool is_pure_tone(const int16_t *samples)
 {
     const double factor_at_200_hz = 1.9938, factor_at_5000_hz = -0.77;
@@ -120,7 +123,8 @@ bool loudness_is_even(const struct loudness *loudness)
     return range.voice <= range.room + range.room / 5;
 }
 
-/* Many sound cards begin each recording with a pop, which fades for some tenths of a second. */
+/* Counts the first frames to ignore. Many sound cards begin each recording with a pop, which fades
+ * over some tenths of a second. */
 static size_t count_settling(const struct loudness *loudness)
 {
     size_t n = 0;

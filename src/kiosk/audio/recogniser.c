@@ -22,7 +22,9 @@ enum {
     CHECK_LIMIT_MS = 5000,
     CHECK_READY_EVERY_MS = 15000,
     CHECK_DOWN_EVERY_MS = 2000,
-    LOADING_CHECKS = 30, /* so many may fail after the start before staff are told */
+    /* how many health checks may fail after the start, while the server may be loading its model,
+     * before staff are told that it is down */
+    LOADING_CHECKS = 30,
     FAILURES_MOST = 3,
 };
 
@@ -34,13 +36,14 @@ struct recogniser {
     enum recogniser_health health;
     int64_t wanted;
     struct recogniser_job job;
-    struct buf samples; /* of the job that waits; empty if none does */
-    /* ---- the thread's own ---- */
-    int64_t running; /* the id of the job in hand; 0 during a check */
+    struct buf samples; /* the samples of the waiting job; empty if there is none */
+    /* ---- used only by the thread ---- */
+    int64_t running; /* the id of the running job; 0 during a check */
     int failed_checks, failed_jobs;
 };
 
-/* A check gives way to a recording. */
+/* Returns whether the running request should go on. A recording must still be the wanted one, and a
+ * check is abandoned as soon as a recording waits. */
 static bool is_wanted(void *ctx)
 {
     struct recogniser *self = ctx;
@@ -91,7 +94,8 @@ static void check(struct recogniser *self)
     self->calls.health_changed(self->calls.ctx);
 }
 
-/* A text that is too long is cut between two characters, and ends in an ellipsis. */
+/* Copies the recognised text to `out`. A text that is too long is cut between two characters, and
+ * ends in an ellipsis. */
 static void copy_words(char out[NOTE_WORDS_SIZE], const char *text)
 {
     if (str_copy(out, NOTE_WORDS_SIZE, text)) {

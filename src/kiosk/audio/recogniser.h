@@ -1,6 +1,6 @@
-/* The thread that talks to the speech recogniser of --recogniser. It has recordings transcribed,
- * and checks in between that the server answers. It logs no words and writes no file. All functions
- * take NULL for a kiosk without a recogniser, and may be called on any thread. */
+/* The thread that talks to the speech recognition server of --recogniser. It sends recordings to be
+ * transcribed, and checks in between that the server answers. It logs no words and writes no file.
+ * All functions accept NULL for a kiosk without a recogniser, and may be called on any thread. */
 #ifndef KIOSK_AUDIO_RECOGNISER_H
 #define KIOSK_AUDIO_RECOGNISER_H
 
@@ -9,16 +9,17 @@
 struct recogniser;
 
 enum recogniser_health {
-    RECOGNISER_ABSENT, /* there is none, or it may still be loading its model */
+    RECOGNISER_ABSENT, /* there is no recogniser, or it may still be loading its model */
     RECOGNISER_READY,
     RECOGNISER_FAILING, /* it answers checks, but has failed several recordings in a row */
     RECOGNISER_DOWN,
 };
 
-/* They are called on the recogniser's thread. */
+/* The callbacks, which run on the recogniser's thread. */
 struct recogniser_calls {
     void *ctx;
-    void (*news)(void *ctx, const struct note_news *news); /* NOTE_HEARD or NOTE_UNANSWERED */
+    /* reports NOTE_HEARD or NOTE_UNANSWERED */
+    void (*news)(void *ctx, const struct note_news *news);
     void (*health_changed)(void *ctx);
 };
 
@@ -28,12 +29,12 @@ struct recogniser_job {
     int64_t limit_ms;
 };
 
-/* Returns NULL if `uri` is NULL, or after logging a failure. */
+/* Starts the thread. Returns NULL if `uri` is NULL, or after logging a failure. */
 struct recogniser *recogniser_start(const char *uri, const struct recogniser_calls *calls);
 enum recogniser_health recogniser_get_health(struct recogniser *self);
-/* Only the recording with this id is transcribed. Work on any other stops, without news. */
+/* Sets the only recording that is to be transcribed. Work on any other stops without a callback. */
 void recogniser_want(struct recogniser *self, int64_t id);
-/* Copies the samples. */
+/* Queues a recording for transcription. The samples are copied. */
 void recogniser_submit(struct recogniser *self, struct recogniser_job job, const int16_t *samples,
                        size_t n);
 void recogniser_end(struct recogniser *self);

@@ -75,7 +75,7 @@ static bool append_samples(void *ctx, const int16_t *samples, size_t n)
     return true;
 }
 
-/* After OK, `why` is empty or holds a warning. */
+/* Synthesises the text with the built-in voice. After OK, `why` is empty or holds a warning. */
 static enum status make_sound(const char *said, struct buf *sound, char why[WHY_SIZE])
 {
     struct voice *voice = nullptr;

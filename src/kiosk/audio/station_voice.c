@@ -29,12 +29,13 @@ struct station_voice {
     char *path;
     struct clip_folder folder;
     struct thread thread;
-    struct clip_plan plan; /* the thread's */
+    struct clip_plan plan; /* used only by the thread */
     /* ---- protected by the thread's mutex ---- */
-    struct speak_texts *texts; /* new; owned */
-    bool needs_test;           /* the test sentence is due */
+    struct speak_texts *texts; /* owned: new texts that the thread has not taken yet */
+    bool needs_test;           /* the command must be tested with the test sentence */
     bool has_failed;
-    bool is_passed_over; /* it has let this visitor down once */
+    /* the command was slow or failed once during this visit, and is not used again in it */
+    bool is_passed_over;
     bool is_idle;
 };
 
@@ -60,7 +61,7 @@ static enum voice_outcome run_ahead(struct station_voice *self, const char *text
     return voice_command_run(&call, out, why, WHY_SIZE);
 }
 
-/* Returns whether the command works. */
+/* Has the external speech command say a test sentence, and returns whether it works. */
 static bool test_command(struct station_voice *self)
 {
     struct buf sound = {};
@@ -88,7 +89,7 @@ static bool test_command(struct station_voice *self)
     return works;
 }
 
-/* Returns false if there is nothing more to make for now. */
+/* Makes the next planned clip. Returns false if there is nothing more to make for now. */
 static bool make_clip(struct station_voice *self)
 {
     const char *text = clip_plan_next(&self->plan);
@@ -105,7 +106,7 @@ static bool make_clip(struct station_voice *self)
     return works;
 }
 
-/* With the mutex held. */
+/* Sleeps until there are new texts or a test is due. The caller holds the mutex. */
 static void wait_for_work(struct station_voice *self)
 {
     while (!self->thread.is_stopping && !self->texts && !self->needs_test) {
@@ -122,7 +123,7 @@ static void wait_for_work(struct station_voice *self)
 static void *run(void *arg)
 {
     struct station_voice *self = arg;
-    /* On Linux this lowers only this thread, and the programs that it starts. */
+    /* On Linux this lowers the priority of only this thread, and of the programs that it starts. */
     (void)setpriority(PRIO_PROCESS, 0, getpriority(PRIO_PROCESS, 0) + NICER_BY);
     for (bool has_work = false; is_running(self);) {
         thread_lock(&self->thread);

@@ -1,4 +1,5 @@
-/* Parts of a screen that only headphones may read, although their widgets have no secrecy. */
+/* Marks parts of a screen that may be read aloud only over headphones, although their widgets are
+ * not marked as secret. */
 #ifndef KIOSK_LAYOUT_ALOUD_H
 #define KIOSK_LAYOUT_ALOUD_H
 

@@ -5,24 +5,26 @@
 
 #include "kiosk/layout/chrome.h"
 
-/* One way to lay a body out. */
+/* One candidate way to lay out a screen's content (its body) in columns and pages. */
 struct layout {
     struct box box;
     enum column_plan plan;
     int columns, pager_px;
     enum column_air air;
-    bool is_spread; /* as in struct column */
+    bool is_spread; /* one column has the width of two, and its grids twice as many columns */
     struct column_mends mends;
 };
 
 /* Whether the box has room for two columns side by side. */
 bool column_box_is_broad(const struct style *style, struct box box);
-/* The left or right side of a box that holds a head and its content, or two columns. */
+/* Returns the left or right part of a box that is split in two, either into a screen's heading area
+ * and its content or into two columns. */
 struct box column_side(const struct column *column, struct box box, bool is_right);
-/* Whether the whole of it fits into one column of a page. */
+/* Whether everything that `put` draws fits into one column of a page. */
 bool column_holds_whole(const struct column *column, column_putter *put, const void *what);
-/* Runs the body in that layout. `how` says whether to measure or which page to draw, and where the
- * moved page goes. */
+/* Calls `body` to lay out a screen's content in `layout`, and returns the column's final state.
+ * `how` is its initial state: whether only to measure or which page to draw, and where to put a
+ * page that is merged into the one before it (`tail`). */
 struct column column_run(const struct canvas *canvas, const struct layout *layout,
                          const struct column *how, column_body *body);
 

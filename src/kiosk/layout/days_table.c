@@ -5,7 +5,8 @@ struct days_table {
     size_t n;
 };
 
-/* A station without a week has no column for the door. */
+/* Draws the cells of one row of the opening hours table, and returns the row's height. The column
+ * of the hours when the door is open is left out for a station without weekly hours. */
 static int put_cells(const struct ui *ui, struct box box, const struct description_line *line,
                      colour back)
 {
@@ -47,7 +48,8 @@ static int put_row(const struct ui *ui, struct box box, const struct description
     return box.h + style_px(style, 4);
 }
 
-/* The head is repeated where the table goes on in another column or on another page. */
+/* Draws the rows, repeating the heading wherever the table continues in another column or on
+ * another page. */
 static void put_table(struct column *column, const void *what)
 {
     const struct days_table *table = what;

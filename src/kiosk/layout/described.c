@@ -50,7 +50,8 @@ struct row described_make_row(const struct canvas *canvas, const struct descript
                         .size = BUTTON_INLINE};
     row.tap.trait = TRAIT_LEADS;
     row.button = button;
-    /* The button has the tag's place, so the tag becomes the last line. */
+    /* The row's button occupies the place of the tag, so the tag's label is shown as the row's last
+     * line. */
     if (entry->tag.label != nullptr) {
         *(row.line != nullptr ? &row.line2 : &row.line) = entry->tag.label;
         row.tag = (struct tag){};
@@ -95,7 +96,7 @@ static void put_facts(struct column *column, const struct description_line *line
     column_facts(column, FACTS_BESIDE, facts, n);
 }
 
-/* The heading may be NULL. */
+/* Adds the description's lines to the column as list rows, under `heading` unless it is NULL. */
 static void put_entries(struct column *column, const char *heading,
                         const struct description_line *lines, size_t n)
 {
@@ -110,7 +111,8 @@ static void put_entries(struct column *column, const char *heading,
     }
 }
 
-/* A visitor copies a phone number from the screen, so it has the largest type. */
+/* Adds a line that answers the visitor's question, under `label`. A phone number is drawn in the
+ * largest type, because the visitor copies it from the screen. */
 static void put_answer(struct column *column, const char *label,
                        const struct description_line *line)
 {
@@ -153,11 +155,12 @@ static void put_single(struct column *column, const struct description_line *lin
         column_text(column, &(struct text_block){.utf8 = line->value, .type = TYPE_SMALL});
         break;
     default:
-        assert(false); /* put_run has the other roles. */
+        assert(false); /* put_run handles the other roles, so they never reach this switch. */
     }
 }
 
-/* Puts the line at `first`, and those that share its card. Returns how many they are. */
+/* Draws the description's line at index `first`, and the following lines that share its card.
+ * Returns the number of these lines. */
 static size_t put_run(struct column *column, const struct description *description, size_t first,
                       unsigned roles)
 {

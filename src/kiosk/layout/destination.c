@@ -1,6 +1,7 @@
 #include "kiosk/layout/destination.h"
 
-/* SCREEN_HOME stands for no screen. */
+/* Maps each kind of content to the screen that shows it. SCREEN_HOME means that the kind has no
+ * screen. */
 static const enum screen_id screens[CONTENT_KIND_COUNT] = {
     [CONTENT_SERVICE] = SCREEN_SERVICE,   [CONTENT_SERIES] = SCREEN_SERIES,
     [CONTENT_ROOM] = SCREEN_ROOM,         [CONTENT_REQUEST] = SCREEN_REQUEST,

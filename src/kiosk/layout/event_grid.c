@@ -6,23 +6,27 @@
 #include "kiosk/layout/cover_fit.h"
 
 constexpr int ROWS_MAX = 12;
-/* Of a panel 1080 wide. */
+/* The most extra height that the text area of a card, or of a page-filling card, may get. The unit
+ * is pixels of a display 1080 wide. */
 constexpr int AIR_PX = 100;
 constexpr int POSTER_AIR_PX = 320;
 
-/* Cards side by side. Their covers make them from `least_px` to `most_px` high. */
+/* One row of event cards. The covers can grow, so the row's height may range from `least_px` to
+ * `most_px`. */
 struct grid_row {
     size_t first;
     int n;
     enum event_card_form form;
     int words_px, least_px, most_px;
-    int air_px;     /* what the words can take of more height, once the covers have all theirs */
-    int heading_px; /* above it; 0 without a heading */
+    /* the extra height that the cards' text may get once the covers have reached their full
+     * height */
+    int air_px;
+    int heading_px; /* the height of the heading above the row; 0 without a heading */
 };
 
 struct grid_page {
     size_t first_banner, end_banner, end_item;
-    struct box box; /* of the rows */
+    struct box box; /* the area that the rows occupy */
     struct grid_row rows[ROWS_MAX];
     int rows_n, spare_px;
     bool has_weeks; /* Each week begins a row, under its heading. */
@@ -45,7 +49,8 @@ static struct grid_row measure_row(const struct canvas *canvas, struct box box,
     }
     if (event_card_has_cover_above(&canvas->ui, row.form)) {
         row.least_px = row.words_px + width / 2 + 1;
-        /* Narrow cards are alone on a wide page, which they fill only with higher covers. */
+        /* In landscape, a row of three or more narrow cards is alone on its page, and needs taller
+         * covers to fill it. */
         bool is_narrow = style->orientation == LANDSCAPE && row.n > 2;
         row.most_px = row.words_px + (is_narrow ? width * 3 / 4 : width * 9 / 16);
         row.air_px = style_px(style, row.form == EVENT_CARD_POSTER ? POSTER_AIR_PX : AIR_PX);
@@ -69,7 +74,8 @@ static bool is_same_week(const struct event_grid_item *one, const struct event_g
     return one->week != nullptr && other->week != nullptr && str_equal(one->week, other->week);
 }
 
-/* Returns how many of the cards that are left may share a row. */
+/* Returns how many of the cards not yet placed may share the next row: all of them, or only those
+ * of one week if the page has week headings. */
 static size_t count_together(const struct event_grid *grid, const struct grid_page *page)
 {
     const struct event_grid_item *first = &grid->items[page->end_item];
@@ -105,7 +111,9 @@ static int put_heading(const struct ui *ui, struct box box, const struct event_g
     return box.h + style->key_gap_px;
 }
 
-/* The first card has its date on a leaf, and lies on the title's field, so it has no heading. */
+/* Returns the height of the week's heading above the next row, or 0 if it has none. A page's first
+ * row has none: its card shows the date on a calendar leaf, and overlaps the background of the
+ * title. */
 static int measure_heading(const struct canvas *canvas, struct box box,
                            const struct event_grid *grid, const struct grid_page *page)
 {
@@ -116,7 +124,7 @@ static int measure_heading(const struct canvas *canvas, struct box box,
     return has_heading ? put_heading(&dry, box, item) : 0;
 }
 
-/* The row that the rest of the list would best begin with. */
+/* Chooses the number and the form of the cards in the next row. */
 static struct grid_row choose_row(const struct canvas *canvas, const struct event_grid *grid,
                                   const struct grid_page *page)
 {
@@ -143,7 +151,8 @@ static struct grid_row choose_row(const struct canvas *canvas, const struct even
     return row;
 }
 
-/* A row that an empty page does not hold gives up its pictures before any word is cut. */
+/* Returns a version of the wanted row that fits in the box, if there is one. It tries fewer cards
+ * and then cards without pictures, so that no text has to be cut. */
 static struct grid_row squeeze_row(const struct canvas *canvas, struct box box,
                                    const struct event_grid *grid, struct grid_row wanted)
 {
@@ -204,7 +213,8 @@ static struct grid_page fill_page(const struct canvas *canvas, struct box box,
     return page;
 }
 
-/* An upright page has the weeks' headings unless they would push a card to the next page. */
+/* Plans the page that follows `before`. In portrait it gets the weeks' headings, unless they would
+ * push a card to the next page. */
 static struct grid_page plan_page(const struct canvas *canvas, struct box box,
                                   const struct event_grid *grid, const struct grid_page *before)
 {

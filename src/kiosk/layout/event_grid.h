@@ -9,10 +9,12 @@
 struct event_grid_item {
     struct event_card card;
     struct event_cover cover;
-    const char *week, *week_days; /* the heading of its part of the list; both may be NULL */
+    /* the heading of the week that the card is listed under, and that week's dates; both may be
+     * NULL */
+    const char *week, *week_days;
 };
 
-/* The banners come before the first card. */
+/* The content of a list of events: banners, which are drawn first, and then the cards. */
 struct event_grid {
     const struct banner *banners;
     size_t banners_n;
@@ -22,7 +24,8 @@ struct event_grid {
 
 int event_grid_count_pages(const struct canvas *canvas, struct box box,
                            const struct event_grid *grid);
-/* Whether the lower box holds the whole list with the same cards as `box` does. */
+/* Whether the whole list fits on one page in the shorter box `lower`, with the same rows and card
+ * forms as it has in `box`. */
 bool event_grid_keeps_cards(const struct canvas *canvas, struct box box, struct box lower,
                             const struct event_grid *grid);
 /* Draws this page, which is counted from 0. */

@@ -10,7 +10,7 @@ constexpr unsigned ROLES_MAIN = 1U << SAYS_PLACE | 1U << SAYS_COST;
 constexpr int WIDE_PERCENT = 50;
 constexpr int WIDE_LEAST_PERCENT = 40;
 constexpr int LONE_COVER_PERCENT = 55;
-/* Of a panel 1080 wide. */
+/* The sizes of the cover, in pixels of a display that is 1080 wide. */
 constexpr int COVER_LEAST_PX = 340;
 constexpr int COVER_WIDE_LEAST_PX = 200;
 constexpr int SMALL_COVER_PX = 220;
@@ -34,7 +34,7 @@ static bool is_wide(const struct canvas *canvas)
     return canvas->app->style.orientation == LANDSCAPE;
 }
 
-/* The head's share of the page, within the margins. */
+/* Returns the area of the page that the event's head may use, within the margins. */
 static struct box find_box(const struct canvas *canvas, struct box rest)
 {
     const struct style *style = &canvas->app->style;
@@ -43,7 +43,7 @@ static struct box find_box(const struct canvas *canvas, struct box rest)
     return box;
 }
 
-/* The time and the facts with these roles. They are in columns if they are short enough. */
+/* Draws the event's time and the facts with these roles, in columns if they are short enough. */
 static int put_facts(const struct canvas *canvas, const struct ui *ui, struct box box,
                      const struct description *event, unsigned roles)
 {
@@ -79,7 +79,8 @@ unsigned event_head_find_roles(const struct canvas *canvas, struct box rest,
     return put_facts(canvas, &dry, box, event, ROLES_MAIN) <= most_px ? ROLES_MAIN : 0;
 }
 
-/* The tag is at the title's right, or below it. Its room does not depend on its words. */
+/* Draws the title, with the tag at its right or below it. The room for the tag is fixed, whatever
+ * the tag says. */
 static int put_title(const struct ui *ui, struct box box, const struct event_head *head)
 {
     constexpr int TAG_ROOM_PX = 250;
@@ -112,7 +113,7 @@ static int put_title(const struct ui *ui, struct box box, const struct event_hea
                                                      .back = style->bg});
 }
 
-/* The title, beside a square cover if `side_px` is not 0, and the facts below both. */
+/* Draws the title, beside a square cover if `side_px` is not 0, and the facts below both. */
 static int put_words(const struct canvas *canvas, const struct ui *ui, struct box box,
                      const struct event_head *head, int side_px, unsigned roles)
 {
@@ -141,7 +142,8 @@ static int measure_body(const struct canvas *canvas, struct box box, column_body
     return run.y - run.box.y;
 }
 
-/* Returns the widest share of the box that the cover fills from edge to edge, else the box. */
+/* Returns the box, narrowed as little as necessary for the cover above the text to fill its width
+ * without being flatter than 2:1. Returns the box unchanged if no allowed width achieves that. */
 static struct box narrow_to_cover(const struct canvas *canvas, struct box box,
                                   const struct event_head *head, unsigned roles)
 {
@@ -157,8 +159,8 @@ static struct box narrow_to_cover(const struct canvas *canvas, struct box box,
     return box;
 }
 
-/* The cover is alone at the left, and the words are above the body. It draws nothing and returns
- * false if the body is too long for that. */
+/* Draws the cover alone at the left, and the title and facts above the page's body. Returns false
+ * and draws nothing if the body is too long for that layout. */
 static bool put_beside_cover(const struct canvas *canvas, struct box *rest,
                              const struct event_head *head, unsigned roles)
 {
@@ -217,7 +219,7 @@ static void put_upright(const struct canvas *canvas, struct box *rest,
     int side_px = style_px(style, SMALL_COVER_PX), most_px = rest->w * 9 / 16;
     struct event_head spaced = *head;
     if (cover_px >= style_px(style, COVER_LEAST_PX)) {
-        /* What the cover leaves of its room goes between the parts of the page. */
+        /* Height that the cover does not need becomes spacing between the parts of the page. */
         int air_px = cover_px > most_px ? (cover_px - most_px) / 4 : 0;
         int air_most_px = style_px(style, AIR_MOST_PX);
         spaced.air_px = air_px < air_most_px ? air_px : air_most_px;
@@ -225,7 +227,8 @@ static void put_upright(const struct canvas *canvas, struct box *rest,
         if (2 * cover.w <= 5 * cover.h) {
             cover_put(&canvas->ui, cover, &head->event->cover, 0, 0);
         } else {
-            /* A cover that is too low for the whole width lies on the header's colour. */
+            /* A cover that is too low to fill the whole width is drawn on a background in the
+             * header's colour. */
             draw_rect(canvas->ui.list, cover, 0, style->accent.head);
             cover_fit_put(&canvas->ui, cover, &head->event->cover, 0);
         }

@@ -7,7 +7,9 @@
 #include "service/search/health_answer.h"
 #include "service/search/transcript.h"
 
-/* The result of a confidential request must look like that of its twin. */
+/* Returns whether the crisis help is also shown on the result page. It is not for a discreet
+ * request, because the result of a confidential request must look like that of the ordinary kind
+ * that disguises it. */
 static bool stays_on_result(const struct app *app)
 {
     const struct intent *intent = &app->visit.submission.intent;

@@ -1,4 +1,5 @@
-/* The numbers to ring when the free text of a form tells of a crisis. The form goes on as usual. */
+/* Shows emergency phone numbers when the free text typed into a form suggests a personal crisis.
+ * The form goes on as usual. */
 #ifndef KIOSK_LAYOUT_FORM_HELP_H
 #define KIOSK_LAYOUT_FORM_HELP_H
 
@@ -6,10 +7,10 @@
 
 /* Sets visit.draft_crisis after an event. The check runs only if the text has changed. */
 void form_help_follow(struct app *app);
-/* Puts nothing if there is no crisis. */
+/* Adds the emergency phone numbers to the column, if the form's text suggests a crisis. */
 void form_help_put(struct column *column);
-/* Takes the title's place above a keyboard, and says as much as leaves room for the field. There
- * must be a crisis. */
+/* Draws the help in place of the title while a keyboard is shown, shortened to leave room for the
+ * text field. Call it only if there is a crisis. */
 void form_help_put_above_field(struct column *column);
 
 #endif

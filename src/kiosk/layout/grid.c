@@ -1,13 +1,15 @@
-/* Chips, choices and keys in a column. Each set of them is a group. */
+/* Lays out chips, choices and keys in a column. Each set of them forms one group for paging. */
 #include "kiosk/layout/chrome.h"
 
-/* Of a panel 1080 wide, with much room: the least height of choices and words. So many choices then
- * make a list. A grid of more columns than SPREAD_MOST has counted them from its width. */
+/* The first two constants are the least heights of choice buttons on a page with much room, in
+ * pixels of a display 1080 wide. Up to LIST_CHOICES choices are shown one below the other. A wide
+ * window doubles a grid's columns only if the grid has at most SPREAD_MOST columns. */
 constexpr int WIDE_CHOICE_PX = 132;
 constexpr int TALL_CHOICE_PX = 180;
 constexpr int LIST_CHOICES = 5;
 constexpr int SPREAD_MOST = 6;
-/* Of the same panel: the least width of a choice whose label wraps, and the gap between two. */
+/* The least width of a choice whose label wraps, and the gap between two choices, in pixels of a
+ * display 1080 wide. */
 constexpr int CELL_PX = 400;
 constexpr int CHOICE_GAP_PX = 16;
 
@@ -23,7 +25,8 @@ static int spread_columns(const struct column *column, size_t n, int columns)
     return is_across && columns <= SPREAD_MOST && n > (size_t)columns ? 2 * columns : columns;
 }
 
-/* A block of several lines stays whole, unless that would leave most of a column empty. */
+/* Returns whether a block of this height is kept in one piece. It is split if moving it whole would
+ * leave most of a column empty. */
 static bool stays_whole(const struct column *column, int height_px)
 {
     int left = column_room(column);
@@ -41,7 +44,7 @@ static void put_chip_grid(struct column *column, const void *what)
         widget_chips(&column->ui, column_take(column, height), chips, n);
         return;
     }
-    /* Otherwise line by line. */
+    /* The chips cannot be kept together, so they are placed one line at a time. */
     int line = column_height(column, widget_chips, chips, 1);
     for (size_t i = 0; i < n;) {
         size_t k = 1;
@@ -73,7 +76,8 @@ static void put_choices(struct column *column, struct box box, const struct choi
     }
 }
 
-/* Boxes as high as one of WIDE_CHOICE_PX; false: they do not fit on a page. */
+/* Draws the choices enlarged, so that a choice of one line is WIDE_CHOICE_PX high. Returns false if
+ * they do not fit on a page. */
 static bool put_wide_choices(struct column *column, const struct choice *choices, size_t n,
                              int columns)
 {
@@ -82,7 +86,7 @@ static bool put_wide_choices(struct column *column, const struct choice *choices
     int height = input_choices(&ui, box, choices, n, columns);
     int one = input_choices(&ui, box, choices, 1, 1);
     const struct style *style = &column->canvas->app->style;
-    /* A short list of answers fills most of an upright page, if it has that to itself. */
+    /* A short list of answers gets taller buttons if it has most of an upright page to itself. */
     bool is_tall = style->orientation == PORTRAIT && columns == 1 &&
                    2 * height < column_room(column) && column->canvas->is_asking;
     box.h = height * style_px(style, is_tall ? TALL_CHOICE_PX : WIDE_CHOICE_PX) / one;
@@ -90,7 +94,8 @@ static bool put_wide_choices(struct column *column, const struct choice *choices
     if (height > column->box.h) {
         return false;
     }
-    /* A row of several lines exceeds its share, so sharing out `height` would need more still. */
+    /* Reserve the measured height, but draw with box.h. A row of several lines exceeds its share of
+     * the box, so drawing with `height` would need even more room. */
     struct box at = column_take(column, height);
     at.h = box.h;
     input_choices(&column->ui, at, choices, n, columns);
@@ -103,8 +108,8 @@ static bool is_many(const struct column *column, const struct key_grid *grid)
            spread_columns(column, grid->n, grid->columns) > grid->columns;
 }
 
-/* In a wide window all rows have the same columns. A spread grid keeps neighbours, such as the
- * halves of a day, on one row. */
+/* Returns the number of columns for a grid of choices. In a wide window all rows have the same
+ * columns, and pairs such as the halves of a day stay on one row. */
 static int choice_columns(const struct column *column, const struct key_grid *grid)
 {
     if (column->canvas->app->style.orientation == PORTRAIT) {
@@ -112,7 +117,7 @@ static int choice_columns(const struct column *column, const struct key_grid *gr
     }
     struct ui ui = column_measuring(column);
     int most = spread_columns(column, grid->n, grid->columns);
-    /* Many short words can stand closer still. */
+    /* A long list of short labels may use more columns. */
     if (is_many(column, grid) && most < SPREAD_MOST) {
         most = SPREAD_MOST;
     }
@@ -122,7 +127,8 @@ static int choice_columns(const struct column *column, const struct key_grid *gr
     return has_pairs && columns > 2 && grid->n % 2 == 0 ? columns / 2 * 2 : columns;
 }
 
-/* Many choices across a wide window: a few long labels wrap, and do not widen all cells. */
+/* Draws many choices across a wide window. A few long labels wrap, so that they do not widen all
+ * cells. */
 static void put_wrapped_choices(struct column *column, const struct choice *choices, size_t n,
                                 int columns)
 {
@@ -159,7 +165,7 @@ static void put_choice_grid(struct column *column, const void *what)
         return;
     }
     int height = column_height(column, input_choices, choices, n, columns);
-    /* A few stand one below the other, as they are read. */
+    /* On an upright screen a few choices are listed one below the other, in reading order. */
     bool is_list = n <= LIST_CHOICES && column->canvas->app->style.orientation == PORTRAIT;
     if (column->air == AIR_WIDE && put_wide_choices(column, choices, n, is_list ? 1 : columns)) {
         return;
@@ -168,7 +174,8 @@ static void put_choice_grid(struct column *column, const void *what)
         put_choices(column, column_take(column, height), choices, n, columns);
         return;
     }
-    /* Else row by row, of as many as stand beside each other. */
+    /* The choices cannot be kept together, so they are placed row by row, as many in each row as
+     * fit side by side. */
     int one = column_height(column, input_choices, choices, 1, 1);
     bool is_upright = column->canvas->app->style.orientation == PORTRAIT;
     while (is_upright && columns > 1 && n >= (size_t)columns &&
@@ -189,7 +196,9 @@ void column_choices(struct column *column, const struct choice *choices, size_t 
     column_group(column, put_choice_grid, &(struct key_grid){choices, n, columns});
 }
 
-/* Fewer columns where a key would break a word even in body type, the smallest it shrinks to. */
+/* Returns the number of columns for a grid of buttons labelled with words. It uses fewer than
+ * requested if a label would have to break inside a word even in body type, the smallest size that
+ * these buttons use. */
 static int word_columns(const struct column *column, const struct key_grid *grid)
 {
     const struct word_key *words = grid->items;

@@ -72,7 +72,8 @@ struct summary hours_summarise(const struct canvas *canvas, enum hours_size size
     } else {
         add_card(canvas, &by, size, &summary);
     }
-    /* Large words beside the tiles need the whole width. */
+    /* In a wide window with large type, the text beside the tiles needs the whole width, so the
+     * icons are left out. */
     bool is_narrow = app->style.orientation == LANDSCAPE && app->style.type_scale == SCALE_LARGE;
     for (size_t i = 0; is_narrow && i < summary.n; i++) {
         summary.lines[i].icon = nullptr;

@@ -5,10 +5,11 @@
 #include "kiosk/layout/canvas.h"
 #include "lib/ui/summary.h"
 
-/* Each size says today's hours, whether somebody is there, and the phone that is answered now. The
- * two largest add the address, and then the usual week. */
+/* Every size of the summary shows today's hours, whether staff are present, and the phone that is
+ * answered now. The two largest add the address, and then the usual week's hours. */
 enum hours_size { HOURS_BRIEF, HOURS_CARD, HOURS_WITH_ADDRESS, HOURS_WITH_WEEK };
-/* The summary opens the hours screen. With a NULL id it cannot be touched. */
+/* Returns the summary card of the station's hours and phone. Tapping it opens the hours screen,
+ * unless `id` is NULL. */
 struct summary hours_summarise(const struct canvas *canvas, enum hours_size size, const char *id);
 /* Returns the largest summary that fits in the box, or else the brief one. */
 struct summary hours_fit(const struct canvas *canvas, struct box box, const char *id);

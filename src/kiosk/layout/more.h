@@ -4,8 +4,8 @@
 
 #include "kiosk/layout/chrome.h"
 
-/* A note with the number of rows that were left out; nothing if there are none. The message says
- * how to reach them. */
+/* Adds a note with the number of rows that were left out, or nothing if there are none. The message
+ * `words` says how to reach them. */
 void more_put_note(const struct canvas *canvas, struct column *column, enum msg words,
                    int64_t more);
 /* The rows that lead to the previous and to the next page of a list, where there is one.

@@ -1,10 +1,11 @@
 /* Lays out a page that tells how something ended, so that a short one is not mostly blank. */
 #include "kiosk/layout/column.h"
 
-/* The share of a wide window that the poster takes. */
+/* The percentage of a wide window's width that goes to the poster, the large panel that announces
+ * the outcome. */
 constexpr int POSTER_PERCENT = 40;
 
-/* The body in one column of this part of the page. */
+/* Measures the page's body as one column in this part of the page. */
 static struct column measure_body(const struct canvas *canvas, struct box part, column_body *body)
 {
     const struct style *style = &canvas->app->style;
@@ -15,7 +16,8 @@ static struct column measure_body(const struct canvas *canvas, struct box part, 
     return column_run(canvas, &layout, &(struct column){.is_measuring = true}, body);
 }
 
-/* Divides *rest between the poster and the body. Returns false if the body would not fit. */
+/* Divides *rest between the poster, the large panel that announces the outcome, and the page's
+ * body. Returns false if the body would not fit. */
 static bool divide(const struct canvas *canvas, column_body *body, struct box *rest,
                    struct box *poster)
 {

@@ -2,7 +2,7 @@
 #include "core/i18n/msg/kiosk.h"
 #include "kiosk/layout/column.h"
 
-/* A layout, and the column as measuring the body in it left it. */
+/* A layout, together with the state of the column after the body was measured in that layout. */
 struct measured {
     struct layout layout;
     struct column run;
@@ -13,7 +13,8 @@ static struct layout layout_of(struct box box, enum column_plan plan, int column
     return (struct layout){.box = box, .plan = plan, .columns = columns, .pager_px = pager_px};
 }
 
-/* One column across a wide window, which cannot split a group. */
+/* Returns a layout with one column across a wide window. Such a layout never splits a group between
+ * columns. */
 static struct layout layout_across(struct box box, enum column_plan plan, int pager_px)
 {
     struct layout layout = layout_of(box, plan, 1, pager_px);
@@ -21,8 +22,8 @@ static struct layout layout_across(struct box box, enum column_plan plan, int pa
     return layout;
 }
 
-/* How many pages the body takes like that; 0: it cannot be laid out so. Headings
- * that were left behind are moved on first. */
+/* Returns how many pages the body needs in this layout, or 0 if the layout cannot hold it. A
+ * heading that would be separated from its content is first moved along with it. */
 static int count_pages(const struct canvas *canvas, const struct layout *layout, column_body *body,
                        struct measured *out)
 {
@@ -35,7 +36,8 @@ static int count_pages(const struct canvas *canvas, const struct layout *layout,
         if (left == 0 || i == RUNS_MAX) {
             break;
         }
-        out->layout.mends.headings |= left & (~left + 1); /* the first: it moves all others */
+        /* Move only the first such heading, because that shifts all later ones. */
+        out->layout.mends.headings |= left & (~left + 1);
     }
     if (run->groups.is_torn || (layout->plan != COLUMN_FLOW && (run->is_head || run->is_over))) {
         return 0;
@@ -43,7 +45,7 @@ static int count_pages(const struct canvas *canvas, const struct layout *layout,
     return column_page(run) + 1;
 }
 
-/* Whether one page holds the body with wide gaps, too. */
+/* Returns the spacing to use, which is wide if the body still fits on one page with wide gaps. */
 static enum column_air air_of(const struct canvas *canvas, struct layout layout, column_body *body)
 {
     layout.air = AIR_WIDE;
@@ -53,8 +55,8 @@ static enum column_air air_of(const struct canvas *canvas, struct layout layout,
     return fits && !column.is_changing ? AIR_WIDE : AIR_CLOSE;
 }
 
-/* The ways there are, the one to try first first. Those from the `usual` one on are tried only if a
- * group did not fit in an earlier one. */
+/* The candidate layouts, in the order in which they are tried. Those from index `usual` on are
+ * tried only if a group did not fit in an earlier layout. */
 constexpr int LAYOUTS_MAX = 6;
 struct layouts {
     struct layout all[LAYOUTS_MAX];
@@ -88,9 +90,10 @@ static bool fills_better(const struct measured *chosen, const struct column *oth
     return 2 * chosen->run.first_area < whole && 4 * other->first_area > 5 * chosen->run.first_area;
 }
 
-/* Chooses the first layout that needs the fewest pages, and returns their number. Before that
- * counts how soon all that is submitted was shown. A high head, such as a list's filters, stays on
- * every page even if that costs a page. */
+/* Chooses the first layout that needs the fewest pages, and returns that page count. On a screen
+ * that submits a form, showing the data to be submitted on an early page matters more than the page
+ * count. A tall heading area, such as a list's filters, stays on every page even if that costs a
+ * page. */
 static int choose_layout(const struct canvas *canvas, const struct layouts *ways, column_body *body,
                          struct measured *out)
 {
@@ -109,14 +112,16 @@ static int choose_layout(const struct canvas *canvas, const struct layouts *ways
         n = run->groups.is_strained ? ways->n : n;
         int matter = canvas->is_submitting ? run->matter_page : 0;
         bool is_high = layouts[i].plan == COLUMN_BESIDE && 2 * run->head_px > layouts[i].box.h;
-        /* Both columns are filled rather than the one below a short title left blank. */
+        /* If a short title would leave the rest of its column blank, prefer a layout that fills
+         * both columns. */
         bool leaves_blank = fewest > 1 && out->layout.plan == COLUMN_BESIDE &&
                             3 * out->run.head_px <= layouts[i].box.h;
         bool wins_tie = (canvas->is_submitting || leaves_blank) && fewest > 1 &&
                         layouts[i].plan == COLUMN_AROUND;
         wins_tie =
             wins_tie || (leaves_blank && layouts[i].plan == COLUMN_ABOVE && layouts[i].is_spread);
-        /* The pages of a long grid are all at one place, beside their head. */
+        /* For a long grid, prefer the layout that shows every page of it in the same place, beside
+         * the head. */
         wins_tie = wins_tie || (fewest > 1 && out->layout.plan == COLUMN_FLOW &&
                                 out->run.groups.is_long && layouts[i].plan == COLUMN_BESIDE);
         wins_tie = wins_tie || (fewest > 1 && fills_better(out, run));
@@ -133,7 +138,8 @@ static int choose_layout(const struct canvas *canvas, const struct layouts *ways
     return fewest;
 }
 
-/* A question stays on every page of its answers, wherever they have room beside or below it. */
+/* Chooses a layout that repeats the question on every page of its answers, if the answers have room
+ * beside or below it. */
 static int choose_paged(const struct canvas *canvas, struct box box, column_body *body,
                         struct measured *out)
 {
@@ -178,7 +184,8 @@ static int choose(const struct canvas *canvas, struct box box, column_body *body
     return choose_paged(canvas, box, body, out);
 }
 
-/* Takes the corrections if they cost no page, and show nothing later that is submitted. */
+/* Applies the layout corrections `mends` if they keep the number of pages, and do not move data
+ * that the visitor submits to a later page. */
 static void try_mends(struct measured *chosen, struct column_mends mends, int pages,
                       column_body *body)
 {
@@ -192,8 +199,8 @@ static void try_mends(struct measured *chosen, struct column_mends mends, int pa
     }
 }
 
-/* The free area below the right or left column of the last page but one. If that page becomes
- * the only one, the pager's place is free too. */
+/* Returns the free area below the right or left column of the last page but one, into which the
+ * last page might be moved. If that would leave only one page, the pager's place is free too. */
 static struct box free_below(const struct column *run, bool is_right, int pages)
 {
     const struct style *style = &run->canvas->app->style;
@@ -221,9 +228,10 @@ static bool saves_page(const struct measured *chosen, struct column_tail tail, i
     return tried.chunk <= (pages - 1) * tried.columns && !tried.is_over && !tried.groups.is_torn;
 }
 
-/* Finds room for the whole last page on the page before it, at the end of the content if it can.
- * The second page of several may also go into the spare box, or below the head of a page that
- * submits. */
+/* Tries to save a page by moving the whole last page into free room on the page before it, at the
+ * end of the content if possible. Failing that, the last page or else the second may go into
+ * `spare`, or below the heading area of a screen that submits a form. Returns which page moves and
+ * where, or zeros if none can. */
 static struct column_tail place_tail(const struct measured *chosen, struct box spare, int pages,
                                      column_body *body)
 {
@@ -248,7 +256,8 @@ static struct column_tail place_tail(const struct measured *chosen, struct box s
     return (struct column_tail){};
 }
 
-/* Outside the pages' clip: it stands above them. */
+/* Draws the column's title separately, because the title is above the area to which the pages are
+ * clipped. */
 static void view_title(struct column column)
 {
     struct box none = {};
@@ -281,7 +290,8 @@ static void view_pager(const struct canvas *canvas, struct box box, int page, in
     page_pager(&canvas->ui, box, &pager);
 }
 
-/* Returns the next page while something that is submitted is still to come, else 0. */
+/* Lays out and draws the column. Returns the index of the next page if the data that the visitor is
+ * about to submit continues there, and otherwise 0. */
 static int view_column(const struct canvas *canvas, struct box rest, struct box spare,
                        const char *id, const char *name, column_body *body)
 {

@@ -4,7 +4,7 @@
 
 #include "kiosk/layout/sentences.h"
 
-/* A heading and what belongs to it, on a card of its own. */
+/* Draws a heading and its text on a card of their own. */
 static int put_section(const struct ui *ui, struct box box, const char *heading, const char *text,
                        enum type type)
 {

@@ -34,7 +34,7 @@ const char *promise_text_line(const struct canvas *canvas, const struct request_
                                                     : line;
 }
 
-/* A slip is read on later days too, so this names the date. */
+/* Says when staff are back. It names the date, because a slip is read on later days too. */
 static const char *say_return(const struct canvas *canvas, instant at)
 {
     return at == 0

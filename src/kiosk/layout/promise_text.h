@@ -4,22 +4,27 @@
 
 #include "kiosk/layout/canvas.h"
 
-/* For a request that is not sent yet: why nobody would learn of it, and what to do. */
+/* Returns the warning for a request that is not sent yet. It says why staff would not learn of the
+ * request, and what to do. */
 const char *promise_text_warning(const struct canvas *canvas);
-/* A subtitle from the content about this kind, which may be NULL. If the subtitle names a time
- * limit that does not hold now, the phone number to ring is returned instead. */
+/* Returns `line`, the content's subtitle for this kind of request, which may be NULL. If the
+ * subtitle names a time limit that does not hold now, it returns the phone number to call
+ * instead. */
 const char *promise_text_line(const struct canvas *canvas, const struct request_kind *kind,
                               const char *line);
-/* For a request that was sent: that staff do not know of it, and the phone number to ring.
- * is_unreached tells a request that the hub has from one that has not left the kiosk. */
+/* Returns the message that staff do not know of a submitted request, with the phone number to call.
+ * is_unreached distinguishes a request that the hub has from one that has not left the kiosk. */
 struct readout promise_text_figure(const struct canvas *canvas, bool is_unreached);
-/* The same for a station with this phone, which is next staffed at this time. */
+/* Works like promise_text_figure, for a station that has this phone and is next staffed at
+ * `staffed_at`. */
 struct readout promise_text_figure_of(const struct canvas *canvas, bool is_unreached,
                                       struct desk_phone phone, instant staffed_at);
 
-/* The numbers to call during an alarm. The duty phone is among them only while it is answered. */
+/* Returns the phone numbers to call during an alarm. The duty phone is among them only during the
+ * hours when somebody answers it. */
 const char *promise_text_numbers(const struct canvas *canvas, bool is_spoken);
-/* The same, and on a second line the station's address, which a caller is asked for. */
+/* Returns the phone numbers to call during an alarm and, on a second line, the station's address,
+ * which a caller will be asked for. */
 const char *promise_text_numbers_and_address(const struct canvas *canvas, bool is_spoken);
 
 #endif

@@ -1,4 +1,4 @@
-/* The numbers to call during an alarm, which the bars of every screen show. */
+/* The phone numbers to call during an alarm, which the bars of every screen show. */
 #include "kiosk/layout/promise_text.h"
 
 #include "core/i18n/msg/alarms.h"

@@ -8,7 +8,8 @@ struct running_event {
     const char *session;
     const struct series *series;
 };
-/* Lists them in the canvas's arena, and returns how many there are. */
+/* Lists the events that take check-ins now in the canvas's arena, and returns how many there
+ * are. */
 size_t running_list_events(const struct canvas *canvas, struct running_event **out);
 
 #endif

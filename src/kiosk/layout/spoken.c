@@ -13,7 +13,8 @@ struct button spoken_make_button(const struct canvas *canvas, const char *id)
                            .icon = "microphone"};
 }
 
-/* A row above the tiles can cost them their second lines, but elders have that row anyway. */
+/* The bottom bar is preferred, because an extra row above the tiles can leave no room for their
+ * subtitles. The view for elders has that row anyway. */
 bool spoken_is_in_bar(const struct app *app)
 {
     const struct visit *visit = &app->visit;

@@ -5,7 +5,8 @@
 #include "features/tickets/description.h"
 #include "kiosk/layout/canvas.h"
 
-/* A tone that only a later hub knows is grey. */
+/* Converts a ticket's tone to a kiosk colour. An unknown tone, which a newer hub may send, becomes
+ * grey. */
 static inline enum tone tone_of_ticket(enum ticket_tone tone)
 {
     static const enum tone tones[] = {[TICKET_PLAIN] = TONE_GREY,

@@ -6,7 +6,8 @@ void who_came_put_answers(const struct canvas *canvas, struct column *column,
                           const struct party *party, bool may_correct, bool is_busy)
 {
     struct party_answer *answers = nullptr;
-    bool is_staff = clerk_is_in(&canvas->app->visit.staff.clerk); /* Their names are whole. */
+    /* Staff see the children's full names. */
+    bool is_staff = clerk_is_in(&canvas->app->visit.staff.clerk);
     size_t shown = 0, n = party_list_answers(party, canvas->lang, canvas->arena, &answers);
     struct row *rows = arena_array(canvas->arena, n + 1, sizeof *rows);
     for (size_t i = 0; i < n; i++) {

@@ -5,7 +5,7 @@
 #include "features/booking/party.h"
 #include "kiosk/layout/chrome.h"
 
-/* The answers as rows, whose action is ACT_ARRIVED with the answer's value. */
+/* Adds one row for each possible answer. A row's action is ACT_ARRIVED with the answer's value. */
 void who_came_put_answers(const struct canvas *canvas, struct column *column,
                           const struct party *party, bool may_correct, bool is_busy);
 

@@ -1,4 +1,5 @@
-/* How far away the hub is, judged by the two ends of a connection to it. */
+/* Estimates how far away the hub is on the network, from the IP addresses at the two ends of a
+ * connection to it. */
 #ifndef KIOSK_LINK_LINK_DISTANCE_H
 #define KIOSK_LINK_LINK_DISTANCE_H
 
@@ -8,7 +9,8 @@ enum link_distance {
     DISTANCE_FAR,
 };
 
-/* Both addresses are numeric. */
+/* Returns the distance between this kiosk's address `own` and the hub's. Both must be numeric IP
+ * addresses, not host names. */
 enum link_distance link_distance_between(const char *own, const char *hub);
 
 #endif

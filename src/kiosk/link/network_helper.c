@@ -25,7 +25,8 @@
 #include "base/crash.h"
 #include "base/log.h"
 
-/* The helper answers at its end, and its unit stops it before this time is over. */
+/* The helper answers only when it has finished. Its systemd unit stops it before this timeout
+ * ends. */
 constexpr int PATIENCE_S = 310;
 constexpr int ANSWER_SIZE = 32 * 1024;
 constexpr int REQUEST_SIZE = 256;
@@ -70,7 +71,8 @@ static bool has_entry(const char *interface, const char *entry)
     return access(path, F_OK) == 0;
 }
 
-/* An address that a machine gives itself for want of a better one does not count. */
+/* Formats a network address. A link-local address, which a machine assigns itself when it gets no
+ * other, is rejected. */
 static bool format_address(const struct sockaddr *address, char out[NETWORK_ADDRESS_SIZE])
 {
     struct sockaddr_in four;
@@ -131,7 +133,8 @@ static int find_word(const char *const *words, size_t len, const char *word, int
 #define FIND_WORD(words, word, otherwise)                                                          \
     find_word(words, sizeof(words) / sizeof((words)[0]), word, otherwise)
 
-/* Older Chinese routers send their names in GBK. */
+/* Converts a Wi-Fi network's name from GBK to UTF-8, and returns whether that worked. Older Chinese
+ * routers send their names in GBK. */
 static bool convert_gbk(struct wifi_name *name)
 {
     iconv_t converter = iconv_open("UTF-8", "GBK");
@@ -164,7 +167,8 @@ static bool read_name(const char *hex, struct wifi_name *name)
     return name->shown[0] != '\0';
 }
 
-/* The words are: network NAME SIGNAL SECURITY CONNECTED. A name may have several access points. */
+/* Adds the Wi-Fi network from one line of the helper's reply, whose words are: network NAME SIGNAL
+ * SECURITY CONNECTED. The same name may come several times, once for each access point. */
 static void add_network(char *const *words, struct network_news *news)
 {
     struct wifi_network found = {.is_connected = str_equal(words[4], "yes")};
@@ -262,7 +266,8 @@ static void *run(void *arg)
     return nullptr;
 }
 
-/* Connecting to a local socket that does not block succeeds or fails at once. */
+/* Connects to the network helper's Unix socket, and returns the descriptor or -1. The socket is
+ * non-blocking, so connecting succeeds or fails at once. */
 static int connect_helper(const char *path)
 {
     struct sockaddr_un address = {.sun_family = AF_UNIX};

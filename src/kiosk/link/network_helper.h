@@ -1,5 +1,6 @@
-/* Asks the privileged helper yizhan-kiosk-network, whose --help describes the protocol, and reads
- * this machine's addresses. Each request has a thread of its own, so nothing runs in between. */
+/* Sends requests to the privileged helper yizhan-kiosk-network, whose --help describes the
+ * protocol, and reads this machine's addresses. Each request has its own thread, so no thread runs
+ * between requests. */
 #ifndef KIOSK_LINK_NETWORK_HELPER_H
 #define KIOSK_LINK_NETWORK_HELPER_H
 
@@ -8,8 +9,9 @@
 struct network_call;
 typedef void network_listener(void *ctx, const struct network_news *news);
 
-/* The listener is called exactly once, usually on the new thread. socket_path outlives the call;
- * NULL means that there is no helper. The request is copied. */
+/* Starts a request to the network helper on a new thread. The listener is called exactly once,
+ * usually on that thread. socket_path must outlive the call; NULL means that there is no helper.
+ * The request is copied. */
 struct network_call *network_call_start(const char *socket_path,
                                         const struct network_request *request,
                                         network_listener *listener, void *ctx);

@@ -48,7 +48,7 @@ const int16_t *clip_read(const struct clip_folder *folder, const char *text, str
         return nullptr;
     }
     if (wave_read(bytes, len, &wave) != OK || wave.is_cut) {
-        (void)unlink(path); /* The next plan makes it again. */
+        (void)unlink(path); /* Delete the damaged clip. The next plan creates it again. */
         return nullptr;
     }
     return wave_samples(&wave, arena, n);
@@ -56,7 +56,8 @@ const int16_t *clip_read(const struct clip_folder *folder, const char *text, str
 
 static int by_name(const void *a, const void *b)
 {
-    return strcmp(a, b); /* The name comes first in a clip. */
+    /* The name is the first member of struct clip, so the pointers can be compared as strings. */
+    return strcmp(a, b);
 }
 
 static int by_rank(const void *a, const void *b)
@@ -68,7 +69,8 @@ static int by_rank(const void *a, const void *b)
     return by_name(a, b);
 }
 
-/* Notes the sizes of these clips, which are sorted by name, and deletes every other file. */
+/* Records the file size of each of `clips`, which are sorted by name, and deletes every other file
+ * in the folder. Returns the total size of the files kept. */
 static int64_t sweep(const char *path, struct clip *clips, size_t n)
 {
     int64_t bytes = 0;
@@ -97,8 +99,9 @@ void clip_folder_remove(const char *path)
     (void)rmdir(path);
 }
 
-/* Short texts are the names of buttons and tiles, which are heard most. Content goes before
- * messages of a similar length, because many messages are for staff. */
+/* Adds a text to the plan. Short texts rank first, because they name the buttons and tiles that are
+ * heard most. Content ranks before messages of a similar length, because many messages are for
+ * staff. */
 static void add_clip(struct clip_plan *plan, const char *text, bool is_message)
 {
     enum { MESSAGE_WEIGHT = 4 };
@@ -107,7 +110,7 @@ static void add_clip(struct clip_plan *plan, const char *text, bool is_message)
     }
     char *line = arena_strdup(&plan->arena, text);
     for (char *at = line; (at = strchr(at, '\n')) != nullptr;) {
-        *at = ' '; /* as in a narration */
+        *at = ' '; /* The text that is read aloud has a space here too. */
     }
     struct clip *clip = &plan->clips[plan->n++];
     *clip = (struct clip){.text = line, .rank = strlen(line) * (is_message ? MESSAGE_WEIGHT : 1)};
@@ -143,7 +146,7 @@ const char *clip_plan_next(struct clip_plan *plan)
     while (plan->next < plan->n && plan->clips[plan->next].bytes > 0) {
         plan->next++;
     }
-    /* The least useful clips make room for this one. */
+    /* While the folder is full, delete the least useful clips to make room for the next one. */
     while (plan->next < plan->n && plan->bytes >= plan->folder->most_bytes) {
         const struct clip *last = &plan->clips[--plan->n];
         if (last->bytes > 0) {

@@ -1,6 +1,7 @@
-/* The sounds that a station's own voice has made of fixed texts: one WAV file for each text, named
- * by a hash of the text and the command. Only the texts of a plan are ever stored, and a plan is
- * made from the content and the messages alone. One thread plans and stores; any thread reads. */
+/* Caches the speech that a station's own voice has produced for fixed texts: one WAV file (a clip)
+ * for each text, named by a hash of the text and the command. Only the texts in a plan are stored,
+ * and a plan is made from the content and the messages alone. One thread plans and stores; any
+ * thread reads. */
 #ifndef KIOSK_PRECOMPUTE_VOICE_CLIPS_H
 #define KIOSK_PRECOMPUTE_VOICE_CLIPS_H
 
@@ -13,9 +14,10 @@
 
 struct clip_folder {
     const char *path;
-    uint64_t stamp;      /* voice_command_stamp */
-    int64_t most_bytes;  /* the last clip may go beyond it */
-    int64_t spare_bytes; /* of the disk, which are left free */
+    /* identifies the speech command (voice_command_stamp); it is hashed into each clip's name */
+    uint64_t stamp;
+    int64_t most_bytes;  /* the size limit of the folder; the last clip may exceed it */
+    int64_t spare_bytes; /* the disk space that must stay free */
 };
 
 struct clip;
@@ -24,7 +26,7 @@ struct clip_plan {
     const struct clip_folder *folder;
     struct clip *clips; /* the most useful first */
     size_t n, next;
-    int64_t bytes; /* in the folder */
+    int64_t bytes; /* the total size of the clips in the folder */
 };
 
 /* The samples of a text at VOICE_RATE_HZ, in the arena; NULL if it has no clip. */
@@ -33,12 +35,14 @@ const int16_t *clip_read(const struct clip_folder *folder, const char *text, str
 /* Deletes a folder of clips, if there is one. */
 void clip_folder_remove(const char *path);
 
-/* Replaces the plan, which is zeroed at first, and deletes the clips of all other texts. */
+/* Replaces `plan`, the list of texts to cache speech for, and deletes the clips of all other texts.
+ * Zero `plan` before the first call. */
 void clip_plan_make(struct clip_plan *plan, const struct clip_folder *folder,
                     const struct speak_texts *texts);
 /* The next text that needs a clip; NULL if none does, or if there is no room. */
 const char *clip_plan_next(struct clip_plan *plan);
-/* Stores the sound of that text and moves on. With NULL, the text is passed over. */
+/* Stores the sound for the text that clip_plan_next returned, and moves on. If `sound` is NULL, the
+ * text is skipped. */
 void clip_plan_put(struct clip_plan *plan, const struct buf *sound);
 void clip_plan_fini(struct clip_plan *plan);
 

@@ -12,14 +12,17 @@ struct scene_input {
     const char *station, *id;
     enum content_kind kind;
     instant at;
-    bool may_wait; /* The preview may show the later moment at which the object is offered. */
+    /* If visitors cannot use the previewed object yet at `at`, the preview may move its clock to
+     * when they can. */
+    bool may_wait;
     int width_px, height_px;
     bool is_mute, is_deaf, recognises, lacks_printer;
     const json_t *content; /* [[kind, id, object]…] */
     const json_t *feed;    /* may be NULL */
 };
 
-/* Returns NULL, or a sentence that says what is wrong. The texts are the JSON's or the arena's. */
+/* Parses and checks the preview's JSON input into *out. Returns NULL on success, or a sentence that
+ * says what is wrong. The strings in *out belong to `json` or to the arena. */
 const char *scene_input_read(const json_t *json, struct arena *arena, struct scene_input *out);
 
 #endif

@@ -91,7 +91,8 @@ static int write_report(struct scene *scene, struct output *output)
     return is_written ? 0 : fail(EXIT_FAILED, "the report cannot be written");
 }
 
-/* A photograph makes a PNG ten times as large, and four times as slow to write. */
+/* Writes the page as a JPEG. With a photograph on the page, a PNG would be ten times as large and
+ * take four times as long to write. */
 static enum status write_jpeg(struct render *render, const struct draw_list *list)
 {
     constexpr int QUALITY = 90;
@@ -121,7 +122,8 @@ static int write_picture(struct scene *scene, struct output *output)
 {
     output->is_png = output->is_png || !scene_has_pictures(scene);
     (void)scene_show(scene, output->look, draw_if_wanted, output);
-    /* The report says how many pages there are. */
+    /* A page number beyond the last is no error if a report was requested, because the report gives
+     * the number of pages. */
     if (output->pages < output->wanted && !output->wants_report) {
         return options_complain(&program, "--page %d: the last page is %d", (int)output->wanted,
                                 output->pages);

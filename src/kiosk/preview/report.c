@@ -42,7 +42,8 @@ static bool overflows(const struct draw_cmd *line, const struct text_measure *me
 {
     const char *text = line->text.utf8;
     int width = measure->width_px(measure->ctx, line->text.font, text, strlen(text));
-    int height = line->text.font.px * 8 / 10; /* The glyphs are lower than their line. */
+    /* The glyphs are not as high as their line, so only part of the height counts. */
+    int height = line->text.font.px * 8 / 10;
     struct box ink = {line->box.x, line->box.y + (line->box.h - height) / 2, width, height};
     struct box seen = box_intersect(ink, line->seen);
     return width > 0 && (seen.w + SLACK_PX < ink.w || seen.h + SLACK_PX < ink.h);
@@ -79,8 +80,8 @@ void report_note_low_tiles(const struct draw_list *list, json_t *low_tiles)
     }
 }
 
-/* If one tile's line is too long, all tiles of its grid leave out their lines, without an ellipsis.
- * The widest of those lines is the one to shorten. */
+/* Reports a tile's subtitle that is too long. One such subtitle makes all tiles of its grid leave
+ * out theirs, without an ellipsis, so the widest is the one to shorten. */
 static void check_tiles(const struct draw_list *list, const struct text_measure *measure,
                         const json_t *low_tiles, json_t *misfits)
 {

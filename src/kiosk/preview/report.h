@@ -11,9 +11,11 @@
  * "long_name" for a name that leaves no room for its tile's line. */
 json_t *report_page(const struct draw_list *list, const struct text_measure *measure,
                     const json_t *low_tiles);
-/* Adds the ids of the tiles whose lines are left out to the object `low_tiles`. If the page was
- * drawn with short lines, these tiles have no room for any line, and report_page does not blame
- * theirs. It blames the name, unless a second call with short names has added the tile again. */
+/* Records in the JSON object `low_tiles` the id of each tile that is drawn without its subtitle.
+ * The value is true if the id was already there. Call it for a page drawn with very short
+ * subtitles, and then for one that also has short names. report_page does not report the subtitle
+ * of a recorded tile, which has no room for any. It reports the tile's name as too long instead,
+ * unless the second call recorded the tile too. */
 void report_note_low_tiles(const struct draw_list *list, json_t *low_tiles);
 
 #endif

@@ -115,7 +115,8 @@ static bool read_picture(void *ctx, const char *hash, struct buf *out)
     return picture_get(scene->store, hash, 0, PICTURE_BYTES_MAX, out, &size);
 }
 
-/* `lines` has one picture on each line. */
+/* Stores the preview's pictures in the in-memory database. `lines` has one hex-encoded picture on
+ * each line. */
 static enum status take_pictures(struct scene *scene, const char *lines)
 {
     enum status status = OK;

@@ -14,8 +14,9 @@ enum { SCENE_PAGES_MAX = 60 };
 
 struct scene;
 
-/* `pictures` is what follows the JSON. The input and the renderer must outlive the scene. ERR_PARSE
- * means that the input is wrong. On any failure, `why` has a sentence for the caller. */
+/* Creates a preview scene from its JSON input. `pictures` is the text that follows the JSON: one
+ * hex-encoded picture a line. The input and the renderer must outlive the scene. ERR_PARSE means
+ * that the input is wrong. On any failure, `why` has a sentence for the caller. */
 enum status scene_open(const json_t *input, const char *pictures, struct preview_database empty,
                        struct render *render, struct scene **out, char *why,
                        size_t why_size) MUST_CHECK;
@@ -28,8 +29,9 @@ instant scene_moment(const struct scene *scene);
 struct scene_look {
     enum lang lang;
     enum type_scale type_scale;
-    bool has_short_lines; /* Each tile of the previewed menu gets a line of one character. */
-    bool has_short_names; /* It also gets a name of the usual length. */
+    bool has_short_lines; /* Each tile of the previewed menu gets a subtitle of one character. */
+    /* Each tile of the previewed menu also gets a name of the usual length. */
+    bool has_short_names;
 };
 
 bool scene_is_menu(const struct scene *scene);

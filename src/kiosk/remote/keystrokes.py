@@ -25,7 +25,8 @@ CARDINAL = 6
 RETURN = 0xFF0D
 GROUP_SHIFT = 13  # where an event's state holds the number of the keyboard layout
 EVENT_SIZE = 24 * ctypes.sizeof(c_long)
-# SDL takes a key that comes again within 2 ms of its release for one that is held down.
+# The pause between key events. SDL treats a key that is pressed again within 2 ms of its release as
+# held down.
 STEP_MS = 4
 
 _HEAD = (("type", c_int), ("serial", c_ulong), ("send_event", c_int), ("display", c_void_p),
@@ -51,7 +52,8 @@ class Display:
         self._display = c_void_p(x.XOpenDisplay(None))
         if not self._display:
             sys.exit("the scanner needs an X11 display, and none can be opened")
-        # Another program's window may close during the search, which is no reason to end.
+        # Ignore X errors. Another program's window may close during the search, which must not end
+        # this program.
         self._ignore_error = ctypes.CFUNCTYPE(c_int, c_void_p, c_void_p)(lambda *_: 0)
         x.XSetErrorHandler(self._ignore_error)
         self._root: int = x.XDefaultRootWindow(self._display)
@@ -75,7 +77,8 @@ class Display:
         self._x.XSync(self._display, 0)
 
     def bring_to_front(self, window: int) -> None:
-        """Asks the window manager, as a task bar would. Without one, nothing happens."""
+        """Asks the window manager to activate the window, as a task bar would. Without a window
+        manager, nothing happens."""
         from_task_bar = (c_long * 5)(2)
         self._send(self._root, WINDOW_MANAGER_MASK, ClientMessage(
             type=CLIENT_MESSAGE, window=window, message_type=self._atom(b"_NET_ACTIVE_WINDOW"),

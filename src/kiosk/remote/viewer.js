@@ -10,8 +10,9 @@ export function showScreen(element, address) {
   return viewer;
 }
 
-// A finger is a mouse's left button, down as long as it stays. noVNC's gestures would make a right
-// click of a slow press and a wheel of two fingers; the kiosk knows neither.
+// Makes a finger act as the left mouse button, held down while it touches. noVNC's own gestures
+// would turn a slow press into a right click and two fingers into a wheel, and the kiosk uses
+// neither.
 export function treatFingerAsMouse(element) {
   let finger = null;
   const pass = (type, touch) => {

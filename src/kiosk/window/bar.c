@@ -88,7 +88,7 @@ bool bar_take_event(struct bar *bar, const struct event *event, enum bar_part *c
     if (event->kind == EVENT_TOUCH_UP && find_button(bar, event->x, event->y) == pressed) {
         *chosen = pressed;
     }
-    /* The screens see every release, because another finger may be down on them. */
+    /* A release is always passed on to the screens, because another finger may be down on them. */
     return false;
 }
 
@@ -109,7 +109,7 @@ static void draw_part(struct bar *bar, enum bar_part part)
         draw_rect(&bar->list, box, box.h / 4, back);
         box = box_inset(box, spare / 2, 0);
     }
-    if (spare >= 0) { /* A narrow window has room only for the buttons. */
+    if (spare >= 0) { /* The note is left out if a narrow window has room only for the buttons. */
         draw_text(&bar->list, box, choose_font(bar, part), part == BAR_NOTE ? white : dark, back,
                   text, strlen(text));
     }

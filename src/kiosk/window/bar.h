@@ -1,6 +1,6 @@
 /* A bar below the kiosk's screens, by which a user with only a mouse gets back to the desktop. It
  * has a note and two buttons. The demo asks for it with --bar, and supplies the words. The screens
- * know nothing of it: their part of the window is just lower. Main thread only. */
+ * are unaware of the bar, and just get a lower area. Main thread only. */
 #ifndef KIOSK_WINDOW_BAR_H
 #define KIOSK_WINDOW_BAR_H
 
@@ -17,28 +17,30 @@ struct bar_texts {
     char of[BAR_PARTS][BAR_TEXT_SIZE];
 };
 
-/* A zeroed one is no bar: it takes no room and no event. */
+/* A zeroed struct means that there is no bar: it takes no room and no events. */
 struct bar {
     const struct bar_texts *texts;
     const struct text_measure *measure;
     struct box boxes[BAR_PARTS], box;
-    enum bar_part pressed; /* BAR_NOTE: no button is */
+    enum bar_part pressed; /* the button that is held down, or BAR_NOTE if none is */
     struct arena arena;
     struct draw_list list;
 };
 
-/* Reads "NOTE|MINIMISE|QUIT". False if that is not its form. */
+/* Parses "NOTE|MINIMISE|QUIT". Returns false if the text has another form. */
 bool bar_parse_texts(const char *text, struct bar_texts *out);
 
-/* Both arguments outlive the bar. */
+/* Initialises the bar. `texts` and `measure` must outlive it. */
 void bar_init(struct bar *bar, const struct bar_texts *texts, const struct text_measure *measure);
 void bar_fini(struct bar *bar);
-/* Puts it at the foot of a window of this size. Returns the height that is left for the screens. */
+/* Places the bar at the foot of a window of this size. Returns the height that is left for the
+ * screens. */
 int bar_place(struct bar *bar, int width_px, int height_px);
-/* Returns whether the event is the bar's alone. *chosen is the button that it has released, or else
- * BAR_NOTE. */
+/* Returns whether the bar has consumed the event. *chosen is the button that the event has
+ * released, or else BAR_NOTE. */
 bool bar_take_event(struct bar *bar, const struct event *event, enum bar_part *chosen);
-/* Returns the screen with the bar below it. That list is valid until the next call. */
+/* Returns a display list of the screen with the bar below it. The list is valid until the next
+ * call. */
 const struct draw_list *bar_add_to(struct bar *bar, const struct draw_list *screen);
 
 #endif

@@ -12,7 +12,8 @@
 #include "service/describe/hand_out.h"
 #include "service/describe/session.h"
 
-/* The width that the calendar leaf of a first card has for a word, on a panel 1080 wide. */
+/* The width available for a word in the calendar-style date badge of the list's large first card,
+ * in pixels of a display 1080 wide. */
 constexpr int LEAF_WORD_PX = 96;
 
 static bool can_join(const struct session_info *info)
@@ -20,8 +21,8 @@ static bool can_join(const struct session_info *info)
     return session_is_bookable(info) || info->mark == SESSION_FREE_ENTRY;
 }
 
-/* The session that stands for its event: the first that can be joined, else the first that will
- * take place. Returns NULL if there is neither. */
+/* Returns the session that represents an event in the list: the first that can be joined, or else
+ * the first that will take place. Returns NULL if there is neither. */
 static const struct session_info *find_next(const struct agenda *agenda, const char *event)
 {
     const struct session_info *next = nullptr;
@@ -45,7 +46,8 @@ static bool is_running(const struct app *app, const struct session_info *info)
     return info->mark == SESSION_CLOSED && info->starts_at <= app->setup.now;
 }
 
-/* The list has a session that is running, and also the next one of its event that can be joined. */
+/* Returns whether the list of events has a card for this session: it is in progress, or is the one
+ * that find_next picks for its event. */
 static bool is_listed(const struct app *app, const struct session_info *info)
 {
     return is_running(app, info) || find_next(&app->model.agenda, info->series->id) == info;
@@ -149,7 +151,8 @@ static struct event_grid_item make_item(const struct description_line *entry)
         .cover = entry->cover};
 }
 
-/* A card that fills a page has the place and the cost, and an upright one has room for more. */
+/* Adds the session's place and cost to a card that fills a whole page. In portrait, such a card has
+ * room for further details. */
 static void add_facts(const struct canvas *canvas, const struct session_info *info,
                       struct event_card *card)
 {
@@ -221,7 +224,7 @@ static void name_week(const struct canvas *canvas, day_number day, struct event_
         text_date(canvas->arena, canvas->lang, instant_of_day(first + WEEK_DAYS - 1, 0)));
 }
 
-/* The banners and hand-outs of `news`, and these sessions. */
+/* Builds the grid from these sessions, and from the banners and hand-outs in `news`. */
 static struct event_grid make_grid(const struct canvas *canvas, const struct description *news,
                                    const struct session_info *const *sessions, size_t n,
                                    bool has_weeks)
@@ -235,13 +238,15 @@ static struct event_grid make_grid(const struct canvas *canvas, const struct des
             name_week(canvas, sessions[grid.n]->day, &items[grid.n]);
         }
     }
-    /* Only the last card can be alone on a page. */
+    /* Only a card that fills a page shows extra facts, and only the last card can be alone on a
+     * page. */
     if (n > 0) {
         add_facts(canvas, sessions[n - 1], &items[n - 1].card);
     }
     for (size_t i = 0; i < news->n; i++) {
         if (news->lines[i].role == SAYS_ENTRY) {
-            /* A hand-out lasts for days, and would pass for one of the last week above it. */
+            /* Hand-outs get their own heading. They last for days, and would otherwise seem to
+             * belong to the last week listed above them. */
             items[grid.n] = make_hand_out(canvas, &news->lines[i]);
             items[grid.n++].week = has_weeks ? T(canvas, MSG_EVENT_LIST_HAND_OUTS) : nullptr;
         } else {

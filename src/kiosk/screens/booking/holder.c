@@ -1,4 +1,4 @@
-/* Asks the table of moves about the booking that is looked at. */
+/* Looks up which actions (moves) are allowed on the booking that is shown. */
 #include "kiosk/screens/booking/sessions.h"
 
 #include "base/str.h"
@@ -16,7 +16,8 @@ struct ticket_reading holder_read(const struct app *app)
         .may_move = lookup->state == LOOKUP_FOUND && !ticket->needs_code,
         .way = WAY_KIOSK,
         .is_by_staff = app_is_helped(app),
-        /* Only the hub knows whether an absentee's place is still free. */
+        /* Assume that a missed booking's place is still free. Only the hub can know, so it
+         * decides. */
         .has_room = booking_status_of(ticket->state) == BOOKING_STATUS_MISSED,
         .dates = lookup->dates,
         .dates_n = (size_t)lookup->dates_n,

@@ -17,7 +17,7 @@
 #include "kiosk/screens/booking/own_arrival.h"
 #include "kiosk/screens/forms/flow.h"
 
-/* The `arg` of ACT_ARRIVED if the number is the one in her form. */
+/* The `arg` of ACT_ARRIVED when the phone number is to be taken from the visitor's booking form. */
 constexpr int FROM_FORM = 1;
 
 bool no_slip_is_in_time(const struct app *app, const char *session)
@@ -76,7 +76,7 @@ const char *no_slip_say_how(const struct canvas *canvas, const char *session)
              own_arrival_is_offered(canvas->app, session) ? MSG_ARRIVAL_MINE_LINE : MSG_ARRIVE_HOW);
 }
 
-/* Returns the number that she has just typed, or "". */
+/* Returns the phone number that the visitor has just typed, or "". */
 static const char *find_typed(const struct app *app)
 {
     if (app_location(app)->screen == SCREEN_TICKET_PHONE) {
@@ -85,8 +85,8 @@ static const char *find_typed(const struct app *app)
     return app->visit.draft.kind == DRAFT_BOOKING ? app->visit.draft.contact.phone : "";
 }
 
-/* The visitor is first asked for a phone number, unless one was just typed, or the kiosk is offline
- * or the desk is empty. */
+/* Calls staff for a visitor without a slip. The visitor is first asked for a phone number, unless
+ * one was just typed, the kiosk is offline or no staff are at the desk. */
 static void call_staff(struct app *app, const char *purpose, struct effects *effects)
 {
     char *phone = app->visit.lookup.phone;
@@ -107,7 +107,7 @@ static void begin_check_in(struct app *app, const struct action *action, struct 
     (void)str_copy(session, sizeof session, action->ref);
     if (action->arg == FROM_FORM) {
         (void)str_copy(typed, sizeof typed, find_typed(app));
-        app_home(app); /* She has a booking already, so the form is not kept. */
+        app_home(app); /* The visitor already has a booking, so the booking form is discarded. */
     }
     app_go(app, SCREEN_TICKET_PHONE, session);
     memcpy(app->visit.lookup.phone, typed, sizeof typed);
@@ -136,7 +136,8 @@ bool no_slip_act(struct app *app, const struct action *action, struct effects *e
 
 /* ---- the screen that asks for the phone number ---- */
 
-/* The screen's `ref` is the session that she checks in for, or says why staff are called. */
+/* Returns whether the visitor is checking in by phone number. The screen's `ref` is then a
+ * session's id, and otherwise the reason why staff are called. */
 static bool is_own_check_in(const struct app *app)
 {
     struct session_ref ref;
@@ -163,7 +164,8 @@ static int put_field(const struct canvas *canvas, struct box box)
     return box.y + input_field(&canvas->ui, box, &input) + canvas->app->style.gap_px - top;
 }
 
-/* She may call staff without a number, because she may have booked without giving one. */
+/* Returns whether the visitor may go on. Calling staff needs no phone number, because the visitor
+ * may have booked without giving one. */
 static bool can_send(const struct app *app)
 {
     const char *phone = app->visit.lookup.phone;

@@ -17,7 +17,7 @@ enum { SHOWS_KEYPAD, SHOWS_OUTCOME };
 enum arrival_outcome {
     ARRIVAL_SENDING,
     ARRIVAL_DONE,
-    ARRIVAL_RECORDED, /* The hub will settle it. */
+    ARRIVAL_RECORDED, /* The check-in is stored, and the hub will decide on it. */
     ARRIVAL_SHARED,
     ARRIVAL_NO_PLACE,
     ARRIVAL_PAUSED,
@@ -62,7 +62,8 @@ bool own_arrival_is_sent(const struct app *app)
            str_equal(intent->move.session, app_location(app)->ref);
 }
 
-/* A try that was made offline counts as no guess, so its verdict is never shown. */
+/* Returns the outcome of the check-in to show. The verdict on an offline attempt is never revealed,
+ * because such an attempt does not count towards the limit on guessing phone numbers. */
 static enum arrival_outcome find_outcome(const struct app *app)
 {
     const struct submission *submission = &app->visit.submission;
@@ -98,7 +99,8 @@ static bool is_over(enum arrival_outcome outcome)
 
 void own_arrival_follow(struct app *app, [[maybe_unused]] struct effects *effects)
 {
-    /* A late verdict may still ask how many have come. */
+    /* Keep the phone number while the hub may still answer, because a late verdict may ask how many
+     * people have come. */
     if (own_arrival_is_sent(app) && is_over(find_outcome(app)) &&
         (app->visit.submission.answer.hub_answered ||
          app->visit.submission.link == INTENT_LINK_OFFLINE)) {

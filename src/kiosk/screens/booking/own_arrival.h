@@ -7,14 +7,16 @@
 
 /* Returns whether a phone number can check in for this session here and now. */
 bool own_arrival_is_offered(const struct app *app, const char *session);
-/* `people` answers the question how many have come, and is otherwise 0. */
+/* Sends the check-in. `people` is the visitor's answer to the question how many have come, or 0 if
+ * that was not asked. */
 void own_arrival_send(struct app *app, int32_t people, struct effects *effects);
 /* Returns whether the screen shows the outcome instead of the keypad. */
 bool own_arrival_is_sent(const struct app *app);
-/* `call` is the button that calls staff, or NULL. */
+/* Draws the outcome of the check-in by phone number. `call` is the button that calls staff, or
+ * NULL. */
 void own_arrival_view(struct canvas *canvas, const struct button *call);
 bool own_arrival_act(struct app *app, const struct action *action, struct effects *effects);
-/* Forgets the number once it is needed no more. */
+/* Wipes the phone number once it is no longer needed. */
 void own_arrival_follow(struct app *app, struct effects *effects);
 
 #endif

@@ -1,4 +1,4 @@
-/* The lines of buttons on a booking's page. */
+/* Lays out the rows of buttons on a booking's page. */
 #ifndef KIOSK_SCREENS_BOOKING_REBOOK_H
 #define KIOSK_SCREENS_BOOKING_REBOOK_H
 

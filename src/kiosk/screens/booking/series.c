@@ -32,7 +32,8 @@ static void body_series(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     const struct series *series =
         catalogue_find_bookable(app->setup.catalogue, app_location(app)->ref);
-    /* After a ticket, the page is about one person's booking. */
+    /* If the visitor came from a ticket's page, the event is described for that one person's
+     * booking. */
     const struct describer by = described_by(canvas);
     const struct description event =
         describe_event(&by, series, &app->model.agenda, app_is_on_trail(app, SCREEN_TICKET));
@@ -40,8 +41,9 @@ static void body_series(const struct canvas *canvas, struct column *column)
                  series->is_confidential ? event.title
                                          : menu_title(canvas, MENU_SERIES, series->id, event.title),
                  event.line);
-    /* A service's page has just shown the facts, and its button promised the dates. But a visitor
-     * must see the time and the price before she chooses among a week of standing bookings. */
+    /* The dates come first if the visitor came from a service's page, which has just shown the
+     * facts. For an event that runs on most days the facts stay first, so that the visitor sees the
+     * time and the price before choosing among a week's worth of dates. */
     bool are_dates_first =
         app_is_on_trail(app, SCREEN_SERVICE) && !is_on_most_days(&app->model.agenda);
     if (!are_dates_first) {

@@ -16,7 +16,8 @@ static const struct session_info *find_other(const struct app *app)
     return nullptr;
 }
 
-/* A visitor who has come from the list of dates goes back to it. */
+/* Returns whether the page may link to the event's list of dates. A visitor who came from that list
+ * needs no link, and goes back instead. */
 static bool may_lead_to_dates(const struct app *app)
 {
     return !app->model.session.series->is_room && !app_is_on_trail(app, SCREEN_SERIES);
@@ -122,7 +123,7 @@ bool session_dates_act(struct app *app, const struct action *action)
     str_copy(location->ref, sizeof location->ref, action->ref);
     location->arg = location->page = 0;
     app_load(app);
-    /* The party stays as large as the new date allows. */
+    /* Keep the chosen number of places if the new date allows a party of that size. */
     if (app->model.has_session && seats <= app->model.session.party_most) {
         app->visit.draft.seats = seats;
     }

@@ -1,5 +1,5 @@
-/* The visitor chooses her time within a session. The earliest free one is chosen for her, so the
- * question takes no touch. Without the hub there is no choice, and the time is given later. */
+/* The visitor chooses a time slot within a session. The earliest free slot is preselected, so the
+ * question needs no tap. Without the hub there is no choice, and the time is assigned later. */
 #include "kiosk/screens/booking/sessions.h"
 
 #include "base/str.h"
@@ -14,7 +14,9 @@ static bool has_turns(const struct app *app)
            app_can_choose_turn(app);
 }
 
-/* The location's `arg` says that the hub has been asked since the page was opened. */
+/* Asks the hub which time slots of the shown session are taken, once after the page opens and again
+ * whenever the kiosk's own free places change. A non-zero `arg` in the location records that the
+ * hub has been asked. */
 void turns_follow(struct app *app, struct effects *effects)
 {
     const struct lookup_turns *known = &app->visit.lookup.turns;

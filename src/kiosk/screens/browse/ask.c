@@ -5,7 +5,8 @@
 #include "kiosk/layout/written.h"
 #include "kiosk/screens/forms/flow.h"
 
-/* The form for messages and its question; false: no message can be sent from here. */
+/* Finds the station's form for messages and the index of its text question. Returns false if no
+ * message can be sent from here. */
 static bool find_message(const struct app *app, const struct request_kind **kind, size_t *field)
 {
     *kind = catalogue_find_message(app->setup.catalogue, app->setup.station);
@@ -29,7 +30,7 @@ void ask_send_words(struct app *app)
     }
     struct draft *draft = &app->visit.draft;
     draft_begin_request(draft, kind);
-    /* If her words are too long for the question, the form asks her to shorten them. */
+    /* If the search text is too long for the question, the form asks the visitor to shorten it. */
     static_assert(sizeof app->visit.finder.asked <= DRAFT_TEXT_SIZE);
     (void)str_copy(draft->answers[field].text, DRAFT_TEXT_SIZE, app->visit.finder.asked);
     missed_note_form(app, kind->id);

@@ -7,8 +7,9 @@
 #include "features/emergency/content.h"
 #include "kiosk/layout/written.h"
 
-/* Type sizes and spaces in pixels of a panel 1080 wide. Large type begins with the first row, or
- * beside the keyboard with the second. */
+/* Sets of type sizes and spacings, in pixels of a display 1080 wide, tried from the largest down
+ * until the panel fits. In large type the first set tried is the first row, or the second row if
+ * the keyboard is shown. */
 static const struct sizes {
     int title, number, label, note, pad;
 } all_sizes[] = {
@@ -35,7 +36,8 @@ struct button crisis_panel_button(const struct canvas *canvas)
                                .kind = BUTTON_FILLED};
     }
     bool is_red = crisis_find_help(canvas->app->visit.finder.crisis)->is_red;
-    /* A visitor who came with a private trouble must know that bystanders will hear it. */
+    /* Unless the button is red, its subtitle warns that the alarm rings aloud. A visitor with a
+     * private trouble must know that bystanders will hear it. */
     return (struct button){.tap = {.id = "crisis.call", .action = {.kind = ACT_SOS}},
                            .label = T(canvas, MSG_SOS_CALL),
                            .line = is_red ? nullptr : T(canvas, MSG_CRISIS_RINGS),
@@ -54,7 +56,8 @@ static struct text_block make_text(const char *utf8, int px, enum face face, col
                                .back = back};
 }
 
-/* The voice reads across cards that stand side by side, so a label speaks for its number. */
+/* Draws a phone number with its label. The label's spoken text includes the number, because speech
+ * would otherwise mix up cards that are side by side. */
 static int put_line(const struct painter *painter, struct box box, const struct crisis_line *line)
 {
     const struct canvas *canvas = painter->panel->canvas;
@@ -91,7 +94,8 @@ static int put_lines(const struct painter *painter, struct box box)
     return box.h;
 }
 
-/* Returns what completes the sentence *lead: "" if the station lacks it, NULL if nothing does. */
+/* Sets *lead to the start of the note, and returns the phone number or address that completes it.
+ * Returns "" if the station lacks that detail, and NULL if the note needs none. */
 static const char *complete_note(const struct canvas *canvas, enum msg note, const char **lead)
 {
     const struct app *app = canvas->app;
@@ -117,7 +121,8 @@ static const char *complete_note(const struct canvas *canvas, enum msg note, con
                : nullptr;
 }
 
-/* The end of the sentence is bold if the whole fits on one line. */
+/* Draws the crisis panel's note, which may end in a phone number or an address. That ending is bold
+ * if the whole note fits on one line. */
 static int put_note(const struct painter *painter, struct box box)
 {
     const struct canvas *canvas = painter->panel->canvas;

@@ -16,7 +16,8 @@
 #include "kiosk/layout/destination.h"
 #include "service/describe/search_results.h"
 
-/* The switch is labelled with the name of the language that it leads to. */
+/* Returns whether the visitor is searching for the language that is already shown. That language's
+ * name is the label of the language switch in the other language. */
 static bool asks_for_shown_language(const struct app *app)
 {
     const char *name = text_get(app->visit.lang == LANG_ZH ? LANG_EN : LANG_ZH, MSG_LANG_SWITCH);
@@ -61,8 +62,9 @@ bool found_is_opened_by(const struct app *app, const struct action *action)
     return false;
 }
 
-/* Adds how the kiosk's own control is set. One that is switched on is named by what a touch does
- * now, as it is among the tools. */
+/* Adds the current setting, such as the volume, to the search result for one of the kiosk's own
+ * functions. If the function is switched on, the row is named after what a tap would do now, like
+ * the kiosk's own button for it. */
 static void add_setting(const struct canvas *canvas, enum search_function function, struct row *row)
 {
     const struct visit *visit = &canvas->app->visit;

@@ -2,7 +2,7 @@
 
 #include "kiosk/screens/browse/found.h"
 
-/* the least height, on a panel 1080 high */
+/* The least height of a result card, in pixels of a display 1080 high. */
 constexpr int ACROSS = 2;
 constexpr int CARD_PX = 138;
 
@@ -12,7 +12,8 @@ static bool fits(const struct canvas *canvas, struct box cell, const struct row 
     return widget_rows(&dry, cell, ROWS_CARD, row, 1) <= cell.h;
 }
 
-/* Leaves out the tag, then the lines, then the icon. Returns whether the rest fits. */
+/* Shortens a result until it fits its cell, by leaving out the tag, then the subtitles, then the
+ * icon. Returns whether it fits. */
 static bool shorten(const struct canvas *canvas, struct box cell, struct row *row)
 {
     if (!fits(canvas, cell, row)) {
@@ -42,7 +43,8 @@ void found_cards_put(const struct canvas *canvas, struct box box)
         struct box line = box_row(box, i / ACROSS, lines, gap);
         struct box cell = box_column(line, i % ACROSS, n > 1 ? ACROSS : 1, gap);
         if (!shorten(canvas, cell, &rows[i])) {
-            /* The best result may take the whole room. The others are in the full list. */
+            /* If the best result does not fit its cell, it may use the whole box. The other results
+             * are still in the full list. */
             if (i == 0 && fits(canvas, box, rows)) {
                 widget_rows(&canvas->ui, box, ROWS_CARD, rows, 1);
             }

@@ -61,7 +61,8 @@ static struct describer make_describer(const struct canvas *canvas)
     return by;
 }
 
-/* Adds the line as a label and a text. A line with only a label gives that as the text. */
+/* Adds a description line to the handout as a label and a text. If the line has only a label, the
+ * label becomes the text. */
 static void add_line(const struct canvas *canvas, struct handout *handout,
                      const struct description_line *line)
 {
@@ -160,7 +161,7 @@ static void fill_parts(const struct canvas *canvas, const struct handout *handou
     }
     for (size_t i = 0; i < handout->n; i++) {
         struct slip_field part = handout->parts[i];
-        /* The slip's foot has the desk's number. */
+        /* The desk's phone number is skipped, because the slip's foot already has it. */
         if (str_equal(part.text, station_of(canvas->app)->phone)) {
             continue;
         }
@@ -210,7 +211,8 @@ bool handout_fill_slip(const struct canvas *canvas, const struct handout *handou
     for (size_t i = 0; i < SLIP_ASKED_MAX && out->phone.text != nullptr; i++) {
         if (out->asked[i].text != nullptr &&
             strstr(out->asked[i].text, out->phone.text) != nullptr) {
-            out->phone = (struct slip_field){}; /* A sentence has given the number already. */
+            /* One of the slip's texts already contains this phone number. */
+            out->phone = (struct slip_field){};
         }
     }
     return true;

@@ -5,25 +5,31 @@
 #include "kiosk/layout/chrome.h"
 
 struct handout {
-    struct text name; /* on paper it is in both languages for a reader of English */
+    struct text name; /* printed in both languages for a visitor who reads English */
     const char *title;
     struct slip_field parts[SLIP_ASKED_MAX];
     size_t n;
-    size_t facts_len;   /* The first parts of an errand are its facts. */
-    const char *caveat; /* of an errand, or NULL */
-    bool has_hours;     /* An errand names the hours of its own office. */
+    /* For an entry of the guide to official errands, how many of the first `parts` are short
+     * facts. */
+    size_t facts_len;
+    const char *caveat; /* the caveat of an entry of the errand guide, or NULL */
+    /* The handout names the opening hours of another office, as an entry of the guide to official
+     * errands does. */
+    bool has_hours;
     bool is_notice;
-    const char *link; /* of its page for phones, or NULL */
+    const char *link; /* the link to the page for phones, or NULL */
 };
 
-/* The section counts from 1, and 0 is the whole page. Returns NULL if there is no such page. */
+/* Returns the handout for one section of an information page, or NULL if there is no such page.
+ * `section` counts from 1, and 0 means the whole page. */
 const struct handout *handout_of_page(const struct canvas *canvas, const char *id, int section);
-/* Returns NULL if the notice is not shown today. */
+/* Returns the handout for a notice, or NULL if the notice is not shown today. */
 const struct handout *handout_of_notice(const struct canvas *canvas, const char *id);
-/* Returns false for a NULL handout. */
+/* Fills *out with the slip that prints the handout. Returns false if `handout` is NULL. */
 bool handout_fill_slip(const struct canvas *canvas, const struct handout *handout,
                        struct slip_data *out);
-/* Opens the screen with the code for a phone. */
+/* Opens the screen with the QR code that passes an information page, or one section of it, to a
+ * phone. */
 void handout_share_page(struct app *app, const char *id, int section);
 
 #endif

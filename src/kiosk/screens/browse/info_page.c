@@ -1,5 +1,5 @@
-/* A page of information, which may be an errand. The location's `arg` is the section that is shown
- * alone, counted from 1, or else 0. */
+/* The screen for an information page, which may be an entry of the guide to official errands. The
+ * location's `arg` is the section that is shown alone, counted from 1, or else 0. */
 #include <string.h>
 
 #include "core/content/catalogue/errands.h"
@@ -23,8 +23,8 @@ struct shown_page {
     struct described_page page;
     size_t section;
     bool lists_workers;
-    /* From the least important to the main one. Those for which the bottom bar has no room come
-     * first, and are rows at the end of the page. */
+    /* The buttons, from the least important to the main one. The first rows_n have no room in the
+     * bottom bar, and are shown as rows at the end of the page. */
     struct button buttons[2 + DESCRIPTION_ACTIONS_MAX];
     size_t buttons_n, rows_n;
 };
@@ -49,7 +49,7 @@ static const char *say_beginning(const struct canvas *canvas, const char *text)
                                                  (int)sentences_len(text, BEGINNING_BYTES), text);
 }
 
-/* Lists the sections, each of which opens, and below them their forms. */
+/* Lists the page's sections as rows that open them, and below them the forms that they link to. */
 static void put_index(const struct canvas *canvas, struct column *column,
                       const struct described_page *page)
 {

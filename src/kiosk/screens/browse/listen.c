@@ -1,4 +1,5 @@
-/* 说一说: shows that the kiosk listens, and then the best results or what went wrong. */
+/* The screen of the voice search 说一说 (Say it). It shows that the kiosk listens, and then the
+ * best results or what went wrong. */
 #include "core/content/catalogue/disguise.h"
 #include "core/content/catalogue/elsewhere.h"
 #include "core/i18n/msg/forms.h"
@@ -11,7 +12,7 @@
 #include "kiosk/screens/browse/results.h"
 #include "kiosk/screens/emergency/sos.h"
 
-/* A listener keeps no more results in mind. */
+/* A visitor who hears the results read aloud cannot remember more than RESULTS_MAX. */
 constexpr int RESULTS_MAX = 3;
 constexpr int TRIES_BEFORE_HELP = 2;
 
@@ -36,7 +37,9 @@ static bool is_confidential(const struct app *app, const struct search_hit *hit)
     return series != nullptr && series->is_confidential;
 }
 
-/* Whether even the ordinary results would tell bystanders what her trouble is. */
+/* Returns whether even ordinary search results would reveal a private trouble to bystanders: the
+ * search suggests one of the more private crises (those not shown in red), or its best result is
+ * confidential. */
 static bool is_private(const struct app *app)
 {
     const struct finder *finder = &app->visit.finder;
@@ -66,7 +69,8 @@ static bool shows_levels(const struct app *app)
     return listen_is_busy(app) && app->visit.listening.state != LISTEN_SLOW;
 }
 
-/* Bars that move with her voice show a visitor who cannot read that she is heard. */
+/* Draws bars that move with the voice, so that a visitor who cannot read sees that the kiosk
+ * hears. */
 static int put_levels(const struct ui *ui, struct box box, const struct app *app, int height)
 {
     int pitch = box.w / (LISTEN_LEVELS + 2), width = pitch / 2;
@@ -131,7 +135,8 @@ static void view_listening(const struct canvas *canvas, struct box rest)
 
 /* ---- the outcome ---- */
 
-/* Advice on how to speak would blame her for a fault of the machine. */
+/* Returns whether to suggest another way than speaking, as after several tries or a fault of the
+ * kiosk. Advice on how to speak would then blame the visitor. */
 static bool needs_other_way(const struct app *app)
 {
     enum listen_state state = app->visit.listening.state;
@@ -177,7 +182,7 @@ static void put_other_ways(const struct canvas *canvas, struct column *column)
     column_titled_rows(column, T(canvas, MSG_LISTEN_OTHER_WAYS), rows, n);
 }
 
-/* `heading` may be NULL. */
+/* Adds the voice search's results to the column, under `heading` unless it is NULL. */
 static void put_results(const struct canvas *canvas, struct column *column, const char *heading)
 {
     const struct app *app = canvas->app;
@@ -237,7 +242,8 @@ static enum msg name_outcome(const struct app *app)
     case LISTEN_SILENT:
         return app->visit.listening.tries >= TRIES_BEFORE_HELP ? MSG_LISTEN_STILL_SILENT
                                                                : MSG_LISTEN_SILENT;
-    case LISTEN_NONE: /* She left while it listened, and has come back. */
+    /* The visitor left this screen while the kiosk listened, and has come back. */
+    case LISTEN_NONE:
         return MSG_LISTEN_TITLE;
     case LISTEN_SLOW:
         return MSG_LISTEN_SLOW;
@@ -264,7 +270,8 @@ static void view_outcome(const struct canvas *canvas, struct box rest)
     chrome_column(canvas, rest, "list.found", hero.title, put_outcome);
 }
 
-/* The alarm's button is not in the bottom bar, where a late touch for 说完了 would land. */
+/* Draws the crisis panel with the alarm button in it. In the bottom bar, a late tap meant for
+ * 说完了 (done speaking) could hit that button. */
 static void put_crisis(const struct canvas *canvas, struct column *column)
 {
     struct crisis_panel panel = {canvas, column_room(column), true};
@@ -298,7 +305,8 @@ static void load(struct app *app)
         finder->n = finder->n < RESULTS_MAX ? finder->n : RESULTS_MAX;
     } else {
         finder_set_heard(app, text_get(app->visit.lang, MSG_LISTEN_EXAMPLE_REPAIR));
-        /* A page only gives advice. */
+        /* An information page only gives advice, so it does not count as a way to report a
+         * repair. */
         app->visit.listening.finds_repair =
             !finder_is_lacking(finder) && finder->hits[0].kind != CONTENT_PAGE;
         finder_wipe(app);
@@ -333,7 +341,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     }
 }
 
-/* A visitor who speaks may not read, so the outcome is read once without her asking. */
+/* Reads the outcome aloud once without being asked, because a visitor who uses the voice search may
+ * be unable to read. */
 static void follow(struct app *app, struct effects *effects)
 {
     struct listening *listening = &app->visit.listening;

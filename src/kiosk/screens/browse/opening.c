@@ -46,7 +46,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     return action->kind == ACT_REPRINT;
 }
 
-/* The states, such as closures, share the slip's frame. */
+/* Fills the slip with the station's hours. All status lines, such as closures, are joined into one
+ * text, because the slip has only one field for remarks. */
 static bool prints(const struct app *app, struct arena *arena, struct slip_data *out)
 {
     const struct canvas canvas = {.app = app, .arena = arena, .lang = app->visit.lang};

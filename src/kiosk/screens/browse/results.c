@@ -34,7 +34,8 @@ static void ask(struct app *app, const char *text, bool is_heard)
     const struct results_reader reader = {&by, app_agenda_source(app), FINDER_HITS_MAX, can_open,
                                           app};
     struct search_results results = search_results_choose(&reader, hits, n);
-    /* A visitor in a crisis is not sent away. */
+    /* Offers of other stations are added only if there is no crisis, so that a visitor in a crisis
+     * is not sent away. */
     if (finder->crisis == CRISIS_NONE) {
         hits = search_ask_elsewhere(app->setup.search, &question, elsewhere_get(by.catalogue),
                                     is_heard, &arena, &n);
@@ -85,15 +86,17 @@ void finder_follow(struct app *app, [[maybe_unused]] struct effects *effects)
     char now[FINDER_ASKED_SIZE];
     SCOPED_WIPE(now);
     whole(app, now);
-    /* What the visitor deletes was searched for all the same, and its beginning was not. */
+    /* Deleting characters does not make a new search text. The longer text still counts as what the
+     * visitor searched for. */
     bool is_new_text = !str_starts(finder->asked, now);
     if (!str_equal(now, finder->asked) || finder->lang != app->visit.lang) {
-        /* A wrong candidate for the pinyin must not take the help away. */
+        /* Keep the crisis help when pinyin is converted to characters, because the visitor may have
+         * picked a wrong candidate. */
         bool is_converted = is_new_text && !str_starts(now, finder->asked);
         enum crisis before = is_converted ? finder->crisis : CRISIS_NONE;
         finder_refresh(app);
         finder->crisis = finder->crisis != CRISIS_NONE ? finder->crisis : before;
-        /* The help is on the first page. */
+        /* Go to the first page, where the crisis help is shown. */
         if (finder->crisis != CRISIS_NONE) {
             app_location_mutable(app)->page = 0;
         }
@@ -112,8 +115,9 @@ void finder_set(struct app *app, const char *text)
     missed_note_text(app);
 }
 
-/* Every result is read aloud, so those far behind the best are left out. Beside the help for a
- * crisis only the best stays, in case her words were harmless. */
+/* Drops the voice search's results that score far below the best, because every result is read
+ * aloud. If the words suggest a crisis, only the best result stays beside the crisis help, in case
+ * they were meant harmlessly. */
 static void keep_best(struct finder *finder)
 {
     static const float share_least = 0.4F;

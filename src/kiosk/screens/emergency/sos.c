@@ -18,7 +18,8 @@
 #include "kiosk/screens/emergency/sos_panel.h"
 #include "service/sync/client.h"
 
-/* The location's arg. The question whether to cancel goes away if it is not answered. */
+/* The values of the location's `arg`, which says whether the screen is asking to confirm cancelling
+ * the alarm. That question goes away if it is not answered. */
 enum { SHOWS_STATE, ASKS_TO_CANCEL };
 constexpr int QUESTION_MS = 20 * 1000;
 
@@ -46,7 +47,9 @@ const char *sos_say_by_text(const struct canvas *canvas)
 
 /* ---- what is known ---- */
 
-/* A kiosk without a network does not hear that a taking by link has lapsed. */
+/* Returns whether a responder has accepted the alarm and still counts as coming. An acceptance made
+ * through a link in a message lapses unless it is confirmed within ALARM_CONFIRM_MINUTES. That is
+ * computed here, because an offline kiosk would not be told. */
 static bool is_taken(const struct app *app, const struct alarm *alarm)
 {
     return alarm->taken_at != 0 && (alarm->arrived_at != 0 || !app->model.alert.has_taker_left) &&
@@ -76,7 +79,8 @@ static struct banner taken_message(const struct canvas *canvas)
         .line = TF(canvas, MSG_SOS_COMING_HINT, text_clock(canvas->arena, alert->own->taken_at))};
 }
 
-/* Beside an older hub the kiosk counts as offline, but alarms and their replies get through. */
+/* Returns whether alarms cannot reach the hub. A kiosk whose hub runs an older release counts as
+ * offline, but its alarms and their replies get through. */
 static bool is_cut_off(const struct app *app)
 {
     return app->link.state == LINK_OFFLINE && app->link.problem != SYNC_VERSION;
@@ -117,7 +121,8 @@ static struct banner tell_state(const struct canvas *canvas)
                                    T(canvas, alert->has_taker_left ? MSG_FOLLOW_TAKER_LEFT_HINT
                                                                    : MSG_FOLLOW_NOBODY_CAME_HINT)};
     }
-    /* The reader may be the person who still waits, or a new visitor for whom nobody is coming. */
+    /* This alarm was not raised during the current visit. Whoever reads the screen may be the
+     * person who is still waiting, or a new visitor for whom nobody is coming. */
     if (is_taken(app, alert->own) && !alert->is_of_visitor) {
         return (struct banner){
             .tone = TONE_BLUE,
@@ -145,7 +150,9 @@ static struct banner tell_state(const struct canvas *canvas)
                            .line = T(canvas, find_unreached_hint(app))};
 }
 
-/* While the alarm is open, the last line of each hint says to call the duty phone. */
+/* Returns the status banner for the alarm. For an open alarm, its last line normally says to call
+ * the duty phone. At hours when nobody answers that phone, it gives the public emergency numbers
+ * instead. */
 struct banner sos_message(const struct canvas *canvas)
 {
     struct banner banner = tell_state(canvas);
@@ -170,7 +177,8 @@ static bool is_possible(const struct app *app)
     return app->setup.store != nullptr && !app->link.is_refused;
 }
 
-/* Every visitor may press once. Her press joins an earlier alarm if that is still untaken. */
+/* Returns whether the visitor may raise an alarm, which each visitor can do once. Pressing the
+ * button joins an earlier alarm if no responder has accepted that one yet. */
 static bool can_raise(const struct app *app)
 {
     return app->setup.store != nullptr && !is_mine(app);
@@ -181,7 +189,8 @@ static bool is_asking(const struct app *app)
     return is_mine(app) && app_location(app)->arg == ASKS_TO_CANCEL;
 }
 
-/* Nobody may wait for staff in a burning room, so the state of the call comes second. */
+/* Makes the banner for an evacuation. The instruction to leave comes before the state of the
+ * visitor's alarm, because nobody should wait for staff in a burning room. */
 static struct banner leave_message(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
@@ -231,8 +240,9 @@ static struct banner find_message(const struct canvas *canvas)
     return sos_message(canvas);
 }
 
-/* A visitor can cancel only her own press, and that takes two taps in different places.
- * Neither is where the alarm was raised, because a frightened finger goes on tapping there. */
+/* Makes the buttons with which a visitor cancels their own alarm. That takes two taps in different
+ * places, and neither is where the alarm was raised, because a frightened visitor keeps tapping
+ * there. */
 static int find_cancel_buttons(const struct canvas *canvas, struct button out[2])
 {
     if (!is_asking(canvas->app)) {
@@ -253,7 +263,9 @@ static int find_cancel_buttons(const struct canvas *canvas, struct button out[2]
 
 static void view(const struct app *app, struct canvas *canvas)
 {
-    canvas->is_tall = true; /* The panel is only read, and its buttons are at its foot. */
+    /* The panel may use the full height, because only its buttons are touched and they are at its
+     * foot. */
+    canvas->is_tall = true;
     struct box rest = chrome_begin(canvas);
     struct button call = {.tap = {.id = "sos.call",
                                   .action = {.kind = ACT_SOS},
@@ -335,7 +347,8 @@ static bool stands_for(const struct app *app, const char *page)
     return emergency != nullptr && page[0] != '\0' && str_equal(emergency->page, page);
 }
 
-/* It takes new content at once, because the duty phone may have changed. */
+/* The emergency screen takes newly published content at once, because the duty phone may have
+ * changed. */
 const struct screen screen_sos = {.name = "sos",
                                   .takes_content = true,
                                   .stands_for = stands_for,
@@ -359,7 +372,7 @@ static void take_answer(struct app *app, const struct intent_answer *answer)
     app_load(app);
 }
 
-/* A person who has heard that help is coming must also hear when that is no longer so. */
+/* Announces that help is no longer coming, if the kiosk has earlier said aloud that it is. */
 static void take_back_promise(struct app *app, struct effects *effects)
 {
     if (app->lasting.coming_said == 0 || app->is_speaking ||
@@ -380,7 +393,8 @@ static void take_back_promise(struct app *app, struct effects *effects)
     }
 }
 
-/* A person who sits or lies beside the kiosk cannot read it, so it says once who is coming. */
+/* Says aloud, once, who is coming. A person who sits or lies beside the kiosk cannot read the
+ * screen. */
 static void say_who_comes(struct app *app, struct effects *effects)
 {
     const struct alarm *own = app->model.alert.own;
@@ -399,7 +413,8 @@ static void say_who_comes(struct app *app, struct effects *effects)
         return;
     }
     app->lasting.coming_said = which;
-    /* A visitor who has speech on hears it as the page's new title. */
+    /* Skip the announcement if speech is on and the emergency screen is shown, because the visitor
+     * then hears it as the page's new title. */
     if (!(speak_is_on(app) && screen == SCREEN_SOS) && !clerk_is_in(&app->visit.staff.clerk)) {
         struct arena arena = {};
         struct canvas canvas = {.app = app, .arena = &arena, .lang = app->visit.lang};

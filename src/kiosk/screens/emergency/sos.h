@@ -4,17 +4,20 @@
 
 #include "kiosk/layout/canvas.h"
 
-/* The button that leads to the screen. Every station has it, whatever its content says. */
+/* Makes the button that opens the emergency screen. Every station has it, whatever its content
+ * says. */
 struct button sos_button(const struct canvas *canvas);
-/* The same where the visitor has said nothing that suggests an emergency. */
+/* Makes a less prominent button to the emergency screen, for places where nothing suggests an
+ * emergency. */
 struct button sos_quiet_button(const struct canvas *canvas);
 /* Returns the sentence that tells a visitor who cannot hear how to text the police. */
 const char *sos_say_by_text(const struct canvas *canvas);
-/* Opens the screen from another one and presses its button, if it has one. */
+/* Opens the emergency screen and raises the alarm, if the screen offers its alarm button. */
 void sos_raise(struct app *app, struct effects *effects);
 /* Returns the status message for the alarm model.alert.own, which must not be NULL. */
 struct banner sos_message(const struct canvas *canvas);
-/* Called after each event. It takes the answer to an alarm, and says good news aloud. */
+/* Call this after each event. It handles the result of submitting an alarm, and announces aloud who
+ * is coming to help, or that they no longer are. */
 void sos_follow(struct app *app, const struct event *event, struct effects *effects);
 
 #endif

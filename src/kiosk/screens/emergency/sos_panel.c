@@ -3,8 +3,9 @@
 #include "core/i18n/msg/alarms.h"
 #include "features/emergency/alarm_names.h"
 
-/* Type sizes in pixels of a panel 1080 wide. They do not grow with large type: the first row is
- * larger than that already, and the last is for the smallest screens. */
+/* Sets of type sizes, from the largest down, in pixels of a display 1080 wide. They do not grow in
+ * large-type mode: the first set is already larger than that, and the last is for the smallest
+ * screens. */
 static const struct sizes {
     int title, line, number, phone, label, pad;
 } all_sizes[] = {
@@ -19,7 +20,7 @@ struct painter {
     const struct sizes *sizes;
 };
 
-/* Texts one below the other on a coloured ground. */
+/* A stack of texts on a coloured background. */
 struct card {
     struct text_block lines[LINES_MAX];
     colour ground, edge;
@@ -49,7 +50,7 @@ static int put_lines(const struct ui *ui, struct box box, const struct card *car
     return used;
 }
 
-/* The card is at least as high as box. Returns its height. */
+/* Draws a card of stacked texts, at least as high as `box`, and returns its height. */
 static int put_card(const struct painter *painter, struct box box, const struct card *card)
 {
     const struct style *style = painter->ui.style;
@@ -66,7 +67,8 @@ static int put_card(const struct painter *painter, struct box box, const struct 
     return box.h;
 }
 
-/* The voice reads across cards that stand side by side, so a label speaks for its value. */
+/* Makes speech read `spoken` for the label and skip the value, so that both are heard together.
+ * Speech would otherwise mix up cards that are side by side. */
 static void speak_together(struct text_block *label, struct text_block *value, const char *spoken)
 {
     label->about = spoken;
@@ -148,8 +150,8 @@ static int put_phone(const struct painter *painter, struct box box)
     return put_card(painter, box, &card);
 }
 
-/* The fire brigade must be sent to the alarm, which may be at a home or at a neighbouring station.
- */
+/* Returns the address to give to the emergency services. It is the place of the alarm `about`,
+ * which may be a home or a neighbouring station, or this station's address if `about` is NULL. */
 static const char *say_address(const struct canvas *canvas, const struct alarm *about)
 {
     const struct app *app = canvas->app;
@@ -193,7 +195,8 @@ static int put_note(const struct painter *painter, struct box box, const char *n
     return put_card(painter, box, &card);
 }
 
-/* Two columns are drawn, and therefore spoken, in this order: the emergency numbers come early. */
+/* The parts of the panel. In two columns they are drawn, and therefore spoken, in this order, so
+ * that the emergency numbers come early. */
 enum part { PART_MESSAGE, PART_NUMBERS, PART_ADDRESS, PART_PHONE, PART_NOTE, PART_COUNT };
 
 static int put_part(const struct painter *painter, struct box box, const struct sos_panel *panel,
@@ -213,7 +216,7 @@ static int put_part(const struct painter *painter, struct box box, const struct 
     }
 }
 
-/* Some parts, from the top of box to its foot. */
+/* A list of the panel's parts that are stacked from the top of `box` to its foot. */
 struct stack {
     struct box box;
     enum part parts[PART_COUNT];

@@ -10,7 +10,8 @@ struct alarm;
 
 struct sos_panel {
     struct banner message;
-    const struct alarm *about;    /* The ringing alarm, for its address; NULL: the station's. */
+    /* the ringing alarm whose address is shown; NULL shows the station's address */
+    const struct alarm *about;
     const char *note;             /* a line below the address */
     const struct button *buttons; /* at the foot, each in its half of the width */
     int buttons_len;

@@ -1,4 +1,5 @@
-/* 补一句: the visitor's free words, for a filed request or from a form's review page. */
+/* The screen 补一句 (add a note), on which the visitor adds free text to a filed request, or to a
+ * form from its review page. */
 #include "service/intent/addition.h"
 
 #include <string.h>
@@ -33,7 +34,8 @@ static bool is_for_ticket(const struct app *app)
     return app->visit.draft.kind == DRAFT_ADDITION;
 }
 
-/* Another slip may have been scanned since. */
+/* Returns whether the request that the added text belongs to is no longer open on screen, for
+ * example because another slip was scanned. */
 static bool is_gone(const struct app *app)
 {
     return is_for_ticket(app) ? !str_equal(app->visit.draft.ref, app->visit.lookup.ticket.number)
@@ -72,8 +74,8 @@ static void put_consent(const struct canvas *canvas, struct column *column)
     consent_put(canvas, column);
 }
 
-/* Returns the reply that she is answering, or NULL. A long one must leave room for the field, and
- * keeps its end, where a question usually stands. */
+/* Returns the staff reply that the visitor is answering, or NULL. A long reply is shortened to
+ * leave room for the field. Its end is kept, because a question usually comes last. */
 static const char *find_question(const struct canvas *canvas, bool is_roomy)
 {
     enum { ROOMY_POINTS = 40, TIGHT_POINTS = 16 };
@@ -171,7 +173,8 @@ static void view(const struct app *app, struct canvas *canvas)
 
 /* ---- acting ---- */
 
-/* The ticket's page shows the answer. The draft stays until the words are stored. */
+/* Sends the added text. The ticket's page shows the result, and the draft is kept until the text is
+ * stored. */
 static void send_words(struct app *app, struct effects *effects)
 {
     const struct draft_answer *words = &app->visit.draft.addition;

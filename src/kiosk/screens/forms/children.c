@@ -6,12 +6,13 @@
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/forms/flow.h"
 
-/* Of a panel 1080 wide: what the question takes above a keyboard. */
+/* The height that the question needs above a keyboard, in pixels of a display 1080 wide. */
 constexpr int QUESTION_PX = 380;
 constexpr int QUESTION_LARGE_PX = 480;
 constexpr int ROOMY_PX = 330;
 
-/* Whose name this page asks for. The party may have become smaller since it was opened. */
+/* Returns the index of the child whose name this page asks for. It is clamped, because the party
+ * may have become smaller since the page was opened. */
 static size_t child_of(const struct app *app)
 {
     size_t child = (size_t)flow_page(app_location(app));
@@ -50,7 +51,8 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const char *nth = has_several(app) ? TF(canvas, MSG_CHILDREN_NTH, number_of(canvas)) : nullptr;
-    /* Beside a pad there is room for the field alone. */
+    /* Draw the question only if there is room for it. Beside a handwriting pad there may be room
+     * for the field alone. */
     if (chrome_is_low(canvas) || writing_is_below(canvas) ||
         column->box.h >= style_px(&app->style, ROOMY_PX)) {
         column_title(column, question(canvas),

@@ -1,4 +1,5 @@
-/* The page on which a door's number is typed, because the station has not listed the floors. */
+/* The page on which the visitor types a flat's door number, for a building whose floors the station
+ * has not listed. */
 #include "core/content/catalogue/building.h"
 #include "core/i18n/msg/forms.h"
 #include "kiosk/layout/answers.h"
@@ -13,7 +14,7 @@ bool door_is_typed(const struct app *app, const struct field *field,
            !place->is_in_words && (place->unit != 0 || place->has_no_unit);
 }
 
-/* Returns the height. */
+/* Draws the title and the field for the door number, and returns their height. */
 static int put_field(const struct canvas *canvas, struct box box, const struct field *field,
                      const struct draft_place *place)
 {
@@ -51,7 +52,8 @@ void door_view(const struct canvas *canvas, struct box rest, const struct field 
     struct box box = box_inset(rest, style->margin_px, style->gap_px);
     struct canvas measuring = *canvas;
     measuring.ui = widget_dry(&canvas->ui);
-    /* A lowered screen has no height for the digits below the field. */
+    /* When the visitor has asked for the content to be lowered within reach, there is no height for
+     * the keypad below the field, so it goes beside it. */
     struct box pad = box_column(box, 1, 2, style->gap_px);
     if (chrome_is_low(canvas)) {
         box = box_column(box, 0, 2, style->gap_px);

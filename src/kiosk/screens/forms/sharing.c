@@ -1,5 +1,5 @@
-/* The separate question whether one outside reader may get the personal part of a request. The
- * location's ref is the reader's id. */
+/* The page that asks the visitor whether one outside organisation (a reader) may receive the
+ * personal data of a request. The location's ref is that reader's id. */
 #include "core/i18n/msg/kiosk.h"
 #include "core/i18n/msg/privacy.h"
 #include "kiosk/screens/forms/flow.h"
@@ -38,7 +38,7 @@ const char *sharing_words(const struct canvas *canvas)
     return readers.n > 0 ? text_join(canvas->arena, canvas->lang, parts, readers.n) : nullptr;
 }
 
-/* NULL: its key was revoked a moment ago. */
+/* Returns the name of the outside reader, or NULL if its key has just been revoked. */
 static const char *find_name(const struct canvas *canvas)
 {
     struct outside_readers readers = list_readers(canvas->app);
@@ -74,7 +74,7 @@ static void body(const struct canvas *canvas, struct column *column)
     }
 }
 
-/* The two answers look alike, and neither is chosen beforehand. */
+/* Draws the consent question. Its yes and no buttons look alike, and neither is preselected. */
 static void view([[maybe_unused]] const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);

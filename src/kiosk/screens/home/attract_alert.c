@@ -23,7 +23,8 @@ void attract_view_alert(const struct canvas *canvas, struct box window)
     buttons[2].kind = BUTTON_OUTLINE;
     draw_rect(canvas->ui.list, window, 0, style_accent(style, AUDIENCE_ALARM).head);
     box_cut_bottom(&inner, style->gap_px);
-    /* It is read from afar. */
+    /* Use the enlarged layout if the alert is short enough, because this screen is read from a
+     * distance. */
     const struct response *response = canvas->app->model.alert.response;
     bool is_short =
         response == nullptr ||

@@ -71,7 +71,8 @@ static void put_line(const struct ui *ui, struct box *box, struct text_block tex
     }
 }
 
-/* Puts a text of several lines on as few as the width allows. */
+/* Returns the text with its line breaks replaced by " · ", so that it takes as few lines as the
+ * width allows. */
 static const char *run_together(const struct canvas *canvas, const char *text)
 {
     for (const char *at; (at = strchr(text, '\n')) != nullptr;) {
@@ -82,8 +83,8 @@ static const char *run_together(const struct canvas *canvas, const char *text)
     return text;
 }
 
-/* Which door is open, and what is free. A rest stop has buttons for its amenities instead,
- * and large type has no room for either. */
+/* Draws which doors are open and what is free to use. A rest stop has buttons for its amenities
+ * instead, and large type has no room for either. */
 static void put_doors(const struct canvas *canvas, struct box *box,
                       const struct described_scene *scene, enum align align)
 {
@@ -103,7 +104,7 @@ static void put_doors(const struct canvas *canvas, struct box *box,
     put_line(&canvas->ui, box, text, align);
 }
 
-/* The logo with the name beside it. */
+/* Draws the station's logo with its name beside it. */
 static void put_name(const struct canvas *canvas, struct box *box,
                      const struct described_scene *scene, enum align align)
 {
@@ -144,7 +145,8 @@ int attract_put_head(const struct canvas *canvas, struct box box,
 
 /* ---- wide ---- */
 
-/* Each takes its column off the right of *box, and returns its height. */
+/* Draws the clock and the day as a column at the right of *box, removes that column from *box, and
+ * returns its height. */
 static int put_time_column(const struct canvas *canvas, const struct ui *ui, struct box *box,
                            const struct described_scene *scene)
 {
@@ -204,7 +206,8 @@ int attract_put_wide_head(const struct canvas *canvas, struct box box,
 {
     const struct ui *ui = &canvas->ui;
     const struct ui dry = widget_dry(ui);
-    /* The name is read first, so the columns at its right are only measured before it. */
+    /* The station's name must be drawn first so that it is spoken first. The columns at its right
+     * are therefore only measured here. */
     struct box words = box;
     int height = put_time_column(canvas, &dry, &words, scene);
     int hours_h = with_hours ? put_hours_column(canvas, &dry, &words, scene) : 0;

@@ -5,19 +5,22 @@
 #include "kiosk/layout/canvas.h"
 #include "service/describe/scene.h"
 
-/* Each draws on the scene's sky from box.y down, and returns the height used. */
+/* Each of these functions draws a version of the idle screen's head over the sky of the background
+ * picture, from box.y down, and returns the height used. */
 int attract_put_head(const struct canvas *canvas, struct box box,
                      const struct described_scene *scene);
-/* For a wide window. It also tells today's hours if `with_hours`, which needs room for them. */
+/* Draws the head for a wide window. With `with_hours` it also shows today's hours, so check first
+ * that there is room for them. */
 int attract_put_wide_head(const struct canvas *canvas, struct box box,
                           const struct described_scene *scene, bool with_hours);
 bool attract_head_has_room_for_hours(const struct canvas *canvas, struct box box,
                                      const struct described_scene *scene);
-/* Beside or above a poster. It has no greeting. */
+/* Draws a short head without the greeting, for use beside or above a poster. */
 int attract_put_brief_head(const struct canvas *canvas, struct box box,
                            const struct described_scene *scene, bool is_narrow);
 
-/* The number that a queue has just called, in the middle of box. It returns the least height. */
+/* Draws the queue number that has just been called, centred in `box`. Returns the least height that
+ * it needs. */
 int attract_put_call(const struct canvas *canvas, const struct ui *ui, struct box box,
                      const struct described_scene *scene);
 

@@ -20,7 +20,8 @@ constexpr int ARROW_PX = 44;
 
 /* ---- the next event ---- */
 
-/* Returns the first session that has not begun, or else one that is under way. */
+/* Returns the first session that has not begun, or else one that is under way, or NULL. Cancelled
+ * sessions are skipped. */
 static const struct session_info *find_session(const struct app *app)
 {
     const struct session_info *found = nullptr;
@@ -56,7 +57,8 @@ struct event_card {
     int cover_w, words_w, words_h, height;
 };
 
-/* Its height is 0 if there is no event. A long name makes the cover square. */
+/* Plans the card of the next event. Its height is 0 if there is no event. A long name makes the
+ * cover square. */
 static struct event_card plan_event(const struct canvas *canvas, int width_px)
 {
     const struct session_info *info = find_session(canvas->app);
@@ -108,7 +110,8 @@ static void put_cover_beside(const struct ui *ui, struct box box, const struct e
               ui->style->radius_key_px, CORNERS_ALL);
 }
 
-/* With enough spare_px, the card takes them for a large cover above its words. */
+/* Draws the next event's card. If spare_px is large enough, the card uses that room for a large
+ * cover above its text. */
 static void put_event(const struct canvas *canvas, struct box *box, struct event_card card,
                       int spare_px)
 {
@@ -172,14 +175,15 @@ struct banners {
     size_t n;
 };
 
-/* The height includes the gap above it. */
+/* Returns the banner's height, including the gap above it. */
 static int measure_banner(const struct canvas *canvas, int width_px, const struct banner *banner)
 {
     const struct ui dry = widget_dry(&canvas->ui);
     return widget_banner(&dry, (struct box){.w = width_px}, banner) + dry.style->gap_px;
 }
 
-/* Adds the titles of the warnings, or of the other notices, that fit in room->h, and lessens it. */
+/* Adds the titles of the warnings, or of the other notices, as far as they fit in room->h, and
+ * subtracts their height from it. */
 static void add_titles(const struct canvas *canvas, bool of_warnings, struct box *room,
                        struct banners *out, const char *lines[NOTICES_MAX])
 {
@@ -200,7 +204,7 @@ static void add_titles(const struct canvas *canvas, bool of_warnings, struct box
     }
 }
 
-/* Gives the notices from `first` on their texts, as far as these fit in room->h. */
+/* Adds the body text to each notice from index `first` on, as far as the texts fit in room->h. */
 static void add_texts(const struct canvas *canvas, size_t first, struct box *room,
                       struct banners *out, const char *const lines[NOTICES_MAX])
 {
@@ -228,7 +232,8 @@ void attract_put_news(const struct canvas *canvas, struct box *box, int keep_px)
     bool has_event = card.height > 0 && card.height + gap <= room.h - keep_px;
     room.h -= has_event ? card.height + gap : 0;
     add_texts(canvas, 0, &room, &banners, lines);
-    /* The scene keeps more against a plain notice, which is on the home screen too. */
+    /* A notice that is not a warning is added only if it leaves extra room for the background
+     * picture, because the home screen shows that notice too. */
     room.h -= keep_px * 5 / 4;
     add_titles(canvas, false, &room, &banners, lines);
     add_texts(canvas, warnings_n, &room, &banners, lines);
@@ -260,7 +265,8 @@ void attract_put_warnings(const struct canvas *canvas, struct box *box)
 
 /* ---- amenities and hours ---- */
 
-/* Large type in a low window has no room for everything, and the first warning matters most. */
+/* Returns whether the box holds height_px and still has room for the first warning. With large type
+ * in a low window not everything fits, and that warning matters most. */
 static bool has_room(const struct canvas *canvas, struct box box, int height_px)
 {
     struct box room = box;
@@ -271,7 +277,8 @@ static bool has_room(const struct canvas *canvas, struct box box, int height_px)
            box.h;
 }
 
-/* Both counts are 0 except at a rest stop. */
+/* Returns the buttons for the station's amenities, arranged for this width. There are none except
+ * at a riders' rest stop. */
 static struct amenity_keys make_amenities(const struct canvas *canvas, int width_px)
 {
     struct amenity_keys keys = {};
@@ -320,8 +327,8 @@ static const char *join_lines(struct arena *arena, const char *text)
     return joined;
 }
 
-/* Each of these two draws at the foot of *box, and takes its height and a gap off. It returns false
- * if not all of it fits. */
+/* Draws a row of amenities at the foot of *box, and removes its height and a gap from *box. Returns
+ * false if not all of it fits. */
 static bool put_amenity_row(const struct canvas *canvas, struct box *box)
 {
     const struct ui dry = widget_dry(&canvas->ui);

@@ -9,15 +9,15 @@
 #include "kiosk/screens/home/attract_ways.h"
 #include "service/describe/notice.h"
 
-/* The column beside a poster: its least width in each type, and the width that holds the next event
- * too. */
+/* The widths of the column beside a poster: the least in normal and in large type, and the width
+ * that also holds the next event. */
 constexpr int SIDE_PX = 580;
 constexpr int LARGE_SIDE_PX = 760;
 constexpr int ROOMY_PX = 1060;
 constexpr int EDGE_PX = 24;
 
-/* The picture is never cropped. A notice's title is below it, for visitors who cannot make it out.
- */
+/* Draws the poster without cropping it. A notice's title is shown below it, for visitors who cannot
+ * make out the picture. */
 static void put_poster(const struct canvas *canvas, struct box box,
                        const struct described_scene *plain)
 {
@@ -52,7 +52,8 @@ static void put_poster(const struct canvas *canvas, struct box box,
     }
 }
 
-/* Draws the head and the buttons, and returns what is left between them. */
+/* Draws the idle screen's head and its buttons in the column beside the poster, and returns the
+ * free area between them. */
 static struct box put_column(const struct canvas *canvas, struct box column,
                              const struct described_scene *plain, bool is_narrow)
 {
@@ -82,7 +83,7 @@ static void view_wide(const struct canvas *canvas, struct box window,
     int side_w = style_px(style, is_roomy ? ROOMY_PX : least);
     box_cut_right(&rest, side_w);
     struct box side = put_column(canvas, box_cut_right(&window, side_w), plain, !is_roomy);
-    /* A narrow column may be full, and the hours are then below the poster. */
+    /* If the opening hours do not fit in the side column, draw them below the poster. */
     int side_h = side.h;
     attract_put_hours(canvas, &side);
     if (side.h == side_h) {

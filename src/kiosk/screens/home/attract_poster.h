@@ -5,7 +5,8 @@
 #include "kiosk/layout/canvas.h"
 #include "service/describe/scene.h"
 
-/* `plain` has the colours of the page. The poster may lead to its event. */
+/* Draws the idle screen with a poster, which may open its event when tapped. `plain` supplies the
+ * colours of a page without a background picture. */
 void attract_view_poster(const struct canvas *canvas, struct box window,
                          const struct described_scene *plain);
 

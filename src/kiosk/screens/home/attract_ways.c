@@ -8,7 +8,8 @@
 constexpr int START_PX = 160;
 constexpr int WIDE_START_PX = 132;
 constexpr int NARROW_PX = 700;
-/* Emergency's width on the home screen, and the room beside it for its corner in red and gold. */
+/* The width of the Emergency button on the home screen, and the gap that its corner needs in the
+ * red and gold theme. */
 constexpr int SOS_PX = 350;
 constexpr int WIDE_SOS_PX = 405;
 constexpr int SOS_GAP_PX = 36;
@@ -44,7 +45,7 @@ void attract_put_start(const struct canvas *canvas, struct box *box)
     box_cut_bottom(box, style->gap_px);
 }
 
-/* Returns what it leaves of the row. */
+/* Draws the buttons for large type and the other language, and returns the rest of the row. */
 static struct box put_views(const struct canvas *canvas, struct box row, bool fills_row)
 {
     const struct ui *ui = &canvas->ui;

@@ -25,7 +25,8 @@ static const struct {
     {VISITOR_RIDER, MSG_VISITOR_RIDER, "scooter", "visitor.rider"},
 };
 
-/* Those this station has a menu for; accents[] must outlive the buttons. */
+/* Makes a button for each audience that this station has a menu for, and returns their number.
+ * accents[] must outlive the buttons. */
 static int visitor_buttons(const struct canvas *canvas, struct accent accents[VISITOR_COUNT],
                            struct button buttons[VISITOR_COUNT])
 {
@@ -50,7 +51,7 @@ static int visitor_buttons(const struct canvas *canvas, struct accent accents[VI
     return n;
 }
 
-/* All as large as the longest word among them allows. */
+/* Returns one size for all audience buttons, the largest at which the longest label fits. */
 static enum button_size visitor_size(const struct ui *ui, int width_px,
                                      const struct button *buttons, int n)
 {
@@ -72,7 +73,7 @@ static struct text_block who_label(const struct canvas *canvas)
                                .back = canvas->app->style.bg};
 }
 
-/* The label above the buttons. */
+/* Returns the height of the label above the buttons. */
 static int who_head_px(const struct canvas *canvas)
 {
     struct ui dry = widget_dry(&canvas->ui);
@@ -87,7 +88,8 @@ bool audience_fits_stacked(const struct canvas *canvas, struct box box)
     return box.h >= who_head_px(canvas) + canvas->app->style.button_px;
 }
 
-/* What a row of buttons has to spare, or lacks, with the padding that they ask for. */
+/* Returns the width that is left over when each button has its usual padding. It is negative if the
+ * buttons do not fit. */
 static int who_spare_px(const struct ui *ui, int width_px, const struct button *buttons, int n)
 {
     for (int i = 0; i < n; i++) {
@@ -96,8 +98,8 @@ static int who_spare_px(const struct ui *ui, int width_px, const struct button *
     return width_px;
 }
 
-/* Where equal parts would break a word, each button is as wide as its words; the pictures go before
- * the words do. */
+/* Draws a row of buttons of equal width. If that would break a word, each button gets the width of
+ * its label, and icons are dropped before any text. */
 static void put_row(const struct ui *ui, struct box box, struct button *buttons, int n, int gap,
                     typeof(widget_button) *put)
 {
@@ -123,8 +125,8 @@ void audience_put_buttons(const struct ui *ui, struct box box, struct button *bu
     put_row(ui, box, buttons, n, gap, widget_button);
 }
 
-/* A row with its label in front; where there is height for it the label above, and the buttons
- * below share what is left, in two rows where one is too narrow. */
+/* Draws the label and the buttons in one row. If the box is high enough, the label goes above and
+ * the buttons share the rest, in two rows if one is too narrow. */
 void audience_view(const struct canvas *canvas, struct box box)
 {
     const struct style *style = &canvas->app->style;

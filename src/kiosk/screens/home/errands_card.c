@@ -25,7 +25,8 @@ struct strip errands_card_make_strip(const struct canvas *canvas, bool is_read)
                               T(canvas, is_offline ? MSG_REPORTS_OFFLINE_LINE : MSG_CARD_ERRANDS)};
 }
 
-/* Large type has no head with the way to the whole list, so the last row leads there. */
+/* Makes the rows for the open bookings and requests of the visitor's card. In large type there is
+ * no heading with a link to the whole list, so the last row leads there. */
 static size_t make_rows(const struct canvas *canvas, struct row *rows, size_t max, bool is_read)
 {
     const struct style *style = &canvas->app->style;
@@ -68,7 +69,8 @@ static int put_head(const struct canvas *canvas, const struct ui *ui, struct box
     int title_px = widget_text(&dry, box, &title);
     box.h = link.h = style->chip_px > title_px ? style->chip_px : title_px;
     widget_text(ui, box, &title);
-    link.x += style_px(style, 8); /* Its arrow is above those of the rows. */
+    /* This aligns the link's arrow with the arrows of the rows below. */
+    link.x += style_px(style, 8);
     if (!is_read) {
         widget_button(ui, link, &all);
     }

@@ -2,7 +2,8 @@
 
 #include "core/i18n/msg/kiosk.h"
 
-/* Names the first n of the later tiles, and breaks lines only between names. */
+/* Returns the names of the first n tiles of the second page as one text, with line breaks only
+ * between names. */
 static struct text_block name_later(const struct canvas *canvas,
                                     const struct menu_item *const *later, size_t n, bool is_all,
                                     int width_px)

@@ -4,7 +4,8 @@
 
 #include "kiosk/layout/canvas.h"
 
-/* It names as many of the second page's tiles as it has room for. Without any it leads back. */
+/* Draws the button, which names as many of the second page's tiles as it has room for. If `later`
+ * is empty, it leads back to the first page. */
 void more_view_button(const struct canvas *canvas, struct box box,
                       const struct menu_item *const *later, size_t later_n);
 

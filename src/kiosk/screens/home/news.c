@@ -24,7 +24,8 @@ static const struct session_info *choose_event(const struct app *app)
     const struct session_info *best = nullptr;
     for (size_t i = 0; i < app->model.agenda.n; i++) {
         const struct session_info *info = &app->model.agenda.items[i];
-        /* Of those that are running, the one that began last still has people on their way. */
+        /* Among running events, prefer the one that began last, because people may still be on
+         * their way to it. */
         int bonus = info->starts_at <= app->setup.now ? 1 : 0;
         if (best == nullptr || rank_event(app, info) + bonus > rank_event(app, best)) {
             best = info;
@@ -46,7 +47,8 @@ static void add_event(const struct canvas *canvas, bool is_read, struct home_new
     size_t skipped = entry.value == nullptr || entry.value[0] == '\0' ? 1 : 0;
     news->is_running = info->starts_at <= app->setup.now;
     size_t n =
-        (news->is_running ? 1 : 2) - skipped; /* The tag would say again that it is running. */
+        /* A running event omits its tag, which would only repeat that it is running. */
+        (news->is_running ? 1 : 2) - skipped;
     news->event = (struct picture_card){
         .tap = is_read ? (struct tap){} : described_make_row(canvas, &entry).tap,
         .cover = entry.cover,
@@ -75,7 +77,8 @@ static void add_hours(const struct canvas *canvas, bool is_read, struct home_new
     const char *phone = by.station != nullptr ? describe_phone(&by) : nullptr;
     const char *staff = heading, *today = nullptr;
     news->when_alone = phone;
-    /* A kiosk that has lost the time cannot tell which day it is. */
+    /* A kiosk whose clock has lost the time cannot tell which day it is, and so shows no hours for
+     * today. */
     if (written_find_desk(canvas->app) != DESK_UNKNOWN) {
         struct banner desk = written_tell_desk(canvas);
         bool is_whole = desk.line != nullptr && canvas->app->style.type_scale == SCALE_NORMAL;

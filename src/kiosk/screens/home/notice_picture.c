@@ -1,6 +1,5 @@
-/* Buttons enlarge and move the picture, so that it works by keys and switches too. Only the part in
- * view is decoded, which therefore fits into the picture cache however large the picture is drawn.
- */
+/* Buttons enlarge and pan the picture, so that it also works by keyboard and by accessibility
+ * switches. Only the part in view is decoded, so it fits into the picture cache at any zoom. */
 #include "kiosk/screens/home/notice_picture.h"
 
 #include "core/content/catalogue/public_board.h"
@@ -12,15 +11,16 @@
 
 constexpr int TRAVEL = 1000;
 constexpr int ZOOMS = 5;
-/* These are of a panel 1080 wide. The first are the picture's longer side at each zoom; it is never
- * drawn smaller than fits the room. */
+/* Sizes in pixels of a display 1080 wide. longer_sides_px is the picture's longer side at each zoom
+ * level; the picture is never drawn smaller than the size that fits the room. */
 static const int longer_sides_px[ZOOMS] = {0, 1800, 3200, 5200, 8400};
 constexpr int MOVE_BUTTON_PX = 280;
 constexpr int TURN_BUTTON_PX = 240;
 
-/* The location's `arg` holds it. */
+/* Which picture is shown, at what zoom, and which part of it. This is packed into the location's
+ * `arg`. */
 struct gaze {
-    int position; /* among the notice's pictures */
+    int position; /* the index among the notice's pictures */
     int zoom;     /* 0 shows the whole picture. */
     int x, y;     /* from 0 at the left or top edge to TRAVEL at the other */
 };
@@ -68,13 +68,14 @@ struct button notice_picture_make_button(const struct canvas *canvas, const stru
 
 /* ---- the part in view ---- */
 
-/* The picture's width or height. */
+/* The picture's extent in one direction, horizontal or vertical. */
 struct axis {
     int drawn_px, seen_px;
-    int step; /* by which a button moves the gaze, or 0 if all is in view */
+    int step; /* how far one button press moves the view, or 0 if all is in view */
 };
 
-/* A step keeps at least a quarter in view, so that the reader finds her line again. */
+/* Computes the visible length and the scroll step of one axis. A step keeps at least a quarter of
+ * the previous view, so that the reader does not lose the line. */
 static struct axis make_axis(int drawn_px, int room_px)
 {
     struct axis axis = {.drawn_px = drawn_px > 0 ? drawn_px : 1};
@@ -149,7 +150,8 @@ static struct gaze move(struct gaze gaze, int across, int down)
     return gaze;
 }
 
-/* A sheet is read from its top left corner, so the first enlargement begins there. */
+/* Changes the zoom level. The first enlargement shows the top left corner, where a sheet is read
+ * from. */
 static struct gaze zoom(struct gaze gaze, int by)
 {
     gaze.zoom += gaze.zoom + by < ZOOMS ? by : 0;

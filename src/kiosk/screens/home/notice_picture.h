@@ -6,9 +6,10 @@
 
 /* Returns the notice that the location names, if visitors may read it today, or else NULL. */
 const struct notice *notice_picture_find_notice(const struct app *app);
-/* For a screen's load: puts that notice's pictures into the model. */
+/* Loads the pictures of the location's notice into the model. Call it from a screen's `load`
+ * function. */
 void notice_picture_load(struct app *app);
-/* The button that leads to the screen. */
+/* Makes the button that opens the notice's pictures on the screen for enlarging them. */
 struct button notice_picture_make_button(const struct canvas *canvas, const struct notice *notice);
 
 #endif

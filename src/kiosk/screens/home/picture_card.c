@@ -2,13 +2,13 @@
 
 #include "kiosk/layout/cover.h"
 
-/* Of a panel 1080 wide. */
+/* Sizes in pixels of a display that is 1080 wide. */
 constexpr int PAD_PX = 28;
 constexpr int AIR_PX = 16;
 constexpr int ROW_PX = 200;
 constexpr int WORDS_LEAST_PX = 300;
 constexpr size_t TITLE_LINES_MOST = 3;
-/* A title's sizes, as normal type counts them. */
+/* The sizes that a title may have in normal type, largest first. */
 static const int title_sizes[] = {52, 44, 36};
 constexpr size_t TITLE_SIZES = sizeof title_sizes / sizeof title_sizes[0];
 
@@ -30,7 +30,7 @@ static struct text_block make_title(const struct picture_card *card, int px)
                                .is_part = true};
 }
 
-/* Draws the words from box.y down, and returns their height with the air around them. */
+/* Draws the card's text from box.y down, and returns its height including the padding. */
 static int put_words(const struct ui *ui, struct box box, const struct picture_card *card,
                      const struct card_plan *plan, colour back)
 {
@@ -73,15 +73,15 @@ static int measure_words(const struct ui *ui, int width_px, const struct picture
     return put_words(&dry, (struct box){.w = width_px}, card, plan, 0);
 }
 
-/* Cuts the picture's box off *face, between square and 2:1. Returns false if the plan does not fit.
- */
+/* Cuts the picture's box off *face, the card's area, in a shape between square and 2:1, and leaves
+ * the rest for the text. Returns false if the planned layout does not fit. */
 static bool divide(const struct ui *ui, const struct picture_card *card,
                    const struct card_plan *plan, struct box *face, struct box *picture)
 {
     *picture = (struct box){};
     if (plan->place == PICTURE_ABOVE) {
         int height = face->h - measure_words(ui, face->w, card, plan);
-        /* A scene is a long drawing, and bears a lower crop than a cover. */
+        /* A scene is a wide drawing, so it may be cropped to a flatter shape than a cover. */
         if (height < face->w / (card->scene != nullptr ? 3 : 2)) {
             return false;
         }
@@ -101,7 +101,7 @@ static bool divide(const struct ui *ui, const struct picture_card *card,
            measure_words(ui, face->w, card, plan) <= face->h;
 }
 
-/* The picture gives way before the line does. */
+/* Chooses the card's layout. If room is short, the picture is dropped before the subtitle is. */
 static struct card_plan choose_plan(const struct ui *ui, struct box face,
                                     const struct picture_card *card)
 {

@@ -8,13 +8,16 @@
 struct picture_card {
     struct tap tap;
     struct event_cover cover;
-    const char *scene; /* a drawing, as in struct draw_art, in the cover's place; may be NULL */
+    /* the name of a built-in drawing (as in struct draw_art) to show instead of the cover; may be
+     * NULL */
+    const char *scene;
     const char *eyebrow, *title, *line;
-    const struct button *link; /* beside the eyebrow, where it fits; may be NULL */
+    /* shown beside the small heading (`eyebrow`) if it fits; may be NULL */
+    const struct button *link;
 };
-/* Returns the least height that holds the eyebrow and the title. */
+/* Returns the least height that holds the small heading (`eyebrow`) and the title. */
 int picture_card_least_px(const struct ui *ui, int width_px, const struct picture_card *card);
-/* Returns the height in which a low card has all its words beside the picture. */
+/* Returns the height that the card needs to show all its text with the picture beside it. */
 int picture_card_row_px(const struct ui *ui, int width_px, const struct picture_card *card);
 /* Fills box. The picture is above the words or at their left, and takes the room that they leave.
  */

@@ -1,4 +1,5 @@
-/* The public board's list, or the one notice of it that the location names. */
+/* The screen of the public notice board. It lists the notices, or shows the one that the location
+ * names. */
 #include "core/content/catalogue/public_board.h"
 
 #include "base/str.h"
@@ -26,7 +27,7 @@ static void put_list(const struct canvas *canvas, struct column *column)
     described_put(column, &board, ROLES_ALL);
 }
 
-/* The first picture shows what the button will open. */
+/* Draws one notice. Its first picture is shown as a preview of what the enlarge button opens. */
 static void put_notice(const struct canvas *canvas, struct column *column)
 {
     const struct model *model = &canvas->app->model;

@@ -41,7 +41,8 @@ void repeats_load(struct app *app)
     }
 }
 
-/* `id` is OPTION or OPTION.DETAIL. False: the form no longer has it, or warns of it. */
+/* Selects the option `id` in the answer; `id` is OPTION or OPTION.DETAIL. Returns false if the form
+ * no longer has that option, or shows a warning for it. */
 static bool choose(const struct field *field, const char *id, struct draft_answer *answer)
 {
     char name[2 * CONTENT_ID_SIZE];
@@ -65,7 +66,8 @@ static bool choose(const struct field *field, const char *id, struct draft_answe
     return option->details_len == 0 || answer->details[at] != 0;
 }
 
-/* Begins the draft with the same choices. NULL: this station's form does not take them. */
+/* Begins a draft with the choices of the earlier request, and returns its kind. Returns NULL if
+ * this station's form does not accept them. */
 static const struct request_kind *repeat_order(const struct app *app,
                                                const struct card_repeat *repeat, struct draft *out)
 {
@@ -91,7 +93,8 @@ static const struct request_kind *repeat_order(const struct app *app,
     return fits ? kind : nullptr;
 }
 
-/* Names the first chosen option, and counts them if there are more. */
+/* Returns the name of the first option chosen in the draft, with the number of chosen options if
+ * there are several. */
 static const char *word_choices(const struct canvas *canvas, const struct request_kind *kind,
                                 const struct draft *draft)
 {

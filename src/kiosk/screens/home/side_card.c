@@ -1,6 +1,6 @@
 #include "kiosk/screens/home/side_card.h"
 
-/* Of a panel 1080 wide. */
+/* Sizes in pixels of a display that is 1080 wide. */
 constexpr int PAD_PX = 26;
 constexpr int HEAD_PX = 96;
 constexpr int FOOT_PX = 96;
@@ -8,9 +8,10 @@ constexpr int ICON_PX = 48;
 constexpr int ARROW_PX = 36;
 constexpr int TITLE_MOST_PX = 52;
 constexpr int TITLE_LEAST_PX = 34;
-constexpr int TITLE_USUAL_PX = 44; /* A larger title has two lines at most. */
+/* A title that is larger than this may have two lines at most. */
+constexpr int TITLE_USUAL_PX = 44;
 
-/* The part of the card between its heading and its foot. */
+/* Returns the area of the card between its heading and its footer. */
 static struct box find_middle(const struct style *style, struct box face)
 {
     struct box middle = box_inset(face, style_px(style, PAD_PX), 0);
@@ -25,7 +26,8 @@ static int measure(const struct ui *ui, int width_px, const struct text_block *t
     return widget_text(&dry, (struct box){.w = width_px}, text);
 }
 
-/* The largest title of few lines that leaves `below_px` free, or else the smallest. */
+/* Returns the title in the largest size that needs few lines and leaves `below_px` free, or else in
+ * the smallest size. */
 static struct text_block make_title(const struct ui *ui, struct box middle, const char *words,
                                     int below_px)
 {
@@ -86,7 +88,8 @@ static void put_head_and_foot(const struct ui *ui, struct card_face face,
     widget_text(ui, foot, &words);
 }
 
-/* It keeps to the foot of the box, and is left out where it would be a mere strip. */
+/* Draws the decorative drawing `scene` at the foot of the box. It is left out in high contrast
+ * mode, and if the box is so flat that it would be a mere strip. */
 static void put_scene(const struct ui *ui, struct box box, const char *scene)
 {
     const struct style *style = ui->style;

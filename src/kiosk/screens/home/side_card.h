@@ -6,7 +6,7 @@
 
 struct side_card {
     struct tap tap;
-    enum tint tint; /* of its heading, foot and lip */
+    enum tint tint; /* the colour of its heading, foot and edge */
     const char *icon, *heading;
     const char *title;
     const char *body;  /* It is left out unless it fits whole; may be NULL. */

@@ -4,16 +4,19 @@
 #include "kiosk/screens/home/things_card.h"
 #include "kiosk/screens/riders/riders.h"
 
-/* What a stack gives up, step by step. */
+/* The steps by which a stack drops content until it fits. */
 enum stack_cut {
     CUT_NOTHING,
-    CUT_COUNT,       /* the number of notices beside a title */
-    CUT_PLAIN_TITLE, /* An ordinary notice is only counted. */
-    CUT_FOR_THINGS,  /* Riders do without an ordinary notice. */
-    CUT_LEAD,        /* A strip remains of a running event and of errands. */
-    CUT_SECOND,      /* the second notice, and an ordinary first one */
+    CUT_COUNT,       /* The number of notices is no longer shown beside a title. */
+    CUT_PLAIN_TITLE, /* An ordinary notice loses its title, and is only counted. */
+    /* On the riders' screen, an ordinary notice is dropped to make room for the facilities. */
+    CUT_FOR_THINGS,
+    /* The card of a running event, or of the visitor's open bookings and requests, shrinks to a
+     * one-line strip. */
+    CUT_LEAD,
+    CUT_SECOND, /* The second notice is dropped, and so is the first if it is ordinary. */
     CUT_ALL_BUT_ONE,
-    CUT_TITLE, /* An important notice is only counted too. */
+    CUT_TITLE, /* An important notice also loses its title, and is only counted. */
     CUT_ALL
 };
 
@@ -88,7 +91,8 @@ static struct stack make_stack(const struct canvas *canvas, struct stack stack, 
             (struct strip){news->event.tap, "calendar", news->event.title,
                            .right = cut < CUT_COUNT ? news->event.eyebrow : nullptr};
     }
-    /* A rider's errands have a button of their own. */
+    /* Add a strip for the visitor's open bookings and requests, unless the first card shows them.
+     * Riders normally need none, because their screen has a button for that list. */
     if (stack.lead != STACK_ERRANDS && errands_card_is_wanted(canvas) &&
         (!is_rider || reports_are_out_of_reach(canvas->app) || stack.lead == STACK_NOTHING)) {
         stack.strips[stack.strips_n++] = errands_card_make_strip(canvas, stack.is_read);
@@ -118,8 +122,8 @@ struct stack stack_choose(const struct canvas *canvas, const struct home_news *n
     return stack;
 }
 
-/* A wide window shows riders the next event in the room that their facilities leave at the top of
- * *box, and takes that off. A running event has a strip instead. */
+/* In a wide window, draws the next event in the room that the riders' facilities leave at the top
+ * of *box, and removes that room from *box. A running event is shown as a strip instead. */
 static void put_event_above_things(const struct canvas *canvas, struct box *box,
                                    const struct home_news *news)
 {

@@ -5,10 +5,11 @@
 #include "kiosk/layout/described.h"
 #include "kiosk/screens/riders/riders.h"
 
-/* Of a panel 1080 wide. */
+/* Sizes in pixels of a display that is 1080 wide. */
 constexpr int PAD_PX = 18;
-constexpr int SIDE_PX = 8;    /* around the keys */
-constexpr int BROAD_PX = 800; /* A card of this width has all the essentials in one row. */
+constexpr int SIDE_PX = 8; /* the margin around the facilities' buttons */
+/* A card of this width fits all the essential facilities in one row. */
+constexpr int BROAD_PX = 800;
 constexpr int SCENE_LEAST_PX = 130;
 
 constexpr size_t KEYS_MOST = 6;
@@ -23,7 +24,8 @@ static bool is_empty(const struct things *things)
     return things->keys.n + things->keys.lacking_n == 0;
 }
 
-/* With one row, what the station lacks is left out unless it has nothing. */
+/* Lists the facilities to show in this many rows. With one row, the facilities that the station
+ * lacks are left out, unless it has none at all. */
 static struct things list_things(const struct canvas *canvas, int width_px, int rows)
 {
     const struct style *style = &canvas->app->style;
@@ -69,7 +71,7 @@ static int put_head(const struct canvas *canvas, const struct ui *ui, struct box
     return box.h + style_px(style, 4);
 }
 
-/* Draws from box.y down, and returns the height. */
+/* Draws the facilities card's heading and buttons from box.y down, and returns their height. */
 static int put_things(const struct canvas *canvas, const struct ui *ui, struct box box,
                       const struct things *things)
 {
@@ -119,7 +121,8 @@ int things_card_bare_px(const struct canvas *canvas, int width_px)
     return measure(canvas, width_px, &things);
 }
 
-/* The second row of facilities comes before the heading, and that before the picture. */
+/* Chooses what the facilities card shows in this box. If room is short, the picture is dropped
+ * first, then the heading, then the second row of facilities. */
 static struct things choose_things(const struct canvas *canvas, struct box box)
 {
     struct things things = {};

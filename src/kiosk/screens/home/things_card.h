@@ -4,12 +4,12 @@
 
 #include "kiosk/layout/canvas.h"
 
-/* Both return 0 if the station has no facilities. The first is the height of one row of them, and
- * the second the most that the card can use. */
+/* Return the least height of the facilities card, which holds one row of facilities, and the most
+ * that it can use. Both return 0 if the station has no facilities. */
 int things_card_least_px(const struct canvas *canvas, int width_px);
 int things_card_most_px(const struct canvas *canvas, int width_px);
-/* Shows as much as box holds, and returns the height used. With `is_read` nothing can be touched.
- */
+/* Draws as much of the facilities card as `box` holds, and returns the height used. With `is_read`
+ * nothing on it can be tapped. */
 int things_card_put(const struct canvas *canvas, struct box box, bool is_read);
 /* The height of both rows of facilities, without the heading and the picture. */
 int things_card_bare_px(const struct canvas *canvas, int width_px);

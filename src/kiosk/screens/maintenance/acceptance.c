@@ -13,7 +13,7 @@ static const struct {
 } steps[ACCEPT_STEPS] = {ACCEPT_LIST(ACCEPT_WORDS)};
 #undef ACCEPT_WORDS
 
-/* The part whose state and button a step shows; PART_COUNT: none. */
+/* For each step, the hardware part whose state and test button it shows, or PART_COUNT for none. */
 static const enum machine_part parts[ACCEPT_STEPS] = {[ACCEPT_TOUCH] = PART_TOUCH,
                                                       [ACCEPT_PICTURE] = PART_COUNT,
                                                       [ACCEPT_WIDTH] = PART_PRINTER,
@@ -37,7 +37,7 @@ static const struct {
                              [ACCEPT_FAILED] = {MSG_ACCEPT_FAILED, "mark-red", TONE_RED},
                              [ACCEPT_SKIPPED] = {MSG_ACCEPT_SKIPPED, "minus", TONE_GREY}};
 
-/* ACCEPT_STEPS: all have a result. */
+/* Returns the first step without a result, or ACCEPT_STEPS if all have one. */
 static enum accept_step step_shown(const struct app *app)
 {
     int step = 0;
@@ -47,7 +47,8 @@ static enum accept_step step_shown(const struct app *app)
     return (enum accept_step)step;
 }
 
-/* Whether the kiosk has seen its own share of the step. The technician judges the rest. */
+/* Returns whether the part of this step that the kiosk can check by itself has succeeded. The
+ * technician judges the rest. */
 static bool can_pass(const struct app *app, enum accept_step step)
 {
     const struct machine *machine = &app->machine;
@@ -99,7 +100,7 @@ static const char *count_words(const struct canvas *canvas)
               TN(canvas, ACCEPT_STEPS - passed - failed));
 }
 
-/* NULL: the kiosk did not know the time. */
+/* Returns the text that says when the test was made, or NULL if the kiosk did not know the time. */
 static const char *when_words(const struct canvas *canvas)
 {
     const struct acceptance *acceptance = &canvas->app->acceptance;
@@ -168,9 +169,12 @@ static void put_step(const struct canvas *canvas, struct column *column)
     put_unsaved(canvas, column);
     if (parts[step] != PART_COUNT && machine_has(canvas->app, parts[step])) {
         struct row row = machine_row(canvas, parts[step]);
-        row.tag = (struct tag){.label = nullptr}; /* The step has no result yet. */
+        /* Hide the part's status tag, because the step has no result yet. */
+        row.tag = (struct tag){.label = nullptr};
         row.mark = nullptr;
-        if (step == ACCEPT_HEADPHONES) { /* The part is named after the speaker. */
+        /* The headphones step shares its hardware row with the loudspeaker, whose name is that
+         * row's title, so use the step's name instead. */
+        if (step == ACCEPT_HEADPHONES) {
             row.title = T(canvas, steps[step].name);
         }
         column_rows(column, &row, 1);
@@ -246,13 +250,17 @@ static bool prints(const struct app *app, struct arena *arena, struct slip_data 
 
 /* ---- answers ---- */
 
-/* A restart, a sound or an empty printer counts only for the step during which it happened. */
+/* Moves to the next step of the acceptance test, and forgets what the kiosk has observed. A
+ * restart, a played sound or a printer without paper counts only for the step during which it
+ * happened. */
 static void move_on(struct app *app, struct effects *effects)
 {
     app->acceptance.has_restarted = app->machine.had_no_paper = false;
     app->machine.sound = TRIAL_NONE;
     app_location_mutable(app)->page = 0;
-    app_location_mutable(app)->arg = (int)step_shown(app); /* another page, for double taps */
+    /* A new `arg` makes this count as another page, so that a double tap does not answer the next
+     * step. */
+    app_location_mutable(app)->arg = (int)step_shown(app);
     app_drop_page_slip(app, effects);
     effects_add(effects, &(struct effect){.kind = EFFECT_ACCEPTANCE});
 }
@@ -272,7 +280,8 @@ static void answer(struct app *app, enum accept_result result, struct effects *e
     move_on(app, effects);
 }
 
-/* ACCEPT_STEPS: all of them. */
+/* Clears the result of one step so that it is tested again, or of all steps if `step` is
+ * ACCEPT_STEPS. */
 static void redo(struct app *app, int64_t step, struct effects *effects)
 {
     struct machine *machine = &app->machine;

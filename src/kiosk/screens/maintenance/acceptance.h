@@ -5,7 +5,7 @@
 
 #include "kiosk/layout/canvas.h"
 
-/* The row of the screen `machine` that leads to it. */
+/* Makes the row that leads from the screen `machine` to the acceptance test. */
 struct row acceptance_row(const struct canvas *canvas);
 
 #endif

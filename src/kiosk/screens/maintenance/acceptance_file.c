@@ -23,7 +23,8 @@ static int64_t boot_of(const struct env *env)
     return env->boot ? env->boot(env->ctx) : 0;
 }
 
-/* The first digits of the system's id are enough. 0: it has none. */
+/* Returns a number that identifies this machine, made from the first digits of /etc/machine-id.
+ * Returns 0 if there is no id. */
 static int64_t machine_number(void)
 {
     constexpr int DIGITS = 8;
@@ -75,7 +76,9 @@ void acceptance_file_read(const char *dir, const struct env *env, struct accepta
                 is_of_other_machine || (str_equal(line, "machine") && number != machine_number());
         }
     }
-    if (is_of_other_machine) { /* The data folder of a broken kiosk moves into its replacement. */
+    /* Results from other hardware do not count. A broken kiosk's data folder may have been moved
+     * into its replacement. */
+    if (is_of_other_machine) {
         *out = (struct acceptance){.first = 0};
     }
     arena_fini(&arena);

@@ -7,9 +7,10 @@
 #include "base/env.h"
 #include "kiosk/app/machine_state.h"
 
-/* Without a readable file that was written on this machine, no step has a result. */
+/* Reads the acceptance test's results from the data folder `dir`. If the file is unreadable or was
+ * written on another machine, no step has a result. */
 void acceptance_file_read(const char *dir, const struct env *env, struct acceptance *out);
-/* Sets is_unsaved to whether it failed. */
+/* Writes the results to the file, and sets is_unsaved if that fails. */
 void acceptance_file_keep(const char *dir, const struct env *env, struct acceptance *acceptance);
 
 #endif

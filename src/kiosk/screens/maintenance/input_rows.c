@@ -27,7 +27,8 @@ size_t input_rows_make(const struct canvas *canvas, struct row *rows)
 {
     const struct sound_inputs *inputs = &canvas->app->machine.inputs;
     const struct sound_input *own = &inputs->items[0];
-    /* ALSA lists the default's card too, and cannot open it a second time. */
+    /* ALSA also lists the default input's card separately, and cannot open that card a second
+     * time. */
     bool is_default_open = own->name[0] == '\0' && own->state > INPUT_CLOSED;
     for (size_t i = 0; i < inputs->n; i++) {
         const struct sound_input *input = &inputs->items[i];

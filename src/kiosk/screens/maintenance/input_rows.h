@@ -4,7 +4,8 @@
 
 #include "kiosk/layout/chrome.h"
 
-/* Fills at most SOUND_INPUTS_MAX rows, and returns their number. */
+/* Fills `rows` with one row for each sound input, at most SOUND_INPUTS_MAX, and returns how
+ * many. */
 size_t input_rows_make(const struct canvas *canvas, struct row *rows);
 
 #endif

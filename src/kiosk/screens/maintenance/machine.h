@@ -5,9 +5,10 @@
 #include "kiosk/layout/canvas.h"
 #include "kiosk/screens/maintenance/finding.h"
 
-/* The part's state, with the button that tries it (ACT_TRY). */
+/* Returns the row that shows a hardware part's state, with the button that tests it (ACT_TRY). */
 struct row machine_row(const struct canvas *canvas, enum machine_part part);
-/* The kiosk's name where staff are told of its troubles; NULL: it has no number yet. */
+/* Returns the name by which fault reports to staff identify this kiosk, or NULL if the kiosk is not
+ * yet enrolled with the hub. */
 const char *machine_name(const struct canvas *canvas);
 
 #endif

@@ -38,7 +38,9 @@ void network_make_door(const struct canvas *canvas, struct row *out)
 
 struct words {
     enum tone tone;
-    enum msg says, remedy; /* remedy 0: there is nothing to do */
+    /* the message to show, and the advice for fixing the problem; remedy is 0 if there is nothing
+     * to do */
+    enum msg says, remedy;
 };
 
 static void put_banner(struct column *column, enum tone tone, const char *says, enum msg remedy)
@@ -159,7 +161,8 @@ static void put_facts(const struct canvas *canvas, struct column *column)
 
 /* ---- the list ---- */
 
-/* A tap names its network by this, because the list can be replaced while a finger is down. */
+/* Returns a hash of the network's name. A tap identifies its network by this hash instead of an
+ * index, because the list can be replaced while a finger is down. */
 static int64_t name_number(const struct wifi_name *name)
 {
     uint64_t hash = UINT64_C(14695981039346656037);
@@ -258,7 +261,8 @@ static void put_overview(const struct canvas *canvas, struct column *column)
         put_result(canvas, column);
     }
     if (network->result == JOIN_UNDER_WAY) {
-        return; /* The earlier connection is down meanwhile. */
+        /* Show no diagnosis during a join, because the earlier connection is down meanwhile. */
+        return;
     }
     put_diagnosis(canvas, column);
     if (!network->has_news) {
@@ -294,7 +298,8 @@ static bool is_on_page(const struct app *app, const char *page)
     return str_equal(app_location(app)->ref, page) && network_may_change(app);
 }
 
-/* Of a hidden network it is not known whether it has a password. */
+/* Returns whether the typed name or password is complete. A hidden network may have an empty
+ * password, because it is not known whether it needs one. */
 static bool is_complete(const struct app *app)
 {
     const struct wifi_join *draft = &app->network.draft;
@@ -399,7 +404,8 @@ static void key(struct app *app, uint32_t code, [[maybe_unused]] struct effects 
         }
     } else if (is_on_page(app, PAGE_NAME)) {
         text_type(draft->name.ssid, sizeof draft->name.ssid, WIFI_SSID_MAX, code);
-        /* A scanner that sends no Enter would type its code here, password and all. */
+        /* Reject a name that is really a Wi-Fi QR code. A scanner that sends no Enter would type
+         * the whole code here, including the password. */
         if (wifi_code_is_meant(draft->name.ssid)) {
             draft->name.ssid[0] = '\0';
             app_back(app);
@@ -411,7 +417,8 @@ static void key(struct app *app, uint32_t code, [[maybe_unused]] struct effects 
     }
 }
 
-/* The password of a code whose network was not found is kept for the one that is chosen. */
+/* Prepares network->draft for joining the chosen network. If a scanned Wi-Fi code named a network
+ * that was not found, its password is kept for the chosen one. */
 static void begin_draft(struct network *network, const struct wifi_network *chosen, bool is_hidden)
 {
     if (!network->is_scanned || chosen->security == WIFI_OPEN) {

@@ -1,5 +1,5 @@
-/* The offer to save what was just typed on a new card, or on the one in use. The
- * location's arg is CARD_DOOR once the visitor has said whether the door is her own. */
+/* Offers to save the details that were just typed on a new card, or on the card in use. The
+ * location's arg is CARD_DOOR once the visitor has said whether the address is their own. */
 #include "base/wipe.h"
 #include "core/i18n/msg/riders.h"
 #include "kiosk/app/card.h"
@@ -47,7 +47,8 @@ static const char *word_line(const struct canvas *canvas)
                                     card_part_words(canvas, canvas->app->visit.offer.parts));
 }
 
-/* Only a visitor who wants a card has to read its terms, on the next screen. */
+/* Adds the row that offers a card. The card's terms are on the next screen, so only a visitor who
+ * wants one has to read them. */
 void card_put_offer(const struct canvas *canvas, struct column *column)
 {
     struct row row = {.tap = {.id = "card.offer", .action = {ACT_GO, SCREEN_CARD_OFFER, ""}},
@@ -58,7 +59,8 @@ void card_put_offer(const struct canvas *canvas, struct column *column)
     column_rows(column, &row, 1);
 }
 
-/* The offer holds only what was typed in this visit. */
+/* Lists the contact details that the card would save. They are only those that the visitor typed
+ * during this visit. */
 static void put_details(const struct canvas *canvas, struct column *column)
 {
     static const int all[] = {CARD_SURNAME, CARD_FULL_NAME, CARD_PHONE, CARD_DOOR, CARD_CHILDREN};
@@ -92,7 +94,8 @@ static void put_details(const struct canvas *canvas, struct column *column)
     column_facts(column, FACTS_STACKED, facts, n);
 }
 
-/* She may have asked for help on a neighbour's behalf, so this comes before her consent. */
+/* Asks whether the typed address is the visitor's own. This comes before the consent to save it on
+ * a card, because the request may have been for a neighbour. */
 static void body_door(const struct canvas *canvas, struct column *column)
 {
     const struct fact door = {
@@ -157,7 +160,8 @@ static bool act(struct app *app, const struct action *action,
     return true;
 }
 
-/* The card that was to get the details may be dropped meanwhile. */
+/* Leaves the screen if there is nothing left to save, as when the card that was to get the details
+ * has been dropped. */
 static void follow(struct app *app, [[maybe_unused]] struct effects *effects)
 {
     if (app->visit.offer.parts == 0) {

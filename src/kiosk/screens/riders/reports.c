@@ -187,9 +187,9 @@ static struct banner without_reports(const struct canvas *canvas)
                            T(canvas, MSG_REPORTS_OFFLINE_LINE)};
 }
 
-/* Adds the row with which a visitor recovers the reports made with an earlier card. It is shown for
- * every card whose phone number is unconfirmed, so that it does not reveal whether that number had
- * a card before. */
+/* Adds the row with which a visitor recovers the requests made with an earlier card. It is shown
+ * for every card whose phone number is unconfirmed, so that it does not reveal whether that phone
+ * number had a card before. */
 static void put_confirmation(const struct canvas *canvas, struct column *column)
 {
     /* An SMS code proves only a phone number, not who the person is. So it is offered only for the
@@ -276,8 +276,8 @@ static const char *say_on_paper(const struct canvas *canvas, const struct card_e
                : TF(canvas, MSG_REPORTS_FILED, text_date(arena, canvas->lang, errand->at));
 }
 
-/* Fills in the printed list of open tickets, and returns false if there are none. The list has no
- * codes or ticket numbers, because it may be left lying about. */
+/* Fills in the printed list of the card's open tickets, and returns false if there are none. The
+ * list has no QR codes, short codes or ticket numbers, because it may be left lying about. */
 static bool fill_slip(const struct app *app, struct arena *arena, struct slip_data *out)
 {
     const struct canvas *canvas =
@@ -321,7 +321,7 @@ static void view(const struct app *app, struct canvas *canvas)
 }
 
 /* Asks the hub for the scanned card's tickets once each time the screen is opened. If the kiosk is
- * offline, the question waits until the hub can be reached. */
+ * offline, the query waits until the hub can be reached. */
 static void follow(struct app *app, struct effects *effects)
 {
     if (app_location(app)->arg != HAS_ASKED &&

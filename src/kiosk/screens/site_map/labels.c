@@ -54,7 +54,8 @@ bool labels_find_room(const struct map_labels *labels, struct map_label *label, 
             struct ink_point middle = {tried.place.x + x * step, tried.place.y + y * step};
             tried.box = labels_centre_box(labels->map, middle, w, h);
             int64_t away = squared_distance(nearest_point(tried.box, tried.place), tried.place);
-            /* The length of the line counts most, and then how far the label is off centre. */
+            /* The cost of a position is mostly the length of the joining line, and then how far the
+             * label is off centre. */
             int64_t cost = 16 * away + squared_distance(middle, tried.place);
             if (cost < best && away <= (int64_t)reach_px * reach_px &&
                 labels_have_room(labels, &tried)) {

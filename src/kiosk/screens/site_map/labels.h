@@ -8,7 +8,7 @@
 struct map_label {
     struct box box;
     struct ink_point place;
-    bool is_target; /* Two targets keep the gap that a finger needs. */
+    bool is_target; /* The label can be tapped. Two such labels keep the gap that a finger needs. */
 };
 
 struct map_labels {

@@ -1,5 +1,7 @@
-/* The location's ref is the ticket, its filter the item that is corrected, and its arg the page.
- * The form's own screens ask the question in between (kiosk/screens/forms/flow.h). */
+/* The screen on which a slip's holder corrects a ticket. The location's `ref` is the ticket number,
+ * its `filter` the item being corrected, and its `arg` an enum correction_page. Between choosing an
+ * item and checking it, the form's own screens ask for the new value
+ * (kiosk/screens/forms/flow.h). */
 #include "kiosk/screens/tickets/correction.h"
 
 #include <stdlib.h>
@@ -30,7 +32,7 @@ enum correction_page {
     PAGE_NEW_PHONE,
     PAGE_FORMER_PHONE
 };
-/* No question has this id. */
+/* The id of the list item for a remark. No question of a form has this id. */
 #define ITEM_REMARK "_remark"
 
 static struct ticket_reading read_ticket(const struct app *app, enum lang lang, struct arena *arena)
@@ -56,7 +58,9 @@ static struct ticket_reading read_ticket(const struct app *app, enum lang lang, 
         .arena = arena};
     struct ticket_view *view = &reading.view;
     view->is_request = ticket->kind == TICKET_REQUEST;
-    view->has_phone = view->has_phone && app->link.state != LINK_OFFLINE; /* The hub compares it. */
+    /* The phone number can be corrected only online, because the hub must compare the former
+     * number. */
+    view->has_phone = view->has_phone && app->link.state != LINK_OFFLINE;
     (void)str_copy(view->state, sizeof view->state, ticket->state);
     view->events_len = (size_t)ticket->events_n;
     view->events = arena_array(arena, view->events_len, sizeof *view->events);
@@ -76,7 +80,8 @@ static bool corrects_phone(const struct app *app)
     return str_equal(app_location(app)->filter, CORRECTING_PHONE);
 }
 
-/* Another slip may have been scanned since, or staff may have finished the work. */
+/* Finds the item that is being corrected. Returns false if another slip has been scanned since, or
+ * if the item can no longer be corrected because staff have finished with the ticket. */
 static bool find_item(const struct app *app, const struct ticket_reading *reading,
                       struct correction_item *out)
 {
@@ -158,7 +163,8 @@ static const char *explain_missing_phone(const struct canvas *canvas,
                                                    : nullptr;
 }
 
-/* The remark comes first if staff wait for her answer to a reply. */
+/* Lists what can be corrected. The remark comes first if staff are waiting for the visitor to
+ * answer their reply. */
 static void put_list(const struct canvas *canvas, struct column *column)
 {
     struct ticket_reading reading = read_ticket(canvas->app, canvas->lang, canvas->arena);
@@ -200,7 +206,8 @@ static void ask(struct app *app, const char *id)
     }
     correction_begin(&reading, &item, draft);
     size_t index = (size_t)(item.field - correction_find_form(&reading)->fields);
-    if (item.field->is_on_review || !reading.view.is_request) { /* The form might pass it by. */
+    /* Go straight to the question's page, because the form's normal flow might skip it. */
+    if (item.field->is_on_review || !reading.view.is_request) {
         form_go(app, form_find_page_of(draft, index), "");
     } else {
         draft->resume = (int)index + 1;
@@ -210,7 +217,8 @@ static void ask(struct app *app, const char *id)
 
 /* ---- the two phone numbers ---- */
 
-/* The former number is typed into the draft's first answer. */
+/* Returns the buffer for the phone number being typed on this page: the new one or the former one.
+ * The former one is kept in the draft's first answer. */
 static const char *get_typed(const struct app *app)
 {
     const struct draft *draft = &app->visit.draft;
@@ -227,7 +235,7 @@ static bool is_same_visit(const struct app *app)
            app->setup.now - made->answered_at < RENAME_VISIT_S - MINUTE_S;
 }
 
-/* Returns how high the title and the field are. */
+/* Draws the title and the phone number field, and returns their height. */
 static int put_phone_field(const struct canvas *canvas, struct box box)
 {
     const char *phone = get_typed(canvas->app);
@@ -337,7 +345,8 @@ static void put_check(const struct canvas *canvas, struct column *column)
     }
 }
 
-/* Returns the place on the trail of the last screen of this kind that is not a later page. */
+/* Returns the index in the screen history of the last visit to this screen. Of the correction
+ * screen, only its first page counts. */
 static int find_on_trail(const struct app *app, enum screen_id screen)
 {
     const struct trail *trail = &app->visit.trail;
@@ -349,7 +358,7 @@ static int find_on_trail(const struct app *app, enum screen_id screen)
     return at;
 }
 
-/* The ticket's page shows the answer. */
+/* Sends the correction. The ticket's page then shows the result. */
 static void send(struct app *app, struct effects *effects)
 {
     SCOPED_SECRET_ARENA arena = {};
@@ -371,7 +380,8 @@ static void send(struct app *app, struct effects *effects)
         intent.person.note_len = app->visit.note.ogg.len;
         note_add_words(&app->visit.note, &intent.person);
     }
-    if (corrects_phone(app)) { /* The next form of this visit must not offer the former number. */
+    /* The next form of this visit must not offer the former phone number. */
+    if (corrects_phone(app)) {
         keys_wipe(&app->visit.memo.contact, sizeof app->visit.memo.contact);
     }
     (void)str_copy(intent.move.ticket, sizeof intent.move.ticket, lookup->ticket.number);
@@ -469,7 +479,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     } else if (action->kind == ACT_SUBMIT && get_page(app) == PAGE_CHECK) {
         send(app, effects);
     } else {
-        /* A remark that she has begun waits for her, as long as she stays with the ticket. */
+        /* Keep a remark that the visitor has begun for this ticket. Any other draft is wiped on
+         * leaving the list. */
         if (action->kind == ACT_BACK && get_page(app) == PAGE_LIST &&
             !str_equal(app->visit.draft.ref, app_location(app)->ref)) {
             draft_wipe(&app->visit.draft);
@@ -479,7 +490,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     return true;
 }
 
-/* She may skip an optional question, and then there is nothing to check. */
+/* Handles a visitor who has skipped an optional question, which leaves the check page with nothing
+ * to show. */
 static void follow(struct app *app, struct effects *)
 {
     if (get_page(app) != PAGE_CHECK || corrects_phone(app)) {

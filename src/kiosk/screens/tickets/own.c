@@ -1,5 +1,6 @@
-/* A phone number, the code from a text, and that number's bookings and requests. The first two
- * pages also confirm a rider's card. */
+/* The screens on which a visitor types a phone number and the confirmation code sent to it by SMS,
+ * and then sees that phone number's bookings and requests. The first two screens are also used to
+ * confirm the phone number of a rider's card. */
 #include <string.h>
 
 #include "base/str.h"
@@ -56,7 +57,7 @@ static const char *trouble_words(const struct canvas *canvas)
     }
 }
 
-/* Returns how high the title and the field are. */
+/* Draws the page's title and its field for digits, and returns their height. */
 static int put_field(const struct canvas *canvas, struct box box, const struct digits_page *page)
 {
     int top = box.y;
@@ -209,7 +210,7 @@ const struct screen screen_own_code = {.name = "own_code",
 
 /* ---- the bookings ---- */
 
-/* The list shows what the visitor has just done on a booking's page. */
+/* Updates the list with the change that the visitor has just made on a booking's page. */
 static void load_list(struct app *app)
 {
     struct own_lookup *own = &app->visit.lookup.own;
@@ -290,7 +291,9 @@ static void body_list(const struct canvas *canvas, struct column *column)
                             T(canvas, MSG_OWN_OTHERS)};
     bool is_wide = canvas->app->style.orientation == LANDSCAPE;
     if (is_wide) {
-        column_banner(column, &others); /* The list then has the right column to itself. */
+        /* In a wide window the banner comes first, so that the list has the right column to
+         * itself. */
+        column_banner(column, &others);
     }
     if (n > 0) {
         column_rows(column, rows, n);
@@ -308,8 +311,8 @@ static void view_list([[maybe_unused]] const struct app *app, struct canvas *can
     chrome_column(canvas, rest, "list.own", T(canvas, MSG_MINE_TITLE), body_list);
 }
 
-/* The texted code proves the booking (lookup_find_claim). Unlike a slip that is shown, it checks
- * nobody in. */
+/* Opens the chosen booking. The SMS confirmation code serves as proof that it is the visitor's
+ * (lookup_find_claim). Unlike a scanned slip, this does not check the visitor in. */
 static bool act_list(struct app *app, const struct action *action, struct effects *effects)
 {
     struct own_lookup *own = &app->visit.lookup.own;

@@ -21,7 +21,8 @@
 #include "lib/ui/glance_facts.h"
 #include "service/public/short_code.h"
 
-/* Of a panel 1080 wide. The short code is a secret, so it is large only where no slip has it. */
+/* Sizes in pixels of a display 1080 wide. The short code, with which a ticket can be opened, is a
+ * secret, so it is shown large only if the visitor gets no slip with it. */
 constexpr int PAD_PX = 28;
 constexpr int CODE_PX = 144;
 constexpr int CODE_MODEST_PX = 80;
@@ -33,11 +34,13 @@ constexpr int QR_LEAST_TENTHS_MM = 450;
 
 struct result_card {
     const struct canvas *canvas;
-    struct event_cover cover; /* zeroed for a request, a confidential event and its twin */
+    /* zeroed for a request, a confidential event, and the ordinary event that disguises it */
+    struct event_cover cover;
     const char *title, *when_label, *when, *code, *code_use, *number, *scan_title, *scan;
-    const char *greeting;   /* It stands below the page's title, and may be NULL. */
-    bool needs_label;       /* The time would be misread without its label. */
-    int when_px, modest_px; /* The second is that of a code which the slip has too. */
+    const char *greeting; /* It stands below the page's title, and may be NULL. */
+    bool needs_label;     /* The time would be misread without its label. */
+    /* modest_px is the size of a short code that is also printed on the slip. */
+    int when_px, modest_px;
     struct fact facts[3];
     size_t facts_n;
     const char *party_of_one; /* the value of that fact, which a low card does without */
@@ -64,7 +67,8 @@ static void read_facts(const struct canvas *canvas, const struct series *event,
     struct slip_data slip = {};
     (void)submission_slip(canvas->app, canvas->arena, &slip);
     int32_t seats = submission->intent.book.seats;
-    /* A visitor who could have brought others is told that she has booked for one. */
+    /* Show the party size for several people. Also show it for one person if the event allows a
+     * larger party, so that the visitor notices having booked only one place. */
     bool is_party = seats > 1 || (seats == 1 && event != nullptr && !event->is_room &&
                                   event->bookable.party_max > 1 &&
                                   !series_is_discreet(canvas->app->setup.catalogue, event));
@@ -151,7 +155,8 @@ static struct result_card read_card(const struct canvas *canvas, const char *sca
     return card;
 }
 
-/* On a low screen the facts share a line, and the card does not explain its codes. */
+/* Shortens the card for a screen with little height: the facts share one line, and the explanations
+ * of the short code and the QR code are left out. */
 static void shorten(struct result_card *card)
 {
     const struct canvas *canvas = card->canvas;
@@ -174,7 +179,8 @@ static void shorten(struct result_card *card)
 
 typedef int part_put(const struct ui *ui, struct box box, const struct result_card *card);
 
-/* Puts the part in the middle of the box's height. Returns the height that it needs. */
+/* Draws one part of the card with `put`, centred vertically in the box. Returns the height that the
+ * part needs. */
 static int put_centred(const struct ui *ui, struct box box, part_put *put,
                        const struct result_card *card)
 {
@@ -242,7 +248,7 @@ static int put_code(const struct ui *ui, struct box box, const struct result_car
         {.utf8 = card->code_use, .type = TYPE_BODY},
     };
     shrink_to_line(ui, box.w, CODE_LEAST_PX, &texts[1]);
-    /* The code and its name are read as one line, as on the slip. */
+    /* The short code and its label are spoken as one line, as they are printed on the slip. */
     texts[0].is_part = texts[1].is_part = true;
     int height = put_texts(ui, box, ui->style->accent.tint, ALIGN_CENTRE, texts, 2);
     const char *digits = canvas->app->visit.submission.answer.code;
@@ -278,7 +284,8 @@ static int find_qr_least(const struct style *style)
     return max_int(style_mm(style, QR_LEAST_TENTHS_MM), style_px(style, QR_PX) * 3 / 4);
 }
 
-/* Returns the least height. It draws only if the box has that. */
+/* Draws the card for an upright screen, and returns the least height that it needs. It draws
+ * nothing if the box is shorter than that. */
 static int put_upright(const struct ui *ui, struct box box, const struct result_card *card)
 {
     const struct style *style = ui->style;
@@ -298,7 +305,8 @@ static int put_upright(const struct ui *ui, struct box box, const struct result_
         return least;
     }
     draw_rect(ui->list, box, style->radius_card_px, style->surface);
-    /* The event's part grows until its cover is square. */
+    /* Spare height first goes to the card's top section, which shows the event, until its cover is
+     * square. */
     int growth = cover_px > 0 ? max_int(cover_px - top, 0) : spare / 3;
     growth = growth < spare ? growth : spare;
     struct box event = box_cut_top(&box, top + growth);
@@ -318,7 +326,8 @@ static int put_upright(const struct ui *ui, struct box box, const struct result_
     return least;
 }
 
-/* The same in three columns: the cover, the event above the short code, and the QR code. */
+/* Draws the card for a wide window, in three columns: the cover, the event above the short code,
+ * and the QR code. Returns the least height that it needs. */
 static int put_wide(const struct ui *ui, struct box box, const struct result_card *card)
 {
     const struct style *style = ui->style;
@@ -377,8 +386,8 @@ bool result_card_show(const struct canvas *canvas, struct box rest,
     const struct layout below = {.box = box, .plan = COLUMN_FLOW, .columns = 1};
     const struct column run =
         column_run(canvas, &below, &(struct column){.is_measuring = true}, body);
-    /* The card is as high as the body lets it be. A wide one is no higher than its cover is wide.
-     */
+    /* The card takes the height that the body leaves. A wide card is no higher than its cover is
+     * wide. */
     box.h -= run.y - run.box.y + 2 * style->gap_px;
     if (put(&quiet.ui, box, &card) > box.h) {
         card.modest_px = CODE_LEAST_PX;

@@ -10,13 +10,13 @@
 bool result_card_show(const struct canvas *canvas, struct box rest,
                       const struct result_outcome *outcome, const char *scan, column_body *body);
 
-/* What has become of the slip. The button's room is kept while it is not shown, so that nothing
- * moves when the slip has come out. */
+/* The strip that tells the printing state of the slip. Room for the button is reserved while it is
+ * hidden, so that nothing moves when the slip has come out. */
 struct result_strip {
     const char *title, *line;
-    const struct button *button; /* NULL: it needs no room */
+    const struct button *button; /* NULL if no room has to be reserved for a button */
     bool has_button;
-    bool is_alert; /* The slip may not come out. */
+    bool is_alert; /* The slip might fail to print. */
 };
 int result_card_put_strip(const struct ui *ui, struct box box, const struct result_strip *strip);
 

@@ -15,7 +15,7 @@
 #include "kiosk/screens/tickets/result_keys.h"
 #include "kiosk/screens/tickets/result_words.h"
 
-/* All of its dates have their places. */
+/* Returns whether every date of the booking was accepted. */
 static bool is_whole(const struct intent_answer *answer)
 {
     int32_t i = 0;
@@ -52,8 +52,9 @@ struct result_outcome result_find_outcome(const struct submission *submission)
                                                   : MSG_RESULT_PROVISIONAL_FILED,
                                        MSG_RESULT_PROVISIONAL_HINT, "clock", true};
     default:
-        /* One that was stored first, and sent, has left its number. Of what was entered nothing is
-         * said: sealed, it goes to the hub like any other. */
+        /* The hint is only for a booking that never got a ticket. One that was stored and sent
+         * before its refusal leaves a ticket number behind. The page makes no claim about the
+         * entered data, which goes to the hub encrypted as for any other op. */
         return (struct result_outcome){MSG_RESULT_REFUSED,
                                        is_booking && answer->qr[0] == '\0' ? MSG_RESULT_REFUSED_HINT
                                                                            : MSG_COUNT,
@@ -156,7 +157,7 @@ bool result_has_little_height(const struct app *app)
     return app->style.orientation == LANDSCAPE || app->style.type_scale == SCALE_LARGE;
 }
 
-/* Tells the visitor what the kiosk has saved, when it sends that, and how she gets news. */
+/* Tells the visitor what the kiosk has saved, when it will be sent, and how to get news of it. */
 static void put_points(const struct canvas *canvas, struct column *column)
 {
     const struct submission *submission = &canvas->app->visit.submission;
@@ -187,7 +188,8 @@ void result_put_offline(const struct canvas *canvas, struct column *column)
     }
     struct banner banner = {TONE_YELLOW, "wifioff", T(canvas, MSG_RESULT_STORED_SAFE),
                             T(canvas, MSG_RESULT_STORED_HINT)};
-    /* The title may have said it already. */
+    /* If the page's title already says that the submission is stored, a low screen may drop this
+     * banner. */
     bool is_said = result_find_outcome(submission).title == MSG_RESULT_STORED;
     if (is_said && result_has_little_height(canvas->app)) {
         column_banner_if_room(column, &banner);
@@ -245,7 +247,8 @@ void result_put_instructions(const struct canvas *canvas, struct column *column,
     struct column trial = column_trial(column);
     column_space(&trial);
     column_text(&trial, &block);
-    /* She has read them before she sent the form. They may tighten the page, but add no other. */
+    /* The visitor has read these instructions before sending the form. They may make the page
+     * tighter, but must not add a page. */
     if (has_card || column->air == AIR_WIDE || column_page(&trial) == column_page(column)) {
         column_space(column);
         column_text(column, &block);

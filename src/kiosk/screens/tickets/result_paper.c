@@ -37,13 +37,16 @@ struct qr_panel result_make_panel(const struct canvas *canvas, bool is_tight)
         use = MSG_BY_PHONE_FOOTER_BOOKING;
     }
     use = result_find_wording(canvas->app)->is_unrated ? MSG_WORDING_SCAN : use;
-    /* The code and the number get the room first, because the slip also explains their use. */
+    /* If room is tight, leave out the line that explains the QR code and the ticket number, because
+     * the slip explains them too. */
     struct qr_panel panel = {.payload = answer->qr,
                              .caption = T(canvas, MSG_RESULT_NUMBER),
                              .number = number,
                              .line = is_tight ? NULL : T(canvas, use)};
-    /* The short code is a secret, so it is large only where no slip has it. It is the one to write
-     * down, so the number is always smaller. With keys, the top of the page has the code. */
+    /* The short code, with which the ticket can be opened, is a secret, so it is shown large only
+     * if no slip has it. The visitor should then write it down, so the ticket number is drawn
+     * smaller. When the kiosk is operated by keys, the short code is at the top of the page
+     * instead. */
     const char *code = short_code_show(canvas->arena, answer->code);
     if (code != nullptr && slip_is_missing(canvas->app)) {
         panel.caption = T(canvas, MSG_RESULT_SHORT);
@@ -72,7 +75,8 @@ struct box result_put_number_beside(const struct canvas *canvas, struct box *res
     struct qr_panel panel = result_make_panel(canvas, style->type_scale == SCALE_LARGE);
     panel.most_px = at.h;
     rest->w = at.x - rest->x;
-    /* Below a long banner in a low window, there is no room to say what the code is for. */
+    /* Below a long banner in a window with little height, there is no room for the line that
+     * explains the QR code. */
     struct ui quiet = widget_dry(&canvas->ui);
     if (widget_qr_panel(&quiet, (struct box){at.x, at.y, at.w, 0}, &panel) > at.h + style->gap_px &&
         !slip_is_missing(canvas->app)) {
@@ -120,7 +124,8 @@ struct button result_make_reprint(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
     bool is_large = app->style.type_scale == SCALE_LARGE;
-    /* Paper is what a visitor can put in; nobody is asked for it when something else is amiss. */
+    /* The button's label asks for paper only if the printer has run out of it, because a visitor
+     * cannot fix other faults. */
     bool was_out =
         slip_state(app) == PRINTER_JOB_WAITING && app->printer == PRINTER_OUT && !is_large;
     return (struct button){
@@ -152,7 +157,8 @@ bool result_has_good_slip(const struct app *app)
            !slip_is_old(app);
 }
 
-/* The slip as it is printed, with how that goes; false: none is. */
+/* Fills in a picture of the slip with its printing state. Returns false if no valid slip is being
+ * printed. */
 static bool paper_card(const struct canvas *canvas, struct slip_card *out)
 {
     const struct app *app = canvas->app;
@@ -168,7 +174,7 @@ static bool paper_card(const struct canvas *canvas, struct slip_card *out)
         .title = T(canvas, words.title),
         .line = slip_news_line(canvas, words),
         .button = result_can_reprint(app) && !result_has_little_height(app) ? again : NULL,
-        /* The picture has room for one language. */
+        /* The picture of the slip has room for the station's name in one language only. */
         .station = arena_strndup(canvas->arena, data.station, strcspn(data.station, "\n")),
         .moment = data.printed_at,
         .what = data.title,
@@ -211,7 +217,7 @@ void result_put_slip(const struct canvas *canvas, struct column *column)
     if (canvas->app->visit.submission.job == 0 || result_is_slip_in_heading(canvas->app)) {
         return;
     }
-    /* Where a page has room for more than words. */
+    /* Show a picture of the slip if the page has room for more than text. */
     if (result_has_air(canvas, column) && !column_is_narrow(column) &&
         !result_offers_card(canvas->app) && paper_card(canvas, &card)) {
         put_paper(column, &card);

@@ -10,7 +10,9 @@ const char *submission_title(const struct app *app, enum lang lang)
 {
     const struct intent *intent = &app->visit.submission.intent;
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
-    if (app->visit.submission.is_recalled) { /* it may be another station's */
+    /* A ticket that was looked up again, rather than just submitted, may belong to another
+     * station. */
+    if (app->visit.submission.is_recalled) {
         struct text told = lookup_programme(app->setup.catalogue, ticket->kind,
                                             ticket->view.programme, &ticket->title);
         return text_is_empty(told) ? text_get(lang, MSG_TICKET_UNLISTED) : text_in(told, lang);

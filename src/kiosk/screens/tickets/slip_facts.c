@@ -15,7 +15,8 @@ void slip_facts_fill(const struct canvas *canvas, const struct listed_facts *fac
     for (size_t i = 0; i < facts->n; i++) {
         const struct fact_row *row = facts->all[i].row;
         struct slip_field field = {T(canvas, row->label), canvas_text(canvas, facts->all[i].text)};
-        /* These three have inspection ids of their own. */
+        /* The facts "where", "bring" and "cost" go into fields of their own, because each has its
+         * own id in the slip's display list, by which it can be inspected. */
         if (str_equal(row->key, "where")) {
             field.text = slip_place_words(canvas->arena, canvas->lang, facts->all[i].text);
             out->where = field;

@@ -9,7 +9,8 @@
 #include "core/i18n/msg/riders.h"
 #include "features/riders/card_errands.h"
 
-/* The hub has the last word (service/staff_api/rider.c), so a wrong guess here shows nothing. */
+/* Predicts whether the card may list this ticket. The hub makes the real decision
+ * (service/staff_api/rider.c), so a wrong guess here reveals nothing. */
 static bool can_be_listed(const struct app *app)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
@@ -26,7 +27,8 @@ static bool can_be_listed(const struct app *app)
            booking_is_current(booking_status_of(ticket->state));
 }
 
-/* A card's rows have no ticket numbers, because a finder of the card must not learn them. */
+/* Returns whether the card already lists this ticket. It cannot compare ticket numbers: a card's
+ * rows have none, because a finder of the card must not learn them. */
 static bool is_listed(const struct rider *rider, const struct ticket_view *view)
 {
     for (size_t i = 0; i < rider->bookings_n; i++) {
@@ -43,7 +45,8 @@ static bool is_listed(const struct rider *rider, const struct ticket_view *view)
     return false;
 }
 
-/* A card shows less than the slip, but more than a ticket's number, so the slip is needed. */
+/* Returns whether to offer adding the ticket to the card. That needs the slip as proof, because a
+ * card reveals more than a typed ticket number does. */
 static bool is_offered(const struct app *app)
 {
     const struct visit *visit = &app->visit;

@@ -22,7 +22,8 @@ static struct desk_phone find_phone(const struct canvas *canvas)
 {
     const struct lookup *lookup = &canvas->app->visit.lookup;
     const struct lookup_home *home = &lookup->home;
-    /* The hub numbers the slips of every desk, so such a number names no station. */
+    /* The hub issues the ticket numbers for every station's staff desk, so a ticket number issued
+     * by the hub does not identify a station. */
     bool is_unknown = lookup->state == LOOKUP_PROVEN_ONLY &&
                       number_enrolment(lookup->ticket.number) == NUMBER_OF_HUB;
     return !home->is_elsewhere && !is_unknown

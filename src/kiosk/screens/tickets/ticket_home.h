@@ -5,12 +5,15 @@
 
 #include "kiosk/layout/chrome.h"
 
-/* As desk_phone_say, for the ticket's own station. */
+/* Like desk_phone_say, but returns the phone number of the station that issued the looked-up
+ * ticket. */
 const char *ticket_say_phone(const struct canvas *canvas, const char *before);
-/* As promise_text_figure. */
+/* Like promise_text_figure, returns the message that staff do not yet know of a request, but with
+ * the phone and hours of the station that issued the ticket. */
 struct readout ticket_tell_untold(const struct canvas *canvas, bool is_unreached);
 
-/* These two do nothing for a ticket of the kiosk's own station. */
+/* These add the details of the station that issued the looked-up ticket to the page, or to its
+ * reprinted slip. They do nothing for a ticket of the kiosk's own station. */
 void ticket_put_home(const struct canvas *canvas, struct column *column);
 void ticket_fill_home(const struct canvas *canvas, struct slip_data *out);
 

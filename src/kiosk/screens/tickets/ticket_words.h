@@ -5,13 +5,14 @@
 
 #include "kiosk/layout/chrome.h"
 
-/* Its action is ACT_WRITE, which ticket_words_begin carries out. */
+/* Makes the button for adding a remark. Its action is ACT_WRITE, which ticket_words_begin carries
+ * out. */
 struct button ticket_words_button(const struct canvas *canvas, enum button_kind kind);
 void ticket_words_put_button(const struct canvas *canvas, struct column *column);
 
-/* Whether the visitor's last move has added words to this ticket. */
+/* Returns whether the visitor's last action added a remark to this ticket. */
 bool ticket_words_were_stored(const struct app *app);
-/* Shows the verdict on the words that were just sent. */
+/* Shows the verdict on the remark that was just sent. */
 void ticket_words_put_outcome(const struct canvas *canvas, struct column *column);
 
 #endif
