@@ -4,7 +4,7 @@
 
 #include "hub/route/route.h"
 
-/* NULL ends it. */
+/* Pointers to the hub's lists of routes, ending with NULL. */
 extern const struct route *const route_table[];
 
 #endif

@@ -1,5 +1,5 @@
-/* Carries the calls of other systems (service/api/api.h) through the hub's threads, and limits how
- * often they may come. */
+/* Routes the HTTP API calls of other systems (service/api/api.h) through the hub's threads, and
+ * limits their rate. */
 #include <pthread.h>
 #include <stdlib.h>
 
@@ -18,18 +18,19 @@
 #define FIGURES "/figures"
 
 enum {
-    /* Calls a second, after a burst of RATE_BURST. */
+    /* The rates are in calls per second, after an initial burst of RATE_BURST calls. */
     CLIENT_RATE = 50,
     KEY_RATE = 10,
     FIGURES_KEY_RATE = 1,
     TOO_OFTEN_RETRY_S = 1,
     BUSY_RETRY_S = 5,
-    /* A body up to this size is read, so that its refusal is JSON too. */
+    /* Bodies up to this size are read, so that a body that is too large can still be refused in
+     * JSON. */
     READ_BODY_MAX = 4 * API_BODY_MAX,
 };
 
 struct api_state {
-    pthread_mutex_t lock; /* protects the two rates */
+    pthread_mutex_t lock; /* protects the two rate limiters */
     struct rate clients, keys;
     struct key_cache *figures;
 };
@@ -49,7 +50,8 @@ static void close_state(void *ctx)
     pthread_mutex_destroy(&state->lock);
 }
 
-/* A rate gains one token a second, so it gets a clock that runs faster. */
+/* Takes one token from the caller's rate limit. A `struct rate` gains one token per second, so it
+ * is given a clock that runs `per_second` times as fast. */
 static bool take_token(struct route_call *route, struct rate *rate, uint64_t who, int per_second)
 {
     struct api_state *state = route->ctx;
@@ -179,11 +181,12 @@ static enum route_next answer_description([[maybe_unused]] const struct route *r
 
 static const struct route_service service = {
     .name = "api", .open = open_state, .close = close_state, .answer_busy = answer_busy};
-/* Counting can take seconds, and no other call should wait behind it. */
+/* The statistics endpoint has its own route service, because computing statistics can take seconds
+ * and no other API call should wait for it. */
 static const struct route_service counting = {
     .name = "api figures", .open = open_state, .close = close_state, .answer_busy = answer_busy};
 
-/* Every method gets through, so that a wrong one is refused in JSON. */
+/* Every HTTP method reaches the API's handler, so that a wrong one is refused in JSON. */
 #define CALLS                                                                                      \
     .allow = "GET, HEAD, POST, PUT, PATCH, DELETE", .body_max = READ_BODY_MAX,                     \
     .work_size = sizeof(struct api_call), .arrive = arrive, .read = read_call, .change = change,   \

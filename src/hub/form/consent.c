@@ -1,4 +1,5 @@
-/* The consent of a web form, and its question for each outside reader. */
+/* Writes a web form's privacy consent, and a yes or no question for each outside party that would
+ * read the data. */
 #include "core/i18n/msg/privacy.h"
 #include "features/consent/form.h"
 #include "hub/form/fields.h"

@@ -1,4 +1,5 @@
-/* Further dates on the form of a booking: a tick for each, and buttons that tick a series. */
+/* Offers further dates on a booking form: a checkbox for each date, and buttons that tick a whole
+ * run of dates. */
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 #include "hub/form/fields.h"
@@ -12,7 +13,8 @@ static const char *name_tick(const struct intake *intake, const struct session_i
     return session_id_parse(info->id, &ref) ? phone_in_name_date(&intake->call, ref.day) : "";
 }
 
-/* conditions.js shows the button, and ticks exactly the dates that it names. */
+/* Writes a button that ticks a whole run of dates at once. It is hidden until conditions.js shows
+ * it, and that script ticks exactly the checkboxes whose names the button lists. */
 static void put_button(struct intake *intake, const struct agenda *agenda,
                        const struct session_info *first)
 {
@@ -31,7 +33,8 @@ static void put_button(struct intake *intake, const struct agenda *agenda,
                label, names);
 }
 
-/* A phone's form books its own date in any case, so it has a button only for that weekday. */
+/* Writes the buttons that tick all dates, or all dates on one weekday. On a resident's phone the
+ * form always books the session `booked`, so only that session's weekday gets a weekday button. */
 static void put_buttons(struct intake *intake, const struct agenda *agenda, const char *booked)
 {
     struct html *html = &intake->html;

@@ -1,4 +1,5 @@
-/* The inputs of a telephone form. Each has its label above it and its error below it. */
+/* Writes the inputs of the booking and request forms that staff fill in for a caller, and residents
+ * on their own phones. Each input has its label above it and its error below it. */
 #include "hub/form/fields.h"
 
 #include <string.h>
@@ -19,7 +20,8 @@ const char *intake_value(const struct intake *intake, const char *name)
 static struct web_field describe(struct intake *intake, const struct intake_field *field)
 {
     struct html *html = &intake->html;
-    /* A kiosk has no mark for an optional question, so many hints say it. */
+    /* Do not add "optional" if the hint already says it. Many hints do, because a kiosk has no such
+     * mark. */
     bool is_said = field->hint != nullptr &&
                    strstr(field->hint, text_get(html->lang, MSG_FORM_OPTIONAL_IN_HINT)) != nullptr;
     const char *optional =
@@ -32,7 +34,7 @@ static struct web_field describe(struct intake *intake, const struct intake_fiel
         .beside = html_format(html, "%s%s", html_some(html, "<small>%s</small>", optional),
                               html_some(html, "<small>%s</small>", field->hint)),
         .box = html_attribute(html, "data-if", field->shown_if)};
-    /* The first wrong field gets the focus. */
+    /* The first field with an error gets the focus. */
     out.more = html_attributes(html, "%a%a", field->more,
                                html_flag(out.error != nullptr && !intake->has_focus, "autofocus"));
     intake->has_focus = intake->has_focus || out.error != nullptr;

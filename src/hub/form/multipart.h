@@ -1,4 +1,5 @@
-/* Takes a form with files apart, so that its other fields can be handled as an ordinary form. */
+/* Splits a multipart form into its files and its other fields, which can then be handled as an
+ * ordinary form. */
 #ifndef HUB_FORM_MULTIPART_H
 #define HUB_FORM_MULTIPART_H
 
@@ -13,12 +14,14 @@ struct multipart_limits {
 };
 
 struct multipart {
-    struct buf fields; /* all but the files, encoded like an ordinary form; the caller wipes it */
-    struct upload files[MULTIPART_FILES_MAX]; /* in the request's body */
+    /* all fields except the files, encoded like an ordinary form; the caller wipes it */
+    struct buf fields;
+    struct upload files[MULTIPART_FILES_MAX]; /* the files, which point into the request's body */
     size_t n;
 };
 
-/* False: the form is empty or beyond the limits. A file field that was left empty is no file. */
+/* Parses a multipart body. Returns false if the form is empty or exceeds the limits. A file field
+ * that was left empty is ignored. */
 bool multipart_parse(const char *body, size_t len, const struct multipart_limits *limits,
                      struct multipart *out);
 

@@ -12,8 +12,9 @@ void photo_field_begin(struct html *html, enum msg legend, size_t count, int meg
         count, PHOTO_SIDE_PX, PHOTO_KEPT_PIXELS, html_say(html, MSG_PHOTOS_UNREADABLE),
         html_say(html, MSG_PHOTOS_FULL, count), html_say(html, legend),
         html_say(html, MSG_PHOTOS_AT_MOST, count));
-    /* photos.js makes its tiles from this, and hides the plain fields. Chrome on Android 14 offers
-     * the camera only with `capture`, and then nothing else, so each has a tile. */
+    /* photos.js builds its tiles from this list, and hides the plain fields. Chrome on Android 14
+     * offers the camera only with `capture`, and then nothing else, so the gallery and the camera
+     * each have a tile. */
     html_write(html,
                "<ul class=\"photos\" hidden><li class=\"adding\"><label class=\"add\">%s%s"
                "<input type=\"file\" accept=\"image/*\" multiple></label></li>"

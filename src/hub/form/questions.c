@@ -33,7 +33,8 @@ static const char *name_part(const struct intake *intake, const struct field *fi
                          arena_printf(intake->call.arena, "%s.%s", kind, option->id));
 }
 
-/* The condition for intake.js that holds while this option is chosen. */
+/* Returns the `data-if` condition that is true while this option is chosen. The page's script uses
+ * it to show or hide an element. */
 static const char *if_chosen(const struct intake *intake, const struct field *field,
                              const struct option *option)
 {
@@ -237,7 +238,8 @@ static void put_sides(struct intake *intake, const struct field *field, const ch
     intake_end_select(intake, name);
 }
 
-/* Writes the labels as suggestions, and returns the attributes of the input that offers them. */
+/* Writes the labels of the estates' places as a datalist of suggestions, and returns the attributes
+ * that attach it to an input. */
 static struct attributes put_labels(struct intake *intake, const struct field *field)
 {
     struct html *html = &intake->html;
@@ -314,7 +316,8 @@ static void put_place(struct intake *intake, const struct field *field, struct i
 
 /* ---- the form ---- */
 
-/* conditions.js shows the buttons, each of which adds its words to the box. */
+/* Writes hidden buttons with stock phrases. conditions.js shows them, and each adds its phrase to
+ * the text box. */
 static void put_phrases(struct intake *intake, const struct form_question *question,
                         const char *name)
 {
@@ -343,7 +346,8 @@ static void put_text_box(struct intake *intake, const struct form_question *ques
     }
 }
 
-/* The clerk can type while the caller speaks. */
+/* Returns whether the field gets the initial focus. The first field of a staff form does, so that
+ * staff can type while the caller speaks. */
 static bool takes_focus(const struct phone_in *call, const struct field *field)
 {
     return call->member != nullptr && call->kind != nullptr && call->kind->visitors != 0 &&
@@ -366,7 +370,8 @@ void intake_put_answer(struct intake *intake, const struct field *field)
         put_options(intake, &question, field, as);
         break;
     case FIELD_TEXT:
-        /* The next user of the browser must not be offered an answer about a child's health. */
+        /* Turn autocomplete off for an event's questions, so that the browser's next user is not
+         * offered an answer about a child's health. */
         as.more = call->series != nullptr ? ATTRIBUTES(" autocomplete=\"off\"")
                                           : html_flag(takes_focus(call, field), "autofocus");
         put_text_box(intake, &question, as);
@@ -400,7 +405,8 @@ void intake_put_addition(struct intake *intake, enum msg label)
                                        .is_optional = true});
 }
 
-/* Without a script the question is always shown, so a line says when it counts. */
+/* Opens the wrapper of a conditional question. Without JavaScript the question is always shown, so
+ * a line says when it applies. */
 static void begin_condition(struct intake *intake, const struct field_condition *condition)
 {
     struct html *html = &intake->html;
@@ -440,7 +446,8 @@ static void put_urgencies(struct intake *intake)
     }
 }
 
-/* The screens call an amenity broken only if it was chosen here. Typed words are never guessed. */
+/* Asks which amenity the report is about. Screens show an amenity as broken only if it was chosen
+ * here; it is never guessed from typed words. */
 static void put_amenities(struct intake *intake)
 {
     const struct phone_in *call = &intake->call;

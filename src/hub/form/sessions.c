@@ -92,7 +92,7 @@ static void put_offers(struct intake *intake, const struct facts *usual,
     (is_list ? intake_end_select : intake_end_group)(intake, field.name);
 }
 
-/* What the timetable of at least one of the offered sessions allows. */
+/* The options that at least one of the offered sessions allows. */
 struct choices {
     int32_t party_max;
     bool asks_length;
@@ -111,7 +111,8 @@ static void add_choices(struct choices *choices, const struct series *series)
     }
 }
 
-/* The form sends minutes, because a slot can have another length on another date. */
+/* Asks for the booking's length. The form sends minutes rather than a number of time slots, because
+ * a slot's length can differ between dates. */
 static void put_lengths(struct intake *intake, const struct choices *choices)
 {
     struct html *html = &intake->html;
@@ -149,7 +150,8 @@ static void put_amount(struct intake *intake, const char *name, enum msg label, 
     intake_end_select(intake, name);
 }
 
-/* A further child's field is hidden while the party is smaller. */
+/* Writes a name field for each of up to `most` children. A field stays hidden while the chosen
+ * number of people is too small to need it. */
 static void put_children(struct intake *intake, int32_t most)
 {
     struct html *html = &intake->html;
@@ -169,7 +171,8 @@ static void put_children(struct intake *intake, int32_t most)
     }
 }
 
-/* The questions appear once their consent is ticked. A phone's form.js keeps no draft of them. */
+/* Writes the event's own questions, which appear once their consent box is ticked. On a phone,
+ * form.js saves no draft of the answers. */
 static void put_event_questions(struct intake *intake)
 {
     struct html *html = &intake->html;
@@ -196,7 +199,8 @@ static void put_event_questions(struct intake *intake)
     html_write(html, "</div>\n");
 }
 
-/* A question that a new timetable has made needless stays while its answer has an error. */
+/* Writes the questions about the number of people and the booking's length. A question that a new
+ * timetable has made needless is still shown while its answer has an error. */
 static void put_party(struct intake *intake, const struct choices *choices)
 {
     struct html *html = &intake->html;
@@ -237,7 +241,8 @@ static void put_party(struct intake *intake, const struct choices *choices)
     }
 }
 
-/* The error belongs to no one session's times. */
+/* Writes the error of the time slot question separately, because it belongs to no single session's
+ * list of slots. */
 static void put_turn_error(struct intake *intake)
 {
     html_write(&intake->html, "%s",
@@ -269,7 +274,8 @@ void intake_put_sharer(struct intake *intake)
     intake_put_choice(intake, PHONE_IN_SHARER, nullptr, html_say(html, MSG_LIMIT_SHARER),
                       html_say(html, MSG_LIMIT_SHARER_LINE));
     html_write(html, "</div>");
-    /* A further child has a name of its own, and the same parent. */
+    /* Ask for the name of the other person who shares the phone number, except at a children's
+     * event, where a further child has its own name field and the same parent. */
     if (series->contact.name != NAME_NONE && !series->is_collected) {
         intake_put_input(
             intake, (struct intake_field){.name = PHONE_IN_SHARER_NAME,
@@ -281,7 +287,8 @@ void intake_put_sharer(struct intake *intake)
     }
 }
 
-/* Once an hour of a room is chosen, only the hours of its day are offered. Returns their number. */
+/* If the form already has a chosen time for the room, removes the times on all other days from
+ * `all`. Returns the number of times that remain. */
 static size_t keep_chosen_day(struct intake *intake, struct session_offer *all, size_t n)
 {
     struct session_ref chosen;

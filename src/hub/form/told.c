@@ -7,7 +7,8 @@
 #include "features/emergency/police_text.h"
 #include "service/public/ticket.h"
 
-/* Returns the first warning of an answer that anybody may read. */
+/* Returns the first warning that the form attaches to an option chosen in the request. Private
+ * answers are not examined. */
 static struct text find_warning(const struct ticket_reading *reading, const json_t *answers)
 {
     const struct request_kind *kind = reading->kind;

@@ -1,11 +1,11 @@
-/* The question of a booking's time within its session. */
+/* Asks for a booking's time slot within its session. */
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 #include "features/booking/free_turns.h"
 #include "hub/form/fields.h"
 
-/* Lists the sizes of party that fit at that time, as a condition for conditions.js. Returns NULL if
- * all do. */
+/* Lists the party sizes that fit into the time slot `at`, as a condition for conditions.js. Returns
+ * NULL if all sizes fit. */
 static const char *list_sizes(struct html *html, const struct taken_turns *taken,
                               struct turn_seeker seeker, instant at)
 {

@@ -148,7 +148,8 @@ void html_table_end(struct html *html)
     html_write(html, "</tbody></table>\n");
 }
 
-/* Without an id, the label encloses the control. */
+/* Opens a field and writes its label. If the field has no id, the label element encloses the
+ * control. */
 static void begin_field(struct html *html, const struct web_field *field)
 {
     const char *classes = add_classes(html, "field", field->classes);
@@ -203,7 +204,8 @@ void html_input(struct html *html, struct web_field field)
                            html_attribute(html, "value", field.value), field.more));
 }
 
-/* A browser drops the newline that follows the tag, and so keeps one that begins the value. */
+/* Writes a textarea. A browser drops a newline directly after the tag, so an extra one is written
+ * if the value begins with a newline. */
 void html_textarea(struct html *html, struct web_field field)
 {
     bool begins_with_newline = field.value != nullptr && field.value[0] == '\n';

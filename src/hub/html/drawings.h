@@ -1,6 +1,7 @@
-/* The shipped covers and scenes, as SVG. Staff pages get one at COUNTER_ROOT "/covers/NAME.svg" or
- * COUNTER_ROOT "/scenes/NAME.svg", without a login, and phones at the same path below their
- * station's address. Proxies pass on both. A browser may keep a drawing for a week. */
+/* Serves the shipped cover and scene drawings as SVG. Staff pages get one at COUNTER_ROOT
+ * "/covers/NAME.svg" or COUNTER_ROOT "/scenes/NAME.svg", without a login, and phones at the same
+ * path below their station's address. Reverse proxies forward both paths. A browser may cache a
+ * drawing for a week. */
 #ifndef HUB_HTML_DRAWINGS_H
 #define HUB_HTML_DRAWINGS_H
 

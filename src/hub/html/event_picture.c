@@ -15,7 +15,8 @@ static void put_part(struct html *html, const char *part, const char *icon, cons
     }
 }
 
-/* The main facts have only their icon, and the others their label too. */
+/* Writes the event's facts for the poster. The main facts get only an icon, and the others also a
+ * label. */
 static void put_facts(struct html *html, const struct description *event)
 {
     put_part(html, "when", nullptr, event->lines[0].value);

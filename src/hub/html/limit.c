@@ -23,7 +23,8 @@ struct attributes html_limit_words(struct html *html)
     return html_attribute(html, "data-shorten", html_say(html, MSG_LENGTH_TOO_LONG, "#1", "#2"));
 }
 
-/* A quotation mark in a text is escaped, so only an attribute can match. */
+/* Returns whether the page has a text box with a length limit, by searching its HTML for the
+ * attribute. Quotation marks in text are escaped, so only a real attribute can match. */
 bool html_has_limit(const struct html *html)
 {
     return html->out.data != nullptr &&

@@ -10,12 +10,13 @@
 
 constexpr int SAY_VALUES_MAX = 9;
 
-/* How far a format has been read. */
+/* The HTML context at the current position in a format string, which decides how a value is
+ * escaped. */
 struct format_place {
     bool is_in_tag;
     const char *quoted; /* where the value of the open attribute begins, or NULL */
-    bool is_address;    /* That attribute holds an address. */
-    bool is_plain;      /* The output is an address and not HTML. */
+    bool is_address;    /* The open attribute holds a URL. */
+    bool is_plain;      /* The output is a plain URL, not HTML. */
 };
 
 struct html_value html_value_string(const char *string)
@@ -78,7 +79,8 @@ static void put_escaped(struct buf *out, const char *text)
     }
 }
 
-/* Browsers ignore spaces and control characters in a scheme, so anything before a colon counts. */
+/* Returns whether the address has no scheme or an allowed one. Browsers ignore spaces and control
+ * characters in a scheme, so any text before a colon is treated as a scheme. */
 static bool has_safe_scheme(const char *address)
 {
     static const char *const safe[] = {
@@ -102,7 +104,8 @@ static bool names_address(const char *format, const char *quote)
     return false;
 }
 
-/* `at` is the value's place in the format. */
+/* Writes one value, escaped for its context. `at` points to the value's placeholder in the
+ * format. */
 static void put_value(struct html *html, const struct format_place *place, const char *at,
                       const struct html_value *value)
 {

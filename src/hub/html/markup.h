@@ -24,30 +24,37 @@
 
 #define COUNTER_TOKEN_SIZE 33
 
-/* A page that is being written. */
+/* A piece of HTML that is already escaped. `struct html`, below, is a page that is being
+ * written. */
 struct markup {
     const char *html;
 };
 
 struct html {
     struct arena *arena;
-    struct store *store; /* reads */
+    struct store *store; /* used only for reading */
     enum lang lang;
     instant now;
-    char token[COUNTER_TOKEN_SIZE];    /* against forms of other pages */
-    const struct draft_author *author; /* whose drafts the forms show (hub/web/drafts/drafts.h) */
-    const char *query;                 /* what the page's address needs after its path, or NULL */
-    const char *station; /* of a staff page whose reader has a choice of stations, or NULL */
-    /* The buttons for the staff pages that have no tab, and belong to the open one. */
+    /* the CSRF token, which rejects forms sent from other pages */
+    char token[COUNTER_TOKEN_SIZE];
+    /* the staff member whose unsent drafts fill the forms (hub/web/drafts/drafts.h) */
+    const struct draft_author *author;
+    /* the query string that the page's URL needs after its path, or NULL */
+    const char *query;
+    /* the selected station, on a staff page whose reader can choose one; else NULL */
+    const char *station;
+    /* Buttons that lead to related staff pages, which have no tab of their own and belong to the
+     * open tab. */
     struct markup related;
     struct buf out;
 };
 
-/* Zeroed, these two and struct markup are empty. */
+/* HTML attributes that are already escaped. A zeroed value is empty, as it is for struct encoded
+ * and struct markup. */
 struct attributes {
-    const char *html; /* each begins with a space */
+    const char *html; /* each attribute begins with a space */
 };
-/* A part of an address that is percent-encoded already, such as a path with its query. */
+/* A part of a URL that is already percent-encoded, such as a path with its query. */
 struct encoded {
     const char *text;
 };
@@ -56,37 +63,43 @@ struct encoded {
 #define ATTRIBUTES(literal) ((struct attributes){"" literal})
 #define ENCODED(text) ((struct encoded){(text)})
 
-/* Appends to the page. */
+/* Appends formatted HTML to the page, escaping each value for its place in the format. */
 #define html_write(html, ...) html_write_values((html), HTML_CHECKED(__VA_ARGS__))
-/* Returns a struct markup in the page's arena. */
+/* Formats HTML as html_write does, but returns it as a struct markup in the page's arena. */
 #define html_format(html, ...) html_format_values((html), HTML_CHECKED(__VA_ARGS__))
-/* The same, but empty if the first value is: html_some(html, "<small>%s</small>", hint). */
+/* Like html_format, but the result is empty if the first value is empty: html_some(html,
+ * "<small>%s</small>", hint). */
 #define html_some(html, ...) html_some_values((html), HTML_CHECKED(__VA_ARGS__))
 /* Returns a struct attributes: html_attributes(html, " id=\"%s\" required", id). */
 #define html_attributes(html, ...) html_attribute_values((html), HTML_CHECKED(__VA_ARGS__))
-/* Returns an address as a string, with its parts encoded as in a link. */
+/* Formats a URL and returns it as a string. The values are percent-encoded as in a link. */
 #define html_address(arena, ...) html_address_values((arena), HTML_CHECKED(__VA_ARGS__))
 
-/* ` name="value"`, or nothing if the value is NULL or empty. The name is a literal. */
+/* Returns the attribute ` name="value"`, or nothing if the value is NULL or empty. The name must be
+ * a string literal. */
 #define html_attribute(html, name, value)                                                          \
     html_attribute_unless_empty((html), " " name "=\"%s\"", (value))
-/* ` name` if it is set. The name is a literal. */
+/* Returns the boolean attribute ` name` if `is_set`, or else nothing. The name must be a
+ * literal. */
 #define html_flag(is_set, name) ((struct attributes){(is_set) ? " " name : ""})
 
 /* Returns a message in the page's language, with strings or integers for its placeholders. */
 #define html_say(html, ...) html_say_values((html), HTML_VALUES(__VA_ARGS__))
-/* Returns the message of a group by its last word, or the word if there is no such message. */
+/* Returns the translated message whose key is made of `group` and `word`, or `word` itself if there
+ * is no such message. */
 const char *html_say_word(const struct html *html, const char *group, const char *word);
 
-/* html_cut takes what was written since the mark out of the page, and returns it. */
+/* html_mark returns the current position in the page. html_cut removes everything written since
+ * that position, and returns it. */
 size_t html_mark(const struct html *html);
 struct markup html_cut(struct html *html, size_t mark);
 
-/* Declares a string to be markup. Only for files that are compiled into the hub. */
+/* Treats a string as markup without escaping it. Use it only for files that are compiled into the
+ * hub. */
 struct markup markup_trust(const char *compiled_in);
 bool markup_is_empty(struct markup markup);
 
-/* ---- behind the macros ---- */
+/* ---- the functions that the macros call ---- */
 
 struct html_value {
     enum { HTML_STRING, HTML_TEXT, HTML_NUMBER, HTML_MARKUP, HTML_ATTRIBUTES, HTML_ENCODED } type;
@@ -105,7 +118,8 @@ struct html_value html_value_markup(struct markup markup);
 struct html_value html_value_attributes(struct attributes attributes);
 struct html_value html_value_encoded(struct encoded encoded);
 
-/* The first value is the format, or the message. */
+/* In these functions, values[0] is the format string (for html_say_values, the message id), and the
+ * other values fill its placeholders. */
 void html_write_values(struct html *html, const struct html_value *values, size_t n);
 struct markup html_format_values(struct html *html, const struct html_value *values, size_t n);
 struct markup html_some_values(struct html *html, const struct html_value *values, size_t n);
@@ -116,7 +130,8 @@ const char *html_say_values(const struct html *html, const struct html_value *va
 struct attributes html_attribute_unless_empty(struct html *html, const char *format,
                                               const char *value);
 
-/* Never called. The compiler checks a format against stand-ins of the types that printf takes. */
+/* Never called. It lets the compiler check a format, with each value replaced by one of the
+ * matching printf type. */
 [[gnu::format(printf, 1, 2)]] char html_check_format(const char *format, ...);
 
 // clang-format off

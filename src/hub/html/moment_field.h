@@ -6,7 +6,7 @@
 #include "core/parse/moment.h"
 #include "hub/html/markup.h"
 
-/* Returns the attributes of such an input, or none for MOMENT_NONE. */
+/* Returns the attributes of a date or time input, or none for MOMENT_NONE. */
 struct attributes html_moment(struct html *html, enum moment_kind kind);
 
 #endif

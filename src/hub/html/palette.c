@@ -19,7 +19,8 @@ struct palette palette_find(enum look_colour which, struct arena *arena)
                               .fill = deep,
                               .on_fill = "#ffffff",
                               .fill_edge = deep};
-    /* Only the header is red, so that Emergency stays the only red button. */
+    /* In the red and gold theme only the header is red, so that the Emergency button stays the only
+     * red button. */
     if (which == LOOK_RED_GOLD) {
         palette.page = "#fff6e3";
         palette.deep = "#63300f";

@@ -8,9 +8,11 @@
 /* Each colour is "#rrggbb". */
 struct palette {
     const char *page;
-    const char *head, *dark;       /* the header, and its buttons; both take white text */
-    const char *deep, *tint, *mid; /* text and lines; a ground for them; the fill of icons */
-    const char *fill, *on_fill, *fill_edge; /* the filled button */
+    /* the backgrounds of the header and of its buttons; both take white text */
+    const char *head, *dark;
+    /* deep is for text and lines, tint for their background, and mid for the fill of icons */
+    const char *deep, *tint, *mid;
+    const char *fill, *on_fill, *fill_edge; /* the background, text and border of a filled button */
 };
 struct palette palette_find(enum look_colour which, struct arena *arena);
 /* Returns "#rrggbb" for 0xFFRRGGBB. */

@@ -4,7 +4,8 @@
 
 #include "hub/html/markup.h"
 
-/* The field's name is "rating", and the worst comes first, as at a kiosk. `chosen` may be 0. */
+/* Writes the faces as a field named "rating", with the worst first, as at a kiosk. `chosen` is 0 if
+ * none is selected. */
 void html_ratings(struct html *html, int chosen, bool is_required);
 
 #endif

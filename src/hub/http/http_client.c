@@ -45,6 +45,7 @@ uint64_t http_client(struct http_request *request, uint64_t proxy)
     const char *comma = strrchr(via, ',');
     const char *last = comma != nullptr ? comma + 1 : via;
     last += strspn(last, " \t");
-    /* Some proxies give their clients names instead of addresses. */
+    /* Some proxies put a name instead of an IP address into X-Forwarded-For. The name's hash then
+     * identifies the client. */
     return http_client_parse(last, &peer) ? peer : hash_text(HASH_BEGIN, last);
 }

@@ -1,4 +1,4 @@
-/* Reads the headers of a request and the query of its address. */
+/* Reads an HTTP request's headers and the query parameters of its URL. */
 #include "hub/http/http_fields.h"
 
 #include <string.h>

@@ -91,7 +91,8 @@ static void add_headers(struct MHD_Response *response, const struct http_kept *k
     }
     if (answer->policy != nullptr) {
         add_header(response, "Content-Security-Policy", answer->policy);
-        /* A ticket's address holds its token: it must not travel on in a Referer. */
+        /* A ticket page's URL contains its secret token, which must not reach other sites in a
+         * Referer header. */
         add_header(response, "Referrer-Policy", "no-referrer");
     }
     if (kept->location != nullptr) {
@@ -113,7 +114,8 @@ static void add_headers(struct MHD_Response *response, const struct http_kept *k
 struct MHD_Response *http_kept_make_response(struct http_kept *kept, const char *encodings,
                                              bool is_last)
 {
-    /* Terminals' only: where a visitor chooses part of a page, its length would tell the rest. */
+    /* Compress only responses to kiosks, which are the ones with a MAC. On a page where a visitor
+     * controls part of the text, the compressed length would leak the rest. */
     bool is_packed =
         kept->answer.mac != nullptr && http_pack(encodings, &kept->body, &kept->answer.body_len);
     struct MHD_Response *response =
@@ -124,7 +126,7 @@ struct MHD_Response *http_kept_make_response(struct http_kept *kept, const char 
     if (response == nullptr) {
         return nullptr;
     }
-    kept->answer.file = 0; /* The library closes it. */
+    kept->answer.file = 0; /* libmicrohttpd now owns the file, and closes it. */
     add_headers(response, kept, is_last);
     if (is_packed) {
         add_header(response, MHD_HTTP_HEADER_CONTENT_ENCODING, "gzip");

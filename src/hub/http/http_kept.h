@@ -1,4 +1,4 @@
-/* The copy of an answer that a request keeps until the library has sent it. */
+/* Keeps a copy of an HTTP response until libmicrohttpd has sent it. */
 #ifndef HUB_HTTP_HTTP_KEPT_H
 #define HUB_HTTP_HTTP_KEPT_H
 
@@ -8,21 +8,23 @@ enum { HTTP_MAC_TEXT_SIZE = 129 };
 
 struct MHD_Response;
 
-/* It is zeroed at first. */
+/* A copy of an HTTP response. Zero it before its first use. */
 struct http_kept {
-    struct http_answer answer; /* The copies below are used in place of its pointers. */
+    /* The response. Its pointer fields are not used; the copies below replace them. */
+    struct http_answer answer;
     char *body;
     char mac[HTTP_MAC_TEXT_SIZE];
     char *location, *cookies[2], *disposition;
 };
 
 void http_kept_copy(struct http_kept *kept, const struct http_answer *answer);
-/* `encodings` is the request's Accept-Encoding or NULL, and `is_last` closes the connection. The
- * response reads the kept body until the request is completed. NULL: there is no memory. */
+/* Builds the libmicrohttpd response, or returns NULL if memory runs out. `encodings` is the
+ * request's Accept-Encoding or NULL, and `is_last` closes the connection. The response reads the
+ * kept body until the request is completed. */
 struct MHD_Response *http_kept_make_response(struct http_kept *kept, const char *encodings,
                                              bool is_last);
-/* Wipes the body and the cookies, and frees all copies. */
-/* Replaces a refusal in plain text with the page that `explain` makes, which may be NULL. */
+/* http_kept_explain replaces a plain-text error answer with the page that `explain` makes;
+ * `explain` may be NULL. http_kept_fini wipes the body and the cookies, and frees all copies. */
 void http_kept_explain(struct http_kept *kept, struct http_request *request,
                        http_explainer *explain);
 void http_kept_fini(struct http_kept *kept);

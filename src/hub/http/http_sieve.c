@@ -6,7 +6,7 @@
 #include "base/arena.h"
 #include "base/wipe.h"
 
-/* The first line of a multipart form is its boundary. */
+/* Takes the delimiter between parts from the form's first line, which is its boundary. */
 static void find_delimiter(struct http_sieve *sieve)
 {
     size_t len = sieve->len - 1;
@@ -19,7 +19,9 @@ static void find_delimiter(struct http_sieve *sieve)
     }
 }
 
-/* Only the first byte of a delimiter is a CR, so a failed match can begin anew at this byte. */
+/* Matches one more byte against the delimiter between a multipart form's parts. Only the
+ * delimiter's first byte is a CR, so a failed match can restart at this byte without
+ * backtracking. */
 static void follow_parts(struct http_sieve *sieve, char byte)
 {
     size_t anew = byte == '\r' ? 1 : 0;

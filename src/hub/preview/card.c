@@ -15,7 +15,8 @@
 #define LOG_MODULE "preview"
 #define GAP MARKUP("<span data-undrawn></span>")
 
-/* The report has Chinese before English, and the normal type size before the large one. */
+/* The preview report has four variants: Chinese before English, and the normal type size before the
+ * large one. */
 constexpr int LOOKS = 4;
 constexpr int MISFITS_SHOWN = 8;
 
@@ -65,7 +66,8 @@ static const char *page_name(const struct html *html, size_t look, size_t page)
     return html_say(html, MSG_PREVIEW_CARD_PAGE, look_name(html, look), page + 1);
 }
 
-/* The buttons name a form that does not exist, so that no form around the card sends them. */
+/* Writes one radio button of the card. It names a form that does not exist, so that no form around
+ * the card submits it. */
 static void put_choice(struct html *html, const char *group, const char *value, bool is_chosen)
 {
     html_choose(html, (struct web_choice){html_say_word(html, "preview_choice", value),
@@ -91,7 +93,9 @@ static const char *picture_link(const struct html *html, const struct drawn *dra
                         lang_word(look), size_word(look), page + 1);
 }
 
-/* Without script, a further page opens in a new tab, so that only four pictures are drawn. */
+/* Writes links to the preview's further pages. They are links rather than images, so that only the
+ * first page of each of the four variants is rendered at first. Without JavaScript they open in a
+ * new tab. */
 static void put_page_links(struct html *html, const struct drawn *drawn, size_t look)
 {
     size_t n = json_array_size(pages_of(drawn, look));
@@ -160,7 +164,8 @@ static enum msg choose_misfit_message(const char *problem)
     return MSG_PREVIEW_CARD_OVERFLOW;
 }
 
-/* Returns {TEXT: the sentence about the first page on which it does not fit}. */
+/* Returns a JSON object whose keys are the texts that do not fit on the previewed screen. Each
+ * value is a sentence about the first page on which that text does not fit. */
 static json_t *gather_misfits(const struct html *html, const struct drawn *drawn)
 {
     json_t *all = json_object();
@@ -196,8 +201,8 @@ static bool is_written(const json_t *written, const char *text)
     return false;
 }
 
-/* Moves the misfits whose texts the member has not written into the result, which the caller owns.
- */
+/* `misfits` holds the texts that do not fit on the previewed screen. Moves those that this staff
+ * member did not write into a new JSON object, which the caller owns. */
 static json_t *take_others(const struct drawn *drawn, json_t *misfits)
 {
     json_auto_t *input = json_object_size(misfits) > 0
@@ -227,7 +232,8 @@ static struct markup list_misfits(struct html *html, json_t *misfits)
     return html_format(html, "<ul>%s</ul>", html_cut(html, mark));
 }
 
-/* Only her own texts are a warning. The others are folded away. */
+/* Lists the texts that do not fit the screen. The staff member's own texts are shown as a warning,
+ * and the others are collapsed. */
 static void put_misfits(struct html *html, const struct drawn *drawn)
 {
     json_auto_t *own = gather_misfits(html, drawn);
@@ -279,7 +285,7 @@ static void put_no_picture(struct html *html, enum msg why)
                html_say(html, why));
 }
 
-/* Closes the card's head, which the caller has opened. */
+/* Writes the card's body. It first closes the card's head, which the caller has opened. */
 static void put_body(struct html *html, const struct preview_order *order, bool has_time)
 {
     char key[PREVIEW_KEY_SIZE] = "";
@@ -325,7 +331,7 @@ const char *preview_card_fill(const struct preview_order *order, bool has_time, 
 {
     const char *gap = strstr(page, GAP.html);
     if (gap == nullptr) {
-        return page; /* A refusal has replaced the page. */
+        return page; /* There is no placeholder, because an error page has replaced the page. */
     }
     struct html html = {.arena = arena, .lang = order->lang, .now = order->now};
     put_body(&html, order, has_time);

@@ -1,4 +1,5 @@
-/* Writes the HTML of the preview card. Its stylesheet and script are in hub/web/preview. */
+/* Writes the HTML of the preview card, which shows an editor how changed content will look on a
+ * kiosk's screen. Its stylesheet and script are in hub/web/preview. */
 #ifndef HUB_PREVIEW_CARD_H
 #define HUB_PREVIEW_CARD_H
 
@@ -6,40 +7,44 @@
 #include "hub/preview/previews.h"
 #include "hub/preview/request.h"
 
-/* After COUNTER_ROOT. KEY/LANG/SIZE/PAGE follows, as in "KEY/zh/large/2". */
+/* The path of preview pictures after COUNTER_ROOT. KEY/LANG/SIZE/PAGE follows, as in
+ * "KEY/zh/large/2". */
 #define PREVIEW_PICTURES "/preview/"
 
-/* Without script, the card's button sends the editor's form to its usual address with this field
- * set to "1". The editor then saves nothing, and shows the form again with what was typed. */
+/* Without JavaScript, the preview card's button submits the editing form to its usual URL with this
+ * field set to "1". The hub then saves nothing, and shows the form again with what was typed. */
 #define PREVIEW_FIELD "preview"
 
-/* A card or a picture that is still to be drawn. */
+/* A deferred job: a preview card or a preview picture that still has to be rendered. */
 struct preview_order {
-    struct previews *previews; /* NULL: nothing is ordered */
+    struct previews *previews; /* NULL if there is nothing to draw */
     char member[CONTENT_ID_SIZE];
     enum lang lang;
-    /* A card has these. The order's owner frees the input. */
+    /* The fields for drawing a card. The owner of this struct frees `input`. */
     char *input;
     struct preview_screen screen;
     instant now;
-    /* A picture has these. */
+    /* The fields for drawing a picture. */
     char key[PREVIEW_KEY_SIZE];
     struct preview_page page;
 };
 
 struct preview_card {
     struct previews *previews;
-    struct preview_order *order; /* Unless it is NULL, the card keeps a gap and orders the rest. */
+    /* If set, only a placeholder is written for the card's body, and this struct is filled in so
+     * that preview_card_fill can render the body later. */
+    struct preview_order *order;
     const char *member;
     struct preview_request request;
     bool is_incomplete; /* There is nothing to draw yet. */
-    /* The rest is as in struct preview_subject. */
+    /* The remaining fields mean the same as in struct preview_subject. */
     const char *form, *follow;
     bool is_pending;
 };
 
 void preview_card_put(struct html *html, const struct preview_card *card);
-/* Returns the page with its card's gap filled. With time, it waits for the preview program. */
+/* Returns the HTML `page` with the placeholder of its preview card filled in. If `has_time`, it
+ * runs the preview program and waits for it; otherwise the card says that the hub is busy. */
 const char *preview_card_fill(const struct preview_order *order, bool has_time, const char *page,
                               struct arena *arena);
 /* Returns the sentence for staff about an outcome other than PREVIEW_DONE. */

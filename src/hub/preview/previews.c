@@ -11,7 +11,7 @@
 #include "base/str.h"
 
 struct kept {
-    char *name; /* MEMBER/KEY/PART */
+    char *name; /* the cache key, in the form MEMBER/KEY/PART */
     char *data;
     size_t len;
 };
@@ -19,8 +19,8 @@ struct kept {
 struct previews {
     const struct env *env;
     char program[PATH_MAX];
-    pthread_mutex_t mutex;               /* protects the rest */
-    struct kept kept[PREVIEWS_KEPT_MAX]; /* The one that was used last comes first. */
+    pthread_mutex_t mutex;               /* protects the fields below */
+    struct kept kept[PREVIEWS_KEPT_MAX]; /* The most recently used entry comes first. */
     size_t kept_len, kept_bytes;
 };
 
@@ -73,7 +73,8 @@ static void put_first(struct previews *previews, size_t at)
     previews->kept[0] = used;
 }
 
-/* The caller holds the mutex. An entry that is found becomes the first. */
+/* Moves the entry with this name to the front of the cache, and returns whether it exists. The
+ * caller holds the mutex. */
 static bool bring_forward(struct previews *previews, const char *name)
 {
     for (size_t i = 0; i < previews->kept_len; i++) {
@@ -151,8 +152,8 @@ static enum preview_outcome run(struct previews *previews, struct preview_bytes 
                   (struct child_task){words, input.data, input.len, PREVIEW_OUTPUT_MAX}, output));
 }
 
-/* One run makes the report and the first picture, because most of a run's time goes into its start.
- */
+/* Runs the preview program once to get both its report and the picture of the first page, because
+ * most of a run's time goes into starting the program. */
 static enum preview_outcome make_report(struct previews *previews, struct preview_bytes input,
                                         struct preview_page first, const char *picture_name,
                                         struct arena *arena, struct preview_bytes *out)

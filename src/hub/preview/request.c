@@ -207,7 +207,8 @@ static void put_feed(struct buf *out, const struct preview_request *request, con
     json_decref(read);
 }
 
-/* Writes the set of the strings that only the previewed content has. */
+/* Writes the set of strings that the staff member wrote: those in the previewed content that
+ * `request->given` lacks. */
 static void put_written(struct buf *out, const struct preview_request *request)
 {
     json_auto_t *written = json_object();

@@ -18,8 +18,9 @@
 constexpr int NUMBER_LEN = TICKET_SIZE - 1;
 constexpr int HEX_LEN = 32;
 
-/* A link has a code of one or two parts with a dot between them, or words, or both. The readers of
- * codes take either case. */
+/* The formats of the hub's links. After its prefix, a link has a code (such as a ticket number and
+ * its token) of one or two parts joined by a dot, or further path segments, or both. Codes are
+ * accepted in upper or lower case. */
 static const struct shape {
     const char *start;
     size_t code_lens[2];
@@ -78,7 +79,9 @@ static size_t measure_blank(const char *text)
     return 0;
 }
 
-/* Copies the code to `out`, and returns what follows it. A blank ends only a complete part. */
+/* Copies the code at the start of `text`, such as a ticket number and its token, to `out`, and
+ * returns the text after it. `lens` are the lengths of the code's two parts. Blanks inside an
+ * incomplete part are skipped. */
 static const char *take_code(const char *text, const size_t lens[2], char *out)
 {
     size_t part = 0, taken = 0, len = 0;
@@ -105,7 +108,8 @@ static const char *take_code(const char *text, const size_t lens[2], char *out)
     return text;
 }
 
-/* Ids and the words of paths are in small letters, and none ends in a dot. */
+/* Copies the path segments at the start of `text` to `out`, in lower case and without doubled
+ * slashes or trailing dots and slashes, as in all of the hub's own paths. */
 static void take_words(const char *text, char *out)
 {
     size_t len = 0, span = strspn(text, LETTERS "-_./");
@@ -142,12 +146,14 @@ const char *passed_link_repair_path(struct arena *arena, const char *path)
 
 void passed_link_repair_parameter(struct arena *arena, const char **name, const char **value)
 {
-    /* `date` is the number of a ticket. */
+    /* The known parameters and their letter case. `date` holds a ticket number, which is in upper
+     * case. */
     static const struct {
         const char *name;
         int (*set_case)(int letter);
     } known[] = {{"lang", tolower}, {"day", tolower}, {"date", toupper}};
-    static const char escaped[] = "amp;"; /* is left of "&amp;" in a link from a web page */
+    /* what remains of "&amp;" in a link copied from a web page */
+    static const char escaped[] = "amp;";
     const char *plain = *name + (str_starts(*name, escaped) ? strlen(escaped) : 0);
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
         if (strcasecmp(plain, known[i].name) == 0) {

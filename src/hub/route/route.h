@@ -25,18 +25,21 @@
 struct route_host {
     const struct env *env;
     const struct hub_keys *keys;
-    const struct contact_cost *cost; /* of a contact key */
+    /* the cost parameters of the slow hash that turns a phone number into a lookup key */
+    const struct contact_cost *cost;
 };
 
 enum route_next {
-    ROUTE_ANSWERS, /* The call's answer is set. */
-    ROUTE_READS,   /* Only `arrive` returns this. */
-    ROUTE_CHANGES, /* Only `read` returns this. */
+    ROUTE_ANSWERS, /* The HTTP response in `call->answer` is set. */
+    ROUTE_READS,   /* Go on to the `read` step. Only `arrive` returns this. */
+    ROUTE_CHANGES, /* Go on to the `change` step. Only `read` returns this. */
 };
 
 enum route_outcome {
     ROUTE_NOT_STORED, /* Nothing was changed: the hub is busy or stopping, or a disk fails. */
-    ROUTE_UNRECORDED, /* The change may be stored, but the journal or the server has failed. */
+    /* The change may be stored, but writing the journal or reaching the database server has
+     * failed. */
+    ROUTE_UNRECORDED,
     ROUTE_RECORDED,
 };
 
@@ -45,59 +48,66 @@ struct route_value {
     struct route_value *next;
 };
 
-/* One request. Everything in it lives until the answer has been sent. */
+/* One HTTP request to a route. Everything in it lives until the response has been sent. */
 struct route_call {
     const struct route_host *host;
-    void *ctx;          /* of the route's service; several threads use it at once */
+    void *ctx;          /* the context of the route's service, which several threads use at once */
     void *work;         /* `work_size` zeroed bytes for this request */
-    struct arena arena; /* is wiped after the answer */
-    const char *method; /* HEAD arrives as GET */
-    const char *rest;   /* the decoded path after the route's own */
-    const char *body;   /* NUL-terminated; "" if there is none */
+    struct arena arena; /* memory for this request, wiped after the response is sent */
+    const char *method; /* the HTTP method; HEAD is given as GET */
+    const char *rest;   /* the decoded rest of the path, after the route's own prefix */
+    const char *body;   /* the request's body, NUL-terminated; "" if there is none */
     size_t body_len;
-    struct route_value *query; /* see route_query */
+    struct route_value *query; /* the URL's query parameters; read them with route_query */
     uint64_t client;           /* the client's address as a number, also behind a proxy */
-    instant now;               /* is set anew before each step */
-    bool raises_alarm;         /* `read` sets it to have this change stored on a full disk. */
+    instant now;               /* updated before each step */
+    /* The `read` step sets this to have the change stored even on a full disk. */
+    bool raises_alarm;
     enum route_outcome outcome;
-    /* `type`, `policy` and `allow` must be constants or lie in `work`. The rest is copied. */
+    /* The HTTP response. Its `type`, `policy` and `allow` must be constants or be stored in `work`.
+     * The other fields are copied. */
     struct http_answer answer;
 };
 
-/* The routes of one service share a context, a place among the readers and a share of the writer's
- * queue, so that a flood of one service does not hold up the others. Its POST requests are read one
- * at a time, and so are its other requests. */
+/* A group of routes that share a context, a queue (lane) for the reader threads and a share of the
+ * writer's queue, so that a flood on one service does not hold up the others. The `read` steps of
+ * its POST requests run one at a time, and so do those of its other requests. */
 struct route_service {
     const char *name;
-    void *(*open)(const struct route_host *host); /* NULL: it has no context. */
+    /* Creates the service's context; NULL if it needs none. */
+    void *(*open)(const struct route_host *host);
     void (*close)(void *ctx);
-    /* Sets the answer for a request that found too many others waiting. NULL gives a plain 503. */
+    /* Sets the response to a request that is turned away because too many others are waiting. If it
+     * is NULL, the response is a plain 503. */
     void (*answer_busy)(struct route_call *call);
-    /* Changes go to the writer at least so far apart, because the writer must also send each to
-     * every kiosk. Such a service expects crowds, so more of its requests may wait, and they also
-     * wait for a place in the writer's queue. */
+    /* The minimum time between two database changes of this service, because the writer must also
+     * send each change to every kiosk. A gap above 0 marks a service that expects bursts of
+     * requests: more of them may queue, and they wait for room in the writer's queue. */
     int change_gap_ms;
-    /* These two keep a flood from occupying the listener's thread, which kiosks may share. Each
-     * request waits in its lane before it is read, and one that `arrive` or a full lane refuses
-     * gets its answer after a pause. */
+    /* These delays keep a flood of requests from occupying the HTTP listener's thread, which kiosks
+     * may share. Each request waits read_gap_ms in its queue before its `read` step. A request that
+     * `arrive` or a full queue refuses gets its response after refusal_pause_ms. */
     int read_gap_ms, refusal_pause_ms;
-    /* A stored change counts as recorded even if the journal has failed. A person who is told to
-     * try again may never do so, and would hold a place without a ticket. */
+    /* If set, a change that is in the database is reported as a success even if writing the journal
+     * has failed. A person who is told to try again may never do so, and would hold a place without
+     * a ticket. */
     bool outlasts_journal;
     bool
-        raises_alarms; /* Its changes are stored even on a full disk (core/store/disk/reserve.h). */
+        /* The service's changes are stored even on a full disk (core/store/disk/reserve.h). */
+        raises_alarms;
 };
 
 struct route {
-    const char *path; /* NULL ends a list. The first route that matches is taken. */
+    const char *path; /* A NULL path ends a list of routes. The first route that matches is used. */
     bool is_prefix;
-    bool is_public;    /* The listener of --public-listen serves it too. */
-    const char *allow; /* as in the header of that name: "GET, HEAD, POST" */
+    bool is_public;    /* The route is also served on the address given by --public-listen. */
+    const char *allow; /* the allowed methods, as in the Allow header: "GET, HEAD, POST" */
     size_t body_max;
     const struct route_service *service;
     size_t work_size;
-    const void *detail; /* is the route's own, for steps that several routes share */
-    /* NULL means ROUTE_READS. Values of http_header stay valid for the later steps. */
+    const void *detail; /* route-specific data, for step functions that several routes share */
+    /* The first step; a NULL `arrive` acts as if it returned ROUTE_READS. Values from http_header
+     * stay valid for the later steps. */
     enum route_next (*arrive)(const struct route *route, struct route_call *call,
                               struct http_request *request);
     enum route_next (*read)(struct route_call *call, struct store *reader);
@@ -107,11 +117,13 @@ struct route {
     void (*end)(struct route_call *call);
 };
 
-/* For http_each_query, with the call as `ctx`. */
+/* A callback for http_each_query that stores one query value in the call, which is `ctx`. */
 void route_keep_value(void *ctx, const char *name, const char *value);
-/* A value from the query of the address; "" if it is not there. It is any bytes. */
+/* Returns a value from the address's query, or "" if it is missing. The value is unvalidated and
+ * may hold any bytes. */
 const char *route_query(const struct route_call *call, const char *name);
-/* Sets the answer. `type` is a constant, and `text` is a constant or lies in the call's arena. */
+/* Sets the call's HTTP response, and returns ROUTE_ANSWERS. The content type `type` must be a
+ * constant, and the body `text` a constant or allocated in the call's arena. */
 enum route_next route_answer(struct route_call *call, int status, const char *type,
                              const char *text);
 

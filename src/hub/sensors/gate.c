@@ -12,10 +12,11 @@
 struct sensor_gate {
     const struct env *env;
     atomic_int routine_writes;
-    pthread_mutex_t lock; /* of the members below */
-    struct buf hashes;    /* each after a space; empty until the gate has learnt them */
+    pthread_mutex_t lock; /* protects the fields below */
+    /* the hashes of the valid secrets, each after a space; empty until they are loaded */
+    struct buf hashes;
     instant second;
-    int guesses; /* in that second */
+    int guesses; /* the number of unknown secrets admitted during `second` */
 };
 
 struct sensor_gate *sensor_gate_create(const struct env *env)

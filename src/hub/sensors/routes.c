@@ -1,4 +1,4 @@
-/* The address to which a platform pushes its devices' reports: /sensors/SECRET. */
+/* The route /sensors/SECRET, to which a sensor platform pushes its devices' reports. */
 #include "base/log.h"
 #include "base/str.h"
 #include "features/sensors/receive.h"
@@ -15,7 +15,7 @@ struct delivery {
     struct sensor_source source;
     struct sensor_push push;
     bool is_attached;
-    bool is_routine; /* It holds one of the gate's places. */
+    bool is_routine; /* The report holds one of the gate's places for routine reports. */
 };
 
 static const char *header_or_empty(struct http_request *request, const char *name)
@@ -42,7 +42,8 @@ static enum route_next arrive([[maybe_unused]] const struct route *route, struct
     return ROUTE_READS;
 }
 
-/* The log names the source, because a platform does not show its operator why it was refused. */
+/* Refuses the push and logs its source and the reason, because a sensor platform does not show its
+ * operator why a push was refused. */
 static enum route_next refuse(struct route_call *call, int status, const char *why)
 {
     const struct delivery *delivery = call->work;
@@ -50,7 +51,8 @@ static enum route_next refuse(struct route_call *call, int status, const char *w
     return route_answer(call, status, TEXT_TYPE, why);
 }
 
-/* OneNET tries a new address with a GET, and expects `msg` back. */
+/* Answers the GET with which a sensor platform tests a new push URL. OneNET signs the request and
+ * expects its `msg` parameter back; other platforms get "ok". */
 static enum route_next answer_trial(struct route_call *call, const struct sensor_source *source)
 {
     const char *msg = route_query(call, "msg");
@@ -63,14 +65,17 @@ static enum route_next answer_trial(struct route_call *call, const struct sensor
                : refuse(call, 403, "The signature is wrong.");
 }
 
-/* A device that is not attached gets 200 too, because AEP drops all pushes after some failures. */
+/* Acknowledges a push. A report from a device that staff have not attached gets status 200 too,
+ * because the AEP sensor platform stops all pushes after several failures. */
 static enum route_next answer_taken(struct route_call *call)
 {
     const struct delivery *delivery = call->work;
     return route_answer(call, 200, TEXT_TYPE, delivery->is_attached ? "ok" : "not attached");
 }
 
-/* When the writer is busy, a report without an event is left out. The device's next one counts. */
+/* Returns ROUTE_CHANGES if the sensor's report is to be stored, and otherwise just acknowledges it.
+ * When the writer is busy, a routine report without an event is dropped, and the device's next one
+ * takes its place. */
 static enum route_next weigh(struct route_call *call, struct store *reader)
 {
     struct delivery *delivery = call->work;
@@ -97,7 +102,9 @@ static enum route_next read_push(struct route_call *call, struct store *reader)
     if (problem != nullptr) {
         return refuse(call, 400, problem);
     }
-    if (source->format == SENSOR_JSON) { /* Only a retry has the same id. */
+    /* Include the webhook's id in the push's identity, so that only a retry counts as a
+     * duplicate. */
+    if (source->format == SENSOR_JSON) {
         delivery->push.identity =
             arena_printf(&call->arena, "%s/%s", delivery->headers.id, push->identity);
     }

@@ -13,7 +13,8 @@ constexpr int MD5_SIZE = 16;
 constexpr int SHA256_SIZE = 32;
 constexpr int TOLERANCE_S = 300;
 
-/* The time does not depend on where the two differ. In an address a + may arrive as a space. */
+/* Compares the text with the digest's Base64 form in constant time. In a URL a + may arrive as a
+ * space, which is accepted. */
 static bool is_digest(const unsigned char *digest, size_t size, const char *text, size_t len)
 {
     SCOPED_SECRET_BUF expected = {};

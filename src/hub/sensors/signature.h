@@ -1,4 +1,5 @@
-/* Checks the signatures of pushes. Every argument but the token is any text. */
+/* Checks the signatures of pushes from sensor platforms. Every argument except the token may be
+ * untrusted text. */
 #ifndef HUB_SENSORS_SIGNATURE_H
 #define HUB_SENSORS_SIGNATURE_H
 
@@ -12,7 +13,7 @@ struct webhook_headers {
 /* OneNET signs with Base64(MD5(token + nonce + msg)). */
 bool signature_check_onenet(const char *token, const char *nonce, const char *msg,
                             const char *signature);
-/* The timestamp may be five minutes off. */
+/* Checks a Standard Webhooks signature. The timestamp may be up to five minutes off. */
 bool signature_check_webhook(const char *token, const struct webhook_headers *headers,
                              const char *body, instant now);
 

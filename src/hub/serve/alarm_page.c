@@ -75,7 +75,8 @@ static const char *station_name(const struct link_page *page, const char *id)
     return station != nullptr ? text_in(station->name, page->html.lang) : id;
 }
 
-/* A link to this page. It keeps the visitor's name only if that is the name of who is going. */
+/* Returns a link to this page. It keeps the visitor's chosen name only if that staff member has
+ * taken the alarm. */
 static const char *link_to_self(struct link_page *page, enum lang lang)
 {
     bool is_own =
@@ -160,8 +161,9 @@ static void put_calls(struct link_page *page)
     html_write(&page->html, "</div>\n");
 }
 
-/* Leads to the alarm's staff page, which asks for the login. The public listener may not serve that
- * page, so the link has the address that a request's link has. Without one there is no link. */
+/* Links to the alarm's staff page, which asks for the login. The public listener may not serve that
+ * page, so the link uses the same base address as links to requests. If there is none, no link is
+ * written. */
 static void put_login(struct link_page *page, enum msg label)
 {
     struct html *html = &page->html;
@@ -181,7 +183,9 @@ static void put_login(struct link_page *page, enum msg label)
 
 enum group { GROUP_ON_DUTY, GROUP_STATION, GROUP_NEIGHBOUR };
 
-/* A duty that names no account is matched by the name that visitors see. */
+/* Returns the heading under which the staff member's name is listed: on duty, this station, or a
+ * neighbouring station. A duty that names no account is matched to the member by the name that
+ * visitors see. */
 static enum group group_of(const struct link_page *page, const struct member *member)
 {
     if (member->station[0] != '\0' && !str_equal(member->station, page->alarm.station)) {
@@ -388,7 +392,8 @@ void alarm_page_write(struct arena *arena, struct store *reader,
         .request = request,
         .catalogue = store_catalogue(reader)};
     out->status = write_page(&page);
-    /* The page of an untaken alarm would lose the name that its reader has just chosen. */
+    /* Reload automatically only once the alarm is taken. Before that, a reload would lose the name
+     * that the reader has just chosen. */
     out->refresh_s = out->status == 200 && page.alarm.taken_at != 0 ? REFRESH_S : 0;
     html_write(&page.html, "</main>");
     out->html = html_end(&page.html);

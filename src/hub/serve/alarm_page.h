@@ -10,34 +10,37 @@
 #include "core/store/store.h"
 
 struct hub_page {
-    int status; /* of HTTP */
+    int status; /* the page's HTTP status */
     const char *html;
-    int refresh_s; /* 0: it does not load itself again */
+    int refresh_s; /* seconds until the page reloads itself; 0 for never */
 };
 
 #define ALARM_PAGE_POLICY                                                                          \
     "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'; "  \
     "base-uri 'none'"
 
-/* Why the form that was just sent changed nothing, where the alarm itself does not show why. */
+/* Values of alarm_page_request.why. They say why the form that was just sent did not take the
+ * alarm: no name was chosen, or the hub could not store it. */
 #define ALARM_PAGE_NO_NAME "name"
 #define ALARM_PAGE_NOT_STORED "busy"
 
 struct alarm_page_request {
-    const char *alarm;  /* its id; NULL if the link is not genuine */
-    const char *member; /* the name that this visitor chose before, or "" */
-    const char *why;    /* one of the words above, or "" */
+    const char *alarm;  /* the alarm's id; NULL if the link is not genuine */
+    const char *member; /* the id of the staff member whose name the visitor chose earlier, or "" */
+    const char *why;    /* ALARM_PAGE_NO_NAME, ALARM_PAGE_NOT_STORED or "" */
     enum lang lang;
     instant now;
 };
 
-/* The status is 200, 403 for a forged link, 404 for an unknown alarm, or 410 for a closed one. */
+/* Writes the alarm's page into `out`. Its HTTP status is 200, 403 for a forged link, 404 for an
+ * unknown alarm, or 410 for a closed one. */
 void alarm_page_write(struct arena *arena, struct store *reader,
                       const struct alarm_page_request *request, struct hub_page *out);
 
-/* Whether this member can take the alarm now. */
+/* Returns whether this staff member can take responsibility for the alarm now. */
 bool alarm_page_can_take(struct store *store, const char *alarm, const char *member);
-/* Takes the alarm in the writer's transaction, unless somebody else was quicker. */
+/* Records, in the writer's transaction, that the staff member takes responsibility for the alarm,
+ * unless somebody else already has. */
 enum status alarm_page_take(struct store *store, const char *alarm, const char *member,
                             instant now) MUST_CHECK;
 

@@ -8,9 +8,11 @@
 
 /* The compiled-in file at the request's path, or NULL. */
 const struct counter_file *asked_find_file(const struct http_request *request);
-/* Its texts live as long as the request. */
+/* Builds the staff page request from the HTTP request. Its strings live as long as the HTTP
+ * request. */
 struct counter_request asked_read(struct http_request *request, bool is_for_all);
-/* Whether an open page fetches itself again, so that no person is waiting for the answer. */
+/* Returns whether the request is an open page refreshing itself, so that no person is waiting for
+ * the answer. */
 bool asked_is_refresh(const struct counter_request *asked);
 
 #endif

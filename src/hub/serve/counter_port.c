@@ -13,7 +13,8 @@
 #define LOG_MODULE "hub"
 #include "base/log.h"
 
-/* The certificate names the address and the counter's PC keeps it, so it must be a fixed one. */
+/* Parses the listening address, and rejects a wildcard host or port 0. The certificate names the
+ * address and the staff's PC saves it, so it must be fixed. */
 static bool parse_address(const char *text, struct http_address *out)
 {
     char url[HTTP_URL_SIZE];
@@ -27,7 +28,8 @@ static bool parse_address(const char *text, struct http_address *out)
 
 static enum status try_address(struct http_address address, char *why, size_t why_size)
 {
-    static const struct http_tls any; /* so that the reason says https */
+    /* A dummy TLS setting, so that an error message shows an https URL. */
+    static const struct http_tls any;
     char url[HTTP_URL_SIZE];
     int socket = -1;
     address.tls = &any;
@@ -57,7 +59,9 @@ static enum status start(struct counter_port *port, char *why, size_t why_size)
     struct http_limits limits = http_limits_usual;
     limits.connections_max = port->connections_max;
     limits.explain = public_explain_refusal;
-    limits.sheds_idle = true; /* so that a stranger's idle connections keep nobody out */
+    /* Close idle connections when the connection limit is reached, so that a stranger's idle
+     * connections cannot lock staff out. */
+    limits.sheds_idle = true;
     if (!parse_address(port->option, &address)) {
         snprintf(why, why_size,
                  "--counter “%.80s”: expected the numeric address and the port that the counter's "

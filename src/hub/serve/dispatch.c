@@ -12,7 +12,8 @@
 
 constexpr int SERVICES_MAX = 8;
 constexpr int RETRY_S = 5;
-/* A crowd's forms must not use up the memory for bodies, which kiosks share. */
+/* The largest request body for a service that expects bursts of requests, so that its requests
+ * cannot use up the memory for bodies, which kiosks share. */
 constexpr int CROWD_BODY_MAX = 16 * 1024;
 constexpr int CROWD_PATIENCE_MS = 10000;
 
@@ -25,12 +26,14 @@ struct open_service {
 
 struct dispatch {
     struct dispatch_setup setup;
-    atomic_ullong *answers; /* NULL: nobody counts */
+    /* counts of HTTP responses by the status's first digit; NULL if they are not counted */
+    atomic_ullong *answers;
     struct open_service services[SERVICES_MAX];
     size_t services_len;
 };
 
-/* A request on its way. The route's `work` follows it in memory. */
+/* One request as it passes through the steps of its route. The route's `work` follows it in
+ * memory. */
 struct passage {
     struct route_call call;
     struct shell_job job;
@@ -73,7 +76,7 @@ static void wait_in_lane(long gap_ms)
     }
 }
 
-/* The passage is gone afterwards. */
+/* Sends the request's HTTP response after `pause_ms`, and frees its `struct passage`. */
 static void send_answer(struct passage *passage, int pause_ms)
 {
     struct route_call *call = &passage->call;
@@ -117,7 +120,8 @@ static void run_finish(struct reader_job *step, struct store *reader)
     int64_t outages = store_outages(reader);
     passage->route->finish(&passage->call, reader);
     if (store_outages(reader) != outages && passage->call.outcome == ROUTE_RECORDED) {
-        /* The answer may lack something, so the sender is asked to send the same again. */
+        /* The database was unreachable during `finish`, so the response may be incomplete. Run
+         * `finish` again with a failure outcome, which asks the sender to try again. */
         passage->call.outcome = ROUTE_UNRECORDED;
         passage->call.answer = (struct http_answer){};
         passage->route->finish(&passage->call, reader);
@@ -130,7 +134,9 @@ static void finish(struct passage *passage, enum route_outcome outcome)
 {
     passage->call.outcome = outcome;
     passage->step.run = run_finish;
-    if (expects_crowds(passage)) { /* The answer must not wait behind the forms that came later. */
+    /* For a service that expects bursts of requests, run the `finish` step in another queue, so
+     * that it does not wait behind forms that arrived later. */
+    if (expects_crowds(passage)) {
         passage->step.lane = readers_lane("route", passage->route->service->name);
     }
     readers_continue(passage->dispatch->setup.readers, &passage->step);
@@ -165,7 +171,8 @@ static void run_change(void *ctx, struct store *store)
     crash_set_place((struct crash_place){});
 }
 
-/* The time that the lane has spent on reading the request counts towards the gap. */
+/* Waits until the service may hand its next change to the writer. The time spent on reading the
+ * request counts towards the gap between changes. */
 static void wait_for_turn(struct passage *passage)
 {
     struct open_service *service = passage->service;

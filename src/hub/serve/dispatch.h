@@ -10,14 +10,15 @@
 #include "hub/threads/recorder.h"
 #include "hub/threads/shell.h"
 
-/* So many changes of one service may wait for the writer. The rest of its queue is for kiosks. */
+/* The number of one service's changes that may wait for the writer. The rest of the writer's queue
+ * is for kiosks. */
 enum { DISPATCH_WRITES_MAX = 16 };
 
 struct dispatch;
 
-/* Everything that it points to outlives the dispatch. */
+/* Everything that this struct points to must outlive the dispatcher. */
 struct dispatch_setup {
-    const struct route *const *table; /* NULL ends it */
+    const struct route *const *table; /* ends with NULL */
     struct route_host host;
     struct shell *shell;
     struct readers *readers;
@@ -25,19 +26,21 @@ struct dispatch_setup {
 };
 
 void dispatch_create(const struct dispatch_setup *setup, struct dispatch **out);
-/* Names the counters of answers, by the first digit of their status. Call it before anybody asks.
- */
+/* Sets the array in which the dispatcher counts HTTP responses, indexed by the first digit of their
+ * status. Call it before the first request. */
 void dispatch_count_in(struct dispatch *dispatch, atomic_ullong *answers);
-/* Call it after the readers have ended. NULL is fine. */
+/* Frees the dispatcher; NULL is ignored. Call it after the reader threads have ended. */
 void dispatch_destroy(struct dispatch *dispatch);
 
-/* The context of a service that has a route in the table. */
+/* Returns the context that the service's `open` callback created. The service must have a route in
+ * the table. */
 void *dispatch_find_context(struct dispatch *dispatch, const struct route_service *service);
-/* Whether changes are answered as not stored, because the journal cannot be written. */
+/* Returns whether the hub's journal cannot be written, so that clients are told that their changes
+ * were not stored. */
 bool dispatch_lacks_journal(const struct dispatch *dispatch);
-/* NULL: no route has this path. */
+/* Returns the route for this path, or NULL if there is none. */
 const struct route *dispatch_find(const struct dispatch *dispatch, const char *path);
-/* On a listener's thread. It answers the request, now or later. */
+/* Handles a request, and answers it now or later. Call it on a listener's thread. */
 void dispatch_handle(struct dispatch *dispatch, const struct route *route,
                      struct http_request *request, uint64_t client);
 

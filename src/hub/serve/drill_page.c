@@ -8,7 +8,8 @@
 #include "features/alarm_chain/drill.h"
 #include "hub/html/components.h"
 
-/* The browsers inside chat apps can be old, so this uses no variables and no flex gap. */
+/* Returns the page's stylesheet. The browsers inside chat apps can be old, so it uses no CSS
+ * variables and no flex gap. */
 static struct markup make_style(void)
 {
     return MARKUP(
@@ -73,7 +74,8 @@ static const char *name_with_station(struct html *html, const struct member *mem
                               : member->name;
 }
 
-/* The station's own staff come first. */
+/* Writes the form on which a staff member picks a name and answers the drill. The station's own
+ * staff are listed first. */
 static void put_form(struct html *html, const struct drill *drill)
 {
     size_t room = member_list(html->store, "", nullptr, 0);

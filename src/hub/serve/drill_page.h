@@ -1,5 +1,5 @@
-/* The page behind a drill's link, which has the address and the form of an alarm's
- * (hub/serve/alarm_page.h) but not its look. */
+/* The page behind an alarm drill's link. It has the same address and form as a real alarm's page
+ * (hub/serve/alarm_page.h), but looks different. */
 #ifndef HUB_SERVE_DRILL_PAGE_H
 #define HUB_SERVE_DRILL_PAGE_H
 

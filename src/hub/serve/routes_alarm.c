@@ -13,9 +13,10 @@
 #include "hub/serve/routes_private.h"
 #include "hub/serve/standby.h"
 
-/* A taking while the writer has it. */
+/* A staff member's request to take an alarm, while the writer thread handles it. */
 struct taking {
-    struct shell_job job; /* first, so that one leads to the other */
+    /* must be first, so that a pointer to the job is also a pointer to this struct */
+    struct shell_job job;
     struct routes *routes;
     struct http_request *request;
     char alarm[ALARM_LINK_ID_SIZE], member[CONTENT_ID_SIZE];
@@ -23,7 +24,8 @@ struct taking {
     enum status status;
 };
 
-/* The page says what came of it. The address is relative, because a proxy may have added a path. */
+/* Redirects to the alarm's page, which shows the result. The address is relative, because a proxy
+ * may have added a path. */
 static void answer_taking(const struct taking *taking, const char *why)
 {
     SCOPED_BUF link = {};
@@ -86,8 +88,8 @@ static const char *query_or_empty(struct http_request *request, const char *name
     return value != nullptr ? value : "";
 }
 
-/* No rate limit applies. Phones share their carrier's addresses, so a stranger could use it up
- * during an alarm; and a link cannot be guessed. */
+/* Serves an alarm's link without any rate limit. Phones share their carrier's IP addresses, so a
+ * stranger could exhaust a limit during an alarm, and the link cannot be guessed anyway. */
 void routes_handle_alarm(struct routes *routes, struct http_request *request)
 {
     char alarm[ALARM_LINK_ID_SIZE];
@@ -102,7 +104,8 @@ void routes_handle_alarm(struct routes *routes, struct http_request *request)
                                        .lang = str_equal(lang, "en") ? LANG_EN : LANG_ZH,
                                        .now = routes->env->wall(routes->env->ctx)};
     if (is_genuine && str_equal(request->method, "POST")) {
-        (void)store_catalogue(routes->reader); /* It names the neighbouring stations. */
+        /* Load the catalogue, which says which stations are neighbours. */
+        (void)store_catalogue(routes->reader);
         begin_taking(routes, request, &asked);
         return;
     }

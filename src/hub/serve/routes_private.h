@@ -20,15 +20,15 @@ struct routes {
     struct sender *sender;
     const struct env *env;
     const struct hub_keys *keys;
-    const char *tls_word; /* NULL: no TLS of our own */
-    struct door *door;    /* NULL: no pages for the counter */
+    const char *tls_word; /* NULL if the hub does not serve TLS itself */
+    struct door *door;    /* NULL if the hub serves no staff pages */
     bool is_door_for_all;
-    struct dispatch *dispatch; /* NULL: no folder adds routes */
+    struct dispatch *dispatch; /* NULL if there is no table of further routes */
     struct monitor *monitor;   /* may be NULL */
     uint64_t proxy;
-    pthread_mutex_t pages; /* protects what follows, up to the rate */
+    pthread_mutex_t pages; /* protects the following fields, up to the rate limiter */
     struct store *reader;
-    struct arena arena; /* of one page */
+    struct arena arena; /* memory for the page that is being written */
     struct rate rate;
     struct op_count *ops;
     atomic_ullong answers[HTTP_CLASSES];
@@ -37,7 +37,7 @@ struct routes {
 /* Sends the answer and counts it for the metrics. */
 void routes_answer(struct routes *routes, struct http_request *request,
                    const struct http_answer *said);
-/* The caller holds `pages`. */
+/* Answers an alarm's link. The caller holds the mutex `pages`. */
 void routes_handle_alarm(struct routes *routes, struct http_request *request);
 
 #endif

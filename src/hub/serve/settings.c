@@ -102,7 +102,8 @@ static int take_public(const char *const *values, struct settings *out)
                : 0;
 }
 
-/* The port closes and opens again while the hub runs, and a set keeps its address. */
+/* Parses --television. The port number must be fixed (not 0), because the port closes and reopens
+ * while the hub runs, and a television keeps its URL. */
 static int take_television(const char *text, struct settings *out)
 {
     out->has_television = text != nullptr && !str_equal(text, "off");
@@ -117,7 +118,7 @@ static int take_television(const char *text, struct settings *out)
     return 0;
 }
 
-/* 0, or the exit status after a sentence was printed. */
+/* Fills `out` from the option values. Returns 0, or an exit status after printing an error. */
 static int settings_take(const char *const *values, struct settings *out)
 {
     const char *url = values[VALUE_PUBLIC_URL];

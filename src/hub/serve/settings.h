@@ -14,7 +14,7 @@ struct settings {
     char public_url[PUBLIC_URL_MAX + 1];
 };
 
-/* The texts in `out` point into argv. */
+/* Parses the hub's command line into `out`, whose strings then point into argv. */
 enum options_result settings_parse(int argc, char **argv, struct settings *out);
 
 #endif

@@ -18,7 +18,8 @@
 constexpr int TRY_PAUSE_NS = 250 * 1000 * 1000;
 constexpr int RETRY_AFTER_S = 2;
 
-/* The port for kiosks' TLS stays closed, which sends them to their reserve address at once. */
+/* The listeners that are open during standby. The kiosks' TLS port stays closed, so that they
+ * switch to their reserve address at once. */
 struct listeners {
     struct http *plain, *public;
     struct counter_port counter;

@@ -13,12 +13,14 @@ struct standby {
     const struct settings *settings;
     const struct env *env;
     const sigset_t *signals;
-    /* Until then a failure ends the program, because the settings may be wrong. */
+    /* Whether the database has been reached at least once. Until then, a failure to connect ends
+     * the program, because the settings may be wrong. */
     bool has_reached_database;
-    bool is_asked_to_end; /* by one of the signals */
+    bool is_asked_to_end; /* set when one of `signals` arrives */
 };
 
-/* Returns OK when the lease is taken, or when is_asked_to_end is set. */
+/* Waits in standby. Returns OK once this hub holds the leader's lease, or once a signal has set
+ * `is_asked_to_end`. */
 enum status standby_wait(struct standby *standby, struct lease *lease, char *why,
                          size_t why_size) MUST_CHECK;
 /* Answers a browser with a page that asks to send the same request again. */

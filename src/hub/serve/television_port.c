@@ -23,16 +23,20 @@ constexpr int NOT_ALLOWED = 405;
 constexpr int TOO_OFTEN = 429;
 constexpr int UNAVAILABLE = 503;
 
-/* A request whose path begins with as many digits as a code has. Its texts are the request's. */
+/* A television's HTTP request, whose path begins with as many digits as the secret code of a
+ * television's URL has. Its strings belong to the HTTP request. */
 struct asked {
     TAILQ_ENTRY(asked) others;
     struct http_request *request;
     const char *code, *rest;
-    const char *after; /* the version that the set shows; NULL unless it asks for news */
+    /* the page version that the television shows; NULL unless it asks for an update */
+    const char *after;
     enum lang lang;
     uint64_t client;
     bool is_held;
-    int64_t held_in_tick; /* It is answered when the next tick begins. */
+    /* The timer tick in which the long poll began to wait. It is answered when the next tick
+     * begins. */
+    int64_t held_in_tick;
 };
 TAILQ_HEAD(requests, asked);
 
@@ -41,25 +45,27 @@ struct television_port {
     const struct env *env;
     const struct hub_keys *keys;
     struct television_listener listener;
-    struct thread thread; /* Its mutex protects the next three. */
+    struct thread thread; /* The thread's mutex protects the next three fields. */
     struct requests arrived;
     bool is_taking, has_commit;
-    /* The rest is the thread's own. */
+    /* Only the port's thread uses the remaining fields. */
     struct store *store;
-    struct http *http; /* NULL: it does not listen. */
+    struct http *http; /* NULL while the port is not listening */
     struct requests held;
     int64_t seen_op;
     struct television_gate gate;
 };
 
-/* One pass through the requests, with one state of the database. */
+/* The data for one pass through the televisions' requests, all read from one state of the
+ * database. */
 struct look {
     struct arena arena;
     instant now;
     int64_t failures;
     struct television_address *addresses;
     size_t n;
-    struct television_page **pages; /* by address and language; NULL until one is needed */
+    /* the pages, indexed by address and language; each is NULL until it is needed */
+    struct television_page **pages;
 };
 
 /* ---- on the threads of the listener and the writer ---- */
@@ -129,7 +135,8 @@ static void hear_commit(void *ctx, struct store *)
 
 /* ---- answering ---- */
 
-/* Returns NULL if the content lacks the station. */
+/* Returns the page for this address and language, building it on first use. Returns NULL if the
+ * content lacks the station. */
 static struct television_page *find_page(struct television_port *port, struct look *look,
                                          const struct television_address *address, enum lang lang)
 {
@@ -153,7 +160,8 @@ static const struct television_address *find_address(const struct look *look, co
     return nullptr;
 }
 
-/* Returns the answer, whose status is 0 if the request is to be held. */
+/* Returns the HTTP response to a television's request. Its status is 0 if the request is a long
+ * poll that should go on waiting. */
 static struct http_answer make_answer(struct television_port *port, struct look *look,
                                       const struct asked *asked)
 {
@@ -189,7 +197,8 @@ static struct http_answer make_answer(struct television_port *port, struct look 
 static void answer_or_hold(struct television_port *port, struct look *look, struct asked *asked)
 {
     struct http_answer answer = make_answer(port, look, asked);
-    /* A read that fails finds nothing, which must not pass for a revoked address or a calm hall. */
+    /* A failed database read looks like an empty result. Respond with "busy", so that the failure
+     * is not mistaken for a revoked television URL or for a station without an emergency. */
     if (store_failures(port->store) != look->failures) {
         answer = television_refuse(&look->arena, UNAVAILABLE, MSG_TELEVISION_BUSY);
     }
@@ -239,7 +248,8 @@ static void close_port(struct television_port *port)
         return;
     }
     http_stop(port->http);
-    set_taking(port, false); /* From here on the listener leaves `arrived` alone. */
+    /* After this call the listener no longer adds requests to `arrived`. */
+    set_taking(port, false);
     TAILQ_CONCAT(&port->held, &port->arrived, others);
     while (!TAILQ_EMPTY(&port->held)) {
         struct asked *asked = TAILQ_FIRST(&port->held);
@@ -279,7 +289,7 @@ static void look_at_all(struct television_port *port, struct requests *requests)
     }
 }
 
-/* The mutex is held. Returns when there may be something to do. */
+/* Sleeps until there may be something to do. The caller holds the mutex. */
 static void wait_for_work(struct television_port *port)
 {
     if (port->has_commit || !TAILQ_EMPTY(&port->arrived)) {
@@ -319,7 +329,7 @@ static void *run(void *ctx)
     return nullptr;
 }
 
-/* ---- life ---- */
+/* ---- starting and stopping ---- */
 
 enum status television_port_start(const struct television_setup *setup,
                                   struct television_port **out, char *why, size_t why_size)

@@ -18,7 +18,7 @@ constexpr unsigned TELEVISION_CONNECTIONS_MAX = 512;
 
 struct television_port;
 
-/* What it points to outlives the port. */
+/* Everything that this struct points to must outlive the port. */
 struct television_setup {
     struct http_address address;
     const struct store_options *reading;
@@ -26,15 +26,16 @@ struct television_setup {
     struct shell *shell;
 };
 
-/* Call it before shell_start. A port that is taken is no failure: the staff's page says so, and the
- * thread tries again. On failure `why` has a sentence for the operator. */
+/* Starts the thread that serves televisions. Call it before shell_start. A port that is in use is
+ * not a failure: the staff page says so, and the thread tries again. On failure `why` has a
+ * sentence for the operator. */
 enum status television_port_start(const struct television_setup *setup,
                                   struct television_port **out, char *why,
                                   size_t why_size) MUST_CHECK;
 const struct television_listener *television_port_get_listener(const struct television_port *port);
-/* Answers the held requests and closes the port. NULL is fine. */
+/* Answers the televisions' waiting long-poll requests and closes the port. NULL is ignored. */
 void television_port_stop(struct television_port *port);
-/* Call it after the writer and the readers have ended. NULL is fine. */
+/* Frees the port; NULL is ignored. Call it after the writer and reader threads have ended. */
 void television_port_destroy(struct television_port *port);
 
 #endif

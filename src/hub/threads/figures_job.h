@@ -9,14 +9,17 @@
 
 struct counter;
 
-/* The caller zeroes it, and keeps it until the readers have ended. */
+/* The job that refreshes the key figures. The caller zeroes it, and keeps it until the reader
+ * threads have ended. */
 struct figures_job {
-    struct reader_job job; /* first, so that one leads to the other */
+    /* must be first, so that a pointer to the job is also a pointer to this struct */
+    struct reader_job job;
     struct counter *counter;
     atomic_bool is_running;
 };
 
-/* Does nothing while the job is still running. */
+/* Starts refreshing the key figures on a reader thread, unless the previous refresh is still
+ * running. */
 void figures_job_start(struct figures_job *figures, struct counter *counter,
                        struct readers *readers);
 

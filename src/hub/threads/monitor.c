@@ -23,16 +23,19 @@ constexpr int HTTP_MOVED = 300;
 enum look_state { LOOK_RUNNING, LOOK_STORED, LOOK_FAILED };
 
 struct monitor {
-    struct shell_job reporting; /* first, so that one leads to the other */
+    /* must be first, so that a pointer to the job is also a pointer to this struct */
+    struct shell_job reporting;
     struct shell_job stopping;
     struct reader_job judging;
     struct monitor_setup setup;
     int signs;
     struct thread thread;
-    enum look_state look; /* under the thread's mutex */
+    /* the state of the current health check; protected by the thread's mutex */
+    enum look_state look;
     atomic_bool was_away;
 
-    /* The rest is the thread's own. It lends the findings to a reader and the writer. */
+    /* The remaining fields belong to the monitor's thread. During a health check it waits while a
+     * reader thread and then the writer use them. */
     struct arena arena;
     struct health health;
     struct backup_extension extension;
@@ -56,7 +59,7 @@ void monitor_refresh(struct monitor *monitor)
     }
 }
 
-/* ---- one look, on a reader's and then on the writer's thread ---- */
+/* ---- one health check, on a reader's and then on the writer's thread ---- */
 
 static void end_look(struct monitor *monitor, bool is_stored)
 {
@@ -89,7 +92,9 @@ static void judge(struct reader_job *job, struct store *reader)
         backup_copy_extend(reader, monitor->setup.keys, env->wall(env->ctx), &monitor->extension);
     monitor->health =
         (struct health){.store = reader, .arena = &monitor->arena, .now = env->wall(env->ctx)};
-    /* The alarm chain sends its own messages. */
+    /* Run the health checks. Those of the features are skipped, because alarm escalation sends its
+     * own messages, unless staff have dismissed one of their findings and it must be checked
+     * again. */
     health_judge(&monitor->health,
                  (HEALTH_OF_ALL & ~(unsigned)HEALTH_OF_FEATURES) | dismissal_find_parts(reader));
     monitor->health.store = nullptr;
@@ -132,7 +137,8 @@ static bool can_serve(const struct health *health)
     return true;
 }
 
-/* The URL is a secret of its monitor, so the log does not name it. */
+/* Calls the heartbeat URL. The URL is a secret of the monitoring service, so the log does not name
+ * it. */
 static void beat(struct monitor *monitor)
 {
     struct probe probe = {monitor->setup.heartbeat_url, true, getenv("SSL_CERT_FILE")};
@@ -182,7 +188,7 @@ enum status monitor_start(const struct monitor_setup *setup, struct monitor **ou
     monitor->signs = hub_signs_open(setup->db);
     hub_sign_set(monitor->signs, SIGN_RUNNING, true);
     if (setup->heartbeat_url != nullptr && link_curl_open(&monitor->curl) != OK) {
-        monitor->curl = (struct link_curl){}; /* Each heartbeat then fails. */
+        monitor->curl = (struct link_curl){}; /* Without libcurl, each heartbeat fails. */
     }
     thread_init(&monitor->thread);
     *out = monitor;

@@ -1,7 +1,7 @@
-/* The thread that watches the hub's health. Once a minute it has a reader judge all checks and the
- * writer report them (features/health/report.h). It then calls the heartbeat URL, unless the hub
- * cannot serve. The same look extends the copy of the backup (features/backup_copies/copy.h).
- * It also keeps the hub's signs (features/health/signs.h) up to date. */
+/* The thread that watches the hub's health. Once a minute it has a reader thread run all checks and
+ * the writer thread report them (features/health/report.h). It then calls the heartbeat URL, unless
+ * the hub cannot serve. The same pass extends the backup copy (features/backup_copies/copy.h). It
+ * also keeps the hub's status flags (features/health/signs.h) up to date. */
 #ifndef HUB_THREADS_MONITOR_H
 #define HUB_THREADS_MONITOR_H
 
@@ -11,7 +11,7 @@
 
 struct monitor;
 
-/* All of it outlives the monitor. */
+/* Everything that this struct points to must outlive the monitor. */
 struct monitor_setup {
     const char *db;
     const char *heartbeat_url; /* may be NULL */
@@ -23,11 +23,13 @@ struct monitor_setup {
 };
 
 enum status monitor_start(const struct monitor_setup *setup, struct monitor **out) MUST_CHECK;
-/* Renews the signs now. From any thread. This and the following functions take NULL. */
+/* Updates the hub's status flags (signs) now, from any thread. This and the following functions
+ * accept NULL. */
 void monitor_refresh(struct monitor *monitor);
 /* Has the writer note when the hub stops. Call it before shell_stop. */
 void monitor_note_stop(struct monitor *monitor);
-/* Call it after the writer has ended, and before the readers do. */
+/* Ends the monitor's thread. Call it after the writer thread has ended, and before the reader
+ * threads do. */
 void monitor_end(struct monitor *monitor);
 void monitor_destroy(struct monitor *monitor);
 

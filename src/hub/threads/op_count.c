@@ -6,20 +6,23 @@
 #include "base/arena.h"
 
 struct op_count {
-    struct reader_job job; /* first, so that one leads to the other */
+    /* must be first, so that a pointer to the job is also a pointer to this struct */
+    struct reader_job job;
     struct readers *readers;
     pthread_mutex_t mutex; /* protects the flags, and the tally unless a reader thread has it */
     bool is_with_reader, has_caught_up, is_stopped;
     struct op_tally tally;
 };
 
-/* Asks a reader thread for the next round. The mutex is held. */
+/* Queues the counting of the next batch of ops on a reader thread, unless counting was stopped. The
+ * caller holds the mutex. */
 static void submit_round(struct op_count *count)
 {
     count->is_with_reader = !count->is_stopped && readers_submit(count->readers, &count->job);
 }
 
-/* After a failure the next question repeats the round, and reports the failure if it lasts. */
+/* Counts one round of ops on a reader thread. After a failure, the next request for the counts
+ * repeats the round, and reports the failure if it persists. */
 static void run_round(struct reader_job *job, struct store *reader)
 {
     struct op_count *count = (struct op_count *)job;
@@ -43,7 +46,8 @@ void op_count_create(struct readers *readers, struct op_count **out)
     *out = count;
 }
 
-/* The mutex is held. */
+/* Brings the tally up to date, or returns ERR_BUSY while a reader thread is counting. The caller
+ * holds the mutex. */
 static enum status catch_up(struct op_count *count, struct store *reader)
 {
     if (count->is_with_reader) {

@@ -23,14 +23,14 @@ struct pulses {
     struct counter *counter;
     pulses_answer *answer;
     const struct env *env;
-    struct thread thread;    /* its mutex protects what follows */
-    TAILQ_HEAD(, held) held; /* the oldest first */
+    struct thread thread;    /* the thread's mutex protects the fields below */
+    TAILQ_HEAD(, held) held; /* the waiting long-poll requests, oldest first */
     struct store *store;
     int64_t seen_version;
     instant deadline_at; /* when an alarm next becomes late, or 0 */
 };
 
-/* What one look has found out about a station, for the next page of that station. */
+/* Caches whether a station has news during one pass, for further pages of the same station. */
 struct finding {
     struct finding *next;
     const char *station;
@@ -42,7 +42,7 @@ struct look {
     struct arena arena;
     struct finding *findings;
     int64_t last, now_ms;
-    bool is_changed; /* the database, by an op or otherwise */
+    bool is_changed; /* whether the database has changed, by an op or otherwise */
     bool has_deadline_passed;
 };
 
@@ -94,8 +94,8 @@ static void look_at(struct pulses *pulses, struct look *look, struct held *held)
     }
 }
 
-/* No op tells that an alarm has become late, but a page must not go on saying that help is on the
- * way. This is rare, so the pages of all stations hear of it. */
+/* Checks whether an alarm has just become overdue. No op announces that, but a page must not go on
+ * saying that help is on the way. This is rare, so the pages of all stations are woken. */
 static void look_at_deadlines(struct pulses *pulses, struct look *look)
 {
     instant now = pulses->env->wall(pulses->env->ctx);

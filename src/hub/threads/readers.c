@@ -17,7 +17,7 @@ struct reader {
     pthread_t id;
     struct store *store;
     pthread_cond_t called;
-    bool is_busy; /* protected by the mutex, as is the rest */
+    bool is_busy; /* protected by the pool's mutex, as are the fields below */
     bool has_ended;
     bool is_strangers, is_background;
     uint64_t lane;
@@ -59,7 +59,8 @@ static bool has_background_room(const struct readers *readers)
     return n < readers->background_max;
 }
 
-/* The oldest job whose lane is free, or NULL. Background jobs come last. */
+/* Returns the oldest queued job that may run now, because no job of its lane (queue) is running, or
+ * NULL. Background jobs come last. */
 static struct reader_job *find_ready(const struct readers *readers)
 {
     struct reader_job *background = nullptr;

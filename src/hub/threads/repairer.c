@@ -12,7 +12,8 @@
 constexpr int HTTP_OK = 200;
 
 struct repairer {
-    struct shell_job job; /* first, so that one leads to the other */
+    /* must be first, so that a pointer to the job is also a pointer to this struct */
+    struct shell_job job;
     struct shell *shell;
     const struct hub_keys *keys;
     struct jot_repair repair;
@@ -35,7 +36,7 @@ static void on_done(struct shell_job *job, const struct hub_answer *answer)
     thread_unlock(&repairer->thread);
 }
 
-/* False: the step was not stored. */
+/* Runs one step of the repair on the writer thread. Returns false if the step was not stored. */
 static bool run_on_writer(struct repairer *repairer)
 {
     repairer->answer = 0;

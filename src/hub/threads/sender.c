@@ -16,27 +16,30 @@
 
 enum {
     HTTP_OK = 200,
-    /* The outbox gives one channel only a few of these, so dead services leave room for others. */
+    /* The number of messages that can be in flight. The outbox gives each channel only a few slots,
+     * so that dead services leave room for others. */
     SLOTS = 512,
-    CLAIM_MAX = 32,      /* in one job, because kiosks wait behind it */
-    TICK_MS = 100,       /* how closely the start of a second is met, and the least pause */
+    /* the most messages claimed in one writer job, because kiosks wait behind it */
+    CLAIM_MAX = 32,
+    TICK_MS = 100,       /* the timer's precision, and the shortest pause between jobs */
     FAILED_MS = 1000,    /* the pause after a job that was not stored */
-    SLEEP_MAX_S = 60,    /* because the wall clock may be set */
+    SLEEP_MAX_S = 60,    /* the longest sleep, because the wall clock may be changed */
     UNWATCHED_MS = 5000, /* how often to look for other programs' changes without inotify */
     GRACE_MS = 2000,
 };
 
-/* One message, from its claim until its result is stored. */
+/* One outgoing message, from when it is claimed from the outbox until its result is stored. */
 struct slot {
     enum { SLOT_FREE, SLOT_SENDING, SLOT_ENDED } state;
     int64_t row;
     enum messaging_kind kind;
-    bool is_question; /* about an earlier call */
+    bool is_question; /* whether this only asks the provider about an earlier phone call */
     struct messaging_result result;
 };
 
 struct sender {
-    struct shell_job job; /* first, so that one leads to the other */
+    /* must be first, so that a pointer to the job is also a pointer to this struct */
+    struct shell_job job;
     struct shell *shell;
     const struct hub_keys *keys;
     const struct env *env;
@@ -44,20 +47,23 @@ struct sender {
     int watch;   /* inotify on the database, or -1 */
 
     struct thread thread;
-    instant due; /* of the outbox, or 0; under the thread's mutex, as are the next two */
-    int answer;  /* the HTTP status of the job, or 0 while it runs */
+    /* when the outbox's next message is due, or 0; this and the next two fields need the thread's
+     * mutex */
+    instant due;
+    int answer; /* the HTTP status of the job, or 0 while it runs */
     struct sender_figures figures;
 
-    /* The rest is the thread's own. It lends it to the writer while it waits for a job. */
+    /* The remaining fields belong to the sender's thread, which lends them to the writer while it
+     * waits for a job. */
     struct transport *transport;
     struct slot slots[SLOTS];
-    size_t used, ended; /* slots that are not free; those of them that have ended */
+    size_t used, ended; /* the number of slots in use, and how many of those have finished */
     struct arena arena;
     struct delivery claimed[CLAIM_MAX];
     size_t claimed_len;
     bool is_recovered, is_ending;
-    bool must_look;   /* the writer may not know of a change */
-    int64_t ready_ms; /* no job is submitted before this */
+    bool must_look;   /* whether the outbox may have changed without the writer knowing */
+    int64_t ready_ms; /* the monotonic time before which no job is submitted to the writer */
 };
 
 static int64_t mono_ms(const struct sender *sender)
@@ -70,14 +76,15 @@ static instant wall(const struct sender *sender)
     return sender->env->wall(sender->env->ctx);
 }
 
-/* If the pipe is full, the thread wakes anyway. */
+/* Wakes the sender's thread. A failed write is ignored, because a full pipe wakes the thread
+ * anyway. */
 static void wake(const struct sender *sender)
 {
     ssize_t written = write(sender->wake[1], "", 1);
     (void)written;
 }
 
-/* Returns whether there was anything to read. */
+/* Reads and discards all pending bytes from `fd`. Returns whether there were any. */
 static bool drain(int fd)
 {
     char bytes[1024];
@@ -98,7 +105,8 @@ static void after_step(void *ctx, struct store *store)
     bool is_sooner = sender->due == 0 || due < sender->due;
     sender->due = due;
     thread_unlock(&sender->thread);
-    /* If the clock was set forward, the thread may be sleeping past an unchanged time. */
+    /* Also wake the thread if the message is due already: after the clock was set forward, it may
+     * be sleeping past the due time. */
     if (due != 0 && (is_sooner || due <= wall(sender))) {
         wake(sender);
     }
@@ -135,7 +143,8 @@ static void on_done(struct shell_job *job, const struct hub_answer *answer)
 
 /* ---- on the sender's thread ---- */
 
-/* Returns the job's HTTP status, or 0 if the writer's queue is full. */
+/* Has the writer thread store the finished results and claim new messages, and waits for it.
+ * Returns that job's HTTP status, or 0 if the writer's queue is full. */
 static int run_on_writer(struct sender *sender)
 {
     sender->answer = 0;
@@ -172,12 +181,14 @@ static void renew_slots(struct sender *sender)
     sender->ended = 0;
 }
 
-/* If the job is not stored, its claims are void and its results wait for the next one. */
+/* Has the writer store the finished results and claim new messages. If that job is not stored, its
+ * claims are void and its results wait for the next job. */
 static void exchange(struct sender *sender)
 {
     int answer = run_on_writer(sender);
     if (answer == HTTP_OK) {
-        /* A due time that leads to no work must not keep the writer busy. */
+        /* If the job found no work, pause before the next one, so that a due time without work
+         * cannot keep the writer busy. */
         bool was_idle = sender->ended == 0 && sender->claimed_len == 0;
         sender->ready_ms = was_idle ? mono_ms(sender) + TICK_MS : 0;
         sender->is_recovered = true;
@@ -205,7 +216,7 @@ static void collect_results(struct sender *sender)
     thread_unlock(&sender->thread);
 }
 
-/* How long it is until the next job: 0 means now, and -1 that none is planned. */
+/* Returns the milliseconds until the next writer job: 0 means now, and -1 that none is planned. */
 static int pause_ms(const struct sender *sender, instant due)
 {
     int64_t wait_s = due - wall(sender);
@@ -273,12 +284,12 @@ static void *run(void *ctx)
     }
 }
 
-/* ---- life ---- */
+/* ---- starting and stopping ---- */
 
 static int watch_database(const char *db_path)
 {
     if (location_is_postgres(db_path)) {
-        return -1; /* There is no file to watch, so the sender looks at intervals. */
+        return -1; /* There is no database file to watch, so the sender polls instead. */
     }
     int watch = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
     if (watch >= 0 && inotify_add_watch(watch, db_path, IN_CLOSE_WRITE) < 0) {

@@ -1,7 +1,8 @@
-/* The thread that sends the outbox's messages (features/notifications), many at once. It claims and
- * settles them in jobs of the writer, which never waits for a service. It sleeps until the writer
- * reports that a message is due, or until another program, such as yizhanctl, closes the database.
- * Without a channel it opens no connection and does not load libcurl. */
+/* The thread that sends the outbox's messages (features/notifications), many at once. It claims
+ * messages and stores their results through jobs on the writer thread, so the writer never waits
+ * for an outside service. It sleeps until the writer reports that a message is due, or until
+ * another program, such as yizhanctl, closes the database. If no channel is set up, it opens no
+ * connection and does not load libcurl. */
 #ifndef HUB_THREADS_SENDER_H
 #define HUB_THREADS_SENDER_H
 
@@ -13,25 +14,25 @@
 
 struct sender;
 
-/* Since the hub's start. */
+/* The sender's statistics since the hub started. */
 struct sender_figures {
     uint64_t tries[MESSAGING_KIND_COUNT][MESSAGING_OUTCOME_COUNT];
     size_t under_way;
 };
 
-/* Call it before shell_start. All arguments outlive the sender. ERR_LIMIT: the system gives no
- * pipe. *out must be destroyed in either case. */
+/* Creates the sender. Call it before shell_start, with arguments that outlive the sender. Returns
+ * ERR_LIMIT if no pipe can be created. *out must be destroyed in either case. */
 enum status sender_init(struct shell *shell, const struct hub_keys *keys, const struct env *env,
                         const char *db_path, struct sender **out) MUST_CHECK;
-/* ERR_LIMIT: the system gives no thread. */
+/* Starts the sender's thread. Returns ERR_LIMIT if no thread can be created. */
 enum status sender_start(struct sender *sender) MUST_CHECK;
-/* Call it before shell_stop. Messages under way get two more seconds, and all are then settled.
- * NULL is ignored. */
+/* Stops the sender's thread; NULL is ignored. Call it before shell_stop. Messages being sent get
+ * two more seconds, and then the results of all are stored. */
 void sender_stop(struct sender *sender);
-/* Call it after shell_join. NULL is ignored. */
+/* Frees the sender; NULL is ignored. Call it after shell_join. */
 void sender_destroy(struct sender *sender);
 
-/* From any thread. */
+/* Copies the sender's statistics. Any thread may call it. */
 void sender_read_figures(struct sender *sender, struct sender_figures *out);
 
 #endif

@@ -24,7 +24,7 @@
 
 constexpr int URGENT_NEW_S = 16 * HOUR_S;
 
-/* From the most pressing to the least. */
+/* The kinds of alert on staff pages, from the most urgent to the least. */
 enum alert_kind { ALERT_ALARM, ALERT_CALL, ALERT_CONFIRM, ALERT_URGENT };
 static const struct {
     const char *classes, *icon;
@@ -39,14 +39,16 @@ static const struct {
                       MSG_COUNTER_ALERT_URGENT_LINE},
 };
 
-/* The things of one kind that share a line. */
+/* The alerts of one kind that share a line. */
 struct bundle {
     int64_t count;
-    const char *marks; /* One for each thing, so that the script can tell which are new. */
+    /* One short hash for each alert, so that the script can tell which are new. */
+    const char *marks;
     const char *link;
 };
 
-/* A mark is too short to give away a ticket's number. */
+/* Adds an alert to the bundle. The marker by which the script recognises the alert is a 16-bit hash
+ * of `id`, too short to give away a ticket number. */
 static void bundle_add(struct bundle *bundle, struct arena *arena, const char *id, const char *link)
 {
     constexpr int MARKS_MAX = 40;
@@ -66,8 +68,9 @@ uint64_t alerts_make_crash_mark(const struct member *member, const char *name)
     return hash_part(hash_part(HASH_BEGIN, member->id), name);
 }
 
-/* The button of the alarm's own page, so that both make the same op. The form is the same on every
- * copy of the line, because a screen reader would announce a changed line again. */
+/* If `path` is an alarm's page, writes the same "take" button as that page has, so that both make
+ * the same op. The form is identical on every refresh, because a screen reader would announce a
+ * changed alert again. */
 static void put_take(const struct watcher *watcher, const char *path)
 {
     static const char prefix[] = "alarm/one/";
@@ -98,7 +101,7 @@ static void put_take(const struct watcher *watcher, const char *path)
     html_submit(html, take->label, nullptr);
 }
 
-/* The caller closes the <div>. */
+/* Opens one alert's line. The caller closes the <div>. */
 static void begin_line(const struct watcher *watcher, enum alert_kind kind,
                        const struct bundle *bundle, const char *label, const char *more)
 {
@@ -126,11 +129,11 @@ static void put_bundle(const struct watcher *watcher, enum alert_kind kind,
     }
 }
 
-/* What rings at one station. */
+/* The alerts that are sounding at one station. */
 struct ringing {
     struct watcher watcher;
     struct outline reminders;
-    const char *name; /* of the station, unless it is the one that the member is in */
+    const char *name; /* the station's name, unless it is the member's current station */
     struct ringing *next;
 };
 
@@ -147,7 +150,8 @@ static struct ringing *add_ringing(const struct watcher *watcher, const char *st
     return ringing;
 }
 
-/* A member of all stations hears the alarms of each, whichever she has chosen. */
+/* Lists the sounding alerts by station. A member of all stations hears every station's alarms,
+ * whichever one is selected. */
 static const struct ringing *list_ringing(const struct watcher *watcher)
 {
     struct html *html = watcher->html;
@@ -172,7 +176,8 @@ static const struct ringing *list_ringing(const struct watcher *watcher)
     return first;
 }
 
-/* An alarm may concern a neighbouring station too. */
+/* Returns whether a station before `ringing` in the list already has the alarm whose page is `go`.
+ * An alarm can also sound at a neighbouring station. */
 static bool rings_before(const struct ringing *first, const struct ringing *ringing, const char *go)
 {
     for (; first != ringing; first = first->next) {
@@ -218,7 +223,8 @@ static void put_reminders(const struct ringing *first, enum alert_kind kind)
     put_bundle(&first->watcher, kind, &bundle);
 }
 
-/* No list has these alarms, because kiosks show the lists too. */
+/* Writes the alert for discreet (confidential) alarms that nobody has taken. They are fetched
+ * separately because the usual lists, which kiosks also show, leave them out. */
 static void put_discreet(const struct watcher *watcher)
 {
     struct html *html = watcher->html;
@@ -277,7 +283,7 @@ static void put_urgent(const struct watcher *watcher)
         struct alarm *alarms = nullptr;
         if (life_list(html->store, rows[i].ticket, html->arena, &alarms) > 0 &&
             alarms[0].closed_at == 0) {
-            continue; /* Its alarm has a line. */
+            continue; /* This request has an open alarm, which already has its own alert. */
         }
         bundle_add(&bundle, html->arena, rows[i].ticket,
                    arena_printf(html->arena, COUNTER_ROOT "/matter/%s#matter", rows[i].ticket));

@@ -9,19 +9,21 @@
 
 struct watcher {
     struct html *html;
-    const struct member *member; /* NULL: this browser is told nothing */
-    const char *station;         /* the one that a member of all stations has chosen */
-    /* Otherwise the lines say only which kinds of thing wait, and how many. */
+    /* the staff member to alert, or NULL if this browser gets no alerts */
+    const struct member *member;
+    const char *station; /* the station that a member of all stations has chosen */
+    /* If false, the alerts say only which kinds of thing are waiting, and how many. */
     bool is_signed_in;
 };
 
-/* The mark that a crash in this member's page or entry leaves (base/crash.h). After one in
- * COUNTER_ALERTS, the member's lines read none of an alarm's details. After the next one, they have
- * no button and only lead to the alarm. */
+/* alerts_make_crash_mark returns the marker that is recorded if this staff member's page or action
+ * `name` crashes the hub (base/crash.h). After a crash in COUNTER_ALERTS, the member's alerts read
+ * none of an alarm's details. After a second crash (ALERTS_AGAIN), they also have no button and
+ * only link to the alarm. */
 #define ALERTS_AGAIN "alerts again"
 uint64_t alerts_make_crash_mark(const struct member *member, const char *name);
 void alerts_put(const struct watcher *watcher);
-/* Writes the note in which the script says why the page cannot sound. */
+/* Writes the note in which the script says why the page cannot play a sound. */
 void alerts_put_silence(struct html *html);
 
 #endif

@@ -1,4 +1,4 @@
-/* What happens to a form's draft while the form's request is handled. */
+/* Saves, restores and discards a form's draft while the form's request is handled. */
 #include <string.h>
 
 #include "base/str.h"
@@ -6,7 +6,7 @@
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
 
-#define KEPT "kept" /* the answer to a form that was only to be kept */
+#define KEPT "kept" /* the response body for a form that was sent only to be saved as a draft */
 
 void counter_keep_draft(struct turn *turn, const struct web_draft *draft)
 {
@@ -23,8 +23,9 @@ const char *counter_add_query(struct arena *arena, const char *link, const char 
     return arena_printf(arena, "%s%c%s", link, strchr(link, '?') != nullptr ? '&' : '?', query);
 }
 
-/* The form was written under a login that is over. Its page is shown again, after signing in if
- * necessary, and the author submits it from there. */
+/* Redirects back to the page of a form that was filled in under a login that has since ended. The
+ * page is shown again, after signing in if necessary, and the author submits the form from
+ * there. */
 static void send_back(struct turn *turn, const char *link, bool is_author)
 {
     if (is_author) {
@@ -58,7 +59,8 @@ bool counter_take_draft(struct turn *turn, bool has_token)
                                                     str_equal(discard, "stay") ? draft.link : ""));
         return true;
     }
-    if (turn->found == SESSION_IN && !is_author) { /* a colleague is using the author's old tab */
+    /* a colleague is signed in, and is using a tab that the form's author left open */
+    if (turn->found == SESSION_IN && !is_author) {
         counter_refuse(turn, 403, MSG_COUNTER_OLD_PAGE);
         return true;
     }
@@ -91,7 +93,8 @@ void counter_answer_later(struct counter_job *job, bool is_stored, struct arena 
                           struct counter_answer *answer)
 {
     const struct buf *body = &job->later.body;
-    /* The script then keeps its own copy, and tries again. */
+    /* If the draft was not stored, respond with 503, so that the page's script keeps its own copy
+     * and tries again. */
     bool has_failed = !is_stored && body->len > 0 && str_equal(body->data, KEPT);
     *answer = (struct counter_answer){
         .status = has_failed ? 503 : job->later.status,

@@ -42,7 +42,8 @@ static void put_head(const struct turn *turn, struct html *html, const char *tit
     bool is_in = turn->found == SESSION_IN;
     html_write(html,
                "<!doctype html>\n<html lang=\"%s\"><head><meta charset=\"utf-8\">"
-               /* Chinese dual-engine browsers then use WebKit instead of their IE engine. */
+               /* This tag makes Chinese dual-engine browsers use WebKit instead of their Internet
+                * Explorer engine. */
                "<meta name=\"renderer\" content=\"webkit\">"
                "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
                "<meta name=\"robots\" content=\"noindex\"><title>%s%s</title>"
@@ -542,7 +543,8 @@ enum counter_next frame_end(struct turn *turn, struct html *html)
     return COUNTER_ANSWERS;
 }
 
-/* Shows the sentences of a form that is refused, so that the writer can copy and shorten them. */
+/* Shows the free text of a refused form in read-only boxes, so that its author can copy and shorten
+ * it. */
 static void put_refused_words(const struct turn *turn, struct html *html)
 {
     static const char *const names[] = {"text", "note", "words"};

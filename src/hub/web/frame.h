@@ -6,22 +6,23 @@
 
 #include "hub/web/counter_private.h"
 
-/* Writes the frame and opens <main> with these classes. The title is for the browser's tab, and
- * must hold nothing personal; NULL: the name of the navigation's entry. */
+/* Writes a staff page's frame and opens <main> with these classes. The title is for the browser's
+ * tab, and must hold nothing personal. If it is NULL, the navigation entry's name is used. */
 void frame_begin(struct turn *turn, struct html *html, const char *title, const char *classes);
-/* The same for a wizard, which writes its own side bar in place of the navigation and the top bar.
- * frame_end_side adds the guide, the language and signing out to that bar. Alerts still show. */
+/* Like frame_begin, for a wizard, which writes its own side bar in place of the navigation and the
+ * top bar. frame_end_side adds the links to the guide, the other language and signing out to that
+ * bar. Alerts still show. */
 void frame_begin_side(struct turn *turn, struct html *html, const char *title);
 void frame_end_side(const struct turn *turn, struct html *html, const char *classes);
-/* Opens a page that reads no records, in case the frame is what crashes. Its script fetches the
- * alerts. */
+/* Begins a page whose frame reads no records, for use after a crash that the normal frame may have
+ * caused. Its script fetches the alerts. */
 void frame_begin_bare(const struct turn *turn, struct html *html);
-/* Closes <main>, and makes the page the answer. */
+/* Closes <main>, and sets the page as the HTTP response. */
 enum counter_next frame_end(struct turn *turn, struct html *html);
 
-/* The whole navigation and the member's own menu as a page, for phones. */
+/* Shows the whole navigation and the staff member's own menu as a page, for phones. */
 enum counter_next frame_show_more(struct turn *turn);
-/* Lists the pages of the route's entry. */
+/* Shows a page that lists the pages under the route's navigation entry. */
 enum counter_next frame_show_overview(struct turn *turn);
 
 #endif

@@ -26,9 +26,10 @@ static const char *const by_entry[NAV_ENTRIES] = {
     [NAV_ADMIN] = "/staff",
 };
 
-/* Pages that have no entry, or another subject than their entry. The first row that fits counts. */
+/* The guide pages for staff pages that have no navigation entry, or whose subject differs from
+ * their entry's. The first matching row is used. */
 static const struct {
-    const char *start; /* of the path after COUNTER_ROOT */
+    const char *start; /* a prefix of the path after COUNTER_ROOT */
     const char *page;
 } by_path[] = {
     {COUNTER_LEDGER "/shift", "/login#hand-over"},

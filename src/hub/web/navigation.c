@@ -85,8 +85,8 @@ static const struct {
     enum msg label;
     const char *path;
     bool (*may_open)(const struct turn *turn); /* NULL if all staff may open the page */
-    /* Features (enum usage). The page counts as used if the station uses one of them, or if this is
-     * 0. */
+    /* A bit mask of features (enum usage). The page counts as used if the station uses one of them,
+     * or if this is 0. */
     unsigned needs;
     /* The path of the page that links to this one, or NULL if this page has its own tab. */
     const char *under;

@@ -40,40 +40,43 @@ extern const struct nav_label {
 
 struct nav_page {
     enum nav_entry entry;
-    const char *path; /* after COUNTER_ROOT */
+    const char *path; /* the page's path after COUNTER_ROOT */
     const char *id, *icon, *label;
-    const char *line; /* may be NULL */
-    bool is_used;     /* The station has content or open work for it. */
-    bool is_overview; /* It only lists the other pages of its entry. */
-    /* The path of the page that has a button for this one, in place of a tab. "": a page of the
-     * entry links to it by itself. NULL: it has a tab. */
+    const char *line; /* a subtitle, or NULL */
+    bool is_used;     /* The station has content or open work for this page. */
+    bool is_overview; /* The page only lists the other pages of its entry. */
+    /* NULL if this page has a tab. Otherwise the path of the page that has a button for it, or ""
+     * if another page of the entry links to it in its own way. */
     const char *under;
 };
 
-/* An entry leads to the first of its tabs that the station uses. */
+/* The navigation for one request. Each entry links to the first of its tabs that the station
+ * uses. */
 struct navigation {
     struct nav_page *pages;
     size_t n;
-    enum nav_entry entry;           /* of the page that is shown */
-    const struct nav_page *current; /* the tab that it is or lies below; NULL: none */
-    const struct nav_page *found;   /* the same, or the page without a tab under it */
-    const char *station;            /* that the member works at or has chosen; "": no content */
-    unsigned uses;                  /* what that station has content for (hub/web/usage.h) */
-    int64_t counts[NAV_ENTRIES];    /* of work that waits */
+    enum nav_entry entry;           /* the entry of the page being shown */
+    const struct nav_page *current; /* the tab that the shown page is or belongs to, or NULL */
+    const struct nav_page *found;   /* like `current`, but may also be a page that has no tab */
+    /* the station that the member works at or has chosen; "" if there is no content */
+    const char *station;
+    /* bit mask of the features for which that station has content (hub/web/usage.h) */
+    unsigned uses;
+    int64_t counts[NAV_ENTRIES]; /* the amount of waiting work for each entry */
 };
 
-/* For the signed-in member. It lies in the turn's arena. */
+/* Builds the navigation for the signed-in member, in the request's arena. */
 struct navigation navigation_make(const struct turn *turn);
-/* Returns the entry's first tab that is in use, or else its first. NULL: the member may open none.
- */
+/* Returns the entry's first tab that is in use, or else its first. Returns NULL if the member may
+ * open none. */
 const struct nav_page *navigation_find_first(const struct navigation *navigation,
                                              enum nav_entry entry);
-/* Returns the name of the entry whose first tab this is. */
+/* Returns the name of the navigation entry whose first tab is `first`. */
 const char *navigation_name_entry(const struct nav_page *first, enum lang lang);
-/* The hand-written page that shows the same as the ledger's page at this path, and takes its place
- * on the web. NULL: there is none. */
+/* Returns the web-only page that replaces the feature's generic page at this path, or NULL if there
+ * is none. */
 const char *navigation_find_instead(const char *path);
-/* Whether the ledger at this path keeps itself up to date. */
+/* Whether the feature's page at this path refreshes itself. */
 bool navigation_is_live(const char *path);
 
 #endif

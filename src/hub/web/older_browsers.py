@@ -8,7 +8,7 @@ import re
 SIDES = {"inline": ("left", "right"), "block": ("top", "bottom")}
 ARGUMENT = r"\(((?:[^()]|\((?:[^()]|\([^()]*\))*\))*)\)"
 
-# The elements to examine, and the relative selectors of which one must match.
+# A :has() condition: the elements to examine, and the relative selectors of which one must match.
 Condition = tuple[str, list[str]]
 
 
@@ -25,7 +25,7 @@ def split(text: str, separators: str) -> list[str]:
 
 
 def expand(selector: str) -> list[str]:
-    """Returns one selector for each choice of :is()."""
+    """Returns the selectors that result from expanding each :is() into its alternatives."""
     found = re.search(":is" + ARGUMENT, selector)
     if not found:
         return [selector]
@@ -40,7 +40,8 @@ def expand(selector: str) -> list[str]:
 
 
 def rewrite_negation(found: re.Match[str]) -> str:
-    """A bare chain of :not() would be more specific than the list that it replaces."""
+    """Wrap several :not() in :-webkit-any(), because a bare chain would be more specific than the
+    list that it replaces."""
     choices = split(found[1], ",")
     return ":-webkit-any(:not(%s))" % "):not(".join(choices) if len(choices) > 1 else found[0]
 
@@ -52,7 +53,8 @@ def rewrite_plain(selector: str) -> list[str]:
 
 
 def rewrite_selector(selector: str, conditions: list[Condition]) -> list[str]:
-    """A negated :has() gets its own mark, so that it hides nothing on a page without scripts."""
+    """Replaces each :has() with an attribute that a script sets. A negated :has() gets its own
+    attribute, so that it hides nothing on a page without scripts."""
     while found := re.search(r"(:not\()?:has%s(?(1)\))" % ARGUMENT, selector):
         before = selector[:found.start()]
         subject = re.sub(r"\[data-has.*?\]", "", before)
@@ -66,7 +68,8 @@ def rewrite_selector(selector: str, conditions: list[Condition]) -> list[str]:
 
 
 def rewrite_declaration(declaration: str) -> str:
-    """The result means the same in every browser, because all text runs from left to right."""
+    """Rewrites logical properties as physical ones. They mean the same here, because all text runs
+    from left to right."""
     name, _, value = declaration.partition(":")
     values = split(value.strip(), " ")
     if found := re.fullmatch(r"(margin|padding)-(inline|block)", name):
@@ -82,7 +85,8 @@ def rewrite_declaration(declaration: str) -> str:
 
 
 def add_fallbacks(css: str) -> tuple[str, list[Condition]]:
-    """Returns the stylesheet without its comments, and the conditions for the script."""
+    """Returns the stylesheet with fallback rules for older browsers and without comments, and the
+    :has() conditions that the script must evaluate."""
     conditions: list[Condition] = []
 
     def rewrite_rule(rule: re.Match[str]) -> str:

@@ -51,7 +51,8 @@ static void put_state(struct turn *turn, struct buf *out)
     put_text(out, "member", turn->member.id);
     put_text(out, "token", token);
     if (is_known && !is_accepted) {
-        /* The usual words for this reason point to the record, which may not be on the page. */
+        /* REASON_NOT_ALLOWED_NOW gets its own wording, because the usual one refers to the record,
+         * which may not be on the current page. */
         const char *why = verdict.reason == REASON_NOT_ALLOWED_NOW
                               ? text_get(turn->lang, MSG_OUTBOX_CHANGED)
                               : ledger_news(turn->lang, OK, &verdict, "").label;

@@ -75,7 +75,8 @@ void station_remember(struct turn *turn)
 
 const char *station_link_page(const struct turn *turn, const char *path, const char *station)
 {
-    /* These show all stations, and would take the name as a filter. */
+    /* These two pages show all stations, so the link omits the station, which they would take as a
+     * filter. */
     bool shows_all = str_equal(path, "/requests") || str_equal(path, "/figures");
     return arena_printf(turn->arena, COUNTER_ROOT "%s%s", path,
                         shows_all ? "" : turn_query_station(turn, station));

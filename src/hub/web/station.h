@@ -12,19 +12,22 @@
 
 #include "hub/web/counter_private.h"
 
-/* Returns "" if there is no station. The member must be signed in. */
+/* turn_station returns the id of the station that the HTTP request is about, or "" if there is
+ * none. A staff member must be signed in. */
 const char *turn_station(const struct turn *turn);
 bool turn_chooses_station(const struct turn *turn);
-/* Returns "?station=…" for a member who has a choice, and else "". */
+/* Returns "?station=…" if the signed-in staff member can choose between stations, and otherwise
+ * "". */
 const char *turn_query_station(const struct turn *turn, const char *station);
 
-/* Sets the login's station from the request, before the route's handler runs. */
+/* Sets the selected station of the staff login from the HTTP request, before the route's handler
+ * runs. */
 void station_follow_request(struct turn *turn);
-/* The same after a handler has set turn->station from its path. */
+/* Like station_follow_request, for a handler that has set turn->station from its path. */
 void station_remember(struct turn *turn);
 /* Answers /ledger/at/STATION?to=PATH: the browser remembers the station, and opens that page. */
 enum counter_next station_take_switch(struct turn *turn);
-/* Returns the address of a page of the navigation at this station. */
+/* Returns the URL of the navigation's page `path` for this station. */
 const char *station_link_page(const struct turn *turn, const char *path, const char *station);
 
 #endif

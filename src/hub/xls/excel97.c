@@ -1,6 +1,6 @@
-/* Makes sheets of the records of an Excel 97 workbook. FreeXL is not used, because it reports no
- * results of formulas, merged cells, hidden sheets or struck-through names, and each of these
- * changes who is imported. */
+/* Parses the records of an Excel 97 workbook into sheets. FreeXL is not used, because it does not
+ * report formula results, merged cells, hidden sheets or struck-through names, and each of these
+ * changes which people are imported. */
 #include <math.h>
 #include <string.h>
 
@@ -55,11 +55,12 @@ struct excel {
         uint8_t fill;
     } styles[INDEXES];
     size_t fonts_len, styles_len;
-    struct buf texts; /* struct record_text */
+    struct buf texts; /* the workbook's shared strings, as an array of struct record_text */
     /* The rest is about the sheet being read. */
     struct sheet *sheet;
     bool is_row_hidden[INDEXES];
-    struct buf comments, zeros; /* struct place; `zeros` are the formulas whose result is 0 */
+    /* arrays of struct place; `zeros` are the formulas whose result is 0 */
+    struct buf comments, zeros;
     struct place formula;
     bool awaits_text, has_result;
     struct span rule_range;
@@ -117,7 +118,8 @@ static void read_sheet_name(struct excel *x)
     }
 }
 
-/* Some programs announce more texts than they write, and Excel opens such files. */
+/* Reads the table of shared strings. It may end early, because some programs announce more strings
+ * than they write, and Excel opens such files. */
 static void read_texts(struct excel *x)
 {
     records_skip(&x->in, 4);
@@ -202,7 +204,7 @@ static double take_short_number(struct excel *x)
 
 static void put_truth_or_error(struct excel *x, struct place place, uint32_t value, bool is_error)
 {
-    /* Their codes are 0, 7, 15, 23, 29, 36 and 42. */
+    /* The codes of these errors are 0, 7, 15, 23, 29, 36 and 42. */
     static const char *const errors[] = {"#NULL!", "#DIV/0!", "#VALUE!", "#REF!",
                                          "#NAME?", "#NUM!",   "#N/A"};
     const char *text;
@@ -215,7 +217,8 @@ static void put_truth_or_error(struct excel *x, struct place place, uint32_t val
              false);
 }
 
-/* Programs that cannot calculate save an empty text as the result, so every empty one is named. */
+/* Reports a formula whose text result is empty as having no saved result, because programs that
+ * cannot calculate save an empty text. */
 static void end_formula(struct excel *x)
 {
     if (x->awaits_text) {
@@ -358,10 +361,11 @@ static void read_layout(struct excel *x)
     }
 }
 
-/* Each version of Excel numbered its cell records anew, by changing only two bits. Some programs
- * write a formula of Excel 97 under an older number. Any other such cell cannot be read.
- * The rule CELL of [MS-XLS] 2.1.7.20.6 lists all records of cells. Those with a value are read
- * here, so a skipped record holds none. */
+/* Handles the current record of a sheet. Each version of Excel gave its cell records new type ids,
+ * which differ in only two bits. Some programs write an Excel 97 formula under an older id, which
+ * is accepted; no other cell with an older id can be read. The rule CELL of [MS-XLS] 2.1.7.20.6
+ * lists all cell records. All those with a value are read here, so a skipped record holds no
+ * value. */
 static void read_sheet_record(struct excel *x)
 {
     constexpr int VERSION_BITS = 0x600;
@@ -391,7 +395,8 @@ static void read_sheet_record(struct excel *x)
     }
 }
 
-/* Some programs save 0 for every formula, so a 0 counts only beside a formula with a result. */
+/* Resolves the formulas whose saved result is 0. Some programs save 0 for every formula, so the
+ * zeros are trusted only if some formula has another result. */
 static void end_sheet(struct excel *x)
 {
     struct place place = {};
@@ -415,7 +420,8 @@ static void end_sheet(struct excel *x)
     x->has_result = false;
 }
 
-/* A chart has its own beginning and end within the sheet, and its own cells between them. */
+/* Reads one sheet. An embedded chart has its own begin and end records, and the cells between them
+ * are not the sheet's. */
 static void read_sheet(struct excel *x, size_t index)
 {
     x->sheet = &x->book->sheets[index];

@@ -16,12 +16,14 @@
 
 constexpr int MEMORY_MAX = 512 << 20;
 
-/* The alarm ends this process even if its caller has died. A core dump would hold personal data. */
+/* Limits this process. The alarm ends it even if its caller has died, and core dumps are off
+ * because they would hold personal data. */
 static void limit_self(void)
 {
     alarm(2 * CHILD_LIMIT_MS / 1000);
     (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
-    if (!YIZHAN_IS_SANITIZED) { /* AddressSanitizer reserves terabytes. */
+    /* No memory limit under AddressSanitizer, which reserves terabytes of address space. */
+    if (!YIZHAN_IS_SANITIZED) {
         (void)setrlimit(RLIMIT_DATA, &(struct rlimit){MEMORY_MAX, MEMORY_MAX});
     }
 }
@@ -74,7 +76,7 @@ int main(int argc, char **argv)
     char chunk[BUFSIZ];
     SCOPED_BUF input = {};
     SCOPED_ARENA arena = {};
-    /* The hub joins the lines of a cell if its caller wants that. */
+    /* Keep line breaks within cells. The hub joins the lines later if its caller wants that. */
     struct gather gather = {.arena = &arena, .keeps_lines = true};
     struct workbook book = {.sheets =
                                 arena_array(&arena, SPREADSHEET_SHEETS_MAX, sizeof *book.sheets)};

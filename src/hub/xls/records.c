@@ -10,7 +10,8 @@ constexpr int TEXT_IS_WIDE = 1;
 constexpr int HAS_PHONETICS = 4;
 constexpr int HAS_RUNS = 8;
 
-/* A file for two versions of Excel has both streams, and its Book is that of Excel 95. */
+/* Returns the index of the workbook's stream. "Workbook" is preferred, because in a file saved for
+ * two versions of Excel, "Book" is the Excel 95 one. */
 static int find_workbook(GsfInfile *file)
 {
     int book = -1;
@@ -70,7 +71,8 @@ bool records_has_more(const struct records *in)
            (in->at < in->end || (records_next(&next) && next.id == CONTINUE));
 }
 
-/* A long record goes on in further ones. */
+/* Makes sure that there is a byte to read, moving on to a CONTINUE record if the current one is
+ * used up. Returns false on failure. */
 static bool find_byte(struct records *in)
 {
     while (in->at == in->end && records_next(in)) {
@@ -121,7 +123,8 @@ struct record_text records_take_text(struct records *in, size_t length_bytes,
     size_t runs = (flags & HAS_RUNS) != 0 ? records_take(in, 2) : 0;
     size_t phonetics = (flags & HAS_PHONETICS) != 0 ? records_take(in, 4) : 0;
     for (size_t i = 0; i < len; i++) {
-        /* Each continuation says again how wide its characters are. */
+        /* Each CONTINUE record begins with a new flags byte, which says whether its characters take
+         * one byte or two. */
         flags = in->at == in->end ? records_take(in, 1) : flags;
         uint16_t unit = (uint16_t)records_take(in, (flags & TEXT_IS_WIDE) != 0 ? 2 : 1);
         if (n < SPREADSHEET_LINES_MAX) {

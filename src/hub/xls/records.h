@@ -9,25 +9,27 @@ struct records {
     struct gather *gather;
     const unsigned char *stream;
     size_t len;
-    size_t at, end; /* within the current record; the next one begins at `end` */
+    size_t at, end; /* the position within the current record, and where the next record begins */
     uint32_t id;
 };
 
 /* Unpacks the workbook of a compound file into the arena. */
 struct records records_open(struct gather *gather, const void *bytes, size_t len);
-/* Returns false after any failure. The end of the stream is one, because a record marks the end. */
+/* Moves to the next record. Returns false after any failure. Reaching the end of the stream is one,
+ * because a valid workbook has an end record before that. */
 bool records_next(struct records *in);
 /* Whether the record has unread bytes or a continuation. */
 bool records_has_more(const struct records *in);
-/* Reads a number of up to four bytes. */
+/* Reads an unsigned little-endian integer of `bytes` bytes, at most four. */
 uint32_t records_take(struct records *in, size_t bytes);
 void records_skip(struct records *in, size_t bytes);
 
 struct record_text {
     const char *text;
-    unsigned runs; /* enum run */
+    unsigned runs; /* a set of enum run */
 };
-/* Reads a text whose length takes `length_bytes`. `struck_fonts` has a flag for each font. */
+/* Reads a string whose length prefix is `length_bytes` bytes long. `struck_fonts` says for each
+ * font index whether that font is struck through. */
 struct record_text records_take_text(struct records *in, size_t length_bytes,
                                      const bool struck_fonts[UINT16_MAX + 1]);
 

@@ -1,5 +1,5 @@
-/* Makes one sheet of a web page. Its tables follow each other, also the nested ones. A text outside
- * the cells gets a row of its own, because a title can say who is listed below it. */
+/* Converts a web page into one sheet. Its tables follow each other, including nested ones. Text
+ * outside the cells gets a row of its own, because a title can say who is listed below it. */
 #include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
@@ -17,10 +17,11 @@ constexpr int DEPTH_MAX = 256;
 constexpr int SPAN_MAX = 65534;
 constexpr int STYLE_SIZE = 1024;
 
-/* An element passes these on to the elements within it. */
+/* The formatting that an element passes on to the elements within it. */
 struct look {
     bool is_struck, is_hidden, is_unread;
-    bool overflows; /* Its colspan only lets text run into empty cells. This is not passed on. */
+    /* The cell's colspan only lets its text run into empty cells. This flag is not passed on. */
+    bool overflows;
     uint8_t colour;
 };
 
@@ -29,7 +30,7 @@ struct table {
     bool is_in_row, is_row_hidden;
     struct tall_cell {
         struct cell cell;
-        size_t width, rows_left; /* counting the current row */
+        size_t width, rows_left; /* rows_left includes the current row */
         bool overflows;
     } tall[SPREADSHEET_COLUMNS_MAX];
 };
@@ -42,7 +43,7 @@ struct page {
     size_t depth, table, next_row;
     bool has_cells, is_in_cell;
     struct tall_cell own; /* the cell being read */
-    const char *number;   /* its x:num, or NULL */
+    const char *number;   /* the cell's x:num attribute, or NULL */
     struct buf text;
     unsigned runs;
     uint8_t colour;
@@ -129,8 +130,9 @@ static void put_wide(struct page *page, size_t column, struct tall_cell wide)
     }
 }
 
-/* x:num has a number's full value, or is empty if the text has it. The value replaces a text that
- * rounds or hides it, but not a date, a time or a percentage, which only the text makes clear. */
+/* Applies a cell's x:num attribute, in which Excel writes the unrounded value of a numeric cell, or
+ * "" if the cell's text already has it. The value replaces a text that rounds or hides it, but not
+ * a date, a time or a percentage, which only the text makes clear. */
 static void apply_number(struct cell *cell, const char *number, struct arena *arena)
 {
     char digits[SPREADSHEET_TEXT_MAX] = "", *end = nullptr;
@@ -280,7 +282,8 @@ static void on_text(void *parser, const xmlChar *text, int len)
     }
 }
 
-/* Stylesheets are not evaluated, so the clerk is told if one may strike a name through. */
+/* Notes if a stylesheet or script mentions line-through. Stylesheets are not evaluated, so the user
+ * is warned that a name may be struck through. */
 static void on_style_or_script(void *parser, const xmlChar *text, int len)
 {
     struct page *page = page_of(parser);
@@ -290,7 +293,8 @@ static void on_style_or_script(void *parser, const xmlChar *text, int len)
     }
 }
 
-/* The parser closes all open elements at the end, which would hide an interrupted download. */
+/* Returns whether the page ends inside a table. This is checked on the raw text, because the parser
+ * closes all open elements and would hide an interrupted download. */
 static bool is_cut_off(const char *text)
 {
     bool is_open = false;
@@ -340,8 +344,8 @@ static uint32_t take_surrogates(const char **at)
     return (uint32_t)(FIRST + high * SPAN + low);
 }
 
-/* Browsers accept &nbsp without a semicolon, and skip <![if …]> and <![endif]>. libxml2 would make
- * text of them. */
+/* Returns the text with two constructs fixed that libxml2 would keep as literal text: &nbsp without
+ * a semicolon, and <![if …]> and <![endif]>, which browsers skip. */
 static const char *mend(const char *text, size_t len, struct arena *arena)
 {
     char *mended = arena_alloc(arena, len + 1), *to = mended;

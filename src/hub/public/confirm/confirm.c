@@ -10,7 +10,9 @@
 
 #define FIELD_CODE "code"
 #define FIELD_ASKED_AT "code.at"
-#define FIELD_SENT_TO "code.to" /* without FIELD_ASKED_AT: it was found to be no mobile number */
+/* The hidden form field with the phone number to which the confirmation code was sent. If the form
+ * has this field without FIELD_ASKED_AT, the phone number was found not to be a mobile number. */
+#define FIELD_SENT_TO "code.to"
 
 constexpr int AGAIN_AFTER_S = MINUTE_S;
 constexpr int FINE = 200;
@@ -20,7 +22,8 @@ static const char *get_posted(const struct public_visit *visit, const char *name
     return public_posted_text(&visit->form, name, visit->html.arena);
 }
 
-/* The form says when and for which number it has asked. A forged value confirms nothing. */
+/* Reads from the form's hidden fields when a confirmation code was requested, and for which phone
+ * number. Forging these values cannot confirm a phone number. */
 static void read_asked(struct confirm *confirm, const struct public_visit *visit)
 {
     instant asked_at = 0;
@@ -55,7 +58,8 @@ static enum confirm_next skip(struct confirm *confirm)
     return CONFIRM_PASSED;
 }
 
-/* A reporter is told once, because the number may have a typing mistake. */
+/* Handles a phone number that cannot receive text messages. A report goes through unconfirmed, but
+ * only after one warning, because the number may be mistyped. Other forms get an error. */
 static enum confirm_next meet_landline(struct confirm *confirm, const struct public_visit *visit,
                                        enum confirm_need need)
 {
@@ -82,7 +86,8 @@ static enum confirm_next begin_sending(struct confirm *confirm, struct public_vi
     return CONFIRM_SENDS;
 }
 
-/* The form has no right code. `was_asked_at` is what it said about this number, or 0. */
+/* Decides whether to text a confirmation code, when the posted form lacks the correct one.
+ * `was_asked_at` is when the form last asked for a code for this phone number, or 0. */
 static enum confirm_next provide_code(struct confirm *confirm, struct public_visit *visit,
                                       enum confirm_need need, instant was_asked_at)
 {
@@ -109,7 +114,9 @@ static enum confirm_next provide_code(struct confirm *confirm, struct public_vis
     } else if (is_empty) {
         (void)complain(confirm, visit, MSG_CONFIRM_MISSING);
     }
-    /* A reload repeats the wish for another code, which has been sent since. */
+    /* Text a code if this phone number has none or the last one was not delivered. If the visitor
+     * wants another, send it only if none was sent since the form last asked, because reloading the
+     * page repeats the request. */
     return codes->n == 0 || is_lost || (wants_another && codes->at[0] <= was_asked_at)
                ? begin_sending(confirm, visit, need)
                : CONFIRM_ASKS;
@@ -142,7 +149,8 @@ static enum confirm_next check(struct confirm *confirm, struct public_visit *vis
     sent_codes_find(html->store, keys, phone, html->now, &confirm->codes);
     const char *typed = get_posted(visit, FIELD_CODE);
     if (typed[0] != '\0') {
-        /* Forms are read one at a time, so nobody can guess between the two looks at the limit. */
+        /* Forms are handled one at a time, so no other guess at the confirmation code can slip in
+         * between checking the rate limit here and counting this attempt. */
         const struct public_use attempt = {LIMIT_PHONE_TRIES, phone};
         int wait_s = public_limits_peek(visit->call->ctx, attempt);
         if (wait_s > 0) {
@@ -170,14 +178,16 @@ void confirm_send(struct confirm *confirm, struct public_visit *visit, struct st
     const struct hub_keys *keys = visit->call->host->keys;
     instant now = visit->html.now, newest = confirm->codes.at[0];
     sent_codes_find(store, keys, confirm->phone, now, &confirm->codes);
-    /* A second tab may have had one sent since this form was read. */
+    /* Text a confirmation code only if no newer one exists; a second browser tab may have had one
+     * sent since this form was read. */
     if (confirm->codes.at[0] <= newest) {
         if (!sent_codes_add(store, keys, confirm->station, confirm->phone, now)) {
             (void)complain(confirm, visit, MSG_CONFIRM_CANNOT_SEND);
         }
         sent_codes_find(store, keys, confirm->phone, now, &confirm->codes);
     }
-    /* After a mistake the time stays, as it does for a number that has a code already. */
+    /* Record now as the time at which the form asked for a code, unless the form shows an error.
+     * The earlier time then stays, as it does for a phone number that already has a code. */
     confirm->asked_at = confirm->error == nullptr ? now : confirm->asked_at;
 }
 
@@ -216,7 +226,8 @@ static void put_field(const struct confirm *confirm, struct public_visit *visit)
             html_say(html, MSG_CONFIRM_AGAIN)));
 }
 
-/* Says so before the form is filled in. */
+/* Warns, before the visitor fills in the form, if a texted confirmation code is needed but none can
+ * be sent. */
 static void put_warning(struct public_visit *visit, enum confirm_need need)
 {
     struct html *html = &visit->html;
@@ -230,7 +241,8 @@ static void put_warning(struct public_visit *visit, enum confirm_need need)
 
 void confirm_put(const struct confirm *confirm, struct public_visit *visit, enum confirm_need need)
 {
-    /* A form with a mistake elsewhere keeps the code that it has. */
+    /* If confirm_check did not run because the form has a mistake elsewhere, take the phone number
+     * and time of the last code request from the posted hidden fields. */
     struct html *html = &visit->html;
     struct confirm shown = *confirm;
     SCOPED_WIPE(shown);

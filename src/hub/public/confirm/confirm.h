@@ -14,45 +14,58 @@
 #include "hub/public/frame/visit.h"
 #include "service/public/sent_codes.h"
 
-/* The word of the station's page that confirm_show_fate answers. */
+/* The path segment, below a station's URL, at which confirm_show_fate reports whether a texted
+ * confirmation code was delivered. */
 #define CONFIRM_FATE_WORD "code"
-/* The query of the ticket's page after a report was filed without its code. */
+/* The query added to the ticket's page when a report was filed without a confirmation code. */
 #define CONFIRM_SKIPPED_QUERY "unconfirmed"
 
 enum confirm_need {
-    CONFIRM_FOR_ENTRY,  /* A booking or claim needs a code if the station asks for codes. */
-    CONFIRM_FOR_REPORT, /* So does a report, but it is filed without one if none can come. */
-    CONFIRM_FOR_LOOKUP, /* Nothing but the right code passes. */
+    /* A booking or a claim needs a texted code if the station confirms phone numbers. */
+    CONFIRM_FOR_ENTRY,
+    /* A report needs a texted code too, but is filed without one if no code can be sent. */
+    CONFIRM_FOR_REPORT,
+    /* Looking up bookings by phone number always needs the correct texted code. */
+    CONFIRM_FOR_LOOKUP,
 };
 
-/* Zeroed at first. It is a part of the route's work. */
+/* The state of confirming a phone number with a texted code. It is part of the route's work struct,
+ * and starts zeroed. */
 struct confirm {
     bool is_sending;
-    bool is_waiting;        /* confirm_check has not let the form pass. */
-    bool is_skipped;        /* A report has passed because no code can come. */
-    char phone[PHONE_SIZE]; /* the number that is being confirmed, or "" */
-    /* The rest is private. */
+    /* confirm_check is holding the form back until the correct code is entered. */
+    bool is_waiting;
+    /* A report was accepted with an unconfirmed phone number, because no code can be sent. */
+    bool is_skipped;
+    char phone[PHONE_SIZE]; /* the phone number that is being confirmed, or "" */
+    /* The remaining fields are private to confirm.c. */
     const char *station, *error;
-    instant asked_at; /* when this form last asked for a text; 0: it has no field for a code */
+    /* when this form last asked for a code by text message; 0 if it shows no field for a code */
+    instant asked_at;
     struct sent_codes codes;
 };
 
 enum confirm_next {
-    CONFIRM_PASSED, /* The code is right, or none is needed. */
-    CONFIRM_ASKS,   /* Show the form again. */
-    CONFIRM_SENDS,  /* Return ROUTE_CHANGES. */
+    CONFIRM_PASSED, /* The confirmation code is correct, or none is needed. */
+    CONFIRM_ASKS,   /* The caller must show the form again. */
+    /* A code must be texted, so the caller returns ROUTE_CHANGES and then calls confirm_send. */
+    CONFIRM_SENDS,
 };
 
-/* `phone` is as it is dialled, and may be "". `visit->station` must be set. */
+/* Checks the texted confirmation code in the posted form, and returns what the caller must do next.
+ * `phone` is the phone number as normalised by phone_dial, or "". `visit->station` must be set. */
 enum confirm_next confirm_check(struct confirm *confirm, struct public_visit *visit,
                                 const char *phone, enum confirm_need need);
 void confirm_send(struct confirm *confirm, struct public_visit *visit, struct store *store);
 bool confirm_has_error(const struct confirm *confirm);
-/* Writes the field for the code, or says that none can come. Often it writes nothing. */
+/* Writes the field for the confirmation code, or says that no code can be sent. Writes nothing if
+ * neither applies. */
 void confirm_put(const struct confirm *confirm, struct public_visit *visit, enum confirm_need need);
-/* For the ticket's page: says so if the address has CONFIRM_SKIPPED_QUERY. */
+/* On the ticket's page, says that the phone number is unconfirmed if the address has
+ * CONFIRM_SKIPPED_QUERY. */
 void confirm_put_skipped(struct public_visit *visit);
-/* Tells the script what has become of a text: "accepted", "under_way" or "lost". */
+/* Responds to the page's script with the delivery state of the confirmation text message that
+ * `mark` identifies: "accepted", "under_way" or "lost". */
 enum route_next confirm_show_fate(struct public_visit *visit, const char *mark);
 
 #endif

@@ -13,7 +13,8 @@
 #include "service/search/crisis_form.h"
 #include "service/search/health_answer.h"
 
-/* Tells the check that the texts answer an event's questions. No kind of request has this id. */
+/* A pseudo request kind that tells the crisis check that the texts answer an event's questions. No
+ * real kind of request has this id. */
 #define KIND_OF_EVENT "_event"
 
 static enum crisis find_in_text(const char *text, bool answers_event)
@@ -36,8 +37,8 @@ static void put_lines(struct public_visit *visit, const struct crisis_help *help
     html_write(html, "</div>");
 }
 
-/* The visitor may be anywhere, so the station's address is not given. The button is the duty phone.
- */
+/* Writes one note of the crisis help, adapted to a phone. The visitor may be anywhere, so the
+ * station's address is not given, and the duty phone is left to its own button. */
 static void put_note(struct public_visit *visit, enum msg note)
 {
     struct html *html = &visit->html;
@@ -94,7 +95,7 @@ static void put_with_reading(struct public_visit *visit, enum crisis crisis,
     }
 }
 
-/* Returns NULL for a question without free text. */
+/* Returns the name of the question's free-text input, or NULL if it has none. */
 static const char *name_typed(const struct phone_form *form, const struct field *field)
 {
     return field->kind == FIELD_TEXT || field->kind == FIELD_PLACE
@@ -170,7 +171,8 @@ enum route_next public_crisis_answer_check(struct public_visit *visit)
     enum crisis crisis = CRISIS_NONE;
     const char *kind = route_query(visit->call, "kind");
     bool answers_event = kind != nullptr && str_equal(kind, KIND_OF_EVENT);
-    /* Each answer is checked alone, as it will be when the form is sent. */
+    /* Check each posted text separately for signs of a crisis, as the hub will when the form is
+     * submitted. */
     for (int64_t i = 0; i <= DRAFT_ANSWERS_MAX; i++) {
         const char *name = arena_printf(html->arena, "text%s", text_number(html->arena, i));
         crisis =

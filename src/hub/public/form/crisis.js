@@ -27,7 +27,9 @@ for (const help of document.querySelectorAll(".form-help")) {
     } catch { /* The hub checks again when the form is sent. */ }
   };
   for (const field of fields) {
-    field.autocomplete = "off"; /* The browser would suggest her words to the next user. */
+    /* Turn autocomplete off, so that the browser does not suggest the visitor's words to its next
+     * user. */
+    field.autocomplete = "off";
     field.addEventListener("input", () => {
       isSending = false;
       clearTimeout(timer);
@@ -35,7 +37,8 @@ for (const help of document.querySelectorAll(".form-help")) {
     });
   }
   judge(fields.map(field => field.defaultValue));
-  /* Text that came from the form in the other language has not been checked here. */
+  /* If the visitor switched language, typed text was carried over into this form. Check it for
+   * signs of a crisis too. */
   const carried = fields.find(field => field.value !== field.defaultValue);
   if (carried) check(carried);
   form.addEventListener("submit", () => isSending = true);
@@ -44,7 +47,8 @@ for (const help of document.querySelectorAll(".form-help")) {
     judge([]);
   });
   addEventListener("pagehide", () => {
-    /* form.js empties a form once it has arrived, but a ticket's page has no such script. */
+    /* Reset a submitted form here, unless form.js does so once the hub has received it. A ticket's
+     * page has no form.js. */
     if (isSending && !form.dataset.followsArrival) form.reset();
     if (form.dataset.isSecret || !isSending) for (const field of fields) field.value = field.dataset.harmless;
     help.innerHTML = asked = shown = "";

@@ -17,7 +17,8 @@
 
 /* ---- values ---- */
 
-/* The question that the given place answers, at least in part; NULL: there is none. */
+/* Returns the form's location question if the prefilled `form->place` answers it at least in part,
+ * or else NULL. */
 static const struct field *find_filled(const struct phone_form *form)
 {
     for (size_t i = 0;
@@ -50,7 +51,8 @@ static const char *get_filled(const struct phone_form *form, const char *name)
                : "";
 }
 
-/* Returns NULL unless the value belongs to the option that a service has settled. */
+/* Returns the initial value of the input `name` if it belongs to the preselected option
+ * `form->settled`, or else NULL. */
 static const char *get_settled(const struct phone_form *form, const char *name)
 {
     const struct phone_in *call = &form->intake.call;
@@ -132,7 +134,7 @@ void phone_form_complain(struct phone_form *form, const char *name, const char *
     phone_in_complain(&form->intake.call, name, text);
 }
 
-/* Some errors are worded for a clerk who has the visitor on the line. */
+/* Replaces errors that are worded for staff taking a phone call with wording for the visitor. */
 static void reword_errors(struct phone_in *call)
 {
     static const enum msg pairs[][2] = {{MSG_INTAKE_BAD_PHONE, MSG_PHONE_FORM_BAD_PHONE},
@@ -147,7 +149,8 @@ static void reword_errors(struct phone_in *call)
     }
 }
 
-/* An event's questions have a consent of their own. */
+/* Returns whether the intent holds personal answers that need the form's consent. An event's own
+ * questions do not count, because they have a separate consent. */
 static bool has_personal_answers(const struct intent *intent)
 {
     json_auto_t *person = json_loads(intent->person.json, 0, nullptr);
@@ -186,7 +189,8 @@ bool phone_form_compose(struct phone_form *form, struct intent *out)
 
 /* ---- writing ---- */
 
-/* The intake writes into a page of its own, so it borrows the caller's. */
+/* Returns the form's intake, set up to write into the caller's page. `struct intake` holds its own
+ * `struct html`, so the caller's is copied in. */
 static struct intake *borrow_page(struct phone_form *form)
 {
     form->intake.html = *form->html;
@@ -212,7 +216,8 @@ void phone_form_put_errors(struct phone_form *form)
     }
 }
 
-/* Returns whether the place's question still has the given answer, and needs no more. */
+/* Returns whether the location question `field` still has its prefilled answer, and that answer is
+ * complete. */
 static bool is_settled(const struct phone_form *form, const struct field *field)
 {
     static const char *const parts[] = {"at", "building", "side", "words"};
@@ -275,7 +280,8 @@ void phone_form_put_questions(struct phone_form *form)
     return_page(form);
 }
 
-/* A place in words is sealed too, so every form with a place can need the consent. */
+/* Returns whether the form can collect personal data, and so may need the consent. A place typed in
+ * words counts as personal, so every form with a place question does. */
 static bool can_be_personal(const struct phone_form *form, const struct contact_policy *policy)
 {
     bool can = contact_is_asked(policy) || phone_form_takes_words(form) ||
@@ -315,7 +321,8 @@ static void put_consent(struct intake *intake)
     intake_end_group(intake, PHONE_FORM_CONSENT);
 }
 
-/* A visitor who need not say who they are gets a short form, with the contact folded away. */
+/* Returns whether the contact fields may be collapsed, which shortens the form for visitors who
+ * need not say who they are. */
 static bool may_fold(const struct phone_form *form, const struct contact_policy *policy)
 {
     bool may =
@@ -331,8 +338,9 @@ static bool may_fold(const struct phone_form *form, const struct contact_policy 
            phone_in_find_error(&form->intake.call, PHONE_FORM_CONSENT) == nullptr;
 }
 
-/* The consent stands outside the fold, because an answer can need it too. form.js hides it until
- * one of the fields that are named here is filled in, or the fold is opened. */
+/* Closes the collapsed contact section and writes the consent after it, because an answer outside
+ * the section can need consent too. form.js hides the consent until one of the fields named here is
+ * filled in, or the section is opened. */
 static void end_contact_fold(struct intake *intake)
 {
     const struct request_kind *kind = intake->call.kind;
@@ -370,7 +378,8 @@ void phone_form_put_contact(struct phone_form *form)
     if (policy->name != NAME_NONE) {
         intake_put_name(intake, policy);
     }
-    if (policy->phone != PHONE_NONE) { /* form.js shows it. It has no name, so it is never sent. */
+    /* form.js reveals this "remember me" checkbox. It has no name, so it is never submitted. */
+    if (policy->phone != PHONE_NONE) {
         html_write(html,
                    "<label class=\"check remember\" hidden><input type=\"checkbox\">%s</label>\n",
                    html_say(html, MSG_KEPT_REMEMBER));

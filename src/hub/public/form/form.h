@@ -15,40 +15,50 @@
 #define PHONE_FORM_CONSENT "f.consent"
 
 struct phone_form {
-    struct intake intake; /* is private, and must come first */
-    struct html *html;    /* The store, the arena, the language and the time are taken from it. */
+    struct intake intake; /* private; it must be the first member */
+    /* The page being written, which supplies the store, the arena, the language and the time. */
+    struct html *html;
     const char *station;
-    const struct request_kind *kind; /* One of these two is set. */
+    /* The request form or the event to book. Exactly one of `kind` and `series` is set. */
+    const struct request_kind *kind;
     const struct series *series;
-    /* Returns a posted value as valid UTF-8, or "". It is NULL if nothing was posted. */
+    /* A callback that returns a posted value as valid UTF-8, or "". The callback is NULL if nothing
+     * was posted. */
     const char *(*get)(const void *ctx, const char *name);
     const void *ctx;
-    const struct draft_place *place; /* answers the first question for a place; may be NULL */
-    const char *settled;             /* FIELD.OPTION is chosen at first; may be NULL */
-    const char *words;               /* answer the first question for a text; may be NULL */
-    const char *session;             /* is booked, so no date is asked; may be NULL */
-    bool has_booked, is_waiting;     /* as in struct intake */
-    bool cannot_join;                /* phone_form_compose sets it (service/intent/alike.h). */
+    /* prefills the first question that asks for a place; may be NULL */
+    const struct draft_place *place;
+    const char *settled; /* an option to preselect, as FIELD.OPTION; may be NULL */
+    /* prefills the first question that asks for a text; may be NULL */
+    const char *words;
+    /* the session to book, so that no date is asked; may be NULL */
+    const char *session;
+    bool has_booked, is_waiting; /* as in struct intake */
+    /* Set by phone_form_compose if this report cannot be added to a similar open report instead of
+     * being filed (service/intent/alike.h). */
+    bool cannot_join;
 };
 
 void phone_form_begin(struct phone_form *form);
-/* Checks the answers and the consent, and fills the zeroed intent for outside_make. The caller has
- * checked that the form is offered, and wipes the intent. False: the form has errors. */
+/* Checks the answers and the consent, and fills the zeroed intent for outside_make. Returns false
+ * if the form has errors. The caller must check that the form is offered, and wipe the intent
+ * afterwards. */
 bool phone_form_compose(struct phone_form *form, struct intent *out);
-/* Adds an error beside the value with this name (PHONE_IN_PHONE…), or with PHONE_IN_WHOLE above the
- * form. */
+/* Adds an error message beside the form field `name` (such as PHONE_IN_PHONE), or above the form if
+ * `name` is PHONE_IN_WHOLE. */
 void phone_form_complain(struct phone_form *form, const char *name, const char *text);
-/* A value as it was posted or filled in, or "". */
+/* Returns the posted or prefilled value of the form field `name`, or "". */
 const char *phone_form_value(const struct phone_form *form, const char *name);
 
-/* Whether the form has a box for the visitor's own words, because no question always asks for them.
- */
+/* Returns whether the form gets an extra free-text box, which it does if none of its questions
+ * always asks for free text. */
 bool phone_form_takes_words(const struct phone_form *form);
 
 /* Writes a notice if the form has errors. */
 void phone_form_put_errors(struct phone_form *form);
 void phone_form_put_questions(struct phone_form *form);
-/* Writes the phone number, the name and the consent, as far as the content asks for them. */
+/* Writes the fields for the phone number, the name and the privacy consent, as far as the form's
+ * definition asks for them. */
 void phone_form_put_contact(struct phone_form *form);
 
 #endif

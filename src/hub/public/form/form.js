@@ -1,4 +1,4 @@
-/* A form for residents. It follows hub/web/intake/conditions.js and kept/kept.js. */
+/* The script of residents' forms. It runs after hub/web/intake/conditions.js and kept/kept.js. */
 
 /* The link to the other language loads the form anew. The answers wait in the tab's storage until
    then, and no longer. They include the nonce, so it is still the same form. */
@@ -25,7 +25,8 @@ for (const form of document.querySelectorAll("form.ask")) {
   followConditions(form);
 }
 
-/* A form that can be sent anonymously asks for consent as soon as it has something personal. */
+/* In a form that can be sent anonymously, show the consent question only once the contact section
+ * is open or a personal field is filled in. */
 for (const consent of document.querySelectorAll("[data-consent-for]")) {
   const form = consent.closest("form"), fold = form.querySelector("details.contact");
   const isPersonal = name => consent.dataset.consentFor.split(" ").some(one => (name + ".").startsWith(one + "."));
@@ -56,7 +57,8 @@ for (const form of document.querySelectorAll("form.ask")) {
     form.dispatchEvent(new Event("input"));
     note();
     if (!address.searchParams.has("sent")) return;
-    /* The hub has written her answers into this page. */
+    /* This page came back from a POST with the visitor's answers in its HTML, so hide it and load
+     * an empty form. */
     form.hidden = true;
     address.searchParams.delete("sent");
     address.hash = "";

@@ -4,7 +4,9 @@ try {
   const key = "yizhan.carried." + location.pathname, KEPT_MS = 5 * 60 * 1000;
   const boxes = [...document.querySelectorAll("textarea, input:not([type]), [type=text], [type=tel]")];
   const field = document.querySelector(".photo-field .photos:not([hidden])")?.closest(".photo-field");
-  const foldOf = box => box.closest("details")?.id ?? ""; /* Two forms may have boxes of one name. */
+  /* Identifies a text box's enclosing <details>, because two forms on a page may have boxes with
+   * the same name. */
+  const foldOf = box => box.closest("details")?.id ?? "";
   const carry = sent => {
     const texts = boxes.filter(box => box.form !== sent && box.value !== box.defaultValue).map(box => [box.name, box.value, foldOf(box)]);
     const photos = field && field.form !== sent ? photosOf(field.form) : [];

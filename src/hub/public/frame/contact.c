@@ -7,7 +7,8 @@
 #include "core/i18n/msg/phone_home.h"
 #include "hub/public/frame/page.h"
 
-/* The station's home has the week as a table, so the sentence is needed only without that page. */
+/* Returns the sentence about the station's closures and hours. The hours are included only if the
+ * phone pages are off, because the station's home page otherwise has them as a table. */
 static const char *say_hours(const struct public_visit *visit)
 {
     const struct html *html = &visit->html;

@@ -16,10 +16,14 @@
     (/\/T\//i.test(location.pathname) && window.navigation?.canGoForward);
   let stamp = history.state?.entryStamp;
   if (stamp === undefined) stamp = isReturn ? null : read();
-  /* This also stops Back from posting a form again. */
+  /* Stores the stamp in this history entry. The stamp is a value in localStorage that changes when
+   * the visitor clears the phone's saved data. Replacing the entry also stops Back from posting a
+   * form again. */
   const note = () => history.replaceState({...history.state, entryStamp: stamp}, "", location.href);
   let isLeaving = false;
-  /* A browser that has cleared its storage by itself has no stamp, and she has forgotten nothing. */
+  /* Leaves the page if the visitor has cleared the phone's saved data since the page was opened,
+   * which changes the stamp in localStorage. A missing stamp only means that the browser cleared
+   * its storage by itself. */
   const leaveIfForgotten = () => {
     if (isLeaving || read() === null || read() === stamp) return;
     isLeaving = true;
@@ -32,6 +36,7 @@
   leaveIfForgotten();
   addEventListener("hashchange", note);
   for (const name of ["pageshow", "storage", "visibilitychange"]) addEventListener(name, leaveIfForgotten);
-  /* The list on which she has forgotten something stays. */
+  /* Copies the new stamp from localStorage into this history entry, so that the page on which the
+   * visitor has just cleared the saved data stays open. */
   window.keepEntry = () => { stamp = read(); note(); };
 }

@@ -20,7 +20,8 @@ static const struct {
 #undef X
 };
 
-/* Each kind has its own table, so that a flood of addresses cannot push out a poster's count. */
+/* The counters of all rate limits. Each kind of limit has its own table, so that a flood of IP
+ * addresses cannot evict the counter of a poster's QR code. */
 struct public_limits {
     const struct env *env;
     unsigned char secret[HASH_SIZE];

@@ -1,5 +1,5 @@
-/* Limits how often something may be done from phones. The counts are kept in a fixed amount of
- * memory, under a keyed hash, and begin anew when the hub starts. Any thread. */
+/* Rate limits for requests from residents' phones. The counts are kept in a fixed amount of memory,
+ * under a keyed hash, and are reset when the hub starts. Any thread may call these functions. */
 #ifndef HUB_PUBLIC_FRAME_LIMITS_H
 #define HUB_PUBLIC_FRAME_LIMITS_H
 
@@ -8,8 +8,8 @@
 #include "base/env.h"
 #include "service/sync/own_question.h"
 
-/* X(kind, how many at once, how many an hour after that). A carrier puts many phones behind one
- * address, so the limits of an address are wide. */
+/* The rate limits, as X(kind, burst size, uses per hour after the burst). A mobile carrier puts
+ * many phones behind one IP address, so the limits per IP address are generous. */
 #define PUBLIC_LIMIT_LIST(X)                                                                       \
     X(ADDRESS_PAGES, 300, 18000) /* every request */                                               \
     X(ADDRESS_POSTS, 240, 1200)  /* every form, also one with mistakes */                          \
@@ -31,7 +31,7 @@
     X(PHONE_TRIES, 6, 6)     /* wrong codes */                                                     \
     X(SHORT_CODES, 6, 6)     /* wrong short codes beside one phone or receipt number */            \
     X(PHONE_GUESSES, 5, 1)   /* whether a number has booked a session */                           \
-    X(PHONE_LOOKUPS, 30, 60) /* lists of a confirmed number's bookings */
+    X(PHONE_LOOKUPS, 30, 60) /* lookups of the bookings of a confirmed phone number */
 
 enum public_limit {
 #define X(kind, burst, hourly) LIMIT_##kind,
@@ -42,7 +42,9 @@ enum public_limit {
 
 struct public_use {
     enum public_limit kind;
-    const char *key; /* NULL or "": this use is not counted */
+    /* whom the use is counted against, such as an IP address; NULL or "" means that it is not
+     * counted */
+    const char *key;
 };
 
 struct public_limits;
@@ -52,9 +54,10 @@ void public_limits_destroy(struct public_limits *limits);
 /* Counts all the uses and returns 0. If one of them is over its limit, it counts none and returns
  * the seconds until all would be allowed. */
 int public_limits_take(struct public_limits *limits, const struct public_use *uses, size_t n);
-/* The same answer for one use, without counting it. */
+/* Returns what public_limits_take would return for one use, without counting it. */
 int public_limits_peek(struct public_limits *limits, struct public_use use);
-/* The `weigh` of struct own_setup, whose ctx is the limits. A kiosk counts as an address. */
+/* Applies these rate limits to a use at a kiosk, treating the kiosk like an IP address. It is the
+ * `weigh` callback of struct own_setup, and `limits` is that callback's context. */
 int public_limits_weigh_own(void *limits, enum own_use use, const char *phone, const char *kiosk);
 
 #endif

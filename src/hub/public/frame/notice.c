@@ -1,4 +1,4 @@
-/* Pages that say one thing, and what to do about it. */
+/* Short message pages for phones, such as errors, which also say what to do next. */
 #include <string.h>
 
 #include "base/str.h"
@@ -10,7 +10,8 @@
 constexpr int TOO_LARGE = 413;
 constexpr int TOO_OFTEN = 429;
 constexpr int UNAVAILABLE = 503;
-/* A form that has reached no reader is read on the listener's thread, which must stay quick. */
+/* The largest refused form that is still parsed when no reader thread handles it. Parsing then runs
+ * on the listener's thread, which must stay quick. */
 constexpr int UNREAD_FORM_MAX = 2 * 1024 * 1024;
 
 static const struct {
@@ -27,7 +28,8 @@ static const struct {
     [NOTICE_UNRECORDED] = {UNAVAILABLE, MSG_PHONES_UNRECORDED, MSG_PHONES_UNRECORDED_HINT},
 };
 
-/* form.h decodes only values, so the text is given to it as one. */
+/* URL-decodes the text. form.h decodes only field values, so the text is wrapped as the value of a
+ * field "v". */
 static const char *decode(struct arena *arena, const char *text, size_t len)
 {
     return form_take_pasted(arena_printf(arena, "v=%.*s", (int)len, text), "v", true, arena);
@@ -52,15 +54,17 @@ static bool has_photos(const struct public_visit *visit)
     return visit->form.files_n > 0 || visit->lacks_photos;
 }
 
-/* The names of answers begin with "f.". A form that has only photos is of no use without them. */
+/* Returns whether an error page may offer to send the form again. Photos cannot be resent, so a
+ * form with photos qualifies only if it also has answers to questions, whose field names begin with
+ * "f.". */
 static bool can_resend(const struct public_visit *visit)
 {
     return visit->form.nonce[0] != '\0' &&
            (!has_photos(visit) || strstr(visit->form.fields, "&f.") != nullptr);
 }
 
-/* The form keeps its nonce, so sending it again cannot make a second op. A page cannot hold the
- * photos of a form; reloading it sends them again. */
+/* Offers to send the form again. It keeps its nonce, so resending cannot make a second op. A page
+ * cannot hold the form's photos; only reloading sends them again. */
 static void put_retry(struct public_visit *visit, bool may_reload)
 {
     struct html *html = &visit->html;

@@ -23,7 +23,8 @@
     "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:; form-action 'self'; "    \
     "base-uri 'none'; frame-ancestors 'self'"
 
-/* A browser drops its copy of a page when it posts to the page's address, so a form adds this. */
+/* The query parameter that a form adds to its action URL, to make it differ from the page's URL. A
+ * browser drops its cached copy of a page when it posts to exactly that page's URL. */
 #define SENT "sent"
 
 constexpr int SEE_OTHER = 303;
@@ -99,7 +100,7 @@ const char *public_ticket_path(const struct public_visit *visit, const char *num
         said.issued_at = slip_issue_date(&issue, COPY_OWN);
     }
     str_copy(said.number, sizeof said.number, number);
-    (void)token_make(&desk, &said, token); /* It cannot fail with the hub's keys. */
+    (void)token_make(&desk, &said, token); /* Making the token cannot fail with the hub's keys. */
     return arena_printf(visit->html.arena, "/T/%s.%s", number, token);
 }
 
@@ -113,7 +114,7 @@ static void make_nonce(const struct public_visit *visit, char out[PUBLIC_NONCE_S
     hex_encode(bytes, sizeof bytes, out);
 }
 
-/* `nonce` NULL makes a new one. */
+/* Opens a form with this nonce, or with a new one if `nonce` is NULL. */
 static void put_form(struct public_visit *visit, const char *path, const char *classes,
                      bool has_photos, const char *nonce)
 {
@@ -135,7 +136,8 @@ void public_put_form(struct public_visit *visit, const char *path, const char *c
 void public_put_entry_form(struct public_visit *visit, const char *classes, bool has_photos)
 {
     const char *path = public_own_path(visit);
-    visit->is_kept_for_back = !visit->is_post; /* An empty form holds nothing personal. */
+    /* The browser may keep a fresh form for Back, because it holds nothing personal yet. */
+    visit->is_kept_for_back = !visit->is_post;
     put_form(visit,
              arena_printf(visit->html.arena, "%s%c" SENT "=1", path,
                           strchr(path, '?') != nullptr ? '&' : '?'),
@@ -198,7 +200,7 @@ static struct markup make_logo(struct html *html, const struct public_banner *ba
     return html_some(html, "<img class=\"logo\" src=\"%s\" alt=\"\">", banner->logo);
 }
 
-/* The name is a link back, if the station has a home page. */
+/* Returns the station's name for the header, as a link if the station has a home page. */
 static struct markup make_name(struct html *html, const struct public_banner *banner)
 {
     if (banner->home != nullptr) {
@@ -235,8 +237,9 @@ static void put_header(struct html *html, const struct public_head *head,
                head->picture, markup_icon(html, head->icon), head->title, head->tag, subtitle);
 }
 
-/* With the referrer policy "same-origin", browsers name the origin of our own forms, and still tell
- * no other site the address, which may hold a signed code. */
+/* Writes the document's head and the page header. With the referrer policy "same-origin", browsers
+ * send the Origin header with the hub's own forms, but never tell another site the page's URL,
+ * which may contain a signed token. */
 void public_frame_begin(struct html *html, const struct public_head *head,
                         const struct public_banner *banner)
 {
@@ -255,7 +258,8 @@ void public_frame_begin(struct html *html, const struct public_head *head,
     html_write(html, "<main class=\"stack\">\n");
 }
 
-/* frame.css has the default colours. */
+/* Returns the CSS variables of a colour theme, or NULL for green, which is the default in
+ * frame.css. */
 static const char *write_colours(struct arena *arena, enum look_colour which)
 {
     if (which == LOOK_GREEN) {
@@ -318,7 +322,8 @@ enum route_next public_page_end(struct public_visit *visit, int status)
     const char *allowed = visit->is_stamped
                               ? arena_printf(html->arena, " 'sha256-%s'", public_history_js_sha256)
                               : "";
-    /* A page that needs no script gets none for its looks. */
+    /* words.js only improves line breaks, so it is added only to pages that have a script
+     * anyway. */
     if (visit->is_stamped || visit->script != nullptr) {
         html_write(html, "<script>%s</script>", markup_trust(public_words_js));
         allowed = arena_printf(html->arena, "%s 'sha256-%s'", allowed, public_words_js_sha256);
@@ -328,7 +333,8 @@ enum route_next public_page_end(struct public_visit *visit, int status)
         char nonce[PUBLIC_NONCE_SIZE];
         make_nonce(visit, nonce);
         if (visit->has_photo_field) {
-            /* A browser that cannot put files into a form keeps the plain fields. */
+            /* `new DataTransfer()` throws in a browser that cannot put files into a form, which
+             * then keeps the plain file fields. */
             html_write(html, "<script nonce=\"%s\">new DataTransfer();%s%s</script>", nonce,
                        markup_trust(public_photos_js), markup_trust(public_photo_form_js));
         }

@@ -14,30 +14,33 @@
 struct public_head {
     const char *title;
     const char *subtitle;        /* text below the title, or NULL */
-    struct markup subtitle_html; /* the same as markup */
+    struct markup subtitle_html; /* the subtitle as markup */
     const char *icon;            /* beside the title, or NULL */
-    struct markup picture;       /* above the title, as wide as the page */
+    struct markup picture;       /* shown above the title, as wide as the page */
     struct markup tag;           /* follows the title */
     const char *home;            /* the path that the station's name leads to, or NULL */
     const char *css;             /* further styles, or NULL */
     const char *script; /* runs at the page's end, or NULL; the page must work without it */
     bool is_docked;     /* The page has a .dock at the bottom. */
-    /* The station's name is the heading, the subtitle is below it, and the picture is a scene. */
+    /* This is the station's home page: the station's name is the heading, the subtitle is below it,
+     * and the picture is a drawn scene. */
     bool is_front;
-    /* Back and Forward do not show the page again once the phone has forgotten (history.js). Every
-     * page with a `home` is treated so too. */
+    /* If set, Back and Forward do not show the page again once the visitor has cleared the phone's
+     * saved data (history.js). Every page that sets `home` behaves like this too. */
     bool is_personal;
 };
 
-/* The first line of the header. */
+/* The top bar of a page's header, with the station's name, its logo and the language link. */
 struct public_banner {
     const char *name, *icon;
-    const char *home, *other_language; /* addresses; either may be NULL */
-    const char *classes;               /* of the header, or NULL */
-    bool is_sealed;             /* The page sends no referrer, and its policy allows no picture. */
-    const char *logo;           /* its address, or NULL for the icon */
-    const char *colours;        /* CSS, or NULL */
-    struct markup first_script; /* a whole element, which runs before the body is read */
+    /* URLs of the home page and of this page in the other language; either may be NULL */
+    const char *home, *other_language;
+    const char *classes; /* CSS classes of the header, or NULL */
+    /* If set, the page sends no referrer, and its Content-Security-Policy allows no images. */
+    bool is_sealed;
+    const char *logo;           /* the logo's address, or NULL to show the icon */
+    const char *colours;        /* CSS that sets the colour theme, or NULL */
+    struct markup first_script; /* a whole <script> element, which runs before the body is parsed */
 };
 
 #define PUBLIC_PICTURE_WORD "picture"
@@ -49,18 +52,21 @@ const char *public_picture_link(const struct public_visit *visit, const struct p
 const char *public_drawing_link(const struct public_visit *visit, const char *folder,
                                 const char *name);
 
-/* Writes the frame up to the content, for a page that has no visit. The caller closes <main>. */
+/* Writes the start of a page up to its content, for a page without a `struct public_visit`. The
+ * caller closes <main>. */
 void public_frame_begin(struct html *html, const struct public_head *head,
                         const struct public_banner *banner);
-/* Writes the header, with `visit->station` and the other language, and opens a .stack. */
+/* Writes the page's header, with `visit->station` and a link to the other language, and opens a
+ * .stack element. */
 void public_page_begin(struct public_visit *visit, const struct public_head *head);
-/* Sets the answer and returns ROUTE_ANSWERS. */
+/* Finishes the page, sets it as the HTTP response, and returns ROUTE_ANSWERS. */
 enum route_next public_page_end(struct public_visit *visit, int status);
 
-/* The address of a path such as "/T/123" or "/S/a?day=2#b" as seen from this page, in the page's
- * language. It is not escaped for HTML. */
+/* Returns the relative URL that leads from this page to `path`, such as "/T/123" or "/S/a?day=2#b",
+ * in the page's language. It is not escaped for HTML. */
 const char *public_link(const struct public_visit *visit, const char *path);
-/* This page's path and query, without the language and the mark of a sent form. */
+/* Returns this page's path and query, without the parameters for the language and for a sent
+ * form. */
 const char *public_own_path(const struct public_visit *visit);
 /* Opens a form that is posted to the path, with a new nonce. The caller closes it. */
 void public_put_form(struct public_visit *visit, const char *path, const char *classes,
@@ -69,27 +75,29 @@ void public_put_form(struct public_visit *visit, const char *path, const char *c
  * mistake, and when the visitor returns to it with Back, so that the same answers make one ticket
  * (service/public/attempt.h). */
 void public_put_entry_form(struct public_visit *visit, const char *classes, bool has_photos);
-/* Adds to the script of a page that has begun. */
+/* Appends JavaScript to the page's script. Call it after public_page_begin. */
 void public_add_script(struct public_visit *visit, const char *script);
-/* The path of the home page of `visit->station`. NULL: there is no such page. */
+/* Returns the path of the home page of `visit->station`, or NULL if there is none. */
 const char *public_find_home(const struct public_visit *visit);
-/* A row that leads there. */
+/* Writes a row that links to the station's home page. */
 void public_put_home(struct public_visit *visit);
 /* The card that says whether somebody is at `visit->station` now, with its phone and address. */
 void public_put_contact(struct public_visit *visit);
-/* A button that calls the phone of that card, or nothing if the station has none. */
+/* Returns a button that dials the number shown by public_put_contact, or empty markup if the
+ * station has none. */
 struct markup public_make_call_button(struct public_visit *visit);
-/* For a week after a restore, says which hours' entries may be lost. */
+/* For a week after the hub was restored from a backup, writes a notice with the period in which
+ * requests and bookings may have been lost. */
 void public_put_loss(struct public_visit *visit);
 
-/* Answers 303. */
+/* Redirects to the path with status 303. */
 enum route_next public_redirect(struct public_visit *visit, const char *path);
-/* The path of a ticket's page, with a code that the hub signs and every kiosk accepts. The page
- * welcomes a new ticket if "?new=1" is appended. */
+/* Returns the path of a ticket's page, including a token that the hub signs and every kiosk
+ * accepts. With "?new=1" appended, the page confirms that the ticket was just created. */
 const char *public_ticket_path(const struct public_visit *visit, const char *number,
                                enum ticket_kind kind, enum verdict_code verdict);
 
-/* ---- pages that say one thing (notice.c); all set the answer and return ROUTE_ANSWERS ---- */
+/* ---- short message pages (notice.c); all set the answer and return ROUTE_ANSWERS ---- */
 
 enum public_notice {
     NOTICE_NOT_FOUND,
@@ -103,7 +111,7 @@ enum public_notice {
     NOTICE_UNRECORDED,
 };
 enum route_next public_notice(struct public_visit *visit, enum public_notice notice);
-/* A form with one button, which posts these encoded fields to this page's address. */
+/* Writes a form with one button, which posts the URL-encoded `fields` to this page's URL again. */
 void public_put_resend(struct html *html, const char *fields, const char *label);
 enum route_next public_notice_too_large(struct public_visit *visit);
 enum route_next public_notice_too_often(struct public_visit *visit, int wait_s);

@@ -1,4 +1,4 @@
-/* Sends the tiles of hub/web/photos/photos.js as the files of an ordinary form. */
+/* Submits the photo tiles of hub/web/photos/photos.js as the files of an ordinary form. */
 for (const form of document.querySelectorAll("form[enctype]")) {
   const files = document.createElement("input");
   Object.assign(files, {type: "file", name: "photo", multiple: true, hidden: true});

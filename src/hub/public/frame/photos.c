@@ -44,7 +44,8 @@ enum status public_photos_seal(struct public_visit *visit, struct public_photos 
     enum status status = OK;
     for (size_t i = 0; i < photos->n && status == OK; i++) {
         struct jot *jot = &photos->ops[i].jot;
-        /* The back button keeps a form's nonce, so the id also depends on the picture. */
+        /* The op's id also depends on the picture, because Back keeps a form's nonce while the
+         * visitor may choose other photos. */
         char name[HASH_NAME_SIZE];
         hash_name(photos->jpegs[i].data, photos->jpegs[i].len, name);
         stead_make_ids(source.store, source.env, OP_VISITOR_PHOTO,

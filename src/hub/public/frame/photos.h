@@ -9,26 +9,29 @@
 
 #include "hub/public/frame/visit.h"
 
-/* Zeroed before. */
+/* The photos of a posted form. Zero it before its first use. */
 struct public_photos {
     struct buf jpegs[PUBLIC_FILES_MAX];
     struct outside_op ops[PUBLIC_FILES_MAX];
     size_t n;
-    const char *error; /* for public_put_photo_field, or NULL */
+    const char *error; /* the message for public_put_photo_field, or NULL */
 };
 
-/* The field for up to `count` photos. With scripts, each photo is shrunk on the phone and becomes a
- * tile (hub/web/photos/photos.js); a tile is `.photo-field .photos img`, with a data: address. */
+/* Writes the form field for up to `count` photos. With JavaScript, each photo is shrunk on the
+ * phone and shown as a thumbnail (hub/web/photos/photos.js), which is a `.photo-field .photos img`
+ * with a data: URL. */
 void public_put_photo_field(struct public_visit *visit, enum msg legend, size_t count,
                             const char *error);
 
-/* Re-encodes the form's files, of which there may be none. False: one cannot be used, or the
- * address has sent too many; `error` says so, and the caller shows the form again. */
+/* Re-encodes the form's photos, if it has any. Returns false if one is unusable or this IP address
+ * has sent too many; `photos->error` then says so, and the caller shows the form again. */
 bool public_photos_encode(struct public_visit *visit, struct public_photos *photos);
-/* Makes their ops for this ticket. Their ids follow from the form's nonce. */
+/* Makes the ops that attach the photos to this ticket. Their ids are derived from the form's
+ * nonce. */
 enum status public_photos_seal(struct public_visit *visit, struct public_photos *photos,
                                const char *ticket) MUST_CHECK;
-/* In the writer's transaction. Returns how many of the photos the request now has. */
+/* Applies the photos' ops in the writer's transaction. Returns how many of the photos the request
+ * now has. */
 size_t public_photos_submit(struct public_visit *visit, struct public_photos *photos,
                             struct store *store, const char *ticket);
 void public_photos_fini(struct public_photos *photos);

@@ -66,8 +66,9 @@ static bool is_same_host(const char *host, const char *other)
     return len > 0 && strlen(host) == len && strncasecmp(host, other, len) == 0;
 }
 
-/* A request with neither header passes. It comes from a program or a very old browser, and since
- * there are no cookies, it can do only what its sender could do anyway. */
+/* Returns whether the request comes from one of the hub's own pages. A request with neither
+ * Sec-Fetch-Site nor Origin is accepted: it comes from a program or a very old browser, and since
+ * these pages use no cookies, it can do only what its sender could do anyway. */
 bool public_origin_is_own(const struct public_origin *headers, const char *public_url)
 {
     if (headers->fetch_site != nullptr) {

@@ -26,7 +26,8 @@ static bool starts_with_one(const char *path, const char *const *starts)
     return *starts != nullptr;
 }
 
-/* These pages have their language in their address. */
+/* Returns whether the path is one of the residents' pages, which carry their language in the
+ * address. */
 static bool is_for_phones(const char *path)
 {
     return starts_with_one(path, (const char *const[]){"/T/", "/S/", "/R/", "/J/", "/A/", nullptr});
@@ -57,9 +58,10 @@ static void explain_to_resident(struct public_visit *visit, int status, const ch
     }
 }
 
-/* ---- staff, and whoever has a wrong address ---- */
+/* ---- staff, and visitors with a wrong address ---- */
 
-/* A page must not hold these, because the next person at the PC could read them. */
+/* Returns whether the form has a PIN, badge, secret or password. An error page must not echo those,
+ * because the next person at the PC could read them. */
 static bool has_secret(const char *form)
 {
     static const char *const words[] = {"pin", "badge", "secret", "password"};
@@ -83,7 +85,8 @@ static bool can_send_again(const struct public_visit *visit, const char *form)
            public_origin_is_own(&visit->origin, "") && !has_secret(form);
 }
 
-/* A member's language is stored with the login, which only a reader can open. */
+/* Writes the message in Chinese and English. The staff member's language is stored with the login,
+ * which cannot be read without a reader thread. */
 static void put_in_both(struct html *html, enum msg first, enum msg second)
 {
     bool has_second = second != first;

@@ -1,5 +1,5 @@
-/* The page that a person gets in place of a refusal in plain text, whichever part of the hub has
- * refused. It needs no reader, because it is also written when none is free. */
+/* The error page that a person gets instead of a plain-text refusal from any part of the hub. It
+ * needs no reader thread, because it is also written when none is free. */
 #ifndef HUB_PUBLIC_FRAME_REFUSAL_H
 #define HUB_PUBLIC_FRAME_REFUSAL_H
 

@@ -73,7 +73,8 @@ enum route_next public_begin(const struct route *route, struct route_call *call,
     const char *address = public_address(visit);
     bool is_check = str_starts(path, STATION_PAGES_PATH) &&
                     str_equal(call->rest + strcspn(call->rest, "/"), "/" PUBLIC_CHECK_WORD);
-    /* The rows of a phone's list are counted apart, so that they never cost her a page. */
+    /* The requests with which a phone refreshes its list of saved tickets get a separate rate limit
+     * key, so that they never use up the visitor's allowance of pages. */
     if (!visit->is_post && (str_starts(path, "/T/") || str_starts(path, "/t/")) &&
         route_query(call, "row")[0] != '\0' && address != nullptr && address[0] != '\0') {
         address = arena_printf(&call->arena, "rows %s", address);

@@ -22,47 +22,53 @@
 #include "service/intent/outside.h"
 
 enum { PUBLIC_POLICY_SIZE = 384 };
-/* A form's script posts to /S/STATION/ and this word. That must not use up the limit of forms. */
+/* A form's script posts typed text to /S/STATION/ followed by this word, to have it checked for
+ * signs of a personal crisis. Those posts do not count against the rate limit on forms. */
 #define PUBLIC_CHECK_WORD "text.check"
 
 struct public_visit;
 
 struct public_steps {
-    /* Answers (hub/public/frame/page.h), or prepares a change and returns ROUTE_CHANGES. */
+    /* The first step of handling a request, which only reads the database. It sets the response
+     * (hub/public/frame/page.h), or prepares a change and returns ROUTE_CHANGES. */
     enum route_next (*read)(struct public_visit *visit);
     void (*change)(struct public_visit *visit, struct store *store);
-    /* Is called only when the journal holds the change. It must answer. */
+    /* The step after `change`, called only once the change is safely in the hub's journal. It must
+     * set the HTTP response. */
     void (*finish)(struct public_visit *visit);
     void (*end)(struct public_visit *visit); /* may be NULL */
     bool is_shown_when_off;                  /* A GET works also with --phones off. */
-    /* The station that the address names, or NULL. The page for --phones off gives its number. */
+    /* Returns the station that the URL names, or NULL. If the hub runs with --phones off, the page
+     * that says so gives that station's phone number. */
     const struct station *(*find_station)(struct public_visit *visit);
 };
 
-/* The first member of a route's `work`. */
+/* The state of one HTTP request from a phone. It must be the first member of a route's `work`. */
 struct public_visit {
     struct route_call *call;
     const struct public_steps *steps;
-    /* The page. Its arena, language and time are always set, and its store is the reader during
-     * `read` and `finish`. */
+    /* The page being written. Its arena, language and time are always set, and its store is a
+     * reader thread's database connection during the `read` and `finish` steps. */
     struct html html;
-    const char *path; /* of the request, such as "/T/0012345678" */
-    /* Leads from this page to the hub's root, such as "../". The public URL may have a path, so all
-     * links are relative; public_link makes them. */
+    const char *path; /* the request's path, such as "/T/0012345678" */
+    /* The relative path from this page to the hub's root, such as "../". The hub's public URL may
+     * have a path prefix, so all links are relative; public_link makes them. */
     const char *root;
     bool is_post;
-    bool is_on;                /* --phones on */
+    bool is_on;                /* whether the hub runs with --phones on */
     struct public_posted form; /* empty unless it is a POST */
-    /* The header and the notices name this station. Set it anew in `finish`, because the catalogue
-     * belongs to the reader. */
+    /* The station that the page header and the error pages name. Set it again in the `finish` step,
+     * because it points into the catalogue of the reader thread that runs the step. */
     const struct station *station;
 
-    /* The rest is the frame's own. */
+    /* The remaining fields are private to hub/public/frame. */
     struct public_origin origin;
     const char *script;
     bool has_photo_field, is_kept_for_back;
-    bool lacks_photos;  /* The form had photos that the hub did not take. */
-    bool holds_answers; /* Only this page has them, so it has no link to the other language. */
+    bool lacks_photos; /* The form had photos that the hub did not take. */
+    /* What the visitor typed exists only in this page, so the page has no link to the other
+     * language, which would lose it. */
+    bool holds_answers;
     char policy[PUBLIC_POLICY_SIZE];
     bool is_stamped; /* The page has history.js. */
 };
@@ -73,22 +79,22 @@ struct public_visit {
     .detail = &(its_steps), .arrive = public_arrive, .read = public_read, .change = public_change, \
     .finish = public_finish, .end = public_end
 
-/* For outside_make. The seed comes from the form's nonce, so a form that is sent twice with the
- * same answers makes one op. */
+/* Returns the `source` argument for outside_make. Its seed for op ids comes from the form's nonce,
+ * so a form that is sent twice with the same answers makes one op. */
 struct outside_source public_source(const struct public_visit *visit, const char *station);
 
-/* Answers a request whose body is too large to be read. It needs no reader. */
+/* Answers a request whose body is too large to be read. It needs no reader thread. */
 void public_refuse_large(struct http_request *request);
 
-/* Begins a visit that has no route and no reader. The call is zeroed, and the caller ends its
- * arena.
- */
+/* Sets up a visit for an error page, without a route or a reader thread. `call` must be zeroed, and
+ * the caller frees its arena. */
 void public_begin_refusal(struct public_visit *visit, struct route_call *call,
                           struct http_request *request);
-/* Reads the form of a POST that is refused before `read`, if it comes from one of our pages. */
+/* Parses the form of a POST that is refused before the `read` step, if it comes from one of the
+ * hub's own pages. */
 void public_read_refused_form(struct public_visit *visit, const char *body, size_t len);
 
-/* These are for PUBLIC_ROUTE. */
+/* The service and callbacks that the PUBLIC_ROUTE macro puts into a route. */
 extern const struct route_service public_service;
 enum route_next public_arrive(const struct route *route, struct route_call *call,
                               struct http_request *request);

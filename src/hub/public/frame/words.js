@@ -6,7 +6,8 @@ if (window.Intl?.Segmenter) {
   const wraps = (text) => {
     const range = document.createRange();
     range.selectNode(text);
-    /* In a flex box or a grid, each piece of the text would become an item. */
+    /* Skip text directly inside a flex box or grid, where each piece of the split text would become
+     * an item of its own. */
     return range.getClientRects().length > 1 && !/flex|grid/.test(getComputedStyle(text.parentNode).display);
   };
   const mark = (text) => {

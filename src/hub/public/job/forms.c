@@ -1,4 +1,5 @@
-/* The forms of a job's page. Each works without a script. */
+/* The forms of the page on which an outside party, such as a repairer, handles a job. Each works
+ * without JavaScript. */
 #include <assert.h>
 
 #include "base/str.h"
@@ -9,7 +10,7 @@
 
 constexpr int FIRST_TIMES = 4;
 
-/* What came back with a mistake. */
+/* Returns the posted value of a field, to refill a form that came back with a mistake. */
 static const char *find_typed(const struct job_work *work, const char *name)
 {
     return public_posted_text(&work->visit.form, name, work->visit.html.arena);

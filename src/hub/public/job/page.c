@@ -1,4 +1,4 @@
-/* Writes the page of a job. */
+/* Writes the page on which an outside party, such as a repairer, sees a job. */
 #include <string.h>
 
 #include "base/str.h"
@@ -36,7 +36,8 @@ static struct markup format_words(struct job_work *work, const char *stored)
                      typed_read(reader->store, reader->keys, stored, reader->arena).text);
 }
 
-/* Either the released photos, or the party's own. */
+/* Returns the markup of the photos that staff released to the outside party or, with `are_own`, of
+ * the party's own photos. */
 static struct markup format_photos(struct job_work *work, bool are_own)
 {
     struct html *html = &work->visit.html;
@@ -162,7 +163,8 @@ static void put_person(struct html *html, const struct job_contact *contact)
     html_card_end(html);
 }
 
-/* Before the job is accepted, the page promises the contact only if accepting would show it. */
+/* Writes the resident's contact section. Before the job is accepted, the page promises the contact
+ * only if accepting would reveal it. */
 static void put_contact(struct job_work *work)
 {
     struct html *html = &work->visit.html;
@@ -275,8 +277,9 @@ static enum msg explain_end(struct store *store, const struct job *job)
     return job->state == JOB_ENDED ? MSG_JOB_PAGE_ENDED_OFF : MSG_JOB_PAGE_ENDED_OTHER;
 }
 
-/* The link may have been forwarded, so this page says nothing about the request. A job that was
- * stopped because its kind became confidential looks like one that was taken back. */
+/* Writes the page for a job that is no longer available. The link may have been forwarded, so the
+ * page says nothing about the request. A job that was stopped because its kind became confidential
+ * looks like one that was taken back. */
 enum route_next job_page_write_closed(struct job_work *work)
 {
     if (work->access != JOB_ACCESS_ENDED) {

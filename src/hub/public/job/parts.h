@@ -15,7 +15,7 @@ enum { JOB_PAGE_REASONS = 4, JOB_PAGE_NOTE_CHARACTERS = 200 };
 
 enum job_access {
     JOB_ACCESS_FORGED,
-    JOB_ACCESS_LOST, /* The hub has signed the link, but a restore has lost its job. */
+    JOB_ACCESS_LOST, /* The hub signed the link, but the job was lost in a restore from backup. */
     JOB_ACCESS_HELD,
     JOB_ACCESS_ENDED,
     JOB_ACCESS_LIVE,
@@ -23,31 +23,38 @@ enum job_access {
 
 struct job_work {
     struct public_visit visit;
-    enum job_access access; /* This and the next two are read anew in each step. */
-    struct job job;         /* is set from JOB_ACCESS_HELD on */
+    /* What the link allows. `access`, `job` and `reader` are read from the database again in each
+     * step of the request. */
+    enum job_access access;
+    struct job job; /* set only if `access` is JOB_ACCESS_HELD or higher */
     struct job_reader reader;
 
     const char *error; /* why the form was not carried out, or NULL */
-    bool has_looked;   /* The look is on record, so the page may show the contact. */
+    /* The outside party's look at the resident's contact details has been logged, so the page may
+     * show them. */
+    bool has_looked;
     struct outside_op op;
     struct public_photos photos;
 };
 
-/* page.c: the page's path with its code, followed by `query`. */
+/* page.c: returns the path of the job's page, including its signed token, followed by `query`. */
 const char *job_page_path(const struct job_work *work, const char *query);
-/* … whether the party may see this photo. */
+/* page.c: returns whether the outside party may see this photo. */
 bool job_page_shows_photo(const struct job_work *work, const char *id, int64_t op);
-/* … these set the answer: for a live job, and for a genuine link that shows nothing. */
+/* page.c: both set the HTTP response. job_page_write shows an active job, and job_page_write_closed
+ * answers a genuine link whose job can no longer be shown. */
 enum route_next job_page_write(struct job_work *work, int status);
 enum route_next job_page_write_closed(struct job_work *work);
 
-/* forms.c: the forms of a job's main page, and those of its short pages. */
+/* forms.c: these write the forms with which the outside party accepts the job, sees the resident's
+ * contact details, reports the job finished, changes the promised time, or declines. */
 void job_page_put_acceptance(struct job_work *work);
 void job_page_put_look(struct job_work *work);
 void job_page_put_finish(struct job_work *work);
 void job_page_put_time(struct job_work *work);
 void job_page_put_decline(struct job_work *work);
-/* … the reason for declining with this number, from 1 to JOB_PAGE_REASONS. */
+/* forms.c: returns the message of a standard reason for declining a job. `number` is from 1 to
+ * JOB_PAGE_REASONS. */
 enum msg job_page_reason(int64_t number);
 
 #endif

@@ -1,4 +1,5 @@
-/* Answers the link of a job, and turns its forms into the party's ops. */
+/* Serves the link with which an outside party, such as a repairer, opens a job, and turns the forms
+ * on that page into ops. */
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
@@ -16,7 +17,8 @@ constexpr int BAD_FORM = 400;
 constexpr int FORBIDDEN = 403;
 constexpr int REFUSED = 409;
 
-/* Reads the job into `work` if the link is genuine. */
+/* Checks the signature of the job's link, and returns what the link allows. If it is genuine, the
+ * job is read into `work`. */
 static enum job_access check_access(struct job_work *work, const struct hub_keys *keys)
 {
     const struct html *html = &work->visit.html;
@@ -76,7 +78,8 @@ static const char *take_field(const struct job_work *work, const char *name)
     return public_posted_text(&work->visit.form, name, work->visit.html.arena);
 }
 
-/* These return why the form cannot be used, or NULL. */
+/* Each take_ function reads its fields into the op's body, and returns why the form cannot be used,
+ * or NULL. */
 static const char *take_time(struct job_work *work, struct job_body *body)
 {
     const char *text = take_field(work, "until");
@@ -109,7 +112,8 @@ static const char *take_note(struct job_work *work, struct job_body *body)
     return body->note[0] == '\0' ? html_say(html, MSG_JOB_PAGE_NEEDS_REASON) : nullptr;
 }
 
-/* The id follows from the form and all that it carries, so that a form counts once. */
+/* Builds the op for the outside party's posted form. The op's id is derived from the form's nonce
+ * and all of its values, so that a form sent twice counts once. */
 static void make_op(struct job_work *work, struct outside_op *op, const struct job_body *body,
                     const char *more)
 {
@@ -147,7 +151,8 @@ static enum route_next prepare_finish(struct job_work *work, const struct job_bo
     return ROUTE_CHANGES;
 }
 
-/* Loading the page again is another look, so this op's id does not follow from the form. */
+/* Prepares the op that logs the outside party's look at the resident's contact details. Reloading
+ * the page is another look, so this op gets a random id instead of one derived from the form. */
 static enum route_next prepare_look(struct job_work *work, const struct job_body *body)
 {
     const struct env *env = work->visit.call->host->env;
@@ -159,8 +164,8 @@ static enum route_next prepare_look(struct job_work *work, const struct job_body
     return ROUTE_CHANGES;
 }
 
-/* The job's state is left to the rules in the writer, where a form that is sent again waits for the
- * journal. */
+/* Turns the posted form into an op. The job's state is not checked here but by the rules in the
+ * writer thread, where a resent form also waits for the journal. */
 static enum route_next prepare_step(struct job_work *work)
 {
     struct public_visit *visit = &work->visit;
@@ -181,7 +186,8 @@ static enum route_next prepare_step(struct job_work *work)
     if (work->error != nullptr) {
         return job_page_write(work, BAD_FORM);
     }
-    /* Looks are counted apart, so that many of them do not keep the party from finishing. */
+    /* Viewing the resident's contact details has its own rate limit, so that many views cannot keep
+     * the outside party from finishing the job. */
     const char *key = arena_printf(visit->html.arena, "%s %d", body.job, kind == OP_JOB_LOOK);
     if (!public_allow(visit, LIMIT_TICKET, key)) {
         return ROUTE_ANSWERS;
@@ -220,7 +226,8 @@ static bool is_accepted(const struct outside_op *op)
     return op->status == OK && op->verdict.code == VERDICT_ACCEPTED;
 }
 
-/* The photos of a refused or repeated report must not join the report of somebody else. */
+/* Applies the outside party's op. Its photos are added only if the op is newly accepted, so that
+ * the photos of a refused or repeated completion report do not join somebody else's. */
 static void change_job(struct public_visit *visit, struct store *store)
 {
     struct job_work *work = (struct job_work *)visit;
@@ -230,7 +237,8 @@ static void change_job(struct public_visit *visit, struct store *store)
     }
 }
 
-/* A form that is sent again changes nothing, although the job may have moved on since. */
+/* Returns whether the job is still in the state that this op leads to. A resent form changes
+ * nothing, and the job may have moved on since. */
 static bool still_holds(const struct job_work *work)
 {
     return work->job.state == (work->op.kind == OP_JOB_FINISH ? JOB_FINISHED : JOB_ACCEPTED);

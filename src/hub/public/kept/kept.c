@@ -30,7 +30,8 @@ void kept_note_arrival(struct public_visit *visit)
     public_add_script(visit, "keptHere.arrive();\n");
 }
 
-/* The time is counted from now, because the phone's clock may be wrong. */
+/* Writes the card that offers to save the ticket on the phone. The time to keep the ticket is sent
+ * as a duration, not a date, because the phone's clock may be wrong. */
 void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket)
 {
     struct html *html = &visit->html;

@@ -1,7 +1,7 @@
-/* The tickets that a phone keeps in its browser's storage. The hub only writes empty parts of a
- * page, which its scripts fill, and stores nothing about them. The browser stores no date or state,
- * because these change: the list asks each ticket's own link for them. Call the `put` functions
- * after public_page_begin. */
+/* The list of tickets that a resident's phone saves in its browser's storage. The hub only writes
+ * empty page elements, which the scripts fill, and stores nothing about the list. The browser
+ * stores no date or state, because these change: the list fetches them from each ticket's own link.
+ * Call the `put` functions after public_page_begin. */
 #ifndef HUB_PUBLIC_KEPT_KEPT_H
 #define HUB_PUBLIC_KEPT_KEPT_H
 
@@ -9,27 +9,37 @@
 
 struct kept_ticket {
     const char *number, *title;
-    int64_t rank;    /* The list begins with the lowest. */
-    instant last_at; /* The entry is dropped 90 days after this, or after today if that is later. */
-    bool is_new;     /* It is kept at once if this tab has just sent a form. */
-    bool is_secret;  /* She has just written of a crisis, so it is kept only if she asks. */
-    struct markup code; /* for the list's question before it forgets; it is empty otherwise */
+    int64_t rank; /* The list is sorted by rank, lowest first. */
+    /* The saved ticket is dropped 90 days after this time, or 90 days after today if that is
+     * later. */
+    instant last_at;
+    bool is_new; /* The ticket is saved without asking if this tab has just sent a form. */
+    /* The visitor has just written of a crisis, so the ticket is saved only on request. */
+    bool is_secret;
+    /* The ticket's QR code, which the list shows before it removes the ticket; otherwise empty. */
+    struct markup code;
 };
 
-/* Tells the phone that the hub has received its form, so that no draft and no Back shows it. */
+/* Tells the phone that the hub has received its form, so that neither a saved draft nor Back shows
+ * the answers again. */
 void kept_note_arrival(struct public_visit *visit);
-/* Offers to keep the page's ticket. The caller has checked that it is not discreet. */
+/* Writes the offer to save the page's ticket in the phone's list. The caller must have checked that
+ * the ticket is not discreet, since a discreet ticket must leave no trace there. */
 void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket);
-/* Offers to remove the page's ticket from the list and from Back and Forward, and shows `code`
- * first. It is for every ticket, also a discreet one. */
+/* Writes the offer to remove the page's ticket from the phone's list and from Back and Forward.
+ * Before removing, it shows `code`, the ticket's short code, with which the ticket can be opened
+ * again. It applies to every ticket, including discreet ones. */
 void kept_put_removal(struct public_visit *visit, const char *number, struct markup code);
-/* Answers the list's question about one ticket. With NULL, the row shows only its title. */
+/* Responds to the saved list's request for one ticket's current date and state. If `date` and
+ * `state` are NULL, the ticket's row shows only its title. */
 enum route_next kept_send_row(struct public_visit *visit, const struct kept_ticket *ticket,
                               const char *date, const char *state);
-/* The first `most` tickets, and a link to the path `all` if there are more. With 0 and NULL, it is
- * all of them. The phone shows nothing if there are none. */
+/* Writes the list of the first `most` saved tickets, and a link to the path `all` if there are
+ * more. If `most` is 0 and `all` is NULL, it lists every saved ticket. The phone shows nothing if
+ * there are none. */
 void kept_put_some(struct public_visit *visit, int most, const char *all);
-/* All tickets, and the name and number that the forms remember, and the button that forgets all. */
+/* Writes the list of all saved tickets, the name and phone number that the forms remember, and a
+ * button that clears everything. */
 void kept_put_all(struct public_visit *visit);
 
 #endif

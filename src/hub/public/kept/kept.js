@@ -1,9 +1,11 @@
-/* What the browser keeps of a resident: tickets' links, her name and number, and drafts (kept.h). */
+/* Manages the resident's data in the browser's storage: links to tickets, the name and phone
+ * number, and drafts (kept.h). */
 window.keptHere = (() => {
   const TICKETS = "yizhan.tickets", CONTACT = "yizhan.contact", SENT = "yizhan.sent", PERSON = "yizhan.person", STAMP = "stamp";
   const NONCE = "yizhan.nonce", SENDER = "yizhan.sender";
   const write = all => all.length ? localStorage.setItem(TICKETS, JSON.stringify(all)) : localStorage.removeItem(TICKETS);
-  /* A ticket names its person only for as long as she has the phone remember names. */
+  /* Returns the saved tickets that have not expired. A ticket's person is included only while the
+   * visitor lets the phone remember names. */
   const read = () => {
     try {
       return JSON.parse(localStorage.getItem(TICKETS)).filter(one => one.keepUntil > Date.now())
@@ -32,12 +34,15 @@ window.keptHere = (() => {
   const forget = () => [sessionStorage, localStorage].forEach(clear);
   const remove = number => {
     write(read().filter(one => one.number !== number));
-    /* With her last ticket gone she takes the phone for clean, so her name and number go too. */
+    /* After removing the last ticket the visitor assumes that nothing is left on the phone, so the
+     * remembered name and phone number are removed too. */
     if (!read().length) localStorage.removeItem(CONTACT);
     clear(sessionStorage);
     localStorage.setItem(STAMP, Math.random());
   };
-  /* The hub has this tab's form. A forwarded link leads to the same page, but its tab has sent none. */
+  /* Runs on the page that follows a submitted form. It reads and clears this tab's sessionStorage
+   * record of the submission, and keeps the form's nonce as SENDER. A forwarded link opens the same
+   * page, but its tab has no such record. */
   const arrive = () => {
     try {
       keptHere.sentAt = sessionStorage.getItem(SENT);
@@ -48,7 +53,9 @@ window.keptHere = (() => {
     } catch { /* The browser has no storage. */ }
   };
   const requireStorage = () => localStorage.getItem(STAMP);
-  /* The tab that made a ticket may correct its phone number without the old one (ticket/correction.h). */
+  /* Adds the original form's nonce to the form that corrects the phone number. It proves that this
+   * tab created the ticket, so the visitor need not give the old phone number
+   * (ticket/correction.h). */
   addEventListener("DOMContentLoaded", () => {
     try {
       const value = sessionStorage.getItem(SENDER), field = Object.assign(document.createElement("input"), {type: "hidden", name: "sender", value});

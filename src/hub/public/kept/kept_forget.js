@@ -1,4 +1,5 @@
-/* Asks before it forgets, and shows the code of each open ticket, which may be her only copy. */
+/* Asks before clearing the phone's saved tickets. It shows each open ticket's code, with which the
+ * ticket can be opened again, because the saved link may be the visitor's only copy. */
 try {
   const {sorted, forget, remove} = keptHere, PATIENCE_MS = 5000;
   const find = id => document.getElementById(id);
@@ -11,7 +12,7 @@ try {
   };
   const finish = () => {
     keepEntry();
-    dispatchEvent(new Event("storage")); /* The list and the form of this page follow. */
+    dispatchEvent(new Event("storage")); /* Makes this page's list and form update themselves. */
   };
   const addRow = async (one, signal) => {
     rows.append(document.importNode(question.querySelector("template").content, true));
@@ -34,7 +35,8 @@ try {
       missing.hidden = false;
     }
   };
-  /* The answer waits for the codes, because they move it down the page. */
+  /* Opens the question whether to clear the saved tickets. The "yes" button stays disabled until
+   * the tickets' codes have loaded, because they move it down the page. */
   opener.onclick = async () => {
     const patience = new AbortController();
     close();

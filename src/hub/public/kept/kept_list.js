@@ -1,15 +1,16 @@
-/* Lists the kept tickets, and the name and number that the forms remember. */
+/* Lists the tickets saved on this phone, and the name and phone number that the forms remember. */
 try {
   const {CONTACT, read, sorted, write} = keptHere;
   const find = id => document.getElementById(id);
   write(read());
 
   const list = find("kept"), card = find("kept-all"), isEnglish = document.documentElement.lang === "en";
-  const fresh = new Map(); /* what the hub has just said of each ticket */
+  const fresh = new Map(); /* each ticket's date and state, as just fetched from the hub */
   const showList = () => {
     const all = sorted().slice(0, Number(list.dataset.most) || undefined);
     const rows = list.querySelector("ul");
-    /* A row that stays is not made anew, because her finger may be on it. */
+    /* Rebuild the rows only if their order has changed, because the visitor's finger may be on
+     * one. */
     const order = all.map(one => one.number).join();
     if (order !== rows.dataset.order) {
       rows.dataset.order = order;
@@ -18,7 +19,8 @@ try {
     }
     all.forEach((one, i) => {
       const row = rows.children[i], link = row.querySelector("a");
-      /* Without `own`, a staff phone would take the link for a scan. */
+      /* Without `own`, a staff member's phone would treat the link as a scanned slip and open the
+       * staff pages. */
       link.href = one.ticketPath + "?own=1" + (isEnglish ? "&lang=en" : "");
       link.textContent = one.title;
       row.querySelector("small").textContent = [one.person, fresh.get(one.number)?.date].filter(Boolean).join(" · ");
@@ -32,7 +34,8 @@ try {
     find("kept-contact").hidden = !contact;
     card.querySelector("small").textContent = contact ? [contact.name || contact.surname, "…" + contact.phone.slice(-4)].join(" ") : "";
   };
-  /* It asks for one row at a time, and stops when the hub is busy or out of reach. */
+  /* Fetches each ticket's date and state, one at a time, and stops when the hub is busy or
+   * unreachable. */
   const refresh = async () => {
     fresh.clear();
     showList();
@@ -49,7 +52,8 @@ try {
     } catch { /* The other rows show only their titles. */ }
     list.removeAttribute("aria-busy");
   };
-  /* Back shows the page as it was left, and so does a tab that was left open for a day. */
+  /* Refresh whenever the page is shown again, because Back or a long-open tab would show stale
+   * states. */
   addEventListener("pageshow", refresh);
   document.addEventListener("visibilitychange", () => document.hidden || refresh());
   addEventListener("storage", showList);

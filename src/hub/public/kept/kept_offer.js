@@ -1,4 +1,4 @@
-/* Keeps the ticket of this page. */
+/* Saves this page's ticket in the phone's list. */
 try {
   const {read, write, sentAt, person} = keptHere, SENT_MS = 10 * 60 * 1000;
   const offer = document.getElementById("keep");
@@ -9,7 +9,9 @@ try {
     person: own() ? own().person : person, keepUntil: Date.now() + keptS * 1000}]);
   const show = () => keeping.hidden = !(asking.hidden = Boolean(own()));
   const isSecret = "secret" in offer.dataset;
-  /* After Back or Reload, a secret ticket is there only because she has pressed the button. */
+  /* A ticket marked secret (its author wrote of a crisis) is removed from the saved list on a fresh
+   * visit. After Back or Reload it stays, because it can only be there if the visitor pressed the
+   * save button. */
   if (isSecret && performance.getEntriesByType("navigation")[0]?.type === "navigate") write(others());
   if (own() || (!isSecret && "new" in offer.dataset && Date.now() - sentAt < SENT_MS)) keep();
   /* The hub sends no name, so a corrected one waits in the tab until the hub has accepted it. */

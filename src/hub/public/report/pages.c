@@ -24,7 +24,7 @@
 #include "service/intent/by_service.h"
 #include "service/staff_api/rider.h"
 
-/* Each number in the sentence can be tapped. */
+/* Returns the sentence about emergencies, with each phone number in it as a link that dials it. */
 static struct markup make_danger_line(struct html *html)
 {
     static const char digits[] = "0123456789";
@@ -41,7 +41,7 @@ static struct markup make_danger_line(struct html *html)
 
 /* ---- the first page ---- */
 
-/* Writes the forms of a category that are no reports, or with NULL all reports. */
+/* Writes the category's forms that are not reports or, if `category` is NULL, all report forms. */
 static void put_group(struct report *report, const struct category *category)
 {
     struct html *html = &report->visit.html;
@@ -106,7 +106,8 @@ static void put_own_report(struct html *html, const json_t *row)
                html_some(html, "<span class=\"tag blue\">%s</span>", state));
 }
 
-/* It is the list that a kiosk shows for the card. */
+/* If the page was opened from a rider's card, lists that rider's own reports, as a kiosk does for
+ * the card. */
 static void put_own_reports(struct report *report)
 {
     struct html *html = &report->visit.html;
@@ -163,7 +164,9 @@ enum route_next report_show_kinds(struct report *report, int status, const char 
                                                    .subtitle_html = make_danger_line(html),
                                                    .css = public_report_css});
     html_outcome(html, status == 200 ? "" : "bad", notice);
-    if (status == 200 && notice != nullptr) { /* She has joined another report. */
+    /* A notice with status 200 means that the visitor has added a "me too" to an existing report,
+     * so tell the phone that its form has arrived. */
+    if (status == 200 && notice != nullptr) {
         kept_note_arrival(visit);
     }
     if (report->place.way != PLACE_WAY_NONE) {
@@ -192,7 +195,8 @@ static void put_alike(struct report *report)
         const struct sighting *other = report->alike[i];
         const char *state = request_say(html->lang, &other->status, TOLD_LIST);
         struct draft_place place = {};
-        (void)place_from_spot(other->spot, &place); /* sighting_is_alike has read it. */
+        /* Cannot fail: sighting_is_alike has already parsed this spot. */
+        (void)place_from_spot(other->spot, &place);
         const char *when = text_moment(html->arena, html->lang, other->at, html->now);
         struct web_button join = {html_say(html, MSG_SIGHTING_ME_TOO), .classes = "little",
                                   .name = REPORT_JOIN_FIELD, .value = other->ticket};
@@ -205,9 +209,9 @@ static void put_alike(struct report *report)
     html_card_end(html);
 }
 
-/* A kind's line often names a time. As at a kiosk, a warning takes its place if nobody on duty
- * could learn of the report in time. */
-/* A form's own line may state a fee, which the service that has led to it replaces. */
+/* Writes what the form promises, which often includes a time limit. As at a kiosk, a warning
+ * replaces it if nobody on duty could learn of the report in time. If the visitor came from a
+ * service's page, the service's subtitle and fee replace the form's own. */
 static void put_promise(struct report *report, const struct service *service)
 {
     struct html *html = &report->visit.html;
@@ -245,7 +249,8 @@ static void put_promise(struct report *report, const struct service *service)
                                               .more = ATTRIBUTES(" id=\"unreached\"")});
 }
 
-/* After the visitor has declined to join, the question is not asked again. */
+/* Returns the send button. Once similar open reports have been offered to join, the button submits
+ * REPORT_OWN, which files a separate report, so that the question is not asked again. */
 static struct markup make_send_button(struct report *report, bool is_hidden)
 {
     struct html *html = &report->visit.html;
@@ -285,7 +290,8 @@ enum route_next report_show_form(struct report *report, int status)
     public_put_entry_form(visit, visit->is_post ? "ask report posted" : "ask report", true);
     phone_form_put_errors(&report->form);
     if (report->alike_n > 0) {
-        /* Enter in a text field presses the form's first button, which must not join. */
+        /* Write a hidden send button first. Enter in a text field presses the form's first button,
+         * which must not be one that joins another report. */
         html_write(html, "%s", make_send_button(report, true));
         put_alike(report);
     }
@@ -306,7 +312,8 @@ enum route_next report_show_form(struct report *report, int status)
     }
     if (report->confirm.phone[0] != '\0' &&
         str_equal(phone_form_value(&report->form, REPORT_JOIN_FIELD), REPORT_OWN)) {
-        html_hidden(html, REPORT_JOIN_FIELD, REPORT_OWN); /* The visitor has already chosen. */
+        /* The visitor has already chosen not to join another report. */
+        html_hidden(html, REPORT_JOIN_FIELD, REPORT_OWN);
     }
     if (phone_visit_is_ordered_by(kind)) {
         html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_PHONE_VISIT_TOLD));
@@ -314,7 +321,7 @@ enum route_next report_show_form(struct report *report, int status)
     const char *caution =
         police_text_insert(html->arena, store_catalogue(html->store), visit->station->id,
                            text_in(kind->facts.not_done, html->lang));
-    /* A button that stayed on the screen would hide the consent. */
+    /* The send button is not fixed to the screen, where it would hide the consent. */
     html_write(html, "%s%s</form>\n", html_some(html, "<p class=\"small\">%s</p>", caution),
                make_send_button(report, false));
     public_put_contact(visit);

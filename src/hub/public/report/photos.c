@@ -8,7 +8,8 @@
 
 #define JPEG_IN_BASE64 "/9j/"
 
-/* It stops at the padding or at any other sign. photo_encode judges the result. */
+/* Decodes base64, stopping at the padding or any other character. photo_encode validates the
+ * result. */
 static struct upload decode(struct upload text, struct arena *arena)
 {
     static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";

@@ -13,19 +13,21 @@
 #include "service/intent/alike.h"
 #include "service/public/report_code.h"
 
-#define REPORT_JOIN_FIELD "join" /* the ticket to join, or REPORT_OWN */
+/* the form field with the ticket number of the report to join, or REPORT_OWN to file a new one */
+#define REPORT_JOIN_FIELD "join"
 #define REPORT_OWN "own"
 
-/* The work of one request. */
+/* The state of one HTTP request to the report pages. */
 struct report {
     struct public_visit visit;
     struct report_origin origin;
-    const char *home; /* /R/CODE */
+    const char *home; /* the path of the first report page, /R/CODE */
     const char *kind_id;
-    bool has_kiosk; /* A station without one can get no request. */
+    bool has_kiosk; /* A station without a kiosk cannot receive requests. */
     struct draft_place place;
     struct phone_form form;
-    const struct sighting *alike[ALIKE_MAX]; /* are offered for joining */
+    /* similar open reports, to which the visitor may add a "me too" instead of filing a new one */
+    const struct sighting *alike[ALIKE_MAX];
     size_t alike_n;
     struct public_photos photos;
     size_t photos_stored;
@@ -35,14 +37,16 @@ struct report {
 
 /* ---- pages.c; each sets the answer ---- */
 
-/* `notice` may be NULL. */
+/* report_show_kinds lists the forms, below `notice`, which may be NULL. report_show_form shows the
+ * chosen form. */
 enum route_next report_show_kinds(struct report *report, int status, const char *notice);
 enum route_next report_show_form(struct report *report, int status);
 
 /* ---- photos.c ---- */
 
-/* A page cannot fill in a file field. A form that comes back therefore holds its photos in base64,
- * as the values of check boxes with the file field's name. This turns those into files again. */
+/* Turns the base64 photos of a resubmitted form back into files. A page cannot prefill a file
+ * field, so a form that is shown again holds its photos as the values of checkboxes with the file
+ * field's name. */
 void report_decode_kept_photos(struct public_visit *visit);
 void report_put_photos(struct report *report);
 

@@ -12,11 +12,13 @@ for (const form of document.querySelectorAll("form.report")) {
     } catch { /* Without storage the form only has no draft. */ }
   };
 
-  /* If the photos do not fit, the answers are kept. crisis.js says which words may be kept. */
+  /* save() stores a draft of the form, without its photos if they do not fit in the storage.
+   * crisis.js decides which typed words may be stored. */
   let isSent = false;
   const save = () => {
     if (form.dataset.isSecret) return drop();
-    /* A confirmation code, and when and where it was sent, belong to the page that asked for it. */
+    /* The draft leaves out the photo field, and the texted confirmation code with its time and
+     * phone number, which are valid only for the page that asked for the code. */
     const values = [...new FormData(form)].filter(([name]) => !/^(photo$|code($|\.))/.test(name))
       .map(([name, value]) => [name, form.elements[name].dataset?.harmless ?? value]);
     for (const photos of [tiles ? photosOf(form) : [], []]) {
@@ -34,12 +36,15 @@ for (const form of document.querySelectorAll("form.report")) {
     }
   };
 
-  /* The nonce comes back too, so a draft that the hub already has makes no second request. */
+  /* Fills the form from a saved draft. The nonce is restored too, so that resending a draft that
+   * the hub has already received makes no second request. */
   const restore = draft => {
     const values = new Map(draft.values);
     for (const field of form.querySelectorAll("input[name]:not([name=photo]), select, textarea")) {
       const before = field.value, isWords = "harmless" in field.dataset;
-      if (isWords && before !== field.defaultValue) continue; /* It came from the other language. */
+      /* Do not overwrite text that was carried over when the visitor switched the form's
+       * language. */
+      if (isWords && before !== field.defaultValue) continue;
       if (field.matches("[type=radio], [type=checkbox]")) field.checked = values.get(field.name) === before;
       else if (values.has(field.name)) field.value = values.get(field.name);
       if (isWords) field.dataset.harmless = field.value;
@@ -58,7 +63,8 @@ for (const form of document.querySelectorAll("form.report")) {
   form.addEventListener("input", () => { isSent = false; save(); });
   form.addEventListener("submit", () => { isSent = true; save(); });
   form.addEventListener("checked", save);
-  /* Emptying the form counts as input, but must leave no draft with the old nonce. */
+  /* Drop the draft after a reset. Emptying the form counts as input, which would otherwise save a
+   * draft with the old nonce. */
   form.addEventListener("reset", () => setTimeout(drop));
   if (tiles) new MutationObserver(save).observe(tiles, {childList: true});
 }

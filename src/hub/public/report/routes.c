@@ -1,4 +1,5 @@
-/* Checks the code, and turns a posted form into a new request or joins an open one. */
+/* Handles the report pages that the QR code on a poster or a rider's card opens. It checks the code
+ * in the URL, and turns a posted form into a new request or a "me too" on an open one. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -36,7 +37,8 @@ static const struct station *find_station(struct public_visit *visit)
                : nullptr;
 }
 
-/* False: the answer is set. */
+/* Checks the URL's `code`, which comes from the QR code on a poster or a rider's card. If it is not
+ * valid, sets an error response and returns false. */
 static bool check_code(struct report *report, const char *code)
 {
     struct public_visit *visit = &report->visit;
@@ -61,7 +63,8 @@ static bool check_code(struct report *report, const char *code)
     return true;
 }
 
-/* Finds the station, the place and the kind in the reader's content. False: the answer is set. */
+/* Looks up the station, the place and the kind of request that the URL names. If the page cannot be
+ * shown, sets an error response and returns false. */
 static bool begin(struct report *report)
 {
     struct public_visit *visit = &report->visit;
@@ -88,7 +91,9 @@ static bool begin(struct report *report)
     const struct request_kind *kind =
         catalogue_find_offered(catalogue, report->kind_id, origin->station);
     if (kind != nullptr && poster_accepts(kind, origin->station)) {
-        const char *words = route_query(visit->call, "q"); /* of a search without an answer */
+        /* `q` holds the text of a search that found nothing. It prefills the form for a message to
+         * staff. */
+        const char *words = route_query(visit->call, "q");
         bool has_words = kind == catalogue_find_message(catalogue, origin->station) &&
                          utf8_is_valid(words, strlen(words));
         report->form =
@@ -140,7 +145,8 @@ static void find_alike(struct report *report, const struct intent *intent)
     }
 }
 
-/* False: this ticket is not among those that are offered. */
+/* Changes the intent from filing a new report to adding a "me too" (OP_JOIN) to the open report
+ * `ticket`. Returns false if that ticket is not among the similar reports on offer. */
 static bool turn_into_join(const struct report *report, const char *ticket, struct intent *intent)
 {
     for (size_t i = 0; i < report->alike_n; i++) {
@@ -172,7 +178,9 @@ static bool tells_of_danger(const struct report *report, const struct intent *in
     return urgency != nullptr && urgency->is_danger;
 }
 
-/* Ordinary reports cannot use up the limits of dangers, and none holds back the first danger. */
+/* Counts a new report against the rate limits, and returns whether it is allowed. Urgent reports
+ * have separate limits, which ordinary ones cannot use up. A report of danger is never limited
+ * unless one of its kind is already open. */
 static bool allow_entry(struct report *report, const struct intent *intent, bool is_pressing)
 {
     struct public_visit *visit = &report->visit;
@@ -198,7 +206,8 @@ static enum route_next prepare(struct report *report, struct intent *intent)
     if (!report->has_kiosk) {
         return refuse(report, HAS_MISTAKES, text_get(lang, MSG_REPORT_NO_KIOSK));
     }
-    /* Joining would lose her words, number or photos, so these are sent with either button. */
+    /* Joining an existing report would lose the visitor's own text, phone number or photos, so a
+     * form with any of them is filed as a new report whichever button was pressed. */
     if (!str_equal(join, REPORT_OWN) && !report->form.cannot_join && report->photos.n == 0) {
         find_alike(report, intent);
         if (join[0] != '\0' && !turn_into_join(report, join, intent)) {
@@ -216,12 +225,15 @@ static enum route_next prepare(struct report *report, struct intent *intent)
     }
     bool is_danger = tells_of_danger(report, intent) || public_crisis_is_cry(intent);
     visit->call->raises_alarm = is_danger;
-    /* A form that is sent twice must neither be offered its own request nor be counted again. */
+    /* Offer similar reports, confirm the phone number and apply the rate limits only on a first
+     * submission. A form that is sent twice must not be offered its own request to join, nor be
+     * counted again. */
     if (attempt == ATTEMPT_NEW) {
         if (join[0] == '\0' && report->alike_n > 0) {
             return report_show_form(report, SHOWN);
         }
-        /* Joining sends no phone number, so it needs no code, and a danger waits for none. */
+        /* A report of danger never waits for a confirmation code. Joining a report sends no phone
+         * number, so it needs none either. */
         enum confirm_next step =
             is_danger
                 ? CONFIRM_PASSED
@@ -280,7 +292,8 @@ static void change_report(struct public_visit *visit, struct store *store)
     }
 }
 
-/* A form that is sent again may bring more photos than its request has room for. */
+/* Returns the path of the ticket's page, noting how many photos were left out. A resent form may
+ * bring more photos than its request has room for. */
 static const char *make_ticket_path(const struct report *report)
 {
     const struct public_visit *visit = &report->visit;

@@ -1,4 +1,4 @@
-/* One event with its dates, and one session with its booking form. */
+/* The phone pages for an event with its dates, and for one session with its booking form. */
 #include <string.h>
 
 #include "base/str.h"
@@ -13,13 +13,15 @@
 
 #define FORM_ID "book"
 
-/* The facts that everybody looks for come first, and their icons stand for their labels. */
+/* Time, place and cost are the facts that everybody looks for. They come first, with icons instead
+ * of labels. */
 constexpr unsigned ROLES_FIRST = 1U << SAYS_TIME | 1U << SAYS_PLACE | 1U << SAYS_COST;
 
 /* ---- what both pages have ---- */
 
-/* `next` is the dock's main button, and has no label if there is no next step. A form that comes
- * back is neither pushed down by the cover nor hidden by the dock. */
+/* Begins the page of an event or a session. `next` is the main button of the fixed bottom bar
+ * (dock), and has no label if there is none. After a POST the cover picture and the bar are left
+ * out, so that they neither push down nor hide the form. */
 static void begin(struct station_visit *page, const struct description *event,
                   struct description_tag tag, struct web_button next)
 {
@@ -35,7 +37,8 @@ static void begin(struct station_visit *page, const struct description *event,
                                    .is_docked = next.label != nullptr && !is_post});
 }
 
-/* A session's own date takes the place of the usual time, which becomes its note. */
+/* Writes the event's facts. For a single session, its date replaces the usual time, which is shown
+ * as a note. */
 static void put_facts(struct station_visit *page, const struct description *event)
 {
     const struct describer by = station_make_describer(page);
@@ -76,7 +79,9 @@ static void put_lone_row(struct station_visit *page, struct station_row row)
     station_end_rows(page);
 }
 
-/* The way to the poster is beside the next step, or else a row of its own. */
+/* Writes the fixed bottom bar with the main button `next` and a link to the event's poster. Without
+ * a main button, the poster's link gets a row of its own. Writes nothing after a POST, or if the
+ * event has no date that takes place. */
 static void put_next_step(struct station_visit *page, const struct series *event,
                           const struct agenda *dates, struct web_button next)
 {
@@ -202,7 +207,7 @@ static enum route_next show_series(struct station_visit *page, const struct seri
 
 /* ---- one session ---- */
 
-/* As a kiosk does, it names the first other date that can be booked. */
+/* Links to the event's other dates. As a kiosk does, it names the first one that can be booked. */
 static void put_other_dates(struct station_visit *page, const struct session_info *info,
                             const struct agenda *dates)
 {
@@ -229,12 +234,14 @@ static void put_session(struct station_visit *page, const struct session_info *i
     const struct describer by = station_make_describer(page);
     const struct description_line *places = description_find(session, 1U << SAYS_PLACES_LEFT);
     bool is_tag = places->mood == MOOD_GOOD && places->value == nullptr;
-    /* The tag has only the phone's places, so small print below the facts explains the others. */
+    /* The tag counts only the places that can be booked from a phone, so small print below the
+     * facts explains the places that are reserved for the kiosk. */
     bool is_shared = is_tag && info->reserved > 0;
     const char *tag = is_shared ? describe_places(&by, info) : places->label;
     const struct web_button next = {
         .label = session->actions_n > 0 ? session->actions[0].label : nullptr, .href = "#" FORM_ID};
-    /* The refusal says that it is full, but not that the kiosk has places. */
+    /* Skip the line about places if a refusal already says that the session is full, unless places
+     * remain at the kiosk, which the refusal does not mention. */
     bool is_said = info->mark == SESSION_FULL && page->op.verdict.reason == REASON_FULL &&
                    !session_has_only_reserved(info);
     const struct description occasions = describe_occasions(&by, CONTENT_SERIES, info->series->id);
@@ -260,7 +267,8 @@ static enum route_next show_session(struct station_visit *page, const struct ses
     page->starts_at = info->starts_at;
     page->ends_at = info->ends_at;
     entry_begin(page, &form);
-    /* Only the rule decides about a posted form: a repeated one may have taken the last place. */
+    /* Pass a posted form to the booking rule even if the session is now full, because it may be a
+     * repeat of the form that took the last place. */
     if (series->bookable.is_by_phone && series->bookable.capacity > 0 &&
         entry_take(page, &form, &next)) {
         return next;

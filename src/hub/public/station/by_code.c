@@ -70,7 +70,8 @@ static enum route_next show_form(struct station_visit *page, struct code_errors 
     return public_page_end(visit, status);
 }
 
-/* A slip prints the digits in groups, and a Chinese keyboard may give them in full width. */
+/* Returns the field's digits in ASCII. A slip prints the digits in groups, and a Chinese keyboard
+ * may type them in full width. */
 static const char *read_digits(struct station_visit *page, const char *name)
 {
     const char *typed = read_field(page, name);
@@ -86,7 +87,8 @@ static const char *read_digits(struct station_visit *page, const char *name)
     return digits;
 }
 
-/* The answer to a wrong pair is the same whichever half is wrong, and takes as long. */
+/* Opens the ticket if the short code `code` matches the ticket number `number` or the phone number
+ * `phone`. A wrong pair gets the same response, after the same time, whichever half is wrong. */
 static enum route_next open_ticket(struct station_visit *page, uint32_t code, const char *number,
                                    const char *phone)
 {
@@ -95,8 +97,8 @@ static enum route_next open_ticket(struct station_visit *page, uint32_t code, co
     const struct public_use guess = {LIMIT_SHORT_CODES, number[0] != '\0' ? number : phone};
     unsigned char contact[HASH_SIZE];
     struct short_code_hit hit;
-    /* Refuse before looking, so that a right guess beyond the limit is not told from a wrong one.
-     */
+    /* Check the rate limit before the lookup, so that a correct guess beyond the limit looks the
+     * same as a wrong one. */
     const int wait_s = public_limits_peek(visit->call->ctx, guess);
     if (wait_s > 0) {
         return public_notice_too_often(visit, wait_s);

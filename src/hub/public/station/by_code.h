@@ -9,7 +9,8 @@
 
 #define BY_CODE_WORD "code"
 
-/* Writes a card with the link to the page. */
+/* by_code_put_row writes a card that links to the page on which a visitor opens a ticket by typing
+ * its short code. by_code_show shows that page. */
 void by_code_put_row(struct station_visit *page);
 enum route_next by_code_show(struct station_visit *page);
 

@@ -1,4 +1,5 @@
-/* The coming sessions as cards: the list of the next weeks, and its start on the first page. */
+/* Shows upcoming sessions as cards: the list of the next weeks, and its first entries on the
+ * station's home page. */
 #include <string.h>
 
 #include "base/str.h"
@@ -11,7 +12,8 @@
 #include "service/describe/event.h"
 #include "service/describe/session.h"
 
-/* Booking usually opens 14 days ahead, so the list has all sessions of today and those days. */
+/* The list of upcoming sessions covers today and the next 14 days, because booking usually opens 14
+ * days ahead. */
 constexpr int DAYS_LISTED = 15;
 constexpr int DAYS_SEARCHED = 35;
 constexpr int WEEK = 7;
@@ -47,8 +49,8 @@ static bool meets_after(const struct agenda *all, const struct series *event, da
     return false;
 }
 
-/* After the listed days it has the first date of each further event. It also goes on to the end of
- * a short course, which would otherwise seem shorter than it is. */
+/* Loads the sessions of the listed days, followed by the first date of each further event. A short
+ * course is listed to its end, because it would otherwise seem shorter than it is. */
 static struct agenda load_coming(const struct station_visit *page, day_number first, int days)
 {
     struct arena *arena = page->visit.html.arena;
@@ -85,7 +87,8 @@ static void put_card(struct station_visit *page, const struct description_line *
                html_some(html, "<span class=\"tag\">%s</span>", entry->audience));
 }
 
-/* A card of half the width has one line for it, so it names either the weekday or the date. */
+/* Returns a session's start in a form short enough for one line of a half-width card. It names
+ * today or tomorrow, the weekday if that is within a week, or else the date. */
 static const char *say_start_briefly(const struct describer *by, instant at)
 {
     day_number ahead = day_of_instant(at) - day_of_instant(by->now);
@@ -145,7 +148,8 @@ static void put_day_heading(struct station_visit *page, day_number day)
                html_some(html, " <small>%s</small>", is_near ? date : nullptr));
 }
 
-/* The sessions after the listed days share one heading, because their days have others too. */
+/* Writes the sessions under a heading for each day. Those after the listed days share one heading,
+ * because the list is incomplete for their days. */
 static void put_days(struct station_visit *page, const struct agenda *coming)
 {
     struct html *html = &page->visit.html;
@@ -173,7 +177,8 @@ static void put_days(struct station_visit *page, const struct agenda *coming)
     html_write(html, "%s", coming->n > 0 ? MARKUP("</ul>\n") : MARKUP(""));
 }
 
-/* Returns the listed day that the address names, or 0. */
+/* Returns the day in the URL's `day` parameter, or 0 if it is not one of the DAYS_LISTED days from
+ * today. */
 static day_number find_wanted_day(const struct station_visit *page)
 {
     day_number today = day_of_instant(page->visit.html.now);

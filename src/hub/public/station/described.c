@@ -133,7 +133,8 @@ static struct markup make_value(struct station_visit *page, const struct descrip
                : station_link_phones(html, line->value);
 }
 
-/* Only a screen reader says the labels of the roles in `bare`. */
+/* Writes `n` fact lines as a card. The label of a line whose role is in the bit mask `bare` is
+ * invisible, and only a screen reader says it. */
 static void put_facts(struct station_visit *page, const struct description_line *lines, size_t n,
                       unsigned bare)
 {
@@ -189,7 +190,7 @@ static void put_state(struct html *html, const struct description_line *line)
                                           [MOOD_INFO] = "",
                                           [MOOD_WARNING] = "warn",
                                           [MOOD_BAD] = "bad"};
-    /* A notice puts its children side by side, so the two lines are one child. */
+    /* A notice box lays its children out side by side, so both lines are wrapped in one span. */
     struct markup content =
         html_format(html, "<span>%s%s</span>", station_link_phones(html, line->label),
                     html_some(html, "<br><small class=\"lines\">%s</small>",
@@ -235,11 +236,12 @@ static void put_single(struct station_visit *page, const struct description_line
                    station_link_phones(html, line->value));
         break;
     default:
-        assert(false); /* put_run has the other roles. */
+        assert(false); /* put_run handles the other roles. */
     }
 }
 
-/* Writes the line at `first`, and those that share its card. Returns how many they are. */
+/* Writes the description's line at index `first`, and the following lines that share its card.
+ * Returns the number of lines written. */
 static size_t put_run(struct station_visit *page, const struct description *description,
                       size_t first, unsigned roles)
 {

@@ -1,4 +1,4 @@
-/* The phone's layout of a description. */
+/* Lays out a description (service/describe) as a page for phones. */
 #ifndef HUB_PUBLIC_STATION_DESCRIBED_H
 #define HUB_PUBLIC_STATION_DESCRIBED_H
 
@@ -17,9 +17,10 @@ void station_begin_description(struct station_visit *page, const struct descript
 /* Writes the lines that have one of these roles, in their order. Phone numbers become links. */
 void station_put_lines(struct station_visit *page, const struct description *description,
                        unsigned roles);
-/* Writes a description that has only facts. Those with a role in `bare` show no label. */
+/* Writes a description whose lines are all facts. Lines whose role is in the bit mask `bare` show
+ * no label. */
 void station_put_facts(struct station_visit *page, const struct description *facts, unsigned bare);
-/* Writes a button for each action that has an address. */
+/* Writes a button for each of the description's actions that has a URL on the phone pages. */
 void station_put_actions(struct station_visit *page, const struct description *description);
 /* Writes one item of a list (station_begin_rows). It is a link if its destination has a page. */
 void station_put_entry(struct station_visit *page, const struct description_line *entry);
@@ -33,7 +34,7 @@ struct markup station_make_tag(struct html *html, struct description_tag tag);
 
 /* ---- destination.c ---- */
 
-/* Returns the address for a link, or NULL if a phone cannot go there. */
+/* Returns the URL of the phone page for the destination `to`, or NULL if there is no such page. */
 const char *station_link_to(const struct station_visit *page, const struct destination *to);
 
 #endif

@@ -1,4 +1,4 @@
-/* Finds the phone's page for a destination of a description. */
+/* Finds the URL of the phone page to which a link in a description (service/describe) leads. */
 #include "base/url.h"
 #include "features/wall/content.h"
 #include "hub/public/station/described.h"

@@ -1,4 +1,5 @@
-/* The form of a booking or a claim, from the posted values to the op. */
+/* Handles the phone form for a booking or a claim (an offer to fulfil a public posting): shows it,
+ * checks the posted values and makes the op. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -33,8 +34,9 @@ static const char *find_place(const struct station_visit *page, const struct pho
     return text_in(catalogue_session_where(page->catalogue, form->series, form->session), lang);
 }
 
-/* Gives a booking the times and place that its form showed, by which a repeated form is recognised.
- * Returns whether the session has moved since. */
+/* Copies the session's times and place, as the posted form showed them, into the booking intent, so
+ * that a resent form is recognised. Returns whether the session has moved since the form was
+ * shown. */
 static bool take_shown_session(const struct station_visit *page, const struct phone_form *form,
                                struct intent *intent)
 {
@@ -54,7 +56,8 @@ static bool take_shown_session(const struct station_visit *page, const struct ph
     return true;
 }
 
-/* Returns as entry_take does. */
+/* Prepares the op for a valid form. Returns true if the caller should return `*next`, and false if
+ * it should show the form again. */
 static bool prepare(struct station_visit *page, struct phone_form *form, struct intent *intent,
                     enum route_next *next)
 {
@@ -138,7 +141,8 @@ void entry_put_refusal(struct station_visit *page)
         html_outcome(html, "warn", html_say(html, MSG_STATION_PAGE_CLAIM_HOLDS));
         return;
     }
-    /* Anybody can type a number, so the page cannot lead to that number's ticket. */
+    /* If this phone number has already booked, do not link to that ticket, because anybody can type
+     * any phone number. */
     bool holds = page->op.verdict.reason == REASON_ALREADY_BOOKED;
     enum msg failure =
         page->op.kind == OP_BOOK ? MSG_STATION_PAGE_NOT_BOOKED : MSG_STATION_PAGE_NOT_CLAIMED;

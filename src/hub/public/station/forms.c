@@ -23,7 +23,8 @@ const char *station_path_of_form(const struct station_visit *page, const struct 
                : nullptr;
 }
 
-/* Returns the path of all forms, or NULL if it has none of this sort. */
+/* Returns the path of the list of forms, or NULL if the station offers no report forms (with
+ * `are_reports`) or no other forms (without). */
 static const char *find_forms(const struct station_visit *page, bool are_reports)
 {
     const char *station = page->visit.station->id;

@@ -1,4 +1,5 @@
-/* The errand guide's lists, and a page of information, on a visitor's phone. */
+/* The pages for visitors' phones that list the guides to official errands, and that show one page
+ * of information. */
 #include "base/str.h"
 #include "core/content/catalogue/errands.h"
 #include "core/i18n/msg/alarms.h"

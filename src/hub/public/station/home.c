@@ -1,4 +1,4 @@
-/* The station's first page. */
+/* The station's home page for residents' phones. */
 #include "core/content/catalogue/errands.h"
 #include "core/content/catalogue/on_offer.h"
 #include "core/content/catalogue/presence.h"
@@ -23,7 +23,8 @@ constexpr int FINE = 200;
 constexpr int TICKETS_AT_HOME = 3;
 constexpr size_t TILES_IN_TWO_ROWS = 6;
 
-/* Without staff a station would seem to be closed, so an open door is named first. */
+/* Returns the line that says whether staff are at the station now. If it is open but unstaffed, the
+ * line first says that it is open, because it would otherwise seem closed. */
 static struct description_line describe_now(const struct describer *by)
 {
     struct description_line line = describe_presence(by);
@@ -61,7 +62,8 @@ static void begin(struct station_visit *page)
     station_begin_with(page, head);
 }
 
-/* Returns NULL unless these pages have that page of information. */
+/* Returns the path of this information page, or NULL if the station's phone pages do not offer
+ * it. */
 static const char *find_guide(const struct station_visit *page, const struct page *guide)
 {
     return guide != nullptr && station_has(page, guide->station) &&
@@ -70,7 +72,8 @@ static const char *find_guide(const struct station_visit *page, const struct pag
                : nullptr;
 }
 
-/* It is the page's first part, so that a screen reader comes to Emergency at once. */
+/* Writes the bottom bar. It comes first in the HTML, so that a screen reader reaches Emergency at
+ * once. */
 static void put_dock(struct station_visit *page)
 {
     struct html *html = &page->visit.html;
@@ -123,8 +126,9 @@ static void put_tile(struct station_visit *page, const char *tint, struct statio
                public_link(&page->visit, tile.path), markup_icon(html, tile.icon), tile.title);
 }
 
-/* The facilities get the first tile, unless the others fill their two rows. Returns whether they
- * have got it. `facilities` has no path at a station without any. */
+/* Writes the home page's tiles. The `facilities` link becomes the first tile, unless the other
+ * tiles already fill two rows; returns whether it did. `facilities.path` is NULL if the station has
+ * no facilities. */
 static bool put_tiles(struct station_visit *page, struct station_row facilities)
 {
     struct html *html = &page->visit.html;
@@ -136,7 +140,7 @@ static bool put_tiles(struct station_visit *page, struct station_row facilities)
     const struct {
         const char *tint, *icon;
         enum msg label;
-        const char *path; /* NULL: the station lacks it. */
+        const char *path; /* NULL if the station does not have this page */
     } tiles[] = {
         {"mint", "calendar", MSG_ACTIVITIES_TITLE,
          has_events ? STATION_PATH(page, "%s", "activities") : nullptr},

@@ -1,6 +1,6 @@
-/* Lists the tickets that this phone keeps. It also leads from a phone number, confirmed by a code,
- * to the pages of that number's bookings. The bookings are not looked at before the code is right,
- * so nothing can tell of them earlier. */
+/* Lists the tickets that this phone has saved. It also looks up bookings by a phone number, which
+ * must be confirmed with a texted code. The bookings are not read before the code is correct, so
+ * nothing can reveal them earlier. */
 #include "base/str.h"
 #include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"

@@ -1,4 +1,5 @@
-/* The station's notices: all of them, and the latest on its first page. */
+/* Shows the station's notices on phones: the page with all of them, and the latest ones on the home
+ * page. */
 #include "core/content/catalogue/notices.h"
 
 #include "core/i18n/msg/phone.h"

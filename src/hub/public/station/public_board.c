@@ -1,5 +1,6 @@
-/* The public board, a notice's own page, and its pictures. A picture's address has no hash, is
- * checked against the content at every request, and is never cached. */
+/* The phone pages of the public notice board, of a single notice, and of a notice's pictures. A
+ * picture's URL has no hash, is checked against the content at every request, and is never
+ * cached. */
 #include "core/content/catalogue/public_board.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
-/* Finds the page for an address, and takes a posted form through the steps of its route. */
+/* Routes a URL under a station's phone pages to its page, and takes a posted form through the
+ * route's steps. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -14,7 +15,7 @@ static enum route_next (*const pages[STATION_PAGE_COUNT])(struct station_visit *
     [STATION_PAGE_WALLS] = station_show_walls,
 };
 
-/* False: the path has too many parts. */
+/* Splits the path at its slashes. Returns false if it has too many parts. */
 static bool split(const char *path, struct arena *arena, const char *parts[PARTS])
 {
     for (size_t i = 0; i < PARTS; i++) {
@@ -41,7 +42,8 @@ static enum route_next show(struct public_visit *visit)
     visit->station = find_station(visit);
     page->args[0] = parts[2];
     page->args[1] = parts[3];
-    /* A ticket's page has the logo even while these pages are switched off. */
+    /* Serve pictures before checking whether these pages are switched off, because a ticket's page
+     * still needs the logo. */
     if (visit->station != nullptr && is_whole && str_equal(parts[1], PUBLIC_PICTURE_WORD)) {
         return station_show_picture(page);
     }

@@ -192,7 +192,7 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     const struct describer by = station_make_describer(page);
     const struct offer_news news = offers_read_news(page, false);
     const struct search_results results = find_results(page, &by, typed, is_crisis);
-    /* A visitor in a crisis is not told that the station lacks something. */
+    /* Say that the search found nothing, unless the typed words suggest a personal crisis. */
     bool lacks_it = !results.is_found && !is_crisis;
     if (lacks_it) {
         put_nothing(page, typed);
@@ -242,8 +242,8 @@ static enum route_next show_crisis(struct station_visit *page, const char *typed
     return station_end(page);
 }
 
-/* The box itself has no limit, because a browser would cut the text without a word, and a long cry
- * for help must reach the hub. */
+/* Tells the visitor that the search text is too long. The search box itself has no length limit,
+ * because a browser would cut the text silently, and a long cry for help must reach the hub. */
 static enum route_next show_too_long(struct station_visit *page, const char *typed)
 {
     struct html *html = &page->visit.html;
@@ -312,7 +312,8 @@ static enum route_next show_list(struct station_visit *page)
 
 /* ---- the page about one item ---- */
 
-/* A service that can be neither booked nor asked for leads to the message to staff. */
+/* Returns the entries to show below a service's page. For a service that can be neither booked nor
+ * requested, they link to the form for a message to staff. */
 static struct description list_related(const struct station_visit *page,
                                        const struct offer_news *news, const struct service *service)
 {
@@ -374,7 +375,7 @@ static struct description describe_other(const struct station_visit *page, enum 
     return (struct description){.title = entry.label, .line = entry.value};
 }
 
-/* These things can be had, or seen in full, only at the station. */
+/* Shows the page of an item that visitors can get, or see in full, only at the station. */
 static enum route_next show_other(struct station_visit *page, enum content_kind kind,
                                   const char *id)
 {
@@ -406,7 +407,8 @@ static enum route_next show_elsewhere(struct station_visit *page, const char *id
                                                      : station_show_gone(page);
 }
 
-/* Only the objects that a search can find are public. */
+/* Returns whether the content object may be shown on the phone pages, which is so only if the
+ * search can find it. */
 static bool is_public(const struct station_visit *page, int kind, const char *id)
 {
     const struct html *html = &page->visit.html;

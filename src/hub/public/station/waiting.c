@@ -1,5 +1,5 @@
-/* Asks a visitor before her party goes on a waiting list. Her form has shown free places, but they
- * are too few for the party, or have gone since. */
+/* Asks the visitor before putting a booking on a waiting list. The form showed free places, but
+ * they are too few for the number of people, or have been taken since. */
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 #include "hub/public/station/station.h"
@@ -15,7 +15,8 @@ static bool has_posted(const struct station_visit *page, const char *value)
            str_equal(public_posted_text(&visit->form, FIELD_WAITING, visit->html.arena), value);
 }
 
-/* Returns the session's day and places if a party of this size would have to wait, or else NULL. */
+/* Returns a text with the session's day and its free places if a booking for `seats` people would
+ * go on the waiting list, or else NULL. */
 static const char *say_shortage(const struct station_visit *page, const char *session,
                                 int32_t seats)
 {
@@ -41,7 +42,8 @@ bool waiting_ask(struct station_visit *page, struct phone_form *form, const stru
     if (intent->kind != OP_BOOK || !has_posted(page, UNASKED)) {
         return false;
     }
-    /* A party that has chosen a time is refused, and never waits. */
+    /* A booking for a chosen time slot is refused when the slot is full, and never joins a waiting
+     * list. */
     if (extras->turn_at == 0) {
         shortages[n] = say_shortage(page, intent->book.session, intent->book.seats);
         n += shortages[n] != nullptr;

@@ -1,4 +1,5 @@
-/* A wall with its postings, and one posting with the form that claims it. */
+/* The phone pages of a wall (a public board of requests), and of one posting with the form that
+ * offers to fulfil it. */
 #include "base/str.h"
 #include "core/i18n/msg/neighbours.h"
 #include "core/i18n/msg/phone.h"

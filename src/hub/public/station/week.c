@@ -1,4 +1,4 @@
-/* The station's hours on its first page. */
+/* Shows the station's opening hours on its home page for phones. */
 #include "core/i18n/msg/phone_home.h"
 #include "hub/public/station/described.h"
 #include "service/describe/hours.h"
@@ -12,8 +12,8 @@ static bool has_several_phones(const struct description *hours)
     return n > 1;
 }
 
-/* The card above it has the address and the number that is answered now, and says whether somebody
- * is there. */
+/* Writes the week's opening hours. It omits the address, the current phone number and whether
+ * somebody is there, because the card above shows them. */
 void station_put_week(struct station_visit *page)
 {
     struct html *html = &page->visit.html;

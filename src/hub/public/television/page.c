@@ -23,12 +23,13 @@ static const char *const part_ids[TELEVISION_PARTS] = {
     [TELEVISION_CALL] = "call", [TELEVISION_NOTICES] = "notices", [TELEVISION_LEAVE] = "leave",
 };
 
-/* Browsers before 2015 know no hashes in a policy, and would not run the script with one. */
+/* The Content-Security-Policy allows inline scripts, because television browsers from before 2015
+ * do not support script hashes and would not run the script. */
 static const char policy[] =
     "default-src 'none'; img-src 'self'; connect-src 'self'; style-src 'unsafe-inline'; "
     "script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-/* ---- making it ---- */
+/* ---- building the page ---- */
 
 static const char *make_digest(const struct env *env, struct arena *arena, const char *text)
 {
@@ -40,7 +41,8 @@ static const char *make_digest(const struct env *env, struct arena *arena, const
     return digest;
 }
 
-/* An old set knows no variables in a style, so the station's colours have rules of their own. */
+/* Returns the stylesheet with explicit rules for the station's colours, because old televisions do
+ * not support CSS variables. */
 static const char *make_css(const struct describer *by)
 {
     const struct palette palette =
@@ -109,7 +111,8 @@ struct http_answer television_refuse(struct arena *arena, int status, enum msg w
                             text_get(LANG_EN, why)));
 }
 
-/* The classes of the element `screen`, which tell the style which parts are there. */
+/* Returns the CSS classes of the element `screen`, which tell the stylesheet whether a called queue
+ * number and notices are shown. */
 static const char *name_layout(const struct television_page *page)
 {
     return arena_printf(page->html.arena, "%s %s",
@@ -206,7 +209,8 @@ struct http_answer television_page_answer(struct television_page *page, const ch
     if (str_starts(rest, TELEVISION_PICTURE)) {
         return answer_picture(page, rest + strlen(TELEVISION_PICTURE));
     }
-    if (str_equal(rest, "/")) { /* The page's links are relative, and need the address without. */
+    /* Redirect to the address without the trailing slash, which the page's relative links need. */
+    if (str_equal(rest, "/")) {
         return (struct http_answer){.status = SEE_OTHER,
                                     .body = "",
                                     .location = arena_printf(page->html.arena, "/%s", page->code)};

@@ -27,7 +27,7 @@ enum television_part {
     TELEVISION_PARTS,
 };
 
-/* What the television shows at one moment. It lies in the arena of its `html`. */
+/* What the television shows at one moment. It is allocated in the arena of its `html`. */
 struct television_page {
     struct html html;
     const char *code;
@@ -35,19 +35,23 @@ struct television_page {
     struct described_hall hall;
     struct markup parts[TELEVISION_PARTS];
     const char *css;
-    const char *frame;   /* changes with the style and the script; the set then loads them anew */
-    const char *version; /* changes with anything that is shown */
+    /* a version string of the page's CSS and script; when it changes, the television reloads
+     * them */
+    const char *frame;
+    const char *version; /* a version string that changes whenever anything on the screen does */
 };
 
-/* `html` has its arena, store, language and time. False: the content lacks the station. */
+/* Builds the television's page. `html` must have its arena, store, language and time set. Returns
+ * false if the content lacks the station. */
 bool television_page_make(struct html html, const struct env *env,
                           const struct television_address *address, struct television_page *out);
-/* Answers the path that follows the code. The answer's body lies in the page's arena. */
+/* Returns the HTTP response for `rest`, the part of the path after the secret code in the
+ * television's URL. The response's body is allocated in the page's arena. */
 struct http_answer television_page_answer(struct television_page *page, const char *rest);
-/* A page in both languages that says one thing. */
+/* Returns an error page with one message in both languages. */
 struct http_answer television_refuse(struct arena *arena, int status, enum msg why);
 
-/* parts.c: fills `parts` from `hall`. */
+/* parts.c: writes the HTML of `page->parts` from the description in `page->hall`. */
 void television_lay_out(struct television_page *page);
 
 #endif

@@ -1,6 +1,6 @@
-/* Lays the hall's description out. The script shows one `slide` of a part at a time, and shrinks
- * the type of a `fit` until its words have room. The style hides all that is `live` while the set
- * has lost the hub. */
+/* Lays out as HTML what the television in the station's hall shows. The script shows one `slide`
+ * element of each part at a time, and shrinks the text of a `fit` element until it fits. The
+ * stylesheet hides all `live` elements while the television cannot reach the hub. */
 #include "core/i18n/msg/television.h"
 #include "hub/html/components.h"
 #include "hub/html/drawings.h"
@@ -33,7 +33,8 @@ static void put_head(struct television_page *page)
 
 /* ---- events ---- */
 
-/* A session that is called off stays so without the hub, but its places may go. */
+/* Returns the CSS classes of a session's tag. Tags about free places get the class `live`, so they
+ * are hidden while the hub is unreachable. A cancellation stays true, so it remains visible. */
 static const char *name_tag(enum mood mood)
 {
     switch (mood) {
@@ -61,7 +62,7 @@ static void put_event(struct television_page *page, const struct description_lin
                html_some(html, "<p class=\"where\">%s</p>", entry->value));
 }
 
-/* A day without anything to show has the scene of the kiosk's idle screen. */
+/* Writes the scene of the kiosk's idle screen, for a day with nothing else to show. */
 static void put_scene(struct television_page *page)
 {
     const struct described_scene scene = describe_scene(&page->by);

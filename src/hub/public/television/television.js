@@ -3,7 +3,8 @@
 (function () {
   "use strict";
   var SLIDE_MS = 12000;
-  /* The hub answers at least every ten seconds. */
+  /* The timeout of one poll. The hub responds to a poll within ten seconds even if nothing has
+   * changed. */
   var ANSWER_MS = 15000;
   var RETRY_MS = 2000;
   var REFUSED_RETRY_MS = 60000;
@@ -30,7 +31,8 @@
     screen.style.webkitTransform = screen.style.transform = "scale(" + factor + ")";
   }
 
-  /* A glyph's box may reach a little beyond its line, which does not count. */
+  /* Returns whether the text overflows its box. A glyph may reach a little beyond its line, so a
+   * quarter of the font size is tolerated. */
   function overflows(box, size) {
     return box.scrollWidth > box.clientWidth + 1 || box.scrollHeight > box.clientHeight + size / 4;
   }
@@ -54,7 +56,8 @@
     return slides[at % slides.length];
   }
 
-  /* Events take every other turn, however many posters and notices there are. */
+  /* Shows the next slides. Every second main slide is an event, however many posters and notices
+   * there are. */
   function showSlides() {
     var events = document.querySelectorAll("#events .slide");
     var sheets = document.querySelectorAll("#sheets .slide");
@@ -72,7 +75,7 @@
     each(screen, ".fit", fit);
   }
 
-  /* ---- the news ---- */
+  /* ---- updates from the hub ---- */
 
   function setState(state) {
     if (document.body.className !== state) {
@@ -95,7 +98,8 @@
   }
 
   function loseHub() {
-    version = ""; /* The hub then answers the next request at once. */
+    /* Forget the version of what is shown, so that the hub responds to the next poll at once. */
+    version = "";
     if (document.body.className === "") {
       setState("lost");
       staleTimer = setTimeout(function () {
@@ -113,7 +117,7 @@
         document.getElementById(id).innerHTML = shown[id] = news.parts[id];
       }
     });
-    /* A picture that has failed to load is asked for again with the next news. */
+    /* If a picture fails to load, forget what is shown, so that the next update loads it again. */
     each(screen, "img", function (picture) {
       picture.onerror = forgetShown;
     });
@@ -158,7 +162,8 @@
 
   function ask() {
     var request = new XMLHttpRequest();
-    /* A pulled cable ends no connection, and old browsers have no time-out of their own. */
+    /* Time the request out by hand: an unplugged cable closes no connection, and old browsers have
+     * no timeout of their own. */
     var timer = setTimeout(function () {
       finish(0, "");
       request.abort();

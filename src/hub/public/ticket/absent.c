@@ -70,7 +70,8 @@ static void put_station(struct public_visit *visit, const struct station *statio
     html_card_end(html);
 }
 
-/* The signed code does not say which station the ticket was for, so the page offers them all. */
+/* Writes the page for a ticket that was lost when the hub was restored from a backup. The link's
+ * signed token does not say which station the ticket was for, so the page lists all stations. */
 static enum route_next write_lost(struct public_visit *visit, enum ticket_kind kind)
 {
     const struct catalogue *catalogue = store_catalogue(visit->html.store);
@@ -83,7 +84,8 @@ static enum route_next write_lost(struct public_visit *visit, enum ticket_kind k
     return public_page_end(visit, GONE);
 }
 
-/* A kiosk sends its tickets again after a restore. Nobody has a copy of the hub's own. */
+/* Writes the page for an unknown ticket. A kiosk's ticket may still arrive, because kiosks resend
+ * theirs after a restore. One that the hub itself issued is lost, because nobody has a copy. */
 enum route_next ticket_write_absent(struct ticket_work *work)
 {
     const struct public_ticket *ticket = &work->ticket;

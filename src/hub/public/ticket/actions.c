@@ -1,4 +1,5 @@
-/* The forms of a ticket's page. A step that cannot be undone is folded away and asks once more. */
+/* The forms of a ticket's page. An action that cannot be undone is collapsed and asks for
+ * confirmation. */
 #include "base/str.h"
 #include "core/domain/booking_status.h"
 #include "core/i18n/msg/bookings.h"
@@ -22,7 +23,7 @@ static bool offers(const struct ticket_work *work, enum op_kind kind)
 struct question {
     const char *move, *icon;
     enum msg label;
-    const char *text, *hint; /* the hint may be NULL */
+    const char *text, *hint; /* the confirmation question, and a hint below it that may be NULL */
     enum msg answer;
 };
 
@@ -39,7 +40,8 @@ static void put_question(struct ticket_work *work, const struct question *questi
 
 /* ---- requests ---- */
 
-/* Only the reopening needs its reason, so the confirmation skips the browser's check. */
+/* Writes the submit button for one action on a request. Only reopening needs a reason, so the
+ * button that confirms the work skips the browser's form validation. */
 static void put_move_button(struct html *html, enum op_kind kind, const char *classes,
                             enum msg label)
 {
@@ -71,7 +73,8 @@ static void put_reopening(struct ticket_work *work)
     html_write(html, "</div></details>\n");
 }
 
-/* This is one form, so that a rating is sent with either button. */
+/* Writes one form for confirming or reopening the request, so that the rating is sent with either
+ * button. */
 static void put_verdict_form(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
@@ -79,7 +82,9 @@ static void put_verdict_form(struct ticket_work *work)
     ticket_begin_form(work, nullptr, "stack", false);
     if (may_confirm || may_rate) {
         html_write(html, "<div class=\"card stack rating\">");
-        if (may_rate) { /* A visitor may have rated at a kiosk without confirming. */
+        /* The form may have no rating field, because the visitor may already have rated at a kiosk
+         * without confirming the work. */
+        if (may_rate) {
             html_write(html, "<fieldset><legend>%s</legend>", html_say(html, MSG_TICKET_RATE));
             html_ratings(html, work->rating, !may_confirm);
             html_write(html, "</fieldset>");
@@ -148,7 +153,8 @@ static bool has_come(const char *state)
     return booking_status_of(state) == BOOKING_STATUS_CHECKED_IN;
 }
 
-/* Only somebody who has not come asks for leave. The date's own page lets her give up her place. */
+/* Returns whether the slip's list of dates offers to cancel this date. It does not after a
+ * check-in; the holder can then give up the place on the date's own page. */
 bool ticket_may_cancel_date(const struct ticket_work *work, const struct slip_date *date)
 {
     struct ticket_reading reading = work->reading;
@@ -184,8 +190,8 @@ static void put_cancel_all(struct ticket_work *work)
     for (size_t i = 0; i < work->ticket.dates_n; i++) {
         left += ticket_may_cancel_date(work, &work->ticket.dates[i]);
     }
-    /* The page's own date has its own button. The others are folded away, so that nobody takes one
-     * button for another. */
+    /* Skip the list of other dates if no date can be cancelled except the page's own, which has its
+     * own button. The list is collapsed, so that nobody mistakes one cancel button for another. */
     if (left <= (offers(work, OP_CANCEL) && !has_come(work->reading.view.state) ? 1 : 0)) {
         return;
     }

@@ -4,9 +4,10 @@
 
 #include "hub/public/ticket/parts.h"
 
-/* WeChat's browser does not hand files to the calendar. */
+/* Returns whether the page is open in WeChat's browser, which cannot hand files to the calendar. */
 bool ticket_is_in_wechat(const struct public_visit *visit);
-/* Sets the answer if the address asks for the file, and the visitor can have it. */
+/* Sends the booking's calendar file if the URL asks for it and the visitor may have it. Returns
+ * whether it has set the HTTP response. */
 bool ticket_send_calendar(struct ticket_work *work);
 
 #endif

@@ -1,4 +1,5 @@
-/* 改时间 and 改人数 on a phone. Each button says one thing, and all else stays as it is by then. */
+/* Changes a booking's time (改时间) or number of people (改人数) from a phone. Each button changes
+ * one thing, and leaves the rest of the booking as it is when the form arrives. */
 #include <string.h>
 
 #include "base/str.h"
@@ -6,8 +7,9 @@
 #include "hub/public/ticket/parts.h"
 #include "service/staff_api/held.h"
 
-/* A button sends one value, so a time on another date is SESSION@TURN_AT, and a time for a larger
- * party is SEATS@TURN_AT. */
+/* A button sends only one value, so this character joins two: a time slot on another date is
+ * SESSION@TURN_AT, and a time slot for more people is SEATS@TURN_AT. TURN_AT is the slot's
+ * start. */
 constexpr int TURN_MARK = '@';
 
 static const char *get_posted(const struct ticket_work *work, const char *name)
@@ -75,7 +77,7 @@ static void put_turns(struct html *html, const struct held_choices *choices)
     html_write(html, "</div>");
 }
 
-/* Each button sends `name`=`value`@TURN_AT. */
+/* Returns a button for each time slot, which sends `name`=`value`@TURN_AT. */
 static struct markup make_times(struct html *html, const char *name, const char *value,
                                 const instant *turns, size_t n, const char *about)
 {

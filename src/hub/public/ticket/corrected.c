@@ -14,7 +14,8 @@ void ticket_put_corrections(struct ticket_work *work)
     const struct ticket_reading *reading = &work->reading;
     struct correction_item items[CORRECTION_ITEMS_MAX];
     size_t n = correction_list(reading, items);
-    /* The page of a new booking has its own form for a mistyped number. */
+    /* Leave out the phone number on a new booking's page, which has its own form for a mistyped
+     * number. */
     if (n > 0 && work->is_confirmation && !reading->view.is_request &&
         str_equal(items[n - 1].id, CORRECTING_PHONE)) {
         n--;
@@ -42,7 +43,9 @@ void ticket_put_corrections(struct ticket_work *work)
     html_write(html, "</div></div></details>\n");
 }
 
-/* Anybody can edit an address, so the ticket's records must show the correction too. */
+/* Returns a sentence that confirms the correction just sent from this phone, or NULL. Anybody can
+ * edit a URL, so its `did` parameter is not enough: the ticket's records must also show a
+ * correction within the last hour. */
 const char *ticket_say_corrected(const struct ticket_work *work)
 {
     const struct html *html = &work->visit.html;

@@ -4,9 +4,10 @@
 
 #include "hub/public/ticket/parts.h"
 
-/* Writes the button that unfolds the links to the questions. */
+/* Writes the button that expands the links to those of the ticket's form answers that can be
+ * corrected. */
 void ticket_put_corrections(struct ticket_work *work);
-/* Confirms the correction that this phone has just sent, or returns NULL. */
+/* Returns a sentence that confirms the correction that this phone has just sent, or NULL. */
 const char *ticket_say_corrected(const struct ticket_work *work);
 
 #endif

@@ -25,7 +25,7 @@ constexpr int REFUSED = 409;
 struct correction_page {
     struct ticket_work *work;
     struct correction_item item;
-    /* The ticket's form, in which only this question needs an answer. */
+    /* A copy of the ticket's form, in which only the question being corrected needs an answer. */
     struct request_kind kind;
     const struct field *field;
     struct phone_form form;
@@ -65,7 +65,7 @@ static bool is_phone(const struct correction_page *page)
     return str_equal(page->item.id, CORRECTING_PHONE);
 }
 
-/* False: the ticket does not offer this correction. */
+/* Sets up the correction page. Returns false if the ticket does not offer this correction. */
 static bool begin(struct ticket_work *work, struct correction_page *page)
 {
     struct public_visit *visit = &work->visit;
@@ -126,7 +126,8 @@ static void put_phones(struct ticket_work *work)
     confirm_put(&work->confirm, &work->visit, CONFIRM_FOR_ENTRY);
 }
 
-/* Returns the terms to which the button agrees, or NULL if she has agreed or need not. */
+/* Returns the privacy terms that pressing the button accepts, or NULL if the visitor has already
+ * agreed or need not. */
 static const char *find_terms(const struct correction_page *page)
 {
     const struct ticket_reading *reading = &page->work->reading;
@@ -148,7 +149,8 @@ static const char *find_terms(const struct correction_page *page)
                : nullptr;
 }
 
-/* The intake writes into a page of its own, so it borrows this one. */
+/* Writes the questions being corrected. `struct intake` holds its own `struct html`, so this page's
+ * is copied in. */
 static void put_questions(struct correction_page *page)
 {
     struct html *html = &page->work->visit.html;
@@ -199,7 +201,9 @@ static enum route_next write_page(struct correction_page *page, int status)
                                                    date, page->item.id)),
                     "ask body", false);
     html_hidden(html, "move", op_kind_word(OP_ADD_WORDS));
-    html_hidden(html, "seen_at", "1"); /* This page shows none of her news. */
+    /* `seen_at` tells the hub up to what time the visitor has read staff's replies. This page shows
+     * none, so it sends 1, a time before any reply. */
+    html_hidden(html, "seen_at", "1");
     if (is_phone(page)) {
         put_phones(work);
     } else {
@@ -226,7 +230,8 @@ enum route_next ticket_write_correction(struct ticket_work *work, int status)
 
 /* ---- the form ---- */
 
-/* The new number takes the same texted code and limits as a new ticket's would. */
+/* Reads the corrected phone number into the intent. It must be confirmed with a texted code, and is
+ * rate-limited, like the phone number of a new ticket. */
 static bool take_phone(struct correction_page *page, struct intent *intent, enum route_next *next)
 {
     struct ticket_work *work = page->work;

@@ -1,6 +1,7 @@
-/* Correcting one answer or the phone number on a phone (features/contacts/correcting.h). The
- * ticket's address with the query `correct=ITEM` asks the question, and takes the form. Its fields
- * begin empty, because a link can be forwarded. */
+/* Lets the holder correct one form answer or the phone number from a phone
+ * (features/contacts/correcting.h). The ticket's URL with the query `correct=ITEM` shows the
+ * question and receives the posted form. The fields begin empty, because a link can be
+ * forwarded. */
 #ifndef HUB_PUBLIC_TICKET_CORRECTION_H
 #define HUB_PUBLIC_TICKET_CORRECTION_H
 
@@ -9,11 +10,14 @@
 #define TICKET_CORRECT_QUERY "correct"
 
 bool ticket_is_correcting(const struct ticket_work *work);
-/* Writes the question, or the ticket's page if the question is not offered. */
+/* Writes the page with the question to correct, or the ticket's own page if that correction is not
+ * offered. */
 enum route_next ticket_write_correction(struct ticket_work *work, int status);
-/* Reads the posted form. False: no op is to be made, and `next` says what follows instead. */
+/* Reads the posted correction into the intent. Returns false if no op is to be made, and `next`
+ * then says what to do instead. */
 bool ticket_take_correction(struct ticket_work *work, struct intent *intent, enum route_next *next);
-/* Answers once the op was judged, or a code was sent. */
+/* Sets the HTTP response after the correction's op has got its verdict, or after a confirmation
+ * code was texted. */
 void ticket_finish_correction(struct ticket_work *work);
 
 #endif

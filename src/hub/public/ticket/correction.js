@@ -1,2 +1,3 @@
-/* Shows a further question only after the answer that brings it up. It follows conditions.js. */
+/* Shows a follow-up question only after the answer that triggers it. It runs after
+ * conditions.js. */
 for (const form of document.querySelectorAll("form.ask")) followConditions(form);

@@ -1,4 +1,4 @@
-/* What every form on a ticket's page begins with. */
+/* Writes the opening tag and hidden fields shared by all forms on a ticket's page. */
 #include "base/url.h"
 #include "hub/public/ticket/parts.h"
 

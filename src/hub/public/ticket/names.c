@@ -51,7 +51,8 @@ static const char *name_field(const struct ticket_work *work, int32_t i)
     return arena_printf(work->visit.html.arena, "name.%d", (int)i + 1);
 }
 
-/* Returns what is wrong, or MSG_COUNT. */
+/* Reads the posted names into the draft. Returns the error message, or MSG_COUNT if there is
+ * none. */
 static enum msg read_draft(const struct ticket_work *work, const struct name_form *form,
                            struct draft *draft)
 {

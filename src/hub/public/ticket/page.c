@@ -56,7 +56,8 @@ static bool is_new(const struct ticket_work *work)
            now < work->ticket.view.created_at + HOUR_S && public_ticket_is_open(&work->ticket, now);
 }
 
-/* Returns MSG_COUNT if `did` names no change of a booking. */
+/* Returns the message that confirms the booking change named by `did`, an op kind's name from the
+ * URL. Returns MSG_COUNT if `did` names no such change. */
 static enum msg find_words_of_change(const char *did)
 {
     switch (op_kind_parse(did)) {
@@ -213,7 +214,8 @@ static struct date_tally count_dates(const struct ticket_work *work)
     return date_tally_count(work->ticket.dates, work->ticket.dates_n, work->visit.html.now);
 }
 
-/* Appends to `first` the slip's dates that follow the one at `starts_at`. */
+/* Returns the text `first`, followed by the receipt's dates that come after the one starting at
+ * `starts_at`. */
 static const char *add_later_dates(const struct ticket_work *work, const char *first,
                                    instant starts_at)
 {
@@ -307,8 +309,8 @@ static void put_calendar(struct ticket_work *work)
     }
 }
 
-/* Returns the page's subtitle: the ticket's number, plus the name of the event or request if the
- * visitor has the ticket's signed code. A number alone can be guessed, so it does not reveal the
+/* Returns the page's subtitle: the ticket number, plus the name of the event or request if the URL
+ * has the ticket's signed token. A ticket number alone can be guessed, so it does not reveal the
  * name. retired_find_title returns a neutral name for a confidential service. */
 static struct markup make_subtitle(struct ticket_work *work)
 {
@@ -528,7 +530,8 @@ static void put_foot(struct ticket_work *work, bool has_code)
     struct public_visit *visit = &work->visit;
     if (has_code) {
         kept_put_removal(visit, work->ticket.number, make_short_code(work));
-        public_add_script(visit, public_remark_js); /* It needs the script of the line above. */
+        /* This script depends on the one that kept_put_removal adds. */
+        public_add_script(visit, public_remark_js);
     }
     public_put_home(visit);
     public_put_contact(visit);
@@ -571,7 +574,9 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
         put_receipt(work);
     }
     ticket_put_description(work, told);
-    /* An offered place needs her answer, which also shows that she has read the page. */
+    /* Add the form that reports that the visitor has seen the page's news. It is left out while a
+     * place from the waiting list is on offer, because accepting or declining that place shows the
+     * same. */
     if (!ticket_describe_move(&work->reading, OP_ACCEPT).is_offered) {
         ticket_put_seen(work, find_untold(work));
     }

@@ -48,7 +48,7 @@ static void put_steps(struct html *html, const struct ticket_description *told)
     html_write(html, "</ol></div>\n");
 }
 
-/* Says which member of staff has an open request, and says so if there is no date to wait for. */
+/* Says which staff member is handling an open request, and says so if it has no due date. */
 static void put_handler(struct ticket_work *work, const struct ticket_description *told)
 {
     struct html *html = &work->visit.html;
@@ -106,7 +106,8 @@ static void put_lines(struct ticket_work *work, const struct ticket_description 
     html_notice(html, classes[told->tone], told->remark);
 }
 
-/* These depend on the answers, the alarms and who is on duty, which are not in the ticket. */
+/* Writes the ticket's warnings. They are not part of its ticket_description, because they depend on
+ * the form's answers, on open alarms and on who is on duty. */
 void ticket_put_warnings(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
@@ -158,7 +159,9 @@ static void put_photos(struct ticket_work *work, const struct request_photo *pho
     html_write(html, "%s", count > 0 ? MARKUP("</ul></div>\n") : MARKUP(""));
 }
 
-/* The heading and the steps say that a request is done, so only the words of staff are news. */
+/* Writes the history entries that are marked as news: staff replies if `are_replies`, or else the
+ * others. A completion with only a standard note is skipped, because the heading already says that
+ * the request is done. */
 static bool has_words(const struct ticket_step *step)
 {
     return step->is_news && !(step->is_done && step->is_stock);
@@ -213,8 +216,9 @@ void ticket_put_description(struct ticket_work *work, const struct ticket_descri
     if (told->reached > 0) {
         put_steps(html, told);
     }
-    /* While the page asks for the confirmation, its form should be in sight. But the resident must
-     * see a rating that staff have noted in her name. */
+    /* While the page asks the resident to confirm the finished work, leave out details so that the
+     * form is visible without scrolling. They stay if staff have recorded a rating in the
+     * resident's name, which the resident must see. */
     bool is_brief = ticket_describe_move(&work->reading, OP_CONFIRM).is_offered;
     size_t mark = html_mark(html);
     put_lines(work, told, !is_brief || ticket->view.status.noted_rating != 0);
@@ -231,13 +235,15 @@ void ticket_put_description(struct ticket_work *work, const struct ticket_descri
         put_photos(work, photos, n, false);
         put_photos(work, photos, n, true);
     } else if (is_request && ticket->access == ACCESS_CODE) {
-        /* The sentence is always there, so it does not reveal whether staff have written. */
+        /* Replies to a confidential request are shown only at a kiosk. The sentence always appears,
+         * so it does not reveal whether staff have written. */
         html_write(html, "<p class=\"body\">%s</p>\n", html_say(html, MSG_PHONES_REPLIES_AT_KIOSK));
     }
     html_card_end(html);
 }
 
-/* A note may be 2 kB long, and the page must stay small, so the oldest steps may be left out. */
+/* Writes a request's history. An entry's note may be 2 kB long, and the page must stay small, so
+ * the oldest entries may be left out. */
 void ticket_put_history(struct ticket_work *work, const struct ticket_description *told)
 {
     constexpr int HISTORY_BYTES_MAX = 6000;

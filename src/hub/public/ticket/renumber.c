@@ -1,5 +1,6 @@
-/* Correcting a mistyped phone number on the page that confirms a new booking
- * (features/contacts/rename.h). It takes the same texted code and limits as the booking did. */
+/* Lets the visitor correct a mistyped phone number on the page that confirms a new booking
+ * (features/contacts/rename.h). The new number needs a texted confirmation code and is
+ * rate-limited, as for the booking itself. */
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
@@ -32,7 +33,8 @@ static bool is_offered(const struct ticket_work *work)
                                     work->visit.html.now);
 }
 
-/* Fills the intent from the posted number. Returns the error, or MSG_COUNT if there is none. */
+/* Fills the intent with the change to the posted phone number. Returns the error message, or
+ * MSG_COUNT if there is none. */
 static enum msg compose_change(struct ticket_work *work, struct intent *intent)
 {
     if (!is_offered(work) || !ticket_is_from_sender(work)) {

@@ -1,4 +1,5 @@
-/* Answers the address of a ticket, and turns its forms into the ops that a kiosk would make. */
+/* Serves a ticket's URL, and turns the forms on its page into the same ops that a kiosk would
+ * make. */
 #include <string.h>
 #include <strings.h>
 
@@ -48,7 +49,8 @@ static struct ticket_work *find_ticket(struct public_visit *visit)
     return work;
 }
 
-/* Without the code, the answer must not reveal whether the number exists. */
+/* Returns the ticket's station if the URL has the ticket's signed token, or else NULL. Without the
+ * token, the response must not reveal whether the ticket number exists. */
 static const struct station *find_station(struct public_visit *visit)
 {
     const struct public_ticket *ticket = &find_ticket(visit)->ticket;
@@ -72,7 +74,7 @@ static enum route_next send_photo(struct ticket_work *work, const char *id)
     return ROUTE_ANSWERS;
 }
 
-/* ---- preparing a move ---- */
+/* ---- preparing an action ---- */
 
 static enum route_next send_back(struct ticket_work *work, int status, enum msg why)
 {
@@ -80,7 +82,8 @@ static enum route_next send_back(struct ticket_work *work, int status, enum msg 
     return ticket_write_page(work, status);
 }
 
-/* 0 if the field is empty, and -1 if it is no number from 1 to `most`. */
+/* Returns the field's number, 0 if the field is empty, or -1 if it is not a number from 1 to
+ * `most`. */
 static int take_number(const struct public_visit *visit, const char *name, int most)
 {
     const char *text = public_posted_text(&visit->form, name, visit->html.arena);
@@ -140,7 +143,8 @@ static bool is_verdict(enum op_kind kind)
     return kind == OP_CONFIRM || kind == OP_RATE || kind == OP_REOPEN;
 }
 
-/* Reads the rating and the reason for reopening. False: `work->error` says what is wrong. */
+/* Reads the posted rating, and the reason for reopening the request, into the intent. On a mistake
+ * it sets `work->error` and returns false. */
 static bool take_verdict(struct ticket_work *work, struct intent *intent)
 {
     enum lang lang = work->visit.html.lang;
@@ -158,12 +162,15 @@ static bool take_verdict(struct ticket_work *work, struct intent *intent)
                  phrase_get(LANG_ZH, (enum msg)(MSG_REOPEN_WHY_1 + why - 1)));
         intent->move.rating = work->ticket.view.status.passed != PASSED_NO ? work->rating : 0;
     } else if (work->kind == OP_RATE || rated == 0 || rated == work->rating) {
-        intent->move.rating = work->rating; /* A request is rated once. */
+        /* A request is rated only once, so a confirmation does not carry a different second
+         * rating. */
+        intent->move.rating = work->rating;
     }
     return work->error == nullptr;
 }
 
-/* Words that come with a reopening are added after it. False: `work->error` says what is wrong. */
+/* Reads the optional message that comes with reopening a request into `words`, for a second op that
+ * follows the reopening. On a mistake it sets `work->error` and returns false. */
 static bool take_reopening_words(struct ticket_work *work, struct intent *words)
 {
     const struct public_visit *visit = &work->visit;
@@ -179,8 +186,9 @@ static bool take_reopening_words(struct ticket_work *work, struct intent *words)
     return work->error == nullptr;
 }
 
-/* The rating is an op of its own, because it is for the work that is now done again. A party's
- * unconfirmed work takes no such op, so the reopening carries its rating. */
+/* Adds a separate rating op before a reopening, because the rating is for the work that will now be
+ * redone. An outside party's unconfirmed work cannot be rated that way, so the reopening itself
+ * carries the rating. */
 static bool add_rating_before_reopening(struct ticket_work *work)
 {
     if (work->kind != OP_REOPEN || work->rating == 0 || work->ticket.view.rating > 0 ||
@@ -198,7 +206,8 @@ static bool is_naming(enum op_kind kind)
     return kind == OP_RENAME || kind == OP_ENTRUST;
 }
 
-/* A day that was dropped a moment ago is sent again, so that a repeated form finds its ops. */
+/* Returns whether the posted form cancels this date. A ticked date counts even if it was just
+ * cancelled, so that a resent form makes the same ops and is recognised. */
 static bool is_dropped(const struct ticket_work *work, const struct slip_date *date)
 {
     struct arena *arena = work->visit.html.arena;
@@ -206,13 +215,13 @@ static bool is_dropped(const struct ticket_work *work, const struct slip_date *d
     if (!work->is_for_some) {
         return ticket_may_cancel_date(work, date);
     }
-    /* She may have checked in since the page was made. */
+    /* Skip a ticked date for which the holder has checked in since the page was generated. */
     return public_posted_text(&work->visit.form, tick, arena)[0] != '\0' &&
            booking_status_of(date->state) != BOOKING_STATUS_CHECKED_IN;
 }
 
-/* The ticket's state is left to the rules in the writer. A form that is sent again must get there
- * too, to wait for the journal. */
+/* Turns the posted form into ops. The ticket's state is not checked here but by the rules in the
+ * writer thread, which a resent form must also reach in order to wait for the journal. */
 static enum route_next prepare_ops(struct ticket_work *work, bool is_for_all)
 {
     struct public_visit *visit = &work->visit;
@@ -226,7 +235,8 @@ static enum route_next prepare_ops(struct ticket_work *work, bool is_for_all)
     if (is_number && !ticket_take_number(work, intent, &next)) {
         return next;
     }
-    /* The words are read also after a mistake in the verdict, so that they come back. */
+    /* Read the reopening's message even if the rating or reason has a mistake, so that the form
+     * still has the message when it is shown again. */
     bool has_verdict = is_verdict(work->kind) && take_verdict(work, intent);
     if ((is_verdict(work->kind) && !(take_reopening_words(work, words) && has_verdict)) ||
         (work->kind == OP_ADD_WORDS && !ticket_take_words(work, intent)) ||
@@ -262,7 +272,9 @@ static enum route_next prepare_correction(struct ticket_work *work)
     return next;
 }
 
-/* Any form of a page shows that she has read it, as it was when it was made. */
+/* Records in `work` which ticket the posted form is about, and when its page was generated
+ * (`seen_at`): posting a form proves that the visitor has read the page as of that time. Returns
+ * false if the ticket's rate limit is exceeded. */
 static bool take_look(struct ticket_work *work, const char *ticket)
 {
     struct public_visit *visit = &work->visit;
@@ -273,7 +285,8 @@ static bool take_look(struct ticket_work *work, const char *ticket)
     return public_allow(visit, LIMIT_TICKET, work->ticket.number);
 }
 
-/* `kind` is an op kind, or negative if the posted word is none. */
+/* Returns whether the ticket's page accepts a posted action of this op kind. `kind` is negative if
+ * the posted name is not an op kind. */
 static bool is_known_move(struct ticket_work *work, int kind)
 {
     switch (kind) {
@@ -328,8 +341,8 @@ static enum route_next prepare_move(struct ticket_work *work)
 
 /* ---- the steps ---- */
 
-/* The address on a slip has no query of the page's own. WeChat's warning page adds one of its own.
- */
+/* Returns whether the URL looks like that of a scanned receipt, which has none of the page's own
+ * query parameters. Other parameters are ignored, because WeChat's warning page adds one. */
 static bool is_scan(const struct route_call *call)
 {
     static const char *const own[] = {"date", "photo",    "did",      "new",
@@ -352,20 +365,26 @@ static enum route_next read_ticket(struct public_visit *visit)
     struct ticket_work *work = find_ticket(visit);
     enum public_access access = work->ticket.access;
     const char *photo = route_query(visit->call, "photo");
-    /* A dead link in a phone's list is no guess: all without a genuine code get the same answer. */
+    /* Requests that refresh the phone's list of saved tickets do not count towards the limit on
+     * guesses. All such requests without a valid token get the same response, so they reveal
+     * nothing. */
     if (!visit->is_post && route_query(visit->call, "row")[0] != '\0') {
         return ticket_send_row(work);
     }
     work->is_receipt =
         visit->is_post &&
         str_equal(public_posted_text(&visit->form, "move", visit->html.arena), "seen");
-    if (access == ACCESS_ON_ITS_WAY && work->is_receipt) { /* of a booking that was refused */
+    /* The link is genuine but the hub has no such ticket, and the form reports that the visitor has
+     * seen the page. That happens when the page said that the booking was refused, so record that
+     * the visitor knows. */
+    if (access == ACCESS_ON_ITS_WAY && work->is_receipt) {
         return take_look(work, work->ticket.number) ? ROUTE_CHANGES : ROUTE_ANSWERS;
     }
     if (access == ACCESS_ON_ITS_WAY) {
         return ticket_write_absent(work);
     }
-    /* The refusal must look the same whether or not the number exists. */
+    /* Clear the station first, so that a rate limit refusal looks the same whether or not the
+     * ticket number exists. */
     visit->station = nullptr;
     if (access != ACCESS_CODE && !public_allow_guess(visit)) {
         return ROUTE_ANSWERS;
@@ -379,7 +398,8 @@ static enum route_next read_ticket(struct public_visit *visit)
         public_count_guess(visit);
         return ticket_write_unknown(visit);
     }
-    /* Staff scan a slip to check its holder in. Their page knows whether they are signed in. */
+    /* Redirect a scan by a staff phone to the staff page that checks the holder in. That page
+     * verifies the login. */
     if (!visit->is_post && access == ACCESS_CODE && !work->ticket.view.is_request &&
         is_scan(visit->call) && staff_phone_is_marked(visit->origin.cookies)) {
         return public_redirect(visit,
@@ -411,8 +431,9 @@ static void change_ticket(struct public_visit *visit, struct store *store)
     work->photos_stored = public_photos_submit(visit, &work->photos, store, work->about);
 }
 
-/* A second tab, or a relative at a kiosk, may have made the same move a moment ago. A move that
- * carries a rating or a reason is not the same, because these were not stored. */
+/* Returns whether the ticket is already as the form wanted, because a second tab or a relative at a
+ * kiosk has just taken the same action. An action with a rating or a reason never counts, because
+ * those were not stored. */
 static bool is_as_wanted(const struct ticket_work *work)
 {
     const struct ticket_view *view = &work->ticket.view;
@@ -424,8 +445,9 @@ static bool is_as_wanted(const struct ticket_work *work)
            str_equal(view->events[view->events_len - 1].kind, op_kind_word(work->kind));
 }
 
-/* A form that is sent again changes nothing. If the page offers its move now, the ticket has
- * changed since, and neither the earlier success nor the earlier refusal is true any more. */
+/* Returns whether a resent form's earlier result is out of date. Resending changes nothing, so if
+ * the page offers the same action again, the ticket has changed since and neither the earlier
+ * success nor the earlier refusal still holds. */
 static bool is_outdated(const struct ticket_work *work)
 {
     if (work->words != nullptr || work->ops_n == 0 || !work->ops[work->ops_n - 1].is_repeat ||

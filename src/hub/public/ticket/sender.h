@@ -6,8 +6,8 @@
 
 #define SENDER_FIELD "sender"
 
-/* Whether the posted form comes from the browser that made the ticket. As its proof, kept.js
- * replaces the element with `data-sender` by a field with the nonce of the form that did so. */
+/* Returns whether the posted form comes from the browser that made the ticket. As proof, kept.js
+ * replaces the `data-sender` element with a field that holds the nonce of the original form. */
 bool ticket_is_from_sender(const struct ticket_work *work);
 
 #endif

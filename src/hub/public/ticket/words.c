@@ -1,4 +1,5 @@
-/* 补一句 on a phone (features/requests/additions.h). */
+/* The form with which a resident adds a message to a request from a phone (补一句;
+ * features/requests/additions.h). */
 #include "core/i18n/msg/additions.h"
 #include "core/i18n/msg/phone.h"
 #include "features/requests/additions.h"

@@ -1,4 +1,4 @@
-/* The form with a colleague's name, role and grids. */
+/* The form with a staff account's name, role and areas (grids). */
 #include <stdio.h>
 #include <string.h>
 
@@ -18,7 +18,7 @@
 #define ALL_STATIONS "*"
 
 struct account_form {
-    const struct member *stored; /* NULL: the colleague is new */
+    const struct member *stored; /* the stored account, or NULL for a new colleague */
     struct member wanted;
     const char *typed_name;
     bool has_role;
@@ -37,7 +37,8 @@ static bool is_own(const struct turn *turn, const struct account_form *form)
 
 /* ---- reading ---- */
 
-/* False: they do not fit. A grid that the content has lost is dropped. */
+/* Reads the ticked areas (grids) into the account `wanted`. Returns false if their ids do not fit
+ * its buffer. An area that is no longer in the content is dropped. */
 static bool take_grids(const struct turn *turn, const char *fields, struct member *wanted)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
@@ -56,8 +57,9 @@ static bool take_grids(const struct turn *turn, const char *fields, struct membe
     return true;
 }
 
-/* Each role has a tick of its own, so that the default follows the role without a script. A form
- * without the ticks leaves the account's as it is. */
+/* Reads whether the account may edit content. Each role has its own checkbox, so that the default
+ * follows the role without JavaScript. A form without these checkboxes leaves the setting
+ * unchanged. */
 static void take_editing(const struct turn *turn, const char *fields, struct member *wanted)
 {
     size_t ignored = 0;
@@ -67,13 +69,15 @@ static void take_editing(const struct turn *turn, const char *fields, struct mem
     }
 }
 
-/* False: the grids do not fit. */
+/* Reads the posted fields into `form`. Returns false if the ids of the ticked areas (grids) do not
+ * fit the account's buffer. */
 static bool read_fields(const struct turn *turn, const char *fields, struct account_form *form)
 {
     char word[KIOSK_ID_SIZE];
     struct member *wanted = &form->wanted;
     form->typed_name = admin_take_typed_name(turn, fields);
-    (void)str_copy(wanted->name, sizeof wanted->name, form->typed_name); /* too long: "" */
+    /* A name that is too long becomes "". */
+    (void)str_copy(wanted->name, sizeof wanted->name, form->typed_name);
     if (form_take(fields, "works_at", word, sizeof word) && word[0] != '\0') {
         (void)str_copy(wanted->station, sizeof wanted->station,
                        str_equal(word, ALL_STATIONS) ? "" : word);
@@ -87,7 +91,8 @@ static bool read_fields(const struct turn *turn, const char *fields, struct acco
     return take_grids(turn, member_role_is_staff(wanted->role) ? fields : "", wanted);
 }
 
-/* A form that the hub could not store comes back, unless the account has changed since. */
+/* Refills the account form with the values of a submission that the hub could not store, unless the
+ * account has changed since. */
 static void restore(const struct turn *turn, struct account_form *form)
 {
     char typed[ADMIN_VERSION_SIZE], stored[ADMIN_VERSION_SIZE];
@@ -131,7 +136,8 @@ static void put_roles(const struct turn *turn, struct html *html, const struct a
         html_some(html, "<p class=\"hint\">%s</p>", has_hint ? html_say(html, hint) : nullptr));
 }
 
-/* The stylesheet shows the tick of the chosen role. */
+/* Writes one "may edit" checkbox for each role. The stylesheet shows only the one for the chosen
+ * role. */
 static void put_editing(struct html *html, const struct account_form *form)
 {
     html_hidden(html, "has_edits", "1");
@@ -165,7 +171,8 @@ static void put_station(const struct turn *turn, struct html *html, const struct
     html_select_end(html, &field);
 }
 
-/* It offers the grids of the station that the page is about, and those that are chosen already. */
+/* Writes checkboxes for the grids of the page's station, and for any other grids that are already
+ * chosen. */
 static void put_grids(const struct turn *turn, struct html *html, const struct account_form *form)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
@@ -285,7 +292,7 @@ enum counter_next admin_show_account(struct turn *turn)
     return show(turn, &form);
 }
 
-/* ---- taking ---- */
+/* ---- handling the posted form ---- */
 
 static enum counter_next take(struct turn *turn, enum account_action action,
                               struct account_form *form)
@@ -311,7 +318,8 @@ static enum counter_next take(struct turn *turn, enum account_action action,
     return next;
 }
 
-/* The id follows from the form, so the same form never makes a second account. */
+/* Derives the new account's id from the form's nonce, so that a resent form never makes a second
+ * account. */
 static void make_id(const struct turn *turn, char out[CONTENT_ID_SIZE])
 {
     constexpr int ID_BYTES = 4;

@@ -1,5 +1,6 @@
-/* The jobs that change an account. A new badge is made on the thread that checks PINs, because it
- * takes as long. Its secrets wait in the manager's login until badge.c has shown them. */
+/* The jobs that change a staff account. A new badge and PIN are made on the thread that checks
+ * PINs, because that takes as long as checking one. Their secrets wait in the manager's login
+ * session until badge.c has shown them. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -45,8 +46,8 @@ static bool is_own_renewal(const struct counter_job *job)
     return job->admin.action == ACCOUNT_RENEW && str_equal(job->member.id, job->admin.by.id);
 }
 
-/* A manager's own new badge is not stored yet. If the page with it were lost, they would be locked
- * out, and there may be no other manager. */
+/* Makes a new badge and PIN. A manager's own new badge is not stored yet, because losing the page
+ * that shows it would lock the manager out, and there may be no other manager. */
 static void make_badge(struct counter_job *job)
 {
     job->status = account_make_badge(job->counter->env, job->counter->costs->pin, &job->member,
@@ -80,7 +81,9 @@ static void store_account(struct counter_job *job, struct store *store)
         admin->refusal = ADMIN_CHANGED_MEANWHILE;
         return;
     }
-    if (is_known && admin->action != ACCOUNT_CHANGE) { /* the rest may have changed meanwhile */
+    /* Copy only the new badge into the account as it is now stored, because the account's other
+     * fields may have changed meanwhile. */
+    if (is_known && admin->action != ACCOUNT_CHANGE) {
         account_copy_badge(&now, &job->member);
         job->member = now;
     }
@@ -99,8 +102,8 @@ static void finish_badge(struct counter_job *job, bool is_stored, struct arena *
 {
     struct session *session = nullptr;
     if (job->admin.refusal == ADMIN_CHANGED_MEANWHILE) {
-        /* The form was sent twice. The badge's page shows the first one, or says that it is gone.
-         */
+        /* The form was sent twice. Go to the badge's page, which shows the badge that the first
+         * submission made, or says that it can no longer be shown. */
         counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s", job->onward));
     } else if (admin_answer_job(job, is_stored || is_own_renewal(job), arena, answer) &&
                session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
@@ -113,7 +116,8 @@ static void finish_badge(struct counter_job *job, bool is_stored, struct arena *
 
 /* ---- starting ---- */
 
-/* The page that follows a change of post. NULL: the post stays, or nothing names the account. */
+/* Returns the page on which the manager reviews a colleague's duties after a change of station,
+ * role or areas. Returns NULL if none of these changes, or if nothing refers to the account. */
 static const char *find_review(const struct turn *turn, const struct member *wanted)
 {
     const struct env *env = turn->counter->env;
@@ -141,7 +145,9 @@ enum counter_next admin_start_account_job(struct turn *turn, enum account_action
     if (action == ACCOUNT_ADD || action == ACCOUNT_RENEW) {
         admin_prepare_job(turn, &with_badge,
                           arena_printf(turn->arena, ADMIN_ROOT "/badge/%s", wanted->id));
-        job->is_known = true; /* Otherwise the hub refuses it like an unknown badge. */
+        /* Without this flag, the thread that checks PINs would refuse the job like an unknown
+         * badge. */
+        job->is_known = true;
         return COUNTER_UNLOCKS;
     }
     const char *overview =

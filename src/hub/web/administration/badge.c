@@ -1,4 +1,4 @@
-/* Renewing a badge, ending an account, and the page that shows a new badge. */
+/* The pages for renewing a staff badge, closing an account, and showing a new badge. */
 #include <stdlib.h>
 
 #include <string.h>
@@ -78,7 +78,8 @@ enum counter_next admin_take_renew(struct turn *turn)
 
 /* ---- ending ---- */
 
-/* Says what the account leaves undone, and leads to its hand-over. */
+/* Lists the open work that a staff account leaves behind when it is closed, and links to the page
+ * for handing it over. */
 static void put_work_left(struct turn *turn, struct html *html, const struct member *account)
 {
     struct account_work work = account_count_work(turn->store, account->id);

@@ -1,4 +1,5 @@
-/* The overview's card of the channels. They are set up on the pages of the notifications. */
+/* The card on the overview page that lists the notification channels. They are set up on the
+ * notification pages. */
 #include "core/i18n/msg/administration.h"
 #include "features/notifications/pages.h"
 #include "hub/web/administration/parts.h"

@@ -43,7 +43,8 @@ struct markup admin_markup_command_state(struct html *html, const struct remote_
 struct markup admin_markup_screenshot(struct html *html, const struct remote_command *command)
 {
     const char *name = kiosk_name(html->store, html->arena, html->lang, command->kiosk);
-    /* The query makes a live page notice a new screenshot. */
+    /* The URL's `of` parameter changes with each screenshot, so that a page that refreshes itself
+     * loads the new image. */
     return html_format(html,
                        "<img class=\"screenshot\" src=\"" COUNTER_ROOT ADMIN_ROOT
                        "/screen/%s?of=%s\" alt=\"%s\">",

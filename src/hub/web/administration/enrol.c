@@ -1,5 +1,6 @@
-/* The page with the code that enrols a kiosk. The hub stores only the code's hash. The code itself
- * stays in the manager's login, so that the page can be opened again on the way to the kiosk. */
+/* The page with the code that enrols a kiosk. The database has only the code's hash. The code
+ * itself stays in the manager's login session, so that the page can be opened again on the way to
+ * the kiosk. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -61,8 +62,9 @@ static void put_enrolled(const struct turn *turn, struct html *html, const char 
                                    MSG_ADMIN_ENROL_ANOTHER));
 }
 
-/* Hours, stock, check-ins and the home screen belong to a station, so a kiosk at another place
- * needs another station. The wizard's last page leads back here. */
+/* Asks where the new kiosk will stand. Hours, stock, check-ins and the home screen belong to a
+ * station, so a kiosk at another place needs another station. The station wizard's last page leads
+ * back here. */
 static void put_places(const struct turn *turn, struct html *html)
 {
     const char *station = admin_station(turn), **all = nullptr;
@@ -88,7 +90,8 @@ static void put_places(const struct turn *turn, struct html *html)
     html_card_end(html);
 }
 
-/* The link "Add one" has `where`. A station's first kiosk needs no question. */
+/* Returns whether to ask where the new kiosk will stand. The link "Add one" requests that with
+ * `where`, but a station's first kiosk needs no question. */
 static bool asks_place(const struct turn *turn, const struct html *html)
 {
     struct kiosk_health *kiosks = nullptr;
@@ -164,7 +167,8 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     }
 }
 
-/* The secret follows from the login's cookie and the form, so the same form makes one code. */
+/* Derives the enrolment secret from the login's cookie and the form's nonce, so that a resent form
+ * makes the same code. */
 static void make_secret(const struct turn *turn, struct enrol_token *token)
 {
     unsigned char hash[HASH_SIZE];

@@ -1,4 +1,4 @@
-/* The overview's card of the kiosks. */
+/* The card on the overview page that lists the kiosks. */
 #include "base/str.h"
 #include "core/fleet/address_change.h"
 #include "core/fleet/manage.h"

@@ -54,7 +54,7 @@ enum counter_next admin_show_name(struct turn *turn)
                      nullptr);
 }
 
-/* The name is in job->said. */
+/* Renames the kiosk to the name in job->said. */
 static void store_name(struct counter_job *job, struct store *store)
 {
     job->status =

@@ -1,5 +1,5 @@
-/* 谁看过什么: the log of core/staff/audit.h. It names a resident only when it is filtered by one,
- * and only that is recorded. */
+/* The page 谁看过什么 (who saw what), which shows the audit log of core/staff/audit.h. It names a
+ * resident only when it is filtered by one, and only that view is itself logged. */
 #include <string.h>
 
 #include "base/str.h"
@@ -35,15 +35,16 @@ constexpr int LOG_USUAL_DAYS = 30;
 constexpr int RECORD_ID_LEN = 2 * OP_ID_SIZE;
 
 struct log_view {
-    const char *day_problem; /* why a typed day was not read, or NULL */
+    const char *day_problem; /* why a typed date could not be parsed, or NULL */
     struct audit_filter filter;
     char from[DATE_TEXT_SIZE], until[DATE_TEXT_SIZE];
     const char *typed_subject;
-    const char *query; /* the filters, for links */
+    const char *query; /* the current filters as a query string, for links */
     bool is_bad;
-    bool is_of_record;    /* the subject is an id, which nobody types */
-    const char *resident; /* the name, if that id is of a resident whom the manager may see */
-    bool lacks_tickets;   /* the resident's tickets could not be looked up */
+    bool is_of_record; /* whether the filter's subject is a record's id, which nobody types */
+    /* the resident's name, if the subject is a resident whom the manager may see */
+    const char *resident;
+    bool lacks_tickets; /* the resident's tickets could not be looked up */
 };
 
 void admin_put_log_item(const struct turn *turn, struct html *html, const char *station,
@@ -90,8 +91,9 @@ static bool is_record_id(const char *text)
     return strspn(text, "0123456789abcdef") == RECORD_ID_LEN;
 }
 
-/* The resident's tickets are those that the resident's page lists. A merged duplicate's id is
- * looked for as a ticket is. */
+/* Extends the audit log's filter from a resident to that resident's tickets, as listed on the
+ * resident's page. The ids of duplicate residents that were merged into this one are searched for
+ * too. */
 static void take_resident(struct turn *turn, struct log_view *view)
 {
     const struct env *env = turn->counter->env;
@@ -190,7 +192,8 @@ static void put_who(const struct turn *turn, struct html *html, const struct aud
         is_listed = is_listed || is_chosen;
         html_option(html, members[i].id, members[i].name, is_chosen);
     }
-    if (!is_listed) { /* The colleague has moved to another station. */
+    /* The colleague in the filter is not in the list, having moved to another station. */
+    if (!is_listed) {
         html_option(html, filter->member, admin_name_member(turn, filter->member), true);
     }
     html_select_end(html, &field);
@@ -254,7 +257,8 @@ static struct markup markup_ticket(struct html *html, const char *ticket, bool i
                : html_format(html, "%s", shown);
 }
 
-/* A refused path may be any address. One without a title is named after the staff web page. */
+/* Returns the title to show for a path in the audit log. A refused request may have any path, so
+ * one without a known title gets the general name of the staff web page. */
 static const char *name_page(struct html *html, const char *path)
 {
     static const struct {
@@ -313,8 +317,11 @@ static void put_page(struct html *html, const struct audit_entry *entry)
                    markup_ticket(html, ticket,
                                  str_equal(first, "matter") || str_equal(first, "job_slip")));
     }
-    if (entry->shown > (last != nullptr ? 1 : 0)) { /* The page of one record needs no count. */
-        constexpr int EARLIER_SHOWN_MAX = 48;       /* Older records were cut off there. */
+    /* Show how many records were seen, except on the page of a single record. */
+    if (entry->shown > (last != nullptr ? 1 : 0)) {
+        /* Log entries written by older releases counted at most this many records, so this count
+         * may be too low. */
+        constexpr int EARLIER_SHOWN_MAX = 48;
         bool may_be_cut = entry->shown >= ACCESS_SHOWN_MAX || entry->shown == EARLIER_SHOWN_MAX;
         enum msg count = may_be_cut ? MSG_ADMIN_LOG_SHOWN_MANY : MSG_ADMIN_LOG_SHOWN;
         html_write(html, " <small>%s</small>", html_say(html, count, entry->shown));
@@ -351,7 +358,8 @@ static void put_subject(const struct turn *turn, struct html *html, const struct
     html_write(html, "%s", html_some(html, " <small>%s</small>", note));
 }
 
-/* The member asked for a page without the right, and was shown the entry's page instead. */
+/* Adds a note if the audit entry says that the staff member asked for a page without having the
+ * right to it, and was shown the entry's page instead. */
 static void put_denied(struct html *html, const struct audit_entry *entry)
 {
     if (entry->denied[0] != '\0') {

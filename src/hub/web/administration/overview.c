@@ -1,4 +1,4 @@
-/* The first page: the station's colleagues, kiosks and channels. */
+/* The administration's start page, with the station's staff, kiosks and notification channels. */
 #include <string.h>
 
 #include "base/str.h"
@@ -26,7 +26,8 @@ static const char *account_link(const struct turn *turn, const char *page,
     return arena_printf(turn->arena, ADMIN_ROOT "/%s/%s", page, account->id);
 }
 
-/* A screen reader hears whose button it is. */
+/* Returns the button that renews a badge, with hidden text that tells a screen reader whose badge
+ * it is. */
 static struct markup markup_renew(struct html *html, enum msg label, const struct member *account)
 {
     const char *href = html_address(html->arena, COUNTER_ROOT ADMIN_ROOT "/renew/%s", account->id);
@@ -186,7 +187,8 @@ static void put_head(const struct turn *turn, struct html *html, int64_t colleag
     html_begin_head(html, html_say(html, MSG_WEB_NAV_ADMIN));
     html_write(html, "<p class=\"muted\" id=\"totals\" data-live>%s</p>",
                html_say(html, MSG_ADMIN_TOTALS, colleagues, kiosks));
-    /* The switch in the frame lacks the stations that have left the content. */
+    /* Offer a separate choice of station if some have been removed from the content, because the
+     * page header's switch does not list those. */
     const char **all = nullptr;
     const struct catalogue *catalogue = store_catalogue(turn->store);
     if (turn->member.station[0] == '\0' && catalogue != nullptr &&
@@ -224,7 +226,7 @@ enum counter_next admin_show_overview(struct turn *turn)
     struct member *accounts = nullptr;
     size_t n = member_list_all(turn->store, station, turn->arena, &accounts);
     while (n > 0 && accounts[n - 1].role == MEMBER_WARDEN) {
-        n--; /* Wardens have a card of their own. */
+        n--; /* Wardens are not counted here, because they are listed in a separate card. */
     }
     turn->query = admin_link(turn, "", station);
     frame_begin(turn, &html, nullptr, "admin");

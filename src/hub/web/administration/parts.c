@@ -12,11 +12,12 @@
 #include "hub/form/form.h"
 #include "hub/web/station.h"
 
-/* ---- whose page it is ---- */
+/* ---- the page's station, and access checks ---- */
 
 const char *admin_station(const struct turn *turn)
 {
-    /* A station that has left the content may still have staff and kiosks. */
+    /* Accept any valid station id, because a station that was removed from the content may still
+     * have staff and kiosks. */
     return turn->member.station[0] == '\0' && station_id_is_valid(turn->station)
                ? turn->station
                : turn_station(turn);
@@ -286,7 +287,7 @@ const char *admin_find_kept_form(const struct turn *turn)
     return fields[0] != '\0' ? fields : nullptr;
 }
 
-/* Returns the word for why the job failed, or NULL. */
+/* Returns a keyword, such as "busy", that says why the job failed, or NULL if it succeeded. */
 static const char *find_failure(const struct counter_job *job, bool is_stored)
 {
     if (job->status == ERR_AUTH) {

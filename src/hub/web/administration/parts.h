@@ -8,41 +8,45 @@
 #include "hub/web/administration/administration.h"
 #include "hub/web/frame.h"
 
-/* ---- parts.c: whose page it is ---- */
+/* ---- parts.c: the page's station, and access checks ---- */
 
-/* The station that the page is about: the manager's own, or the one that a manager of all stations
- * has chosen. "": the content has none. */
+/* Returns the station that the page is about: the manager's own, or the one that a manager of all
+ * stations has chosen. Returns "" if the content has no station. */
 const char *admin_station(const struct turn *turn);
-/* "All stations" for "", and the id of one that the content has lost. */
+/* Returns the station's name, "All stations" for "", or the id of a station that is no longer in
+ * the content. */
 const char *admin_station_name(const struct turn *turn, const char *id);
-/* A path after COUNTER_ROOT. It names the station if the manager can choose one. */
+/* Returns a path after COUNTER_ROOT, with the station added if the manager can choose one. */
 const char *admin_link(const struct turn *turn, const char *path, const char *station);
-/* The path of the page on which the account's work is reviewed and handed over. `step` follows the
- * account's id. */
+/* Returns the path of the page on which a staff account's work is reviewed and handed over. `step`
+ * is appended after the account's id. */
 const char *admin_review_link(const struct turn *turn, const struct member *account,
                               const char *step);
 
-/* Each of these returns false after it has made a refusal the answer. */
+/* Each admin_require_ function checks a condition. If it fails, the function sets an error response
+ * and returns false. */
 bool admin_require_manager(struct turn *turn);
-/* A stolen phone must not be able to give itself another way in, so a login on a linked phone
- * makes no badges, roles or enrolment codes. */
+/* Requires a login made with a badge. A login on a linked phone may not make badges, roles or
+ * enrolment codes, so that a stolen phone cannot give itself another way in. */
 bool admin_require_badge_login(struct turn *turn);
 /* Finds the account whose id is turn->rest, if this manager administers it. */
 bool admin_require_account(struct turn *turn, struct member *out);
 /* Finds the kiosk whose id is turn->rest, if this manager administers it and it is not retired. */
 bool admin_require_kiosk(struct turn *turn, struct kiosk_row *out);
 
-/* The name of whoever acted, where "" is the hub's operator. */
+/* Returns the name of the staff member with this id. The id "" stands for the hub's system
+ * administrator. */
 const char *admin_name_member(const struct turn *turn, const char *id);
 
 /* ---- parts.c: HTML ---- */
 
-/* Begins a short page with a way back. The heading may name a colleague. */
+/* Begins a short administration page with a link back. The heading may name a colleague. */
 void admin_begin_page(struct turn *turn, struct html *html, const char *heading,
                       const char *station, const char *classes);
-/* Says what the address's `done` or `why` names. */
+/* Writes the success or failure message that the URL's `done` or `why` parameter selects. */
 void admin_put_outcome(const struct turn *turn, struct html *html);
-/* Each `path` follows COUNTER_ROOT, and may have a query. */
+/* These return a link, or a link styled as a button. `path` is the part after COUNTER_ROOT, and may
+ * have a query. */
 struct markup admin_markup_link(struct html *html, const char *path, enum msg label);
 struct markup admin_markup_button(struct html *html, const char *classes, const char *path,
                                   enum msg label);
@@ -55,12 +59,12 @@ void admin_put_former(struct html *html, enum msg title, struct markup rows);
 void admin_end_card(struct html *html, const char *note);
 /* Begins a card that is a form to the page's own address. */
 void admin_begin_form(const struct turn *turn, struct html *html);
-/* Ends it with its button and a way back. */
+/* Ends the form of admin_begin_form with its submit button and a link back. */
 void admin_end_form(const struct turn *turn, struct html *html, const char *button,
                     const char *station);
-/* A hidden field "turn", which is new on every copy of the page. */
+/* Writes the hidden nonce field "turn", which is new on every copy of the page. */
 void admin_put_nonce(const struct turn *turn, struct html *html);
-/* The required field "name", or an optional one if it has a placeholder. `error` may be NULL. */
+/* A form's text field "name". It is required unless it has a placeholder. `error` may be NULL. */
 struct name_field {
     enum msg label, hint;
     const char *value, *placeholder, *error;
@@ -69,40 +73,45 @@ void admin_put_name_field(struct html *html, const struct name_field *field);
 /* The form's field "name" as one line without spaces at its ends, in the arena. */
 char *admin_take_typed_name(const struct turn *turn, const char *form);
 void admin_put_point(struct html *html, const char *icon, const char *text);
-/* For a manager of all stations: a <select name="station">. */
+/* Writes a <select name="station"> for a manager of all stations. */
 void admin_put_stations(const struct turn *turn, struct html *html, const char *chosen);
 
 /* ---- account_job.c ---- */
 
-/* A digest of what a form relies on, so that a form that is sent again or from an old tab changes
- * nothing. `account` NULL: there is none. */
+/* Computes a digest of the account data that a form relies on, so that a resent form or one from an
+ * old tab changes nothing. `account` is NULL if there is none yet. */
 void admin_make_version(const struct env *env, enum account_action action,
                         const struct member *account, char out[ADMIN_VERSION_SIZE]);
 void admin_put_version(const struct turn *turn, struct html *html, enum account_action action,
                        const struct member *account);
-/* Makes the job. If it is refused, the browser returns to the form's page. */
+/* Starts the job that changes an account. If it is refused, the browser returns to the form's
+ * page. */
 enum counter_next admin_start_account_job(struct turn *turn, enum account_action action,
                                           const struct member *wanted);
-/* Makes the job that checks the manager's new badge and PIN, and then renews their account. */
+/* Starts the job that checks the new badge and PIN that the manager has typed in, and then stores
+ * them in the manager's own account. */
 enum counter_next admin_start_proof_job(struct turn *turn);
 
 /* ---- parts.c: jobs ---- */
 
-/* `onward` is the page after the job has succeeded. */
+/* Sets up the request's job with these steps. `onward` is the page to show after the job has
+ * succeeded. */
 void admin_prepare_job(struct turn *turn, const struct job_steps *steps, const char *onward);
-/* After admin_prepare_job, for a form without secrets: if the job fails, the form's page finds the
- * fields with admin_find_kept_form. */
+/* Saves the posted fields, so that the form's page can refill them with admin_find_kept_form if the
+ * job fails. Call it after admin_prepare_job, and only for a form without secrets. */
 void admin_keep_form(struct turn *turn);
-/* NULL: the address names no such form. */
+/* Returns the fields that admin_keep_form has saved, or NULL if the address refers to none. */
 const char *admin_find_kept_form(const struct turn *turn);
-/* Redirects to `onward`, or back to the form with the reason. Returns whether it has succeeded. */
+/* Sets the response to a finished job: a redirect to `job->onward` on success, or else back to the
+ * form with the reason. Returns whether the job succeeded. */
 bool admin_answer_job(const struct counter_job *job, bool is_stored, struct arena *arena,
                       struct counter_answer *answer);
 
 /* ---- kiosk_card.c and channel_card.c: parts of the overview ---- */
 
 struct kiosk_health;
-/* The kiosk's state in a word, and its troubles and facts. */
+/* admin_markup_kiosk_state returns the kiosk's state in one word. admin_put_kiosk_facts writes its
+ * problems and details. */
 struct markup admin_markup_kiosk_state(struct html *html, const struct kiosk_health *kiosk);
 void admin_put_kiosk_facts(struct html *html, const struct kiosk_health *kiosk);
 void admin_put_kiosks(const struct turn *turn, struct html *html, const char *station,
@@ -112,7 +121,8 @@ void admin_put_channels(const struct turn *turn, struct html *html, const char *
 /* ---- wardens.c ---- */
 
 void admin_put_wardens(const struct turn *turn, struct html *html, const char *station);
-/* In place of a new badge, a warden gets a code that links her phone, and her PIN. */
+/* For a warden (building rep), who gets no badge, shows the new PIN and a code that links the
+ * warden's phone to the account. */
 void admin_put_warden_link(struct turn *turn, struct html *html, const struct member *account,
                            const struct new_badge *badge);
 
@@ -120,10 +130,11 @@ void admin_put_warden_link(struct turn *turn, struct html *html, const struct me
 
 /* A form with one button that gives the kiosk this command. */
 void admin_put_command_button(struct html *html, const char *kiosk, enum remote_kind kind);
-/* REMOTE_PAUSE or REMOTE_RESUME, whichever would change what the kiosk is or is about to be. */
+/* Returns REMOTE_PAUSE or REMOTE_RESUME, whichever would change the kiosk's current or pending
+ * state. */
 enum remote_kind admin_choose_pause_command(struct store *store, const struct kiosk_health *kiosk);
 struct markup admin_markup_command_state(struct html *html, const struct remote_command *command);
-/* The <img> of a command whose screenshot is kept. */
+/* Returns the <img> of the stored screenshot that a kiosk took for this remote command. */
 struct markup admin_markup_screenshot(struct html *html, const struct remote_command *command);
 
 #endif

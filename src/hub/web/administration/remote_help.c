@@ -1,4 +1,4 @@
-/* 远程协助: the page of one kiosk, with its commands, its screenshot and its log. */
+/* 远程协助 (remote help): the page of one kiosk, with its commands, its screenshot and its log. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -64,7 +64,7 @@ static void put_commands(const struct turn *turn, struct html *html, const char 
     html_card_end(html);
 }
 
-/* The card's header has the time of the result. */
+/* Begins the card for a command's result, with the result's time in its header. */
 static void begin_result(struct html *html, struct web_card card, instant at)
 {
     card.beside = html_format(html, "<small class=\"end\">%s</small>", markup_time(html, at));

@@ -37,7 +37,8 @@ void steward_offer_put(struct html *html, const struct member *account)
     }
 }
 
-/* The phone number and hours of a predecessor go with her name. */
+/* Sets the community worker's name on the area (grid) in the content draft. A predecessor's phone
+ * number and hours are removed along with the old name. */
 static bool name_steward(const struct editor_place *place, const struct grid *grid,
                          const char *name)
 {
@@ -74,7 +75,8 @@ enum counter_next steward_offer_take(struct turn *turn)
             return place_go_on(&place, true);
         }
     }
-    /* The offer is out of date, so the member is shown the grids as they are. */
+    /* The offer to publish the name no longer applies, so redirect to the editor's list of areas
+     * (grids). */
     place.kind = CONTENT_GRID;
     return turn_go(turn, place_link(&place, EDITOR_LIST, ""));
 }

@@ -7,9 +7,11 @@
 
 #define STEWARD_OFFER "/admin/steward"
 
-/* Writes an offer for each of the account's grids for which residents see only the station. */
+/* Writes an offer to publish the officer's name for each of the account's grids where residents see
+ * only the station's name. */
 void steward_offer_put(struct html *html, const struct member *account);
-/* Puts the name into the manager's draft, and leads to the review. */
+/* Handles the accepted offer: puts the community worker's name into the manager's content draft,
+ * and redirects to the draft's review page. */
 turn_handler steward_offer_take;
 
 #endif

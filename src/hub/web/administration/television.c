@@ -32,8 +32,8 @@ static bool is_own_machine(const char *host)
     return str_starts(host, "127.") || str_equal(host, "localhost") || str_equal(host, "[::1]");
 }
 
-/* A port on all of the machine's addresses is named by the one that kiosks use, or else by the one
- * at which the manager has opened this page. */
+/* Returns the host name for the television's URL. If the port listens on all interfaces, that is
+ * the host that kiosks use, or else the one at which the manager has opened this page. */
 static const char *find_host(const struct turn *turn)
 {
     const char *host = cut_host(turn->arena, turn->counter->television->url);
@@ -117,7 +117,7 @@ enum counter_next admin_show_television(struct turn *turn)
 
 /* ---- the form ---- */
 
-/* The station is in job->origin. */
+/* Issues the television URL of the station whose id is in job->origin. */
 static void store_issue(struct counter_job *job, struct store *store)
 {
     job->status = television_set(store, &job->admin.by, job->origin, true, &job->admin.refusal);

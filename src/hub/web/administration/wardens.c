@@ -1,5 +1,5 @@
-/* Building heads and volunteers: their card, their building and elders, and linking their phones.
- */
+/* The pages for wardens (building heads and volunteers): the card that lists them, their building
+ * and elders, and linking their phones. */
 #include <string.h>
 
 #include "base/str.h"
@@ -132,7 +132,7 @@ static bool require_warden(struct turn *turn, struct member *out)
     return true;
 }
 
-/* `place` is ESTATE/NUMBER. */
+/* Writes the list for choosing a building. `place` is the chosen one, as ESTATE/NUMBER. */
 static void put_buildings(const struct turn *turn, struct html *html, const char *station,
                           const char *place)
 {
@@ -158,7 +158,8 @@ static void put_buildings(const struct turn *turn, struct html *html, const char
     html_notice(html, "warn", has_any ? nullptr : html_say(html, MSG_CARE_NO_ESTATE_DO));
 }
 
-/* It offers the estate's open care files, and the warden's present elders wherever they live. */
+/* Writes checkboxes for the estate's elders with open care files, and for the warden's current
+ * elders wherever they live. */
 static void put_elders(struct turn *turn, struct html *html, const struct member *account,
                        const struct warden_charge *charge, const char *estate)
 {
@@ -189,7 +190,8 @@ static void put_elders(struct turn *turn, struct html *html, const struct member
     }
 }
 
-/* A warden without a building first gets one, so that the page knows whose names to offer. */
+/* Shows a warden's page. A warden without a building must be given one first, so that the page
+ * knows which elders to offer. */
 enum counter_next admin_show_warden(struct turn *turn)
 {
     struct html html;

@@ -8,8 +8,9 @@
 #define ALARM_CHAIN_ROOT "/alarm_chain"
 
 turn_handler alarm_chain_show, alarm_chain_take_form;
-/* For a start page: a running drill for everybody, and a broken link for a manager.
- * Returns the broken link that a banner names, as STATION/LINK, or "". */
+/* Writes the start page's banners: for all staff a running alarm drill, and for a manager a failed
+ * check that would keep an alarm from reaching a person. Returns that check as "STATION/LINK",
+ * where LINK names the broken link of the alarm chain, or "". */
 const char *alarm_chain_put_banners(const struct turn *turn, struct html *html);
 
 #endif

@@ -1,4 +1,5 @@
-/* A drill is no op, so the hub's pulse brings no news of it. A page that shows one asks by itself. */
+/* A drill makes no op, so the hub's live updates do not report it. A page that shows a drill
+ * therefore polls by itself. */
 "use strict";
 
 setInterval(() => {

@@ -1,4 +1,4 @@
-/* The drill's cards, and the forms that start, take and call off a drill. */
+/* The cards of an alarm drill, and the forms that start, answer and cancel one. */
 #include <string.h>
 
 #include "base/str.h"
@@ -16,7 +16,8 @@ constexpr int USUAL_TIME_S = 22 * HOUR_S + 30 * MINUTE_S;
 
 /* ---- showing ---- */
 
-/* A drill says most when people are asleep, but some limits leave it no call after 22:00. */
+/* Returns the suggested time for an alarm drill: 22:30, because a drill tells most when people are
+ * asleep. It is an hour earlier if a limit would block calls after 22:00. */
 static const char *suggest_time(const struct chain_question *question)
 {
     instant at = instant_of_day(day_of_instant(question->now), USUAL_TIME_S);
@@ -141,7 +142,8 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
         why != nullptr ? counter_add_query(arena, link, arena_printf(arena, "why=%s", why)) : link);
 }
 
-/* Returns the next moment at which the clock shows this time, or -1 if the text is no time. */
+/* Returns the next instant at which the clock shows the time of day in `text`, or -1 if `text` is
+ * not a valid time. */
 static instant parse_time(const struct turn *turn, const char *text, instant now)
 {
     int32_t second = 0;

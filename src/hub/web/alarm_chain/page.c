@@ -1,4 +1,5 @@
-/* The answer, the links, and tonight's ladder. */
+/* The alarm readiness page. It shows whether an alarm would reach a person, each condition (link of
+ * the chain) on which that depends, and whom an alarm would call tonight, in order. */
 #include "base/str.h"
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/intake.h"
@@ -32,7 +33,8 @@ static const char *add_ref(struct arena *arena, const char *list, const char *on
     return ref[0] != '\0' ? arena_printf(arena, "%s%s/%s", list, one, ref) : list;
 }
 
-/* NULL: this member cannot mend it. */
+/* Returns the URL of the page on which this failed alarm readiness check is fixed, or NULL if this
+ * staff member cannot fix it. */
 static const char *find_remedy(const struct turn *turn, const struct chain_link *link,
                                const char *station)
 {
@@ -232,7 +234,8 @@ const char *alarm_chain_put_banners(const struct turn *turn, struct html *html)
     struct chain_question question;
     struct channel *channels = nullptr;
     struct drill drill;
-    /* The start page has a warning of its own for a station without channels. */
+    /* Write no banner for a station without notification channels, because the start page has its
+     * own warning for that. */
     if (!chain_page_ask(turn, &question) ||
         channel_list(turn->store, question.station, turn->arena, &channels) == 0) {
         return "";

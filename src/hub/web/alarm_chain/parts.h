@@ -6,17 +6,19 @@
 #include "features/alarm_chain/drill.h"
 #include "hub/web/alarm_chain/alarm_chain.h"
 
-/* It is about the member's own station, or the chosen one. False: the content has no such station.
- */
+/* Fills `out` with the input for checking the alarm readiness of the staff member's own station, or
+ * of the chosen one. Returns false if the content has no such station. */
 bool chain_page_ask(const struct turn *turn, struct chain_question *out);
-/* A path after COUNTER_ROOT as an address, which names the station if the member can choose one. */
+/* Returns the URL for `path`, the part after COUNTER_ROOT. The URL names the station if the staff
+ * member can choose one. */
 const char *chain_page_address(const struct turn *turn, const char *path, const char *station);
 
-/* drill_card.c */
+/* drill_card.c: these write the card of the alarm drill, and the list of past drills. */
 void chain_page_put_drill(const struct turn *turn, struct html *html,
                           const struct chain_question *question);
 void chain_page_put_drill_log(struct html *html, const char *station);
-/* A form with one button, whose `move` is "take" or "off". */
+/* Writes a form with one button for an alarm drill. `move` is "take" to answer the drill, or "off"
+ * to cancel it. */
 void chain_page_put_drill_button(struct html *html, const struct drill *drill, const char *move,
                                  struct web_button button);
 

@@ -1,5 +1,5 @@
-/* The copy that a person gets. It holds its photos and recordings itself, so the file needs no hub.
- */
+/* Writes the copy of personal data that a person can ask for. The file embeds its photos and
+ * recordings, so it can be opened without the hub. */
 #include "features/data_rights/copy.h"
 
 #include "core/i18n/msg/privacy.h"

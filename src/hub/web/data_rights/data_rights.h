@@ -5,8 +5,9 @@
 
 #include "hub/web/counter_private.h"
 
-/* turn->rest is a resident's id. Without one, `q` in the address or the form has the encrypted
- * phone number, ticket number or name. */
+/* These show the page and handle its form. turn->rest is a resident's id. If it is empty, the
+ * parameter `q` in the URL or the form has the encrypted phone number, ticket number or name to
+ * search for. */
 turn_handler rights_show, rights_take;
 
 #endif

@@ -1,4 +1,5 @@
-/* Finds the person whom an address or a form is about, and takes the form. */
+/* Finds the person whom a request to the data rights page is about, and handles the posted form
+ * that copies or erases the person's records. */
 #include <string.h>
 
 #include "base/str.h"
@@ -22,7 +23,8 @@ constexpr int NOT_FOUND = 404;
 constexpr int UNAVAILABLE = 503;
 constexpr int WORD_SIZE = 16;
 
-/* False: the answer is a refusal. */
+/* Finds the person and the records that the page is about. If that fails or is not allowed, sets an
+ * error response and returns false. */
 static bool open_page(struct turn *turn, const char *encrypted, struct rights_page *page)
 {
     struct person person;
@@ -49,7 +51,8 @@ static bool open_page(struct turn *turn, const char *encrypted, struct rights_pa
     } else {
         page->typed = nullptr;
     }
-    /* A page that refreshes itself needs only its frame, and the search takes long. */
+    /* Skip the slow search for records if there is no search term, or if the page is only
+     * refreshing itself, which needs just its frame. */
     if (page->typed == nullptr || (turn->request->is_by_itself && turn->request->form == nullptr)) {
         page->typed = nullptr;
         return true;
@@ -78,7 +81,8 @@ static void record_copy(struct counter_job *job, struct store *store)
     job->status = rights_record_readings(store, &job->said);
 }
 
-/* job->heard is the copy, and job->form says whether it is a file. */
+/* Sends the copy of the person's data, which is the HTML in job->heard. It is sent as a download if
+ * job->form is not 0. */
 static void send_copy(struct counter_job *job, bool is_stored, struct arena *arena,
                       struct counter_answer *answer)
 {
@@ -103,7 +107,7 @@ static enum counter_next begin_copy(struct rights_page *page, bool is_file)
 
 /* ---- the erasure ---- */
 
-/* job->heard becomes the query of the next page. */
+/* Erases the chosen records, and writes the URL query for the result page into job->heard. */
 static void erase(struct counter_job *job, struct store *store)
 {
     struct rights_erased erased;
@@ -125,8 +129,9 @@ static void tell_erased(struct counter_job *job, bool is_stored, struct arena *a
     counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s", link));
 }
 
-/* job->personal is the link to this page, and job->draft the one that follows the erasure. Once the
- * register has lost the resident, only the phone number leads to the records that were left. */
+/* Prepares the erasure job. job->personal gets the link to this page, and job->draft the link to
+ * follow afterwards. If the resident's own entry is erased, that second link searches by phone
+ * number, which is the only way left to find the remaining records. */
 static enum counter_next begin_erasure(struct rights_page *page)
 {
     static const struct job_steps steps = {.change = erase, .finish = tell_erased};
@@ -164,7 +169,7 @@ static size_t count_ticks(const char *form)
     return n;
 }
 
-/* False: the form does not say what becomes of one of the record's devices. */
+/* Reads the choice for each of the record's devices. Returns false if the form lacks one. */
 static bool take_devices(const struct rights_page *page, struct rights_record *record)
 {
     for (size_t i = 0; i < record->devices_len; i++) {
@@ -179,7 +184,8 @@ static bool take_devices(const struct rights_page *page, struct rights_record *r
     return true;
 }
 
-/* Chooses the ticked records. Returns why the form cannot be carried out, or NULL. */
+/* Marks the records whose checkboxes are ticked as chosen. Returns a keyword for why the form
+ * cannot be carried out, or NULL. */
 static const char *take_ticks(struct rights_page *page, bool is_erasure)
 {
     const char *form = page->turn->request->form;

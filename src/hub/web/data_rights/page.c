@@ -109,7 +109,8 @@ static void put_group(struct rights_page *page, struct html *html, enum group gr
     html_write(html, "</ul>");
 }
 
-/* Whoever looks at the screen sees the same whether there are any or not. */
+/* Writes the confidential records in a collapsed card. It looks the same whether or not there are
+ * any, so a bystander learns nothing. */
 static void put_secrets(struct rights_page *page, struct html *html)
 {
     bool has_any = count_group(page, GROUP_SECRET) > 0;
@@ -160,7 +161,7 @@ static void put_device_choice(struct rights_page *page, struct html *html,
                keeps ? device->if_kept : html_say(html, MSG_RIGHTS_DEVICE_DETACH_LINE));
 }
 
-/* Neither choice is made in advance. */
+/* Asks whether to keep or detach each of the resident's devices. Neither choice is preselected. */
 static void put_devices(struct rights_page *page, struct html *html)
 {
     const struct rights_record *resident = page->found.records;
@@ -181,7 +182,8 @@ static void put_devices(struct rights_page *page, struct html *html)
     html_card_end(html);
 }
 
-/* The erasure lists the devices' ids in the query, with dots between them. */
+/* Writes a warning for each device that the erasure has detached. Their ids are in the query
+ * `detached`, separated by dots. */
 static void put_detached(struct rights_page *page, struct html *html)
 {
     for (const char *at = turn_query(page->turn, "detached"); at != nullptr && *at != '\0';) {
@@ -192,7 +194,7 @@ static void put_detached(struct rights_page *page, struct html *html)
     }
 }
 
-/* ---- around them ---- */
+/* ---- the rest of the page ---- */
 
 static void put_residents(struct rights_page *page, struct html *html, bool is_as_contact)
 {
@@ -234,7 +236,8 @@ static struct markup format_deed(struct html *html, enum msg label, const char *
                                                    .name = "do", .value = deed});
 }
 
-/* The copy's button comes first, so the Enter key never erases. */
+/* Writes the buttons for copying and erasing. The copy button comes first, so that the Enter key
+ * never erases. */
 static void put_deeds(struct rights_page *page, struct html *html)
 {
     html_card_begin(html, (struct web_card){html_say(html, MSG_RIGHTS_COPY), .id = "copy"});
@@ -266,7 +269,8 @@ static void put_search(struct html *html)
     html_submit(html, html_say(html, MSG_FIND_DO), "");
 }
 
-/* The records that an erasure has left are there on purpose, so none of them is ticked. */
+/* Writes the result of the last action. Records that remain after an erasure were kept on purpose,
+ * so none of them is ticked. */
 static void put_outcome(struct rights_page *page, struct html *html, const char *why)
 {
     const char *done = turn_query(page->turn, "done"), *unended = turn_query(page->turn, "unended");
@@ -287,7 +291,8 @@ static void put_outcome(struct rights_page *page, struct html *html, const char 
     }
 }
 
-/* The log would link a confidential ticket to the person for good, so it gets none. */
+/* Prepares the access log's entry for this page. Confidential tickets are left out, because the log
+ * would link them to the person permanently. */
 static void describe_reading(const struct rights_page *page)
 {
     struct access_shown shown = {.n = 0};

@@ -9,15 +9,16 @@ struct rights_page {
     struct turn *turn;
     struct ledger_call call;
     struct rights_subject subject;
-    const char *path;      /* after COUNTER_ROOT */
-    const char *encrypted; /* `q`, or "" */
-    const char *typed;     /* NULL: nobody is asked for yet */
+    const char *path;      /* the page's path after COUNTER_ROOT */
+    const char *encrypted; /* the encrypted search term from the parameter `q`, or "" */
+    const char *typed;     /* the search term as typed, or NULL if there is none yet */
     struct rights_found found;
 };
 
-/* The name of a record's tick in the form. Its value is the record's fate. */
+/* Returns the field name of a record's checkbox in the form. The checkbox's value says what erasing
+ * would do to the record. */
 const char *rights_name_tick(const struct rights_page *page, const struct rights_record *record);
-/* `why` is the last word of a message `rights_why.`, or NULL. */
+/* Writes the page. `why` is NULL, or selects the error message `rights_why.WHY`. */
 enum counter_next rights_put_page(struct rights_page *page, const char *why);
 /* Returns the whole copy of the chosen records, as a staff page or as a file of its own. */
 const char *rights_make_copy(struct rights_page *page, bool is_file);

@@ -15,7 +15,9 @@ bool identity_take_cookie(const char *cookies, const char *name, char out[COOKIE
     for (const char *at = cookies; at != nullptr && *at != '\0'; at += strspn(at, "; ")) {
         size_t whole = strcspn(at, ";");
         if (strncmp(at, name, len) == 0 && at[len] == '=' &&
-            whole == len + COOKIE_SIZE) { /* the sign, and the value without its NUL */
+            /* Check the cookie's length. COOKIE_SIZE counts a NUL after the value, which here
+             * stands for the "=" before it. */
+            whole == len + COOKIE_SIZE) {
             memcpy(out, at + len + 1, COOKIE_SIZE - 1);
             out[COOKIE_SIZE - 1] = '\0';
             if (session_cookie_is_good(out)) {
@@ -121,10 +123,11 @@ bool counter_find_colleague(struct counter *counter, struct store *store,
            str_copy(out, CONTENT_ID_SIZE, member.id);
 }
 
-/* ---- in its turn ---- */
+/* ---- while a request is handled ---- */
 
-/* A link from another site, such as WeChat's warning page, is followed without the login's cookie.
- * The sign-in form then has the token of a guest's cookie, but is sent with both cookies. */
+/* Returns whether this is a posted sign-in form whose CSRF token belongs to the guest (signed-out)
+ * cookie. A link from another site, such as WeChat's warning page, is followed without the login
+ * cookie, so its form gets a guest's token but is then posted with both cookies. */
 static bool is_guests_form(struct turn *turn)
 {
     const struct counter_request *request = turn->request;
@@ -138,7 +141,7 @@ static bool is_guests_form(struct turn *turn)
     return form_take(request->form, "token", token, sizeof token) && str_equal(token, expected);
 }
 
-/* Why the turn's login must end, or WHY_NOTHING. It also reads the member. */
+/* Returns why this request's login must end, or WHY_NOTHING. It also loads turn->member. */
 static enum sign_in_why check_login(struct turn *turn)
 {
     const struct session *session = turn->session;
@@ -177,7 +180,8 @@ void identity_find(struct turn *turn)
         turn->why = WHY_NOTHING;
     }
     if (turn->found == SESSION_IN && turn->why != WHY_NOTHING) {
-        if (store_failures(turn->store) == failures) { /* A failed read revokes nothing. */
+        /* Revoke the login only if the database was read without failure. */
+        if (store_failures(turn->store) == failures) {
             session_revoke(sessions, turn->session, (int)turn->why);
         }
         turn->session = nullptr;

@@ -1,4 +1,5 @@
-/* The limits of one request: what its address may be, and how much memory its page may take. */
+/* Limits on one staff page request: which URLs are acceptable, and how much memory its page may
+ * take. */
 #include <string.h>
 
 #include "base/utf8.h"
@@ -24,7 +25,8 @@ static int judge_part(const char *part)
     return 0;
 }
 
-/* The status to refuse it with, or 0. */
+/* Returns the HTTP status with which to refuse the request's path or query, or 0 if they are
+ * acceptable. */
 static int judge_address(const struct counter_request *request)
 {
     int refusal =
@@ -35,7 +37,8 @@ static int judge_address(const struct counter_request *request)
     return refusal;
 }
 
-/* Nothing may be shown or done that rests on lists which were cut short. */
+/* Refuses a page that ran out of its memory allowance. Its lists were cut short, so nothing that is
+ * based on them may be shown or done. */
 static void refuse_too_large(struct turn *turn)
 {
     LOG_WARN("refused a staff page that needs too much memory");
@@ -45,9 +48,10 @@ static void refuse_too_large(struct turn *turn)
     arena_fini(&turn->job->paper_arena);
     counter_job_wipe(turn->job);
     if (turn->session != nullptr && turn->found == SESSION_IN) {
-        sitting_close(&turn->session->sittings, nullptr); /* the studio keeps what it has read */
+        /* Close the content editor, which would keep the incomplete data that it has read. */
+        sitting_close(&turn->session->sittings, nullptr);
     }
-    turn->query = turn->path = nullptr; /* they were in the arena */
+    turn->query = turn->path = nullptr; /* These strings were in the arena that was just freed. */
     counter_refuse(turn, TOO_LARGE, MSG_COUNTER_TOO_LARGE);
 }
 
@@ -60,7 +64,9 @@ enum counter_next turn_run(struct turn *turn, enum counter_next (*route)(struct 
         counter_refuse(turn, refusal, MSG_COUNTER_BAD_ADDRESS);
         return COUNTER_ANSWERS;
     }
-    (void)store_catalogue(turn->store); /* the store keeps it, so it must not be cut short */
+    /* Load the catalogue before the memory limit applies, because the store caches it and it must
+     * be complete. */
+    (void)store_catalogue(turn->store);
     arena_budget_begin(&budget, most != 0 ? most : ARENA_BUDGET_USUAL);
     enum counter_next next = route(turn);
     arena_budget_end();

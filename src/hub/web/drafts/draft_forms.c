@@ -12,13 +12,14 @@
 #define PERMIT_PURPOSE "yizhan draft permit 1|"
 #define TITLE_BREAK "||"
 
-/* A permit is its signature and these texts, with a | before each. Only the title can contain one.
- */
+/* A draft's permit (draft_forms.h) consists of its signature and these texts, each preceded by a |.
+ * Only the title, which is last, can itself contain a |. */
 enum { PERMIT_MADE_AT, PERMIT_MEMBER, PERMIT_KEY, PERMIT_LINK, PERMIT_TITLE, PERMIT_TEXTS };
 constexpr int PERMIT_SIZE = 2048;
 constexpr int SIGNATURE_LEN = 2 * SIGNATURE_SIZE;
 
-/* The fields that a draft keeps. A draft is only listed once it has some text. */
+/* The form fields that a draft saves. A draft appears in the list of unfinished forms only once one
+ * of the `is_text` fields is filled in. */
 static const struct kept_field {
     const char *name;
     bool is_text;
@@ -26,7 +27,8 @@ static const struct kept_field {
                    {"zh", true},   {"en", true},    {"why", false},    {"to", false},
                    {"day", false}, {"time", false}, {"number", false}, {"input", false}};
 enum { KEPT_FIELDS = sizeof kept_fields / sizeof kept_fields[0] };
-/* So is every field whose name begins with this. Forms that the content defines use it. */
+/* A draft also keeps every field whose name begins with this prefix, which the forms defined by the
+ * content use. */
 #define KEPT_PREFIX "f."
 
 static instant now_of(const struct draft_author *author)
@@ -70,7 +72,8 @@ static const char *pack_title(struct arena *arena, struct text title)
                                                text_in(title, LANG_ZH), text_in(title, LANG_EN));
 }
 
-/* A draft from before an upgrade has only one language. */
+/* Returns the packed title in the page's language. A draft saved by an older release has only one
+ * language. */
 static const char *unpack_title(const struct html *html, const char *packed)
 {
     const char *at = strstr(packed, TITLE_BREAK);
@@ -109,7 +112,8 @@ const char *draft_permit(const struct draft_author *author, const struct web_dra
     return arena_printf(author->arena, "%s|%s", hex, text + strlen(PERMIT_PURPOSE));
 }
 
-/* The script restores lists and choices from data-fields. */
+/* Writes the hidden field with the signed permit to save this draft. Its data-fields attribute has
+ * the saved values, from which the script restores select lists and radio buttons. */
 void draft_put_permit(struct html *html, const struct web_draft *draft)
 {
     html_write(html, "<input type=\"hidden\" name=\"draft\" value=\"%s\"%a%a%a>",
@@ -200,7 +204,8 @@ static bool read_permit(const struct draft_author *author, const char *form,
            now_of(author) - made_at < FORM_DRAFT_KEPT_S;
 }
 
-/* NULL: the form has none of the kept fields, as when it is only a button. */
+/* Returns the posted fields that a draft keeps, or NULL if the form has none, as when it is only a
+ * button. */
 static const char *pick_fields(const char *form, struct arena *arena)
 {
     const char *fields = nullptr;

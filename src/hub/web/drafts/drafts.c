@@ -8,7 +8,7 @@
 #define LOG_MODULE "drafts"
 #include "base/log.h"
 
-/* The plain text of a draft is these texts, each with its NUL. */
+/* Before encryption, a draft consists of these texts, each followed by a NUL. */
 enum { TEXT_MEMBER, TEXT_KEY, TEXT_LINK, TEXT_TITLE, TEXT_FIELDS, TEXT_TYPED, TEXTS };
 
 static instant now_of(const struct drafts *drafts)
@@ -60,7 +60,8 @@ static struct form_draft row_of(const struct draft_change *change)
                                .saved_at = change->at};
 }
 
-/* Author and form are inside the box too, so a row that was moved or damaged is not returned. */
+/* Decrypts a stored draft. The author and the form's key are inside the ciphertext too, so a row
+ * that was moved or damaged is rejected. */
 static bool decrypt(const struct draft_author *author, struct form_draft row, struct web_draft *out)
 {
     const char *texts[TEXTS];
@@ -87,7 +88,7 @@ static bool decrypt(const struct draft_author *author, struct form_draft row, st
     return true;
 }
 
-/* The caller holds the mutex. */
+/* Returns the change of this draft that waits in memory, or NULL. The caller holds the mutex. */
 static struct draft_change *find_unstored(struct drafts *drafts, const char *member,
                                           const char *key)
 {
@@ -100,7 +101,8 @@ static struct draft_change *find_unstored(struct drafts *drafts, const char *mem
     return nullptr;
 }
 
-/* key NULL: all drafts. A change in memory is newer than the row in the database. */
+/* Collects the author's draft with this key, or all drafts if `key` is NULL. A change in memory
+ * overrides the row in the database, because it is newer. */
 static size_t gather(const struct draft_author *author, const char *key, struct web_draft **out)
 {
     struct drafts *drafts = author->drafts;

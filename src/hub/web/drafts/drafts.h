@@ -17,14 +17,15 @@
 enum {
     DRAFT_KEY_SIZE = 400,
     DRAFT_LINK_SIZE = 400,
-    DRAFTS_UNSTORED_MAX = 256, /* the oldest make room */
+    /* the most draft changes that wait in memory for the database; the oldest are dropped first */
+    DRAFTS_UNSTORED_MAX = 256,
 };
 
 /* A change of one draft, on its way to the database. */
 struct draft_change {
-    uint64_t serial; /* 0: there is no change */
+    uint64_t serial; /* 0 if there is no change */
     char member[CONTENT_ID_SIZE], key[DRAFT_KEY_SIZE];
-    struct buf box; /* empty: the draft is erased */
+    struct buf box; /* the encrypted draft; empty if the draft is erased */
     instant at;
 };
 
@@ -45,31 +46,34 @@ struct draft_author {
 };
 
 struct web_draft {
-    const char *key;  /* names the form and its subject, by ids only */
-    const char *link; /* the page that continues it, as the part after COUNTER_ROOT */
+    /* the draft's key, which names the form and the record that it is about, by ids only */
+    const char *key;
+    const char *link; /* the page on which the draft is continued, as the path after COUNTER_ROOT */
     const char
-        *title; /* in both languages, without anything personal; "": the draft is not listed */
-    const char *fields; /* of the form on that page, as a browser sends them */
-    const char *typed;  /* the answers from earlier steps, as a JSON object; "": none */
-    instant saved_at;   /* 0: there is no such draft, and the texts are empty */
+        *title; /* in both languages, without anything personal; if "", the draft is not listed */
+    const char *fields; /* the fields of that page's form, encoded as a browser sends them */
+    const char *typed;  /* the answers from earlier steps as a JSON object, or "" */
+    /* when the draft was saved; 0 if there is no such draft, and the strings are then empty */
+    instant saved_at;
 };
 
 void drafts_init(struct drafts *drafts, const struct env *env, const struct hub_keys *keys);
 void drafts_fini(struct drafts *drafts);
-/* Erases from memory what is more than a day old. */
+/* Erases the drafts in memory that are more than a day old. */
 void drafts_tidy(struct drafts *drafts);
 
 struct web_draft drafts_find(const struct draft_author *author, const char *key);
-/* All drafts of the author. */
+/* Sets *out to all of the author's saved drafts, and returns their number. */
 size_t drafts_list(const struct draft_author *author, struct web_draft **out);
-/* Replaces the draft; one without fields or answers is erased. *change must be zeroed or hold an
- * earlier change of the same draft. It goes to drafts_store and then to drafts_finish. */
+/* Replaces the draft, or erases it if it has no fields or answers. *change must be zeroed or hold
+ * an earlier change of the same draft. Pass it to drafts_store and then to drafts_finish. */
 void drafts_put(const struct draft_author *author, const struct web_draft *draft,
                 struct draft_change *change);
 
-/* Within a transaction of the writer. is_used: the form was submitted, so its draft is erased. */
+/* Writes the change to the database, within a transaction of the writer thread. `is_used` means
+ * that the form was submitted, so its draft is erased. */
 void drafts_store(struct store *store, const struct draft_change *change, bool is_used);
-/* Frees the change. is_stored: the transaction was committed. */
+/* Frees the change. `is_stored` says whether the transaction was committed. */
 void drafts_finish(struct drafts *drafts, struct draft_change *change, bool is_stored);
 
 #endif

@@ -6,7 +6,9 @@ const SAVE_AFTER_MS = 800, RETRY_AFTER_MS = 5000, CLAIM_MS = 1500;
 const KEPT_MS = 24 * 60 * 60 * 1000;
 const editable = "textarea, select, input:not([type=hidden])";
 const unsaved = new Set();
-const refused = new Set(); /* their permits have expired, so only this tab has their text */
+/* forms whose drafts the hub refused to save because the permit has expired; only this tab has
+ * their text */
+const refused = new Set();
 
 /* ---- one tab for each new record ---- */
 
@@ -26,7 +28,8 @@ function claimTab() {
     };
     navigator.locks.request(name, {ifAvailable: true}, lock => {
       if (lock) return hold();
-      /* The previous page of this very tab may not have let go yet. */
+      /* Wait briefly for the lock on the tab id, because this tab's previous page may not have
+       * released it yet. */
       const control = new AbortController();
       main.setAttribute("inert", "");
       setTimeout(() => control.abort(), CLAIM_MS);
@@ -64,7 +67,7 @@ async function saveOne(form) {
   const address = root + (form.matches("[action$='/studio'], .editor") ? "/studio.draft" : "/draft");
   const control = new AbortController();
   const timer = setTimeout(() => control.abort(), 8000);
-  /* keepalive lets it arrive after the tab has closed, but only takes small bodies. */
+  /* keepalive lets the request arrive after the tab has closed, but allows only small bodies. */
   const answer = await fetch(address, {method: "POST", body, signal: control.signal,
                                        keepalive: body.length < 30000});
   clearTimeout(timer);
@@ -79,7 +82,8 @@ function saveLater(ms) {
   saveTimer = saveTimer || setTimeout(saveDrafts, ms);
 }
 
-/* One request at a time, so that an older text cannot overtake a newer one. */
+/* Saves all unsaved forms, one request at a time, so that an older text cannot overtake a newer
+ * one. */
 function saveDrafts() {
   clearTimeout(saveTimer);
   saveTimer = 0;
@@ -97,7 +101,7 @@ async function settleDrafts(form) {
   if (permitOf(form) && !unsaved.has(form) && !refused.has(form)) tabStorage.removeItem(copyName(form));
 }
 
-/* Somebody who writes their own words does not mean a ready sentence. */
+/* Selects "own words" instead of a ready-made sentence when the user types a note. */
 function chooseOwn(field) {
   const choice = field.name === "note" && field.form.querySelector("[name=why][value='0']");
   if (choice) choice.checked = true;
@@ -116,7 +120,8 @@ function fill(form, fields, selector) {
   }
 }
 
-/* Copies are for their author only, and for a day. */
+/* Delete the tab's local copies of drafts that are older than a day or belong to another staff
+ * member. */
 for (const name of tabStorage.keys()) {
   const isOld = name.includes("-draft-") && Date.now() - JSON.parse(tabStorage.getItem(name)).at > KEPT_MS;
   if (isOld || (name.startsWith("yizhan-") && member && !name.startsWith(own))) {
@@ -132,7 +137,8 @@ for (const form of [...document.forms].filter(one => permitOf(one) && one.queryS
     unsaved.add(form);
     saveLater(0);
   }
-  /* A new call has no address of its own until now; a reload must find the same draft. */
+  /* On the form for a new phone call, put its draft's link into the URL, so that a reload finds the
+   * same draft. */
   if (form.matches(".jot")) history.replaceState(null, "", root + permitOf(form).dataset.link + location.hash);
 }
 

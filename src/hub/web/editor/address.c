@@ -1,4 +1,4 @@
-/* Finds the editor's page for an address, and checks that the member may open it. */
+/* Finds the content editor's page for a URL, and checks that the staff member may open it. */
 #include <string.h>
 
 #include "base/hash.h"
@@ -60,7 +60,8 @@ static bool is_allowed(const struct editor_place *place)
     return true;
 }
 
-/* A station has one look, so each of its addresses leads to the one form. */
+/* Points `place` at the form for the station's look (its colours and logo). A station has at most
+ * one look, so every editor URL of that kind leads to the same form. */
 static void aim_at_look(struct editor_place *place)
 {
     struct turn *turn = place->turn;
@@ -104,10 +105,12 @@ void editor_open_object(struct editor_place *place)
                                              turn->lang, turn->arena, &place->entry);
 }
 
-/* Returns false if it has made a refusal the answer. */
+/* Resolves the editor URL to a station, a kind of content and an object. If that fails or is not
+ * allowed, sets an error response and returns false. */
 static bool find(struct turn *turn, struct editor_place *place)
 {
-    /* A form's draft is discarded only once its object is saved. */
+    /* Keep the form's autosaved draft for now. It is discarded only once the edited object is
+     * saved. */
     turn->job->uses_kept = false;
     if (!place_enter_station(turn, place)) {
         return false;
@@ -117,7 +120,9 @@ static bool find(struct turn *turn, struct editor_place *place)
         return false;
     }
     if (place->kind == CONTENT_NOTICE && place->page == EDITOR_LIST) {
-        place->page = EDITOR_NEW; /* The current notices are listed above the form. */
+        /* Notices have no list page. Show the form for a new notice instead, which has the current
+         * notices above it. */
+        place->page = EDITOR_NEW;
     }
     editor_open_object(place);
     if (!objects_may_edit(place->sitting->studio, place->kind) || !is_allowed(place)) {

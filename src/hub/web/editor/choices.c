@@ -1,4 +1,5 @@
-/* The choices of a key, each with the name under which staff know it. */
+/* Lists the choices for a content key in the editor, each with the name under which staff know
+ * it. */
 #include <string.h>
 
 #include "base/str.h"
@@ -72,7 +73,8 @@ static bool names_category(const struct sheet *sheet, const char *id)
     return false;
 }
 
-/* Two categories that are shown as one are one choice, unless the object names both. */
+/* Adds the categories as choices. Two categories with the same label become one choice, unless the
+ * object names both. */
 static void add_further_categories(const struct sheet *sheet, struct level level,
                                    struct choices *choices)
 {
@@ -105,8 +107,8 @@ static void add_further_categories(const struct sheet *sheet, struct level level
     }
 }
 
-/* Visitors cannot open a form for staff, or a shared one that the station has declined or has
- * replaced with its own. */
+/* Returns whether visitors can open this request form. They cannot open a staff-only form, or a
+ * shared one that the station has declined or replaced with its own. */
 static bool is_public_form(const struct sheet *sheet, const char *id)
 {
     const json_t *content = objects_content(sheet->studio);
@@ -154,7 +156,8 @@ static const char *get(const struct sheet *sheet, const json_t *values, const ch
     return values_get(values, values_path(sheet->arena, path, key));
 }
 
-/* An entry that has no name yet is known by its number. */
+/* Returns the field `key` of entry `place` in the edited list, as the entry's name. If it is empty,
+ * returns the entry's position counted from 1. */
 static const char *name_of(const struct sheet *sheet, const json_t *values, const char *list,
                            size_t place, const char *key)
 {
@@ -163,7 +166,8 @@ static const char *name_of(const struct sheet *sheet, const json_t *values, cons
                            : text_number(sheet->arena, (int64_t)place + 1);
 }
 
-/* Adds the answers to the questions that come before the path `end`. */
+/* Adds as choices the options of the edited form's questions, stopping before the question at the
+ * path `end`. */
 static void add_answers(const struct sheet *sheet, const json_t *values, const char *end,
                         struct choices *choices)
 {
@@ -221,7 +225,8 @@ static bool has_value(const struct choices *choices, const char *value)
     return false;
 }
 
-/* A time is named by answers of any form that a need or an offer comes from. */
+/* Adds as choices the answer options of every request form from which a need or an offer of help
+ * comes, so that the editor can say which answers stand for a time. */
 static void add_matched_answers(const struct sheet *sheet, struct level level,
                                 struct choices *choices)
 {
@@ -257,7 +262,8 @@ static void add_matched_answers(const struct sheet *sheet, struct level level,
     }
 }
 
-/* Adds the entries of one of the form's lists, or only those of a kind. */
+/* Adds as choices the entries of the edited object's list `list`. If `kind` is not NULL, only
+ * entries of that kind are added. */
 static void add_entries(const struct sheet *sheet, const char *list, const char *kind,
                         struct choices *choices)
 {
@@ -294,13 +300,15 @@ static void add_counted(const struct sheet *sheet, struct level level, struct ch
     static const char *const words[] = {MEASURE_LIST(WORD)};
     for (size_t i = 0; i < LEN(words); i++) {
         if (str_equal(words[i], sheet_value(sheet, level, "counts"))) {
-            /* Forms for staff only are listed with the others. */
+            /* Staff-only forms are skipped here, because they are already listed with the other
+             * forms. */
             add_objects(sheet, choices, measure_kinds((enum measure)i) & ~KIND(JOT));
         }
     }
 }
 
-/* The draft has only its own station. */
+/* Adds the other stations as choices. They come from the store's catalogue, because the draft has
+ * only its own station. */
 static void add_other_stations(const struct sheet *sheet, [[maybe_unused]] struct level level,
                                struct choices *choices)
 {
@@ -314,7 +322,8 @@ static void add_other_stations(const struct sheet *sheet, [[maybe_unused]] struc
     }
 }
 
-/* An empty list means the default, so a station that wants no neighbours names only itself. */
+/* Adds the choices for a station's neighbours. An empty list means the default neighbours, so there
+ * is also a choice for "no neighbours", which is stored as the station's own id. */
 static void add_neighbours(const struct sheet *sheet, struct level level, struct choices *choices)
 {
     add_other_stations(sheet, level, choices);
@@ -323,7 +332,7 @@ static void add_neighbours(const struct sheet *sheet, struct level level, struct
                         .label = text_get(sheet->lang, MSG_ELSEWHERE_NONE)});
 }
 
-/* The kiosk looks these texts up by their ids. */
+/* Adds the fixed ids under which the kiosk looks up a text. */
 static void add_text_uses(const struct sheet *sheet, [[maybe_unused]] struct level level,
                           struct choices *choices)
 {
@@ -334,8 +343,8 @@ static void add_text_uses(const struct sheet *sheet, [[maybe_unused]] struct lev
     }
 }
 
-/* The table of keys leaves these references to a check function, so it does not say what they may
- * name. */
+/* For each of these content keys, the function that lists its choices. The content schema validates
+ * these keys with a check function, so it does not say which objects they may name. */
 static const struct {
     const char *keys;
     void (*add)(const struct sheet *sheet, struct level level, struct choices *choices);
@@ -377,7 +386,8 @@ struct choices sheet_choices(const struct sheet *sheet, struct level level, cons
     const struct rule *one = rule->item != nullptr ? rule->item : rule;
     for (size_t i = 0; i < one->words.len; i++) {
         const char *word = one->words.list[i];
-        /* A notice that only says “closed” cancels nothing, so a new one is not offered that. */
+        /* Do not offer "closed" for a notice unless it already has that value, because such a
+         * notice cancels no bookings. */
         if (sheet->kind == CONTENT_NOTICE && str_equal(word, "closed") &&
             !str_equal(json_word(level.seen, rule->key), word) &&
             !str_equal(sheet_value(sheet, level, rule->key), word)) {

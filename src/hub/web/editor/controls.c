@@ -1,4 +1,5 @@
-/* Writes the field of one key: its label, its control, its hint and its problem. */
+/* Writes the content editor's form field for one key of an object: its label, its control, its hint
+ * and its error. */
 #include <string.h>
 
 #include "base/str.h"
@@ -16,7 +17,8 @@
 #include "hub/web/pictures/field.h"
 #include "hub/web/shell/html.h"
 
-/* A longer string gets a text area, and more words than CHIPS_MOST get a list. */
+/* A string that may be longer than LINE_MOST gets a text area, and more than CHIPS_MOST choices get
+ * a drop-down list. */
 constexpr int LINE_MOST = 200;
 constexpr int CHIPS_MOST = 8;
 
@@ -130,7 +132,8 @@ static struct web_field make_field(const struct box *box)
                               .more = describe(box)};
 }
 
-/* A field has no maxlength, because a browser would silently cut what is pasted. */
+/* Writes a text input or text area. It has no maxlength, because a browser would silently cut
+ * pasted text. */
 static void put_typed(const struct box *box, struct attributes more)
 {
     const struct rule *rule = box->rule;
@@ -147,7 +150,8 @@ static void put_typed(const struct box *box, struct attributes more)
     (has_lines ? html_textarea : html_input)(box->html, field);
 }
 
-/* Names the empty choice of a list, if possible by what happens when it is chosen. */
+/* Returns the label of a drop-down list's empty choice, which if possible says what happens when it
+ * is chosen. */
 static const char *say_empty(const struct box *box)
 {
     enum lang lang = box->html->lang;
@@ -178,7 +182,8 @@ static void put_options(const struct box *box, struct choices choices, const cha
                        html_say_word(html, "file_kind", choice->group));
             group = choice->group;
         }
-        /* Objects of two kinds may have the same id. */
+        /* Objects of two kinds may have the same id. After a first match, a further option with
+         * that id is selected only if its group is the kind of object that `target` names. */
         bool is_chosen = str_equal(choice->value, value) &&
                          (!is_found || (group != nullptr && str_equal(group, target)));
         is_found = is_found || is_chosen;
@@ -198,7 +203,7 @@ static void put_select(const struct box *box, struct choices choices)
     html_select_end(box->html, &field);
 }
 
-/* There is one list for each value, and an empty one for a further value. */
+/* Writes one drop-down list for each chosen value, and an empty one for adding another. */
 static void put_selects(const struct box *box, struct choices choices)
 {
     const json_t *values = box->sheet->values;
@@ -313,9 +318,11 @@ static void put_choice(const struct box *box)
 {
     struct choices choices = sheet_choices(box->sheet, box->level, box->rule);
     enum control control = sheet_control(box->rule);
-    /* The entries of a list have less room. */
+    /* A field inside a list entry, recognised by the index in its path, has less room on the
+     * page. */
     bool is_in_list = strpbrk(box->level.path, "0123456789") != nullptr;
-    /* This key is optional only because released content lacks it. */
+    /* Staff must choose a value for `essential` when creating an object. The key is optional only
+     * because content from earlier releases lacks it. */
     bool is_asked =
         box->is_required || (box->sheet->is_new && str_equal(box->rule->key, "essential"));
     if (box->rule->type == VALUE_ICON) {
@@ -357,8 +364,9 @@ static const char *say_most(const struct sheet *sheet, const struct rule *rule, 
                     text_number(sheet->arena, rule_most(rule, of)));
 }
 
-/* Most fields that are in view explain themselves. Numbers, switches and dates do not, and the hint
- * of a phone number says who sees it. */
+/* Returns whether a field outside the collapsed sections shows its hint. Most such fields explain
+ * themselves, but numbers, switches and dates do not, and a phone number's hint says who sees
+ * it. */
 static bool needs_hint(struct level level, const struct rule *rule)
 {
     enum control control = sheet_control(rule);
@@ -369,7 +377,8 @@ static bool needs_hint(struct level level, const struct rule *rule)
            rule->type == VALUE_PHONE || (rule->type == VALUE_LIST && control == CONTROL_TYPED);
 }
 
-/* The first entry of a list has the hints for all of them. */
+/* Returns whether this is a list entry other than the first. Only the first entry shows the
+ * hints. */
 static bool is_later_entry(struct level level)
 {
     const char *last = strrchr(level.path, '.');
@@ -379,7 +388,8 @@ static bool is_later_entry(struct level level)
 static void choose_hint(struct box *box, const struct content_key *key, bool is_front)
 {
     struct sheet *sheet = box->sheet;
-    /* A file may lack this key, but a new question must have it (read.c). */
+    /* A content file may omit a question's privacy class, but a new question must have one
+     * (read.c). */
     if (str_equal(box->rule->key, "class") && box->level.seen == nullptr) {
         box->is_required = true;
         box->hint = text_get(sheet->lang, MSG_ANSWER_CLASS_CHOOSE);
@@ -391,7 +401,9 @@ static void choose_hint(struct box *box, const struct content_key *key, bool is_
 static const char *choose_text_note(const struct box *box, bool is_front)
 {
     if (box->is_required && box->sheet->kind == CONTENT_NOTICE) {
-        return nullptr; /* The end of a notice's long title goes into its body. */
+        /* A notice's title shows no length limit, because the end of a long title is moved into the
+         * body. */
+        return nullptr;
     }
     if (box->is_required || !is_front) {
         return say_most(box->sheet, box->rule, LANG_ZH);
@@ -476,7 +488,8 @@ static const char *choose_english_note(struct sheet *sheet, struct level level,
         return text_get(sheet->lang, MSG_EDITOR_ENGLISH_LINES);
     }
     if (sheet_has_english_beside(sheet, level, rule)) {
-        /* The other labels have no room for it. */
+        /* Only the first English field is marked "optional", because the other labels have no room
+         * for the note. */
         bool is_first =
             str_equal(sheet_path(sheet, level, rule->key), key_form_of(sheet->shape).english);
         return is_first ? text_get(sheet->lang, MSG_EDITOR_OPTIONAL) : nullptr;
@@ -488,7 +501,8 @@ void sheet_put_english(struct sheet *sheet, struct html *html, struct level leve
                        const struct rule *rule)
 {
     const char *path = sheet_path(sheet, level, rule->key);
-    /* An empty box shows what residents will read. */
+    /* The placeholder of an empty English box shows the stock translation that residents will
+     * read. */
     const char *usual = stock_answers_translate(values_get(sheet->values, path), sheet->arena);
     if (usual[0] == '\0') {
         bool is_first = str_equal(path, key_form_of(sheet->shape).english);
@@ -499,7 +513,8 @@ void sheet_put_english(struct sheet *sheet, struct html *html, struct level leve
                                               sheet_label(sheet, level, rule)),
                             .note = choose_english_note(sheet, level, rule)},
               html_attributes(html, " lang=\"en\"%a", html_attribute(html, "placeholder", usual)));
-    /* A text's problem does not say which language it is about, so the English is unfolded too. */
+    /* An error or warning does not say which language of the text it is about. Count it in
+     * `sheet->marks` for the English field too, which expands the collapsed English section. */
     if (json_object_get(sheet->values, values_path(sheet->arena, path, "en")) == nullptr) {
         return;
     }

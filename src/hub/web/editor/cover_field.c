@@ -1,4 +1,4 @@
-/* An event's form shows the cover that visitors will see. Its fold has all covers to choose from,
+/* Writes the cover picture in an event's form. Its collapsed section has all covers to choose from,
  * and the field for the event's own photo. */
 #include "base/str.h"
 #include "core/i18n/msg/content_keys.h"

@@ -1,5 +1,6 @@
-/* A fire and a danger to life are inferred where the content lacks their keys. Their boxes show
- * what is in force, and an entry that is saved unchanged gains no key. */
+/* The content editor's checkboxes for "fire" and "danger to life". If the content lacks these keys,
+ * their values are inferred. The checkboxes show the effective value, and an entry that is saved
+ * unchanged gains no key. */
 #include "base/str.h"
 #include "core/content/catalogue/inferred.h"
 #include "core/content/diff/copy.h"
@@ -11,7 +12,8 @@ static bool is_event(const struct shape *shape)
     return str_equal(shape->word, "sensor_event");
 }
 
-/* NULL: the shape has no such box. */
+/* Returns the key of the "fire" or "danger to life" checkbox for objects of this schema (shape), or
+ * NULL if they have none. */
 static const char *find_key(const struct shape *shape)
 {
     if (is_event(shape)) {

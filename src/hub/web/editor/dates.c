@@ -1,4 +1,4 @@
-/* Spells out the next dates of the rhythm that is being typed. */
+/* Lists the next dates of the repeat rule (rhythm) that staff are typing into an event's form. */
 #include "base/str.h"
 #include "core/content/catalogue/session_plan.h"
 #include "core/content/catalogue/timetable.h"
@@ -12,7 +12,7 @@
 constexpr int DATES_SHOWN = 3;
 constexpr int DAYS_AHEAD = 2 * 366;
 
-/* Returns false while the rhythm is incomplete. */
+/* Parses the repeat rule from the form. Returns false while it is incomplete. */
 static bool read_rhythm(const struct sheet *sheet, struct bookable *out)
 {
     struct sheet copy = *sheet;
@@ -61,7 +61,8 @@ static const char *say_day(const struct sheet *sheet, day_number day)
                                                       instant_of_day(day, 0));
 }
 
-/* With `times`, each day has its hours, unless they are the same on all days. */
+/* Formats a list of days. With `times`, each day gets its hours, unless they are the same on all
+ * days. */
 static const char *say_days(const struct sheet *sheet, const struct html *html,
                             const struct bookable *times, const day_number *days, size_t n)
 {
@@ -113,7 +114,8 @@ static void put_days(const struct sheet *sheet, struct html *html, const struct 
     }
 }
 
-/* The form has today's timetable, which a dated publication may replace. */
+/* Notes the date on which a planned timetable takes over, because the form shows only today's
+ * timetable. */
 static void put_planned(const struct sheet *sheet, struct html *html)
 {
     const struct catalogue *catalogue = store_catalogue(sheet->store);

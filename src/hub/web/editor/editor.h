@@ -14,15 +14,16 @@
 
 #include "hub/web/counter_private.h"
 
-/* The preview's script sends a form here instead of to COUNTER_CONTENT, and nothing is saved. */
+/* The path to which the live preview's script posts an editor form instead of to COUNTER_CONTENT.
+ * Nothing is saved there. */
 #define EDITOR_FOLLOW COUNTER_CONTENT ".follow"
-/* The page that lists all kinds. */
+/* The page that lists all kinds of editable content. */
 #define EDITOR_SETTINGS "/settings"
-/* The page on which a running station lists its estates and streets. */
+/* The page on which a station that is already set up lists its housing estates and streets. */
 #define EDITOR_NEARBY "/nearby"
 /* The page of the idle screen's posters. */
 #define EDITOR_POSTERS COUNTER_CONTENT "/posters"
-/* The page that erases the pictures that a notice had. */
+/* The page that erases the pictures that were taken down from a notice. */
 #define EDITOR_ERASE_PICTURES COUNTER_CONTENT "/erase-pictures"
 
 turn_handler editor_handle_erasure;

@@ -10,7 +10,8 @@
     return field.type === "checkbox" && !field.checked ? "" : field.value.trim();
   }
 
-  /* This follows struct key_condition in core/content/load/key_forms.h. */
+  /* Shows or hides each field by its condition, as defined by struct key_condition in
+   * core/content/load/key_forms.h. */
   function showCells() {
     for (const cell of form.closest("main").querySelectorAll("[data-on]")) {
       const isNamed = cell.dataset.words.split(" ").includes(valueOf(cell.dataset.on) || "-");
@@ -21,14 +22,16 @@
     }
   }
 
-  /* Another room replaces the typed place, because the hub names the place after the room. */
+  /* Clears the typed location when another room is chosen, because the hub then uses the room's
+   * name as the location. */
   function followRoom() {
     for (const name of ["f.where", "f.where.en"]) {
       if (form.elements[name]) form.elements[name].value = "";
     }
   }
 
-  /* Keeps an event's places and the people of one turn in step, as event.c would. */
+  /* Keeps an event's capacity and the number of people per time slot consistent, as event.c
+   * would. */
   function followTurns(name) {
     const people = form.elements["f.turn_minutes.people"];
     if (!people || !/^f\.(capacity|starts|ends|overnight|turn_minutes)/.test(name)) return;
@@ -57,14 +60,16 @@
     setChildren(picker.querySelector(".icon-now"), parts.map(part => part.cloneNode(true)));
   }
 
-  /* A chosen drawing replaces the event's photo. The hub's answer to the preview has the last word. */
+  /* Shows the chosen cover picture at once, until the hub's response to the preview request
+   * replaces it. Choosing a drawing removes the event's photo. */
   function showCover(field) {
     const picture = field.name === "f.cover" ? field.parentNode.querySelector("img") : form.querySelector(".picture-field img");
     if (field.name === "f.cover" && !form.querySelector(".picture-field .chosen").hidden) form.elements["f.picture_off"].checked = true;
     form.querySelector("#cover-now img").src = picture.src;
   }
 
-  /* The hub checks the field again when the form is sent. */
+  /* Removes a field's error once it is edited. The hub checks the field again when the form is
+   * sent. */
   function forgetError(field) {
     const holder = field.name.startsWith("f.homes.") ? field.closest("fieldset") : field.closest(".key-cell");
     if (holder && field.value.trim()) holder.querySelector("[data-unfilled]")?.remove();
@@ -77,7 +82,7 @@
     error.remove();
   }
 
-  /* A list of choices always ends with an empty one, until it is full. */
+  /* Adds an empty drop-down list after the last filled one, until the maximum number is reached. */
   function addSelect(select) {
     const list = select.parentNode, n = list.querySelectorAll("select").length;
     if (!select.value || select.nextElementSibling || n >= Number(list.dataset.selects)) return;
@@ -89,7 +94,7 @@
     list.append(next);
   }
 
-  /* A click on the plan's picture fills in a point's two numbers. */
+  /* Builds a picker in which a click on the plan's picture fills in a point's x and y. */
   function makePicker(x, y) {
     const picker = document.createElement("div"), pin = document.createElement("b");
     const picture = form.querySelector(".picture-field img").cloneNode();
@@ -127,7 +132,8 @@
 
   if (form) {
     if (form.dataset.pointAt) form.querySelectorAll("[name^='f.points.'][name$='.x']").forEach(offerPicker);
-    /* drafts.js may have restored fields that the hub has not heard of. */
+    /* Update the fields' visibility, because drafts.js may have restored values that the hub has
+     * not seen. */
     if (unsaved.has(form)) showCells();
     form.querySelectorAll(".icon-picker").forEach(showIcon);
     form.addEventListener("input", event => {
@@ -143,18 +149,21 @@
       showCells();
       forgetError(event.target);
     });
-    /* A link in the form's notes leads to more of the same job, so the form is saved on the way. */
+    /* Save the form before following a link in its notes, because such a link continues the same
+     * task. */
     form.addEventListener("click", event => {
       const link = event.target.closest(".form-note a"), save = form.querySelector("[name=do][value=save]");
       if (!link || !save || event.ctrlKey || event.metaKey || event.shiftKey) return;
       event.preventDefault();
-      event.stopPropagation(); /* counter.js would follow the link before the form is sent. */
+      /* Otherwise counter.js would follow the link before the form is sent. */
+      event.stopPropagation();
       const onward = form.appendChild(Object.assign(save.cloneNode(),
         {hidden: true, name: "then", value: link.getAttribute("href")}));
       onward.click();
       onward.remove();
     });
-    /* Arrow keys make clicks too, but those have no detail, and leave the picker open. */
+    /* Close the picker after a real click. Arrow keys also cause click events, but with `detail` 0,
+     * and leave it open. */
     form.addEventListener("click", event => {
       const picker = event.target.matches("[type=radio]") && event.target.closest(".icon-picker, .cover-picker");
       if (!picker || !event.detail) return;

@@ -1,5 +1,6 @@
-/* An event's form asks for the deadline as a day and a time, for the people of one turn, and for a
- * room or another place. These fields become the event's keys before anything else reads them. */
+/* An event's form asks for the deadline as a day and a time, for the number of people per time
+ * slot, and for a room or another place. These fields are converted to the event's content keys
+ * before anything else reads them. */
 #include <string.h>
 
 #include "base/str.h"
@@ -16,13 +17,18 @@
 #include "hub/web/shell/html.h"
 
 #define CLOSES "closes_minutes"
-#define CLOSES_DAY CLOSES ".day" /* the number of days before the session; empty: no deadline */
+/* the number of days before the session; empty if there is no deadline */
+#define CLOSES_DAY CLOSES ".day"
 #define CLOSES_TIME CLOSES ".time"
 #define TURN "turn_minutes"
 #define TURN_PEOPLE TURN ".people"
-#define TURN_SHOWN TURN ".shown" /* the people that the page showed */
-#define LISTED "@"               /* in the field of the room, before the Chinese name of a place */
-#define CHOSEN_PLACE "chosen_place" /* that name, for as long as the form is only redrawn */
+#define TURN_SHOWN TURN ".shown" /* the number of people per time slot that the page showed */
+/* In the value of the room field, this prefix marks a suggested location that is not a bookable
+ * room. The location's Chinese name follows it. */
+#define LISTED "@"
+/* The form field that remembers which suggested location was chosen, while the form is redrawn
+ * without saving. */
+#define CHOSEN_PLACE "chosen_place"
 
 constexpr int PLACES_MOST = 30;
 constexpr int DAY_MINUTES = DAY_S / MINUTE_S;
@@ -50,7 +56,8 @@ static bool read_minute(const struct sheet *sheet, const char *path, int32_t *mi
     return is_time;
 }
 
-/* Reads a number as its key's field would, so that full-width digits count. 0: there is none. */
+/* Returns the number typed into the form field `path`, or 0 if there is none. It is parsed like any
+ * integer key in the editor, so that full-width digits count. */
 static int32_t read_number(const struct sheet *sheet, const char *path, int32_t most)
 {
     const struct rule rule = {.key = path, .type = VALUE_INT, .max = most};
@@ -64,7 +71,8 @@ static int32_t read_number(const struct sheet *sheet, const char *path, int32_t 
 
 /* ---- the deadline ---- */
 
-/* Returns the minutes before the start, or -1. *problem stays NULL if the start is to blame. */
+/* Returns the booking deadline as minutes before the start, or -1 if it is invalid. *problem stays
+ * NULL if the fault is in the start time. */
 static int32_t compute_deadline(const struct sheet *sheet, const char **problem)
 {
     int32_t starts = 0, closes_s = 0;
@@ -147,7 +155,8 @@ static void put_days(struct sheet *sheet, struct html *html, const char *chosen)
     html_select_end(html, &field);
 }
 
-/* Turns the deadline's minutes into the days before and a time. Returns false if it cannot. */
+/* Converts the deadline from minutes before the start into a number of days and a time of day.
+ * Returns false if it cannot. */
 static bool spell_deadline(const struct sheet *sheet, const char **day, const char **time)
 {
     int32_t minutes = read_number(sheet, CLOSES, DAYS_MOST * DAY_MINUTES), starts = 0;
@@ -170,7 +179,8 @@ void sheet_spell_eve(struct sheet *sheet)
     }
 }
 
-/* Minutes that cannot be shown as a day and a time keep the key's own field. */
+/* Writes the booking deadline as two fields, a day and a time. Returns false if the stored minutes
+ * cannot be shown that way; the caller then writes the key's ordinary field. */
 static bool put_deadline(struct sheet *sheet, struct html *html)
 {
     const char *day = get(sheet, CLOSES_DAY), *time = get(sheet, CLOSES_TIME);
@@ -193,9 +203,9 @@ static bool put_deadline(struct sheet *sheet, struct html *html)
     return true;
 }
 
-/* ---- turns ---- */
+/* ---- time slots (turns) ---- */
 
-/* Returns how many turns a session has, or 0. editor.js counts in the same way. */
+/* Returns how many time slots a session has, or 0. editor.js counts in the same way. */
 static int32_t count_turns(const struct sheet *sheet)
 {
     int32_t starts = 0, ends = 0, minutes = read_number(sheet, TURN, DAY_MINUTES);
@@ -213,7 +223,7 @@ static int32_t count_turns(const struct sheet *sheet)
     return length / minutes;
 }
 
-/* A newly typed number of people decides the capacity. */
+/* Recomputes the event's capacity if staff have typed a new number of people per time slot. */
 static void settle_turns(struct sheet *sheet)
 {
     if (get(sheet, TURN_PEOPLE)[0] != '\0' &&
@@ -263,7 +273,8 @@ struct places {
     size_t n;
 };
 
-/* A place that names a room is left out, because only the room itself would be held. */
+/* Adds a location to the suggestions for an event. One that contains a room's name is left out,
+ * because only choosing the room itself reserves it. */
 static void add_place(const struct sheet *sheet, struct places *places, struct text place)
 {
     const struct catalogue *catalogue = store_catalogue(sheet->store);
@@ -282,8 +293,9 @@ static void add_place(const struct sheet *sheet, struct places *places, struct t
     }
 }
 
-/* The places of this station's events, and then those that most stations have. The open list
- * shows its end first, because "elsewhere" is chosen. */
+/* Returns the locations to suggest for an event: those of this station's events, and then those
+ * that most stations have. The latter come last because the drop-down list opens at its end, where
+ * "elsewhere" is selected. */
 static struct places list_places(const struct sheet *sheet)
 {
     static const enum msg usual[] = {MSG_EVENT_FORM_PLACE_HALL, MSG_EVENT_FORM_PLACE_ACTIVITY_ROOM,
@@ -304,7 +316,8 @@ static struct places list_places(const struct sheet *sheet)
     return places;
 }
 
-/* A listed place holds no room. It only fills in the place, in both languages. */
+/* If a suggested location rather than a room was chosen in the room field, copies it into the
+ * `where` fields in both languages. No room is reserved. */
 static void settle_place(struct sheet *sheet)
 {
     if (!str_starts(get(sheet, "room"), LISTED)) {
@@ -323,7 +336,8 @@ static void settle_place(struct sheet *sheet)
     values_set(sheet->values, "where.en", en);
 }
 
-/* Returns the place if it was chosen from the list, and otherwise "". */
+/* Returns the event's location if staff chose it from the suggestions `places`, and otherwise
+ * "". */
 static const char *find_chosen_place(const struct sheet *sheet, const struct places *places)
 {
     const char *where = get(sheet, "where");
@@ -363,7 +377,8 @@ static void put_rooms(struct sheet *sheet, struct html *html)
     sheet_put_problems(sheet, html, "room", true);
 }
 
-/* The fields are hidden while a room is chosen, unless they say more than the room's name. */
+/* Writes the fields for typing an event's location. They are hidden while a room is chosen, unless
+ * they say more than the room's name. */
 static void put_other_place(struct sheet *sheet, struct html *html)
 {
     const char *room = get(sheet, "room"), *where = get(sheet, "where");
@@ -390,7 +405,8 @@ static void put_other_place(struct sheet *sheet, struct html *html)
     sheet_put_problems(sheet, html, "where", true);
 }
 
-/* The list of services leaves out a service that only leads to this event, so its form is here. */
+/* If a service does nothing but lead to this event, writes a link to that service's form, because
+ * the editor's list of services leaves such a service out. */
 static void put_service(struct sheet *sheet, struct html *html)
 {
     const struct object_entry *all = nullptr;
@@ -412,7 +428,7 @@ static void put_service(struct sheet *sheet, struct html *html)
     }
 }
 
-/* ---- all of them ---- */
+/* ---- the whole event ---- */
 
 bool sheet_put_event_control(struct sheet *sheet, struct html *html, struct level level,
                              const struct rule *rule)
@@ -450,7 +466,8 @@ static bool is_newly_set(const struct sheet *sheet, const json_t *event, const c
            !json_is_true(json_object_get(sheet->seen, flag));
 }
 
-/* Staff must be able to ring whoever collects a child. */
+/* Makes the event ask for a phone number, because staff must be able to ring the person who
+ * collects a child. */
 static void require_phone(json_t *event)
 {
     if (json_object_get(event, "contact") == nullptr) {
@@ -462,7 +479,8 @@ static void require_phone(json_t *event)
     }
 }
 
-/* Whoever looks after children must know of allergies. Staff can reword or clear the question. */
+/* Adds a default question about the child, because carers must know of allergies. Staff can reword
+ * or clear it. */
 static void ask_about_child(json_t *event)
 {
     if (json_object_get(event, "question") == nullptr) {

@@ -1,5 +1,5 @@
-/* What the list of events has beyond the other lists: covers, and the events that were taken down.
- */
+/* The extra parts of the editor's list of events: cover pictures, and the events that were taken
+ * down. */
 #include "core/i18n/msg/editing.h"
 #include "core/i18n/msg/editor.h"
 #include "features/publishing/removed.h"
@@ -44,8 +44,8 @@ static void put_unpublished(const struct editor_place *place, struct html *html)
     }
 }
 
-/* The button leads to the publication's own page, which restores the event together with its tiles
- * and whatever else went with it. */
+/* Writes the row of a removed event. Its button leads to the page of the publication that removed
+ * it, which restores the event with its tiles and anything else removed with it. */
 static void put_removed(const struct editor_place *place, struct html *html, const json_t *removal)
 {
     instant at = json_integer_value(json_object_get(removal, "at"));

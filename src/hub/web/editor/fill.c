@@ -1,4 +1,5 @@
-/* Fills a sheet's fields from an object or with defaults, and rearranges its lists. */
+/* Fills the fields of an editor form (a sheet) from an object or with defaults, and rearranges its
+ * lists. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -56,7 +57,7 @@ void sheet_fill_key(const struct sheet *sheet, json_t *values, const char *path,
     } else if (sheet_control(rule) == CONTROL_TEXTS) {
         sheet_fill_texts(sheet, values, path, value);
     } else if (sheet_control(rule) == CONTROL_PICTURE) {
-        return; /* hub/web/pictures/field.h has fields of its own */
+        return; /* A picture has its own form fields; see hub/web/pictures/field.h. */
     } else if (rule->type == VALUE_LIST) {
         fill_list(sheet, values, path, rule, value);
     } else {
@@ -117,7 +118,8 @@ static const char *find_free_year(const struct sheet *sheet)
     return arena_printf(sheet->arena, "%d", year);
 }
 
-/* An object that visitors could not reach otherwise gets a tile on the main home screen. */
+/* Ticks the main home screen in a new object's form, so that the object gets a tile there, if
+ * visitors could not reach it otherwise. */
 static void suggest_home(struct sheet *sheet)
 {
     struct object_home home;
@@ -239,11 +241,13 @@ static bool needs_text(const struct shape *shape)
     return false;
 }
 
-/* Returns whether anything is typed at this level or below it. */
+/* Removes the list entries that were added and left empty. Returns whether anything is typed at
+ * this level or below it. */
 static bool prune(struct sheet *sheet, struct level level)
 {
     bool is_typed = false;
-    /* An entry may consist of nothing but choices, as a partner's route does. */
+    /* In a new list entry that needs no typed text, such as a partner's route, a selected choice is
+     * enough to keep the entry. */
     bool choices_count =
         !needs_text(level.shape) && str_equal(values_get(sheet->values, level.path), VALUES_NEW);
     for (size_t i = 0; i < level.shape->len; i++) {

@@ -9,8 +9,9 @@ bool sheet_is_foldable(const struct sheet *sheet, struct level level, const stru
                         arena_printf(sheet->arena, "%s?", rule->key));
 }
 
-/* A form that asks for a place goes to the grid of that place. A form that all stations share
- * cannot name a grid of one of them. */
+/* Returns whether staff may choose the area (grid) that gets a request form's requests. A form that
+ * asks for a location uses that location's area, and a form shared by all stations cannot name one
+ * station's area. */
 static bool may_choose_grid(const struct sheet *sheet)
 {
     if (!sheet->is_new && json_word(sheet->seen, "station")[0] == '\0') {

@@ -6,7 +6,7 @@
 #include "hub/web/editor/sheet.h"
 #include "hub/web/shell/html.h"
 
-/* A place is one of these, followed by the id of a tile. */
+/* A new tile's position is one of these prefixes, followed by the id of an existing tile. */
 #define BEFORE "before."
 #define INSTEAD "instead."
 
@@ -50,7 +50,8 @@ static void put_options(struct html *html, const struct object_home *home, const
     }
 }
 
-/* editor.js shows the list while its home screen is ticked. */
+/* Writes the list for choosing the new tile's position. editor.js shows it while its home screen is
+ * ticked. */
 static void put_place(const struct sheet *sheet, struct html *html, enum visitor visitor,
                       const struct object_home *home)
 {

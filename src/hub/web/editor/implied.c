@@ -1,17 +1,19 @@
-/* Some keys mean something other than an empty field when they are missing. The form shows what is
- * in force, the saved object means what the form showed, and an unchanged object gains no key. */
+/* Handles content keys whose absence implies a value. The form shows the effective value, the saved
+ * object means what the form showed, and an unchanged object gains no key. */
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/merge.h"
 #include "hub/web/editor/sheet.h"
 
-/* An item without `contact` is lent without asking anything. */
+/* Returns the value that a missing `contact` key implies for an item that can be borrowed: no phone
+ * number or name is asked for. */
 static json_t *make_no_contact(void)
 {
     return json_pack("{s:s, s:s}", "phone", "none", "name", "none");
 }
 
-/* The flag `key` is on whenever `because` is set. */
+/* In objects of the schemas `shapes`, the boolean `key` counts as true whenever the key `because`
+ * is set. */
 static const struct {
     const char *shapes, *key, *because;
 } flags[] = {
@@ -34,7 +36,7 @@ static const char *find_implied_flag(const struct shape *shape, const json_t *ob
     return nullptr;
 }
 
-/* Takes over the value. */
+/* Sets the key unless the object has it. Takes ownership of `value`. */
 static void add_if_missing(json_t *object, const char *key, json_t *value)
 {
     if (json_object_get(object, key) == nullptr) {
@@ -43,7 +45,8 @@ static void add_if_missing(json_t *object, const char *key, json_t *value)
     json_decref(value);
 }
 
-/* Takes over `implied`, which is what the key means when it is missing. */
+/* Removes the key again if the original object `seen` lacked it and its value is still the implied
+ * one. Takes ownership of `implied`. */
 static void keep_missing(json_t *object, const json_t *seen, const char *key, json_t *implied)
 {
     if (json_object_get(seen, key) == nullptr &&

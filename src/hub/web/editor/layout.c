@@ -1,4 +1,5 @@
-/* Arranges a sheet's fields in groups, rows, lists and folds (core/content/load/key_forms.h). */
+/* Arranges the fields of an editor form in groups, rows, lists and collapsed sections
+ * (core/content/load/key_forms.h). */
 #include <string.h>
 
 #include "base/str.h"
@@ -13,7 +14,7 @@ static void put_rows(struct sheet *sheet, struct html *html, struct level level)
 static void put_rest(struct sheet *sheet, struct html *html, struct level level);
 static void put_english(struct sheet *sheet, struct html *html, struct level level);
 
-/* ---- folds ---- */
+/* ---- collapsed sections (folds) ---- */
 
 struct fold {
     size_t begin, marks;
@@ -26,7 +27,8 @@ static struct fold begin_fold(const struct sheet *sheet, struct html *html, enum
                          html_format(html, "%s", html_say(html, label))};
 }
 
-/* An empty fold is taken back, and one that holds a problem or the focus is opened. */
+/* Ends a collapsed section. An empty one is dropped, and one that holds a problem or the focus
+ * starts open. */
 static void end_fold(const struct sheet *sheet, struct html *html, struct fold fold)
 {
     struct markup inside = html_cut(html, fold.begin);
@@ -41,7 +43,8 @@ static void end_fold(const struct sheet *sheet, struct html *html, struct fold f
 
 /* ---- one key ---- */
 
-/* editor.js reads the condition, and hides or shows the element while the editor types. */
+/* Opens the element around one key's field, with its condition. editor.js hides or shows the
+ * element by that condition while staff type. */
 static void begin_cell(const struct sheet *sheet, struct html *html, struct level level,
                        const struct rule *rule, const char *classes, bool is_opposite)
 {
@@ -122,13 +125,15 @@ static void put_entries(struct sheet *sheet, struct html *html, struct level lev
     }
 }
 
-/* An object or a list of objects. In the front, an object's own rest is left for the fold. */
+/* Writes the fields of a nested object or a list of objects. If `in_front`, they go into the always
+ * visible part of the form, and the object's less important keys are left for the collapsed
+ * section. */
 static void put_compound(struct sheet *sheet, struct html *html, struct level level,
                          const struct rule *rule, bool in_front)
 {
     struct content_key key = content_key_of(level.shape, rule->key);
     bool is_object = rule->type == VALUE_OBJECT;
-    /* A group's heading already says what the fields in it are about. */
+    /* Hide the legend visually if a group's heading already says what these fields are about. */
     bool is_named = !in_front || (!is_object && level.path[0] != '\0') ||
                     sheet_is_foldable(sheet, level, rule) ||
                     strchr(key_form_of(sheet->shape).front, '#') == nullptr;
@@ -189,7 +194,8 @@ static void put_key(struct sheet *sheet, struct html *html, struct level level,
     }
 }
 
-/* An empty box is hidden until the object's name has its English. */
+/* Writes the English field beside the Chinese one. While empty, it is hidden until the object's
+ * name has been given in English. */
 static void put_english_beside(struct sheet *sheet, struct html *html, struct level level,
                                const struct rule *rule)
 {
@@ -262,7 +268,8 @@ static void put_folded_key(struct sheet *sheet, struct html *html, struct level 
     }
 }
 
-/* Writes the folded keys that no topic lists. */
+/* Writes the fields of the collapsed keys that the form's layout does not assign to any of its
+ * named sections. */
 static void put_rest(struct sheet *sheet, struct html *html, struct level level)
 {
     for (size_t i = 0; i < level.shape->len; i++) {
@@ -305,7 +312,8 @@ void sheet_fold_homes(struct sheet *sheet, struct html *html, unsigned has)
     end_fold(sheet, html, fold);
 }
 
-/* Returns the texts of the topic's keys, so that a closed fold shows what visitors will read. */
+/* Returns the current texts of one collapsed section's `keys` as a summary, so that the closed
+ * section still shows what visitors will read. */
 static const char *quote_topic(const struct sheet *sheet, const char *keys)
 {
     const char *texts = "";

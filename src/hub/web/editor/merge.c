@@ -34,15 +34,16 @@ static const char *say_conflict(const struct sheet *sheet, const struct shape *s
                             : text_get(sheet->lang, MSG_EDITOR_CHANGED_MEANWHILE);
 }
 
-/* The form keeps what was typed, and gets the colleague's other changes. Returns false at a clash.
- */
+/* Merges a colleague's change of one key into the form, keeping what was typed. Returns false if
+ * the two changes clash. */
 static bool merge_key(struct sheet *sheet, const char *path, const struct rule *rule,
                       struct merge_versions of)
 {
     struct merge merge = {.rule = MERGE_PREVAIL, .is_for_editor = true};
     json_auto_t *merged =
         edit_merge_value(&merge, &(struct edit){{"", "", "", path}, of.base, of.mine}, of.current);
-    /* After a clash the form no longer knows which Chinese its English was written for. */
+    /* If the two changes conflict, drop English text that may be outdated, because the form no
+     * longer knows which Chinese text it was written for. */
     json_auto_t *shown =
         objects_drop_old_english(nullptr, merge.has_clash ? of.base : nullptr, merged);
     refill(sheet, path, rule, shown);
@@ -53,7 +54,8 @@ struct versions {
     const json_t *mine, *theirs;
 };
 
-/* `unread` has the problems of the fields whose text could not be read. */
+/* Merges a colleague's changes into each key of one nesting level of the edited object. `unread`
+ * holds the errors of fields whose text could not be parsed. */
 static void merge_level(struct sheet *sheet, const struct sheet *unread, struct level level,
                         struct versions of)
 {

@@ -1,4 +1,4 @@
-/* A notice's form takes the words as they come, and moves the end of a long title into the body. */
+/* A notice's form accepts a title of any length, and moves the end of a long one into the body. */
 #include <string.h>
 
 #include "base/utf8.h"
@@ -23,7 +23,8 @@ size_t sheet_measure_word(const char *text, enum lang lang, enum msg words)
     return 0;
 }
 
-/* The title keeps its first clauses. If it has to be cut within one, the body repeats all of it. */
+/* Moves the end of a long title into the body, keeping its first clauses. If the title must be cut
+ * within a clause, the body repeats the whole title. */
 static void shorten_title(struct sheet *sheet, enum lang lang)
 {
     constexpr int CLAUSE_LEAST = 6;
@@ -50,7 +51,7 @@ static void shorten_title(struct sheet *sheet, enum lang lang)
                arena_printf(sheet->arena, "%s%s%s", rest,
                             rest[0] != '\0' && body[0] != '\0' ? "\n" : "", body));
     values_set(sheet->values, path, title);
-    /* A text cannot be in English alone. */
+    /* A text cannot be in English alone, so an empty Chinese body gets the Chinese title. */
     if (lang != LANG_ZH && rest[0] != '\0' && values_get(sheet->values, "body")[0] == '\0') {
         values_set(sheet->values, "body", values_get(sheet->values, "title"));
     }

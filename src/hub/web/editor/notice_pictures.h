@@ -6,7 +6,8 @@
 #include "hub/html/markup.h"
 #include "hub/web/editor/place.h"
 
-/* `hashes` has one in each line. pictures.js keeps the form's hidden field in that shape. */
+/* notice_pictures_put_field writes the upload field. `hashes` has one picture's hash per line, and
+ * pictures.js keeps the hidden field in that format. */
 void notice_pictures_put_field(struct html *html, const char *label, const char *hint,
                                const char *hashes);
 void notice_pictures_put_taken(const struct editor_place *place, struct html *html);

@@ -92,7 +92,8 @@ static enum counter_next tell(const struct editor_place *place, bool is_done)
 /* ---- the job ---- */
 
 struct erasure_job {
-    struct job_addition addition; /* first, so that one leads to the other */
+    /* must be first, so that a pointer to it is also a pointer to this struct */
+    struct job_addition addition;
     char station[CONTENT_ID_SIZE], notice[CONTENT_ID_SIZE], member[CONTENT_ID_SIZE];
     size_t erased_n;
 };
@@ -102,7 +103,8 @@ static void accept(struct counter_job *job, struct store *)
     job->verdict.code = VERDICT_ACCEPTED;
 }
 
-/* The writer looks for the pictures again, because a colleague may have brought the notice back. */
+/* Erases the pictures in the writer thread. They are looked up again there, because a colleague may
+ * have restored the notice meanwhile. */
 static void erase(struct counter_job *job, struct store *store)
 {
     struct erasure_job *erasure = (struct erasure_job *)job->addition;

@@ -1,4 +1,5 @@
-/* The field has a check box for each of nine pictures, and hides the unused ones. */
+/* Writes the editor's field for a notice's pictures. It has a checkbox for each of up to nine
+ * pictures, and hides the unused ones. */
 #include <string.h>
 
 #include "core/i18n/msg/editor.h"

@@ -1,4 +1,5 @@
-/* The list of notices above the form for a new one, and that of posters on their page. */
+/* Writes the list of notices above the form for a new notice, and the list of posters on the
+ * posters' page. */
 #include "base/str.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/public_board.h"
@@ -103,7 +104,8 @@ static void put_notice(const struct editor_place *place, struct html *html,
                make_board_line(place, html, notice), moves,
                html_some(html, "<span class=\"btn little edits\" aria-hidden=\"true\">%s</span>",
                          entry->may_edit ? html_say(html, MSG_PROGRAMMES_CHANGE) : nullptr));
-    /* A closure is ended on its own page. */
+    /* The notice of a station closure has no take-down button, because the closure is ended on its
+     * own page. */
     if (entry->may_retire && json_object_get(notice, "closure") == nullptr) {
         put_take_down(place, html, entry->id, title);
     }
@@ -118,8 +120,9 @@ struct notice_list {
     size_t n[GROUPS];
 };
 
-/* Posters are in the kiosk's order. The form is below the notices, so only the newest of those are
- * in view. */
+/* Sorts the notices into the groups of the list. Posters are in the order in which the kiosk shows
+ * them. Of other notices only the newest are shown uncollapsed, because the form comes below
+ * them. */
 static struct notice_list sort_notices(const struct editor_place *place, const struct html *html)
 {
     constexpr int IN_VIEW_MOST = 4;

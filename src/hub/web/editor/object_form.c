@@ -88,7 +88,8 @@ static json_t *get_original(const struct editor_place *place, const struct shape
         }
     }
     if (place->page == EDITOR_NEW && str_equal(place->id, EDITOR_NEW_ERRAND)) {
-        /* An errand that staff write themselves is confirmed, like a row of their own list. */
+        /* A new errand (a guide to an official procedure) that staff write themselves counts as
+         * checked today, like one imported from their own list. */
         const struct env *env = place->turn->counter->env;
         return json_pack("{s:s, s:{s:o}}", "icon", "stamp", "card", "checked",
                          json_make_day(day_of_instant(env->wall(env->ctx))));
@@ -96,7 +97,8 @@ static json_t *get_original(const struct editor_place *place, const struct shape
     return object != nullptr ? object : json_object();
 }
 
-/* A new event begins in the category that has the general cover, since that suits any event. */
+/* Preselects, for a new event, the first category whose cover picture is the general one, since
+ * that suits any event. */
 static void choose_general_category(struct sheet *sheet, const struct catalogue *catalogue)
 {
     for (size_t i = 0; i < catalogue->categories_len; i++) {

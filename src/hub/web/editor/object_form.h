@@ -19,9 +19,9 @@ const struct section *object_form_find_section(const struct editor_place *place)
  * the tab's id keeps apart the drafts of new objects that are open in several tabs. */
 bool object_form_has_tab(const struct editor_place *place);
 struct web_draft object_form_find_draft(const struct editor_place *place);
-/* A colleague may have made the station's own version of a shared form since this page was opened.
- * Unless `sent` asks for all stations, the result names that version, so that the two editors'
- * changes are merged in it. */
+/* Returns the editor location that the posted form `sent` should change. If a colleague has made
+ * the station's own version of a shared form since the page was opened, that is this version, so
+ * that both editors' changes are merged in it, unless `sent` asks for all stations. */
 const struct editor_place *object_form_find_target(const struct editor_place *place,
                                                    const char *sent);
 /* Builds the form's state. `sent` holds the URL-encoded fields that the browser submitted, or is ""
@@ -38,7 +38,8 @@ bool object_form_is_for_staff(const struct sheet *sheet);
  * the caller must release it. */
 struct preview_subject object_form_try(const struct editor_place *place, struct sheet *sheet,
                                        json_t **content);
-/* Returns the hash that stands for one of the warnings in the field WARNED. */
+/* Returns the hash by which the hidden form field WARNED identifies the warning at index
+ * `place`. */
 const char *object_form_name_warning(const struct sheet *sheet, size_t place);
 /* If the edited object is the notice of a station closure, returns the URL of the page for changing
  * that closure, and otherwise NULL. The notice's text is generated from the closure's dates, so it

@@ -171,7 +171,9 @@ static void put_scope(const struct editor_place *place, const struct sheet *shee
 static void put_fields(const struct editor_place *place, struct sheet *sheet, struct html *html)
 {
     (sheet->kind == CONTENT_NOTICE ? sheet_put_notice : sheet_put_front)(sheet, html);
-    if (sheet->kind == CONTENT_SERIES) { /* Few events need a tile of their own. */
+    /* For an event, the collapsed fields come before the choice of home screens, because few events
+     * need a tile of their own. */
+    if (sheet->kind == CONTENT_SERIES) {
         sheet_put_folded(sheet, html);
     }
     put_reach(place, sheet, html);

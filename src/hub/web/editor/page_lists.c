@@ -65,7 +65,8 @@ void editor_put_unpublished(const struct editor_place *place, struct html *html)
     const char *reminder = studio_reminder(turn->store, &turn->member, place->sitting->station,
                                            turn->lang, turn->arena);
     if (turn_query(turn, "saved") != nullptr) {
-        /* The review page has the news if the hub could not store the draft. */
+        /* Show here any error from the draft's review page, which is where a failure to store the
+         * draft is reported. */
         struct studio_page review =
             studio_page(place->sitting->studio, STUDIO_REVIEW, turn->lang, turn->arena);
         bool is_well = true;
@@ -87,7 +88,8 @@ void editor_put_unpublished(const struct editor_place *place, struct html *html)
     }
 }
 
-/* Estates and roads have shorter forms. Their own lists still lead to the full ones. */
+/* Returns the URL of the form that adds an object of this kind. A manager gets the shorter form for
+ * estates and roads, whose lists still link to the full forms for editing. */
 static const char *find_short_form(const struct editor_place *place)
 {
     bool is_nearby = (place->kind == CONTENT_ESTATE || place->kind == CONTENT_ROAD) &&
@@ -137,8 +139,9 @@ static void put_kind(const struct editor_place *place, struct html *html)
         make_add(place, html, false));
 }
 
-/* The first page shows the kinds that describe this station and that it has. The programmes have a
- * list of their own, and few stations ever change the shipped figures and words. */
+/* Returns whether this kind of content is in the top section of the settings page, which has the
+ * kinds that describe the station and of which it has any objects. Programmes have their own list,
+ * and few stations ever change the shipped statistics and wording. */
 static bool is_in_front(const struct editor_place *place)
 {
     enum editable_shelf shelf = editable_find(place->kind)->shelf;
@@ -146,7 +149,8 @@ static bool is_in_front(const struct editor_place *place)
            objects_count(place->sitting->studio, place->kind) > 0;
 }
 
-/* Writes the kinds of one shelf that are not in front, or with EDITABLE_SHELVES all that are. */
+/* Writes the cards for one group (shelf) of content kinds, except those in the page's top section.
+ * If `shelf` is EDITABLE_SHELVES, it writes the top section instead. */
 static void put_shelf(struct editor_place place, struct html *html, enum editable_shelf shelf)
 {
 #define WORD(name, word) word,
@@ -234,7 +238,8 @@ static const char *say_rhythm(const struct html *html, const json_t *repeat)
     return word != nullptr ? word : "";
 }
 
-/* Says enough to tell two objects of the same name apart, such as two duties. */
+/* Returns a short summary of the object, such as its weekdays, that tells apart two objects of the
+ * same name, such as two duties. */
 const char *editor_summarise(const struct html *html, const json_t *object)
 {
     const json_t *repeat = json_object_get(object, "repeat");
@@ -300,14 +305,15 @@ static void put_row(const struct editor_place *place, struct html *html,
         html_say(html, MSG_EDITOR_COPY), .classes = "little",
         .href = place_address(place, EDITOR_COPY, entry->id),
         .after = html_some(html, "<span class=\"unseen\"> %s</span>", entry->name)};
-    /* The name's link covers the whole row, including this word. */
+    /* This "Change" button is only a label, because the name's link covers the whole row. */
     struct markup edit =
         html_some(html, "<span class=\"btn little edits\" aria-hidden=\"true\">%s</span>",
                   entry->may_edit ? html_say(html, MSG_PROGRAMMES_CHANGE) : nullptr);
     enum msg sharing = name_sharing(place, entry);
     bool tells_sharing =
         sharing != MSG_EDITOR_IS_SHARED || store_catalogue(html->store)->stations_len > 1;
-    /* Next year's dates have nothing in common with this year's. */
+    /* An object whose id staff choose, such as a year's holiday calendar, cannot be copied: next
+     * year's dates have nothing in common with this year's. */
     bool may_copy = objects_may_create(place->sitting->studio, place->kind) &&
                     !editable_has_chosen_id(place->kind);
     html_write(html, "<li>%s<span class=\"grow\">%s%s%s%s%s%s</span>%s%s</li>\n",
@@ -386,7 +392,8 @@ static void put_fault(struct html *html, const char *text, const char *address)
     html_notice_box(html, (struct web_notice){"warn to-publish", .content = content});
 }
 
-/* Holidays and new rooms can spoil a published event that nobody has edited. */
+/* Warns about faults of published events. New holidays and rooms can break an event that nobody has
+ * edited. */
 static void put_event_faults(const struct editor_place *place, struct html *html)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);

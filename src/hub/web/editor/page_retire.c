@@ -1,11 +1,12 @@
-/* The page that asks whether to retire an object, and says what goes with it. */
+/* The page that asks whether to retire (remove) a content object, and says what is removed with
+ * it. */
 #include "core/i18n/msg/editor.h"
 #include "features/studio/object_scope.h"
 #include "hub/form/form.h"
 #include "hub/web/editor/place.h"
 #include "hub/web/frame.h"
 
-#define EVERYWHERE "everywhere" /* A shared form goes at every station. */
+#define EVERYWHERE "everywhere" /* The parameter that retires a shared form at every station. */
 
 constexpr int NOT_FOUND = 404;
 

@@ -28,7 +28,8 @@ static bool is_outdated(const struct sheet *sheet)
     return values_get(sheet->values, PICTURE_TICK_KEY)[0] != '\0' && !is_ticked(sheet);
 }
 
-/* The box's value names the pictures that the form shows. pictures.js keeps it so. */
+/* Writes the checkbox that allows a notice's pictures on phones. Its value lists short hashes of
+ * the pictures that the form shows, and pictures.js keeps that value up to date. */
 void picture_tick_put_field(const struct sheet *sheet, struct html *html, const char *label,
                             const char *hint)
 {

@@ -24,7 +24,8 @@ const char *place_page_word(enum editor_page page)
 
 const char *place_find_station(const struct turn *turn)
 {
-    /* The editor refuses a station that it cannot open, and edits no other in its place. */
+    /* Return the requested station even if it is unknown. The editor then refuses the request,
+     * rather than editing another station instead. */
     return turn->station[0] != '\0' ? turn->station : turn_station(turn);
 }
 
@@ -130,7 +131,8 @@ static enum counter_next leave(const struct editor_place *place, const char *lin
 {
     struct turn *turn = place->turn;
     struct sitting *sitting = place->sitting;
-    /* A review page that is open in another tab must not publish this step unseen. */
+    /* Count this edit of the draft, so that a review page that is open in another tab becomes
+     * outdated and cannot publish the edit unseen. */
     sitting->steps++;
     sitting->form = hash_text(HASH_BEGIN, turn->request->form);
     (void)str_copy(sitting->shown, sizeof sitting->shown, STUDIO_REVIEW);

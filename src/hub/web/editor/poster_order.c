@@ -87,7 +87,8 @@ enum counter_next poster_order_take_move(const struct editor_place *place, const
     int from = json_place(order, first), to = json_place(order, ids + len + (ids[len] == ' '));
     const char *link =
         arena_printf(turn->arena, EDITOR_POSTERS "?station=%s", place->sitting->station);
-    /* After a double click or a colleague's change, the page shows the order as it is by now. */
+    /* Change nothing if the move no longer applies, after a double click or a colleague's change.
+     * The page then shows the current order. */
     if (to < 0 || from <= to) {
         return turn_go(turn, link);
     }
@@ -99,7 +100,7 @@ enum counter_next poster_order_take_move(const struct editor_place *place, const
         const char *id = json_string_value(json_array_get(order, i));
         (void)copy_set(after, &(struct thing){"notice", id, "", "position"}, position);
     }
-    /* The review names whatever keeps the draft from changing. */
+    /* If the draft cannot be changed, go to the review page, which says why. */
     return objects_put_batch(studio, after, turn->lang, turn->arena)
                ? place_continue_at(place, link)
                : place_go_on(place, true);

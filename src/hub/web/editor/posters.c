@@ -28,7 +28,7 @@ struct poster_day {
 
 struct poster_form {
     struct uploaded_picture pictures[POSTERS_MAX];
-    const char *names[POSTERS_MAX]; /* as typed */
+    const char *names[POSTERS_MAX]; /* The posters' names as staff typed them. */
     size_t n;
     day_number today;
     struct poster_day from, until;
@@ -76,8 +76,8 @@ static void read_form(const struct turn *turn, struct poster_form *form)
     }
 }
 
-/* A poster without a name gets the first number that no other one has. The caller owns the result.
- */
+/* Returns a poster's title, which the caller owns. A poster without a name gets the first number
+ * that no other poster has. */
 static json_t *make_title(const json_t *content, const char *typed, struct arena *arena)
 {
     if (typed[0] != '\0') {

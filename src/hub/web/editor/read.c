@@ -1,5 +1,5 @@
-/* Turns a sheet's fields into an object. The object begins as the one that the form was opened
- * with, so a key keeps its exact value unless its field was changed. */
+/* Converts the fields of an editor form (a sheet) into a content object. It starts from the object
+ * that the form was opened with, so a key keeps its exact value unless its field was changed. */
 #include <string.h>
 
 #include "base/str.h"
@@ -18,7 +18,7 @@ static const char *get_text(const struct sheet *sheet, const json_t *values, con
     return pasted_tidy(text, strlen(text), has_lines, sheet->arena);
 }
 
-/* A default text that was left as it is gets its English too. */
+/* Returns the English of the key's default text if `chinese` is still that default, or else "". */
 static const char *find_english(const struct sheet *sheet, struct level level, const char *key,
                                 const char *chinese)
 {
@@ -43,14 +43,14 @@ static json_t *read_text(const struct sheet *sheet, const json_t *values, struct
     if (en[0] == '\0' && json_object_get(level.seen, rule->key) == nullptr) {
         en = find_english(sheet, level, rule->key, zh);
     }
-    /* Clearing the Chinese clears the English that came with it. */
+    /* If the Chinese was cleared, drop the whole text, unless the English was changed too. */
     bool has_new_english =
         en[0] != '\0' && !str_equal(en, json_word(json_object_get(level.seen, rule->key), "en"));
     return zh[0] != '\0' || has_new_english ? json_make_text(zh, en) : nullptr;
 }
 
-/* A date without a year is read as in a file: an end follows its beginning, and the dates of a
- * calendar lie in its year. */
+/* Returns the earliest day that a date typed without a year can mean for this key. As in a content
+ * file, `until` comes after `from`, and a holiday calendar's dates lie in its year. */
 static day_number find_earliest(const struct sheet *sheet, struct level level, const char *key)
 {
     day_number earliest = sheet->today - CONTENT_BEHIND_DAYS;
@@ -138,7 +138,7 @@ static json_t *read_words(const struct sheet *sheet, const json_t *values, struc
     return list;
 }
 
-/* Returns NULL for an empty field. */
+/* Parses one key's field. Returns NULL if it is empty. */
 static json_t *read_field(struct sheet *sheet, const json_t *values, struct level level,
                           const struct rule *rule)
 {
@@ -224,7 +224,8 @@ static json_t *read_key(struct sheet *sheet, struct level level, const struct ru
     return value;
 }
 
-/* A file may have a key where the form hides it. Such a key stays until its condition changes. */
+/* Returns whether the key was already hidden when the form opened. A content file may set a key
+ * that the form hides, and the key is kept until its condition changes. */
 static bool was_hidden(const struct sheet *sheet, struct level level, const struct rule *rule)
 {
     const char *on = key_condition_of(level.shape, rule->key)->on;
@@ -232,7 +233,8 @@ static bool was_hidden(const struct sheet *sheet, struct level level, const stru
                                                                 json_object_get(level.seen, on)));
 }
 
-/* Nothing may be stored unencrypted for good only because the editor has overlooked a question. */
+/* Adds a problem if a new question has no privacy class. Otherwise its answers could be stored
+ * unencrypted permanently, only because the editor overlooked the setting. */
 static void demand_class(struct sheet *sheet, struct level level, const json_t *object)
 {
     const struct rule *rule = rule_find(level.shape, "class");
@@ -243,7 +245,8 @@ static void demand_class(struct sheet *sheet, struct level level, const json_t *
     }
 }
 
-/* A question that was personal by its kind stays personal when it gets another kind. */
+/* Keeps a question's privacy class "personal" when the question's type is changed, if the old type
+ * made it personal implicitly. */
 static void keep_class(const struct sheet *sheet, struct level level, json_t *object)
 {
     const struct rule *rule = rule_find(level.shape, "class");
@@ -264,7 +267,9 @@ static json_t *read_level(struct sheet *sheet, struct level level)
             continue;
         }
         json_t *value = applies ? read_key(sheet, level, rule) : nullptr;
-        if (rule->type == VALUE_STRING && json_is_object(value)) { /* a picture with its size */
+        /* A picture's field yields several keys, the picture and its size, which are merged into
+         * the object. */
+        if (rule->type == VALUE_STRING && json_is_object(value)) {
             json_object_update_new(object, value);
         } else if (value != nullptr) {
             json_object_set_new(object, rule->key, value);

@@ -5,8 +5,9 @@
 #include "base/str.h"
 #include "core/i18n/msg/tables.h"
 
-/* Returns the path of the field for an asked key. Returns NULL if the example's value may stay, if
- * the event form insists on a value by itself, or if the key no longer applies. */
+/* Returns the path of the form field for a key that the station must fill in. Returns NULL if the
+ * ready-made example's value may stay, if the event form already requires a value, or if the key no
+ * longer applies. */
 static const char *find_field(const struct sheet *sheet, const char *key)
 {
     if (key_list_has("where repeat repeat.dates starts", key)) {
@@ -29,7 +30,8 @@ static const char *find_field(const struct sheet *sheet, const char *key)
     return nullptr;
 }
 
-/* The booking rules that depend on the days and hours are derived as for a new event. */
+/* Clears the ready-made example's days and hours from the form, and the booking rules that depend
+ * on them, which are then derived as for a new event. */
 static void clear_times(struct sheet *sheet)
 {
     char today[DATE_TEXT_SIZE];
@@ -62,7 +64,8 @@ void ready_made_clear(const struct editor_place *place, struct sheet *sheet)
     }
 }
 
-/* A visitor cannot use a facility that she cannot find. */
+/* Returns the keys that this form requires. A new amenity requires `line`, because a visitor cannot
+ * use a facility without knowing where it is. */
 static const char *list_asked(const struct editor_place *place, const struct sheet *sheet)
 {
     if (sheet->is_new && sheet->kind == CONTENT_AMENITY) {

@@ -8,8 +8,8 @@
 
 /* Empties the fields that hold the example's own days, hours and prices. */
 void ready_made_clear(const struct editor_place *place, struct sheet *sheet);
-/* Marks those that are still empty, as problems or else as warnings. Either opens a field's fold.
- */
+/* Marks the required fields that are still empty, as problems if `are_problems` or else as
+ * warnings. Either expands the field's collapsed section. */
 void ready_made_check(const struct editor_place *place, struct sheet *sheet, bool are_problems);
 
 #endif

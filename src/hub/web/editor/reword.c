@@ -1,4 +1,5 @@
-/* The checker quotes keys as a file spells them. A form quotes the labels of their fields. */
+/* Rewords the content checker's messages for the editor. The checker quotes keys as a file spells
+ * them, and a form should quote their fields' labels. */
 #include <string.h>
 
 #include "base/str.h"
@@ -14,7 +15,8 @@ static const struct shape *find_inner(const struct rule *rule)
     return one != nullptr && one->type == VALUE_OBJECT ? one->shape : nullptr;
 }
 
-/* Returns the innermost shape along the path that has the key, or else one just inside it. */
+/* Returns the schema (shape) of the innermost object along `path` that has `key`, or else that of
+ * an object nested directly inside it. Returns NULL if there is none. */
 static const struct shape *find_owner(const struct shape *shape, const char *path, const char *key,
                                       struct arena *arena)
 {
@@ -33,7 +35,8 @@ static const struct shape *find_owner(const struct shape *shape, const char *pat
     return owner;
 }
 
-/* Rewords "KEY" and "KEY: VALUE", and returns any other text as it is. */
+/* Rewords a quotation of the form "KEY" or "KEY: VALUE" from the content checker with the labels
+ * that the form shows. Any other text is returned unchanged. */
 static const char *reword_quoted(const struct sheet *sheet, const char *path, const char *quoted)
 {
     size_t len = strcspn(quoted, ":");
@@ -58,7 +61,7 @@ static const char *reword_quoted(const struct sheet *sheet, const char *path, co
     return arena_printf(sheet->arena, "%s: %s", label, value);
 }
 
-/* An end before the start may well be meant for the next day. */
+/* If an event ends before it starts, extends the error to suggest that it may run overnight. */
 static const char *offer_overnight(const struct sheet *sheet, const char *path, const char *text)
 {
     bool can_be = str_equal(path, "ends") && rule_find(sheet->shape, "overnight") != nullptr &&
@@ -69,7 +72,8 @@ static const char *offer_overnight(const struct sheet *sheet, const char *path, 
     return can_be ? text_fmt(sheet->arena, sheet->lang, offer, text) : text;
 }
 
-/* Returns the shape that has the path's last key, or NULL. */
+/* Returns the schema (shape) of the nested object that holds the last key of the dotted `path`, or
+ * NULL. */
 static const struct shape *find_holder(const struct shape *shape, const char *path,
                                        struct arena *arena)
 {
@@ -93,7 +97,8 @@ static const char *say_excess(const struct sheet *sheet, const struct rule *rule
                     text_number(sheet->arena, rule_most(rule, of)));
 }
 
-/* Each kind of rhythm needs one or two of these keys. */
+/* Returns whether this is an empty day field of a repeat rule. Each kind of repeat rule needs one
+ * or two of these keys. */
 static bool is_missing_day(const struct sheet *sheet, const struct shape *shape, const char *path,
                            const struct rule *rule)
 {
@@ -135,7 +140,7 @@ const char *sheet_say_plainly(const struct sheet *sheet, const char *path)
     if (control != CONTROL_TEXT) {
         return nullptr;
     }
-    /* Latin letters that stand alone are measured as English. */
+    /* If only ASCII was typed and there is no English, apply the length limit for English. */
     bool is_latin = english[0] == '\0' && utf8_count(typed) == strlen(typed);
     const char *excess = say_excess(sheet, rule, typed, is_latin ? LANG_EN : LANG_ZH);
     return excess != nullptr ? excess : say_excess(sheet, rule, english, LANG_EN);

@@ -7,20 +7,22 @@
 #include "hub/web/editor/place.h"
 #include "hub/web/editor/sheet.h"
 
-/* The choice of a service's `ref` that stands for a new form. No object can have this id. */
+/* The value of a service's `ref` field that means "create a new request form". No object can have
+ * this id. */
 #define SERVICE_FORM_NEW "_new"
 
 /* ---- on the service's page ---- */
 bool service_form_is_wanted(const struct sheet *sheet);
-/* Does what sheet_read does, but leaves out the button. */
+/* Like sheet_read, but leaves out the service's button. */
 json_t *service_form_read_service(struct sheet *sheet);
 enum counter_next service_form_go_on(const struct editor_place *place, const char *service);
 
 /* ---- on the new form's page ---- */
-/* Fills in what the service has said already. */
+/* Prefills the new request form with what was already entered for the service. */
 void service_form_fill(const struct editor_place *place, struct sheet *sheet);
 void service_form_put_note(const struct editor_place *place, struct html *html);
-/* Makes the service's button open the form with this id. `content` may be NULL. */
+/* Changes the service in `content` so that its button opens the request form with the id `form`.
+ * `content` may be NULL. */
 void service_form_attach(const struct editor_place *place, json_t *content, const char *form);
 
 #endif

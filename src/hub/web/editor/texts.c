@@ -1,4 +1,5 @@
-/* A list of texts is typed as lines. The English has a field of its own with the same lines. */
+/* The editor's field for a list of texts, typed one per line. The English has a field of its own
+ * with matching lines, in which NO_ENGLISH marks an untranslated one. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -10,7 +11,7 @@
 
 #define NO_ENGLISH "-"
 
-/* Returns "" if no entry has this language. */
+/* Joins the list's texts in one language into lines. Returns "" if no entry has this language. */
 static const char *join_lines(const json_t *list, enum lang lang, struct arena *arena)
 {
     SCOPED_BUF lines = {};
@@ -31,7 +32,8 @@ void sheet_fill_texts(const struct sheet *sheet, json_t *values, const char *pat
                join_lines(list, LANG_EN, sheet->arena));
 }
 
-/* One more than `most` lines is enough for the checker to object. The caller owns the result. */
+/* Splits the text into lines, which the caller owns. It stops at one more than `most`, which is
+ * enough for the content checker to object. */
 static json_t *split_lines(const char *typed, int32_t most, struct arena *arena)
 {
     json_t *lines = json_array();
@@ -53,7 +55,8 @@ static const char *find_old_english(const json_t *seen, const char *chinese)
     return "";
 }
 
-/* While the English field is untouched, each Chinese line keeps its English wherever it moves. */
+/* Parses the Chinese and English fields into a list of texts. If the English field is unchanged,
+ * each Chinese line keeps its old English even when the lines were reordered. */
 json_t *sheet_read_texts(struct sheet *sheet, const json_t *values, struct level level,
                          const struct rule *rule)
 {

@@ -12,18 +12,19 @@
 
 #include "base/arena.h"
 
-/* A field's name is its path after this prefix, which makes hub/web/drafts/draft_forms.h keep it.
- */
+/* A form field's name is this prefix plus its path. The prefix makes hub/web/drafts/draft_forms.h
+ * save the field in a draft. */
 #define VALUES_PREFIX "f."
-/* The object as it was when the form was opened, as JSON. */
+/* The hidden field that holds, as JSON, the object as it was when the form was opened. */
 #define VALUES_SEEN "_seen"
 #define VALUES_NEW "new"
 
-/* Reads what a browser has sent, and cleans pasted text. The caller owns the result. */
+/* Parses the URL-encoded fields of a posted form into a JSON object keyed by path, and cleans up
+ * pasted text. The caller owns the result. */
 json_t *values_parse(const char *form, struct arena *arena);
 const char *values_encode(const json_t *values, struct arena *arena);
 
-/* Returns "" for an empty field. */
+/* Returns the text of the field at this path, or "" if it is empty. */
 const char *values_get(const json_t *values, const char *path);
 void values_set(json_t *values, const char *path, const char *text);
 /* Returns PATH.KEY, or KEY if the path is "". */
@@ -34,10 +35,10 @@ bool values_is_within(const char *path, const char *top);
 
 /* Counts the entries of a list, up to `most`. */
 size_t values_count(const json_t *values, const char *list, size_t most, struct arena *arena);
-/* Exchanges the entry at this place with the next one. */
+/* Swaps the entry at index `place` of the form's list `list` with the next entry. */
 void values_swap(json_t *values, const char *list, size_t place, struct arena *arena);
 void values_remove(json_t *values, const char *list, size_t place, struct arena *arena);
-/* Both are about the field at this path and the fields below it. */
+/* These test and clear the field at this path and all fields below it. */
 bool values_has_any(json_t *values, const char *path);
 void values_clear(json_t *values, const char *path);
 

@@ -1,4 +1,5 @@
-/* The questions that each walk over a sheet asks about a key. */
+/* Helpers for walking over the keys of an editor form (a sheet), such as whether a key has a field
+ * and which control it uses. */
 #include <string.h>
 
 #include "base/str.h"
@@ -103,7 +104,8 @@ struct level sheet_entry(const struct sheet *sheet, struct level level, const st
     const json_t *list = json_object_get(level.seen, rule->key);
     const char *id = values_get(sheet->values, values_path(sheet->arena, path, "id"));
     struct level entry = {.shape = rule->item->shape, .path = path};
-    /* A colleague may have reordered the list, so an id counts for more than a place. */
+    /* Find the entry's original by its id if it has one, rather than by its index, because a
+     * colleague may have reordered the list. */
     for (size_t i = 0; is_old && i < json_array_size(list); i++) {
         const json_t *old = json_array_get(list, i);
         if (id[0] != '\0' ? str_equal(json_word(old, "id"), id) : i == (size_t)was) {
@@ -126,18 +128,23 @@ bool sheet_offers(const struct sheet *sheet, struct level level, const struct ru
         return is_top && sheet->is_new && editable_has_chosen_id(sheet->kind);
     }
     if (sheet->kind == CONTENT_STATION && key_list_has("week declines", rule->key)) {
-        return false; /* They have pages of their own. */
+        /* The station's weekly hours, and the shared request forms that it has declined, are edited
+         * on their own pages. */
+        return false;
     }
     if (sheet->kind == CONTENT_PAGE &&
         (key_list_has(SHEET_ERRAND_KEYS, rule->key) ||
          (str_equal(rule->key, "card") && sheet->shape->form == nullptr))) {
-        return false; /* hub/web/errands confirms an errand, and begins a new one. */
+        /* These keys get no field, because the pages in hub/web/errands set them when staff confirm
+         * or create an errand (a guide to an official procedure). */
+        return false;
     }
     if (sheet->kind == CONTENT_NOTICE &&
         key_list_has(SHEET_OUTAGE " phone open position", rule->key)) {
-        return false; /* outage.c and the pages of closures and posters set these. */
+        /* These keys get no field: outage.c and the pages of closures and posters set them. */
+        return false;
     }
-    /* A recording is kept as it was loaded. */
+    /* A sound's file cannot be edited, and stays as it was loaded. */
     return is_top ? objects_may_edit_key(sheet->studio, sheet->kind, rule->key)
                   : !(sheet->kind == CONTENT_SOUNDS && str_equal(rule->key, "file"));
 }
@@ -159,7 +166,8 @@ const char *sheet_find_lock(const struct sheet *sheet, struct level level, const
     if (locked[0] == '\0') {
         return nullptr;
     }
-    /* Some kinds of question are personal without saying so. */
+    /* Some kinds of question are personal even without a `class` key, so use the effective
+     * class. */
     const char *value = str_equal(rule->key, "class")
                             ? privacy_class_of(level.seen)
                             : sheet_spell(sheet, rule, json_object_get(level.seen, rule->key));
@@ -172,7 +180,8 @@ struct picture_field sheet_picture_field(const struct sheet *sheet, struct level
 {
     struct content_key key = content_key_of(level.shape, rule->key);
     bool is_own = rule->type == VALUE_STRING;
-    /* A logo needs no description, and a poster or an event has its title. */
+    /* Give the picture a fixed name instead of asking for a description. A logo needs none, and a
+     * poster or an event has its title. */
     struct text name = {nullptr, nullptr};
     if (sheet->kind == CONTENT_LOOK || sheet->kind == CONTENT_NOTICE ||
         sheet->kind == CONTENT_SERIES) {

@@ -16,13 +16,15 @@ turn_handler errands_show_list, errands_take_form, errands_export, errands_take_
 
 /* ---- shared by the files of this folder ---- */
 
-/* Returns the station that the page is about. If the member may not edit there, this makes a
- * refusal the answer and returns NULL. */
+/* Returns the station that the page is about. If the staff member may not edit its content, sets an
+ * error response and returns NULL. */
 const struct station *errands_enter(struct turn *turn);
 bool errands_may_share(const struct turn *turn);
-/* Returns to the list, which shows the message errand_said.WORD. */
+/* Redirects to the list of errands, which then shows the message "errand_said.WORD", where WORD is
+ * `word`. */
 enum counter_next errands_return(struct turn *turn, const char *word);
-/* Publishes the edits at once and apart from the member's draft, and returns to the list. */
+/* Publishes the edits at once, without using the staff member's draft, and redirects to the list of
+ * errands. */
 enum counter_next errands_publish(struct turn *turn, const json_t *edits, const char *word);
 void errands_begin_upload(struct html *html, const char *station);
 void errands_put_file_form(const struct turn *turn, struct html *html);

@@ -378,7 +378,8 @@ enum counter_next errands_export(struct turn *turn)
         errands_list(store_catalogue(turn->store), station->id, turn->arena, &n);
     const struct request_reader reader = {
         .member = &turn->member, .lang = turn->lang, .now = env->wall(env->ctx)};
-    /* A template has no ids and no stamp, so that it is checked like an office's own list. */
+    /* A blank template has no id column and no export date, so that once filled in it is imported
+     * with the same checks as an office's own list. */
     bool is_template = turn_query(turn, "blank") != nullptr;
     struct paper_table *table = request_sheet_begin(
         turn->job, &reader, say(turn, MSG_ERRANDS_TITLE),

@@ -1,4 +1,5 @@
-/* The form for a file, and the preview with its questions and remarks. */
+/* Writes the form for uploading a spreadsheet of errands (guides to official procedures), and the
+ * import's preview with its questions and remarks. */
 #include "base/str.h"
 #include "core/i18n/msg/errand_import.h"
 #include "core/i18n/msg/errands.h"

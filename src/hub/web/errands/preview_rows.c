@@ -1,5 +1,6 @@
-/* The rows of a list's preview. Each shows the sheet's cells beside what a resident will read, with
- * the controls for the decisions of features/errands/decision.h. */
+/* Writes the rows of the preview of an imported list of errands. Each shows the spreadsheet's cells
+ * beside what a resident will read, with the controls for the decisions of
+ * features/errands/decision.h. */
 #include "base/str.h"
 #include "core/i18n/msg/errand_import.h"
 #include "core/i18n/msg/errands.h"
@@ -9,7 +10,7 @@
 #include "service/describe/errand.h"
 
 constexpr int OPEN_ROWS_MOST = 20;
-/* The section that comes before those of enum errand_outcome. */
+/* The section for doubtful rows, which is shown before the sections of enum errand_outcome. */
 constexpr int DOUBTFUL = ERRAND_OUTCOMES;
 
 static const char *get_text(const struct list_preview *preview, size_t i, int field)
@@ -53,11 +54,13 @@ static const char *name_field(struct html *html, const char *answer)
     return arena_printf(html->arena, ERRANDS_ANSWER "%s", answer);
 }
 
-/* Writes a box for each text that is doubted or corrected, or for all if the row is opened. */
+/* Writes a text box for each of the row's texts that is doubtful or corrected, or for all of them
+ * if the row is opened. */
 static void put_corrections(struct html *html, const struct errand_row *row, bool is_opened)
 {
     for (int k = 0; k < ERRAND_FIELDS; k++) {
-        int field = (k + ERRAND_TOPIC) % ERRAND_FIELDS; /* The topic and the name come first. */
+        /* Rotate the order of the row's fields, so that the errand's topic and name come first. */
+        int field = (k + ERRAND_TOPIC) % ERRAND_FIELDS;
         if (is_opened || row->is_corrected[field] || row->doubts[field] != nullptr ||
             row->faults[field] != nullptr) {
             html_textarea(html,

@@ -1,13 +1,16 @@
-/* Each key figure with the period before, its base and its trend. */
+/* Writes a card for each key figure, with the previous period's value, the numbers behind it and
+ * its trend. */
 #include "core/i18n/msg/figures.h"
 #include "hub/web/figures/view.h"
 
-/* A smaller fall of a rate is not pointed out. */
+/* A rate that has fallen by less than this since the previous period is not highlighted. */
 constexpr int NOTABLE_FALL_PERMILLE = 10;
 
 static const struct card {
     enum key_figure key;
-    enum msg base; /* Its arguments follow; only that of a rate has the second. */
+    /* The message that names the counts from which the figure is computed. `first` and `second` are
+     * its arguments; only a rate uses `second`. */
+    enum msg base;
     enum key_figure first, second;
 } cards[] = {
     {KEY_FILED, MSG_TREND_FILED_BASE, KEY_SETTLED, KEY_SETTLED},

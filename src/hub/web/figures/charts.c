@@ -55,8 +55,8 @@ static const char *trend_x(struct html *html, int month)
     return percent(html, MARGIN + month * STEP);
 }
 
-/* Draws the trend line. The line has a gap where a month has no number, and a month between two
- * gaps is a dot. */
+/* Draws the chart's trend line. The line has a gap where a month has no value, and a month between
+ * two gaps is a dot. */
 static void put_line(struct html *html, const struct amount *amounts, struct scale scale)
 {
     for (int i = 0; i < KEY_TREND_MONTHS; i++) {

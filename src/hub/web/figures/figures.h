@@ -8,9 +8,9 @@
 
 /* The query may have `period` (features/stats/indicators/months.h) and `station`. */
 turn_handler figures_show;
-/* The same as /figures.xlsx or /figures.pdf. */
+/* Sends the same report as a file, at /figures.xlsx or /figures.pdf. */
 turn_handler figures_export;
-/* Leads to the page, which is a viewer's first. */
+/* Redirects to the figures page, which is the start page for the viewer role. */
 turn_handler figures_go;
 
 #endif

@@ -4,7 +4,8 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/i18n/msg/figures.h"
 
-/* For each length, the menu offers the current period and `earlier` periods before it. */
+/* For each length of period, such as a month or a quarter, the menu offers the current period and
+ * the `earlier` periods before it. */
 static const struct {
     enum months_length length;
     int earlier;

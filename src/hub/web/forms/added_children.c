@@ -21,14 +21,16 @@
 constexpr int PARTY_MOST = 50 /* the largest party_max */;
 
 struct added_children {
-    struct job_addition addition; /* first, so that one leads to the other */
+    /* must be first, so that a pointer to it is also a pointer to this struct */
+    struct job_addition addition;
     struct buf body;
     struct op_id ops[PARTY_MOST];
     char names[PARTY_MOST][PERSON_NAME_SIZE];
     size_t n;
 };
 
-/* The rule refuses a party that is larger than any content allows. */
+/* Returns whether raising the booking `guest` to `seats` people adds children to a children's
+ * event. More than PARTY_MOST people do not count, because the booking rule refuses that anyway. */
 static bool adds_children(const json_t *guest, int64_t seats)
 {
     return row_int(guest, "is_collected") != 0 && seats > row_int(guest, "seats") &&
@@ -52,8 +54,9 @@ void added_children_put_fields(struct html *html, const json_t *guest, int64_t s
 
 /* ---- in the writer ---- */
 
-/* A child's name lets nobody collect a child, so staff are not asked for the booking's phone
- * number. The envelope gets the booking's contact key, and is found and erased by it. */
+/* Stores the name of the added child at `index`. Staff are not asked for the booking's phone
+ * number, because a child's name entitles nobody to collect a child. The encrypted name gets the
+ * booking's contact key (the hash of that phone number), by which it is found and erased. */
 static void store_name(struct counter_job *job, struct store *store, size_t index)
 {
     const struct added_children *added = (const struct added_children *)job->addition;
@@ -91,7 +94,8 @@ static void destroy(struct job_addition *addition)
 
 /* ---- reading the form ---- */
 
-/* Returns the set of the children's names, as far as the member may read them. */
+/* Returns the set of the children's names that the booking already has, as far as the staff member
+ * may read them. */
 static json_t *list_known(const json_t *guest)
 {
     const json_t *named = json_object_get(guest, "named");
@@ -107,8 +111,8 @@ static json_t *list_known(const json_t *guest)
     return known;
 }
 
-/* A party that was made smaller keeps its names. A child who comes after all is therefore known
- * already, and is not stored again. */
+/* Reads the posted children's names into `added`. A booking that was reduced keeps its names, so a
+ * child who comes after all is already known and is not stored again. */
 static bool read_names(struct turn *turn, const json_t *guest, int64_t seats,
                        struct added_children *added)
 {

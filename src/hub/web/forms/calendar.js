@@ -30,7 +30,7 @@
     for (const kind of ["input", "change"]) field.dispatchEvent(new Event(kind, {bubbles: true}));
     if (isList) return draw(date);
     close();
-    /* On a phone the focus would bring up the keyboard. */
+    /* Do not focus the field on a touch screen, where that would bring up the keyboard. */
     if (!matchMedia("(pointer: coarse)").matches) field.focus();
   };
 
@@ -54,7 +54,8 @@
     sheet.querySelector("[tabindex='0']").focus({preventScroll: true});
   };
 
-  /* An empty field opens at the month of the date field before it, as an end follows its beginning. */
+  /* Returns the date at which the calendar opens. An empty field uses the previous date field's
+   * month, because an end follows its beginning. */
   const findStart = () => {
     const all = [...field.form.querySelectorAll("[data-today]")];
     const days = all.slice(0, all.indexOf(field) + 1).map(one => one.value).join(" ").match(/2\d{3}-\d\d-\d\d/g) || [];

@@ -1,7 +1,8 @@
 /* A text that is too long stays in its box. A line below says so, and the form is not sent.
    The pages for phones use this too (hub/html/limit.h). */
 {
-  /* This is field_text_count_fitting of core/content/catalogue/field_range.h. */
+  /* Returns how many of the typed characters fit within the length limit. It mirrors
+   * field_text_count_fitting in core/content/catalogue/field_range.h. */
   const countFitting = (characters, most, letters) => {
     let width = 0;
     const over = characters.findIndex(one => (width += one.codePointAt(0) < 0x800 ? most : letters) > most * letters);

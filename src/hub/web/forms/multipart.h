@@ -10,7 +10,8 @@ static inline bool multipart_split(const struct counter_request *request,
 {
     return multipart_parse(request->form, request->form_len, limits, out);
 }
-/* Calls `dispatch` as if the fields had been sent to `path`. */
+/* Calls the handler `dispatch` as if the multipart form's text fields had been posted to `path` as
+ * an ordinary form. */
 enum counter_next multipart_dispatch(struct turn *turn, const struct multipart *form,
                                      const char *path, turn_handler *dispatch);
 

@@ -8,7 +8,9 @@
 /* The text is padded to a multiple of this, so a name and a phone number look alike. */
 constexpr int PADDED_TO = 32;
 
-/* It differs from the cookie itself, so that a stored login cannot be passed off as a search. */
+/* Returns the secret for encrypting search texts. It differs from the login cookie itself, so that
+ * a stored login, which is encrypted with the cookie, cannot be passed off as a search text and
+ * decrypted. */
 static const char *make_secret(const struct turn *turn)
 {
     return arena_printf(turn->arena, "search %s", turn->cookie);

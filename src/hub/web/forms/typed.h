@@ -1,6 +1,6 @@
-/* Encrypts the typed words of a search for use in a URL. Addresses stay in the browser's history
- * and in the logs of proxies, so the words are encrypted under the login's cookie. Such an address
- * works in every tab and after the back button, and opens nothing once the login has ended. */
+/* Encrypts a search text for use in a URL. URLs stay in the browser's history and in proxy logs, so
+ * the text is encrypted with a key derived from the login's cookie. Such a URL works in every tab
+ * and after Back, and reveals nothing once the login has ended. */
 #ifndef HUB_WEB_FORMS_TYPED_H
 #define HUB_WEB_FORMS_TYPED_H
 
@@ -8,9 +8,10 @@
 
 enum { TYPED_BYTES_MAX = 191 };
 
-/* Hexadecimal, in the turn's arena. NULL: it has more than TYPED_BYTES_MAX bytes. */
+/* Returns the encrypted text as hexadecimal in the request's arena, or NULL if it is longer than
+ * TYPED_BYTES_MAX bytes. */
 const char *typed_encrypt(const struct turn *turn, const char *typed);
-/* NULL: another login made it, or it was changed. */
+/* Returns the decrypted text, or NULL if another login encrypted it or it was tampered with. */
 const char *typed_decrypt(const struct turn *turn, const char *hex);
 
 #endif

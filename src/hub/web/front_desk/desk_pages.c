@@ -1,4 +1,5 @@
-/* The pages of the front desk: each asks the staff API, and hands the answers to its page_*.c. */
+/* The front desk's page handlers. Each queries the staff API, and passes the results to the
+ * page_*.c file that writes the HTML. */
 #include <jansson.h>
 #include <string.h>
 
@@ -14,8 +15,9 @@
 #include "hub/web/front_desk/page_answers.h"
 #include "hub/web/station.h"
 
-/* The search text is forgotten when the page is opened afresh. A page that only refreshes
- * itself leaves the search of another tab alone. */
+/* Returns the attendee search text that is saved in the login session, or "" when /guests is opened
+ * afresh, which also clears the saved text. A page that only refreshes itself does not clear it,
+ * because another tab may be using it. */
 static const char *recall_search(struct turn *turn)
 {
     bool is_fresh = str_equal(turn->request->path, "/guests");
@@ -29,7 +31,8 @@ enum counter_next counter_show_guests(struct turn *turn)
 {
     struct html html;
     const char *find = recall_search(turn);
-    /* A desk has one station's queues and arrivals. A search finds the guests of all. */
+    /* Without a search, show only the chosen station's queues and arrivals. A search finds the
+     * guests of all stations. */
     struct turn at_desk = *turn;
     if (find[0] == '\0' && turn_chooses_station(turn)) {
         (void)str_copy(at_desk.member.station, sizeof at_desk.member.station, turn_station(turn));
@@ -63,8 +66,9 @@ enum counter_next counter_show_slip(struct turn *turn)
     return frame_end(turn, &html);
 }
 
-/* A staff phone has scanned a slip (hub/form/staff_phone.h).
- * Anybody else, and staff who may not check this holder in, go back to the resident's page. */
+/* Handles a receipt whose QR code a staff phone has scanned (hub/form/staff_phone.h). Anybody who
+ * is not signed in, or may not check this booking's holder in, is redirected to the resident's page
+ * for the ticket. */
 enum counter_next counter_show_scan(struct turn *turn)
 {
     char ticket[TICKET_SIZE];
@@ -89,7 +93,8 @@ enum counter_next counter_show_scan(struct turn *turn)
     return COUNTER_ANSWERS;
 }
 
-/* A page that shows the whole answer to one question. */
+/* Sends the query `question` to the staff API, and shows a page whose body `put` writes from the
+ * result. */
 static enum counter_next show_answer(struct turn *turn, const char *question,
                                      void (*put)(struct html *html, const struct session *session,
                                                  const json_t *answer))

@@ -7,61 +7,77 @@
 struct json_t;
 struct session;
 
-/* A fact in a <div> of its own, which keeps its two parts together. Nothing if it has no value. */
+/* Writes a label and its value in one <div>, which keeps them together. Writes nothing if the value
+ * is empty. */
 void page_put_fact(struct html *html, const char *label, struct markup value);
-/* [[question, answer]…] as such facts. */
+/* Writes a JSON array [[question, answer]…] with page_put_fact. */
 void page_put_answers(struct html *html, const struct json_t *answers);
-/* The player for the voice note of a decrypted personal part, if it has one. */
+/* Writes an audio player for the voice note in a request's decrypted personal data, if it has
+ * one. */
 void page_put_recording(struct html *html, const struct json_t *person);
-/* How the last thing went that the member did; matter: what it was about, or NULL. */
+/* Writes the result of the staff member's last action. `matter` is the request that it was about,
+ * or NULL. */
 void page_outcome(struct html *html, const struct session *session, const struct json_t *matter);
-/* Whom the member has opened last: name, phone number, and what was sealed of the answers. */
+/* Writes the details of the person whom the staff member opened last: name, phone number, and the
+ * answers that were encrypted. */
 void page_person(struct html *html, const struct session *session);
-/* Who has to be told of a change, the answer to “concerned”. */
+/* Writes the list of people whom staff must tell of a change, from the result of the staff API's
+ * query “concerned”. */
 void page_tell(struct html *html, const struct session *session, const struct json_t *answer);
-/* A card with the tries to tell a booking's holder her news, if there are any. */
+/* Writes a card with the attempts to notify a booking's holder of a change, if there are any. */
 void page_put_tries(struct html *html, const char *ticket);
-/* After a cancellation, says that somebody who waited for that session now has to be told. */
+/* After a booking is cancelled, says if somebody has moved up from that session's waiting list and
+ * must now be told. */
 void page_put_moved_up(struct html *html, const struct session *session, const char *station,
                        const char *booked_session);
-/* A button that records the result of a call. label NULL: the usual one. The browser goes on to
- * `session` in the list of sessions, or for "" to the list of people to tell. `to` is that field of
- * OP_TELL, or "". */
+/* Writes a button that records `result` as the outcome of a phone call to a ticket's holder. A NULL
+ * `label` gives the usual one. The browser then goes to `session` in the list of sessions, or to
+ * the list of people to tell if `session` is "". `to` is the value for OP_TELL's field "to", or
+ * "". */
 void page_put_told(struct html *html, const char *ticket, const char *result, const char *label,
                    const char *session, const char *to);
-/* Who comes today, or who is found by `find`, with a button for who is there. there: what lets
- * people in who have not booked, or NULL. */
+/* Writes today's attendees, or those found by `find`, each with a check-in button. `there` is the
+ * data for admitting people who have not booked, or NULL. */
 void page_guests(struct html *html, const struct session *session, const struct json_t *answer,
                  const char *find, const struct json_t *there, const char *station,
                  const char *added);
-/* Its part for who has not booked, the answer to “there”. */
+/* Writes the part of the attendees' page that admits people who have not booked, from the result of
+ * the staff API's query “there”. */
 void page_there(struct html *html, const struct json_t *answer);
-/* 叫号: the station's queues, with a button for the next number. */
+/* 叫号 (calling numbers): writes the station's queues, each with a button that calls the next queue
+ * number. */
 void page_queues(struct html *html, const char *station, bool is_on_today);
-/* The visitors who call the desk. The page goes on to the ticket `chosen`, or to 今天 for "". */
+/* Writes the visitors who are calling the desk from a kiosk. After an action the page goes to the
+ * ticket `chosen`, or to 今天 (Today) for "". */
 void page_calls(struct html *html, const struct json_t *calls, const char *chosen);
-/* Of a booking in the list of who comes: who they are, and whether they can be let in now. */
+/* Returns the name to show for a booking in the list of attendees. */
 const char *guest_say_name(struct html *html, const struct json_t *guest);
-/* The children's names with a mark between them, or "". */
+/* Returns the children's names joined by a separator, or "". */
 const char *guest_name_children(struct html *html, const struct json_t *guest);
-/* Says which children's names the holder has replaced, or returns NULL. */
+/* Returns a sentence that says which children's names the booking's holder has replaced, or NULL if
+ * none. */
 const char *guest_say_former(struct html *html, const struct json_t *guest);
-/* A card with the changes that the holder has made on her phone, if there are any. */
+/* Writes a card with the changes that the holder has made from a phone, if there are any. */
 void page_put_phone_changes(struct html *html, const char *ticket);
-/* `may_correct` adds the buttons that take back a child who was said to be there. */
+/* Writes the last part of an attendee's row in the check-in list. `may_correct` adds the buttons
+ * that undo a child's check-in. */
 void guest_put_end(struct html *html, const struct json_t *guest, bool may_correct);
-/* Says how a phone checks in the holder of a slip. */
+/* Writes the hint that staff can check a visitor in by scanning the receipt with their own
+ * phone. */
 void guest_put_scan_hint(struct html *html);
-/* A slip anew, with its code. */
+/* The staff API's results from which a receipt is shown and reprinted with its QR code. */
 struct slip_answers {
     const struct json_t *guest, *slip, *held;
-    struct markup event_answers; /* page_answers.h */
+    /* the holder's answers to the event's questions; see page_answers.h */
+    struct markup event_answers;
 };
 void page_slip(struct html *html, const struct session *session, const struct member *member,
                const struct slip_answers *answers, const char *ticket);
-/* Its part for another date or number of people, the answer to “held”; NULL: no booking. */
+/* Writes the receipt page's forms for changing a booking's date or number of people. `held` is the
+ * result of the staff API's query “held”, or NULL if there is no booking. */
 void page_rebook(struct html *html, const struct json_t *held, const struct json_t *guest);
-/* 签领表, the answer to “receipts”. Returns false if there is no such sheet. */
+/* Writes the 签领表 (sign-off sheet for supplies) from the staff API's answer to “receipts”.
+ * Returns false if there is no such sheet. */
 bool page_receipts(struct html *html, const struct json_t *answer);
 
 #endif

@@ -34,7 +34,8 @@ struct markup page_markup_corrections(struct html *html, const struct participan
 struct markup page_markup_answers(struct turn *turn, struct html *html, const char *session,
                                   const char *ticket)
 {
-    /* A page has one record of access. If it has printed the slip, that record names the ticket. */
+    /* A page makes only one access log entry. If showing the receipt has already made one, that
+     * entry names the ticket, so reading the answers is logged into `spare`, which is discarded. */
     struct access spare = {}, *access = &turn->job->access;
     const struct desk desk = {.store = turn->store,
                               .env = turn->counter->env,

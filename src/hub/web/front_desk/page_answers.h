@@ -7,10 +7,11 @@
 struct participant;
 struct turn;
 
-/* Returns the holder's corrections that staff have not acted on, with the way to do so. */
+/* Returns the markup of the corrections that the booking's holder has sent and staff have not yet
+ * handled, with a link for handling them. */
 struct markup page_markup_corrections(struct html *html, const struct participant *one);
-/* Returns the card for the booking's own page. It is empty if the event asks nothing, or if the
- * member may not read the answers. */
+/* Returns the card with the holder's answers to the event's questions, for the booking's staff
+ * page. It is empty if the event asks nothing, or if the staff member may not read the answers. */
 struct markup page_markup_answers(struct turn *turn, struct html *html, const char *session,
                                   const char *ticket);
 

@@ -1,4 +1,4 @@
-/* The changes that a booking's holder has made on her phone, beside its slip. */
+/* Shows, beside a booking's slip, the changes that its holder has made from a phone. */
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/correcting.h"
 #include "features/booking/by_phone.h"

@@ -6,7 +6,8 @@
 #include "hub/html/files.h"
 #include "hub/web/frame.h"
 
-/* Returns the index for an empty name, and NULL for an unknown one. */
+/* Returns the guide page with this name, the index page for an empty name, or NULL for an unknown
+ * one. */
 static const struct counter_guide_page *find_page(const char *name)
 {
     for (const struct counter_guide_page *page = counter_guide + 1; page->name != nullptr; page++) {

@@ -1,4 +1,4 @@
-/* A manager dismisses a warning, or restores it. */
+/* Handles the form with which a manager dismisses or restores one of the hub's health warnings. */
 #include "base/str.h"
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/staff.h"
@@ -12,7 +12,8 @@ constexpr int FORBIDDEN = 403;
 constexpr int CONFLICT = 409;
 constexpr int UNAVAILABLE = 503;
 
-/* job->said has the op's body as admin_submit takes it. */
+/* Submits the dismissal in the writer thread. job->said has the op's body as admin_submit takes
+ * it. */
 static void submit(struct counter_job *job, struct store *store)
 {
     const struct member *by = &job->admin.by;
@@ -35,7 +36,8 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     }
 }
 
-/* The warning must still be the one that the manager has read. */
+/* Finds the current warning with this key, so that a manager can dismiss only the warning that was
+ * actually shown. */
 static const struct health_finding *find_warning(const struct turn *turn, const char *key)
 {
     const struct env *env = turn->counter->env;

@@ -12,7 +12,8 @@
 #include "features/health/dismissal.h"
 #include "hub/web/administration/administration.h"
 
-/* A hub may have no such manager, and only the technician can then appoint one. */
+/* Returns a sentence that names the managers who may download the backup. If there is none, only
+ * the technician can appoint one. */
 static const char *name_who_may_download(const struct turn *turn, const struct html *html)
 {
     struct member *all = nullptr;
@@ -36,10 +37,12 @@ struct health findings_judge(const struct turn *turn, const struct html *html, u
                             .station = turn->member.station,
                             .has_strays = turn->member.role == MEMBER_HEAD,
                             .lang = &html->lang};
-    /* Only managers are shown the features' findings. */
+    /* Only managers get the findings of the features' own health checks, such as alarm
+     * readiness. */
     health_judge(&health,
                  turn->member.role == MEMBER_HEAD ? parts : parts & ~(unsigned)HEALTH_OF_FEATURES);
-    /* The only page that findings lead to is the backup's, which not every manager may open. */
+    /* The only page that a finding can link to is the backup download. A staff member who may not
+     * open it is told who may instead. */
     bool may_download = admin_may_download(turn->store, &turn->member);
     for (size_t i = 0; i < health.n; i++) {
         struct health_finding *one = &health.findings[i];
@@ -127,7 +130,7 @@ enum pile { PILE_PROBLEMS, PILE_WARNINGS, PILE_DISMISSED, PILES };
 struct piles {
     struct markup rows[PILES];
     size_t n[PILES];
-    bool has_problem_above; /* in a banner */
+    bool has_problem_above; /* whether a banner above the card shows a problem */
 };
 
 static struct markup format_button(struct html *html, const char *key, bool is_dismissed)
@@ -165,7 +168,8 @@ static bool has_banner(const struct health_finding *one, bool is_today)
            (one->is_for_all_staff && (is_today || one->level != HEALTH_PROBLEM));
 }
 
-/* If the card lists a problem, its heading says to tell the technician, so its rows need not. */
+/* Returns whether the health card lists a finding of the level "problem". The card's heading then
+ * says to tell the technician, so its rows need not repeat that. */
 static bool lists_problem(const struct health *health, bool is_today)
 {
     for (size_t i = 0; i < health->n; i++) {
@@ -178,8 +182,9 @@ static bool lists_problem(const struct health *health, bool is_today)
     return false;
 }
 
-/* Kiosks have a card of their own, and a banner has all that there is to say of its finding. Only
- * 今天 has banners, and lets warnings be dismissed. */
+/* Sorts the findings into problems, warnings and dismissed warnings. Findings about kiosks, which
+ * have their own card, and those shown in a banner are left out. Only 今天 (Today) has banners and
+ * lets warnings be dismissed. */
 static struct piles sort_findings(struct html *html, const struct health *health, bool is_today)
 {
     struct piles piles = {.has_problem_above = false};
@@ -216,7 +221,7 @@ static struct piles sort_findings(struct html *html, const struct health *health
     return piles;
 }
 
-/* `note` may be NULL. */
+/* Writes the rows in a collapsed section, unless there are none. `note` may be NULL. */
 static void put_folded(struct html *html, const char *classes, const char *summary,
                        const char *note, struct markup rows)
 {
@@ -247,7 +252,7 @@ void findings_put_card(const struct turn *turn, struct html *html, const struct 
                                      has_verdict ? html_say(html, verdict) : nullptr);
     html_card_begin(html, (struct web_card){html_say(html, MSG_HEALTH_TITLE), "health",
                                             .beside = beside, .is_live = is_live});
-    /* A problem endangers people or data now, so it is never folded away. */
+    /* Problems are never collapsed, because they endanger people or data now. */
     html_write(html, "%s",
                html_some(html, "<ul class=\"rows\">\n%s</ul>", piles.rows[PILE_PROBLEMS]));
     put_folded(html, "fold", html_say(html, MSG_HEALTH_WARNINGS, piles.n[PILE_WARNINGS]), nullptr,

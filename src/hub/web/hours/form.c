@@ -39,7 +39,8 @@ void hours_form_fill(struct hours_form *form, const struct opening_week *week,
     }
 }
 
-/* The hub calls this number in an alarm, so it must be one that can be dialled from anywhere. */
+/* Reads the night phone. The hub calls this number in an alarm, so it must be one that can be
+ * dialled from anywhere. */
 static void read_phone(struct hours_form *form, const char *fields, enum lang lang,
                        struct arena *arena)
 {

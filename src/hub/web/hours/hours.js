@@ -1,4 +1,4 @@
-/* Lets the bars, errors and sentences of the form for a week follow what is typed. */
+/* Updates the bars, errors and example sentences of the weekly hours form while staff type. */
 "use strict";
 
 (() => {

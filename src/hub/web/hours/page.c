@@ -20,12 +20,14 @@ constexpr int FORBIDDEN = 403;
 struct visit {
     struct editor_place place;
     struct web_draft draft;
-    const json_t *station; /* with the member's unpublished changes */
+    const json_t *station; /* the station's object, with the member's unpublished changes */
     struct opening_week week;
     bool has_week;
 };
 
-/* Without a week, the desk is staffed on working days. Only a text says when the door is open. */
+/* Builds weekly hours for a station whose content has only `desk` hours: staffed at those hours
+ * from Monday to Friday. The opening hours stay empty, because such a station gives them only as
+ * text. */
 static struct opening_week read_desk(const json_t *station)
 {
     const json_t *desk = json_object_get(station, "desk");
@@ -39,7 +41,8 @@ static struct opening_week read_desk(const json_t *station)
     return week;
 }
 
-/* Returns false if it has made a refusal the answer. */
+/* Opens the station's hours for editing. If the staff member may not edit them, sets an error
+ * response and returns false. */
 static bool enter(struct turn *turn, struct visit *visit)
 {
     turn->job->uses_kept = false;
@@ -62,7 +65,8 @@ static bool enter(struct turn *turn, struct visit *visit)
     return true;
 }
 
-/* A night phone that the station has already may stay, even if it is only an extension. */
+/* Parses the posted form. The station's existing night phone is accepted unchanged, even if it is
+ * only an extension. */
 static bool read_form(const struct visit *visit, const char *fields, struct hours_form *form)
 {
     const struct turn *turn = visit->place.turn;
@@ -75,7 +79,7 @@ static bool read_form(const struct visit *visit, const char *fields, struct hour
     return form->is_week_read && form->phone.problem == nullptr;
 }
 
-/* Returns the fields of a form that is opened now. The caller owns them. */
+/* Returns the field values that a freshly opened form would have. The caller owns them. */
 static json_t *list_current(const struct visit *visit)
 {
     struct arena *arena = visit->place.turn->arena;
@@ -94,7 +98,7 @@ static json_t *list_current(const struct visit *visit)
     return values;
 }
 
-/* Brings the untouched fields up to date. Returns false at a conflict. */
+/* Updates the untouched fields with colleagues' changes. Returns false if there is a conflict. */
 static bool catch_up(const struct visit *visit, const char **fields)
 {
     struct arena *arena = visit->place.turn->arena;
@@ -107,7 +111,7 @@ static bool catch_up(const struct visit *visit, const char **fields)
     return is_merged;
 }
 
-/* The caller owns the result. */
+/* Returns a copy of the content with the form's hours and night phone. The caller owns it. */
 static json_t *make_content(const struct visit *visit, const struct hours_form *form)
 {
     const struct sitting *sitting = visit->place.sitting;
@@ -196,7 +200,8 @@ enum counter_next hours_show(struct turn *turn)
     html_hidden(&html, "station", visit.place.sitting->station);
     json_auto_t *seen = list_current(&visit);
     html_hidden(&html, CHANGED_SEEN, changed_write_seen(seen, turn->arena));
-    visit.draft.fields = ""; /* The page has every value, so drafts.js need not restore any. */
+    /* The page is written with every value, so drafts.js need not restore any. */
+    visit.draft.fields = "";
     draft_put_permit(&html, &visit.draft);
     hours_form_put(&html, &form,
                    markup_button(&html, (struct web_button){.label = html_say_at_station(

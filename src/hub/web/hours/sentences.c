@@ -13,14 +13,15 @@ constexpr int WEEK_S = 7 * DAY_S;
 constexpr int STEP_S = 30 * MINUTE_S;
 constexpr int FIRST_S = 11 * HOUR_S;
 
-/* A week without holidays and without a rota. */
+/* An example week without holidays or a duty rota. */
 struct example {
     struct catalogue catalogue;
     struct station station;
     instant start;
 };
 
-/* Returns the first time at which a visitor finds the station so, or 0 if there is none. */
+/* Returns the first time in the example week at which a visitor finds the station staffed, or
+ * unstaffed if `is_staffed` is false. Returns 0 if there is none. */
 static instant find_visit(const struct example *example, bool is_staffed)
 {
     for (instant at = example->start; at < example->start + WEEK_S; at += STEP_S) {
@@ -52,7 +53,8 @@ static void put_quote(struct html *html, const char *when, const char *title, co
                title, line);
 }
 
-/* This is only a warning, because a night watch may sit behind a locked door. */
+/* Warns about days on which staff are present while the door is shut. It is not an error, because a
+ * night watch may sit behind a locked door. */
 static void warn_of_shut_door(struct html *html, const struct opening_week *week)
 {
     const char *days[OPENING_ROWS] = {};

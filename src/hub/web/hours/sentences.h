@@ -1,4 +1,5 @@
-/* Examples of what a kiosk says with a week, worked out by the kiosk's own rules. */
+/* Examples of what a kiosk will say with the given weekly hours, computed by the kiosk's own
+ * rules. */
 #ifndef HUB_WEB_HOURS_SENTENCES_H
 #define HUB_WEB_HOURS_SENTENCES_H
 

@@ -17,7 +17,8 @@ struct import_job {
     struct import_writer writer;
 };
 
-/* Only what was previewed is imported. */
+/* The import job's step on a reader thread. Its first call plans the import again and compares the
+ * plan with the preview, so that only what was previewed is imported. */
 enum counter_next import_job_read(struct counter_job *job, struct store *reader)
 {
     if (job->import == nullptr) {
@@ -61,7 +62,8 @@ static struct ledger_outcome outcome_of(const struct counter_job *job, bool is_s
     return outcome;
 }
 
-/* An import that is incomplete ends on its own page, which says how to finish or undo it. */
+/* Sets the HTTP response after the import. An incomplete import redirects to its own page, which
+ * says how to finish or undo it. */
 void import_job_finish(struct counter_job *job, bool is_stored, struct arena *arena,
                        struct counter_answer *answer)
 {

@@ -1,8 +1,9 @@
-/* The page that imports a table of residents (features/residents/import/import.h). A file is sent
- * and previewed, and waits in the login's memory, never on a disk, until it is confirmed or the
- * login ends. Both forms are multipart/form-data. The preview's form has a `choice` for each tick,
- * a field for each cell that can be corrected, and in `seen` a digest of the choices with which it
- * was made. A login holds only its latest file, so `file` says which one the form is about. */
+/* The page that imports a table of residents (features/residents/import/import.h). An uploaded file
+ * is previewed, and waits in the login session's memory, never on a disk, until it is confirmed or
+ * the login ends. Both forms are multipart/form-data. The preview's form has a `choice` for each
+ * ticked checkbox, a field for each cell that can be corrected, and in `seen` a digest of the
+ * choices with which the preview was made. A login holds only its latest file, so the field `file`
+ * says which one the form is about. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -32,8 +33,8 @@ static const char *take_word(const struct turn *turn, const char *name)
     return arena_strndup(turn->arena, field.data, field.len < CONTENT_ID_SIZE ? field.len : 0);
 }
 
-/* A comma separates choices, so one in a correction becomes a wide one, which cells may have too.
- */
+/* Appends a cell that staff have corrected in the import's preview to the list `choices`. Commas
+ * separate the choices, so a comma in the text becomes a full-width one, which cells accept too. */
 static void add_correction(struct buf *choices, const struct upload_part *part, struct arena *arena)
 {
     char *text = arena_strndup(arena, part->value.data, part->value.len);
@@ -71,7 +72,8 @@ static const char *take_choices(const struct turn *turn)
     return choices.len > 0 ? arena_strdup(turn->arena, choices.data) : "";
 }
 
-/* The order of the ticks changes with the preview, so it does not count. */
+/* Returns a digest of the choices that ignores their order, because the order of the checkboxes
+ * changes between previews. */
 static const char *digest_choices(const char *choices, struct arena *arena)
 {
     json_auto_t *keys = import_read_choices(choices);
@@ -89,7 +91,8 @@ static const char *name_file(const struct buf *table, struct arena *arena)
     return name;
 }
 
-/* The ledger says who has this page, at which station, and what is above it. */
+/* Looks up the import's staff page, which says who may open it, for which station, and which page
+ * is above it. */
 static bool find_page(struct turn *turn, const char *path, struct ledger_page *page)
 {
     *page =
@@ -112,13 +115,18 @@ static void begin_upload(struct html *html, const struct ledger_page *page, cons
 struct import_view {
     const struct import_plan *plan; /* NULL before a file is chosen */
     const char *choices, *file;
-    json_t *unshown;    /* has true under each choice, and null once a tick for it is written */
-    size_t most;        /* rows under one heading */
-    bool is_outdated;   /* The user has confirmed, but has also changed her choices. */
-    bool is_other_file; /* She has sent the preview of a file that a later one has replaced. */
+    /* maps each choice that staff have made to true, and to null once its checkbox is written */
+    json_t *unshown;
+    size_t most; /* the most rows shown under one heading */
+    /* The user has confirmed the import, but changed the choices since the preview was made. */
+    bool is_outdated;
+    /* The user has posted the preview of a file that a later upload has replaced. */
+    bool is_other_file;
 };
 
-/* A row with several people or mistakes has its tick at the first. */
+/* Returns the checkbox for one choice in the import's preview, or nothing if it was written
+ * already. A spreadsheet row that is listed several times thus has its checkbox only at its first
+ * mention. */
 static struct markup make_tick(struct html *html, const struct import_view *view,
                                const char *choice, enum msg label)
 {
@@ -134,7 +142,8 @@ static struct markup make_tick(struct html *html, const struct import_view *view
         choice, html_flag(is_chosen, "checked"), html_say(html, label));
 }
 
-/* A cell that is named several times has its box at the first. */
+/* Returns the text box for correcting a cell. A cell that several lines mention gets its box only
+ * at the first. */
 static struct markup make_box(struct html *html, const struct import_view *view,
                               const struct import_line *line)
 {
@@ -155,7 +164,8 @@ static struct markup make_box(struct html *html, const struct import_view *view,
     return html_cut(html, mark);
 }
 
-/* Writes the plan's headings and rows. With `has_ticks`, a row has the tick for its choice. */
+/* Writes the headings and rows of the import's preview. If `has_ticks`, a row that offers a choice
+ * gets a checkbox. */
 static void put_rows(struct html *html, const struct import_view *view, struct outline outline,
                      bool has_ticks)
 {
@@ -184,7 +194,8 @@ static void put_rows(struct html *html, const struct import_view *view, struct o
             doubtful = 0;
         }
     }
-    /* While the plan has mistakes, its doubtful rows are not listed, and their choices stay. */
+    /* Keep staff's earlier choices as hidden fields while the table has mistakes, because the
+     * doubtful rows and their checkboxes are not listed then. */
     const char *choice = nullptr;
     const json_t *state = nullptr;
     json_object_foreach(view->unshown, choice, state)
@@ -195,7 +206,8 @@ static void put_rows(struct html *html, const struct import_view *view, struct o
     }
 }
 
-/* The clerk comes to the doubtful rows before the button that imports them. */
+/* Writes the import's plan. The doubtful rows come before the import button, so that staff see them
+ * first. */
 static void put_plan(struct html *html, const struct ledger_page *page,
                      const struct import_view *view, struct outline outline)
 {
@@ -249,7 +261,8 @@ static void show_import(struct turn *turn, const struct ledger_page *page,
     if (plan == nullptr) {
         html_write(&html, "<p class=\"hint\">%s</p>", html_say(&html, MSG_IMPORT_RULES));
     }
-    /* Where the page itself can mend the table, that comes before the form for another file. */
+    /* If the table can be fixed by choices on this page, show the plan before the form for
+     * uploading another file. */
     bool is_plan_first = plan != nullptr && import_awaits_choice(plan);
     if (is_plan_first) {
         put_plan(&html, page, shown, view.outline);
@@ -280,7 +293,8 @@ void counter_import_show(struct turn *turn)
     }
 }
 
-/* Of the file that the session holds. A large plan needs an arena of its own. */
+/* Shows the preview of the file that the login holds. The plan gets its own arena, because it can
+ * be large. */
 static void preview(struct turn *turn, const struct ledger_page *page, struct import_view view)
 {
     struct buf *table = &turn->session->table;
@@ -294,7 +308,8 @@ static void preview(struct turn *turn, const struct ledger_page *page, struct im
         !import_hides_rows(&plan, view.most)) {
         buf_wipe(table);
     }
-    /* The plan's hash tells previews apart. A preview also shows what the register had before. */
+    /* Log the access, because a preview shows existing data from the register. The plan's hash
+     * tells different previews apart in the log. */
     struct access_shown shown = {.n = 0};
     access_add_shown(&shown, arena_printf(&arena, "%" PRIx64, plan.digest));
     access_describe_reading(turn->member.id, page->station, page->path, &shown, &turn->job->access);
@@ -304,7 +319,8 @@ static void preview(struct turn *turn, const struct ledger_page *page, struct im
     show_import(turn, page, &view);
 }
 
-/* The outcome of an import that is still to be shown says more. */
+/* Tells the next page that the preview is gone, unless an import's outcome is still waiting to be
+ * shown, which says more. */
 static void tell_preview_gone(struct turn *turn)
 {
     struct ledger_outcome *deed = &turn->session->deed;
@@ -328,7 +344,7 @@ enum counter_next counter_import_take(struct turn *turn)
         preview(turn, &page, (struct import_view){.choices = "", .most = IMPORT_ROWS_SHOWN});
         return COUNTER_ANSWERS;
     }
-    /* Confirmed twice, or too late: the page above shows how it stands. */
+    /* The import was confirmed twice or too late. Go to the parent page, which shows its state. */
     if (!may || turn->session->table.len == 0) {
         if (may) {
             tell_preview_gone(turn);

@@ -1,4 +1,5 @@
-/* A call's place, its draft, and the way of its op to the writer. */
+/* Handles one phone call that staff record: its station and caller, its draft, and sending its op
+ * to the writer thread. */
 #include "hub/web/intake/call.h"
 
 #include "base/scope.h"
@@ -14,14 +15,14 @@
 #include "hub/web/station.h"
 #include "service/staff_api/resident.h"
 
-/* ---- the place ---- */
+/* ---- the station and the caller ---- */
 
 static const char *get_typed(const struct phone_in *call, const char *name)
 {
     return form_take_pasted(call->typed, name, false, call->arena);
 }
 
-/* From the form if one has arrived, and else from the address. */
+/* Returns a parameter from the posted form if there is one, and otherwise from the address. */
 static const char *get_place(const struct turn *turn, const char *name)
 {
     const char *form = turn->request->form;
@@ -84,7 +85,8 @@ static void suggest(struct phone_in *call, const char *name, const char *value)
                                url_encode(call->arena, value, ""));
 }
 
-/* A resident's home is no likely answer to where they saw something in the street. */
+/* Prefills the form's place question with the caller's home. Questions about something seen in the
+ * street are skipped, where the home is an unlikely answer. */
 static void suggest_home(struct phone_in *call, const struct care_case *caller)
 {
     const struct request_kind *kind = call->kind;
@@ -141,7 +143,8 @@ static void carry(struct phone_in *call, const char *note, const char *from, con
     }
 }
 
-/* The note's line goes into the form's own question for words, or else beside the answers. */
+/* Copies what was typed into the general note over to a specific form. The note's text goes into
+ * the form's free-text question, or else into the box for additional words. */
 static void carry_note(struct intake *intake)
 {
     static const char *const same[] = {PHONE_IN_PHONE, PHONE_IN_NAME, PHONE_IN_NOTIFY,
@@ -227,7 +230,8 @@ static void submit(struct counter_job *job, struct store *store)
             stead_submit(store, job->counter->env, job->kind, &jot->op, jot->ticket, jot->body.data,
                          jot->box != nullptr ? &jot->envelope : nullptr, &job->verdict);
     }
-    /* The request stays filed if the taking is refused, and its page then shows it as waiting. */
+    /* If staff chose to take the new request themselves, submit that op too. If it is refused, the
+     * request stays filed and its page shows it as waiting. */
     if (job->status == OK && job->verdict.code == VERDICT_ACCEPTED && job->said.len > 0) {
         struct verdict taking;
         job->status = desk_submit(store, job->counter->env, OP_TAKE, &job->op, job->said.data,
@@ -235,7 +239,8 @@ static void submit(struct counter_job *job, struct store *store)
     }
 }
 
-/* After a refusal the form is shown again from its draft. */
+/* Sets the HTTP response after the request's op was applied. After a refusal, the form is shown
+ * again from its draft. */
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer)
 {
@@ -295,7 +300,8 @@ bool intake_send(struct intake *intake)
     const char *seed =
         arena_printf(turn->arena, "%s %s", turn->cookie, intake_value(intake, "turn"));
     struct order_fields order = intake_read_order(intake);
-    /* The rule refuses a known number, unless this very form has filed it. */
+    /* A work order number that is already known is not an error here. The op's rule refuses it,
+     * unless this same form has filed it before. */
     bool is_known = order.known[0] != '\0';
     for (size_t i = 0; i < ORDER_FIELDS; i++) {
         if (order.errors[i] != nullptr && !(is_known && i == ORDER_NUMBER)) {
@@ -322,7 +328,9 @@ bool intake_send(struct intake *intake)
     }
     job->steps = &steps;
     job->kind = OP_FILE;
-    if (intake->call.is_finding) { /* Its photos are signed ops that name this one. */
+    /* For a problem that staff found themselves, the photos are separate signed ops that refer to
+     * this op, so the job needs this op's id and ticket number. */
+    if (intake->call.is_finding) {
         job->op = job->jot.op;
         job->erase_days = intake->call.kind->contact.erase_days;
         (void)str_copy(job->ticket, sizeof job->ticket, job->jot.ticket);

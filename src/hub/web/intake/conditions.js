@@ -4,7 +4,8 @@
 "use strict";
 
 function showAskedParts(form) {
-  /* A condition only names an earlier field, so one pass in the page's order settles all. */
+  /* Shows or hides each conditional part. A condition only names an earlier field, so one pass in
+   * page order is enough. */
   for (const part of form.querySelectorAll("[data-if]")) {
     const [, not, name, wanted] = part.dataset.if.match(/^(!?)([^=]+)=(.*)$/);
     const value = new FormData(form).get(name) || "";
@@ -12,7 +13,8 @@ function showAskedParts(form) {
     part.hidden = holds === Boolean(not);
     for (const field of part.querySelectorAll("input, select, textarea")) field.disabled = Boolean(field.closest("[hidden]"));
   }
-  /* A group with data-first always has a choice: the first that is shown, unless another is chosen. */
+  /* In a group of radio buttons with data-first, select the first visible one unless another
+   * visible one is selected. */
   for (const group of form.querySelectorAll("[data-first]")) {
     const first = group.querySelector("input:enabled");
     if (first && !group.querySelector("input:enabled:checked")) first.checked = true;
@@ -30,7 +32,7 @@ function followConditions(form) {
       form.dispatchEvent(new Event("input", {bubbles: true}));
     });
   }
-  /* A phrase goes to the end of its box, as at a kiosk. */
+  /* A phrase button appends its text to its text box, as at a kiosk. */
   for (const group of form.querySelectorAll("[data-phrases-for]")) group.hidden = false;
   form.addEventListener("click", event => {
     const button = event.target.closest("[data-phrases-for] button");
@@ -39,6 +41,7 @@ function followConditions(form) {
     box.value = [box.value.trim(), button.textContent].filter(Boolean).join(" ");
     box.dispatchEvent(new Event("input", {bubbles: true}));
   });
-  /* It comes before the draft is saved, so that the draft has the fields that are shown. */
+  /* Update the conditional fields on input. This listener runs before the one that saves the draft,
+   * so that the draft has only the fields that are shown. */
   form.addEventListener("input", () => showAskedParts(form));
 }

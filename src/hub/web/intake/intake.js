@@ -1,4 +1,4 @@
-/* The form that staff fill in for a caller. */
+/* The script of the form that staff fill in for a caller. */
 "use strict";
 
 for (const form of document.querySelectorAll(".intake form.jot")) followConditions(form);

@@ -1,4 +1,5 @@
-/* What surrounds the questions on every page of the telephone intake. */
+/* Writes the parts around the questions, such as the heading, tabs and buttons, on the pages for
+ * recording a phone call. */
 #include "base/str.h"
 #include "core/content/catalogue/fact_table.h"
 #include "core/i18n/msg/bookings.h"
@@ -56,7 +57,8 @@ void intake_put_row(struct intake *intake, const char *icon, const char *path, c
                html_some(html, "<small>%s</small>", line));
 }
 
-/* Returns NULL unless the room is free for the first of the hours that were asked for. */
+/* After a room booking was refused, returns a sentence that says until when the room is free.
+ * Returns NULL unless the room is free at the requested start. */
 static const char *say_shorter(struct intake *intake)
 {
     struct html *html = &intake->html;
@@ -74,7 +76,7 @@ static const char *say_shorter(struct intake *intake)
                     text_clock(html->arena, instant_of_day(ref.day, (int32_t)until_s)));
 }
 
-/* The hub's refusal comes back in the address, and belongs to the field that can mend it. */
+/* Turns the refusal in the address's query into an error on the field that can fix it. */
 static void take_refusal(struct intake *intake)
 {
     static const char *const names[][2] = {{"full", PHONE_IN_SESSION},

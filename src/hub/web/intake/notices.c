@@ -1,4 +1,5 @@
-/* What the telephone intake says when the content does not offer what a call needs. */
+/* Notices for staff who record a phone call, when the content lacks the form that the call
+ * needs. */
 #include <string.h>
 
 #include "base/str.h"
@@ -12,7 +13,8 @@
 
 /* ---- a form that was withdrawn ---- */
 
-/* The form's questions are gone, so a chosen option can only be shown by its id. */
+/* Formats one value that staff had entered into a form that is no longer offered. The form's
+ * questions are gone, so a chosen option can only be shown by its id. */
 static const char *say_value(const struct intake *intake, const char *name)
 {
     const struct phone_in *call = &intake->call;
@@ -56,7 +58,7 @@ void intake_put_stranded(struct intake *intake)
                                               .is_outcome = true, .has_blocks = true});
 }
 
-/* ---- a note that is never urgent ---- */
+/* ---- a note form that is never urgent ---- */
 
 static bool can_be_urgent(const struct intake *intake, const struct request_kind *kind)
 {

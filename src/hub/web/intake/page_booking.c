@@ -31,7 +31,8 @@
 
 /* ---- what can be booked ---- */
 
-/* An activity's line has its next session that still takes people. */
+/* Returns the subtitle of a bookable item: a room's own line, or an activity's next session that
+ * still takes bookings. */
 static const char *describe(struct intake *intake, const struct series *series)
 {
     struct html *html = &intake->html;
@@ -49,7 +50,7 @@ static const char *describe(struct intake *intake, const struct series *series)
                                  intake_say_places(html, &all[i]));
 }
 
-/* Returns how many it has listed. */
+/* Lists the items that staff may book under a title, and returns their number. */
 static size_t put_bookables(struct intake *intake, enum msg title, const struct series *all,
                             size_t n)
 {
@@ -145,7 +146,7 @@ static void put_heading(struct turn *turn, struct html *html, const struct ticke
                partial != nullptr ? partial : booking_say_to_staff(html->lang, status));
 }
 
-/* Returns whether the slip has several dates. */
+/* Writes the booking's date or dates. Returns whether the slip has several. */
 static bool put_dates(struct html *html, const struct ticket_view *view)
 {
     struct desk_date dates[BOOKING_DATES_MAX];
@@ -167,7 +168,8 @@ static bool put_dates(struct html *html, const struct ticket_view *view)
     return true;
 }
 
-/* Other members get the code only with a reprint, which is recorded. */
+/* Returns the receipt's short code if the signed-in staff member made the booking, or else NULL.
+ * Other staff get it only by reprinting the receipt, which is logged. */
 static const char *find_code(struct turn *turn, const char *ticket)
 {
     char code[NUMBER_SHORT_SIZE];
@@ -188,8 +190,8 @@ static const char *add_fact(struct html *html, const char *text, const char *lab
                : text;
 }
 
-/* For a resident who has asked in a chat. Others may see her phone, so a discreet event has none.
- */
+/* Writes a booking confirmation that staff can paste into a chat, for a resident who asked there. A
+ * discreet event gets none, because others may see the resident's phone. */
 static void put_message(struct html *html, const struct series *series,
                         const struct ticket_view *view, const char *code)
 {

@@ -1,4 +1,5 @@
-/* The page on which a member files what she has found herself: /new/found, and /new/found/KIND. */
+/* The page on which staff report a problem that they have found themselves: /new/found, and
+ * /new/found/KIND. */
 #include "base/str.h"
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/intake.h"

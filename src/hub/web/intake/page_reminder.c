@@ -1,4 +1,4 @@
-/* The page on which a member sets herself a reminder (features/requests/finding.h). */
+/* The page on which staff set a reminder for themselves (features/requests/finding.h). */
 #include "base/url.h"
 #include "core/domain/number.h"
 #include "core/i18n/msg/counter.h"
@@ -13,8 +13,8 @@
 #include "hub/web/requests/requests.h"
 #include "hub/web/requests/rows.h"
 
-/* A reminder has its own readers and its own erasure, so it takes nothing personal from a request.
- */
+/* Suggests the text of a reminder about a request. It copies nothing personal, because a reminder
+ * has different readers and is erased at a different time. */
 static const char *suggest_words(struct turn *turn)
 {
     char ticket[TICKET_SIZE], number[NUMBER_SHOWN_SIZE];

@@ -23,8 +23,9 @@ static bool is_listed(const struct intake *intake, const struct request_kind *ki
            catalogue_wall_answered_by(intake->catalogue, intake->call.station, kind->id) == nullptr;
 }
 
-/* Sets the posting that a caller claims. The hub refuses a following without one, but a claim
- * may leave the choice for later. */
+/* Sets the public posting `id` that the caller's request responds to, and returns whether that is
+ * valid. A request to follow a posting needs one, but a claim (an offer to fulfil one) may leave
+ * the choice for later. */
 static bool choose_posting(struct intake *intake, const struct request_kind *kind, const char *id)
 {
     struct phone_in *call = &intake->call;
@@ -47,7 +48,8 @@ static bool choose_posting(struct intake *intake, const struct request_kind *kin
     return true;
 }
 
-/* The form of this kind begins with what the clerk has typed into the note beside the list. */
+/* Writes the link to one kind of request. Its form starts with what staff have typed into the note
+ * beside the list. */
 static void put_kind(struct intake *intake, const struct request_kind *kind)
 {
     struct html *html = &intake->html;
@@ -86,7 +88,8 @@ static void put_kinds(struct intake *intake)
     html_card_end(html);
 }
 
-/* A form that was sent has the same sentence among its errors. */
+/* Warns if the station has no kiosk. It is skipped after a POST, whose errors include the same
+ * sentence. */
 static void put_kiosk_warning(struct intake *intake)
 {
     char kiosk[KIOSK_ID_SIZE];
@@ -117,7 +120,8 @@ static void put_promises(struct intake *intake)
     html_card_end(html);
 }
 
-/* A draft's errors wait until it is sent, but a known number is pointed out at once. */
+/* Writes the fields for an outside work order. Errors are shown only after the form is sent, except
+ * that an order number that is already on file is pointed out at once. */
 static void put_order(struct intake *intake)
 {
     struct order_fields order = intake_read_order(intake);
@@ -180,7 +184,7 @@ static enum counter_next answer(struct intake *intake)
     return show(intake);
 }
 
-/* NULL: the station has no note, or the member may not file it. */
+/* Returns the station's general note form, or NULL if it has none or the member may not file it. */
 static const struct request_kind *find_note(const struct intake *intake)
 {
     const struct phone_in *call = &intake->call;

@@ -1,4 +1,4 @@
-/* The way of a caller's booking to the writer, and on to the page that follows it. */
+/* Sends a caller's booking to the writer thread, and redirects to the page that follows it. */
 #include <stdlib.h>
 
 #include "base/scope.h"
@@ -9,7 +9,8 @@
 #include "service/intent/outside.h"
 
 struct booking_job {
-    struct job_addition addition; /* first, so that one leads to the other */
+    /* must be first, so that a pointer to it is also a pointer to this struct */
+    struct job_addition addition;
     struct outside_op op;
 };
 
@@ -34,7 +35,8 @@ static void destroy(struct job_addition *addition)
     free(addition);
 }
 
-/* The first of several dates may have been refused, and then has no page. */
+/* Returns the ticket number of the first date that was actually booked. The first requested date
+ * may have been refused, and then has no page. */
 static const char *find_ticket(const struct outside_op *op)
 {
     for (size_t i = 0; op->has_failed && i < op->further_n; i++) {
@@ -56,7 +58,8 @@ static const char *write_limit_query(struct arena *arena, const struct verdict *
     return "";
 }
 
-/* After a refusal the form is shown again from its draft. */
+/* Sets the HTTP response after the booking's op was applied. After a refusal, the form is shown
+ * again from its draft. */
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer)
 {

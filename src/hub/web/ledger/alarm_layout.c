@@ -1,6 +1,6 @@
-/* The layout of one alarm's page (features/emergency/alarm_pages.c): the door first, and a button
- * that cannot be missed. hub/web/outline draws the parts. No alarm's button waits for a signal: the
- * page offers phones. */
+/* The layout of one alarm's staff page (features/emergency/alarm_pages.c): first the street address
+ * to go to, and a button that cannot be missed. hub/web/outline draws the parts. An alarm's buttons
+ * are never queued for when the phone is online again; the page offers phone numbers instead. */
 #include <string.h>
 
 #include "base/str.h"
@@ -21,7 +21,8 @@ struct alarm_view {
     struct studio_view ledger;
     struct alarm alarm;
     bool is_fire;
-    struct sensor_door door; /* Its place is NULL unless this is a sensor's open alarm. */
+    /* The home to go to. Its `place` is NULL unless this is a sensor's open alarm. */
+    struct sensor_door door;
 };
 
 static bool is_untaken(const struct alarm *alarm)
@@ -35,7 +36,9 @@ static void put_siren(const struct alarm_view *view, const char *up)
     const struct alarm *alarm = &view->alarm;
     int64_t minutes = (html->now - alarm->raised_at) / MINUTE_S;
     struct text what = {alarm->what[LANG_ZH], alarm->what[LANG_EN]};
-    bool has_door = view->door.place != nullptr; /* The place then follows at once. */
+    /* For a sensor's alarm the home's address is shown directly below the title, so the title then
+     * omits it. */
+    bool has_door = view->door.place != nullptr;
     const char *icon = nullptr;
     if (!has_door) {
         icon = is_untaken(alarm) ? "bell" : "check";
@@ -54,8 +57,8 @@ static void put_siren(const struct alarm_view *view, const char *up)
                html_some(html, "<p>%s</p>", waits));
 }
 
-/* The buttons follow the alarm's own facts, and come before the list of who was told. A sensor's
- * door takes the place of those facts. */
+/* Selects the page's parts for one section. The buttons come after the alarm's facts and before the
+ * list of who was told. For a sensor's alarm, the home's address replaces those facts. */
 static struct studio_view select_parts(const struct alarm_view *view, enum place wanted)
 {
     const struct outline *all = &view->ledger.outline;
@@ -130,7 +133,7 @@ static void put_buttons(const struct alarm_view *view)
         put_emergency_call(html, view->is_fire ? "119" : "120");
     }
     put_emergency_call(html, view->is_fire ? "120" : "119");
-    /* A PC cannot dial. */
+    /* Also show the duty number as text, because a PC cannot dial it. */
     html_write(html, "</div>%s",
                html_some(html, "<p class=\"centre\">%s</p>",
                          duty[0] != '\0' ? html_say(html, MSG_ESCALATION_PHONE, duty) : nullptr));
@@ -139,8 +142,8 @@ static void put_buttons(const struct alarm_view *view)
     html_write(html, "</section>\n");
 }
 
-/* A resident's data is opened only where the ledger's page has done so, because that is recorded.
- */
+/* Sets `view->is_fire`, and `view->door` to the home that an open alarm concerns. A resident's data
+ * is decrypted only if the page has already done so, because that access is logged. */
 static void find_danger(struct turn *turn, const struct ledger_page *page, struct alarm_view *view)
 {
     struct ledger_asker asker = {.store = turn->store,
@@ -165,7 +168,8 @@ bool ledger_put_alarm(struct turn *turn, struct html *html, const struct studio_
     html_write(html, "<main id=\"main\" class=\"studio carded one-alarm\">\n"
                      "<div id=\"siren\" data-live>");
     put_siren(&view, ledger->ledger->up);
-    /* The note goes with the next change, after which "It has stopped ringing" may be untrue. */
+    /* The note about the last action goes inside the part that refreshes itself, so that the next
+     * refresh removes it. "It has stopped ringing" may be untrue by then. */
     html_write(html, "</div><div class=\"stack loose\" id=\"live\" data-live>");
     if (news != nullptr) {
         part_put_note(html, ledger, news);

@@ -1,4 +1,5 @@
-/* A ledger's deed as a job: it is signed, stored, and told on the next page. */
+/* Runs a staff page's action (a deed) as a job: its op is signed and stored, and the next page
+ * reports the result. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,7 +13,7 @@
 #include "hub/web/page_studio.h"
 #include "service/staff_api/desk.h"
 
-/* The ops that follow the job's own, if several deeds were joined. */
+/* The ops that follow the job's own op, if one button performs several actions. */
 struct more_ops {
     struct job_addition addition;
     struct signed_op {
@@ -25,7 +26,8 @@ struct more_ops {
     int64_t done, refused;
 };
 
-/* ledger_change stores them, whether or not the first op is accepted. */
+/* The job's `store` hook does nothing, because ledger_change submits the further ops itself,
+ * whether or not the first op is accepted. */
 static void store_nothing([[maybe_unused]] struct counter_job *job,
                           [[maybe_unused]] struct store *store)
 {
@@ -54,7 +56,8 @@ static void sign(struct turn *turn, const struct ledger_deed *deed)
     signed_whole(turn, deed->kind, deed->body);
 }
 
-/* Each is signed in the job, and then moved out of it. */
+/* Signs an op for `first` and for each action linked after it. Each op is signed in the job's own
+ * fields, and then moved to the job's list of further ops. */
 static void sign_more(struct turn *turn, const struct ledger_deed *first)
 {
     struct counter_job *job = turn->job;
@@ -74,7 +77,8 @@ static void sign_more(struct turn *turn, const struct ledger_deed *first)
     }
 }
 
-/* A deed within a list returns to that, and so does one that leads to its own page. */
+/* Sets the page to show after the action. An action on a page that is open within a list returns to
+ * that list, and so does an action whose next page `then` is the page that it is on. */
 static void set_then(struct turn *turn, const struct ledger_sent *sent, const char *then)
 {
     struct counter_job *job = turn->job;
@@ -100,14 +104,17 @@ void ledger_begin_deed(struct turn *turn, const struct ledger_sent *sent,
     struct counter_job *job = turn->job;
     const struct ledger_page *page = &sent->page;
     const char *then = deed->then != nullptr ? deed->then : page->path;
-    /* A button beside a form does not send its answers, so their draft stays. */
+    /* A button beside a form does not post the form's answers, so their draft must be left as it
+     * is. */
     bool is_beside =
         answers_are_asked(&page->outline) && strstr(turn->request->form, "-was=") == nullptr;
     if (page->keeps_typed && !answers_have_secret(&page->outline) && !is_beside) {
         struct web_draft draft = ledger_draft(turn, page);
         counter_keep_draft(turn, &draft);
     }
-    /* A form with a subject of its own is finished even in the middle of another. */
+    /* Erase the form's draft after the action, unless the action is only a step within a longer
+     * form. If the form is about a specific record (`form_subject`), its draft is erased even
+     * then. */
     job->uses_kept = !str_starts(then, LEDGER_AMID) || page->form_subject != nullptr;
     job->is_deed = true;
     set_then(turn, sent, then);
@@ -141,7 +148,8 @@ static enum status submit_op(const struct counter *counter, struct store *store,
     return status;
 }
 
-/* Of several ops, the job has the verdict of the last one that was accepted, if any was. */
+/* Stores the job's ops. If there are several, the job gets the verdict of the last one that was
+ * accepted, if any was. */
 void ledger_change(struct counter_job *job, struct store *store)
 {
     struct more_ops *more = find_more(job);
@@ -185,7 +193,8 @@ void ledger_finish(struct counter_job *job, bool is_stored, struct arena *arena,
         char path[LEDGER_PATH_SIZE];
         ledger_path_after(job->then, &job->op, path);
         link = ledger_link_with(arena, path, job->then_query);
-        /* The pages of the front desk show the session's outcome instead of the deed's. */
+        /* The front desk's pages show `session->outcome` rather than `session->deed`, so move the
+         * result there. */
         if (str_equal(path, LEDGER_TO_GUESTS) || str_starts(path, LEDGER_TO_WEB "/slip/")) {
             session->deed.is_there = false;
             session->outcome = OUTCOME_DONE;

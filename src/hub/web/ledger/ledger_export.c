@@ -1,4 +1,4 @@
-/* The tables of a ledger's page as a spreadsheet. */
+/* Exports the tables of a staff page (a ledger's page) as a spreadsheet. */
 #include <string.h>
 
 #include "base/ascii.h"
@@ -18,7 +18,8 @@ constexpr int EM_LEAST = 4;
 constexpr int EM_MOST = 30;
 constexpr int NUMBER_DIGITS = 9;
 
-/* The texts are copied, because the file is written on another thread. */
+/* Returns a cell's text. It is copied into the arena, because the file is written on another
+ * thread. */
 static const char *say_cell(struct arena *arena, const struct outline_part *part)
 {
     const char *texts[] = {part->label, part->kind == OUTLINE_VALUE ? part->line : nullptr,
@@ -101,7 +102,7 @@ static struct paper_block *add_block(struct arena *arena, struct paper_sheet *sh
     return block;
 }
 
-/* The file says which tab and which filters it is of, but not what was searched for. */
+/* Describes the selected tab and filters for the file. The search words are left out. */
 static const char *say_choices(struct arena *arena, const struct outline *page)
 {
     const char *all = nullptr;
@@ -158,7 +159,7 @@ static void make_document(const struct turn *turn, const struct outline *page)
     turn->job->format = FORMAT_XLSX;
 }
 
-/* ---- the record ---- */
+/* ---- logging the export ---- */
 
 static void record(struct counter_job *job, struct store *store)
 {
@@ -196,7 +197,8 @@ enum counter_next ledger_export(struct turn *turn)
     struct ledger_address address = ledger_address_closed(&asked);
     address.ticks = asked.ticks;
     struct ledger_page page = ledger_page_for(turn, &address, LEDGER_FOR_EXPORT);
-    /* Without its words, which end with the login, the file would hold more than was asked for. */
+    /* Refuse the export if the encrypted search text in the URL cannot be decrypted, as after a new
+     * login. Without the search, the file would hold more than was asked for. */
     if (address.find[0] != '\0' && typed_decrypt(turn, address.find) == nullptr) {
         counter_refuse(turn, 400, MSG_COUNTER_OLD_PAGE);
         return COUNTER_ANSWERS;
@@ -205,7 +207,7 @@ enum counter_next ledger_export(struct turn *turn)
         counter_refuse(turn, 403, MSG_PAPER_NONE);
         return COUNTER_ANSWERS;
     }
-    /* The record keeps only enough of the encrypted words to tell two searches apart. */
+    /* The access log gets only enough of the encrypted search words to tell two searches apart. */
     struct access access = {};
     struct ledger_page recorded = page;
     recorded.has_opened = true;

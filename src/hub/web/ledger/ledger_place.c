@@ -1,5 +1,6 @@
-/* Where a request is among the ledgers' pages, and which draft holds what was typed on the way. All
- * of that comes from the address or the form, so that one tab cannot change another. */
+/* Finds which of the features' staff pages (ledger pages) a request is for, and which draft holds
+ * what was typed so far. All of that comes from the address or the form, so that one tab cannot
+ * change another. */
 #include <string.h>
 
 #include <jansson.h>
@@ -21,7 +22,8 @@ static const char *key_of(const struct turn *turn, const char *subject)
                               : arena_printf(turn->arena, "ledger/new/%s", turn->tab);
 }
 
-/* A form without a subject is told from others in its tab by its path. */
+/* Returns the key under which a form's draft is saved: by the record `subject` that the form is
+ * about or, if that is NULL, by the form's path and the browser tab. */
 static const char *form_key_of(const struct turn *turn, const char *subject, const char *path)
 {
     const char *steps = strstr(path, "/_");
@@ -43,7 +45,8 @@ static const char *read_posted(const struct turn *turn, const char *name)
     return form != nullptr ? form_take_pasted(form, name, false, turn->arena) : "";
 }
 
-/* The request's own form comes before the draft, if it is the form of fields at this path. */
+/* Returns the answers of the form at this path: the posted ones if this request has posted that
+ * form, and otherwise those in its draft. */
 static const char *find_answers(struct turn *turn, const char *subject, const char *path)
 {
     bool is_posted = turn->request->form != nullptr && str_equal(read_posted(turn, "at"), path) &&
@@ -57,12 +60,12 @@ const char *ledger_answers(struct turn *turn, const struct ledger_page *page)
     return find_answers(turn, page->form_subject, page->path);
 }
 
-/* One page that is being made. */
+/* The state for looking up saved answers while one page is being built. */
 struct recollection {
     struct turn *turn;
     const char *path;
-    /* The answers that were read last, and their draft. They are not in the arena, because that is
-     * given back when a path leads nowhere. */
+    /* The form answers that were read last, and their draft's key. They are not in the arena, which
+     * is rolled back when a path turns out to have no page. */
     struct buf answers, key;
 };
 
@@ -168,12 +171,14 @@ struct web_draft ledger_draft(struct turn *turn, const struct ledger_page *page)
                 counter_add_query(turn->arena, link, arena_printf(turn->arena, "ticks=%s", ticks));
         }
         struct web_draft draft = draft_for_page(&turn->author, key, link, page->form_title);
-        draft.fields = drafts_find(&turn->author, key).fields; /* It may have several pages. */
+        /* Keep the fields typed on other pages, because the form may span several. */
+        draft.fields = drafts_find(&turn->author, key).fields;
         return draft;
     }
     const char *key = key_of(turn, page->form_subject);
     struct web_draft draft = draft_for_page(&turn->author, key, link, page->form_title);
-    /* The path changes with the form's choices, but it is still the same input. */
+    /* If this page has no draft, reuse one that was typed into the same input field at another
+     * path, because a form's path changes with the choices made in it. */
     if (page->input.kind != LEDGER_NO_INPUT && draft.fields[0] == '\0') {
         struct web_draft stored = drafts_find(&turn->author, key);
         if (str_equal(draft_field(&stored, "input", turn->arena), page->input.name)) {

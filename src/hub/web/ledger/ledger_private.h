@@ -1,45 +1,52 @@
-/* What the files that answer the requests for a ledger's pages share. */
+/* Declarations shared by the files that serve ledger pages, the staff pages that features describe
+ * as data. */
 #ifndef HUB_WEB_LEDGER_LEDGER_PRIVATE_H
 #define HUB_WEB_LEDGER_LEDGER_PRIVATE_H
 
 #include "hub/web/counter_private.h"
 #include "hub/web/ledger_address.h"
 
-/* In an address: the form was sent, so its errors are shown; it was only made again, so it is not
- * called unfinished; and the page is wanted as a file. */
+/* URL query parameters. CHECK_QUERY: the form was submitted, so its errors are shown.
+ * REFRESHED_QUERY: the form was only redrawn, so no reminder of an unfinished draft is shown.
+ * EXPORT_QUERY: the page is wanted as a spreadsheet. */
 #define CHECK_QUERY "check=1"
 #define REFRESHED_QUERY "refreshed=1"
 #define EXPORT_QUERY "export=xlsx"
-/* In the record of accesses, before the path of a list that was exported. */
+/* In the access log, the prefix of the path of a list that was exported. */
 #define LEDGER_EXPORTED "export/"
 
 /* ---- ledger_place.c ---- */
 enum ledger_purpose { LEDGER_FOR_LIST, LEDGER_FOR_INNER, LEDGER_FOR_EXPORT };
 struct ledger_page ledger_page_for(struct turn *turn, const struct ledger_address *address,
                                    enum ledger_purpose purpose);
-/* The answers to the page's form, as a browser sends them. */
+/* Returns the URL-encoded answers of the page's form: the posted ones, or else those in its
+ * draft. */
 const char *ledger_answers(struct turn *turn, const struct ledger_page *page);
-/* The ids of the ticked rows, joined by ","; "": there are none, or they are over a day old. */
+/* Returns the ids of the ticked rows, joined by ",". Returns "" if there are none, or they were
+ * saved over a day ago. */
 const char *ledger_find_ticks(struct turn *turn, const struct ledger_address *address);
-/* Keeps them, and returns their name for an address. */
+/* Saves the ids of the ticked rows, and returns the name by which a URL refers to that
+ * selection. */
 const char *ledger_keep_ticks(struct turn *turn, const char *ids);
 
 /* ---- ledger.c ---- */
-/* A page whose form has come, and where it is. */
+/* A page whose form was posted, and its address. */
 struct ledger_sent {
     struct ledger_address address;
     struct ledger_page page;
     bool is_inner;
 };
-/* The link to another page in the same place: within the list, if the sent page is. */
+/* Returns the link to another page, which opens within the list if the posted page was open within
+ * it. */
 const char *ledger_lead_on(struct turn *turn, const struct ledger_sent *sent, const char *path,
                            const char *more);
-/* Answers with the page itself, and this note above it. */
+/* Responds with the posted page again, with `note` above it. */
 void ledger_show_again(struct turn *turn, const struct ledger_sent *sent, enum outline_tone tone,
                        const char *note, bool shows_errors);
 
 /* ---- ledger_take.c ---- */
-/* Takes a form of fields, filters or ticks. False: the request is none of these. */
+/* Handles a posted form of fields, filters or ticked rows. Returns false if the request is none of
+ * these. */
 bool ledger_take_several(struct turn *turn, struct ledger_sent *sent, const char *id,
                          enum counter_next *next);
 
@@ -49,17 +56,20 @@ void ledger_begin_deed(struct turn *turn, const struct ledger_sent *sent,
 
 /* ---- ledger_export.c ---- */
 enum counter_next ledger_export(struct turn *turn);
-/* A job either changes the store or writes a file. So an export that is not on record yet is
- * recorded first, and the browser then asks for `link` again. False: it is on record. */
+/* Starts a job that logs the export, after which the browser requests `link` again. Returns false
+ * if the export is already logged. Two requests are needed because one job either changes the
+ * database or writes a file. */
 bool export_begin_recording(struct turn *turn, const struct access *access, const char *link);
 
-/* Every care/PAGE/ID of a merged duplicate leads to the kept resident's file, because a form that
- * was meant for the duplicate must not open for somebody else. False: it is another path. */
+/* If `path` is care/PAGE/ID for a resident who was merged into another as a duplicate, redirects to
+ * the remaining resident's care file and returns true. It does not go to the same PAGE, because a
+ * form meant for the duplicate must not open for somebody else. Returns false for any other
+ * path. */
 bool ledger_go_to_kept(struct turn *turn, const char *path);
 
 struct studio_view;
-/* alarm_layout.c: writes the <main> of a ledger's page if that is the page of one alarm, and
- * returns whether it is. `news` may be NULL. */
+/* alarm_layout.c: if the staff page is that of one alarm, writes its <main> and returns true.
+ * `news` is a note about the last action, or NULL. */
 bool ledger_put_alarm(struct turn *turn, struct html *html, const struct studio_view *ledger,
                       const struct outline_part *news);
 

@@ -1,4 +1,5 @@
-/* What becomes of a ledger's form of several fields, of its filters, and of its ticks. */
+/* Handles the posted forms of a feature's staff page: its fields, its filters and its ticked
+ * rows. */
 #include <string.h>
 
 #include "base/str.h"
@@ -20,7 +21,8 @@ static void refuse(struct turn *turn, const struct ledger_sent *sent, enum msg w
 
 /* ---- fields ---- */
 
-/* The draft holds the answers, so that the page has an address to reload. */
+/* Shows the form again. If a draft holds the answers, it redirects to the form, so that the page
+ * has an address that can be reloaded. */
 static void return_to_form(struct turn *turn, const struct ledger_sent *sent, bool shows_errors)
 {
     if (turn->job->kept.serial != 0) {
@@ -49,7 +51,8 @@ static void cancel(struct turn *turn, const struct ledger_sent *sent)
                                        : ledger_link_with(turn->arena, sent->page.up, query));
 }
 
-/* A prompted choice that appears only now is the form's next question, and not a mistake. */
+/* Returns whether a field has a real error. A required choice that has only just appeared, and is
+ * still unanswered, is the form's next question rather than a mistake. */
 static bool has_mistake(const struct outline *page)
 {
     for (size_t i = 0; i < page->n; i++) {
@@ -69,7 +72,8 @@ static enum counter_next submit(struct turn *turn, struct ledger_sent *sent,
     if (!answers_check(turn->arena, turn->lang, turn->request->form, &sent->page.outline)) {
         return_to_form(turn, sent, has_mistake(&sent->page.outline));
     } else if (part->go != nullptr) {
-        /* Without a subject the next page cannot share the answers, so the form is finished. */
+        /* Discard the form's saved answers unless the form is about a specific record
+         * (`form_subject`), because only then can the next page share them. */
         if (sent->page.form_subject == nullptr) {
             discard_answers(turn);
         }
@@ -85,7 +89,8 @@ static enum counter_next submit(struct turn *turn, struct ledger_sent *sent,
 
 /* ---- filters ---- */
 
-/* A choice that its filter does not have is dropped when the next page is made. */
+/* Redirects to the list with the posted filters. A value that a filter does not offer is dropped
+ * when the next page is built. */
 static void take_filters(struct turn *turn, struct ledger_sent *sent)
 {
     const struct outline *page = &sent->page.outline;
@@ -111,7 +116,9 @@ static void take_filters(struct turn *turn, struct ledger_sent *sent)
             return;
         }
         sent->address.find = value[0] != '\0' ? typed_encrypt(turn, value) : "";
-        sent->is_inner = false; /* An address has the words of only one list. */
+        /* After a search in a list that was open inside another, show it as the whole page, because
+         * a URL can hold the search text of only one list. */
+        sent->is_inner = false;
     }
     if (!sent->is_inner) {
         sent->address = ledger_address_closed(&sent->address);
@@ -119,9 +126,10 @@ static void take_filters(struct turn *turn, struct ledger_sent *sent)
     counter_redirect(turn->answer, ledger_lead_on(turn, sent, path, ""));
 }
 
-/* ---- ticks ---- */
+/* ---- ticked rows ---- */
 
-/* They are taken as they were shown, even if a row has moved to another page meanwhile. */
+/* Returns the ids of the ticked rows as they were posted, even if a row has since moved to another
+ * page. */
 static const char *read_ticks(const struct turn *turn)
 {
     const char *ids = "";

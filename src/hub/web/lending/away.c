@@ -1,4 +1,5 @@
-/* The card about other stations: items that lie at the wrong one, and loans that may end here. */
+/* The lending page's card about other stations: items that are at the wrong station, and loans from
+ * elsewhere that may be returned here. */
 #include "features/lending/away.h"
 
 #include "base/str.h"

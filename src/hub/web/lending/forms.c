@@ -1,4 +1,4 @@
-/* Turns the forms of these pages into ops (features/lending/desk_loan.h). */
+/* Turns the posted forms of the lending pages into ops (features/lending/desk_loan.h). */
 #include <stdlib.h>
 #include <string.h>
 
@@ -96,7 +96,7 @@ static enum counter_next start_job(const struct lending_place *place, const char
     return COUNTER_CHANGES;
 }
 
-/* Takes over the body. */
+/* Signs and sends the op. Takes ownership of `body`. */
 static enum counter_next send_signed(const struct lending_place *place, enum op_kind kind,
                                      json_t *body)
 {
@@ -110,7 +110,8 @@ static enum counter_next send_signed(const struct lending_place *place, enum op_
     return start_job(place, kind == OP_COUNT ? "/count" : "");
 }
 
-/* Begins the body of a loan or a return, and makes its ids from the whole form. */
+/* Starts the op's JSON body for a loan or a return, and returns its buffer. The op's ids are
+ * derived from the whole posted form, so that a resent form makes the same op. */
 static struct buf *begin_body(const struct lending_place *place, enum op_kind kind,
                               const char *group, const char *code)
 {
@@ -147,7 +148,7 @@ static void seal_borrower(const struct lending_place *place, const struct contac
     job->jot.envelope.erase_days = contact->erase_days;
 }
 
-/* Only what the content asks for is taken. */
+/* Reads the borrower's phone number and name, but only as far as the content asks for them. */
 static struct lending_typed take_borrower(const struct lending_place *place,
                                           const struct contact_policy *contact,
                                           char dialled[PHONE_SIZE])
@@ -166,7 +167,8 @@ static struct lending_typed take_borrower(const struct lending_place *place,
     return typed;
 }
 
-/* Shows the form again with the name from the register. It lends nothing. */
+/* Looks the borrower's phone number up in the register of residents, and shows the lending form
+ * again with the names found. It lends nothing. */
 static enum counter_next look_up(struct lending_place *place, const struct lending_item *item,
                                  struct lending_typed *typed, const char *phone)
 {
@@ -245,8 +247,8 @@ static enum counter_next take_return(struct lending_place *place, const char *mo
                : refuse(place, "", "changed");
 }
 
-/* An item that is out comes back at once. Any other gets its card. The text is never shown or
- * stored, because it may be a badge. */
+/* Handles a scanned code. An item that is on loan is returned at once, and any other item's card is
+ * shown. The scanned text is never shown or stored, because it may be a staff badge. */
 static enum counter_next take_scan(struct lending_place *place)
 {
     struct code code;
@@ -332,7 +334,8 @@ static enum counter_next take_hand_out(struct lending_place *place)
     return start_job(place, "");
 }
 
-/* Publishes at once that the group is lent by number, and leaves the member's draft alone. */
+/* Publishes at once a content change that makes this group's items be lent by individual item
+ * number, instead of only being counted. The staff member's content draft is not touched. */
 static enum counter_next take_naming(const struct lending_place *place)
 {
     struct turn *turn = place->turn;

@@ -20,7 +20,8 @@ static bool is_body(const char *code)
     return code[len] == '\0' && len >= CODE_BODY_LEAST && len <= CODE_BODY_MOST;
 }
 
-/* Finds the loan that is due first, and counts the group's open loans in it. */
+/* For a group whose items are only counted, sets item->loan to the open loan that is due first,
+ * with the total quantity of all open loans. */
 static void find_counted(const struct lending_place *place, struct lending_item *item)
 {
     struct turn *turn = place->turn;
@@ -36,7 +37,8 @@ static void find_counted(const struct lending_place *place, struct lending_item 
             item->loan.n += loans[i].n;
         }
     }
-    if (item->loan.op == 0) { /* It may have been borrowed at another station. */
+    /* With no loan here, look for one that was made at another station. */
+    if (item->loan.op == 0) {
         (void)loan_list_find_counted(turn->store, item->group, &item->loan);
     }
 }
@@ -117,14 +119,15 @@ static void put_day(struct lending_place *place, int32_t days, instant chosen)
     const struct loan_term term = {.days = days};
     instant at = loan_due(&term, place->now);
     if (at != loan_find_due(place->catalogue, place->station->id, &term, place->now)) {
-        return; /* The door is shut on that day. */
+        return; /* Do not offer a due day on which the station is closed. */
     }
     html_option(html, text_number(html->arena, at),
                 html_say(html, MSG_LOAN_DESK_FOR_DAYS, text_day(html->arena, html->lang, at), days),
                 at == chosen);
 }
 
-/* The usual period has the value 0, so that it counts from the moment of lending. */
+/* Writes the drop-down list for a loan's due date. The usual loan period is sent as 0, so that it
+ * counts from the moment of lending. */
 static void put_due_choice(struct lending_place *place, const struct loan_term *term,
                            instant chosen)
 {
@@ -147,7 +150,9 @@ static void put_due_choice(struct lending_place *place, const struct loan_term *
     html_select_end(html, &field);
 }
 
-/* Any return ends the oldest counted loan, so a borrower's number would blame the wrong person. */
+/* Explains that items that are only counted are lent without recording the borrower, and offers to
+ * lend them by item number instead. Any return ends the oldest counted loan, so a recorded borrower
+ * could be the wrong one. */
 static void put_unnamed(struct lending_place *place, const struct article *article)
 {
     struct html *html = &place->html;
@@ -188,7 +193,8 @@ static void put_lending(struct lending_place *place, const struct lending_item *
     }
 }
 
-/* For a PC without a scanner, and for an item whose label cannot be read. */
+/* Lists the group's item numbers to choose from, for a PC without a scanner or an item whose label
+ * cannot be read. */
 static void put_numbers(struct lending_place *place, const struct article *article)
 {
     struct html *html = &place->html;
@@ -327,7 +333,8 @@ static void put_condition(struct lending_place *place, const struct lending_item
     if (!item->lies_elsewhere && !item->is_broken) {
         html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_LOAN_DESK_UNHEARD));
     }
-    begin_item_form(place, item, "line"); /* 坏了 is at the right, and 修好了 at the left. */
+    /* The button 修好了 (repaired) is at the left, unlike 坏了 (broken), which is at the right. */
+    begin_item_form(place, item, "line");
     html_button(html, button);
     html_write(html, "</form>\n");
 }

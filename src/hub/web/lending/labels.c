@@ -1,4 +1,5 @@
-/* Sheets of labels for the items that have codes. The choices are in the address. */
+/* Prints sheets of QR labels for the items that have their own codes. The choices of groups, item
+ * numbers and paper are in the URL's query. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -21,7 +22,7 @@ struct order {
     const struct label_paper *paper;
     const char *numbers;
     bool is_wanted[LABEL_NUMBER_MOST + 1], has_bad_numbers, is_cut;
-    int64_t start; /* the first free cell, from 1 */
+    int64_t start; /* the first unused label on the sheet, counted from 1 */
     struct label {
         const struct article *article;
         int32_t number;
@@ -30,7 +31,8 @@ struct order {
     const struct article *exceeded; /* It gets a label with a number above its count. */
 };
 
-/* Reads a list such as "2, 5-6". Clerks also type Chinese commas, dashes and digits. */
+/* Parses a list of item numbers such as "2, 5-6" into `is_wanted`. Chinese commas, dashes and
+ * full-width digits are accepted too. */
 static bool parse_numbers(const char *text, bool is_wanted[LABEL_NUMBER_MOST + 1])
 {
     constexpr int WIDE_FIRST = 0xFF01;
@@ -78,7 +80,8 @@ static const char *name_tick(const struct lending_place *place, const struct art
     return arena_printf(place->turn->arena, "g.%s", article->group);
 }
 
-/* A page without any choice offers the labels of all groups but large ones, such as books. */
+/* Returns whether this group's labels are selected. Before any choice is made, all groups are,
+ * except large ones such as books. */
 static bool is_ticked(const struct lending_place *place, const struct article *article)
 {
     bool has_choice = turn_query(place->turn, "paper") != nullptr;
@@ -219,7 +222,8 @@ static struct markup make_ticks(struct lending_place *place)
 
 /* ---- the sheets ---- */
 
-/* Visitors read the labels, so they are in Chinese whatever the page's language is. */
+/* Writes one item's label. Visitors read the labels, so they are in Chinese whatever the page's
+ * language is. */
 static void put_label(struct lending_place *place, const struct label *label, const char *mark)
 {
     struct html *html = &place->html;

@@ -1,5 +1,5 @@
-/* The line that says how the last form went. It is read from the op, so it stays true when the
- * page is opened again. */
+/* Writes the line with the result of the last lending action. It is read from the op, so it stays
+ * true when the page is opened again. */
 #include "base/str.h"
 #include "core/i18n/msg/lending.h"
 #include "features/lending/desk_loan.h"
@@ -58,7 +58,8 @@ static struct markup describe_details(struct lending_place *place, const struct 
                        text_shelf_due(html->arena, html->lang, act->verdict.due_at, place->now));
 }
 
-/* A kiosk tells this to the borrower. At the PC the clerk does. */
+/* Reminds staff to tell the borrower that borrowing is paused or a loan is overdue. A kiosk says so
+ * itself. */
 static void put_reminder(struct lending_place *place, const struct verdict *verdict)
 {
     struct html *html = &place->html;

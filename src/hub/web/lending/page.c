@@ -1,4 +1,4 @@
-/* The first page: the scan field, the loans in their tabs, and the stock beside them. */
+/* The main lending page: the scan field, the loans in their tabs, and the stock beside them. */
 #include <jansson.h>
 
 #include "base/scope.h"
@@ -102,7 +102,7 @@ static void put_head(struct lending_place *place, const struct loan_day *today)
     html_write(html, "</div></div>\n");
 }
 
-/* The field keeps the focus, so that one item after another can be scanned. */
+/* Writes the scan field. It keeps the focus, so that one item after another can be scanned. */
 static void put_scan(struct lending_place *place, const struct lending_item *item)
 {
     struct html *html = &place->html;

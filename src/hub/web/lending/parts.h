@@ -10,63 +10,71 @@
 
 /* ---- place.c ---- */
 
-/* One request at one station. */
+/* The state of one HTTP request to the lending pages of one station. */
 struct lending_place {
     struct turn *turn;
     struct html html;
     const struct catalogue *catalogue;
     const struct station *station;
-    const char *query; /* "", or "?station=…" for a member who works at several */
+    const char *query; /* "", or "?station=…" for a staff member who works at several stations */
     instant now;
-    struct access_shown shown; /* the loans whose borrowers the page names */
+    struct access_shown shown; /* the loans whose borrowers the page names, for the access log */
 };
-/* False: there is no station, and the answer says so. */
+/* Fills `out` for the station that the request is about. If there is none, sets an error response
+ * and returns false. */
 bool lending_find_place(struct turn *turn, struct lending_place *out);
 /* Returns a link below COUNTER_ROOT; `page` follows LENDING_ROOT, and `query` may be "". */
 const char *lending_link(const struct lending_place *place, const char *page, const char *query);
 const char *lending_href(const struct lending_place *place, const char *page, const char *query);
-/* Writes the frame and the head of a page below the first one. */
+/* Writes the frame and heading of a subpage of the main lending page. */
 void lending_begin_page(struct lending_place *place, enum msg title, const char *classes);
-/* Opens a form for lending_take_form. */
+/* Opens a form that is posted to the handler lending_take_form. */
 void lending_begin_form(struct lending_place *place, const char *classes);
 
-/* "Wheelchair no. 3"; with the code "", the group's name. */
+/* Returns an item's name, such as "Wheelchair no. 3", or the group's name if `code` is "". */
 const char *lending_name(const struct lending_place *place, const char *group, const char *code);
-/* The name as a link to the item's card, with the amount if the item is only counted. */
+/* Returns the item's name as a link to its card, with the quantity `n` if the item has no code of
+ * its own and is only counted. */
 struct markup lending_link_item(struct lending_place *place, const char *group, const char *code,
                                 int64_t n);
-/* The borrower's name and the end of the phone number. The reading is added to `shown`. */
+/* Returns the borrower's name and the last digits of the phone number, and adds the loan to `shown`
+ * for the access log. */
 struct markup lending_describe_borrower(struct lending_place *place, const struct loan_row *loan);
-/* Whether the member may see any part of the station's register. */
+/* Returns whether the staff member may see any part of the station's register of residents. */
 bool lending_may_look_up(const struct lending_place *place);
-/* Returns the names of the residents with this number whom the member may see, and sets *n. The
- * reading is added to `shown`. */
+/* Returns the names of the residents with this phone number whom the member may see, and sets *n.
+ * They are added to `shown` for the access log. */
 const char *lending_look_up(struct lending_place *place, const char *phone, size_t *n);
-/* The due time, or how late the loan is. */
+/* Returns the markup of the loan's due time, or of how late it is. */
 struct markup lending_describe_due(struct lending_place *place, const struct loan_row *loan);
-/* Writes a form with what staff may do about an open loan: the commonest two, or all of it. */
+/* Writes a form with the actions for an open loan: all of them if `has_all`, or else the two
+ * commonest. */
 void lending_put_moves(struct lending_place *place, const struct loan_row *loan, bool has_all);
 
 /* ---- item.c ---- */
 
 struct lending_item {
     char group[GROUP_SIZE], code[THING_SIZE];
-    const struct lendable *lendable; /* NULL: this station does not lend it. */
-    struct loan_row loan;            /* of a coded item; its `op` is 0 if it is not out */
+    const struct lendable *lendable; /* NULL if this station does not lend the item */
+    /* the loan of an item with its own code; its `op` is 0 if the item is not out */
+    struct loan_row loan;
     bool is_broken, lies_elsewhere;
-    struct away_item where;      /* of a coded item */
-    const struct supply *supply; /* It is handed out, and the rest is empty. */
+    struct away_item where; /* the whereabouts of an item with its own code */
+    /* Set if the item is a supply that is handed out. The other fields are then empty. */
+    const struct supply *supply;
 };
-/* Finds an item by the body of its code, or else a group. */
+/* Fills `out` for the item whose label has the code `code` or, without a code, for the stock group
+ * `group`. Returns false if there is no such item. */
 bool lending_find_item(const struct lending_place *place, const char *code, const char *group,
                        struct lending_item *out);
 
-/* The values of a form for lending that is shown again. */
+/* The typed values and errors with which the lending form is shown again. */
 struct lending_typed {
     const char *phone, *name;
     const char *phone_error, *name_error;
     instant until;
-    const char *in_register; /* the answer to looking the number up, or NULL */
+    /* the result of looking the phone number up in the register, or NULL */
+    const char *in_register;
 };
 void lending_put_item(struct lending_place *place, const struct lending_item *item,
                       const struct lending_typed *typed);
@@ -76,21 +84,22 @@ void lending_put_item(struct lending_place *place, const struct lending_item *it
 const struct supply *lending_find_supply(const struct lending_place *place, const char *group);
 void lending_put_supply(struct lending_place *place, const struct supply *supply,
                         const struct lending_typed *typed);
-/* Completes the body that the job has begun, and seals the phone number if a quota needs it. */
+/* Completes the op body in the job for handing out a supply. If the supply has a quota per person,
+ * the op also gets a hash of the phone number. */
 void lending_make_hand_out(const struct lending_place *place, const struct supply *supply,
                            const char *phone);
-/* Writes how the hand-out with this id went, or its undoing. */
+/* Writes the result of handing out a supply, or of undoing that, for the op with this id. */
 void lending_put_hand_out(struct lending_place *place, const char *id);
 
 /* ---- page.c ---- */
 
-/* `item` may be NULL. */
+/* Responds with the main lending page, showing the card of `item` unless that is NULL. */
 enum counter_next lending_answer(struct lending_place *place, const struct lending_item *item,
                                  const struct lending_typed *typed);
 
 /* ---- outcome.c ---- */
 
-/* Writes how the last form went, if the address says so. */
+/* Writes the result of the last action, if the address refers to one. */
 void lending_put_outcome(struct lending_place *place);
 
 /* ---- away.c ---- */

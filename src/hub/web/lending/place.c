@@ -1,4 +1,5 @@
-/* The station of a request, its links, and the words for items and loans. */
+/* Finds the station of a request to the lending pages, and builds its links and the wording for
+ * items and loans. */
 #include <string.h>
 
 #include <jansson.h>
@@ -59,7 +60,8 @@ void lending_begin_page(struct lending_place *place, enum msg title, const char 
                html_say(html, title));
 }
 
-/* The same page's form sent twice is one op, and another page's is another. */
+/* Opens a form of the lending pages. Each copy of the page gets its own nonce, so that a form sent
+ * twice makes one op, and another page's form makes another. */
 void lending_begin_form(struct lending_place *place, const char *classes)
 {
     html_form(&place->html, LENDING_ROOT, classes);
@@ -97,7 +99,8 @@ struct markup lending_link_item(struct lending_place *place, const char *group, 
                        html_some(html, " × %s", has_code ? "" : text_number(html->arena, n)));
 }
 
-/* The whole number is shown only for an overdue loan (features/lending/overdue.h). */
+/* Returns the borrower's name and the last four digits of the phone number. The whole phone number
+ * is shown only for an overdue loan (features/lending/overdue.h). */
 struct markup lending_describe_borrower(struct lending_place *place, const struct loan_row *loan)
 {
     constexpr int TAIL = 4;
@@ -180,7 +183,7 @@ struct markup lending_describe_due(struct lending_place *place, const struct loa
     return html_format(html, "<b class=\"red whole\">%s</b>", say_lateness(html, late_s));
 }
 
-/* ---- moves ---- */
+/* ---- actions ---- */
 
 static void put_move(struct html *html, const char *move, enum msg label, const char *classes,
                      const char *about)

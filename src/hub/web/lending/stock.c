@@ -1,4 +1,4 @@
-/* The stock levels, and the page on which staff count. */
+/* Shows the stock levels, and the page on which staff enter a stock count. */
 #include "base/str.h"
 #include "core/i18n/msg/lending.h"
 #include "features/publishing/publication.h"
@@ -21,7 +21,7 @@ static const struct shelf_row *find_shortage(const struct shelf *shelf, const ch
     return nullptr;
 }
 
-/* A supply lasts as long as the rest would at the pace of the last week. */
+/* Says how long a supply will last, assuming that the remaining stock goes at last week's pace. */
 static const char *say_outlook(struct lending_place *place, const struct supply *supply,
                                int32_t left)
 {
@@ -46,7 +46,8 @@ static const char *say_outlook(struct lending_place *place, const struct supply 
     return html_say(html, MSG_LOAN_DESK_LASTS, days > 0 ? days : 1);
 }
 
-/* A count may have found more items than the content states. */
+/* Returns how many items the station owns, computed from the stock because a count may have found
+ * more than the content states. */
 static int64_t count_owned(const struct shelf *shelf, const struct article *article, int32_t left)
 {
     int64_t n = left;

@@ -1,4 +1,5 @@
-/* Handing a supply out at the PC: its card below the scan field, its op, and how that went. */
+/* Lets staff hand out a supply from the lending page: writes the supply's card below the scan
+ * field, builds the op, and shows the result. */
 #include "base/str.h"
 #include "core/i18n/msg/lending.h"
 #include "core/staff/envelope.h"
@@ -49,7 +50,8 @@ void lending_put_supply(struct lending_place *place, const struct supply *supply
                                           .href = lending_href(place, "", "")}));
 }
 
-/* As at a kiosk, only the contact key is kept, and only until the quota's period ends. */
+/* Completes the op for handing out a supply. As at a kiosk, only a hash of the recipient's phone
+ * number (the contact key) is kept, and only until the quota's period ends. */
 void lending_make_hand_out(const struct lending_place *place, const struct supply *supply,
                            const char *phone)
 {

@@ -8,23 +8,27 @@
 
 enum { LINK_OFFER_MS = 5 * 60 * 1000 };
 
-/* sign_in.c: takes the forms. login_take_link takes the PIN that confirms a scanned code. */
+/* sign_in.c: these handle the posted forms for signing in and out. login_take_link handles the PIN
+ * that confirms a scanned code for linking a phone. */
 turn_handler login_take_sign_in, login_take_sign_out, login_take_link;
 
 /* page_sign_in.c: the sign-in page, which goes on to the address that was asked for. It asks a
  * linked phone only for the PIN. */
 turn_handler login_show_sign_in;
-/* … the page that a scanned code opens. Showing it does not use the code up. */
+/* page_sign_in.c: the page that a scanned linking code opens. Showing it does not use the code
+ * up. */
 turn_handler login_show_link;
 
-/* page_phones.c: the page of linked phones, and its forms that show a code and unlink a phone. */
+/* page_phones.c: these show the page of linked phones, and handle its forms that create a linking
+ * code and unlink a phone. */
 turn_handler login_show_phones, login_take_offer, login_take_unlink;
 /* Writes an <li> for each of the owner's phones, for a <ul class="rows">, if the signed-in member
  * may manage them. Each has a button that unlinks it and then returns to `onward`, a path after
  * COUNTER_ROOT. Returns how many it has written. */
 size_t login_put_phones(const struct turn *turn, struct html *html, const struct member *owner,
                         const char *onward);
-/* Returns the address at which a warden's phone is linked with this new badge, once. */
+/* Returns a single-use URL that links the phone of a warden (building rep) to the account with this
+ * new badge code. */
 const char *login_offer_to_warden(struct turn *turn, const char *warden, const char *badge);
 
 #endif

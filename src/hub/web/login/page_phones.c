@@ -69,8 +69,9 @@ static void put_colleagues(const struct turn *turn, struct html *html)
     put_list(turn, html, MSG_LINK_COLLEAGUES, members, n < most ? n : most);
 }
 
-/* The phone is sent to the address at which this browser has found the hub. NULL: no code is on
- * offer. */
+/* Returns the URL for linking a phone, on the host at which this browser has reached the hub.
+ * Returns NULL if this login has no valid linking code for `warden` ("" means the member's own
+ * phone). */
 static const char *make_address(const struct turn *turn, const char *warden)
 {
     const struct counter_request *request = turn->request;
@@ -139,7 +140,8 @@ enum counter_next login_show_phones(struct turn *turn)
     return frame_end(turn, &html);
 }
 
-/* `warden` and `badge` are "" for the signed-in member's own phone. */
+/* Creates a single-use code for linking a phone. `warden` and `badge` are "" for the signed-in
+ * member's own phone. */
 static void make_offer(struct turn *turn, const char *warden, const char *badge)
 {
     struct counter *counter = turn->counter;
@@ -157,7 +159,8 @@ static void make_offer(struct turn *turn, const char *warden, const char *badge)
     pthread_mutex_unlock(&counter->mutex);
 }
 
-/* A linked phone cannot link another one, or unlinking a stolen phone would not be enough. */
+/* Handles the form that creates a code for linking a phone. A linked phone cannot link another one,
+ * because unlinking a stolen phone would then not be enough. */
 enum counter_next login_take_offer(struct turn *turn)
 {
     if (turn->session->phone[0] == '\0') {
@@ -172,7 +175,8 @@ const char *login_offer_to_warden(struct turn *turn, const char *warden, const c
     return make_address(turn, warden);
 }
 
-/* A phone that is gone already needs no complaint: the list shows what is linked. */
+/* Unlinks the phone. One that is already unlinked is not an error, because the list shows the
+ * current state. */
 static void store_unlink(struct counter_job *job, struct store *store)
 {
     int64_t failures = store_failures(store);

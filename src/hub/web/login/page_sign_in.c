@@ -1,4 +1,5 @@
-/* The pages that ask for a PIN: with a badge, on a linked phone, and after scanning a code. */
+/* The pages that ask for a PIN: when signing in with a badge, on a linked phone, and after scanning
+ * a code that links a phone. */
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
@@ -11,7 +12,9 @@
 #include "hub/web/login/login.h"
 
 static const struct {
-    const char *word; /* in the address; NULL: only the cookies give this reason */
+    /* the value of `why` in the URL for this reason; NULL if only the cookies can give this
+     * reason */
+    const char *word;
     enum msg msg;
     bool is_ordinary;
 } reasons[] = {
@@ -65,7 +68,8 @@ static void begin_form(struct html *html, const char *path)
     html_hidden(html, "lang", html->lang == LANG_EN ? "en" : "zh");
 }
 
-/* The field is not of type password, because browsers offer to keep those. */
+/* Ends the form with the PIN field and its button. The field is not of type password, because
+ * browsers offer to save those. */
 static void end_form_with_pin(struct html *html, bool has_focus, enum msg button)
 {
     const char *label = text_get(html->lang, MSG_COUNTER_PIN);
@@ -87,7 +91,7 @@ static void put_badge_field(struct html *html)
                                   .help = html_say(html, MSG_COUNTER_BADGE_HINT), .more = more});
 }
 
-/* The address that was asked for, after COUNTER_ROOT; "": the start page. */
+/* Returns the address to go to after signing in, relative to COUNTER_ROOT; "" is the start page. */
 static const char *onward_of(struct turn *turn)
 {
     const char *query = "";
@@ -114,7 +118,9 @@ static void put_phone_reason(struct html *html, const struct linked_phone *phone
                      html_say(html, MSG_LINK_TRIES_LEFT, LINKED_PHONE_TRIES - phone->wrong_pins));
     } else if (why == WHY_WRONG) {
         html_outcome(html, "bad", html_say(html, MSG_LINK_WRONG_PIN));
-    } else if (why != WHY_OVER) { /* On a phone, being asked for the PIN again is usual. */
+        /* Do not explain an expired login, because on a phone being asked for the PIN again is
+         * normal. */
+    } else if (why != WHY_OVER) {
         put_reason(html, why);
     }
 }
@@ -176,7 +182,8 @@ enum counter_next login_show_sign_in(struct turn *turn)
     return frame_end(turn, &html);
 }
 
-/* It names nobody, because a chat's link preview may show it to others. */
+/* Shows the page that links a phone. It names nobody, because a chat's link preview may show it to
+ * others. */
 enum counter_next login_show_link(struct turn *turn)
 {
     struct html html;
@@ -190,7 +197,9 @@ enum counter_next login_show_link(struct turn *turn)
     if (why == WHY_WRONG) {
         html_outcome(&html, "bad", html_say(&html, MSG_LINK_WRONG_PIN));
     }
-    begin_form(&html, turn->request->path); /* The path is a code that was found: only hex. */
+    /* The path is safe to write, because it matched an offered code, which is only hexadecimal
+     * digits. */
+    begin_form(&html, turn->request->path);
     end_form_with_pin(&html, true, MSG_LINK_DO);
     html_write(&html, "</div>");
     return frame_end(turn, &html);

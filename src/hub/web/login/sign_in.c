@@ -1,6 +1,6 @@
-/* The three ways to sign in: with badge and PIN, with a scanned code and PIN, which also links the
- * phone, and with the PIN on a linked phone. The last two only find the badge's code in another
- * place, so all three check the PIN in the same way. */
+/* The three ways to sign in: with badge and PIN, with a scanned linking code and PIN, which also
+ * links the phone, and with the PIN alone on a linked phone. The last two only get the badge's code
+ * from another place, so all three check the PIN in the same way. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -10,7 +10,7 @@
 #include "hub/form/form.h"
 #include "hub/web/login/login.h"
 
-/* Browsers keep no cookie for longer. Each sign-in renews it. */
+/* The longest time for which browsers keep a cookie. Each sign-in renews it. */
 constexpr int PHONE_COOKIE_S = 400 * DAY_S;
 
 /* ---- forms ---- */
@@ -69,7 +69,8 @@ enum counter_next login_take_sign_in(struct turn *turn)
     return COUNTER_UNLOCKS;
 }
 
-/* A word of the messages `phone_kind`, by which staff tell their phones apart. */
+/* Returns the kind of phone for a User-Agent, as a key of the messages `phone_kind`. Staff tell
+ * their phones apart by it. */
 static const char *kind_of(const char *agent)
 {
     bool is_wechat = strstr(agent, "MicroMessenger") != nullptr;
@@ -99,7 +100,9 @@ enum counter_next login_take_link(struct turn *turn)
         memcpy(job->login.phone, former.id, sizeof former.id);
     }
     take_language(turn);
-    badge_hash(job->code, hash); /* by the badge, which may have been renewed meanwhile */
+    /* Find the staff member by the badge, so that a linking code fails if the badge has been
+     * renewed since the code was made. */
+    badge_hash(job->code, hash);
     identity_take_pin(turn, member_find_any_badge(turn->store, hash, &job->member));
     job->steps = &sign_in_steps;
     return COUNTER_UNLOCKS;
@@ -107,7 +110,7 @@ enum counter_next login_take_link(struct turn *turn)
 
 /* ---- the PIN ---- */
 
-/* False: another phone was quicker, or the code has expired meanwhile. */
+/* Uses up the linking code. Returns false if another phone has used it first, or it has expired. */
 static bool use_offer(struct counter_job *job)
 {
     pthread_mutex_lock(&job->counter->mutex);
@@ -119,8 +122,8 @@ static bool use_offer(struct counter_job *job)
     return session != nullptr;
 }
 
-/* A linked phone has its own count of wrong PINs, so that somebody who has found the badge cannot
- * make the phone wait. */
+/* Checks the PIN. A linked phone has its own count of wrong PINs, so that somebody who has found
+ * the badge cannot lock the phone out. */
 static void unlock(struct counter_job *job)
 {
     if (job->login.way == LOGIN_BY_PHONE && job->is_known) {
@@ -170,8 +173,8 @@ static void store_phone(struct counter_job *job, struct store *store)
 
 /* ---- the answer ---- */
 
-/* The word for the sign-in page, or NULL if the member is let in. A phone learns whether its PIN
- * was right only once the try is counted on the disk. */
+/* Returns the keyword of the error to show on the sign-in page, or NULL if the staff member is let
+ * in. A phone learns whether its PIN was right only once the attempt is counted on disk. */
 static const char *why_not(const struct counter_job *job, bool is_stored)
 {
     enum login_way way = job->login.way;
@@ -203,7 +206,8 @@ static void begin_login(struct counter_job *job, struct arena *arena, struct cou
         memcpy(secrets.badge, job->code, sizeof secrets.badge);
     } else {
         memcpy(secrets.phone, job->login.phone, sizeof secrets.phone);
-        /* Lax, because staff come by links in chats. Without the PIN it allows nothing. */
+        /* The linked phone's cookie is SameSite=Lax, because staff arrive by links in chats.
+         * Without the PIN the cookie allows nothing. */
         answer->phone_cookie = arena_printf(
             arena, PHONE_COOKIE "=%s; Path=" COUNTER_ROOT "; HttpOnly; SameSite=Lax; Max-Age=%d%s",
             job->login.phone_cookie, PHONE_COOKIE_S, job->is_secure ? "; Secure" : "");
@@ -261,7 +265,8 @@ static void finish_sign_out(struct counter_job *job, bool is_stored, struct aren
     answer->cookie = counter_set_cookie(arena, SESSION_COOKIE, "", job->is_secure);
 }
 
-/* The answer waits until the stored copy is gone, so that no restart brings the login back. */
+/* Signs out. The HTTP response waits until the stored login is deleted, so that a restart cannot
+ * bring it back. */
 enum counter_next login_take_sign_out(struct turn *turn)
 {
     static const struct job_steps steps = {nullptr, store_sign_out, finish_sign_out};

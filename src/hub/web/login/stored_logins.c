@@ -24,7 +24,8 @@ enum sessions_unsaved counter_unsaved(struct counter *counter)
     return unsaved;
 }
 
-/* The rows are taken on the writer's thread, so an older state never overwrites a newer one. */
+/* Stores the logins. They are exported on the writer's thread, so an older state never overwrites a
+ * newer one. */
 void counter_save_logins(struct counter *counter, struct store *store)
 {
     size_t n = 0;
@@ -39,7 +40,8 @@ void counter_save_logins(struct counter *counter, struct store *store)
     }
 }
 
-/* As with clicks, the next try waits for a while. */
+/* Marks the logins as unsaved after storing them has failed. It uses the lowest urgency,
+ * UNSAVED_CLICKS, so that the next attempt waits for a while. */
 void counter_note_unsaved(struct counter *counter)
 {
     pthread_mutex_lock(&counter->mutex);

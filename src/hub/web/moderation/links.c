@@ -28,8 +28,8 @@ void moderation_put_menu_item(const struct turn *turn, struct html *html, const 
     }
 }
 
-/* The address of the form for a posting that has ended with this request and lacks words, or NULL.
- */
+/* If this request's public posting has ended and still lacks its closing text, returns the URL of
+ * the form for writing that text. Otherwise returns NULL. */
 static const char *find_wall_form(const struct turn *turn, const char *ticket)
 {
     struct posting posting;

@@ -4,7 +4,7 @@
 
 #include "hub/web/counter_private.h"
 
-/* Writes those that the member can use now. */
+/* Writes the moderation links that the staff member can use now. */
 void moderation_put_links(const struct turn *turn, struct html *html, const char *ticket);
 void moderation_put_menu_item(const struct turn *turn, struct html *html, const char *ticket);
 

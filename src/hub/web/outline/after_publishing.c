@@ -45,7 +45,8 @@ static bool is_needed(const struct publishing_step *step, const json_t *edits)
     return is;
 }
 
-/* Offers the poster of each event that is new or has changed, unless there are many. */
+/* Offers the poster of each event that the published `edits` add or change, unless there are many
+ * such events. */
 static void put_posters(struct html *html, const char *station, const json_t *edits)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
@@ -98,7 +99,8 @@ static void put_message(struct html *html, const struct station *station,
                                            .text = chat_text_add(html, text, told.value)});
 }
 
-/* Offers the words of each notice that is new or has changed, unless there are many. */
+/* Offers the text of each notice that the published `edits` add or change, for pasting into a chat,
+ * unless there are many such notices. */
 static void put_messages(struct html *html, const char *station, const json_t *edits)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
@@ -117,7 +119,8 @@ static void put_messages(struct html *html, const char *station, const json_t *e
     }
 }
 
-/* A sheet that was posted by mistake may name residents, and taking it down does not erase it. */
+/* Offers to erase the pictures of notices that were taken down. A picture posted by mistake may
+ * name residents, and taking it down does not erase it. */
 static void put_taken_pictures(struct html *html, const char *station, const json_t *edits)
 {
     size_t n = 0;

@@ -11,7 +11,8 @@
 #include "hub/form/form.h"
 #include "hub/web/forms/changed.h"
 
-/* A draft keeps the fields with this prefix. The value of each is a part's id. */
+/* A form's draft stores the fields with this prefix. The value of each is the id of the chosen page
+ * part. */
 #define PREFIX "f."
 /* The JSON key under which the page's text is stored beside the choices. No part has this id. */
 #define TEXT "_text"
@@ -22,7 +23,8 @@ const struct outline_part *input_choices_find_button(const struct outline *page)
     return page->n > 0 && page->parts[page->n - 1].submits ? &page->parts[page->n - 1] : nullptr;
 }
 
-/* Returns {FIELD: id}, without the fields' prefix. The caller owns it. */
+/* Parses the posted form's choices into {FIELD: id}, without the fields' prefix. The caller owns
+ * the result. */
 static json_t *parse_choices(const char *form)
 {
     json_t *ids = json_object();

@@ -8,7 +8,7 @@
 #include "core/i18n/msg/tables.h"
 #include "hub/form/form.h"
 
-/* A draft keeps the fields that begin with "f.". */
+/* A secret field gets another prefix than "f.", so that drafts do not save it. */
 const char *answers_name(struct arena *arena, const struct ledger_field *field)
 {
     return arena_printf(arena, "%s.%s", field->kind == LEDGER_FIELD_SECRET ? "secret" : "f",

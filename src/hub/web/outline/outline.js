@@ -1,7 +1,7 @@
 /* Conveniences for the ledgers' tables and forms, which also work without them. After refresh.js has
    made the page again, its elements are prepared again, and each handler replaces the earlier one. */
 {
-  /* ---- ticks ---- */
+  /* ---- row checkboxes ---- */
   const prepareTable = table => {
     const all = table.querySelector(":scope > thead .tick input");
     const boxes = [...table.querySelectorAll(":scope > tbody > tr > .tick input")];
@@ -17,7 +17,8 @@
     count();
   };
 
-  /* A choice takes effect at once, unless it is being looked for with the arrow keys. */
+  /* Tracks whether the user is stepping through a drop-down list with the arrow keys. The choice
+   * then takes effect only when the focus leaves the list, instead of at once. */
   let isStepping = false;
   addEventListener("keydown", event => { isStepping = event.key !== "Enter" && event.key !== "Tab"; }, true);
   addEventListener("pointerdown", () => { isStepping = false; }, true);
@@ -31,9 +32,11 @@
   /* ---- forms ---- */
   const listForms = () => document.querySelectorAll("main form.several");
   const findRefresh = form => form.querySelector("[value='-refresh']");
-  const due = new WeakSet(); /* menus whose choice takes effect when the focus leaves them */
+  /* drop-down lists whose choice takes effect when the focus leaves them */
+  const due = new WeakSet();
 
-  /* It takes its turn with the drafts, so that neither overtakes the other. */
+  /* Has the hub redraw form `number` after `control` has changed. This is queued behind the saving
+   * of drafts, so that neither request overtakes the other. */
   const refreshForm = (control, number) => {
     due.delete(control);
     saving = saving.then(() => refreshInPlace(number)).catch(() => false).then(
@@ -41,7 +44,8 @@
   };
 
   const prepareForm = (form, number) => {
-    /* Leaving a text for a button must not swallow the click, so texts wait for the next sending. */
+    /* Only menus and choices redraw the form at once. Text fields wait for the next submit, because
+     * redrawing when the user leaves one for a button would swallow the click. */
     for (const control of form.querySelectorAll("select[data-refreshes], .choice [data-refreshes]")) {
       control.onchange = () => isStepping && control.matches("select") ? due.add(control) : refreshForm(control, number);
       control.onblur = () => { if (due.has(control)) refreshForm(control, number); };
@@ -50,7 +54,8 @@
     if (refresh) refresh.hidden = [...form.querySelectorAll("[data-refreshes]")].every(one => one.matches("select, .choice *"));
 
     for (const group of form.querySelectorAll("fieldset[data-optional]")) {
-      /* A second click clears a choice, so the button for that is needed only with a keyboard. */
+      /* A second click clears a radio choice, so the "none" option is needed only with a
+       * keyboard. */
       const none = group.querySelector("[type=radio][value='']");
       if (none) none.parentNode.classList.add("for-keys");
       let chosen = group.querySelector("[type=radio]:checked");
@@ -64,7 +69,8 @@
       };
     }
 
-    /* A scanner ends with Enter, which would send a form that is not yet filled in. */
+    /* A barcode scanner ends with Enter, which must not submit the form while required fields are
+     * empty. */
     for (const code of form.querySelectorAll("[data-scanned]")) {
       code.onkeydown = event => {
         if (event.key !== "Enter") return;
@@ -87,7 +93,7 @@
   };
   preparePage();
 
-  /* The control that had the page loaded again stays where it was. */
+  /* After a reload, scroll so that the control that caused it is where it was on the screen. */
   const [part, top] = JSON.parse(tabStorage.getItem(place)) || [];
   tabStorage.removeItem(place);
   const control = part && [...document.querySelectorAll("main [data-part]")].find(one => one.dataset.part === part);

@@ -1,4 +1,4 @@
-/* A ledger's form of several fields, on one card. */
+/* Draws a feature's form of several fields on one card. */
 #include <string.h>
 
 #include "base/str.h"
@@ -16,7 +16,7 @@ constexpr int QUARTER_EM = 12;
 struct form {
     struct html *html;
     const struct studio_view *view;
-    bool is_change; /* of a record that has values already */
+    bool is_change; /* whether the form changes a record that already has values */
     bool has_focus;
     bool refreshes;
 };
@@ -41,7 +41,9 @@ static int width_of(const struct ledger_field *field)
         size_t em = 0;
         for (size_t i = 0; i < field->options_len; i++) {
             const char *label = field->options[i].label;
-            em += 2 + (strlen(label) + utf8_count(label)) / 4; /* Latin letters are half as wide. */
+            /* Estimates the label's width in em. A Latin letter is half as wide as a Chinese
+             * character. */
+            em += 2 + (strlen(label) + utf8_count(label)) / 4;
             em += field->options[i].line != nullptr ? QUARTER_EM : 0;
         }
         if (em <= QUARTER_EM) {
@@ -94,7 +96,8 @@ static const char *say_help(const struct form *form, const struct ledger_field *
     return html_say(form->html, MSG_FIELDS_WAS_EMPTY);
 }
 
-/* A box is narrow, so its hint goes below it, unless the former value is there. */
+/* Returns the web_field for drawing one form field. Its input is narrow, so the hint goes below it,
+ * unless the field's former value is shown there. */
 static struct web_field describe(const struct form *form, const struct ledger_field *field)
 {
     struct html *html = form->html;
@@ -113,7 +116,8 @@ static struct web_field describe(const struct form *form, const struct ledger_fi
                               .beside = html_some(html, " <small>%s</small>", remark)};
 }
 
-/* The first wrong field gets the focus. */
+/* Returns the autofocus attribute for the form's first field with an error, and no attribute for
+ * any other. */
 static struct attributes take_focus(struct form *form, const struct web_field *shown)
 {
     bool takes = !form->has_focus && shown->error != nullptr;
@@ -157,7 +161,7 @@ static void put_buttons(struct form *form, const struct ledger_field *field)
     for (size_t i = 0; i < field->options_len; i++) {
         put_option(form, field, &shown, &field->options[i]);
     }
-    /* Without a script, a radio button cannot be cleared. */
+    /* Add a "none" option, because without JavaScript a radio button cannot be cleared. */
     if (field->kind == LEDGER_FIELD_ONE && field->is_optional && field->value[0] != '\0') {
         put_option(form, field, &shown,
                    &(struct ledger_option){.id = "", .label = html_say(html, MSG_FIELDS_NONE)});
@@ -210,7 +214,8 @@ static struct attributes describe_kind(struct html *html, enum ledger_field_kind
     }
 }
 
-/* The hub judges every field, so the browser is asked to refuse nothing and to cut nothing. */
+/* Writes one field. The hub validates every field, so the browser gets no attributes that would
+ * reject or cut input. */
 static void put_field(struct form *form, const struct outline_part *part)
 {
     struct html *html = form->html;
@@ -235,7 +240,8 @@ static void put_field(struct form *form, const struct outline_part *part)
     }
 }
 
-/* Writes the group that begins at `at`, and returns where the next begins. */
+/* Writes the group of fields that begins at index `at` of `all`, and returns the index at which the
+ * next group begins. */
 static size_t put_group(struct form *form, const struct outline *all, size_t at)
 {
     struct html *html = form->html;
@@ -286,7 +292,8 @@ void form_put(struct html *html, const struct studio_view *view, const struct ou
     for (size_t at = 0; at < parts->n;) {
         at = put_group(&form, parts, at);
     }
-    /* The Enter key presses the first button. */
+    /* The submit buttons precede the others, because the Enter key presses a form's first
+     * button. */
     html_write(html, "<footer>");
     for (size_t i = 0; i < submits->n; i++) {
         const struct outline_part *part = &submits->parts[i];

@@ -1,5 +1,5 @@
-/* Where the parts of an outline go on a wide page: tools into its head, each heading's parts onto a
- * card, fields into one form, and what is aside into the right column. */
+/* Arranges the parts of an outline (a page model) on a wide page: tools go into the page's head,
+ * each heading's parts onto a card, fields into one form, and side notes into the right column. */
 #include "hub/web/outline/outline_drawing.h"
 
 constexpr int HEAD_TOOLS_MOST = 5;
@@ -20,7 +20,8 @@ static bool has_kind(const struct outline_part *parts, size_t n, unsigned kinds)
     return false;
 }
 
-/* Tools that show a choice, or that belong to a heading, stay where they are. */
+/* Returns whether this run of tool buttons moves into the page's head. Tools that show a choice, or
+ * that belong to a heading, stay where they are. */
 static bool are_page_tools(const struct outline *page, size_t at, size_t len)
 {
     const struct outline_part *parts = page->parts;
@@ -36,7 +37,8 @@ static bool are_page_tools(const struct outline *page, size_t at, size_t len)
            (is_last || !has_kind(parts, at, 1U << OUTLINE_HEADING));
 }
 
-/* A form cannot hold another. */
+/* Returns whether any of these parts needs its own <form>, and so cannot be placed inside the
+ * page's form. */
 static bool needs_own_form(const struct outline_part *parts, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
@@ -48,7 +50,8 @@ static bool needs_own_form(const struct outline_part *parts, size_t n)
     return false;
 }
 
-/* Of the parts from this heading, or from the page's beginning, up to the next heading. */
+/* Returns where on the page the section that begins at index `at` is placed. A section is the parts
+ * from a heading, or from the page's beginning, up to the next heading. */
 static enum place place_section(const struct outline *page, size_t at)
 {
     const struct outline_part *parts = page->parts;
@@ -72,7 +75,8 @@ static void find_places(const struct studio_view *view, enum place *places)
 {
     const struct outline *page = &view->outline;
     const struct outline_part *parts = page->parts;
-    /* A button that follows choices or a map is their last step. */
+    /* On a page with choices or a map, a button after them is the last step of choosing, not a
+     * general tool. */
     bool is_step =
         has_kind(parts, page->n,
                  1U << OUTLINE_CHOICE | 1U << OUTLINE_ICON | 1U << OUTLINE_DAY | 1U << OUTLINE_MAP);
@@ -131,13 +135,14 @@ static bool is_list(enum outline_part_kind kind)
            kind == OUTLINE_CELL || kind == OUTLINE_TILE;
 }
 
-/* These reach to the edges of their card. */
+/* Returns whether parts of this kind reach to the edges of their card. */
 static bool fills_card(enum outline_part_kind kind)
 {
     return is_list(kind) || kind == OUTLINE_TAB || kind == OUTLINE_FILTER;
 }
 
-/* `tools` is NULL unless the footer of the page's list belongs under the last list of these. */
+/* Writes the parts on cards. If `tools` is not NULL, the footer of the page's list is written under
+ * the last list among these parts. */
 static void put_cards(struct html *html, const struct studio_view *view, const struct outline *all,
                       const struct outline *tools)
 {
@@ -216,7 +221,8 @@ void outline_put(struct html *html, const struct studio_view *view)
     for (size_t i = 0; i < places[AT_LAST].n; i++) {
         parts_put_run(html, view, &places[AT_LAST].parts[i], 1);
     }
-    /* A page that a tool in the head has opened comes first, and so does one whose row is gone. */
+    /* If a page is open within this one but no row has drawn it, put it first. It was opened by a
+     * button in the page's head, or its row is gone. */
     struct markup cards = html_cut(html, mark);
     html_write(html, "%s%s", view->opened != nullptr ? *view->opened : MARKUP(""), cards);
 }

@@ -1,4 +1,5 @@
-/* A list as a table, with its filters above and its ticks and pages below. */
+/* Draws a list as a table, with its filters above, and its actions for ticked rows and its page
+ * links below. */
 #include "base/str.h"
 #include "core/i18n/msg/tables.h"
 #include "hub/web/outline/outline_drawing.h"
@@ -9,7 +10,8 @@ struct table {
     struct html *html;
     const struct studio_view *view;
     const struct outline_part *heads;
-    size_t columns, parts_len; /* The rows follow the heads. */
+    /* The first `columns` parts are the column headings, and the rows follow them. */
+    size_t columns, parts_len;
     bool has_ticks, has_actions;
 };
 
@@ -34,7 +36,8 @@ static const char *colour_of(const struct outline_part *part)
     return part->mark != OUTLINE_UNMARKED ? marks[part->mark] : tones[part->tone];
 }
 
-/* A mark has its shape, and a tone at most the part's icon. */
+/* Returns the markup of a table cell's label. A cell with a status mark gets the icon that belongs
+ * to the mark's colour; any other keeps the part's own icon, if it has one. */
 static struct markup make_label(struct html *html, const struct outline_part *part)
 {
     const char *colour = colour_of(part);
@@ -220,7 +223,7 @@ static bool is_vacant(const struct table *table, size_t column)
     return true;
 }
 
-/* outline.js shows the box that ticks the whole page. */
+/* Returns the column headings, with a hidden "select all" checkbox that outline.js reveals. */
 static struct markup make_heads(const struct table *table)
 {
     struct html *html = table->html;
@@ -323,7 +326,8 @@ static void put_filter(struct html *html, const struct outline_part *part)
     html_write(html, "</select>");
 }
 
-/* It is sent as a form, because an address with a name in it stays in browsers and logs. */
+/* Writes the list's filters. They are posted as a form, because an address with a searched name in
+ * it would stay in browsers and logs. */
 void table_put_filters(struct html *html, const struct studio_view *view,
                        const struct outline_part *parts, size_t n)
 {
@@ -350,7 +354,8 @@ void table_put_filters(struct html *html, const struct studio_view *view,
 static void put_page_link(struct html *html, const struct studio_view *view, const char *id,
                           enum msg label, const char *path)
 {
-    if (path != nullptr) { /* Like a tab, it keeps the words of the search. */
+    /* The link is drawn as a tab, so that it keeps the list's search text. */
+    if (path != nullptr) {
         part_put(html, view,
                  &(struct outline_part){.kind = OUTLINE_TAB,
                                         .id = id,

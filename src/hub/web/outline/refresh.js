@@ -2,7 +2,8 @@
    the keys that are pressed meanwhile, so the hub's answer is put into the page that is open. */
 "use strict";
 
-/* Returns false if the page must be loaded instead, for example because the login has ended. */
+/* Redraws one form without reloading the page. Returns false if the page must be loaded instead,
+ * for example because the login has ended. */
 async function refreshInPlace(place) {
   const findForm = page => page.querySelectorAll("main form.several")[place];
   const listFields = form => [...form.querySelectorAll("input[data-part], select[data-part], textarea[data-part]")];
@@ -15,7 +16,8 @@ async function refreshInPlace(place) {
   setTimeout(() => control.abort(), 8000);
   const answer = await fetch(form.action, {method: "POST", body, signal: control.signal});
   const page = parse(await answer.text()), fresh = findForm(page);
-  if (form.dataset.leaves) return true; /* She has pressed a button, and the form goes as it is. */
+  /* The user has pressed a submit button meanwhile, so leave the form as it is. */
+  if (form.dataset.leaves) return true;
   if (!answer.ok || !fresh) return false;
 
   const findTwin = one => [...fresh.querySelectorAll("[data-part]")].find(twin => twin.dataset.part === one.dataset.part);

@@ -5,23 +5,27 @@
 if (document.querySelector("main.officer") || (document.querySelector("main.request .actions") && matchMedia("(pointer: coarse), (max-width: 52rem)").matches)) {
   const SIGNAL_PATIENCE_MS = 2500;
   const main = document.querySelector("main");
-  const copies = new Map(); /* by address; null while one is being fetched, or if it has no form */
+  /* prefetched pages for completing a request, by URL; null while one is being fetched, or if it
+   * has no form */
+  const copies = new Map();
 
-  /* The link leads to a request's page, or to the page for settling it. */
+  /* Returns the ticket number in a link to a request's page, or to the page for completing it. */
   const ticketOf = link => link.pathname.match(/\/matter\/(\w+)/)[1];
   const addressOf = link => root + "/matter/" + ticketOf(link) + "/done";
 
   async function fetchAhead() {
     for (const link of main.querySelectorAll("a[href*='/matter/'][href$='/done'], #later .rows a[href*='/matter/']")) {
       const address = addressOf(link);
-      /* The outbox marks what has a subject. A refresh brings the link back without either mark. */
+      /* Set data-subject and data-ahead on every pass, because a page refresh replaces the link.
+       * outbox.js uses data-subject to mark the requests whose form is waiting to be sent. */
       if (!link.closest("[data-subject]")) link.dataset.subject = ticketOf(link);
       if (copies.get(address)) link.dataset.ahead = "ready";
       if (copies.has(address)) continue;
       copies.set(address, null);
       try {
         const copy = parse(await askHub(address + "?lang=" + lang)).querySelector("main");
-        if (!copy.querySelector("[data-entry]")) continue; /* She may not settle it. */
+        /* The page has no form, because this member may not complete the request. */
+        if (!copy.querySelector("[data-entry]")) continue;
         copies.set(address, copy);
       } catch {
         copies.delete(address);
@@ -41,7 +45,8 @@ if (document.querySelector("main.officer") || (document.querySelector("main.requ
     sheet.dataset.subject = ticketOf(link);
     sheet.append(...[...copy.children].filter(one => !one.matches(".notice")).map(one => document.importNode(one, true)));
     preparePhotoFields(sheet);
-    /* What was typed before the sheet was last closed waits in this tab. */
+    /* Restore, from the tab's storage, what was typed into this completion form before it was last
+     * closed. */
     const form = sheet.querySelector("[data-entry]").form;
     const typed = JSON.parse(tabStorage.getItem(copyName(form)));
     if (typed) fill(form, typed.fields, editable);
@@ -69,7 +74,7 @@ if (document.querySelector("main.officer") || (document.querySelector("main.requ
     }
   }, true);
 
-  /* The results of a row at the bottom of the screen must not open behind the tabs. */
+  /* Scroll an opened row into view, so that its buttons are not hidden behind the bottom tabs. */
   main.addEventListener("toggle", event => event.target.matches(".stop [open]") && event.target.parentNode.scrollIntoView({block: "nearest"}), true);
   main.addEventListener("entered", closeSheet);
   addEventListener("online", fetchAhead);

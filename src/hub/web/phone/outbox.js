@@ -10,16 +10,20 @@
 {
   const PREFIX = "yizhan.entry.";
   const RETRY_MS = 4000, SENT_SHOWN_MS = 8000, KEPT_DAYS = 7, TRIES_MAX = 3;
-  /* The patience for a form grows with its size, as for a line of 10 KB a second. */
+  /* The timeout for sending a form grows with its size, assuming a connection of 10 KB a second. */
   const FORM_PATIENCE_MS = 15000, BYTES_PER_MS = 10;
   const box = document.getElementById("outbox"), words = box.dataset;
-  const forms = new Map(); /* of this page, by the name of their entry, while they wait */
-  const tries = new Map(); /* how often the hub has answered an entry without taking it */
+  /* this page's forms that are waiting to be sent, by the random name of their queued submission
+   * (entry) */
+  const forms = new Map();
+  /* for each queued submission, how often the hub has responded without accepting or refusing it */
+  const tries = new Map();
   let sent = [], isSending = false, isCutOff = false, retryTimer = 0, shown = "";
 
   /* ---- storage ---- */
 
-  /* An entry for which the browser has no room waits in this tab, or at worst only on this page. */
+  /* If localStorage is full, a queued submission is kept in this tab's storage, or at worst only in
+   * this page's memory. */
   const onlyOnPage = new Set();
   const isOnlyInTab = entry => tabStorage.getItem(PREFIX + entry.name) !== null;
 
@@ -54,14 +58,15 @@
     const staysInTab = isLocking || Date.now() - leftAt < LEAVING_MS;
     if (onlyOnPage.size || (!staysInTab && listEntries().some(isOnlyInTab))) {
       event.preventDefault();
-      event.returnValue = true; /* for older browsers */
+      /* Older browsers ask before leaving the page only if this is set. */
+      event.returnValue = true;
     }
   }
 
   const makeName = () =>
     [...crypto.getRandomValues(new Uint8Array(16))].map(byte => byte.toString(16).padStart(2, "0")).join("");
 
-  /* ---- saying what waits ---- */
+  /* ---- showing the waiting entries ---- */
 
   function make(tag, className, text) {
     return Object.assign(document.createElement(tag), {className, textContent: text});
@@ -70,7 +75,8 @@
   const count = (text, entries) => text.replace("#", entries.length);
   const describe = entry => new Date(entry.at).toTimeString().slice(0, 5) + " " + entry.label;
 
-  /* shell/live.js hides the page once the login must have ended, also without a signal. */
+  /* Whether shell/live.js has hidden the page, which it does once the login must have expired, even
+   * offline. */
   const isConcealed = () => document.body.classList.contains("concealed");
 
   function putWaiting(waiting) {
@@ -91,12 +97,14 @@
       act();
       send();
     });
-    /* The hub remembers a refusal, so another try needs another name. */
+    /* Add a button that sends a refused submission again. If the hub has judged it, it gets a new
+     * name, because the hub remembers its refusal of the old one. */
     if (entry.fields) addButton(words.again, () => keep({...entry, why: "", name: entry.isJudged ? makeName() : entry.name}));
     addButton(words.drop, () => {});
   }
 
-  /* A row shows what was noted for it instead of its buttons. */
+  /* Marks each row whose form submission is queued or was just sent, so that the row shows that
+   * state instead of its buttons. */
   function markRows(entries) {
     for (const row of document.querySelectorAll("[data-subject]")) {
       const isFor = entry => entry.subject === row.dataset.subject;
@@ -124,7 +132,8 @@
 
   /* ---- sending ---- */
 
-  /* The hub takes the day of an entry from its age, so the phone's clock may be wrong. */
+  /* Builds the request body for a queued submission. It sends the submission's age rather than its
+   * time, so that the hub gets the right day even if the phone's clock is wrong. */
   function makeBody(entry, token) {
     const fields = new URLSearchParams(entry.fields);
     fields.set("token", token);
@@ -137,7 +146,8 @@
     return body;
   }
 
-  /* Returns the hub's words if it has turned the form away without judging it. */
+  /* Posts a queued submission. Returns the hub's error text if the hub rejected the form without
+   * making an op, or else "". Throws if the hub is unreachable or busy. */
   async function post(entry, token) {
     const control = new AbortController();
     const timer = setTimeout(() => control.abort(), FORM_PATIENCE_MS + entry.photos.join("").length / BYTES_PER_MS);
@@ -167,7 +177,9 @@
     location.replace(onward);
   }
 
-  /* A form that is still on the page takes its entry back, with all that was put into it. */
+  /* Stops trying to send a queued submission, for the reason `why`. If its form is still on the
+   * page, the form is enabled again with all its values; otherwise the submission stays listed as
+   * refused. */
   function giveUp(entry, why, isJudged) {
     const {form} = forms.get(entry.name) || {};
     forms.delete(entry.name);
@@ -188,7 +200,8 @@
       objection = await post(entry, answer.token);
       answer = await askState(entry, !onwardOf(entry));
     }
-    if (answer.member !== member) return false; /* shell/live.js is about to ask for the PIN. */
+    /* The login has ended. Stop here; shell/live.js is about to ask for the PIN. */
+    if (answer.member !== member) return false;
     if (answer.state === "accepted") {
       finish(entry);
     } else if (answer.state === "refused") {
@@ -204,7 +217,8 @@
 
   const findNext = () => member && listEntries().find(entry => entry.member === member && !entry.why);
 
-  /* One at a time and in their order, because a later entry may correct an earlier one. */
+  /* Sends the queued submissions one at a time and in order, because a later one may correct an
+   * earlier one. */
   async function send() {
     show();
     if (isSending) return;
@@ -218,14 +232,15 @@
     }
     isSending = false;
     show();
-    /* Another tab may have sent the entry of a form on this page. */
+    /* Finish any form on this page whose submission has left the queue, because another tab has
+     * sent it. */
     for (const name of forms.keys()) {
       if (!listEntries().some(entry => entry.name === name)) finish({name});
     }
     if (findNext() || sent.length) retryTimer = setTimeout(send, RETRY_MS);
   }
 
-  /* ---- taking forms ---- */
+  /* ---- queueing submitted forms ---- */
 
   async function take(form, button) {
     if ("waits" in form.dataset) return;
@@ -238,7 +253,8 @@
                    subject: row ? row.dataset.subject : "", page: button.dataset.onward,
                    action: photos.length ? button.getAttribute("formaction") : form.getAttribute("action")};
     keep(entry);
-    /* A draft that arrived after the entry would bring the text back. */
+    /* Cancel saving the form's draft, which would bring the text back if it reached the hub after
+     * the queued submission. */
     unsaved.delete(form);
     if (permitOf(form)) tabStorage.removeItem(copyName(form));
     for (const line of form.querySelectorAll(".lost")) line.remove();
@@ -255,7 +271,8 @@
     send();
   }
 
-  /* Older browsers do not say which button has sent a form. */
+  /* Remember the last pressed button, because older browsers do not say which one submitted a
+   * form. */
   let pressed = null;
   addEventListener("click", event => { pressed = event.target.closest("button"); }, true);
   addEventListener("submit", event => {
@@ -268,12 +285,15 @@
     take(form, button);
   }, true);
 
-  /* Words and photos do not stay on a phone for ever. The member is told what was not sent. */
+  /* Drop the text and photos of queued submissions older than KEPT_DAYS, so that they do not stay
+   * on the phone forever. The staff member is told what was not sent. */
   for (const entry of listEntries()) {
     if (entry.fields && Date.now() - entry.at > KEPT_DAYS * 24 * 3600 * 1000) {
       keep({...entry, fields: "", photos: [], why: words.old});
     } else if (isOnlyInTab(entry)) {
-      keep(entry); /* There may be room by now. */
+      /* Try to move the submission from the tab's storage to localStorage, which may have room by
+       * now. */
+      keep(entry);
     }
   }
   new MutationObserver(() => (sent.length || !box.hidden) && show())
@@ -281,6 +301,6 @@
   addEventListener("online", send);
   addEventListener("storage", event => (event.key || "").startsWith(PREFIX) && show());
   document.addEventListener("visibilitychange", () => document.hidden || send());
-  /* The scripts after this one must have run. */
+  /* Start sending only after the page's remaining scripts have run. */
   setTimeout(send);
 }

@@ -1,5 +1,5 @@
-/* 今天去看谁: each row opens its results in place, so an entry takes two taps and needs no signal.
- */
+/* The card 今天去看谁 (whom to visit today). Each row opens its result buttons in place, so
+ * recording a visit takes two taps and works offline. */
 #include "features/care/round.h"
 
 #include "base/hash.h"
@@ -61,7 +61,9 @@ static void begin_form(struct html *html, const struct care_stop *stop, const ch
     html_hidden(html, "place", care_place_word(stop->place));
 }
 
-/* A taking does not wait in the outbox: it would pause the calls long after it was true. */
+/* Writes the button with which the community worker reports being on the way to a resident. It is
+ * not queued when offline, because a report that reached the hub late would pause the alert calls
+ * when it is no longer true. */
 static void put_take(struct html *html, const struct care_stop *stop, const char *nonce)
 {
     begin_form(html, stop, nonce);
@@ -79,13 +81,15 @@ static void put_form(struct html *html, const struct care_stop *stop, const char
     struct attributes size =
         html_attributes(html, " rows=\"1\" data-limit=\"%d\"", LEDGER_TEXT_MOST);
     begin_form(html, stop, nonce);
-    /* In an <input>, the keyboard's Enter would choose the first result. */
+    /* Use a textarea for the note, because in an <input> the Enter key would press the first result
+     * button. */
     html_textarea(html, (struct web_field){html_say(html, MSG_CARE_WORDS), "words",
                                            .beside = optional, .more = size});
     html_write(html, "<div class=\"results\">");
     for (size_t i = 0; i < stop->results_len; i++) {
         const struct care_offered *offered = &stop->results[i];
-        if (offered->result == CARE_AWAY) { /* The ledger asks for the day of the return. */
+        /* "Away" links to the full form, which asks for the day of return. */
+        if (offered->result == CARE_AWAY) {
             html_button(html, (struct web_button){offered->label,
                                                   .href = make_link(html, stop, "/0/0/away")});
             continue;
@@ -170,7 +174,7 @@ size_t phone_put_round(struct html *html, const struct request_reader *reader, s
     return round.n;
 }
 
-/* ---- its form ---- */
+/* ---- the posted form ---- */
 
 static bool read_entry(const struct turn *turn, instant now, struct care_round_entry *out)
 {
@@ -206,7 +210,7 @@ enum counter_next phone_take_visit(struct turn *turn)
         counter_refuse(turn, BAD_REQUEST, MSG_PHONE_BAD_VISIT);
         return COUNTER_ANSWERS;
     }
-    /* From here on it is carried out like a button of the ledger. */
+    /* From here on, the job runs like the action of a button on the feature's own page. */
     job->is_deed = true;
     job->form = hash_text(HASH_BEGIN, turn->request->form);
     job->erase_days = deed->erase_days;

@@ -1,4 +1,5 @@
-/* 今天 for a member with grids: her requests, her round, and how to get help. */
+/* The page 今天 (Today) for a grid officer: the officer's requests, today's care visits, and how to
+ * get help. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -30,7 +31,8 @@
 #include "service/staff_api/officer_day.h"
 #include "service/staff_api/requests/next_step.h"
 
-/* One record of a reading must be able to name everybody on the page. */
+/* The most care visits listed, chosen so that one access log entry can name everybody on the
+ * page. */
 constexpr int ROUND_MAX = ACCESS_SHOWN_MAX - OFFICER_TO_RING * OFFICER_LIST_MAX;
 constexpr int NONCE_BYTES = 8;
 
@@ -38,7 +40,8 @@ struct officer_page {
     struct turn *turn;
     struct html *html;
     struct request_reader reader;
-    char nonce[2 * NONCE_BYTES + 1]; /* It makes a form that is sent twice one op. */
+    /* The nonce makes a form that is sent twice count as one op. */
+    char nonce[2 * NONCE_BYTES + 1];
 };
 
 bool phone_has_today(const struct turn *turn)
@@ -46,9 +49,9 @@ bool phone_has_today(const struct turn *turn)
     return turn->member.grids[0] != '\0' && turn_query(turn, "desk") == nullptr;
 }
 
-/* ---- what she has taken ---- */
+/* ---- the requests that the officer has taken ---- */
 
-/* With the door, if the member may read that. */
+/* Returns the request's place, including the door number if the member may read it. */
 static const char *say_place(const struct request_view *view)
 {
     json_auto_t *places = view->person != nullptr ? request_view_pick_answers(view, true) : nullptr;
@@ -80,7 +83,8 @@ static struct markup format_due(struct html *html, const struct request_summary 
         html_say(html, MSG_PHONE_DUE_BY, request_row_say_time(html, summary->due_at)));
 }
 
-/* The main button of the request's page. If that has none, the page says what comes next. */
+/* Returns the button for a request's card, which is the same as the main button on the request's
+ * own page. If that page has none, the button opens the page, which says what comes next. */
 static struct web_button choose_button(const struct officer_page *page,
                                        const struct request_summary *summary)
 {
@@ -98,7 +102,9 @@ static struct web_button choose_button(const struct officer_page *page,
         button.href = arena_printf(html->arena, "%s?station=%s", ledger_link(html->arena, path),
                                    summary->station);
     } else if (summary->status.passed != PASSED_NO || summary->back != JOB_WHY_NONE) {
-        button.icon = "building"; /* She first reads what the party has done. */
+        /* Open the request's page, so that the officer first reads what the outside party has
+         * done. */
+        button.icon = "building";
     } else if (summary->main_move == OP_DONE && step == nullptr) {
         enum op_kind move =
             phone_visit_is_unconfirmed(html->store, summary->ticket) ? OP_AGREE : OP_DONE;
@@ -115,7 +121,9 @@ static void put_job(struct officer_page *page, const struct request_summary *sum
     struct html *html = page->html;
     struct request_view view = {
         .turn = page->turn, .html = html, .reader = page->reader, .summary = *summary};
-    /* A discreet request must look like its ordinary twin, so neither names anybody here. */
+    /* Decrypt the resident's name only if the request is not discreet. `is_discreet` is set both
+     * for a confidential kind of request and for the ordinary kind that it is disguised as, so that
+     * the two look the same. */
     if (!summary->is_discreet &&
         member_matter(html->store, &page->turn->member, summary->ticket, &view.rights)) {
         view.person = request_open_person(&view);
@@ -130,7 +138,8 @@ static void put_job(struct officer_page *page, const struct request_summary *sum
                name[0] != '\0' ? " · " : "", format_due(html, summary));
     html_notice(html, "warn if-waiting", html_say(html, MSG_PHONE_SETTLED_WAITING));
     html_write(html, "<div class=\"line even if-open\">");
-    /* This card lacks her words, which staff must read before they ring her. */
+    /* Offer no call button for a cry for help. Staff must first read the resident's words, which
+     * this card does not show. */
     if (!cry_was_raised(html->store, summary->ticket)) {
         phone_put_call(html, row_text(view.person, "phone"), html_say(html, MSG_PHONE_CALL), false);
     }
@@ -238,7 +247,8 @@ static void put_list(struct officer_page *page, const struct officer_day *day,
 
 /* ---- the page ---- */
 
-/* The station of her first grid that the content still has, or else her own. */
+/* Writes the page's head. Returns the station of the officer's first grid that is still in the
+ * content, or else the officer's own station. */
 static const char *put_head(const struct officer_page *page)
 {
     struct html *html = page->html;
@@ -272,7 +282,8 @@ static void put_news(const struct officer_page *page)
     }
 }
 
-/* Whether an emergency or a resident waits for her, whatever her requests are. */
+/* Returns whether an emergency or a resident is waiting for the officer, apart from any
+ * requests. */
 static bool has_other_work(struct html *html, const json_t *overview)
 {
     struct outline all =
@@ -285,7 +296,8 @@ static bool has_other_work(struct html *html, const json_t *overview)
     return row_int(overview, "to_tell") > 0;
 }
 
-/* The desk's page lists these among its reminders, and may ask this very member to go. */
+/* Writes the reminders about care visits and sensors that the front desk's page also lists, because
+ * they may ask this very community worker to go. */
 static void put_care_reminders(struct html *html, const json_t *overview)
 {
     struct outline all =
@@ -317,7 +329,8 @@ static void put_marked_sessions(const struct turn *turn, struct html *html)
     }
 }
 
-/* A phone has no side bar that would count them. */
+/* Writes how many people still have to be notified, because a phone has no side bar with that
+ * count. */
 static void put_untold(struct html *html, int64_t people)
 {
     if (people > 0) {
@@ -327,8 +340,8 @@ static void put_untold(struct html *html, int64_t people)
     }
 }
 
-/* What concerns everybody at the station, such as an emergency response, and her unfinished forms.
- * The alert for a visitor who calls the desk also leads here. */
+/* Writes the banners that concern everybody at the station, such as an emergency response, and the
+ * officer's unfinished forms. The alert for a visitor who calls the desk also links here. */
 static void put_banners(const struct officer_page *page, const json_t *overview)
 {
     html_write(page->html, "<div id=\"banners\" data-live>");
@@ -350,7 +363,8 @@ static void put_banners(const struct officer_page *page, const json_t *overview)
     html_write(page->html, "</div>");
 }
 
-/* An alarm is never kept for later, so the phone on duty is beside it. */
+/* Writes the button for raising an alarm. An alarm is never queued when offline, so the duty phone
+ * number is shown beside it. */
 static void put_help(const struct turn *turn, struct html *html, const char *station)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);

@@ -22,12 +22,13 @@ constexpr int FIELDS_MAX = 64;
 constexpr int WORDS_BYTES_MAX = 8 * 1024;
 
 struct photo_batch {
-    struct job_addition addition; /* first, so that one leads to the other */
+    /* must be first, so that a pointer to it is also a pointer to this struct */
+    struct job_addition addition;
     char page[DRAFT_LINK_SIZE];
     enum op_kind kind;
     int32_t erase_days;
     struct pending_photo {
-        struct upload file; /* in the request's body, which outlives the job */
+        struct upload file; /* points into the request's body, which outlives the job */
         struct buf jpeg, body;
         struct op_id op;
     } photos[MULTIPART_FILES_MAX];
@@ -36,7 +37,8 @@ struct photo_batch {
 
 /* ---- the steps of the job ---- */
 
-/* Only the form's draft is stored, so the page comes back with the words that were typed. */
+/* Redirects back to the form at `page` after a photo was refused. Nothing is stored but the form's
+ * draft, so the page still has the typed text. */
 static void send_back(struct counter_job *job, const char *page, enum status why)
 {
     job->uses_kept = false;
@@ -101,7 +103,8 @@ static void destroy_batch(struct job_addition *addition)
     }
 }
 
-/* The id follows from that of the form's op, so a form that is sent twice has its photos once. */
+/* Signs one photo's op. Its id is derived from that of the form's op, so a form that is sent twice
+ * stores its photos once. */
 static void sign_photo(const struct turn *turn, size_t number, const struct photo_order *order,
                        struct pending_photo *photo)
 {

@@ -21,8 +21,9 @@ constexpr int NOT_READABLE = 500;
 
 static_assert(RECAP_PHOTOS_MAX <= MULTIPART_FILES_MAX, "a record's photos fit into one form");
 
-/* Returns the station of an event whose photos the member may see and add, or NULL. Photos that
- * were taken before an activity became confidential are for those who may read its bookings. */
+/* Returns the event's station if the staff member may see and add the event's photos, or else NULL.
+ * If the event became confidential after its photos were taken, only staff who may read its
+ * bookings may see them. */
 static const char *find_station(const struct turn *turn, const char *event)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
@@ -62,7 +63,8 @@ static void put_thumbnails(struct html *html, const char *event, const struct re
     html_write(html, "</ul><p class=\"small\">%s</p>", html_say(html, MSG_EVENT_PHOTOS_OPEN));
 }
 
-/* phone/outbox.js sends the photos, and keeps them while the phone has no signal. */
+/* Writes the form for adding photos. phone/outbox.js sends them, and keeps them while the phone is
+ * offline. */
 static void put_form(const struct turn *turn, struct html *html, const char *event, size_t room)
 {
     const char *path = arena_printf(html->arena, COUNTER_PHOTOS PHOTOS_TO_EVENT "%s", event);
@@ -156,8 +158,8 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                                           is_accepted ? "" : "?photo=unsaved"));
 }
 
-/* Gives the job its id, which for an entry of the outbox follows from the form's ordinary fields.
- */
+/* Sets the job's op id. For a form that was queued offline, the id is derived from the form's
+ * ordinary fields. */
 static enum counter_next name_job(struct turn *turn)
 {
     signed_whole(turn, OP_RECAP, "{\"photo\":true}");
@@ -175,7 +177,8 @@ static enum counter_next add_photos(struct turn *turn, const char *station,
     put_text(&body, "station", station);
     put_text(&body, "by", turn->member.id);
     buf_putc(&body, '}');
-    /* Two forms of one second differ only in their files. */
+    /* Include the files in the data from which the op's id is derived, because two forms sent in
+     * the same second differ only in their files. */
     for (size_t i = 0; i < form->n; i++) {
         buf_append(&job->personal, form->files[i].data, form->files[i].len);
     }

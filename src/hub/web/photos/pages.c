@@ -1,4 +1,4 @@
-/* Choosing photos, and looking at them. */
+/* The parts of staff pages for choosing photos to upload, and for viewing a request's photos. */
 #include <string.h>
 
 #include "base/str.h"
@@ -63,11 +63,13 @@ struct attributes photos_make_note_attributes(struct html *html, const char *tic
         ticket, kind, html_say(html, MSG_PHOTOS_ADD_TO), ticket);
 }
 
-/* Only a browser without script follows `formaction`; phone/outbox.js reads the rest. */
+/* Returns the attributes of the submit button that completes a request with photos. Only a browser
+ * without JavaScript follows `formaction`; phone/outbox.js reads the data attributes. */
 struct attributes photos_make_attributes(const struct turn *turn, struct html *html,
                                          const char *ticket, const char *kind)
 {
-    /* At a desk, a form without photos is sent like any other. */
+    /* For staff without an area (grid), who work at a desk, data-photos-only makes a form without
+     * photos be submitted normally rather than queued. */
     return html_attributes(
         html,
         " formenctype=\"multipart/form-data\" formaction=\"" COUNTER_ROOT COUNTER_PHOTOS
@@ -79,7 +81,8 @@ struct attributes photos_make_attributes(const struct turn *turn, struct html *h
 
 /* ---- looking ---- */
 
-/* Whatever is confidential is shown only after the member has opened the request on purpose. */
+/* Returns whether the member may see the request's photos. A confidential request's are shown only
+ * after the member has explicitly opened it. */
 static bool may_see(const struct turn *turn, const char *ticket)
 {
     struct right_matter rights;
@@ -95,7 +98,8 @@ static struct markup format_image(struct html *html, const struct request_photo 
                        photo->id, label);
 }
 
-/* The time makes each change of mind an op of its own. */
+/* Shows whether the resident can see a photo, with a button to change that. The form includes the
+ * time, so that each change back and forth is a separate op. */
 static void put_showing(struct html *html, const struct request_photo *photo, bool may_change)
 {
     enum msg state = MSG_REQUESTS_RESIDENT_SEES_NOT;
@@ -130,7 +134,7 @@ static void put_thumbnails(struct html *html, const struct request_photo *photos
     for (size_t i = 0; i < n; i++) {
         html_write(html, "<li><a href=\"" COUNTER_ROOT "/photo/%s\">%s</a>", photos[i].id,
                    format_image(html, &photos[i], html_say(html, MSG_PHOTOS_NUMBER, i + 1)));
-        /* A manager who strikes a photo chooses it by this number. */
+        /* Number the photos, because a manager who removes one chooses it by this number. */
         html_write(html, "<span class=\"small\" aria-hidden=\"true\">%s</span>",
                    html_say(html, MSG_PHOTOS_NUMBER, i + 1));
         put_showing(html, &photos[i], may_change);
@@ -220,7 +224,8 @@ static enum counter_next send_file(struct turn *turn, const struct request_photo
     return COUNTER_ANSWERS;
 }
 
-/* WeChat's own viewer of pictures sends no cookies, so a photo is enlarged on a page. */
+/* Shows one photo enlarged on its own page, because WeChat's built-in picture viewer sends no
+ * cookies. */
 static enum counter_next show_page(struct turn *turn, const struct request_photo *photo)
 {
     struct html html;

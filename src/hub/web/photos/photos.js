@@ -2,7 +2,7 @@
    tile. phone/outbox.js sends the tiles' pictures. The hub re-encodes them all the same. */
 "use strict";
 
-/* Shows the tiles instead of the plain file fields. */
+/* Shows the photo thumbnails (tiles) and their add buttons instead of the plain file fields. */
 function preparePhotoFields(within) {
   for (const field of within.querySelectorAll(".photo-field")) {
     for (const plain of field.querySelectorAll(".plain")) plain.remove();
@@ -13,10 +13,11 @@ function preparePhotoFields(within) {
 const photosOf = form => [...form.querySelectorAll(".photo-field .photos img")].map(image => image.src);
 const photoAsBlob = photo =>
   new Blob([Uint8Array.from(atob(photo.split(",")[1]), letter => letter.charCodeAt(0))], {type: "image/jpeg"});
-/* It is fulfilled when no photo is being shrunk any more. */
+/* Resolves when no photo is being shrunk any more. */
 let photosReady = Promise.resolve();
 
-/* Adds a tile for each of these pictures, and offers more only while there is room. */
+/* Adds a thumbnail to the field for each of `photos`, and hides the add buttons once the field is
+ * full. */
 function showPhotos(field, photos) {
   for (const photo of photos) {
     const tile = document.importNode(field.querySelector("template").content, true);
@@ -30,7 +31,8 @@ function showPhotos(field, photos) {
 {
   const QUALITY = 0.85;
 
-  /* The browser turns the picture upright. The Content-Security-Policy allows no blob: address. */
+  /* Loads the file as an image, which the browser turns upright. It uses a data: address, because
+   * the Content-Security-Policy allows no blob: address. */
   async function decode(file) {
     const image = new Image();
     await new Promise((loaded, failed) => {
@@ -47,7 +49,8 @@ function showPhotos(field, photos) {
     const image = await decode(file);
     const scale = Math.min(1, side / Math.max(image.naturalWidth, image.naturalHeight),
                            Math.sqrt(pixels / (image.naturalWidth * image.naturalHeight)));
-    /* Rounding up would make the hub shrink it again. The small amount covers rounding errors. */
+    /* Scales a length, rounding down so that the hub need not shrink the photo again. The 0.001
+     * covers floating-point errors. */
     const fit = length => Math.max(1, Math.floor(length * scale + 0.001));
     const canvas = document.createElement("canvas");
     canvas.width = fit(image.naturalWidth);
@@ -84,7 +87,8 @@ function showPhotos(field, photos) {
     const input = event.target, field = input.closest(".photo-field");
     if (!field || input.type !== "file") return;
     const files = [...input.files];
-    /* An emptied field reports the same file again. Some browsers forget the files with it. */
+    /* Empty the input so that the same file can be chosen again, but only after reading: some
+     * browsers discard the files when it is emptied. */
     photosReady = photosReady.then(() => addPhotos(field, files)).then(() => { input.value = ""; });
   });
 

@@ -1,4 +1,5 @@
-/* A form about a request that comes with photos. They are stored with the form's own op. */
+/* Handles a posted form about a request that comes with photos. The photos are stored together with
+ * the form's own op. */
 #include <string.h>
 
 #include "base/scope.h"

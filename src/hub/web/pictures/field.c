@@ -9,16 +9,17 @@
 #include "hub/form/form.h"
 #include "hub/web/pictures/pictures.h"
 
-/* A draft leaves out empty fields, so this one tells an emptied description from an untouched one.
- */
+/* A hidden form field that only marks that the picture's description was posted. A draft leaves out
+ * empty fields, so this marker tells an emptied description from an untouched one. */
 #define PICTURES_SEEN_FIELD "f.picture_seen"
 
 static const char *const name_fields[LANG_COUNT] = {[LANG_ZH] = "f.picture_zh",
                                                     [LANG_EN] = "f.picture_en"};
 
-/* The field as it is now: what was typed, and otherwise what the page has. */
+/* The current state of the picture field: the posted values, and otherwise those of the information
+ * page being edited. */
 struct picture_state {
-    json_t *saved; /* the page's photo, owned; NULL: it has none */
+    json_t *saved; /* the page's saved photo, owned; NULL if it has none */
     struct uploaded_picture upload;
     bool has_upload, is_upload_gone, is_removed, is_own, is_named;
     const char *name[LANG_COUNT];
@@ -56,7 +57,8 @@ static struct picture_state read_state(const struct turn *turn, const struct pic
 
 /* ---- showing it ---- */
 
-/* pictures.js shows this part once there is a picture. */
+/* Writes the chosen picture and its description. pictures.js reveals this part once there is a
+ * picture. */
 static void put_chosen(struct html *html, const struct picture_state *state)
 {
     static const enum msg labels[LANG_COUNT] = {[LANG_ZH] = MSG_KEY_PHOTO_NAME,
@@ -85,7 +87,7 @@ static void put_chosen(struct html *html, const struct picture_state *state)
                html_flag(state->is_removed, "checked"), html_say(html, MSG_PICTURES_REMOVE));
 }
 
-/* Only a browser without script uses the button. */
+/* Writes the file input and an upload button, which only a browser without JavaScript uses. */
 static void put_chooser(struct html *html, bool has_picture, int least_px)
 {
     const char *replace = html_say(html, MSG_PICTURES_REPLACE);

@@ -16,10 +16,11 @@
 
 struct picture_field {
     const struct studio *studio;
-    const char *photo;  /* the page's `photo` in the studio's draft; NULL or "": it has none */
-    const char *fields; /* the form as it was sent, or its draft's fields; "": nothing was typed */
-    /* The photo or plan whose own picture this is, or NULL. Its picture has no description, and
-     * cannot be removed. */
+    /* the information page's `photo` value in the content draft; NULL or "" if it has none */
+    const char *photo;
+    const char *fields; /* the posted form, or its draft's fields; "" if nothing was typed */
+    /* The photo or plan object whose own picture is being edited, or NULL. Such a picture has no
+     * description, and cannot be removed. */
     const json_t *holder;
     const char *label, *hint;
     /* If this is set, staff are not asked to describe the picture, and a new one gets this name. */
@@ -34,11 +35,11 @@ void picture_field_put(const struct turn *turn, struct html *html,
 /* Returns the hash of the picture that the field would save, or "". */
 const char *picture_field_find_hash(const struct turn *turn, const struct picture_field *field);
 
-/* Returns the value of the page's `photo` for objects_put, which the caller owns, or NULL if the
- * page is to have no picture. A new picture is an object (features/studio/page_photo.h). If the
- * field has a holder, the value is {"picture", "width", "height"}. If the
- * field cannot be used, *problem is set to a sentence in the turn's arena, and otherwise to NULL.
- */
+/* Returns the new value of the information page's `photo` key for objects_put, which the caller
+ * owns, or NULL if the page is to have no picture. A new picture is an object
+ * (features/studio/page_photo.h). If `field->holder` is set, the value is {"picture", "width",
+ * "height"}. If the field has an error, *problem is set to a message in the request's arena, and
+ * otherwise to NULL. */
 json_t *picture_field_take(const struct turn *turn, const struct picture_field *field,
                            const char **problem);
 

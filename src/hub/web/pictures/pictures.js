@@ -3,7 +3,8 @@
 "use strict";
 
 {
-  /* Passes the stored picture's hash to `show`. Returns what is wrong, or "". */
+  /* Uploads the file, and passes the stored picture's hash to `show`. Returns an error message, or
+   * "". */
   async function upload(field, file, show) {
     const form = field.closest("form"), body = new FormData();
     if (file.size > field.dataset.mb * 1024 * 1024) return field.dataset.large;
@@ -25,26 +26,29 @@
     box.checked = true;
     box.nextSibling.src = root + "/picture/" + hash;
     const slot = box.closest("div"), name = file.name.replace(/\.\w+$/, "");
-    /* Cameras and chat programs name a file after a long number, which tells staff nothing. */
+    /* Suggest the file's name as the description, unless it is a long number from a camera or chat
+     * program, which tells staff nothing. */
     slot.lastElementChild.value = /\d{5}|_\d{4}$/.test(name) ? "" : [...name].slice(0, 20).join("");
     slot.hidden = false;
     return "";
   }
 
-  /* The tick for phones names the pictures that it is given for (picture_tick.h). */
+  /* The "show on phones" checkbox lists the pictures that it applies to, by this many characters of
+   * each hash (picture_tick.h). */
   const MARK_LENGTH = 16;
 
   function findPhoneTick(field) {
     return field.closest("form").elements["f.pictures_on_phone"];
   }
 
-  /* The tick may be out of sight, so the field says where a new picture will go. */
+  /* Says in the field whether a new picture will reach phones, because the checkbox for that may be
+   * out of sight. */
   function tellOfPhones(field) {
     const tick = findPhoneTick(field);
     field.querySelector("[role=status]").textContent = tick.checked ? tick.dataset.added : "";
   }
 
-  /* The form sends the ticked pictures of a notice as the lines of one field. */
+  /* Writes the hashes of the notice's ticked pictures into one hidden field, one per line. */
   function listTicked(field) {
     const hashes = field.querySelector("[type=hidden]");
     const ticked = [...field.querySelectorAll(":checked")].map(box => box.value);
@@ -67,7 +71,7 @@
     field.querySelector("img").src = root + "/picture/" + text;
     field.querySelector(".chosen").hidden = false;
     words.textContent = words.dataset.replace;
-    /* The draft and the preview follow the form's input. */
+    /* Fire an input event, so that the draft and the preview are updated. */
     hash.dispatchEvent(new Event("input", {bubbles: true}));
     return "";
   }
@@ -102,7 +106,7 @@
     input.removeAttribute("name");
     input.parentNode.className = "btn";
     input.addEventListener("change", () => { uploading = uploading.then(() => choose(field, input)); });
-    /* A form that was saved during the upload would lack its picture. */
+    /* Block submitting during an upload, because the saved form would lack its picture. */
     field.closest("form").addEventListener("submit", event => {
       if (!field.hasAttribute("aria-busy")) return;
       event.preventDefault();

@@ -1,5 +1,5 @@
-/* Uploading a page's picture, and sending it back to be looked at. The file is re-encoded as a long
- * job, one at a time for the whole hub. */
+/* Handles the upload of a picture for the content editor, and serves stored pictures. The file is
+ * re-encoded in a slow job, of which the hub runs one at a time. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,8 +26,9 @@ constexpr int BUSY = 503;
 constexpr int FIELDS_MAX = 2000;
 
 struct picture_job {
-    struct job_addition addition; /* first, so that one leads to the other */
-    struct upload file;           /* in the request's body, which outlives the job */
+    /* must be first, so that a pointer to it is also a pointer to this struct */
+    struct job_addition addition;
+    struct upload file; /* points into the request's body, which outlives the job */
     int least_px;
     bool is_sheet;
     enum upload_result result;
@@ -55,7 +56,8 @@ const char *pictures_explain(enum upload_result result, int least_px, enum lang 
 
 /* ---- the steps of the job ---- */
 
-/* The new hash takes the place of the one that the form was sent with. */
+/* Stores the uploaded picture's hash in the form's draft, replacing the one that the form was sent
+ * with. */
 static void note_in_draft(struct counter_job *job, struct store *reader, const char *hash)
 {
     SCOPED_SECRET_ARENA arena = {};
@@ -94,7 +96,8 @@ static enum counter_next pack(struct counter_job *job, struct store *reader)
     return COUNTER_CHANGES;
 }
 
-/* The job has no op, so this only decides whether its addition is stored. */
+/* Sets the job's verdict from the upload's result. The job has no op, so this only decides whether
+ * the picture is stored. */
 static void judge(struct counter_job *job, [[maybe_unused]] struct store *store)
 {
     const struct picture_job *picture = (const struct picture_job *)job->addition;
@@ -152,8 +155,9 @@ static bool may_edit(struct turn *turn)
     return true;
 }
 
-/* This runs once the login and the token are checked and the form is kept as its draft. Its answer
- * is the one to a form without a file. It sets job->onward, and so lets the upload go on. */
+/* Handles an upload form's other fields, once the login and the CSRF token are checked and the
+ * draft is saved. It sets the response for a form without a file. It also sets job->onward, without
+ * which the upload does not proceed. */
 enum counter_next pictures_take_form(struct turn *turn)
 {
     struct draft_author author = turn->author;
@@ -196,7 +200,8 @@ enum counter_next pictures_take_upload(struct turn *turn, turn_handler *dispatch
     return next;
 }
 
-/* Logos are public, and all staff print them on posters. */
+/* Returns whether the hash is a station's logo. Logos are public, and all staff print them on
+ * posters. */
 static bool is_logo_hash(const struct catalogue *catalogue, const char *hash)
 {
     for (size_t i = 0; catalogue != nullptr && i < catalogue->stations_len; i++) {
@@ -208,7 +213,7 @@ static bool is_logo_hash(const struct catalogue *catalogue, const char *hash)
     return false;
 }
 
-/* So are the photos that events show. */
+/* Returns whether the hash is an event's cover photo. Those are public, like logos. */
 static bool is_cover_hash(const struct catalogue *catalogue, const char *hash)
 {
     for (size_t i = 0; catalogue != nullptr && i < catalogue->series_len; i++) {
@@ -229,7 +234,8 @@ enum counter_next pictures_show(struct turn *turn)
         !may_edit(turn)) {
         return COUNTER_ANSWERS;
     }
-    /* Recordings are stored with the pictures, and begin with RIFF. */
+    /* Sound recordings are stored in the same table as pictures. They begin with "RIFF", and are
+     * not served here. */
     if (!notice_pictures_is_withheld(turn->store, turn->member.station, turn->rest) &&
         picture_get(turn->store, turn->rest, 0, PICTURE_SHEET_PACKED_MAX, &bytes, &size) &&
         bytes.len > 1 && bytes.data[0] != 'R') {

@@ -38,7 +38,8 @@ static void put_picture(struct html *html, const struct announcer *by,
                                                          ".svg"});
 }
 
-/* The script shows the buttons that work in this browser, and the notice if it applies. */
+/* Writes the poster's buttons and notice. The script reveals the buttons that work in this browser,
+ * and the notice if it applies. */
 static void put_picture_buttons(struct html *html)
 {
     html_card_begin(html, (struct web_card){.title = html_say(html, MSG_ANNOUNCE_TITLE)});
@@ -62,7 +63,8 @@ static void put_picture_buttons(struct html *html)
                               .more = ATTRIBUTES(" id=\"picture-shortened\" hidden")});
 }
 
-/* Speaks of the next session that takes bookings, once somebody has booked it. */
+/* Returns a text with the day and free places of the event's next bookable session. Returns "" if
+ * nobody has booked that session yet, there is none, or the event is discreet. */
 static const char *say_places(const struct html *html, const struct series *event)
 {
     struct session_offer *next = nullptr;

@@ -10,7 +10,7 @@ for (const figure of document.querySelectorAll("#event-picture")) {
   const parts = name => [...figure.querySelectorAll(`[data-part=${name}]`)];
   const words = name => parts(name)[0]?.textContent ?? "";
   const code = figure.querySelector(".code");
-  const images = new Map(); /* by part, and for "cover" and "logo" */
+  const images = new Map(); /* the loaded images, keyed by their element or by "cover" and "logo" */
 
   /* ---- lines ---- */
 
@@ -22,11 +22,13 @@ for (const figure of document.querySelectorAll("#event-picture")) {
     return ruler.measureText(text.trim()).width;
   };
 
-  /* Older browsers know no Chinese words, and break between characters. */
+  /* Splits Chinese text into words, or into single characters in older browsers without
+   * Intl.Segmenter. */
   const splitChinese = text => Intl.Segmenter
     ? [...new Intl.Segmenter("zh", {granularity: "word"}).segment(text)].map(one => one.segment)
     : [...text];
-  /* A date, a time and a Latin word stay whole, and a mark stays with its word. */
+  /* Splits text at the points where a line may break. A date, a time and a Latin word stay whole,
+   * and punctuation stays with its word. */
   const splitWords = text => {
     const pieces = [];
     for (const run of text.match(/\d+月\d+日|[\w'’.:–-]+|\p{sc=Han}+|./gu)) {
@@ -67,7 +69,8 @@ for (const figure of document.querySelectorAll("#event-picture")) {
 
   /* ---- the layout ---- */
 
-  /* A block is a text with its lines, and may have an icon before it. */
+  /* Wraps a text into at most `most` lines of this width, and returns it as a block for the layout.
+   * The block may have an icon before it. */
   const makeBlock = (text, style, width, most) => {
     const indent = style.icon ? Math.round(style.size * 1.65) : 0;
     const lines = text.split("\n").filter(Boolean).flatMap(one => wrapParagraph(one, style, width - indent));
@@ -81,7 +84,8 @@ for (const figure of document.querySelectorAll("#event-picture")) {
     const leading = Math.round(style.size * (style.isBold ? 1.22 : 1.32));
     return {colour: INK, ...style, lines, indent, leading, isCut, height: lines.length * leading};
   };
-  /* Returns the largest of these sizes at which the text needs so few lines, or else the smallest. */
+  /* Returns the largest of these sizes at which the text fits in `most` lines, or else the
+   * smallest. */
   const findSize = (text, sizes, width, most) =>
     sizes.find(size => !makeBlock(text, {size, isBold: true}, width, most).isCut) ?? sizes[sizes.length - 1];
 
@@ -91,14 +95,16 @@ for (const figure of document.querySelectorAll("#event-picture")) {
     return sizes.find(size => measure(title, {size, isBold: true}) <= TEXT_WIDTH) ??
       findSize(title, [84, 72, 62].map(size => size * scale), TEXT_WIDTH, 2);
   };
-  /* One date may take two lines. Several dates get one line each. */
+  /* Returns the font size for the event's dates. A single date may take two lines, and several
+   * dates get one line each. */
   const chooseWhenSize = (scale, width) => {
     const dates = words("when").split("\n").length;
     const sizes = [64, 56, 48, 44, 40].map(size => size * scale).filter((_, i) => dates <= 3 || i >= 3);
     return findSize(words("when"), sizes, width, dates === 1 && code ? 2 : dates);
   };
 
-  /* Places every block from the top of the text on. Each has at most `most` lines. */
+  /* Lays out the poster's text blocks from the top down, at the font `scale` and with the first
+   * `minors` minor facts. A fact gets at most `most` lines. */
   const arrange = ({scale, minors, most}) => {
     const blocks = [];
     let y = 0;
@@ -108,7 +114,7 @@ for (const figure of document.querySelectorAll("#event-picture")) {
       blocks.push({...block, x: LEFT, y: y + gap});
       y += gap + block.height;
     };
-    /* A short fact stands beside the one before it, if there is room. */
+    /* A short fact is placed beside the previous one, if there is room. */
     const addFact = (part, width) => {
       const style = {size: 40 * scale, icon: part}, last = blocks[blocks.length - 1];
       const x = last.x + last.indent + measure(last.lines[0], last) + 44 * scale;
@@ -131,7 +137,8 @@ for (const figure of document.querySelectorAll("#event-picture")) {
     return {blocks, isShortened, band, height: band.y + band.height};
   };
 
-  /* The cover gives up room first, then the type shrinks, and only then are facts left out. */
+  /* Returns a layout that fits the poster. The cover picture gives up room first, then the font
+   * shrinks, and only then are facts left out. */
   const chooseLayout = () => {
     const attempts = [];
     for (let minors = parts("minor").length; minors >= 0; minors--) {
@@ -162,7 +169,8 @@ for (const figure of document.querySelectorAll("#event-picture")) {
     pen.fillStyle = colour;
     pen.fill();
   };
-  /* The picture is centred in the box, and `choose` is Math.max to fill that or Math.min to fit it. */
+  /* Paints the image centred in the box. `choose` is Math.max to fill the box, or Math.min to fit
+   * the whole image into it. */
   const paintImage = (pen, image, box, choose) => {
     const scale = choose(box.width / image.naturalWidth, box.height / image.naturalHeight);
     const width = image.naturalWidth * scale, height = image.naturalHeight * scale;
@@ -172,7 +180,8 @@ for (const figure of document.querySelectorAll("#event-picture")) {
     pen.drawImage(image, box.x + (box.width - width) / 2, box.y + (box.height - height) / 2, width, height);
     pen.restore();
   };
-  /* Writes one line around the height y, and makes its type smaller if it is too long. */
+  /* Paints one line of text, centred vertically on y, in a smaller font if it is wider than
+   * `width`. */
   const write = (pen, text, style, x, y, width) => {
     const size = Math.min(style.size, Math.floor(style.size * width / measure(text, style)));
     pen.font = fontOf({...style, size});
@@ -201,7 +210,8 @@ for (const figure of document.querySelectorAll("#event-picture")) {
       write(pen, line, block, block.x + block.indent, block.y + (i + .5) * block.leading, TEXT_WIDTH));
   };
 
-  /* Each module has whole pixels, so that the code survives a chat's compression. */
+  /* Paints the QR code. Each module covers whole pixels, so that the code survives a chat app's
+   * compression. */
   const paintCode = (pen, y) => {
     const box = {x: LEFT + TEXT_WIDTH - CODE_WIDTH, y, width: CODE_WIDTH, height: CODE_HEIGHT, radius: 24};
     paintBox(pen, box, "#fff");
@@ -261,7 +271,8 @@ for (const figure of document.querySelectorAll("#event-picture")) {
     return load(icon.parentNode, "data:image/svg+xml," + encodeURIComponent(new XMLSerializer().serializeToString(copy)));
   };
 
-  /* WeChat's browser saves no files, and only a page with HTTPS may copy a picture. */
+  /* Shows the save and copy buttons where they work. WeChat's browser saves no files, and only an
+   * HTTPS page may copy a picture. */
   const offerButtons = file => {
     const save = document.getElementById("save-picture"), copy = document.getElementById("copy-picture");
     const name = words("title").replace(/[\\/:*?"<>|]/g, " ").trim() + ".png", href = URL.createObjectURL(file);
@@ -279,12 +290,13 @@ for (const figure of document.querySelectorAll("#event-picture")) {
     figure.firstElementChild.replaceWith(picture);
     canvas.toBlob(offerButtons, "image/png");
     if (!shortened) return;
-    /* Only the staff page has this notice, and only it is printed. */
+    /* Only the staff page has the notice about shortened text, and only that page needs a sharper
+     * copy for printing. */
     shortened.hidden = !layout.isShortened;
     addEventListener("beforeprint", () => picture.before(paint(layout, 2)), {once: true});
   };
 
-  /* If a picture does not come, the sentence stays that asks her to reload. */
+  /* If an image fails to load, the page keeps its sentence that asks the reader to reload. */
   Promise.all([
     load("cover", figure.dataset.cover),
     figure.dataset.logo && load("logo", figure.dataset.logo),

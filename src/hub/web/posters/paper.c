@@ -35,7 +35,8 @@ void poster_begin_page(struct turn *turn, struct html *html, enum msg title, boo
     html_write(html, "</div>\n");
 }
 
-/* The page's policy allows no inline style, so the station's colour is a drawing. */
+/* Returns a background in the station's colour as an SVG, because the Content-Security-Policy
+ * allows no inline style. */
 static struct markup markup_ground(struct html *html, uint32_t colour)
 {
     const unsigned rgb = 0xFFFFFF;

@@ -28,7 +28,8 @@ static const struct {
 struct event_row {
     struct session_plan first;
     struct description session;
-    bool has_day[MONTH_DAYS_MAX + 1]; /* from the sheet's first day on */
+    /* whether the event takes place on each day, counted from the sheet's first day */
+    bool has_day[MONTH_DAYS_MAX + 1];
 };
 
 /* Returns the first day of the following week or month. */
@@ -110,7 +111,7 @@ static const char *say_day(const struct html *html, day_number day, bool is_mont
                     : text_weekday(html->lang, instant_of_day(day, 0));
 }
 
-/* "Mon–Wed, Fri", or "4–8, 11". */
+/* Formats a row's days, as in "Mon–Wed, Fri" for a week or "4–8, 11" for a month. */
 static const char *say_days(const struct html *html, const struct event_row *row, day_number first,
                             bool is_month)
 {

@@ -4,7 +4,7 @@
 
 #include "hub/web/counter_private.h"
 
-/* The poster for reports. Its other pages are in features/posters. */
+/* The poster from which residents report a problem. Its other pages are in features/posters. */
 turn_handler posters_show_sheet;
 /* The poster of one event, and the sheet with the events of a week or month. */
 turn_handler posters_show_event, posters_show_period;

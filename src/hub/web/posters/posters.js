@@ -1,4 +1,5 @@
-/* Copies a message or an address for the chat group. Unlike navigator.clipboard, this works without HTTPS. */
+/* Copies a message or a link to the clipboard, for pasting into the residents' chat group. Unlike
+ * navigator.clipboard, this works without HTTPS. */
 for (const button of document.querySelectorAll("#copy-message, .copies")) {
   button.hidden = false;
   button.addEventListener("click", () => {

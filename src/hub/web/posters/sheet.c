@@ -12,7 +12,8 @@ static const char *word(struct html *html, enum lang lang, enum msg msg, const c
     return argument != nullptr ? text_fmt(html->arena, lang, msg, argument) : text_get(lang, msg);
 }
 
-/* A poster is read by everybody, so it has Chinese with English below. */
+/* Returns a paragraph with the message in Chinese, and in English below it, because everybody must
+ * be able to read a poster. */
 static struct markup markup_both(struct html *html, const char *classes, enum msg msg,
                                  const char *argument)
 {

@@ -21,8 +21,9 @@ void preview_put_card(struct turn *turn, struct html *html, const struct preview
         return;
     }
     struct draft_content draft = studio_draft_content(subject->studio);
-    /* The same moment for a whole minute lets the hub keep the pictures for a while. It is not
-     * the minute's first second, at which a loan's due time is rounded differently. */
+    /* Preview the same instant for a whole minute, so that the hub can cache the pictures. That
+     * instant is second 1 of the minute, because at second 0 a loan's due time is rounded
+     * differently. */
     instant at = subject->at != 0 ? subject->at : html->now - html->now % MINUTE_S + 1;
     struct preview_card card = {
         .previews = turn->counter->previews,

@@ -12,36 +12,42 @@
 #include "hub/web/counter_private.h"
 
 struct preview_subject {
-    const struct studio *studio; /* of the signed-in member; it names the station */
+    /* the signed-in staff member's content editing session, which names the station */
+    const struct studio *studio;
     enum content_kind kind;
-    const char *id; /* of the object, or of a menu or a season */
-    /* The content that objects_try returned for an object that is being typed. It is only read
-     * during the call. NULL stands for the studio's draft. */
+    const char *id; /* the id of the object, menu or season to show */
+    /* The content to preview, as objects_try returned it for an object that is being typed. It is
+     * only read during the call. NULL means the staff member's saved content draft. */
     const struct json_t *content;
-    const struct json_t *given; /* as in struct preview_request */
+    /* the content without the staff member's own texts, or NULL (as in struct preview_request) */
+    const struct json_t *given;
     /* The object has errors or is still empty. The card then has no picture, and says why. */
     bool is_incomplete;
-    instant at; /* 0 is now, or the first moment at which visitors are offered the object */
+    /* the moment to show; 0 means now, or the first moment at which visitors are offered the
+     * object */
+    instant at;
 
-    /* The rest is set only if the object is being typed. */
+    /* The remaining fields are set only if the object is being edited in a form on the same
+     * page. */
     const char *form; /* the id of the editor's <form>; see also PREVIEW_FIELD */
-    /* The address, after COUNTER_ROOT, to which preview.js posts that form's fields after each
-     * pause in the typing. Its route needs ROUTE_NO_DRAFT. It answers with HTML that contains the
-     * card, either a whole page or a fragment. The script takes the card from it, and also the
-     * inside of each other element that has an id and the attribute `data-follows`, such as the
-     * line with an activity's next dates. */
+    /* The path, after COUNTER_ROOT, to which preview.js posts the editor form's fields after each
+     * pause in the typing. Its route needs ROUTE_NO_DRAFT. It responds with HTML that contains the
+     * preview card, either a whole page or a fragment. The script takes the card from it, and also
+     * the contents of each other element that has an id and the attribute `data-follows`, such as
+     * the line with an event's next dates. */
     const char *follow;
-    /* Nothing is drawn now, so the form does not wait. The script then asks for the card at once.
-     */
+    /* If set, the preview is not rendered with the form's page, so that it does not delay the page.
+     * The script then requests the card at once. */
     bool is_pending;
 };
 
 /* Whether objects of this kind have a page at the kiosk. */
 bool preview_can_show(enum content_kind kind);
-/* Writes the card, or nothing for a kind without a page. */
+/* Writes the card that previews the object on a kiosk's screen, or nothing if its kind has no kiosk
+ * page. */
 void preview_put_card(struct turn *turn, struct html *html, const struct preview_subject *subject);
 
-/* Answers the addresses of the card's pictures. */
+/* Serves the pictures of the preview card. */
 turn_handler preview_show_picture;
 
 #endif

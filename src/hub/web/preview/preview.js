@@ -1,4 +1,5 @@
-/* Turns the pages of the preview card in place, and lets the card follow what is being typed. */
+/* Switches the preview card's pages without reloading, and refreshes the card while staff type in
+ * the editor's form. */
 "use strict";
 
 (() => {
@@ -28,10 +29,11 @@
     card.querySelector(".preview-verdict").textContent = card.dataset.stale;
   }
 
-  /* The hub forgets old previews, and a picture is fetched only when it is first shown. */
+  /* A picture can fail to load, because it is fetched only when first shown and the hub forgets old
+   * previews. The card then says that it is out of date. */
   card.addEventListener("error", sayStale, true);
 
-  /* The choice of size, language and page also outlasts a time without a picture. */
+  /* Remembers the chosen size, language and page, even while the card has no picture. */
   const chosen = new Map();
   function rememberChoices() {
     for (const radio of card.querySelectorAll(":checked")) chosen.set(radio.name, radio.id);
@@ -53,7 +55,8 @@
     }
   }
 
-  /* The old picture stays until the new one has arrived, so the card does not flicker. */
+  /* Loads the picture of the new card `fresh` before that card is shown, so that the old picture
+   * stays until then and the card does not flicker. */
   async function loadPicture(fresh) {
     const look = [...fresh.querySelectorAll("[checked]")].map(radio => radio.id.replace("preview-", "."));
     const shown = fresh.querySelector(`.preview-look${look.join("")} img`);
@@ -68,7 +71,9 @@
     shown.replaceWith(picture);
   }
 
-  /* The verdict's element stays in the page, so that screen readers announce only a change. */
+  /* Replaces the preview card's contents with those of `fresh`. The element with the status
+   * sentence (.preview-verdict) is kept, so that screen readers announce it only when its text
+   * changes. */
   function replaceCard(fresh) {
     const focused = card.contains(document.activeElement) && document.activeElement.id;
     const verdict = card.querySelector(".preview-verdict"), parts = [...fresh.children];
@@ -99,7 +104,7 @@
     replaceCard(fresh);
   }
 
-  /* Only one request is under way at a time. */
+  /* Refreshes the preview, with only one request under way at a time. */
   async function follow() {
     isWanted = true;
     if (isAsking) return;

@@ -1,4 +1,4 @@
-/* The ticks with which a programme gets its own tile on a home screen. */
+/* The checkboxes with which a programme gets its own tile on a home screen. */
 #include "core/i18n/msg/setup.h"
 #include "hub/web/programmes/page.h"
 

@@ -28,8 +28,8 @@ bool programme_has_words(const char *text, const char *words, struct arena *aren
     return strstr(lower(arena, text), lower(arena, words)) != nullptr;
 }
 
-/* Whether the text has one of the words, which have spaces between them. A Chinese word may be a
- * part of a longer one. */
+/* Returns whether `text` contains one of the space-separated `words`. A Latin word must match a
+ * whole word, but a Chinese one may be part of a longer one. */
 static bool has_word_of(const char *text, const char *words)
 {
     char word[64];
@@ -44,10 +44,10 @@ static bool has_word_of(const char *text, const char *words)
     return false;
 }
 
-/* What was typed, and what the kiosk's search vocabulary makes of it. */
+/* The typed search text, and the subjects that the kiosk's search vocabulary finds in it. */
 struct query_words {
     const char *typed;
-    const char *subjects, *names; /* both with spaces between them */
+    const char *subjects, *names; /* the subjects' ids and names, each separated by spaces */
 };
 
 static struct query_words read_words(const struct examples *examples, const char *typed)
@@ -117,7 +117,8 @@ static void put_offer(const struct programme_page *page, struct html *html,
                html_some(html, "<small>%s</small>", programme->line), markup_button(html, button));
 }
 
-/* An address names a group by its first programme, which is the same in both languages. */
+/* Writes the links to the groups of ready-made programmes. A URL identifies a group by its first
+ * programme, because that is the same in both languages. */
 static void put_groups(const struct programme_page *page, struct html *html,
                        const struct programme *chosen)
 {
@@ -254,7 +255,8 @@ static void put_offers(const struct programme_page *page, struct html *html)
     html_card_end(html);
 }
 
-/* The results of a search come first, so that they are in view. */
+/* Writes the cards for adding a blank programme and a ready-made one. After a search or filter, the
+ * ready-made ones come first, so that the results are in view. */
 void programme_put_additions(const struct programme_page *page, struct html *html)
 {
     bool is_looking = turn_query(page->turn, "words") || turn_query(page->turn, "group") ||

@@ -24,7 +24,9 @@ bool programme_enter(struct turn *turn, struct programme_page *page)
     if (!(is_of_one ? place_enter_station : place_enter)(turn, &page->place)) {
         return false;
     }
-    if (is_of_one) { /* The key of a station's own programme ends with its object's id. */
+    /* Open the programme's draft. The key of a station's own programme, "own.….ID", ends with its
+     * object's id. */
+    if (is_of_one) {
         const char *key = arena_strndup(turn->arena, turn->rest, strcspn(turn->rest, "/"));
         const char *id = str_starts(key, "own.") ? strrchr(key, '.') + 1 : "";
         studio_open_draft(page->place.sitting->studio,
@@ -97,7 +99,9 @@ static void put_plan(const struct programme_page *page, struct html *html,
     }
     bool stops = (is_new ? json_object_get(record, "stopped") : edit.now) != nullptr;
     bool is_told = is_new ? stops : str_equal(edit.thing.key, "stopped");
-    /* An update may also make a record, but it does not create the programme's first object. */
+    /* A new origin record, which notes where a programme's objects came from, counts as the
+     * programme's start only if the publication also creates its first object. An update of the
+     * shipped content can create such a record too. */
     for (size_t i = 0; is_new && !is_told && i < json_array_size(row->edits); i++) {
         char name[THING_NAME_SIZE];
         struct edit other = edit_at(row->edits, i);
@@ -158,7 +162,7 @@ void programme_begin_form(const struct programme_page *page, struct html *html, 
 
 void programme_put_questions(struct html *html, const struct questions *questions)
 {
-    /* The name is the last question, and is shown first. */
+    /* Rotate the questions so that the name, which is stored last, is shown first. */
     struct questions shown = *questions;
     size_t shift = shown.n > 0 && shown.all[shown.n - 1].type == QUESTION_NAME;
     shown.all = arena_array(html->arena, shown.n, sizeof *shown.all);

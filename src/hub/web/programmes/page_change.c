@@ -1,4 +1,4 @@
-/* The page of a running programme: its facts, and the way to the form of each of its objects. */
+/* The page of a running programme: its facts, and a link to the form of each of its objects. */
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/words.h"
 #include "core/i18n/msg/editor.h"
@@ -8,7 +8,7 @@
 #include "hub/web/programmes/page.h"
 #include "hub/web/setup/question_fields.h"
 
-/* The caller owns the result. */
+/* Returns the questions' current answers as a JSON object, which the caller owns. */
 static json_t *list_answers(const struct questions *questions)
 {
     json_t *answers = json_object();
@@ -18,7 +18,8 @@ static json_t *list_answers(const struct questions *questions)
     return answers;
 }
 
-/* Gives the untouched questions their current answers. Returns false at a conflict. */
+/* Merges a colleague's changes into the posted form: each question that the staff member left
+ * unchanged gets its answer from `current`. Returns false if both have changed the same answer. */
 static bool catch_up(struct turn *turn, struct questions *questions, const json_t *current)
 {
     json_auto_t *sent = list_answers(questions);

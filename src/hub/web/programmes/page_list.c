@@ -23,7 +23,9 @@ struct row {
     const struct installed *installed;
     bool is_in[FILTERS];
     bool is_unpublished, may_stop;
-    size_t untold, last_untold; /* how many people have to be told, and the last one counted */
+    /* `untold` counts the people whom staff must still tell that the programme has stopped.
+     * `last_untold` is the last person counted, so that nobody counts twice. */
+    size_t untold, last_untold;
     const char *update_address, *update_line;
 };
 
@@ -61,7 +63,8 @@ static void count_untold(const struct programme_page *page, const struct html *h
     }
 }
 
-/* Many programmes have the same category or figure, so its update is not shown in their rows. */
+/* Marks the row if the programme has local changes or a shipped update. Objects that many
+ * programmes share, such as categories and figures, are ignored. */
 static void mark_updates(const struct programme_page *page, const json_t *marks, struct row *row)
 {
     const uint64_t common = KIND(CATEGORY) | KIND(SUBJECT) | KIND(FIGURE) | KIND(HARDSHIP);
@@ -83,7 +86,7 @@ static void mark_updates(const struct programme_page *page, const json_t *marks,
     }
 }
 
-/* What needs attention comes first, and what has stopped comes last. */
+/* Returns the row's sort rank. Programmes that need attention come first, and stopped ones last. */
 static int rank(const struct row *row)
 {
     if (row->is_unpublished || row->untold > 0) {
@@ -126,7 +129,8 @@ static size_t make_rows(const struct programme_page *page, const json_t *marks,
     return n;
 }
 
-/* A form's line gets the promise for its least urgent case, unless it has a figure already. */
+/* Returns an object's summary line. For a request form, the time limit promised for its least
+ * urgent case is appended, unless the line already contains a number. */
 static const char *summarise(struct html *html, const json_t *object)
 {
     const char *line = editor_summarise(html, object);
@@ -205,7 +209,9 @@ static void put_actions(const struct programme_page *page, struct html *html, co
     html_write(html, "</span>");
 }
 
-/* An event on working days takes place on all of them, whoever is at the desk. */
+/* Returns whether the programme has a repeating event. The caller then does not reword "working
+ * days" to the station's staffed days, because such an event takes place whether or not the desk is
+ * staffed. */
 static bool has_timetable(const struct installed *one)
 {
     bool has = false;
@@ -246,7 +252,7 @@ static void put_row(const struct programme_page *page, struct html *html, const 
     html_write(html, "</li>\n");
 }
 
-/* Returns the filter that is chosen. */
+/* Writes the filter tabs, and returns the chosen filter. */
 static enum filter put_tabs(const struct programme_page *page, struct html *html,
                             const struct row *rows, size_t n)
 {
@@ -289,7 +295,7 @@ static const char *name_group(const struct html *html, const struct row *row)
     return text_get(html->lang, MSG_PROGRAMMES_GROUP_OTHER);
 }
 
-/* Each group is written where its first row is. */
+/* Writes the rows in groups. Each group appears at the position of its first row. */
 static void put_groups(const struct programme_page *page, struct html *html, const struct row *rows,
                        size_t n)
 {
@@ -322,7 +328,8 @@ static bool is_found(const struct programme_page *page, const struct html *html,
     return programme_has_words(text, words, html->arena);
 }
 
-/* A part of a page or a form may cover what no programme is called. Returns whether any does. */
+/* Lists pages and forms whose text matches the search words, since a topic may be covered although
+ * no programme has that name. Returns whether there are any. */
 static bool put_covered(const struct programme_page *page, struct html *html, const char *words,
                         const struct row *shown, size_t n)
 {
@@ -374,7 +381,8 @@ static void put_rows(const struct programme_page *page, const json_t *marks, str
     html_write(html, "</div>\n");
 }
 
-/* Some updates, such as those of search words and holidays, belong to no row. */
+/* Writes a notice if shipped updates are waiting. Some, such as those of search words and holidays,
+ * belong to no programme's row. */
 static void put_updates(const struct programme_page *page, const json_t *marks, struct html *html)
 {
     int64_t n = updates_count(page->turn, marks);

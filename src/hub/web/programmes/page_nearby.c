@@ -1,4 +1,5 @@
-/* Asks a running station the wizard's question about estates and streets. */
+/* The page on which a station that is already set up answers the setup wizard's question about
+ * nearby housing estates and streets. */
 #include "base/str.h"
 #include "core/i18n/msg/editor.h"
 #include "core/i18n/msg/intake.h"
@@ -8,10 +9,12 @@
 #include "hub/web/programmes/page.h"
 #include "hub/web/setup/nearby_fields.h"
 
-/* The choice that makes new grids. No id in the content has a dot. */
+/* The value of the choice that creates new areas (grids). It cannot clash with an area's id,
+ * because no id in the content has a dot. */
 #define OWN_GRIDS "new.grids"
 
-/* Returns the chosen grid, or the only one if none is chosen, or else NULL. */
+/* Returns the id of the area (grid) `chosen`, or of the only area if `chosen` is "", or else
+ * NULL. */
 static const char *find_grid(const json_t *grids, const char *chosen)
 {
     for (size_t i = 0; i < json_array_size(grids); i++) {

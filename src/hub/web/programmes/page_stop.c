@@ -80,14 +80,16 @@ static void put_question(const struct programme_page *page, struct html *html, c
     html_write(html, "</footer></div>\n");
 }
 
-/* Returns the name of a paused programme that could not return as planned, or NULL. */
+/* Returns the name of a paused programme that could no longer restart as scheduled in the content
+ * `after`, or NULL. */
 static const char *find_hindered(const struct programme_page *page, const json_t *after)
 {
     const char *key = paused_find_hindered(page->turn->store, &page->installer, after);
     return key != nullptr ? programme_name(page, installed_find(page->list, key)) : nullptr;
 }
 
-/* `after` is NULL if the programme cannot be stopped at all. */
+/* Shows the confirmation page. `after` is the content without the programme, or NULL if it cannot
+ * be stopped at all. */
 static enum counter_next show(const struct programme_page *page, const json_t *after)
 {
     struct turn *turn = page->turn;
@@ -112,8 +114,9 @@ static enum counter_next show(const struct programme_page *page, const json_t *a
     return frame_end(turn, &html);
 }
 
-/* A change that was published only until some day must not return for good with a restart. So the
- * records keep the values that will follow it. */
+/* A stopped programme's objects are saved in a record for a later restart. This makes that record
+ * in `after` hold the values that apply once all temporary publications have ended, so that a
+ * restart does not make a temporary change permanent. */
 static void keep_lasting_values(const struct programme_page *page, json_t *after)
 {
     json_auto_t *lasting = objects_read_lasting_content(page->place.sitting->studio);

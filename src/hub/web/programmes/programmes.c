@@ -1,4 +1,5 @@
-/* Chooses the page of one programme by its address and its state. */
+/* Routes a request about one programme to the right page, by its URL and by whether the programme
+ * is running. */
 #include "hub/web/programmes/programmes.h"
 
 #include "base/str.h"
@@ -16,7 +17,8 @@ enum counter_next programmes_handle_one(struct turn *turn)
         turn->rest = path + strlen(PROGRAMMES_FOLLOW);
         return programme_handle_ready_made(turn, editor_follow_form);
     }
-    if (str_starts(path, PROGRAMMES_FORM)) { /* Only this page keeps what was typed. */
+    /* Only the form of a ready-made programme saves a draft of what was typed. */
+    if (str_starts(path, PROGRAMMES_FORM)) {
         turn->rest = path + strlen(PROGRAMMES_FORM);
         if (is_sent && counter_take_draft(turn, true)) {
             return COUNTER_ANSWERS;

@@ -17,11 +17,11 @@
 #define PROGRAMMES_FOLLOW PROGRAMMES_ROOT "/follow/"
 
 turn_handler programmes_show_list;
-/* Shows the page that turn->rest names, or takes its form. */
+/* Shows the page of the programme that turn->rest names, or handles its posted form. */
 turn_handler programmes_handle_one;
 /* Shows the page that adds estates and streets, or takes its form. */
 turn_handler programmes_handle_nearby;
-/* Writes a list item for each of the first ready-made programmes that the words find. */
+/* Writes a list item for each of the first few ready-made programmes that match the typed words. */
 void programmes_put_found(struct turn *turn, struct html *html, const char *station,
                           const char *typed);
 

@@ -1,6 +1,7 @@
-/* Which programmes a member is offered to stop. Only a manager may make a stop that removes or
- * changes an object of the managers' kinds. Working out every stop would take seconds, so this
- * judges by the ids that those objects mention, and leaves a link out when in doubt. */
+/* Decides which programmes a staff member is offered to stop. Only a manager may stop one if that
+ * removes or changes an object of a managers-only kind. Simulating every stop would take seconds,
+ * so this judges by the ids that those objects mention, and leaves the stop link out when in
+ * doubt. */
 #include "base/str.h"
 #include "core/content/diff/editable.h"
 #include "hub/web/programmes/page.h"
@@ -11,7 +12,8 @@ static bool is_for_heads(enum content_kind kind)
     return editable != nullptr && editable->is_for_heads;
 }
 
-/* Adds every word that may be the id of another object to the set `ids`. */
+/* Adds every string within the JSON `value` to the set `ids`, because any of them may be the id of
+ * another object. */
 static void add_mentions(json_t *value, json_t *ids)
 {
     const char *key;
@@ -30,7 +32,8 @@ static void add_mentions(json_t *value, json_t *ids)
     }
 }
 
-/* An example, or a choice of its form, goes when what it is `with` goes. */
+/* Adds to `ids` the objects that a key `with` names anywhere in this YAML node. A shipped example
+ * object, or a choice in its form, is removed when its `with` object is. */
 static void add_companions(const struct examples *examples, const struct node *node, json_t *ids)
 {
     const struct node *with = node->kind == NODE_MAP ? yaml_get(node, "with") : nullptr;
@@ -47,7 +50,7 @@ static void add_companions(const struct examples *examples, const struct node *n
     }
 }
 
-/* Returns the set of the ids on which the managers' objects depend. The caller owns it. */
+/* Returns the set of the ids on which managers-only objects depend. The caller owns it. */
 static json_t *gather_guarded(const struct programme_page *page)
 {
     json_t *ids = json_object(), *object;
@@ -63,7 +66,8 @@ static json_t *gather_guarded(const struct programme_page *page)
         }
     }
     for (const struct example *one = page->examples.all; one != nullptr; one = one->next) {
-        /* A figure stays for the sake of past reports. */
+        /* Statistics (figures) are skipped, because stopping a programme keeps them for past
+         * reports. */
         if (one->own != nullptr && one->section->kind != CONTENT_FIGURE &&
             is_for_heads(one->section->kind)) {
             add_companions(&page->examples, one->node, ids);
@@ -72,7 +76,8 @@ static json_t *gather_guarded(const struct programme_page *page)
     return ids;
 }
 
-/* Marks the programme, and those that stop with it because they need its first object. */
+/* Sets `stops[at]`, and the flags of the other programmes that would stop with that one because
+ * they need its first object. */
 static void mark_stopping(const struct programme_page *page, size_t at, bool *stops)
 {
     const struct installed *all = page->list.all;

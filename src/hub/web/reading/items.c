@@ -40,7 +40,8 @@ static const char *find_mention(struct html *html, const struct search_item *ite
     return nullptr;
 }
 
-/* Returns false, and writes nothing, for a notice or for an item that is in `known`. */
+/* Writes the search result row for one item, and returns true. For a notice, or an item that is in
+ * `wish->known`, it writes nothing and returns false. */
 static bool put_item(struct html *html, const struct search_wish *wish,
                      const struct search_item *item)
 {

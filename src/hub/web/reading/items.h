@@ -10,12 +10,14 @@ struct search_wish {
     const char *station, *typed;
     size_t most;
     bool may_edit;
-    bool wants_mentions; /* also lists what merely has the words, which a kiosk leaves out */
+    /* also list items that merely contain the words, which a kiosk leaves out */
+    bool wants_mentions;
     const json_t *known; /* the set of KIND/ID that the page lists already; may be NULL */
 };
-/* Writes a row for each thing that a kiosk would find, except notices, which may be over. */
+/* Writes a row for each item that the kiosk's search would find, except notices, which may have
+ * expired. */
 void search_put_items(struct turn *turn, struct html *html, const struct search_wish *wish);
-/* Writes one such row. `address` may be NULL. */
+/* Writes one row of search results. `address` may be NULL. */
 void search_put_row(struct html *html, const char *title, const char *address, const char *line);
 
 #endif

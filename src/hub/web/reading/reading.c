@@ -41,7 +41,8 @@ static void put_fact(struct html *html, enum msg label, struct text value)
     html_fact(html, html_say(html, label), text_in(value, html->lang));
 }
 
-/* Facts share one list. Everything else is a text below its heading. */
+/* Writes the description's lines. Consecutive facts share one list, and everything else is a text
+ * below its heading. */
 static void put_lines(struct html *html, const struct description *description)
 {
     for (size_t i = 0; i < description->n;) {
@@ -81,7 +82,8 @@ static struct described_page describe_item(const struct describer *by,
         .may_print = true};
 }
 
-/* A visitor takes the printout home, and needs to know when and where to come. */
+/* Writes the station's hours and address, because a visitor takes the printout home and needs to
+ * know when and where to come. */
 static void put_station(struct html *html, const struct station *station)
 {
     html_write(html, "<div class=\"body stack close\"><h2>%s</h2><dl class=\"facts\">",

@@ -30,7 +30,8 @@ static const char *say_move_label(const struct request_view *view, enum op_kind 
     return request_say_move(html->lang, &view->summary.status, kind);
 }
 
-/* `classes` NULL: it is an item of the menu. */
+/* Writes the link to an action's page, if the action is allowed. It is a button with `classes`, or
+ * a menu item if that is NULL. */
 static void put_move_link(const struct request_view *view, enum op_kind kind, const char *classes)
 {
     struct html *html = view->html;
@@ -49,7 +50,8 @@ static void put_move_link(const struct request_view *view, enum op_kind kind, co
     }
 }
 
-/* A party often reports only when it has finished, without having accepted first. */
+/* Returns whether to show "done" beside the main button. An outside party often reports only when
+ * it has finished, without having accepted first. */
 static bool shows_done_beside(const struct request_view *view, enum op_kind main_move)
 {
     return main_move != OP_DONE && view->job != nullptr && view->job->state == JOB_PASSED;
@@ -122,8 +124,8 @@ void request_put_undo(const struct request_view *view)
     html_submit(html, html_say(html, MSG_UNDO_CLOSE_DO), "little");
 }
 
-/* The main button is the next step. While an outside party has the work, that is a step of its
- * job. */
+/* Writes the request's buttons. The main one is the next step of handling it; while an outside
+ * party has the work, it records that party's next step. */
 void request_put_actions(const struct request_view *view)
 {
     const struct staff_description *all = view->description;
@@ -144,7 +146,8 @@ void request_put_actions(const struct request_view *view)
         request_view_put_button(view, OP_TAKE, "", "primary",
                                 text_get(view->html->lang, MSG_STAFF_MOVE_TAKE));
     } else if (main_move == OP_DONE && view->summary.status.passed == PASSED_FINISHED) {
-        /* The party's report has the words and photos already. The menu has the form for more. */
+        /* Complete the request with one click, because the outside party's report already has the
+         * description and photos. The menu links to the full form. */
         request_view_put_button(view, OP_DONE, phrase_get(LANG_ZH, MSG_STAFF_WORDS_DONE_1),
                                 "primary",
                                 request_say_move(view->html->lang, &view->summary.status, OP_DONE));

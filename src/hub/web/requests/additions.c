@@ -85,7 +85,8 @@ void request_put_additions(const struct request_view *view)
     html_write(html, "</div>\n");
 }
 
-/* A page that refreshes itself may have no reader. */
+/* Records that the staff member has read the residents' added messages. An automatic page refresh
+ * does not count, because nobody may be looking. */
 void request_record_additions(const struct request_view *view)
 {
     if (!view->turn->request->is_by_itself) {

@@ -1,4 +1,5 @@
-/* The cards about ringing the resident afterwards, and about the messages that went out. */
+/* The cards on a request's page about the follow-up call to the resident, and about the
+ * notifications that were sent. */
 #include "base/str.h"
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/intake.h"
@@ -36,7 +37,8 @@ static void put_call_back(const struct request_view *view)
     }
 }
 
-/* Reopening a request takes its rating away, but the last one is still worth knowing. */
+/* Shows the request's latest rating from its history. Reopening a request clears its rating, but
+ * the last one is still worth knowing. */
 void request_put_rating(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -117,7 +119,8 @@ static void put_message(struct html *html, const struct notification_entry *entr
                html_some(html, " · %s", about), html_attribute(html, "class", tone), state);
 }
 
-/* The latest texts to the resident, and the messages that called staff to an urgent request. */
+/* Writes the card with the latest text messages to the resident, and the messages that called staff
+ * to an urgent request. */
 void request_put_notified(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -126,7 +129,8 @@ void request_put_notified(const struct request_view *view)
     size_t staff =
         notification_list(html->store, NOTIFICATION_TOPIC_REQUEST, ticket, html->arena, &to_staff);
     size_t resident = notification_list(html->store, NEWS_TOPIC, ticket, html->arena, &to_resident);
-    /* Whom the hub has called depends on how urgent a request is, which would tell its kind. */
+    /* Hide the card from staff who may not open a confidential request. Whom the hub has called
+     * shows how urgent it is, which would reveal its kind. */
     if (staff + resident == 0 ||
         (view->rights.is_confidential && row_int(view->details, "may_open") == 0)) {
         return;

@@ -15,7 +15,8 @@ constexpr int QUARTER_DAYS = 92;
 const char *const request_choice_dates[] = {"today",   "week", "month", "last_month",
                                             "quarter", "own",  nullptr};
 
-/* Ids need no escaping in an address, so anything else is no id. */
+/* Returns an id from the address's query. A valid id needs no escaping, so a value with any other
+ * character is rejected. */
 static const char *take_word(struct turn *turn, const char *name, struct request_choice *choice)
 {
     static const char letters[] =
@@ -29,7 +30,8 @@ static const char *take_word(struct turn *turn, const char *name, struct request
     return is_word ? value : "";
 }
 
-/* Returns the start of that day and sets its text. Without a date, they are 0 and "". */
+/* Parses the URL's date parameter `name`, returns the start of that day and sets *text to the date.
+ * Without a valid date, it returns 0 and sets "". */
 static instant take_day(struct turn *turn, const char *name, day_number today,
                         struct request_choice *choice, const char **text)
 {

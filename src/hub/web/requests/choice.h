@@ -13,26 +13,29 @@
 
 struct turn;
 
-/* Later pages would be slow, and a filter finds those requests sooner. */
+/* The last page of the request list. Later pages would be slow, and a filter finds those requests
+ * sooner. */
 enum { REQUEST_CHOICE_PAGE_MAX = 100 };
 
-/* The words that `date` can have; NULL ends them. */
+/* The allowed values of the URL parameter `date`, ending with NULL. */
 extern const char *const request_choice_dates[];
 
 struct request_choice {
     enum request_tab tab;
     struct request_filter filter;
-    const char *date, *from, *to;  /* "": not chosen */
-    const char *encrypted, *words; /* "": none */
-    bool lacks_older;              /* The words were not matched against all older requests. */
+    const char *date, *from, *to;  /* each is "" if not chosen */
+    const char *encrypted, *words; /* the search words, encrypted and plain; "" if there are none */
+    /* The search words were not matched against all older requests. */
+    bool lacks_older;
     size_t page;
     bool is_filtered;
-    const char *day_problem; /* why a typed day was not read, or NULL */
-    bool is_wrong;           /* Something in the address made no sense, and was left out. */
+    const char *day_problem; /* why a typed date could not be parsed, or NULL */
+    bool is_wrong;           /* A parameter in the URL was invalid, and was ignored. */
 };
 
 struct request_choice request_choice_read(struct turn *turn, instant now);
-/* The query, from its "?" on, for another tab and page with the same filters. It is not escaped. */
+/* Returns the URL query, from its "?" on, for this tab and page of the request list with the same
+ * filters. It is not escaped for HTML. */
 const char *request_choice_query(struct arena *arena, const struct request_choice *choice,
                                  enum request_tab tab, size_t page);
 

@@ -1,5 +1,6 @@
-/* Whom to call. The member who has the request reads that at once, or after a click if it is
- * confidential. Anybody else who has the right first says why. Each is recorded. */
+/* The card with the resident's contact details on a request's page. The staff member who handles
+ * the request sees them at once, or after a click if it is confidential. Anybody else who has the
+ * right must first give a reason. Each access is logged. */
 #include <string.h>
 
 #include <jansson.h>
@@ -112,7 +113,9 @@ static void put_person(const struct request_view *view, const json_t *person)
     if (row_text(person, "phone")[0] != '\0' &&
         contact_may_correct(html->store, &view->turn->member, view->summary.ticket)) {
         char card[CARD_ID_SIZE];
-        /* The page of an errand's contact details also asks whether its station card is wrong. */
+        /* The phone number is corrected on a separate page if the request is closed, or if it
+         * created or used a resident's station card. In the second case that page also asks whether
+         * the card is wrong too. */
         bool has_own_page =
             !request_is_open(view->summary.status.state) ||
             card_find_of_errand(html->store, view->reader.keys, view->summary.op, card);
@@ -135,8 +138,9 @@ static bool can_text(const struct request_view *view)
     return false;
 }
 
-/* A member may reply before she opens the contact details. Her reading is recorded if there is a
- * wish to show. */
+/* Returns the request's decrypted personal data if the resident has asked for text messages or for
+ * English, so that staff know this even if they reply without opening the contact details. The
+ * access is logged only if there is such a wish to show. */
 static json_t *open_for_wishes(const struct request_view *view)
 {
     const struct request_reader *reader = &view->reader;
@@ -165,7 +169,8 @@ struct request_wishes request_find_wishes(const struct request_view *view)
     return wishes;
 }
 
-/* Any other request's unread reply gets a row on the list of people to tell. */
+/* Says that the resident has not read a reply, for a discreet request only. Any other request's
+ * unread reply appears on the list of people to tell. */
 void request_put_unread(const struct request_view *view)
 {
     struct store *store = view->html->store;
@@ -191,7 +196,8 @@ static void put_reason(const struct request_view *view, int why)
     html_submit(html, html_say(html, open_why(why)), "little wraps");
 }
 
-/* The reasons are folded, unless the resident is to be rung now. */
+/* Writes the reasons that staff can give for opening the contact details. They are collapsed unless
+ * the resident is to be rung now. */
 static void put_reasons(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -242,7 +248,8 @@ json_t *request_open_person(const struct request_view *view)
                : nullptr;
 }
 
-/* The search lists the residents who have this phone number, and their other tickets. */
+/* Writes a button that searches for this phone number, which lists its residents and their other
+ * tickets. */
 static void put_search(const struct request_view *view)
 {
     const char *phone = row_text(view->person, "phone");
@@ -253,7 +260,8 @@ static void put_search(const struct request_view *view)
     }
 }
 
-/* A sensor's request names no door, but the device's page does. */
+/* Links to the sensor's page, because a request raised by a sensor names no address, but that page
+ * does. */
 static void put_device(const struct request_view *view, const struct sensor_device *device)
 {
     struct html *html = view->html;

@@ -1,4 +1,5 @@
-/* The alarms and the care case that a request's pages warn of. */
+/* Warns, on a request's pages, of the alarms and the care case that are connected with the
+ * request. */
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/intake.h"
 #include "features/care/page.h"
@@ -34,7 +35,8 @@ static void put_care_case(const struct request_view *view, struct ledger_call *c
     }
 }
 
-/* The danger may have been reported by a duplicate, or under another kind. */
+/* Warns of the request's alarms. They may have been raised by a merged duplicate, or while the
+ * request had another kind. */
 void request_put_dangers(const struct request_view *view)
 {
     struct html *html = view->html;

@@ -1,6 +1,6 @@
-/* The list of requests as a spreadsheet. A file outlives every erasure, so nothing personal is
- * decrypted for it: it has no names, phone numbers, doors or residents' own words. The export is
- * recorded. */
+/* Exports the list of requests as a spreadsheet. A file outlives every erasure, so nothing personal
+ * is decrypted for it: it has no names, phone numbers, door numbers or residents' own words. The
+ * export is logged. */
 #include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/domain/calendar.h"
@@ -41,7 +41,7 @@ static const struct request_column columns[] = {
 };
 enum { COLUMNS = sizeof columns / sizeof columns[0] };
 
-/* What the resident was told when the request was closed. */
+/* Returns what the resident was told when the request was closed. */
 static const char *find_result(const struct request_reader *reader, const struct hub_keys *keys,
                                const struct request_summary *summary)
 {
@@ -152,8 +152,9 @@ struct totals {
     int64_t all, completed, open, late;
 };
 
-/* The totals count a merged group as the report does, also if an order with a later deadline leads
- * it. */
+/* Returns whether the request `lead` and the duplicates merged into it count as late. As in the
+ * statistics report, the due time promised to the group is used, even if `lead` is a work order
+ * with a later deadline. */
 static bool is_group_late(const struct request_reader *reader, const struct request_summary *lead)
 {
     if (lead->order.due_at == 0 || lead->duplicates == 0) {
@@ -185,7 +186,7 @@ static void add_to_totals(const struct request_reader *reader,
     totals->late += is_group_late(reader, summary) || is_overdue;
 }
 
-/* The line below the title gets the chosen days and the totals. */
+/* Writes the chosen period and the totals into the line below the spreadsheet's title. */
 static void put_totals(const struct request_reader *reader, const struct request_filter *filter,
                        struct totals totals, struct counter_job *job)
 {
@@ -215,8 +216,9 @@ static bool find_month(const struct request_filter *filter, instant now, struct 
            (filter->filed_before == end || is_up_to_now);
 }
 
-/* The list goes by the day of filing, but a month's report also counts earlier requests that were
- * completed or fell due in it. So a month's export gets a sheet of those rows for each station. */
+/* Adds, for each station, a sheet with the rows that a month's report counts. The main list goes by
+ * the day of filing, but the report also counts earlier requests that were completed or fell due in
+ * that month. */
 static enum status add_counted_rows(const struct request_reader *reader,
                                     const struct request_filter *filter, struct counter_job *job)
 {
@@ -254,7 +256,7 @@ static enum status add_counted_rows(const struct request_reader *reader,
     return OK;
 }
 
-/* ---- the record ---- */
+/* ---- logging the export ---- */
 
 static bool begin_recording(struct turn *turn, const struct request_reader *reader,
                             const struct request_choice *choice)
@@ -263,7 +265,7 @@ static bool begin_recording(struct turn *turn, const struct request_reader *read
     const char *station = turn->member.station;
     const char *path = arena_printf(turn->arena, COUNTER_ROOT "/requests.xlsx%s",
                                     request_choice_query(turn->arena, choice, choice->tab, 1));
-    /* The record keeps only enough of the encrypted words to tell two searches apart. */
+    /* The access log gets only enough of the encrypted search words to tell two searches apart. */
     struct request_choice recorded = *choice;
     recorded.encrypted = arena_printf(turn->arena, "%.8s", choice->encrypted);
     access_describe_reading(

@@ -7,7 +7,8 @@
 #include "hub/html/moment_field.h"
 #include "hub/web/counter_private.h"
 
-/* The export keeps the list's other filters, which the page shows below the card. */
+/* Writes the list's other filters as hidden fields, so that the export keeps them. The page shows
+ * them below the card. */
 static void put_filters(struct html *html, const struct request_choice *choice)
 {
     const struct request_filter *filter = &choice->filter;
@@ -27,7 +28,7 @@ static void put_filters(struct html *html, const struct request_choice *choice)
     }
 }
 
-/* A day that could not be read stays as it was typed. */
+/* Writes a date field. A date that could not be parsed stays as it was typed. */
 static void put_day(const struct turn *turn, struct html *html, enum msg label, const char *name,
                     day_number usual)
 {

@@ -1,4 +1,5 @@
-/* The card that asks for the days of an export. The list shows it with ?export=1. */
+/* The card that asks which days of requests to export. The request list shows it when its URL has
+ * ?export=1. */
 #ifndef HUB_WEB_REQUESTS_EXPORT_FORM_H
 #define HUB_WEB_REQUESTS_EXPORT_FORM_H
 

@@ -25,7 +25,9 @@ static void put_due(const struct request_view *view)
 {
     struct html *html = view->html;
     const struct request_summary *summary = &view->summary;
-    /* On time is judged by the first promise, so it would be confusing beside a later time. */
+    /* For a completed request that is not a resident's and never had a promised first due time,
+     * show only its due time. "On time" is judged by the first due time, and would be confusing
+     * beside a later one. */
     if (summary->status.role != REQUEST_ROLE_RESIDENT && summary->first_due_at == 0 &&
         request_is_completed(summary->status.state)) {
         request_put_fact(html, MSG_REQUESTS_LIMIT, request_row_say_time(html, summary->due_at));
@@ -56,8 +58,9 @@ static void put_lines(const struct request_view *view, bool wants_notices)
     }
 }
 
-/* A colleague needs the whole of a waiting note to decide whether to take it. Its contact details
- * and its place still need a reason. */
+/* Returns the request's personal answers that this staff member may see. If the request is a note
+ * that staff made and nobody has taken yet, colleagues get its whole text to decide whether to take
+ * it, but still need a reason to see its contact details and place. */
 static json_t *pick_personal_answers(const struct request_view *view)
 {
     struct request_view opened = *view;
@@ -94,7 +97,8 @@ static void put_answers(const struct request_view *view)
     page_put_recording(html, view->person);
 }
 
-/* Whether the answers already say how urgent it is, as those of a staff note do. */
+/* Returns whether the request's form answers already say how urgent it is, as those of the staff's
+ * general note form do. */
 static bool has_urgency_answer(const struct request_view *view)
 {
     const struct request_kind *note =
@@ -115,7 +119,8 @@ bool request_follows_job(const struct request_summary *summary)
            !summary->status.has_system;
 }
 
-/* A merged duplicate has no card of the job, which is its lead's. */
+/* Returns the name of the outside party that handles the request into which this duplicate was
+ * merged, or "". A duplicate's page has no card for that job. */
 static const char *say_leads_party(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -155,7 +160,7 @@ void request_put_facts(const struct request_view *view)
     request_put_fact(html, MSG_REPLY_SHEET_PARTY, say_leads_party(view));
     request_put_fact(html, MSG_COUNTER_GRID, summary->grid);
     request_put_fact(html, MSG_COUNTER_OWNER, summary->awaited);
-    /* Those who may open a confidential request learn its true kind here. */
+    /* Staff who may open a confidential request learn its true kind here. */
     request_put_fact(html, MSG_REQUESTS_KIND, has_other_kind ? title : "");
     html_write(html, "</dl>");
     request_put_undo(view);

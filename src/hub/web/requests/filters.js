@@ -1,4 +1,5 @@
-/* On a phone the requests come first, so the button unfolds filters that are not in use. */
+/* On a phone, unused filters are collapsed so that the requests come first. The button expands
+ * them. */
 for (const form of document.querySelectorAll(".requests .filters.unset")) {
   if (!matchMedia("(max-width: 52rem)").matches) continue;
   form.classList.add("folded");

@@ -28,7 +28,8 @@ static void destroy(struct job_addition *addition)
     }
 }
 
-/* The op is signed in the job, and then moved out of it. */
+/* Signs a further op and appends it to the job. The op is signed in the job's own fields, and then
+ * moved to the job's list of further ops. */
 void following_sign(struct turn *turn, enum op_kind kind, const char *body)
 {
     struct counter_job *job = turn->job;

@@ -5,10 +5,10 @@
 
 #include "hub/web/counter_private.h"
 
-/* Call it before the job's own op is signed. */
+/* Signs a further op and adds it to the job. Call it before the job's own op is signed. */
 void following_sign(struct turn *turn, enum op_kind kind, const char *body);
-/* The step `change` of such a job. It stops at the first op that fails, whose verdict the job then
- * has. */
+/* The `change` step of a job with further ops. It stops at the first op that fails, and the job
+ * gets that op's verdict. */
 void following_change(struct counter_job *job, struct store *store);
 
 #endif

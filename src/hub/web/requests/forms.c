@@ -43,7 +43,8 @@ static bool is_ours(int kind)
            (kind >= 0 && request_is_move_of((enum op_kind)kind, MOVER_STAFF));
 }
 
-/* A ready sentence is written down in Chinese, and each reader gets it in their own language. */
+/* Returns the chosen ready-made sentence in Chinese, the language in which it is stored. It is
+ * translated for each reader later. */
 static const char *take_sentence(const struct turn *turn, enum op_kind kind)
 {
     char text[4];
@@ -55,7 +56,8 @@ static const char *take_sentence(const struct turn *turn, enum op_kind kind)
     if (why <= READY_WORDS) {
         return phrase_get(LANG_ZH, ready_words(kind, (int)why - 1));
     }
-    /* The usual sentence must also be true of another system. */
+    /* The default sentence for a transfer says only that the request is being arranged, which is
+     * also true if it goes to an external system. */
     const char *to = request_take_words(turn, "to");
     bool is_taken_back = to != nullptr && str_equal(to, turn->member.id);
     enum msg usual = is_taken_back ? MSG_REQUESTS_ASSIGNED : MSG_REQUESTS_ARRANGING;
@@ -93,8 +95,9 @@ static void sign_showing(struct turn *turn, const char *photo, const char *resul
     signed_whole(turn, OP_PHOTO_SHOW, body.data);
 }
 
-/* A transfer to an outside party is the op that passes the request on. OP_KIND_COUNT: the form is
- * not about a job. */
+/* Returns the kind of op if the posted form is about an outside party's job, and otherwise
+ * OP_KIND_COUNT. A transfer to an outside party becomes OP_JOB_PASS, and *party is set to that
+ * party's id. */
 static enum op_kind find_job_op(const struct turn *turn, const char **party)
 {
     const char *move = request_take_words(turn, "move"), *to = request_take_words(turn, "to");
@@ -110,7 +113,8 @@ static enum op_kind find_job_op(const struct turn *turn, const char **party)
                : OP_KIND_COUNT;
 }
 
-/* `flag` is a member that is set to 1, or NULL. The result is in the turn's arena. */
+/* Returns the op's JSON body in the request's arena. `flag` names a field that is set to 1, or is
+ * NULL. */
 static const char *make_body(struct turn *turn, const char *note, const char *flag)
 {
     SCOPED_SECRET_BUF body = {};
@@ -133,15 +137,17 @@ static bool sign_job_form(struct turn *turn, enum op_kind kind, const char *part
         return false;
     }
     if (reply[0] != '\0') {
-        /* The op that passes a request to a party has no words for the resident. If the reply
-         * fails, so does the form, which then keeps the words. */
+        /* A message for the resident needs a separate reply op, because the op that passes a
+         * request to an outside party has no field for one. If the reply fails, the whole form
+         * fails and keeps the typed text. */
         following_sign(turn, OP_REPLY, make_body(turn, reply, nullptr));
     }
     add_internal_note(turn, kind == OP_JOB_PASS ? text : "");
     return request_sign_job(turn, kind, party);
 }
 
-/* False: it is no form of these pages, or its words are too long. */
+/* Turns the posted form into a signed op. Returns false if it is not a form of these pages, or its
+ * text is too long. */
 static bool sign_form(struct turn *turn, struct draft *move)
 {
     struct counter_job *job = turn->job;
@@ -157,7 +163,9 @@ static bool sign_form(struct turn *turn, struct draft *move)
         (void)str_copy(move->move, sizeof move->move, op_kind_word(OP_TAKE));
         job->page = op_kind_word(OP_DONE);
     }
-    if (str_equal(move->move, op_kind_word(OP_PHOTO))) { /* Photos come with a step. */
+    /* Photos must belong to an entry in the request's history, so adding only photos makes an
+     * internal note. */
+    if (str_equal(move->move, op_kind_word(OP_PHOTO))) {
         (void)str_copy(move->move, sizeof move->move, op_kind_word(OP_REQUEST_NOTE));
         text = phrase_get(turn->lang, MSG_PHOTOS_ADDED);
         job->page = op_kind_word(OP_PHOTO);
@@ -170,7 +178,8 @@ static bool sign_form(struct turn *turn, struct draft *move)
         return false;
     }
     enum op_kind kind = (enum op_kind)op_kind_parse(move->move);
-    /* Without a script a sentence stays chosen while the member types, so both are said. */
+    /* Use both the chosen sentence and the typed words, because without JavaScript a sentence stays
+     * selected while the member types. */
     bool is_internal = kind == OP_REQUEST_NOTE || kind == OP_CALL_BACK;
     const char *words = "";
     if (kind == OP_REPLY) {
@@ -201,7 +210,8 @@ static bool sign_form(struct turn *turn, struct draft *move)
     return true;
 }
 
-/* A move that was refused leads back to its own page, where the draft has kept what was typed. */
+/* Redirects after the op. A refused action leads back to its own page, where the draft has kept
+ * what was typed. */
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer)
 {
@@ -225,9 +235,12 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     }
     counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "/matter/%s%s%s", job->ticket,
                                           has_page ? "/" : "", has_page ? page : ""));
-    /* The advice to ring the resident first does not fit work that is already done. */
+    /* Store the outcome for the next page, unless the browser goes straight on to completing the
+     * request. The outcome's advice to ring the resident first does not fit work that is already
+     * done. */
     if (!goes_on && session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
-        /* A member who has passed a request on needs a reason to see its contact details again. */
+        /* A staff member who has transferred a request must give a reason to see its contact
+         * details again. */
         if (is_accepted && job->kind == OP_TRANSFER) {
             session_forget_person(session);
         }
@@ -265,7 +278,8 @@ static enum counter_next take_callers_form(struct turn *turn, enum op_kind kind)
     return COUNTER_CHANGES;
 }
 
-/* As for a ledger's op, the personal part is encrypted and submitted with it. */
+/* The job steps for these forms. As on the features' staff pages, the op's personal data is
+ * encrypted and submitted with it. */
 static const struct job_steps usual_steps = {.change = following_change, .finish = finish};
 
 static bool is_own_form(const char *move)
@@ -274,8 +288,8 @@ static bool is_own_form(const char *move)
            str_equal(move, REQUEST_UNDO) || str_equal(move, op_kind_word(OP_MERGE));
 }
 
-/* These forms have fields of their own, or make more than their kind of op says. `job->page` then
- * has the word of the outcome. */
+/* Handles the request forms that is_own_form names, which need more than the usual signing of one
+ * op. It sets `job->page` to the name of the outcome to show. */
 static enum counter_next take_own_form(struct turn *turn, const char *move)
 {
     struct counter_job *job = turn->job;

@@ -1,4 +1,5 @@
-/* The cards of a request that an outside party has: who, since when, and what they can see. */
+/* The cards on the page of a request that an outside party handles: which party, since when, and
+ * what it can see. */
 #include <string.h>
 
 #include "base/str.h"
@@ -79,7 +80,7 @@ static void put_title(const struct request_view *view)
                                                            : MARKUP(""));
 }
 
-/* How much of the request's time had gone by then. */
+/* Returns the percentage of the request's time limit that had passed at `at`, from 0 to 100. */
 static int measure_percent(const struct request_summary *summary, instant at)
 {
     int64_t percent = 100 * (at - summary->began_at) / (summary->due_at - summary->began_at);
@@ -122,7 +123,8 @@ void request_put_job_visits(struct html *html, const struct job *job)
             html_write(html, "<p>%s</p>",
                        html_say(html, lacks_word ? MSG_COMER_JOB_VISIT : words,
                                 job_name_visit(visit, html->lang, html->arena)));
-            /* A merged neighbour may have brought an earlier due time. */
+            /* Warn if the outside party's planned visit is after the due time, which merging a
+             * duplicate may have made earlier. */
             html_notice(html, "warn",
                         request_is_late(job->due_at, visit->until)
                             ? html_say(html, MSG_PASSED_VISIT_LATE)
@@ -170,7 +172,8 @@ static void put_news(const struct request_view *view)
     }
 }
 
-/* `classes` NULL: it is an item of the menu. */
+/* Writes the control for one job action. It is a button with `classes`, or a menu item if that is
+ * NULL. */
 static void put_move(const struct request_view *view, enum op_kind kind, const char *label,
                      const char *classes)
 {
@@ -195,7 +198,8 @@ static void put_move(const struct request_view *view, enum op_kind kind, const c
     }
 }
 
-/* Staff enter the steps of a party that only answers the telephone. */
+/* The actions on an outside party's job that staff can take. The first four record the steps of a
+ * party that reports only by telephone. */
 static const struct {
     enum op_kind kind;
     enum msg label;
@@ -244,7 +248,9 @@ static void put_job_actions(const struct request_view *view)
     }
 }
 
-/* A system learns from the transfer that it has lost the request. */
+/* Writes the buttons for a request that an external system handles: passing it elsewhere, and
+ * taking it back. Both are transfers, from which that system learns that it no longer has the
+ * request. */
 static void put_system_actions(const struct request_view *view)
 {
     struct html *html = view->html;

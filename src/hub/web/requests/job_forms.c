@@ -35,7 +35,8 @@ static const char *name_release(struct arena *arena, size_t i)
 
 /* ---- showing ---- */
 
-/* `job` is NULL for a new job, which begins with nothing released. */
+/* Writes the choice of photos that the outside party may see. `job` is NULL for a new job, which
+ * starts with none released. */
 static void put_photos(const struct request_view *view, const struct job *job)
 {
     struct html *html = view->html;
@@ -70,8 +71,8 @@ static void put_words(struct html *html, const char *name, const char *value,
     html_textarea(html, field);
 }
 
-/* The party reads these from the request itself, so staff need not type them, and they follow a
- * correction. */
+/* Writes the facts that the outside party gets. The party reads them from the request itself, so
+ * staff need not type them, and corrections carry over. */
 static void put_sheet(const struct request_view *view, const struct job_sheet *sheet)
 {
     struct html *html = view->html;
@@ -87,7 +88,8 @@ static void put_sheet(const struct request_view *view, const struct job_sheet *s
     html_write(html, "</dl></fieldset>");
 }
 
-/* A typed place may name a door, so the party gets it only if staff tick it. */
+/* Writes a checkbox for giving the outside party the location that the resident typed. It may
+ * include a door number, so the party gets it only if staff tick the box. */
 static void put_typed_place(const struct request_view *view, const struct job_sheet *sheet,
                             const struct web_draft *draft, const char *words)
 {
@@ -131,7 +133,8 @@ static void put_party(struct html *html, const char *id, const char *name, const
                                           .is_required = true});
 }
 
-/* The suggested ones come first. They tell the estate, so that needs the right to read the door. */
+/* Lists the partner organisations to which the request can be passed, with the suggested ones
+ * first. Suggestions reveal the resident's estate, so they need the right to read the address. */
 static void put_partners(const struct request_view *view, const char *present, const char *chosen)
 {
     struct html *html = view->html;
@@ -226,7 +229,7 @@ void request_put_job_fields(const struct request_view *view, enum op_kind kind,
     }
 }
 
-/* ---- taking ---- */
+/* ---- handling the posted forms ---- */
 
 static const char *take_photos(const struct turn *turn)
 {
@@ -241,7 +244,8 @@ static const char *take_photos(const struct turn *turn)
     return all;
 }
 
-/* A ticked place is the first line of the words for the party. */
+/* Returns the posted text for the outside party. If staff ticked the resident's typed location,
+ * that is its first line. */
 static const char *take_released_words(const struct turn *turn)
 {
     const char *place = request_take_words(turn, "place"),

@@ -19,8 +19,10 @@
 
 constexpr int NOT_FOUND = 404;
 
-/* The link can lead to the resident's phone and door, so it is for those who may read them. It also
- * leads to the door's password, so it is not enough that the request waits to be taken. */
+/* Returns whether the staff member may hand out the job's link. The link can reveal the resident's
+ * phone and address, so this needs the right to read those. It also reveals the home visit's
+ * password, so the looser right that staff have for requests that nobody has taken is not
+ * enough. */
 static bool may_hand_out(const struct turn *turn, const struct job *job)
 {
     struct right_matter rights;
@@ -52,7 +54,8 @@ static const char *say_reach(struct html *html, struct party_reach reach)
     }
 }
 
-/* Until the party answers, staff need to know whether anything has told it of the job. */
+/* Says whether the outside party has been notified of the job, which staff need to know until it
+ * answers. */
 static void put_reach(struct html *html, const struct job *job)
 {
     struct party_reach reach = party_find_reach(html->store, job);
@@ -93,7 +96,7 @@ void job_slip_put_place_offer(const struct turn *turn, struct html *html, const 
     }
 }
 
-/* Paper is read on another day, so it never says "today". */
+/* Formats a date and time without "today", because paper is read on another day. */
 static const char *say_moment(const struct html *html, instant at)
 {
     return arena_printf(html->arena, "%s %s", text_date(html->arena, html->lang, at),
@@ -129,8 +132,8 @@ static void put_facts(struct html *html, const struct job *job, const struct job
     html_write(html, "</dl><hr>");
 }
 
-/* Paper cannot be taken back or erased, so its only typed words are those that staff have written
- * for the party. */
+/* Writes the printable sheet for the outside party. Paper cannot be taken back or erased, so the
+ * only free text on it is `words`, which staff have written for the party. */
 static void put_slip(struct html *html, const struct job *job, const struct job_sheet *sheet,
                      const char *words, const char *link)
 {
@@ -155,7 +158,8 @@ static void put_slip(struct html *html, const struct job *job, const struct job_
                html_say(html, MSG_JOB_PAGE_SLIP_PRINTED, say_moment(html, html->now)));
 }
 
-/* Moves a place that staff have released from their words into the sheet. Returns the rest. */
+/* If `words`, staff's text for the outside party, begins with a line that gives the location and
+ * `sheet` has none, moves that location into `sheet`. Returns the remaining text. */
 static const char *take_place(struct arena *arena, const char *words, struct job_sheet *sheet)
 {
     const char *label = phrase_fill(arena, LANG_ZH, MSG_TYPED_PLACE_LINE, "", "");

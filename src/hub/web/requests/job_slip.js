@@ -1,4 +1,5 @@
-/* Copies a job's link. Without the clipboard, a click on the link selects it. */
+/* Copies the link of an outside party's job to the clipboard. Where that is not available, a click
+ * on the link selects it. */
 {
   const button = document.getElementById("job-copy");
   if (button && navigator.clipboard) {

@@ -120,7 +120,8 @@ static struct select begin_select(struct html *html, const char *name, enum msg 
     return select;
 }
 
-/* A filter is shown while it is set, also if the content no longer has its value. */
+/* Ends a filter's drop-down list. If the chosen value is no longer in the content, it is added as
+ * "other", so that the active filter stays visible. */
 static void end_select(struct select *select)
 {
     if (!select->has_chosen) {
@@ -176,7 +177,8 @@ static void put_kinds(const struct list_page *page)
     end_select(&select);
 }
 
-/* Colleagues who have left are listed too, because they have settled requests. */
+/* Writes the filter by handler. Colleagues who have left are listed too, because they have
+ * completed requests. */
 static void put_handlers(const struct list_page *page)
 {
     struct html *html = page->html;
@@ -327,14 +329,15 @@ static void put_table_head(struct html *html, enum request_tab tab)
     html_table_begin(html, (struct web_table){"stacks", caption, .cells = html_cut(html, mark)});
 }
 
-/* A phone leaves out the cells that have nothing to say. */
+/* Returns a table cell. An empty one gets the class `none`, which a phone hides. */
 static struct markup format_cell(struct html *html, const char *classes, const char *text)
 {
     return text[0] != '\0' ? html_format(html, "<td class=\"%s\">%s</td>", classes, text)
                            : html_format(html, "<td class=\"%s none\">—</td>", classes);
 }
 
-/* Until the resident has rated it, the last cell says how the request ended. */
+/* Returns the row's last cell: the resident's rating or, until there is one, how the request
+ * ended. */
 static struct markup format_ending(struct html *html, const struct request_summary *summary)
 {
     if (summary->rating != 0) {
@@ -350,7 +353,8 @@ static void put_row(struct html *html, enum request_tab tab, const struct reques
     struct markup urgency = request_row_format_urgency(html, summary);
     struct markup link = request_row_format_link(html, summary);
     struct markup due = request_row_format_due(html, summary);
-    /* Typed words may name a door, so a list has them only for those who work on the request. */
+    /* A location that the resident typed may include a door number, so the list shows it only to
+     * staff who work on the request. */
     bool is_hidden =
         summary->where[0] == '\0' && summary->is_place_typed && summary->main_move == OP_TAKE;
     struct markup where =
@@ -462,7 +466,8 @@ enum counter_next requests_show_list(struct turn *turn)
     put_filters(&page);
     put_results(&page);
     html_write(&html, "</div>\n");
-    /* Being found by a name or phone number says something even of a row that shows neither. */
+    /* Log every row of a search by name or phone number, because being found reveals something even
+     * if the row shows neither. */
     for (size_t i = 0; choice.filter.tickets != nullptr && i < list.n; i++) {
         if (strstr(reader.shown->ids, list.tickets[i]) == nullptr) {
             access_add_shown(reader.shown, list.tickets[i]);

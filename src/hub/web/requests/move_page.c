@@ -1,4 +1,5 @@
-/* The short page of a move that needs words or a time. */
+/* The short page for an action on a request that needs a text or a time, such as completing or
+ * postponing it. */
 #include "base/str.h"
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/intake.h"
@@ -34,7 +35,8 @@ static void put_choice(struct html *html, const char *name, const char *value, b
         html, (struct web_choice){label, name, value, .is_chosen = is_chosen, .is_required = true});
 }
 
-/* A choice among numbers, restored from the draft. `usual` is chosen if the draft has none. */
+/* Writes one radio button with a numeric value. It is selected if the draft has that value, or if
+ * the draft has none and the value is `usual`. */
 static void put_number(struct html *html, const struct web_draft *draft, const char *name,
                        int64_t value, int64_t usual, const char *label)
 {
@@ -54,7 +56,8 @@ static void end_choices(struct html *html)
     html_write(html, "</div></fieldset>\n");
 }
 
-/* Other systems settle requests through the API, which tells them nothing confidential. */
+/* Lists the external systems that could handle this request through the API. A discreet request
+ * gets none, because the API tells them nothing confidential. */
 static size_t list_systems(const struct request_view *view, const char ***out)
 {
     struct html *html = view->html;
@@ -79,7 +82,8 @@ static void put_systems(const struct request_view *view, const char *chosen)
     }
 }
 
-/* It is shown whoever is chosen, because the member may type first and choose afterwards. */
+/* Writes the notice about external systems. It is shown whichever recipient is chosen, because the
+ * member may type first and choose afterwards. */
 static void put_system_notice(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -97,7 +101,8 @@ static void put_system_notice(const struct request_view *view)
                          text_join(html->arena, html->lang, systems, n)));
 }
 
-/* Those who could have the request, with the officers of its grid marked. */
+/* Lists the colleagues to whom the request can be transferred, with the officers of its grid
+ * marked. */
 static void put_colleagues(const struct request_view *view, const struct web_draft *draft)
 {
     struct html *html = view->html;
@@ -170,7 +175,8 @@ static int find_usual_sentence(const struct request_view *view, enum op_kind kin
     return -1;
 }
 
-/* A sentence is chosen beforehand only where it claims nothing but the move itself. */
+/* Writes the ready-made sentences for the resident. One is preselected only if it claims nothing
+ * beyond the action itself. */
 static void put_sentences(const struct request_view *view, enum op_kind kind,
                           const struct web_draft *draft)
 {
@@ -181,7 +187,8 @@ static void put_sentences(const struct request_view *view, enum op_kind kind,
     if (kind != OP_REDO && request_find_wishes(view).reads_english) {
         html_notice(html, "warn", html_say(html, MSG_ENGLISH_CHOOSE_READY));
     }
-    /* No ready sentence of a transfer fits an outside party, but the member's own words do. */
+    /* A transfer's ready-made sentences get the class for-colleague, because none of them fits an
+     * outside party. The member's own words do. */
     html_write(html, "<fieldset><legend>%s %s</legend><div class=\"choices%s\">\n",
                html_say(html, kind == OP_REDO ? MSG_COUNTER_NOTE_REDO : MSG_REQUESTS_TELL),
                request_view_format_audience(html, true),
@@ -291,7 +298,8 @@ static void put_form(const struct request_view *view, enum op_kind kind,
         button.more =
             photos_make_attributes(view->turn, html, view->summary.ticket, view->summary.kind);
     } else if (kind == OP_JOB_FINISH) {
-        /* Only a form with photos goes through the outbox, which holds the shrunken files. */
+        /* Only a form with photos goes through the browser's offline queue (phone/outbox.js), which
+         * holds the shrunken files. */
         button.more = html_attributes(
             html,
             " formenctype=\"multipart/form-data\" formaction=\"" COUNTER_ROOT COUNTER_PHOTOS
@@ -311,7 +319,8 @@ void request_put_move_page(const struct request_view *view, enum op_kind kind)
     struct web_draft draft = request_view_draft(view, move, arena_printf(html->arena, "/%s", move));
     request_view_put_head(view, view->is_referral ? html_say(html, MSG_PASSED_REFER_ASK)
                                                   : html_say_word(html, "requests_ask", move));
-    if (view->turn->request->form != nullptr) { /* It was sent, and has an error. */
+    /* The form was posted, and is shown again because it has an error. */
+    if (view->turn->request->form != nullptr) {
         draft.fields = view->turn->request->form;
         html_outcome(html, "bad", html_say(html, MSG_INTAKE_NOT_YET));
     } else {

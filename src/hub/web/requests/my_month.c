@@ -159,7 +159,8 @@ static void put_rows(const struct month_page *page, struct html *html)
 {
     const struct own_work *work = &page->work;
     size_t n =
-        work->n < ACCESS_SHOWN_MAX ? work->n : ACCESS_SHOWN_MAX; /* One reading records them. */
+        /* Show no more rows than one access log entry can name. */
+        work->n < ACCESS_SHOWN_MAX ? work->n : ACCESS_SHOWN_MAX;
     const char **tickets = (const char **)arena_array(html->arena, n + 1, sizeof *tickets);
     for (size_t i = 0; i < n; i++) {
         tickets[i] = work->rows[i].ticket;

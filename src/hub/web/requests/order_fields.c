@@ -14,7 +14,8 @@ const char *const order_field_names[ORDER_FIELDS] = {"f.order.source", "f.order.
 
 /* ---- reading ---- */
 
-/* A deadline that was pasted from the sender's page has its time after the date. */
+/* If the date field `*day` also has a time and `*time` is empty, moves the time there, because a
+ * deadline pasted from the sending office's page has both. */
 static void split_deadline(const char **day, const char **time, struct arena *arena)
 {
     const char *last = strrchr(*day, ' ');
@@ -26,7 +27,8 @@ static void split_deadline(const char **day, const char **time, struct arena *ar
     }
 }
 
-/* `before` is the stored deadline. It stays valid however old it is, but cannot be removed. */
+/* Parses the work order's deadline fields into `out`. `before` is the stored deadline, which stays
+ * valid however old it is, but cannot be removed. */
 static void read_deadline(const struct turn *turn, instant before, struct order_fields *out)
 {
     instant now = turn->counter->env->wall(turn->counter->env->ctx);

@@ -13,18 +13,20 @@ extern const char *const order_field_names[ORDER_FIELDS];
 
 struct order_fields {
     const char *typed[ORDER_FIELDS];
-    const char *errors[ORDER_FIELDS]; /* NULL: that field is in order. */
+    const char *errors[ORDER_FIELDS]; /* each field's error, or NULL if it is valid */
     bool has_error;
     struct work_order order;
-    char known[TICKET_SIZE]; /* another request that has this number, or "" */
+    char known[TICKET_SIZE]; /* the ticket of another request that has this order number, or "" */
 };
 
-/* Reads and checks a form or a draft. `ticket` is the request whose order is corrected, or "". */
+/* Reads and checks the work order fields in `form`, a posted form or a draft. `ticket` is the
+ * ticket number of the request whose order is being corrected, or "" for a new one. */
 struct order_fields order_fields_read(const struct turn *turn, const char *form,
                                       const char *station, const char *ticket);
-/* The fields that show a stored order. */
+/* Returns the form fields filled in from a stored work order. */
 struct order_fields order_fields_of(const struct work_order *order, struct arena *arena);
-/* With `is_optional`, the first choice is that the request is no work order. */
+/* Writes the fields. With `is_optional`, the first choice is that the request is not a work
+ * order. */
 void order_fields_put(struct html *html, const struct order_fields *fields, bool is_optional);
 
 #endif

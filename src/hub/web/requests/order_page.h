@@ -4,15 +4,18 @@
 
 #include "hub/web/requests/view.h"
 
-/* The last part of the page's address, and the `move` of its form. */
+/* The last path segment of the work order's page, which is also the value of its form's field
+ * `move`. */
 #define ORDER_PAGE "order"
 
-/* Entries of the list of facts, and an item of the menu. Each may be nothing. */
+/* These write the work order's entries in the list of facts, and its menu item. Each writes nothing
+ * if it does not apply. */
 void order_page_put_facts(const struct request_view *view);
 void order_page_put_menu_item(const struct request_view *view);
-/* Shows the stored order, or the form that was sent with its errors. */
+/* Writes the form for correcting the work order, with the stored values or with the posted ones and
+ * their errors. */
 void order_page_put(const struct request_view *view);
-/* Signs the form's op for turn->job->ticket. False: the form has errors. */
+/* Signs the posted form's op for turn->job->ticket. Returns false if the form has errors. */
 bool order_page_sign(struct turn *turn);
 
 #endif

@@ -16,7 +16,8 @@
 #include "service/public/short_code.h"
 #include "service/staff_api/guests.h"
 
-/* The entry of a care result leads back to its report. */
+/* Shows the result of entering a care visit, whose form returns to the page of the request that
+ * reported the concern. */
 void request_put_entry_outcome(const struct request_view *view)
 {
     struct ledger_outcome *deed = &view->turn->session->deed;
@@ -29,13 +30,14 @@ void request_put_entry_outcome(const struct request_view *view)
     }
 }
 
-/* The caller is still on the line. Her answers and phone number are in the cards below. */
+/* Writes what staff should read out to a caller who is still on the phone. The form's answers and
+ * the phone number are in the cards below. */
 static void put_read_out(const struct request_view *view)
 {
     struct html *html = view->html;
     size_t mark = html_mark(html);
     char code[NUMBER_SHORT_SIZE];
-    /* This is the code of the copy that she would print. */
+    /* Use the short code of the copy of the receipt that this staff member would print. */
     const struct desk desk = {.store = html->store, .member = view->turn->member};
     const enum slip_copy copy =
         guests_may_give_token(&desk, view->summary.ticket) ? COPY_STAFF : COPY_PLAIN;
@@ -62,7 +64,8 @@ static void put_read_out(const struct request_view *view)
                                               .more = ATTRIBUTES(" data-move=\"file\"")});
 }
 
-/* Returns NULL where the move's usual sentence applies. */
+/* Returns a special sentence for the last action's result, or NULL if the action's usual sentence
+ * applies. */
 static const char *say_own_outcome(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -97,12 +100,15 @@ void request_put_outcome(const struct request_view *view)
 {
     struct html *html = view->html;
     struct session *session = view->turn->session;
-    /* A job that is not mended gets no new due time, unlike a request that is reopened. */
+    /* Sending a job back as not mended has its own wording, because it sets no new due time, unlike
+     * reopening a request. */
     if (view->job != nullptr && view->job->disputes > 0 &&
         str_equal(session->outcome_word, op_kind_word(OP_REDO))) {
         (void)str_copy(session->outcome_word, sizeof session->outcome_word, JOB_EVENT_NOT_MENDED);
     }
-    /* The script that sends a finding's photos has fetched this page once already. */
+    /* A problem that staff have just reported themselves (a finding) is recognised by the URL
+     * parameter `found`, because the script that sends its photos has already fetched this page and
+     * used up the outcome stored in the login session. */
     bool is_finding = view->summary.status.role == REQUEST_ROLE_FINDING;
     bool is_found =
         is_finding && view->summary.events == 1 && turn_query(view->turn, "found") != nullptr;

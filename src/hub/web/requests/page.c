@@ -100,7 +100,7 @@ static enum counter_next show_missing(struct turn *turn, const char *ticket)
     char number[NUMBER_SHOWN_SIZE];
     struct right_matter rights;
     if (member_matter(turn->store, &turn->member, ticket, &rights) && !rights.is_booking) {
-        counter_note_refusal(turn); /* It is another station's. */
+        counter_note_refusal(turn); /* The request belongs to another station. */
     }
     number_show(ticket, number);
     frame_begin(turn, &html, nullptr, "column");
@@ -111,7 +111,7 @@ static enum counter_next show_missing(struct turn *turn, const char *ticket)
     return frame_end(turn, &html);
 }
 
-/* The pages below a request's address that belong to no kind of op. */
+/* The subpages of a request's page whose paths are not the name of an op kind. */
 static const struct own_page {
     const char *name, *classes;
     void (*put)(const struct request_view *view);
@@ -130,7 +130,8 @@ static const struct own_page *find_own_page(const char *name)
     return nullptr;
 }
 
-/* `move` is the op of a short page, or -1. */
+/* Writes a request's page, its subpage `page` if that is not NULL, or the short page of the action
+ * whose op kind is `move` if that is not -1. */
 static enum counter_next show_view(struct request_view *view, const struct own_page *page, int move)
 {
     struct turn *turn = view->turn;

@@ -1,5 +1,5 @@
-/* The card that says which outside readers may get a request's personal part, and with which staff
- * note a resident's answer. */
+/* The card that says which outside parties may read a request's personal data, and on which staff
+ * record the resident's yes or no. */
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/privacy.h"
@@ -36,7 +36,9 @@ static void put_button(const struct request_view *view, const char *result, enum
     }
 }
 
-/* `turn` makes a form that is sent twice one op, and the same answer on a later page another. */
+/* Writes the form that records the resident's consent or refusal for one outside party. Its field
+ * `turn` counts the answers recorded so far, so that a resent form makes one op, but the same
+ * answer from a later page makes a new one. */
 static void put_form(const struct request_view *view, const char *reader,
                      enum consent_answer answer)
 {

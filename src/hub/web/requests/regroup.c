@@ -23,9 +23,11 @@
 
 constexpr int CANDIDATES_MAX = 40;
 constexpr int COMPARED_MAX = 120;
-/* It ends the value of a kind whose choice also confirms the place. */
+/* A suffix on a request kind's value in the form. It means that choosing this kind also confirms
+ * the request's location. */
 #define PICKED " picked"
-/* Why the form has merged nothing. */
+/* Names of the query parameters that say why nothing was merged: no request was ticked, or none can
+ * take in all the others. */
 #define NONE_CHOSEN "none_chosen"
 #define NO_LEAD "no_lead"
 
@@ -34,8 +36,10 @@ bool regroup_is_move(int kind)
     return kind == OP_RECLASSIFY || kind == OP_MERGE;
 }
 
-/* A member who may not read a discreet request must not learn its kind from the choices.
- * An account that awaits confirmation after a restore must not read the other requests there. */
+/* Returns whether to offer the pages for changing the request's kind and merging it. Staff who may
+ * not read a discreet request are not offered them, because the choices would reveal its kind. Nor
+ * is an account that awaits confirmation after a restore from backup, which must not read the other
+ * requests listed there. */
 bool regroup_is_offered(const struct request_view *view)
 {
     struct request_ties ties;
@@ -61,7 +65,8 @@ static void put_choice(struct html *html, const char *value, const char *label)
     html_choose(html, (struct web_choice){label, "result", value, .is_required = true});
 }
 
-/* Whether the new kind would make public a place that was noted down only for staff. */
+/* Returns whether changing the request to `kind` would make its location public, although it was
+ * recorded for staff only. */
 static bool opens_place(const struct request_view *view, const struct request_kind *kind)
 {
     const struct field *place = view->summary.place;
@@ -101,11 +106,12 @@ static size_t put_kinds(const struct request_view *view, bool is_picked)
 
 struct candidate {
     const char *ticket;
-    size_t nearness; /* the length of the beginning that its place shares with the duplicate's */
+    /* the length of the prefix that the candidate's place shares with the duplicate's */
+    size_t nearness;
 };
 
-/* Returns the nearest ones. Among equals, the same kind and grid come first, and then those that
- * were filed nearest in time. */
+/* Finds the requests to offer for merging, with the most similar place first. Among equals, the
+ * same kind and grid come first, and then those filed closest in time. */
 static size_t find_candidates(const struct request_view *view, struct candidate *out)
 {
     struct html *html = view->html;
@@ -200,7 +206,8 @@ void regroup_put_form(const struct request_view *view, enum op_kind kind)
     enum reason reason = is_merge ? merged_find_objection(html->store, ticket, nullptr, html->now)
                                   : reclassify_find_objection(html->store, ticket, nullptr, false);
     size_t mark = html_mark(html);
-    /* A request that cannot join another may still lead. */
+    /* For a merge, list the candidates even if this request cannot be merged into another, because
+     * others may still be merged into it. */
     size_t n = reason != REASON_NONE && !is_merge ? 0 : put_choices(view, kind);
     struct markup choices = html_cut(html, mark);
     if (n == 0) {
@@ -230,7 +237,8 @@ void regroup_sign_kind(struct turn *turn, const char *choice)
     size_t len = strcspn(choice, " ");
     buf_printf(&body, "{\"ticket\":\"%s\"", turn->job->ticket);
     put_text(&body, "by", turn->member.id);
-    /* A choice that the content does not have is refused by the rule, and is not stored. */
+    /* An unknown kind needs no check here, because the op's rule refuses it and it is not
+     * stored. */
     const struct request_kind *to = catalogue_find_request(store_catalogue(turn->store),
                                                            arena_strndup(turn->arena, choice, len));
     const char *id = choice + len + (choice[len] == ' '), *rest = id + strcspn(id, " ");
@@ -249,7 +257,8 @@ void regroup_sign_kind(struct turn *turn, const char *choice)
 
 /* ---- merging several ---- */
 
-/* The ticked requests, and then the one whose page has the form. */
+/* The ticket numbers of the requests to merge: the ticked ones, and last the one whose page has the
+ * form. */
 struct merging {
     char tickets[CANDIDATES_MAX + 1][TICKET_SIZE];
     size_t n;
@@ -304,7 +313,9 @@ static const char *make_merge(struct turn *turn, const char *ticket, const char 
     return arena_strdup(turn->arena, body.data);
 }
 
-/* The first request that all others can join leads. Of a pair without one, the rule says why. */
+/* Signs the ops that merge the chosen requests into one of them, the lead, which is the first that
+ * all others can join. If only two are chosen and neither can lead, the op is still made, so that
+ * its rule says why it fails. */
 const char *regroup_sign_merges(struct turn *turn)
 {
     const struct merging merging = read_ticks(turn);
@@ -312,7 +323,8 @@ const char *regroup_sign_merges(struct turn *turn)
     if (merging.n < 2) {
         return NONE_CHOSEN;
     }
-    /* A member who ticks several is gathering them into the request that she has open. */
+    /* If several requests are ticked, prefer the request whose page this is as the one to merge
+     * into, because the staff member is gathering them there. */
     if (merging.n > 2 && can_lead(turn, &merging, merging.n - 1)) {
         lead = merging.n - 1;
     }
@@ -374,7 +386,8 @@ static void put_other(const struct request_view *view, const char *ticket, bool 
                               request_say(html->lang, &other.status, TOLD_STAFF)));
 }
 
-/* Everybody needs to know where a referred request must go, so that is shared by default. */
+/* Writes the checkbox that sends the closing message to the residents of all merged requests. It is
+ * ticked by default for a referral, because every resident needs to know where to go instead. */
 void regroup_put_sharing(const struct request_view *view, const struct web_draft *draft)
 {
     struct html *html = view->html;

@@ -4,22 +4,26 @@
 
 #include "hub/web/requests/view.h"
 
-/* Whether this is OP_RECLASSIFY or OP_MERGE, which the next two functions are about. */
+/* Returns whether `kind` is OP_RECLASSIFY (change the request's kind) or OP_MERGE. */
 bool regroup_is_move(int kind);
-/* Whether the member is offered the page, which then says what stands in the way. */
+/* Whether the member is offered the pages for changing the kind and merging. The page itself then
+ * explains any obstacle. */
 bool regroup_is_offered(const struct request_view *view);
 void regroup_put_form(const struct request_view *view, enum op_kind kind);
-/* Signs the change to the chosen kind. */
+/* Signs the op that changes the request to the kind that staff chose. `choice` is the posted
+ * value. */
 void regroup_sign_kind(struct turn *turn, const char *choice);
-/* Signs an op for each request that joins another, out of turn->job->ticket and the ticked ones,
- * and makes their lead the job's ticket. Returns NULL, or the parameter with which the page says
- * why it has signed nothing. */
+/* Merges turn->job->ticket and the ticked requests into one of them, the lead. It signs an op for
+ * each of the others, and makes the lead the job's ticket. Returns NULL, or the name of the query
+ * parameter with which the page says why nothing was signed. */
 const char *regroup_sign_merges(struct turn *turn);
-/* How many residents a reply to the whole group reaches. */
+/* Returns how many residents a reply reaches that goes to this request and all requests merged with
+ * it. */
 int64_t regroup_count_reporters(const struct request_view *view);
-/* The card that lists the requests which were merged with this one, or nothing. */
+/* Writes the card that lists the requests merged with this one, if there are any. */
 void regroup_put_card(const struct request_view *view);
-/* On a form that closes a merged request: whether the other residents read the words too. */
+/* On a form that closes a merged request, asks whether the residents of the other merged requests
+ * get the closing message too. */
 void regroup_put_sharing(const struct request_view *view, const struct web_draft *draft);
 
 #endif

@@ -24,7 +24,8 @@
 #define NOTE_TICK "note"
 #define WORDS_TICK "words"
 
-/* The steps that say what was done about the matter, and not how the station keeps its books. */
+/* Returns whether this step of the request's history is printed on the reply sheet. The sheet has
+ * the steps that say what was done about the request, but not the station's bookkeeping. */
 static bool is_printed(const struct request_step *step)
 {
     static const char *const kinds[] = {
@@ -41,7 +42,7 @@ static bool is_printed(const struct request_step *step)
     return false;
 }
 
-/* Paper is read on another day, so it never says "today". */
+/* Formats a date and time without "today", because paper is read on another day. */
 static const char *say_moment(const struct html *html, instant at)
 {
     return at == 0 ? ""
@@ -49,19 +50,21 @@ static const char *say_moment(const struct html *html, instant at)
                                   text_clock(html->arena, at));
 }
 
-/* The work on a merged request may be recorded on it or on its lead. The latest step comes first.
- */
+/* The history steps for the reply sheet, latest first. The work on a merged request may be recorded
+ * on it or on its lead, the request that it was merged into. */
 struct course {
     const char *ticket, *party;
     struct request_step *steps;
     size_t n;
     struct request_step
-        *private_steps; /* of the lead, whose typed words this request did not get */
+        /* the lead request's steps whose typed text was not shared with this request */
+        *private_steps;
     size_t private_n;
     bool is_leads;
 };
 
-/* The reason for which a party declines a job is for staff. */
+/* Returns a step's typed words for the sheet. An outside party's reason for declining a job is left
+ * out, because it is for staff only. */
 static const char *say_words(const struct html *html, const struct request_step *step)
 {
     return step->words.text.state == TYPED_READ &&
@@ -82,9 +85,10 @@ static bool has_tick(const struct request_view *view, const char *what,
     return turn_query(view->turn, name_tick(view, what, step)) != nullptr;
 }
 
-/* Adds a step of staff or of a party, unless the request has it already. Typed words that went to
- * the whole group are on the request's own step. Any others may be about the lead's resident, so
- * the sheet has them only if the member ticks them. */
+/* Adds to `course` a step by staff or an outside party from the lead, the request that this one was
+ * merged into, unless this request has the step already. Text that went to all merged requests is
+ * on this request's own step. Any other text may be about the lead's resident, so the sheet has it
+ * only if the staff member ticks it. */
 static void add_leads_step(const struct request_view *view, struct course *course,
                            const struct request_step *step)
 {
@@ -117,8 +121,9 @@ static void add_leads_step(const struct request_view *view, struct course *cours
     }
 }
 
-/* A visit or a contact that moves a group's time limit gives its other requests the event "delay",
- * although nobody has put them off. */
+/* Returns a copy of the history steps, with a "delay" step marked as implied if nobody postponed
+ * the request. A merged request gets such a step when a visit or contact moves the time limit of
+ * its whole group. */
 static struct request_step *copy_steps(const struct html *html, const struct request_step *steps,
                                        size_t n, size_t room)
 {
@@ -201,9 +206,8 @@ static void put_facts(const struct request_view *view, const struct course *cour
     html_write(html, "</dl>");
 }
 
-/* Even the typed words of a public place may name the door of a caller who has asked for
- * confidence.
- */
+/* Reduces the request's location to its building, for a caller who has asked for confidentiality.
+ * Even the typed description of a public place may include the caller's door number. */
 static void keep_only_building(struct request_view *view, const json_t *person)
 {
     const struct field *place = view->summary.place;
@@ -214,7 +218,8 @@ static void keep_only_building(struct request_view *view, const json_t *person)
     view->summary.is_place_typed = place->class != FIELD_CLASS_PERSONAL;
 }
 
-/* `person` stays NULL for the open answers, so that a home is named only by its building. */
+/* Writes what the request is about. The non-personal answers are read without `person`, so that a
+ * home is named only by its building. */
 static void put_matter(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -237,7 +242,8 @@ static void put_matter(const struct request_view *view)
     html_write(html, "</dl>");
 }
 
-/* An internal note was written for colleagues, so the sheet has it only if the member ticks it. */
+/* Returns whether the step has an internal note. Such a note was written for colleagues, so the
+ * sheet has it only if the member ticks it. */
 static bool has_note(const struct request_step *step)
 {
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {

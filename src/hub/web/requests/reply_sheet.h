@@ -1,6 +1,7 @@
-/* The printable reply to the office that sent a request: /matter/NUMBER/sheet. It has the steps,
- * the result and the photographs, but no contact details, and only the internal notes that the
- * query names as noteOP. The same holds, as wordsOP, for typed words that only its lead got. */
+/* The printable reply to the office that sent a request, at /matter/NUMBER/sheet. It has the
+ * request's history, result and photos, but no contact details. An internal note is included only
+ * if the URL has a parameter "note" followed by its op's number. Text that went only to the lead of
+ * merged requests is likewise included by "words" and the op's number. */
 #ifndef HUB_WEB_REQUESTS_REPLY_SHEET_H
 #define HUB_WEB_REQUESTS_REPLY_SHEET_H
 

@@ -1,4 +1,4 @@
-/* A ticked note enters the reply sheet at once. */
+/* Redraws the printable reply sheet as soon as staff tick a note to include in it. */
 for (const form of document.querySelectorAll("#sheet-notes form")) {
   form.querySelector("button").hidden = true;
   form.addEventListener("change", () => form.submit());

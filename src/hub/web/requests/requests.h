@@ -6,23 +6,26 @@
 
 struct turn;
 
-/* The page on which a member sets herself a reminder. With ?about=TICKET it names that request. No
- * id of a form begins with an underscore. */
+/* The pseudo form id and the path of the page on which staff set a reminder for themselves. With
+ * ?about=TICKET the reminder names that request. The id cannot clash with a real form's, because
+ * those never begin with an underscore. */
 #define REQUESTS_REMINDER "_reminder"
 #define REQUESTS_REMINDER_PATH "/new/found/" REQUESTS_REMINDER
 
-/* /requests and /requests.xlsx, with the query of hub/web/requests/choice.h. */
+/* The list of requests at /requests, and its export at /requests.xlsx. hub/web/requests/choice.h
+ * describes their query. */
 enum counter_next requests_show_list(struct turn *turn);
 enum counter_next requests_export(struct turn *turn);
-/* /my_month and /my_month.xlsx. */
+/* The staff member's own work of a month at /my_month, and its export at /my_month.xlsx. */
 enum counter_next requests_show_month(struct turn *turn);
 enum counter_next requests_export_month(struct turn *turn);
-/* /matter/NUMBER, and /matter/NUMBER/MOVE for a move that needs words. */
+/* Shows one request at /matter/NUMBER, where NUMBER is its ticket number, or the short page of an
+ * action at /matter/NUMBER/MOVE. */
 enum counter_next requests_show_one(struct turn *turn);
-/* The forms of those pages. */
+/* Handles the forms posted from a request's pages. */
 enum counter_next requests_take_form(struct turn *turn);
 
-/* The move that accepts a new request and then opens the page that completes it. */
+/* The action that accepts a new request and then opens the page that completes it. */
 #define REQUEST_SHORTCUT "shortcut"
 
 #endif

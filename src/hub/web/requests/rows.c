@@ -201,7 +201,7 @@ struct markup request_row_format_urgency(struct html *html, const struct request
                        request_row_say_urgency(html->lang, summary->urgency));
 }
 
-/* The member of staff, and the party that does the work. */
+/* Names the staff member who has the request, and the outside party that does the work, if any. */
 static const char *name_handlers(const struct html *html, const struct request_summary *summary)
 {
     const char *party = summary->party[0] != '\0' ? summary->party : summary->desk;
@@ -278,7 +278,8 @@ struct markup request_row_format_rating(struct html *html, const struct request_
                : html_some(html, "<span>%s</span>", words);
 }
 
-/* How long a request has waited matters until somebody takes it. */
+/* Says when the request arrived, but only until somebody takes it, because the wait matters only
+ * until then. */
 static struct markup format_arrival(struct html *html, const struct request_summary *summary)
 {
     if (!request_is_untaken(summary->status.state)) {

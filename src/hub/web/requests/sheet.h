@@ -16,10 +16,10 @@ struct paper_table *request_sheet_begin(struct counter_job *job,
                                         const struct request_reader *reader, const char *title,
                                         const char *line, const struct request_column *columns,
                                         size_t n);
-/* `texts` has one for each column. */
+/* Appends a row to the spreadsheet's table. `texts` has one string for each column. */
 void request_sheet_add_row(struct counter_job *job, struct paper_table *table,
                            const char *const *texts);
-/* "2027-01-12 09:30", or "" for 0. */
+/* Formats a time as "2027-01-12 09:30", or returns "" if `at` is 0. */
 const char *request_sheet_say_time(struct arena *arena, instant at);
 
 #endif

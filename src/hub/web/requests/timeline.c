@@ -249,7 +249,8 @@ static void put_visit_link(const struct request_view *view)
     }
 }
 
-/* Leads a member who writes no English to the steps that the resident reads in English. */
+/* Asks the staff member to reply in English. For a member who cannot, it offers the ready-made
+ * replies and the visit button, whose results the resident reads in English. */
 static void put_english_ways(const struct request_view *view)
 {
     static const enum msg replies[] = {MSG_ENGLISH_REPLY_WORKING, MSG_ENGLISH_REPLY_DETAILS,

@@ -1,4 +1,4 @@
-/* Reads the words that staff have typed into a form of a request. */
+/* Reads and tidies the free text that staff have typed into a form on a request's page. */
 #include <string.h>
 
 #include "hub/form/form.h"

@@ -34,8 +34,9 @@ void request_view_put_head(const struct request_view *view, const char *title)
                html_some(html, " · %s", view->summary.where), title);
 }
 
-/* `turn` says how far the request was, so that a form that is sent twice is one op, and the same
- * move made again later is another. */
+/* Opens a form that makes an op on the request. The field `turn` holds the length of the request's
+ * history, so that a resent form makes one op, and the same action taken again later makes
+ * another. */
 void request_view_begin_form(const struct request_view *view, enum op_kind kind,
                              const char *classes)
 {
@@ -117,7 +118,8 @@ struct markup request_view_format_audience(struct html *html, bool is_for_reside
                        markup_icon(html, is_for_resident ? "eye" : "lock"), html_say(html, words));
 }
 
-/* A place is the only answer that is an object with one of these fields. */
+/* Returns whether a form answer is a location, which is the only kind of answer that is an object
+ * with one of these fields. */
 static bool is_place(const json_t *answer)
 {
     return json_object_get(answer, "estate") != nullptr ||
@@ -138,7 +140,9 @@ static json_t *pick_fields(const json_t *from, const json_t *fields, bool wants_
     return picked;
 }
 
-/* A place with typed words may have a half in either part, so the page says it once and whole. */
+/* Returns the answers in `part` without a location that the resident typed, and releases `part`.
+ * Such a location may be split between the personal and the non-personal data, so the page shows it
+ * separately, once and whole. */
 static json_t *list_without_typed_place(const struct request_view *view, json_t *part)
 {
     if (view->summary.is_place_typed) {

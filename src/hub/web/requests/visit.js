@@ -1,4 +1,4 @@
-/* The form of a visit hides the half days that are over while today is chosen. */
+/* While today is chosen in a visit's form, hides the half days that are already over. */
 "use strict";
 
 for (const times of document.querySelectorAll(".request .visit-time:first-child")) followConditions(times.closest("form"));
@@ -13,7 +13,8 @@ for (const [group, fields] of [["day", "#visit-date"], ["time", "#visit-starts, 
   for (const one of offered) one.addEventListener("input", () => typed.forEach(field => { field.value = ""; }));
 }
 
-/* A postponement has either one of the offered days, or a typed one. */
+/* In the form that postpones a request, the new day is either chosen from the offered ones or
+ * typed, so one clears the other. */
 for (const typed of document.querySelectorAll(".request input[name=until][id=until]")) {
   const offered = [...typed.form.querySelectorAll("[name=number]")];
   const follow = () => offered.forEach(one => {

@@ -94,7 +94,8 @@ static void put_word_tick(const struct visit_form *form, const char *condition)
                html_say(html, MSG_COMER_GETS_WORD), html_say(html, MSG_COMER_GETS_WORD_HINT));
 }
 
-/* While an outside party has the work, it is that party who comes. */
+/* Writes the question of who will make the visit. While an outside party has the work, it only
+ * names that party. */
 static void put_comers(const struct visit_form *form)
 {
     struct html *html = form->html;
@@ -127,8 +128,8 @@ static void put_comers(const struct visit_form *form)
     put_word_tick(form, "!" AGREED_COMER "=");
 }
 
-/* A ready sentence reaches the resident in her own language. None is chosen beforehand, because
- * many visits are to a stairwell or a road. */
+/* Asks whether the resident must be at home, with ready-made sentences that are translated for the
+ * resident. None is preselected, because many visits are to a stairwell or a road. */
 static void put_home(struct html *html, const struct web_draft *draft)
 {
     static const enum msg answers[] = {MSG_VISITS_HOME, MSG_VISITS_AWAY};

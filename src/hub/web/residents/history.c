@@ -14,7 +14,8 @@
 #include "hub/web/shell/booking_tag.h"
 #include "service/staff_api/resident_history.h"
 
-/* Few enough that every ticket on a page fits into the record of the reading. */
+/* The rows per page of a resident's history: few enough that one access log entry can name every
+ * ticket on a page. */
 constexpr int PAGE_ROWS = 20;
 
 static const struct {
@@ -28,7 +29,7 @@ static const struct {
 
 struct view {
     size_t tab;
-    int64_t page; /* from 1 */
+    int64_t page; /* the page number, from 1 */
 };
 
 static struct view find_view(const struct turn *turn)
@@ -241,7 +242,7 @@ struct history_row {
     const char *kind;
     struct markup what;
     const char *tone, *state;
-    struct markup note; /* follows the state */
+    struct markup note; /* markup shown after the state */
 };
 
 static void put_row(struct html *html, const struct history_entry *entry, struct history_row row)

@@ -1,4 +1,4 @@
-/* The op that records a look into a care file from the resident's page. */
+/* The op that logs that staff have opened a care file from the resident's page. */
 #include <stdlib.h>
 
 #include <jansson.h>

@@ -1,4 +1,5 @@
-/* Kiosks still lead through estates and buildings. A browser gets the register's table instead. */
+/* Redirects the pages that kiosks use to browse residents by estate and building. A browser gets
+ * the register's table instead. */
 #include <string.h>
 
 #include "core/pages/page.h"
@@ -7,7 +8,7 @@
 #include "hub/web/residents/residents.h"
 #include "hub/web/station.h"
 
-/* Takes the next step from *rest. */
+/* Returns the next path segment of *rest, and moves *rest past it. */
 static const char *take_step(struct turn *turn, const char **rest)
 {
     size_t len = strcspn(*rest, "/");

@@ -287,7 +287,7 @@ static void put_attendance(struct html *html, const struct participants *list)
 
 /* If staff have entered a total for this day by hand in the statistics, asks whether that total
  * includes this session, because check-ins would then count the same people twice. Returns whether
- * the question is shown. */
+ * it has written the question. */
 static bool ask_about_typed(struct turn *turn, struct html *html,
                             const struct listed_session *session, const char *query)
 {
@@ -383,7 +383,8 @@ static struct markup markup_who(struct html *html, const struct listed_session *
         page_markup_corrections(html, one));
 }
 
-/* Marks a holder who may come at the wrong time or to the wrong room. */
+/* Returns a warning for a participant who has not been told of a change, and so may come at the
+ * wrong time or to the wrong room. */
 static struct markup markup_unaware(struct html *html, const struct guest_unaware *unaware,
                                     const char *ticket)
 {
@@ -448,7 +449,9 @@ static void put_participant(struct html *html, const struct listed_session *sess
                                                             html->arena))));
 }
 
-/* Staff learn here that an event needs more places. */
+/* Returns a link to the event's form in the content editor, because it is on this page that staff
+ * learn that an event needs more places. It is empty if the staff member cannot change the event,
+ * or the session is over or cancelled. */
 static struct markup markup_edit(const struct turn *turn, struct html *html,
                                  const struct session_plan *plan)
 {

@@ -1,4 +1,5 @@
-/* One resident: who they are and who lives with them. history.c has the other half of the page. */
+/* The staff page of one resident: who they are and who lives with them. history.c writes the other
+ * half of the page. */
 #include "base/str.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/common.h"
@@ -24,7 +25,8 @@ static const struct person *person_of(const struct resident_page *page)
     return &page->resident.care.file.person;
 }
 
-/* The partner of a care file may read it outside their own grids, but not the register. */
+/* Returns whether the staff member may use the register of residents for this resident. A care
+ * file's partner may read that file outside their own areas (grids), but not the register. */
 static bool may_use_register(const struct resident_page *page)
 {
     return people_may(&page->resident.call, person_of(page)->grid);
@@ -242,7 +244,7 @@ static void put_household(struct resident_page *page)
 
 /* ---- the page ---- */
 
-/* The register's forms lead here. */
+/* Shows the result of the last action, because the register's forms return to this page. */
 static void put_outcome(struct resident_page *page)
 {
     struct ledger_outcome *deed = &page->turn->session->deed;
@@ -274,8 +276,8 @@ static void ask_about_devices(struct resident_page *page)
     }
 }
 
-/* The page is asked for again once the look is on record. If that has failed, it is shown without
- * the care file's notes. */
+/* Returns whether opening the care file must be logged first. The browser then asks for the page
+ * again. If logging has failed, the page is shown without the care file's notes. */
 static bool must_record_look(const struct resident_page *page)
 {
     const struct turn *turn = page->turn;
@@ -312,7 +314,8 @@ enum counter_next residents_show_one(struct turn *turn)
     ask_about_devices(&page);
     html_write(&page.html, "<div class=\"split first\"><div class=\"stack\">");
     put_basics(&page);
-    /* The housemates' names would tell who the erased resident was. */
+    /* Hide the household of an erased resident, because the housemates' names would reveal who that
+     * was. */
     if (!erasure_bars_person(turn->store, person_of(&page)->id)) {
         put_household(&page);
     }

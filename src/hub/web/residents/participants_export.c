@@ -1,4 +1,5 @@
-/* A session's list as an Excel file. Each export is recorded before the file is written. */
+/* Exports a session's list of participants as an Excel file. Each export is logged before the file
+ * is written. */
 #include <string.h>
 
 #include "base/str.h"
@@ -21,8 +22,8 @@
 #include "hub/web/residents/residents.h"
 #include "service/staff_api/participants.h"
 
-/* The answers come last, so that they can be left out. Each question has a column, and pasted
- * remarks have the one after those. */
+/* The spreadsheet's columns. Those with the participants' answers come last, so that they can be
+ * left out. Each question has a column, followed by one for remarks from a pasted sign-up list. */
 static const struct request_column columns[] = {
     {MSG_PARTICIPANTS_NTH, 3},     {MSG_PEOPLE_NAME, 8},          {MSG_NAMED_IS_CHILD, 8},
     {MSG_SESSION_PARTY_SHORT, 4},  {MSG_FIELD_WHEN, 7},           {MSG_PEOPLE_PHONE, 8},
@@ -53,7 +54,7 @@ static void add_sum(struct turn *turn, enum msg label, int64_t people, int64_t c
     table->last->cells[PEOPLE_COLUMN].kind = table->last->cells[CAME_COLUMN].kind = PAPER_NUMBER;
 }
 
-/* Those who only wait are not in the total, and have a row of their own. */
+/* Adds the totals. People on the waiting list are not in the total, and have a row of their own. */
 static void add_totals(struct turn *turn, const struct participants *list,
                        struct paper_table *table)
 {
@@ -87,7 +88,8 @@ static size_t count_answer_columns(const struct series *series)
     return series->form != nullptr ? series->form->fields_len : 1;
 }
 
-/* The last question's column also has the answers to questions that the event no longer asks. */
+/* Returns a participant's answer for one column. The last question's column also has the answers to
+ * questions that the event no longer asks. */
 static const char *say_answer(struct turn *turn, const struct series *series,
                               const struct participant *one, size_t column)
 {
@@ -169,7 +171,9 @@ static bool begin_recording(struct turn *turn, const struct participants *list, 
 enum counter_next residents_export_participants(struct turn *turn)
 {
     struct desk desk = *residents_make_desk(turn);
-    struct access unused = {}; /* The export has a record of its own. */
+    /* Reading the participants describes an access for the log. That description is discarded,
+     * because the export has its own log entry. */
+    struct access unused = {};
     struct participants list;
     desk.access = &unused;
     enum status status = participants_read(&desk, turn->rest, nullptr, turn->arena, &list);
@@ -192,7 +196,8 @@ enum counter_next residents_export_participants(struct turn *turn)
     struct paper_table *table = request_sheet_begin(
         turn->job, &reader, text_get(turn->lang, MSG_PARTICIPANTS_LIST), line, columns,
         ANSWER_COLUMN + (has_answers ? count_answer_columns(plan->series) + 1 : 0));
-    /* A sheet of requests says here that it has no personal data. */
+    /* Replace the standard note of a request sheet, which says that the file has no personal
+     * data. */
     struct arena *kept = &turn->job->paper_arena;
     turn->job->paper.made = text_fmt(kept, turn->lang, MSG_PARTICIPANTS_FILE_MADE,
                                      turn->member.name, request_sheet_say_time(kept, desk.now));

@@ -1,4 +1,6 @@
-/* A kiosk without a network confirms places by itself, so the hub's list may lack its bookings. */
+/* Finds the kiosks that have been out of contact, for a warning on a session's list of
+ * participants. An offline kiosk confirms places by itself, so the hub's list may lack its
+ * bookings. */
 #include "core/fleet/trouble.h"
 #include "core/i18n/msg/timetable.h"
 #include "hub/web/residents/parts.h"
@@ -17,7 +19,8 @@ static void try_kiosk(void *ctx, const struct fleet_status *status)
     struct search *search = ctx;
     const struct session_plan *plan = search->plan;
     enum lang lang = search->turn->lang;
-    /* A kiosk that was heard after the session has handed over all that it took for it. */
+    /* Skip kiosks that cannot hold unsent bookings. One that was in contact after the session has
+     * already sent all of them. */
     if (!status->kiosk.is_active ||
         !catalogue_is_for(plan->series->station, status->kiosk.station) ||
         status->last_contact == 0 || search->now - status->last_contact < KIOSK_IN_CONTACT_S ||

@@ -4,14 +4,15 @@
 
 #include "hub/web/counter_private.h"
 
-/* turn->rest is the resident's id. */
+/* Shows the page of the resident whose id is turn->rest. */
 turn_handler residents_show_one;
-/* moved.c: the addresses of pages that the register's table has replaced. */
+/* moved.c: these redirect the URLs of pages that the table of residents replaces in a browser. */
 turn_handler residents_go_to_files, residents_go_to_place, residents_go_to_class,
     residents_go_to_search;
-/* The participants of the session in turn->rest. */
+/* Shows the participants of the session whose id is turn->rest. */
 turn_handler residents_show_participants;
-/* The same as an Excel file. It has the answers to the event's question only with that field. */
+/* The participant list as an Excel file. It has the answers to the event's questions only with the
+ * parameter PARTICIPANTS_ANSWERS. */
 #define PARTICIPANTS_EXPORT "/participants.xlsx"
 #define PARTICIPANTS_ANSWERS "answers"
 turn_handler residents_export_participants;
@@ -19,7 +20,8 @@ turn_handler residents_export_participants;
 struct session_plan;
 const char *residents_say_silent_kiosks(struct turn *turn, const struct session_plan *plan,
                                         struct arena *arena);
-/* Says which children or how many of a party came, or returns NULL if its status says it all. */
+/* Returns a text that says which children, or how many people, of a booking came. Returns NULL if
+ * the booking's status already says so. */
 struct participant;
 struct series;
 const char *residents_say_who_came(const struct series *series, const struct participant *one,

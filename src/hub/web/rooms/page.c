@@ -1,4 +1,5 @@
-/* Lays the rooms out against the hours, one table for each day. */
+/* The staff page that shows when each room is booked or free, as one table of rooms and hours for
+ * each day. */
 #include "base/url.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/i18n/msg/bookings.h"
@@ -20,13 +21,18 @@ struct rooms_page {
     struct turn *turn;
     struct html html;
     const char *station, *resident;
-    const char *carried; /* those two as a query */
+    /* a URL query with the station and the resident, which the page's links pass on */
+    const char *carried;
     day_number first;
     int days;
     struct room_hours *rooms;
     size_t rooms_n;
-    int32_t from_s, until_s; /* whole hours that enclose all rooms' hours */
-    int32_t column_s;        /* Every stretch begins and ends on a multiple of it. */
+    /* the table's first and last time, in seconds of the day: whole hours that enclose all rooms'
+     * hours */
+    int32_t from_s, until_s;
+    /* the seconds per table column; every booked or free period begins and ends on a multiple of
+     * it */
+    int32_t column_s;
 };
 
 static int32_t find_divisor(int32_t a, int32_t b)
@@ -104,7 +110,8 @@ static const char *say_use(const struct html *html, const struct room_stretch *o
     }
 }
 
-/* NULL: the member can do nothing with it. */
+/* Returns the link for one booked or free period of a room's day, or NULL if the staff member can
+ * do nothing with it. */
 static const char *link_stretch(const struct rooms_page *page, const struct series *room,
                                 const struct room_stretch *one)
 {
@@ -223,7 +230,8 @@ static void put_tab(struct rooms_page *page, day_number day, bool is_week)
                          is_week ? nullptr : text_date(html->arena, html->lang, at)));
 }
 
-/* The tabs stay in place while staff go through them. */
+/* Writes a tab for each of seven days. The weeks are counted from today, so that the tabs stay in
+ * place while staff go through them. */
 static void put_tabs(struct rooms_page *page)
 {
     struct html *html = &page->html;

@@ -11,8 +11,9 @@
 constexpr int CONFLICT = 409;
 constexpr int FIELD_SIZE = 40;
 
-/* A page is the same one in both languages and in every tab. Only some links to it name the
- * station. */
+/* Returns the URL by which a page is recognised as one that has crashed the hub. It omits the
+ * parameters `lang` and `tab`, and includes `station` only if `has_station`, since only some links
+ * name it. */
 static const char *make_link(const struct turn *turn, bool has_station)
 {
     const struct counter_request *request = turn->request;
@@ -28,7 +29,8 @@ static const char *make_link(const struct turn *turn, bool has_station)
     return link;
 }
 
-/* Taking an alarm leads to its page, and the member must learn whether that has worked. */
+/* Shows the result of the last action even on a paused page, because a member who has just taken an
+ * alarm must learn whether that worked. */
 static void put_outcome(struct turn *turn, struct html *html)
 {
     struct ledger_outcome *deed = &turn->session->deed;
@@ -40,7 +42,8 @@ static void put_outcome(struct turn *turn, struct html *html)
     }
 }
 
-/* shell/live.js moves this notice into a page that is open already. */
+/* Responds with the notice that the page is paused because it crashed the hub. shell/live.js moves
+ * this notice into a page that is already open. */
 static void answer_page(struct turn *turn, const char *name, const char *link)
 {
     struct html html;
@@ -86,7 +89,8 @@ static bool intercept_form(struct turn *turn)
 bool paused_intercept(struct turn *turn, const char *pattern)
 {
     crash_set_place((struct crash_place){COUNTER_ROOT, pattern, 0});
-    /* Without these two answers, a page would neither hear of an alarm nor send a form. */
+    /* Never pause a request without a login, or these two routes, without which a page could
+     * neither hear of an alarm nor send a form. */
     if (turn->found != SESSION_IN || str_equal(pattern, COUNTER_PULSE) ||
         str_equal(pattern, "/here")) {
         return false;
@@ -94,7 +98,8 @@ bool paused_intercept(struct turn *turn, const char *pattern)
     if (turn->request->form != nullptr) {
         return intercept_form(turn);
     }
-    /* The lines are never paused. Their marks make them simpler. */
+    /* The request that fetches the alerts is never paused. After a recorded crash, the alerts are
+     * written in a simpler form instead (hub/web/alerts.h). */
     if (str_equal(pattern, COUNTER_ALERTS)) {
         (void)(has_crashed(turn, COUNTER_ALERTS) && has_crashed(turn, ALERTS_AGAIN));
         return false;

@@ -1,7 +1,7 @@
 /* Keeps a browser from repeating a request that has crashed the hub. Browsers repeat requests by
- * themselves: a page refreshes, an error page reloads, and a phone sends a waiting entry again. So
- * a request that has crashed the hub is paused, for that member and that address or entry only,
- * until the member tries the page again or the hub is stopped in order. */
+ * themselves: a page refreshes, an error page reloads, and a phone resends a queued form. So such a
+ * request is paused (refused), for that staff member and that URL or form only, until the member
+ * retries the page or the hub is shut down cleanly. */
 #ifndef HUB_WEB_ROUTES_PAUSED_H
 #define HUB_WEB_ROUTES_PAUSED_H
 
@@ -9,7 +9,8 @@
 
 #define PAUSED_RETRY "/retry"
 
-/* Names the route's pattern for a crash report. Returns true if it has answered in its place. */
+/* Records the route's pattern for a crash report. If this request has crashed the hub before, sets
+ * a response that says so and returns true; the route must then not run. */
 bool paused_intercept(struct turn *turn, const char *pattern);
 turn_handler paused_take_retry;
 

@@ -67,7 +67,7 @@ enum route_flag {
 static const struct route {
     const char *path;   /* follows COUNTER_ROOT; a final * matches any text (turn->rest) */
     turn_handler *show; /* GET */
-    turn_handler *take; /* POST */
+    turn_handler *take; /* the handler for POST, or NULL */
     enum nav_entry entry;
     unsigned flags;
 } routes[] = {

@@ -15,7 +15,8 @@
 
 constexpr int ROWS_MAX = 3;
 
-/* Makes a section of the rows since `mark`. Returns whether there were any. */
+/* Wraps the rows written since the page position `mark` in a section with this title. Returns
+ * whether there were any rows. */
 static bool wrap_rows(struct html *html, size_t mark, enum msg title)
 {
     struct markup rows = html_cut(html, mark);
@@ -34,7 +35,8 @@ static bool mentions(const char *typed, enum msg words)
            phrase_is_in((struct sentence){typed, LANG_EN}, words);
 }
 
-/* A station has the volunteers' page once it has an occasion to record hours for. */
+/* Adds the volunteers' page to the search results, if the station has it. It does once it has an
+ * occasion for which volunteers' hours are recorded. */
 static void put_volunteers(struct turn *turn, struct html *html)
 {
     struct navigation navigation = navigation_make(turn);

@@ -7,7 +7,7 @@
 
 /* Writes sections of results. Returns whether there were any. */
 bool search_put_content(struct turn *turn, struct html *html, const char *typed);
-/* The same for advice on tasks of staff that are hard to find. */
+/* Like search_put_content, for advice on staff tasks that are hard to find. */
 bool search_put_advice(struct turn *turn, struct html *html, const char *typed);
 
 #endif

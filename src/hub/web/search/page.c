@@ -19,7 +19,8 @@
 #include "hub/web/search/results.h"
 #include "hub/web/search/search.h"
 
-/* Residents come first, and few of them leave room for requests on the first screen. */
+/* Residents are listed first, so only a few are shown, to leave room for requests on the first
+ * screen. */
 constexpr int ROWS_OF_EACH = 6;
 constexpr int ROWS_OF_RESIDENTS = 3;
 constexpr int ROWS_A_PAGE = 30;
@@ -29,7 +30,7 @@ static_assert(RECORD_KINDS * ROWS_OF_EACH <= ACCESS_SHOWN_MAX &&
               "every row of a page is recorded");
 
 static const struct {
-    const char *word; /* in the address */
+    const char *word; /* the name of this kind of record in the URL */
     enum msg name;
 } kinds[RECORD_KINDS + 1] = {[RECORD_RESIDENT] = {"residents", MSG_FIND_RESIDENTS},
                              [RECORD_REQUEST] = {"requests", MSG_FIND_REQUESTS},
@@ -37,11 +38,11 @@ static const struct {
                              [RECORD_LOAN] = {"loans", MSG_FIND_LOANS},
                              [RECORD_KINDS] = {"all", MSG_FIND_ALL}};
 
-/* What the address asks for. */
+/* The search that the URL asks for. */
 struct asked {
     const char *encrypted, *typed;
-    enum record_kind kind; /* RECORD_KINDS: all */
-    int64_t page;          /* from 1 */
+    enum record_kind kind; /* RECORD_KINDS means all kinds */
+    int64_t page;          /* the page number, from 1 */
 };
 
 static enum counter_next search_go(struct turn *turn, const char *words)
@@ -105,7 +106,8 @@ static const char *make_link(struct html *html, const struct asked *asked, enum 
                         make_query(html->arena, asked, kind, page));
 }
 
-/* At the PC, the results leave this form to the top bar. */
+/* Writes the page's search form. On a PC it is hidden once there are results, because the top bar
+ * has the same form. */
 static void put_form(struct html *html, const char *typed)
 {
     html_form(html, "/search", typed != nullptr ? "line seek again" : "line seek");
@@ -118,7 +120,7 @@ static void put_form(struct html *html, const char *typed)
     html_submit(html, html_say(html, MSG_FIND_DO), "primary");
 }
 
-/* It does not interrupt a screen reader. */
+/* Writes a warning with role="status", which does not interrupt a screen reader. */
 static void put_warning(struct html *html, enum msg words)
 {
     html_notice_box(html,
@@ -160,7 +162,7 @@ static void put_paging(struct html *html, const struct asked *asked, bool has_mo
     }
 }
 
-/* Returns whether it has any rows. */
+/* Writes the results of one kind, and returns whether there are any. */
 static bool put_kind(const struct results_page *page, const struct asked *asked,
                      enum record_kind kind, const struct record_hits *hits)
 {
@@ -193,7 +195,8 @@ static bool has_words(const char *typed)
     return typed[strspn(typed, "0123456789 -")] != '\0';
 }
 
-/* Bookings are found by name where requests are not, which looks as if the caller had none. */
+/* Returns whether this member's search by name can find bookings but not requests, which would look
+ * as if the caller had no requests. */
 static bool may_miss_requests(const struct turn *turn, const struct asked *asked)
 {
     return (asked->kind == RECORD_KINDS || asked->kind == RECORD_REQUEST) &&
@@ -202,7 +205,8 @@ static bool may_miss_requests(const struct turn *turn, const struct asked *asked
                        &(struct right_matter){.is_of_station = true});
 }
 
-/* Says what the search cannot find, where that may be why something is missing. */
+/* Writes which records the search cannot find, such as confidential requests, if that may be why
+ * results are missing. */
 static void put_limits(const struct turn *turn, struct html *html, const struct asked *asked,
                        bool has_requests, bool has_rows)
 {
@@ -224,7 +228,8 @@ static bool has_hits(const struct record_results *results)
     return has;
 }
 
-/* Returns the name before a form of address, such as 王 of 王阿姨, or else NULL. */
+/* If the search text is a name followed by a Chinese form of address, returns the name, such as 王
+ * for 王阿姨 (Auntie Wang). Otherwise returns NULL. */
 static const char *strip_title(const char *typed, struct arena *arena)
 {
     constexpr int NAME_CHARACTERS = 3;
@@ -240,7 +245,8 @@ static const char *strip_title(const char *typed, struct arena *arena)
     return nullptr;
 }
 
-/* Returns the words with a full name at their start cut to its surname, or else NULL. */
+/* If the search text begins with a full name, returns it with that name cut to the surname.
+ * Otherwise returns NULL. */
 static const char *cut_to_surname(const char *typed, struct arena *arena)
 {
     const char *name = arena_strndup(arena, typed, strcspn(typed, " 0123456789"));
@@ -252,7 +258,8 @@ static const char *cut_to_surname(const char *typed, struct arena *arena)
     return arena_printf(arena, "%.*s %s", (int)len, name, typed + strlen(name));
 }
 
-/* Most forms ask only for a surname, so a full name finds neither requests nor bookings. */
+/* Searches again by the surname alone. Most forms ask only for a surname, so a full name finds
+ * neither requests nor bookings. */
 static void add_by_surname(struct html *html, const struct record_search *search, const char *typed,
                            struct record_results *results)
 {
@@ -371,7 +378,7 @@ enum counter_next search_show(struct turn *turn)
     if (asked.typed != nullptr) {
         turn->query = make_query(turn->arena, &asked, asked.kind, asked.page);
     }
-    /* The title of the tab stays in the browser's history, so it does not have the words. */
+    /* The tab's title omits the search words, because it stays in the browser's history. */
     frame_begin(turn, &html, text_get(turn->lang, MSG_FIND_TITLE), "searching");
     html_write(&html, "<div class=\"head\"><h1>%s</h1></div>\n<div class=\"stack\">",
                asked.typed != nullptr ? html_say(&html, MSG_FIND_TITLE_OF, asked.typed)

@@ -31,7 +31,7 @@ static const char *say_date(const struct html *html, instant at)
     return (is_this_year ? text_date : text_date_year)(html->arena, html->lang, at);
 }
 
-/* The caller closes the <li>. */
+/* Opens one result's row. The caller closes the <li>. */
 static void begin_row(struct html *html, const char *icon, struct markup link, struct markup line)
 {
     html_write(html, "<li>%s<span class=\"grow\">%s<small>%s</small></span>",
@@ -91,7 +91,8 @@ static void put_resident(const struct results_page *page, const char *id)
 
 /* ---- tickets ---- */
 
-/* Whose ticket it is, if they left a name or number and the member may read it. */
+/* Returns the markup that names the ticket's holder, if the holder left a name or phone number and
+ * the staff member may read it. */
 static struct markup format_holder(const struct results_page *page, const json_t *guest)
 {
     if (row_text(guest, "name")[0] == '\0' && row_text(guest, "phone_end")[0] == '\0') {
@@ -166,7 +167,7 @@ static void put_booking(const struct results_page *page, const char *ticket, con
     html_write(html, "</li>\n");
 }
 
-/* The borrower is not named: only an overdue loan's own page does that. */
+/* Writes a loan's row. The borrower is not named; only an overdue loan's own page does that. */
 static void put_loan(const struct results_page *page, const char *ticket)
 {
     struct html *html = page->html;

@@ -10,13 +10,14 @@ struct results_page {
     struct turn *turn;
     struct html *html;
     const struct record_search *search;
-    struct request_reader reader; /* Its `shown` collects the rows of every kind. */
+    /* The reader's `shown` collects the rows of every kind for the access log. */
+    struct request_reader reader;
 };
 
-/* One <li> of a <ul class="rows wraps">. */
+/* Writes one search result as an <li> for a <ul class="rows wraps">. */
 void results_put_row(const struct results_page *page, enum record_kind kind,
                      const struct record_hit *hit);
-/* The row of an item that has no loan to show. */
+/* Writes the result row for a lendable item that was found but has no loan to show. */
 void results_put_unlent(struct html *html, const struct record_results *results);
 
 #endif

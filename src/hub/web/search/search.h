@@ -1,4 +1,4 @@
-/* The one search of the top bar. */
+/* The search in the top bar of the staff pages, which finds records of every kind. */
 #ifndef HUB_WEB_SEARCH_SEARCH_H
 #define HUB_WEB_SEARCH_SEARCH_H
 
@@ -7,8 +7,9 @@
 /* Redirects to the results for the form's field "find", or straight to a request whose slip was
  * scanned. */
 turn_handler search_take;
-/* /search[?q=WORDS[&kind=KIND[&page=N]]], where WORDS is encrypted (hub/web/forms/typed.h).
- * /search?call=OP searches for the number that came with this call for staff. */
+/* Shows the results at /search[?q=WORDS[&kind=KIND[&page=N]]], where WORDS is the encrypted search
+ * text (hub/web/forms/typed.h). /search?call=OP searches for the phone number that a visitor left
+ * when calling staff from a kiosk. */
 turn_handler search_show;
 
 #endif

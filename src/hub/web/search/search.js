@@ -1,11 +1,12 @@
-/* On a page that a search has narrowed, puts the words back into the top bar, and marks them in the rows. */
+/* On a page that shows search results, puts the search text back into the top bar, and highlights
+ * its words in the rows. */
 "use strict";
 {
   const markWords = (element, pattern) => {
     const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT), nodes = [];
     while (walker.nextNode()) nodes.push(walker.currentNode);
     for (const node of nodes) {
-      /* With a group in the pattern, every second piece is a match. */
+      /* The pattern has a capture group, so every second piece that split() returns is a match. */
       node.replaceWith(...node.data.split(pattern).map((piece, i) =>
         i % 2 ? Object.assign(document.createElement("mark"), {textContent: piece}) : piece));
     }

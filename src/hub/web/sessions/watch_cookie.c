@@ -8,7 +8,8 @@
 
 constexpr int WATCH_COOKIE_MAX = 400;
 
-/* The badge's key is signed too, so a new badge ends the cookie. */
+/* Returns the text over which the watch cookie is signed. It includes the public key of the staff
+ * member's badge, so that a new badge invalidates the cookie. */
 static const char *signed_text(struct arena *arena, const struct member *member, const char *claims)
 {
     char key[2 * HASH_SIZE + 1];

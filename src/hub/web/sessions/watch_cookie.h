@@ -12,10 +12,12 @@
 
 enum { WATCH_COOKIE_S = 30 * DAY_S };
 
-/* Returns the value EXPIRES|MEMBER|STATION|SIGNATURE. Time, store and arena are those of `page`. */
+/* Returns the watch cookie's value, EXPIRES|MEMBER|STATION|SIGNATURE. The time, store and arena are
+ * taken from `page`. */
 const char *watch_cookie_make(const struct html *page, const struct hub_keys *keys,
                               const struct member *member, const char *station);
-/* `cookies` is the header Cookie, or NULL. Returns false unless it has a valid one. */
+/* Reads the watch cookie from `cookies`, which is the Cookie header or NULL. Returns false unless
+ * it is valid. */
 bool watch_cookie_read(const struct html *page, const struct hub_keys *keys, const char *cookies,
                        struct member *member, const char **station);
 

@@ -1,4 +1,5 @@
-/* Takes the wizard's forms. Their fields are in the drafts by now. */
+/* Handles the posted forms of the station setup wizard. Their fields have already been saved in the
+ * steps' drafts. */
 #include <stdlib.h>
 
 #include "base/scope.h"
@@ -7,9 +8,11 @@
 #include "hub/web/setup/rows.h"
 #include "service/setup/station.h"
 
-/* The order on its way to the writer. */
+/* The job that creates a new station. It carries the wizard's answers (`order`) to the hub's writer
+ * thread. */
 struct order_job {
-    struct job_addition addition; /* first, so that one leads to the other */
+    /* must be first, so that a pointer to it is also a pointer to this struct */
+    struct job_addition addition;
     struct arena arena;
     struct setup_order order;
 };
@@ -21,7 +24,8 @@ static void destroy_order(struct job_addition *addition)
     arena_fini(&order_job->arena);
 }
 
-/* The station is stored, so the next one begins with empty steps. */
+/* Erases the wizard's drafts once the station is stored, so that the next station begins with empty
+ * steps. */
 static void erase_drafts(struct counter_job *job, struct store *store)
 {
     struct order_job *order_job = (struct order_job *)job->addition;
@@ -58,7 +62,8 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s", link));
 }
 
-/* The order outlasts the turn, so it gets its own copy of each text. */
+/* Copies the strings of `order`, the description of the new station, into the arena, because
+ * `order` outlives the HTTP request's memory. */
 static void keep_texts(struct setup_order *order, struct arena *arena)
 {
     const char **keys = arena_array(arena, order->programmes_len, sizeof *keys);
@@ -81,7 +86,8 @@ static void keep_texts(struct setup_order *order, struct arena *arena)
     order->night_phone = arena_strdup(arena, order->night_phone);
 }
 
-/* It reads the form and not the draft, so it starts what was shown, whatever another tab ticks. */
+/* Starts the job that creates the station. It reads the posted form rather than the draft, so it
+ * creates what was shown, whatever another tab has ticked since. */
 static enum counter_next start_job(struct wizard *wizard, bool is_first)
 {
     static const struct job_steps steps = {nullptr, store_station, finish};

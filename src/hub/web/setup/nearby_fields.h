@@ -1,4 +1,4 @@
-/* The two lists of service/setup/nearby.h as fields of a form. */
+/* The form fields for the lists of nearby estates and streets (service/setup/nearby.h). */
 #ifndef HUB_WEB_SETUP_NEARBY_FIELDS_H
 #define HUB_WEB_SETUP_NEARBY_FIELDS_H
 

@@ -1,4 +1,5 @@
-/* The list with which the wizard ends. For a while, the start page shows what is left of it. */
+/* The list of next steps with which the setup wizard ends. For a while, the start page shows the
+ * steps that remain. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/errands.h"
@@ -57,7 +58,8 @@ static bool has_own_errands(const struct html *html, const char *station)
     return n > 0 && all[0]->card.checked != 0;
 }
 
-/* Whether a page lists the grids' workers while none has a name. */
+/* Returns whether the station has a page that lists the community workers of its areas (grids),
+ * although no worker's name has been entered. */
 static bool lacks_workers(const struct html *html, const char *station)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
@@ -165,7 +167,8 @@ void setup_put_next_steps(const struct turn *turn, struct html *html, const char
     setup_offer_phones(turn, html, station);
 }
 
-/* Nobody can borrow such a thing at the kiosk until it has a label. */
+/* Offers to print labels for items that are lent by code, because nobody can borrow such an item at
+ * the kiosk until it has a label. */
 static void put_labels(struct html *html, const char *station)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);

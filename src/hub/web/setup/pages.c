@@ -1,4 +1,4 @@
-/* The pages of the wizard. */
+/* The HTTP handlers that show the pages of the station setup wizard. */
 #include "core/content/catalogue/catalogue.h"
 #include "core/i18n/msg/setup.h"
 #include "core/i18n/opening_words.h"
@@ -7,7 +7,8 @@
 #include "hub/web/setup/steps.h"
 #include "service/setup/station.h"
 
-/* Until there is a station, the wizard is the start page. */
+/* Shows the hub's health findings in the wizard, which is the start page until there is a
+ * station. */
 static void put_health(const struct turn *turn, struct html *html)
 {
     if (setup_is_needed(turn->store)) {
@@ -119,7 +120,9 @@ static enum counter_next show_page(struct wizard *wizard, int page)
     return frame_end(turn, &html);
 }
 
-/* `fields` are those of the last step, or NULL for its draft. */
+/* Shows a page of the wizard, or redirects to an earlier step that is unfinished. `fields` is the
+ * encoded form of the wizard's final step (the programmes), or NULL to use that step's saved
+ * draft. */
 static enum counter_next show_if_reached(struct turn *turn, int page, const char *fields)
 {
     struct wizard wizard;

@@ -1,4 +1,5 @@
-/* Tells a manager whether residents can send requests from their phones, and offers that. */
+/* Tells a manager whether residents can send requests from their phones, and offers to make the
+ * poster whose QR code lets them. */
 #include "core/i18n/msg/phone.h"
 #include "core/i18n/msg/setup.h"
 #include "core/staff/administration.h"
@@ -32,7 +33,8 @@ void setup_put_phones(struct html *html, const char *station)
         return;
     }
     if (public_switch_is_on(html->store)) {
-        /* Every request names a kiosk of its station, so the forms open with the first one. */
+        /* Forms on residents' phones work only once the station has a kiosk, because every request
+         * is recorded under a kiosk's id. */
         char kiosk[KIOSK_ID_SIZE];
         bool takes_forms = jot_find_kiosk(html->store, station, kiosk);
         put_card(
@@ -44,7 +46,8 @@ void setup_put_phones(struct html *html, const char *station)
     }
 }
 
-/* A manager who has revoked the poster has chosen already. */
+/* Offers to make the QR poster that opens the station's pages on residents' phones. The offer is
+ * skipped if a poster was ever made, because a manager who has revoked it has already decided. */
 void setup_offer_phones(const struct turn *turn, struct html *html, const char *station)
 {
     if (admin_may(&turn->member, station) && public_switch_is_on(html->store) &&

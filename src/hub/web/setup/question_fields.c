@@ -8,7 +8,7 @@
 #include "hub/web/counter_private.h"
 #include "service/setup/rhythm_codes.h"
 
-/* A field has this value if the answer is in its weekdays' ticks. */
+/* A field has this value if the answer is given by its weekday checkboxes. */
 #define TICKED "ticked"
 
 static const char *get_typed(const struct question *question)
@@ -137,7 +137,8 @@ void question_fields_put(struct html *html, const struct questions *questions)
     html_write(html, "</div>\n");
 }
 
-/* Returns NULL if the field was not sent. */
+/* Returns the value of the field `name` from the encoded `form`, or from the request's query if
+ * `form` is NULL. Returns NULL if the field was not sent. */
 static const char *find_field(const struct turn *turn, const char *form, const char *name,
                               bool has_lines, struct arena *arena)
 {

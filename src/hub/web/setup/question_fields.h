@@ -9,10 +9,10 @@ struct turn;
 
 /* Writes the fields with their problems. The caller writes the form around them. */
 void question_fields_put(struct html *html, const struct questions *questions);
-/* Takes the answers from an encoded form. A question whose field was not sent keeps its answer.
- * Returns false if none was sent. */
+/* Reads the answers from a URL-encoded form into `questions`. A question whose field was not sent
+ * keeps its answer. Returns false if no question's field was sent. */
 bool question_fields_read(const char *form, struct questions *questions);
-/* The same from the request's form, or else from its query. */
+/* Like question_fields_read, from the request's form or else its query. */
 bool question_fields_take(struct turn *turn, struct questions *questions);
 
 #endif

@@ -51,7 +51,8 @@ static const struct example *find_example(const struct wizard *wizard, const str
     return examples_find(&wizard->examples, one->takes->first->text, nullptr);
 }
 
-/* An empty answer is no mistake. It only leaves its programme off. */
+/* Reads and checks the answers to a row's questions. An empty answer is not a mistake: it only
+ * means that the programme is not added. */
 static void read_answers(const struct wizard *wizard, struct setup_rows *rows,
                          struct setup_row *row)
 {
@@ -165,8 +166,8 @@ static void add_part(const struct wizard *wizard, struct setup_rows *rows,
     if (rows->is_suggestion) {
         return;
     }
-    /* The model may have changed since the form was shown. If not, a missing field is an emptied
-     * one, because a draft leaves those out. */
+    /* The digest tells whether the copied station has changed since the form was shown. If it has
+     * not, a missing field was emptied, because a draft omits empty fields. */
     bool was_shown =
         str_equal(read_field(wizard, arena_printf(wizard->turn->arena, SETUP_SHOWN "%s", row->key)),
                   row->digest);
@@ -198,7 +199,8 @@ struct setup_rows setup_rows_read(struct wizard *wizard)
     struct setup_rows rows = {.is_suggestion =
                                   !str_equal(read_field(wizard, SETUP_SEEN), wizard->kind->id)};
     if (wizard->model != nullptr) {
-        /* The model's forms keep their promises, unless nobody here can be reached at night. */
+        /* A copied station's request forms keep the time limits that they promise, unless nobody at
+         * the new station can be reached at night. */
         rows.handling = HANDLING_ANY_HOUR;
         add_parts(wizard, &rows);
         return rows;
@@ -251,7 +253,7 @@ size_t setup_rows_search(struct wizard *wizard, struct setup_rows *rows, const c
     return n;
 }
 
-/* ---- the order ---- */
+/* ---- the order for the new station ---- */
 
 static void add_ticked(const struct setup_row *row, const char **keys, struct setup_order *order)
 {

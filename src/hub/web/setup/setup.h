@@ -1,5 +1,6 @@
-/* The wizard that starts a station. The rules are in service/setup. Each step has a draft of its
- * own, so the head can move between the steps in any way, and the last step reads them all. */
+/* The wizard that creates a station. The rules are in service/setup. Each step saves its form in a
+ * draft of its own, so the manager can move freely between the steps, and the last step reads all
+ * the drafts. */
 #ifndef HUB_WEB_SETUP_SETUP_H
 #define HUB_WEB_SETUP_SETUP_H
 
@@ -11,23 +12,26 @@
 
 /* Leads to the first step, or says who can start a station. */
 turn_handler setup_show_start;
-/* The step whose name is turn->rest. */
+/* Show, and take the posted form of, the wizard step named by the rest of the URL path
+ * (turn->rest). */
 turn_handler setup_show_step, setup_take_step;
-/* Answers the last step's form with that step, so that its promises and preview follow the typing.
- */
+/* Redraws the last step from its posted form, so that its promises and preview update while the
+ * manager types. */
 turn_handler setup_take_typing;
 /* The page on which the wizard ends. */
 turn_handler setup_show_done;
 
 /* Writes a card with what a new station still lacks: a kiosk, colleagues, and a channel for alarms.
- * A station of any age is offered to list its estates, while it has no place to choose from.
- * It writes nothing if all of them exist, or if the member could not add them. A station of "" is
- * the one that the member has chosen. */
+ * For any station whose forms have no places to choose from, it also offers to enter the nearby
+ * housing estates. Writes nothing if nothing is lacking, or if the signed-in staff member could not
+ * add it. A `station` of "" means the station that this member has selected. */
 void setup_put_next_steps(const struct turn *turn, struct html *html, const char *station);
 
-/* phones.c: says at the wizard's end what phones can do, and offers the poster of the home page. */
+/* Writes the card on the wizard's final page that says whether residents can use their phones, and
+ * offers to print the QR poster for the station's home page (phones.c). */
 void setup_put_phones(struct html *html, const char *station);
-/* Offers a station that the wizard has not opened to phones to make its poster. */
+/* Offers to make the QR poster that lets residents use the station's pages on their phones, if the
+ * station has never had one. */
 void setup_offer_phones(const struct turn *turn, struct html *html, const char *station);
 
 #endif

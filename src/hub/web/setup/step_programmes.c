@@ -15,12 +15,13 @@
 #include "hub/web/setup/question_fields.h"
 #include "hub/web/setup/rows.h"
 
-/* The station as it would be started now. */
+/* A trial build of the station from the wizard's current answers, for the preview. */
 struct trial {
     struct wizard *wizard;
     struct setup_rows rows;
     const char *station;
-    struct addition made; /* It has no content if the rows do not fit. */
+    /* the resulting content, which is missing if the rows do not fit together */
+    struct addition made;
 };
 
 static void make_station(struct trial *trial)
@@ -60,7 +61,8 @@ static void put_members(struct html *html, const struct setup_row *bundle)
     }
 }
 
-/* The stylesheet shows a member's questions while it is ticked. */
+/* Writes the questions of each programme in a bundle. The stylesheet shows them while that
+ * programme is ticked. */
 static void put_member_questions(struct html *html, const struct setup_row *bundle)
 {
     for (const struct setup_row *row = bundle->members; row != nullptr; row = row->next) {
@@ -101,14 +103,16 @@ static const char *say_promise(const struct trial *trial, struct html *html,
     }
     if (!row->is_ticked || !row->is_answered || row->members != nullptr ||
         trial->station == nullptr) {
-        /* An example's own line may name a time limit that this station would never promise. */
+        /* Prefer the wizard's own subtitle for a form, because the shipped example's may name a
+         * time limit that this station would never promise. */
         const struct node *line = str_starts(row->key, "requests.")
                                       ? yaml_get(yaml_get(trial->wizard->kinds.root, "lines"),
                                                  row->key + strlen("requests."))
                                       : nullptr;
         return line != nullptr ? examples_text(line, html->lang) : row->line;
     }
-    /* A shared form that was fitted to the hours no longer promises what its example says. */
+    /* If a shared form was adapted to the station's hours, show that version's promise instead of
+     * the example's. */
     const char *own =
         str_starts(row->key, "requests.")
             ? shared_find_own(trial->made.content, trial->station, row->key + strlen("requests."))
@@ -184,7 +188,8 @@ static void put_row(const struct trial *trial, struct html *html, const struct s
     html_write(html, "</div></li>\n");
 }
 
-/* Its button is the form's first, so the Enter key never starts the station. */
+/* Writes the search box. Its button is the form's first, so that the Enter key never starts the
+ * station. */
 static void put_search(const struct wizard *wizard, struct html *html, const char *unfound)
 {
     const char *label = html_say(html, MSG_SETUP_FIND);
@@ -273,7 +278,7 @@ void step_put_programmes(struct wizard *wizard, struct html *html)
     make_station(&trial);
     html_card_begin(html, (struct web_card){});
     if (wizard->model != nullptr) {
-        /* The form's first button takes the Enter key, which must not start the station. */
+        /* Add a hidden first button to catch the Enter key, which must not start the station. */
         html_write(html,
                    "<p class=\"body\">%s</p><button name=\"move\" value=\"find\" hidden></button>",
                    html_say(html, MSG_SETUP_COPY_REVIEW, text_in(wizard->model->name, html->lang)));
@@ -295,7 +300,8 @@ void step_put_programmes(struct wizard *wizard, struct html *html)
     addition_fini(&trial.made);
 }
 
-/* The shared forms that the station declines or has its own copy of promise nothing there. */
+/* Removes from the preview's content the request forms shared by all stations that the new station
+ * declines or has its own copy of, because their promises do not apply there. */
 static void remove_other_forms(const struct trial *trial)
 {
     json_t *content = trial->made.content, *forms = copy_list(content, "request");

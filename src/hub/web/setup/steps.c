@@ -58,7 +58,8 @@ struct markup step_make_buttons(struct html *html, int step)
                        step > 0 ? markup_button(html, back) : MARKUP(""));
 }
 
-/* A copy is suggested the first kind's hours, because its model's hours are that station's own. */
+/* Sets the wizard's kind of station. A copy of another station gets the first kind's hours as a
+ * suggestion, because the original's hours are specific to it. */
 static void read_kind(struct wizard *wizard, const char *id)
 {
     const struct turn *turn = wizard->turn;
@@ -89,7 +90,8 @@ static bool read_station(struct wizard *wizard)
            are_places_sound && wizard->kind != nullptr;
 }
 
-/* The kind's hours are only a suggestion, so the step is not done until its form has been sent. */
+/* Reads the opening hours step, and returns whether it is done. The default hours for the kind of
+ * station are only a suggestion, so the step is not done until its form has been sent. */
 static bool read_hours(struct wizard *wizard)
 {
     const struct turn *turn = wizard->turn;

@@ -6,17 +6,19 @@
 #include "hub/web/setup/setup.h"
 #include "service/setup/station.h"
 
-/* The page of all promises is no step. It is only read, and leads back to the last one. */
+/* PAGE_PROMISES, the page of all promises, is not a step. It is read-only, and links back to the
+ * last step. */
 enum { STEP_STATION, STEP_HOURS, STEP_PROGRAMMES, SETUP_STEPS, PAGE_PROMISES = SETUP_STEPS };
 
-/* Every form has this field, so that a step whose fields were all emptied still has a draft. After
- * the first step, it names the kind of station for which the form was shown. */
+/* Every form of the wizard has the field SETUP_SEEN, so that a step whose fields were all emptied
+ * still has a draft. After the first step, its value is the kind of station for which the form was
+ * shown. */
 #define SETUP_SEEN "f.seen"
 #define SETUP_KIND "f.kind"
-/* As the kind, this and a station's id ask for a copy of that station. */
+/* As the kind of station, this prefix plus a station's id asks for a copy of that station. */
 #define SETUP_LIKE "like."
 
-/* What the manager has answered so far, in the turn's arena. */
+/* What the manager has answered so far. It is allocated in the HTTP request's arena. */
 struct wizard {
     struct turn *turn;
     struct station_kinds kinds;
@@ -25,28 +27,31 @@ struct wizard {
     struct setup_answers answers;
     struct nearby nearby;
     struct hours_form hours;
-    const char *fields; /* of the last step */
+    const char *fields; /* the encoded form of the wizard's final step, the programmes */
     int unfinished;     /* the first step that is not done */
     struct examples examples;
 };
 
-/* Reads the drafts. False: the answer is made, because `page` is -1, the member may not start a
- * station, or the kinds cannot be read. */
+/* Reads the saved drafts of all steps into `out`. Returns false, having set the HTTP response, if
+ * `page` is -1, the signed-in staff member may not create a station, or the kinds of station cannot
+ * be read. */
 bool wizard_enter(struct turn *turn, int page, struct wizard *out);
-/* False: the answer is made, because they cannot be read. */
+/* Loads the shipped example programmes. Returns false, having set the HTTP response, if they cannot
+ * be read. */
 bool wizard_read_examples(struct wizard *wizard);
 
 const char *step_word(int step);
-/* The step or page with this word, or -1. */
+/* Returns the step or page whose name in URLs is `word`, or -1. */
 int step_find(const char *word);
-/* Its page after COUNTER_ROOT, which is also the key of its draft. */
+/* Returns a step's path after COUNTER_ROOT, which is also the key of its draft. */
 const char *step_link(struct arena *arena, int step);
 struct web_draft step_draft(const struct turn *turn, int step);
 /* Redirects to a step, with its problems shown if it has been begun. */
 enum counter_next step_go_to_problems(struct turn *turn, int step);
 struct markup step_make_buttons(struct html *html, int step);
 
-/* step_station.c and step_programmes.c write the bodies of the pages. They need the examples. */
+/* These write the bodies of the wizard's pages (step_station.c, step_programmes.c). Call
+ * wizard_read_examples first. */
 void step_put_station(struct wizard *wizard, struct html *html);
 void step_put_programmes(struct wizard *wizard, struct html *html);
 void step_put_promises(struct wizard *wizard, struct html *html);

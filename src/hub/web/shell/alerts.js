@@ -3,7 +3,8 @@
 "use strict";
 
 const FAILURES_TO_TELL = 3, SOUND_START_MS = 500;
-/* For each kind of line: the notes in Hz, the seconds of each, and when they are played again. */
+/* For each kind of alert: the notes in Hz, the seconds of each, and the milliseconds until they
+ * repeat. */
 const TUNES = {
   alarm: {notes: [880, 660, 880, 660, 880, 660], step: 0.25, wave: "square", again: 3000},
   call: {notes: [784, 622], step: 0.45, wave: "triangle", again: 15000},
@@ -17,7 +18,8 @@ const plainTitle = document.title;
 let shownAlerts = alerts.innerHTML, failures = 0, isMuted = false, isRinging = false;
 let sound = null, soundTimer = 0;
 
-/* The hub does not make this page, because it has crashed on it (hub/web/routes/paused.h). */
+/* Whether the hub has stopped serving this page, because the hub crashed while building it
+ * (hub/web/routes/paused.h). */
 const isPaused = () => Boolean(document.getElementById("paused"));
 const alertLines = () => [...alerts.children];
 
@@ -27,7 +29,7 @@ function showState() {
      since when a tab has been asleep. */
   const title = plainTitle + (document.hidden ? " · " + new Date().toTimeString().slice(0, 5) : "");
   document.title = titles.length ? "⚠ " + titles.join(" · ") + " | " + title : title;
-  /* A line need not lead to the page that is open, as long as that page works. */
+  /* Hide an alert that links to the page that is already open, unless that page is paused. */
   for (const line of alertLines()) {
     line.hidden = !isPaused() && line.firstChild.getAttribute("href").startsWith(root + "/ledger/") &&
       location.pathname.startsWith(line.firstChild.pathname);
@@ -51,7 +53,8 @@ function setSession(type) {
   if (navigator.audioSession) navigator.audioSession.type = type;
 }
 
-/* A browser allows sound only after a click or a key on this site. Until then, resume() never ends. */
+/* Starts the audio. A browser allows sound only after a click or key press on this site, and until
+ * then resume() never resolves. */
 async function startSound() {
   clearTimeout(soundTimer);
   sound = sound || new AudioContext();
@@ -105,7 +108,8 @@ for (const kind of ["click", "keydown", "touchend"]) {
 
 /* ---- asking the hub ---- */
 
-/* Throws if the hub's answer had no such element. */
+/* Replaces the shown alerts with `fresh`, the alerts element of the hub's response. Throws if
+ * `fresh` is null. */
 function takeAlerts(fresh) {
   alerts.toggleAttribute("data-unwatched", "unwatched" in fresh.dataset);
   if (fresh.innerHTML !== shownAlerts) alerts.innerHTML = shownAlerts = fresh.innerHTML;
@@ -113,7 +117,8 @@ function takeAlerts(fresh) {
   showState();
 }
 
-/* While the hub cannot be reached, the last lines stay and go on sounding. */
+/* Fetches the alerts from the hub. While the hub cannot be reached, the alerts already shown stay
+ * and go on sounding. */
 async function checkAlerts() {
   try {
     takeAlerts(parse(await askHub(root + "/alerts?lang=" + lang)).getElementById("alerts"));

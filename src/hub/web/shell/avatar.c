@@ -4,8 +4,8 @@
 
 #include "base/utf8.h"
 
-/* A Chinese name begins with the family name. One in Latin letters often begins with a title, as
- * "Ms Chen" does, so its last capitalised word counts. */
+/* Finds the letter for the avatar. A Chinese name begins with the family name. One in Latin letters
+ * often begins with a title, as "Ms Chen" does, so its last capitalised word is used. */
 static const char *find_initial(const char *name)
 {
     const char *initial = name;

@@ -8,7 +8,7 @@ void phone_put_call(struct html *html, const char *number, const char *label, bo
 {
     char dialled[PHONE_SIZE];
     number = number != nullptr ? number : "";
-    /* An emergency number or an extension is too short to count as whole, but can be dialled. */
+    /* An emergency number or an extension is too short for phone_dial, but can still be dialled. */
     bool is_short = number[0] != '\0' && number[strspn(number, "0123456789-")] == '\0';
     if (!phone_dial(number, dialled) && !is_short) {
         return;

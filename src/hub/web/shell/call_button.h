@@ -4,8 +4,8 @@
 
 #include "hub/html/components.h"
 
-/* Writes a button that dials the number, or nothing if that is no phone number. With `is_icon`
- * only a screen reader says the label. */
+/* Writes a button that dials the number, or nothing if it is not a phone number. With `is_icon`,
+ * the label is only for screen readers. */
 void phone_put_call(struct html *html, const char *number, const char *label, bool is_icon);
 
 #endif

@@ -1,4 +1,4 @@
-/* The way to the page that erases the pictures that a notice had. */
+/* The link to the page that erases the pictures that a notice had. */
 #ifndef HUB_WEB_SHELL_ERASE_BUTTON_H
 #define HUB_WEB_SHELL_ERASE_BUTTON_H
 

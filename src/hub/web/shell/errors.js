@@ -1,4 +1,4 @@
-/* The complaint about a box that was sent empty goes as soon as the box is filled in. */
+/* Removes the error of a field that was submitted empty, as soon as it is filled in. */
 "use strict";
 
 for (const box of document.querySelectorAll(".field [aria-invalid=true][aria-describedby]")) {

@@ -14,11 +14,13 @@
       /counter/alerts instead of itself. */
 "use strict";
 
-/* Some things change without news, such as a request that becomes late. They wait for STILL_MS. */
+/* Some things change without news from the hub, such as a request becoming overdue. The page
+ * refreshes for those after STILL_MS. */
 const PULSE_MS = 1000, PULSE_WAIT_MS = 35000, SIGNED_OUT_MS = 4000, STILL_MS = 60000, LEAVING_MS = 3000;
 const REFRESH_RETRY_MS = 3000;
 const regions = () => [...document.querySelectorAll("[data-live][id]")];
-/* The fields "turn" and "seen_at" of a form are different on every copy. */
+/* Returns a region's HTML for comparison, without the form fields "turn" and "seen_at", whose
+ * values differ each time the page is loaded. */
 const essenceOf = region => region.outerHTML.replace(/name="(turn|seen_at)" value="\w*"/g, "");
 const essences = new Map(regions().map(region => [region.id, essenceOf(region)]));
 const liveFacts = member ? document.getElementById("stale").dataset : {};
@@ -49,7 +51,8 @@ document.addEventListener("click", event => {
   if (summary) summary.parentNode.dataset.clicked = "";
 });
 
-/* A link is known again by its address, and a button by what its form sends. */
+/* Returns a key that identifies a control across a refresh: a link's address, or the data that a
+ * button's form sends, without the field "turn", which differs on every load. */
 const nameOf = control => control.form
   ? encode(control.form).replace(/turn=\w*/, "") : control.getAttribute("href");
 
@@ -62,7 +65,7 @@ function replaceRegion(region, fresh) {
   if (same) same.focus({preventScroll: true});
 }
 
-/* Fresh copies, by id, whose place is still in use. */
+/* Fresh copies of regions, by id, that wait until the user has finished with the old ones. */
 const waitingRegions = new Map();
 
 function replaceWaiting() {
@@ -74,7 +77,8 @@ function replaceWaiting() {
   }
 }
 
-/* A page without live data of its own takes the navigation's counts from a page that costs little. */
+/* Refreshes the page's self-updating regions (data-live). A page without any updates only the
+ * counts in its navigation, and takes them from /more, which is cheap to build. */
 async function refresh() {
   if (isPaused()) {
     await checkAlerts();
@@ -121,7 +125,8 @@ function refreshIfBehind() {
 
 /* ---- asking the hub ---- */
 
-/* A page in a background tab sounds, but is refreshed only when it is looked at. */
+/* Polls the hub for whether anything has changed. A page in a background tab sounds its alerts, but
+ * is refreshed only when it becomes visible. */
 async function pulse() {
   if (isLocking) return;
   let answer;
@@ -135,7 +140,8 @@ async function pulse() {
     document.body.classList.toggle("old", failures >= FAILURES_TO_TELL);
     return showState();
   }
-  /* The page that is being opened says more, such as why a form was not taken. */
+  /* Do nothing while the browser is leaving this page. The next page says more, such as why a form
+   * was refused. */
   if (Date.now() - leftAt < LEAVING_MS) return;
   const [word, last, who] = answer.split(" ");
   if (who !== member) return lock();
@@ -144,7 +150,8 @@ async function pulse() {
   document.body.classList.remove("concealed");
   const isDue = word === "news" || failures > 0 || Math.abs(heardAt - checkedAt) >= STILL_MS;
   if (isDue) checkedAt = heardAt;
-  /* The answer to /alerts also sets the cookie with which a locked page goes on sounding. */
+  /* The response to /alerts also sets the cookie that lets this page go on fetching and sounding
+   * alerts after its login has ended. */
   if (!isWatched || isDue) await checkAlerts();
   isWatched = true;
   isBehind = isBehind || isDue;
@@ -163,7 +170,8 @@ function poll() {
 
 document.addEventListener("visibilitychange", refreshIfBehind);
 setInterval(() => {
-  /* By now the login has ended, although the hub cannot say so. */
+  /* Hide the page once the login must have expired, even though the hub cannot be reached to
+   * confirm it. */
   if (Date.now() - heardAt >= liveFacts.idle) document.body.classList.add("concealed");
   replaceWaiting();
   refreshIfBehind();

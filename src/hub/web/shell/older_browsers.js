@@ -28,7 +28,8 @@ function hasFlexGaps() {
   return height > 0;
 }
 
-/* An item keeps a margin of its own. All styles are read before the first is changed, which is faster. */
+/* Emulates flex gap with margins, except where an item has its own. All styles are read before the
+ * first is changed, which is faster. */
 function spaceFlexItems() {
   const margins = [];
   for (const box of document.querySelectorAll("body *")) {
@@ -49,12 +50,12 @@ if (!CSS.supports("selector(:has(*))")) {
   const everywhere = {childList: true, subtree: true};
   const observer = new MutationObserver(() => {
     markConditions();
-    observer.takeRecords(); /* The marks are changes too. */
+    observer.takeRecords(); /* Discard the mutations that markConditions itself has just made. */
   });
   markConditions();
   observer.observe(document.body, {...everywhere, attributes: true});
   for (const kind of ["input", "change", "focusin", "focusout"]) addEventListener(kind, markConditions);
-  /* The browser changes the fields only after these events. */
+  /* Defer the update, because the browser changes the fields only after these events. */
   for (const kind of ["reset", "pageshow"]) addEventListener(kind, () => setTimeout(markConditions));
   if (document.body.computedStyleMap && !hasFlexGaps()) {
     spaceFlexItems();

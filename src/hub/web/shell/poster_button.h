@@ -4,7 +4,7 @@
 
 #include "hub/html/components.h"
 
-/* It is empty unless the event is published. */
+/* Returns the button, or empty markup unless the event is published. */
 struct markup poster_markup_button(struct html *html, const char *station, const char *event,
                                    const char *classes);
 

@@ -16,7 +16,7 @@ function wrapStorage(name) {
   return {
     keys: () => [...new Set([...(attempt(Object.keys) || []), ...unstored.keys()])],
     getItem: key => unstored.has(key) ? unstored.get(key) : attempt(storage => storage.getItem(key)),
-    /* Returns whether the value outlasts this page. */
+    /* Stores the value. Returns false if it is kept only in this page's memory. */
     setItem(key, value) {
       unstored.set(key, String(value));
       return !!attempt(storage => {

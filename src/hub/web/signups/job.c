@@ -1,5 +1,6 @@
-/* Books a pasted list as a long job. Deriving the key of a phone number is slow, so a reader
- * prepares a few lines at a time, and the writer stores those. */
+/* Books a pasted list of sign-ups in one long-running job. Deriving the key of a phone number is
+ * slow, so a reader thread prepares a few lines of the list at a time, and the writer thread stores
+ * those. */
 #include <stdlib.h>
 #include <string.h>
 #include <threads.h>
@@ -14,20 +15,23 @@
 #include "service/signups/entry.h"
 
 constexpr size_t SLICE_LINES = 10;
-/* A kiosk that is online returns its places at once. */
+/* The limits for waiting until kiosks return their reserved places. A kiosk that is online does so
+ * at once. */
 constexpr int PAUSES_MAX = 30;
 constexpr long PAUSE_NS = 100 * 1000 * 1000;
 constexpr int SEND_AGAIN = 307;
 
 struct pasted_job {
-    struct job_addition addition; /* first, so that one leads to the other */
+    /* must be first, so that a pointer to it is also a pointer to this struct */
+    struct job_addition addition;
     struct arena arena;
     const char *session, *station;
     struct pasted_op {
         const char *seed;
-        struct intent *intent; /* NULL: it changes a party, and its op is made already */
+        /* NULL if the pasted line resizes an existing booking, because that op is already made */
+        struct intent *intent;
         int tag;
-        int32_t seats; /* that it needs */
+        int32_t seats; /* the number of seats that the line needs */
         struct outside_op op;
     } *all;
     size_t n, prepared, stored;
@@ -55,7 +59,7 @@ static enum status prepare(const struct counter_job *job, struct store *reader,
                                           .seed = one->seed};
     enum status status = outside_make(&source, one->intent, &one->op);
     if (status == OK) {
-        one->op.jot.body.len--; /* its closing brace */
+        one->op.jot.body.len--; /* Remove the body's closing brace, to append a field. */
         buf_printf(&one->op.jot.body, ",\"" PASTED_FIELD "\":%d}", one->tag);
     }
     return status;
@@ -75,7 +79,8 @@ static enum counter_next prepare_slice(struct counter_job *job, struct store *re
     return job->status == OK ? COUNTER_CHANGES : COUNTER_ANSWERS;
 }
 
-/* Without a pause, the last lines would be refused while their places are on the way back. */
+/* Stores the prepared lines. It pauses while kiosks are returning reserved places, because the last
+ * lines would otherwise be refused. */
 static void store_slice(struct counter_job *job, struct store *store)
 {
     struct pasted_job *pasted = (struct pasted_job *)job->addition;
@@ -142,7 +147,8 @@ enum counter_next signups_begin_job(struct turn *turn, const struct signup_plan 
             make_resizing(turn, plan, row, one);
         } else {
             one->intent = arena_alloc(kept, sizeof *one->intent);
-            (void)signup_compose(plan, row, one->intent); /* The plan has checked it. */
+            /* Cannot fail, because the plan has already checked the row. */
+            (void)signup_compose(plan, row, one->intent);
         }
     }
     turn->job->steps = &steps;

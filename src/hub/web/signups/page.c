@@ -1,4 +1,5 @@
-/* The three states of the page: the box, the preview and the result. */
+/* The page for pasting a list of sign-ups, in its three states: the text box, the preview and the
+ * result. */
 #include "base/str.h"
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/timetable.h"
@@ -101,7 +102,8 @@ static void put_buttons(struct paste_page *page)
     html_write(html, "</footer></div></form>\n");
 }
 
-/* `turn` names the form's ops, so that a double click books nobody twice. */
+/* Shows the preview of the pasted list. Its form gets a random nonce, the field `turn`, from which
+ * the ids of the booking ops are derived, so that a double click books nobody twice. */
 static enum counter_next show_preview(struct paste_page *page, const char *error)
 {
     struct html *html = &page->html;
@@ -189,7 +191,8 @@ enum counter_next signups_answer(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     if (after == nullptr && !signup_plan_is_open(&turn->member, &page.plan.of, desk.now)) {
-        /* The link may have been open a minute ago. A refused form gets its text back. */
+        /* Sign-ups may have closed only a minute ago, so a GET is not an error. A posted form gets
+         * status 400, whose error page shows the pasted text again so that it is not lost. */
         counter_refuse(turn, form != nullptr ? 400 : 200, MSG_SIGNUPS_CLOSED);
         return COUNTER_ANSWERS;
     }

@@ -1,4 +1,5 @@
-/* Shows the lines of a pasted list: their questions, and what becomes of each. */
+/* Shows the lines of a pasted list of sign-ups: the questions that staff must decide, and what
+ * becomes of each line. */
 #include "base/str.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/written_lists.h"
@@ -56,7 +57,8 @@ static void put_choice(struct html *html, const struct signup_plan *plan, size_t
                                           {MSG_SIGNUPS_LEAVE_BOOKED, MSG_SIGNUPS_TAKE_PARTY}};
     bool is_booked = plan->rows[index].held != nullptr;
     const char *value = is_taking ? SIGNUP_TAKE : SIGNUP_LEAVE;
-    /* One more child needs a name, which the booking's own page asks for. */
+    /* Do not offer to enlarge a booking of a children's event here. The extra child needs a name,
+     * which the booking's own page asks for. */
     if (is_taking && is_booked && plan->of.series->is_collected) {
         return;
     }
@@ -73,7 +75,8 @@ static void put_choice(struct html *html, const struct signup_plan *plan, size_t
                                              : nullptr)});
 }
 
-/* A script shows the button, which makes the same choice for each of these lines that has none. */
+/* Returns a button that makes the same choice for all undecided lines of one kind. It is hidden
+ * until the script reveals it. */
 static struct markup markup_batch(struct html *html, const struct signup_plan *plan,
                                   enum signup_batch batch)
 {
@@ -137,7 +140,8 @@ static struct markup markup_tag(struct html *html, const char *tone, const char 
     return html_format(html, "<span class=\"tag %s\">%s</span>", tone, words);
 }
 
-/* A line that is still to be booked afterwards has been refused. */
+/* Returns the status tag of a pasted line that is to be booked. On the result page, a line that is
+ * still waiting to be booked was refused. */
 static struct markup markup_booking(struct html *html, const struct signup_row *row, bool is_result)
 {
     if (row->forecast == VERDICT_REFUSED || is_result) {
@@ -175,7 +179,8 @@ static struct markup markup_step(struct html *html, const struct signup_row *row
     return markup_tag(html, "", html_say(html, MSG_SIGNUPS_LEFT_OUT));
 }
 
-/* A line that has its booking shows that booking, which staff may have corrected. */
+/* Returns the name, phone number and other details to show for a pasted line. If the person is
+ * already booked, they come from the booking, which staff may have corrected. */
 static struct signup find_shown(const struct signup_row *row)
 {
     const struct signup_held *held = row->held;

@@ -10,7 +10,8 @@ for (const questions of document.querySelectorAll(".signups #questions")) {
     if (own !== latest) return;
     const lines = parse(page).getElementById("lines");
     if (lines) document.getElementById("lines").replaceWith(lines);
-    /* A line that was chosen and is still in question has an error, which only a new page shows. */
+    /* Show the button that reloads the preview if a decided line still has an error, because only a
+     * new page shows that error. */
     again.hidden = Boolean(lines) && !parse(page).querySelector("#questions .notice.bad");
   };
   again.hidden = true;

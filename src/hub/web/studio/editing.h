@@ -1,18 +1,21 @@
-/* Lets other pages than the studio's own work on a member's draft of the content (editing.c). */
+/* Lets pages outside the studio (the content editor) work on a staff member's draft of the content
+ * (editing.c). */
 #ifndef HUB_WEB_STUDIO_EDITING_H
 #define HUB_WEB_STUDIO_EDITING_H
 
 #include "hub/web/counter_private.h"
 #include "hub/web/sessions/sitting.h"
 
-/* Opens the member's studio for this station, and brings it up to date. If the member may not edit
- * there, this makes a refusal the answer and returns NULL. */
+/* Opens the signed-in staff member's editing session for this station, and brings it up to date. If
+ * the member may not edit there, sets a refusal as the HTTP response and returns NULL. */
 struct sitting *editing_enter(struct turn *turn, const char *station);
-/* Answers with a redirect to the link, which begins with COUNTER_ROOT. The hub's writer first keeps
- * the draft if it has changed, and applies the job's op if there is one. */
+/* Responds with a redirect to `link`, which begins with COUNTER_ROOT. The hub's writer thread first
+ * saves the content draft if it has changed, and applies the op of the request's job if there is
+ * one. */
 enum counter_next editing_go_to(struct turn *turn, struct sitting *sitting, const char *link);
 
-/* After COUNTER_ROOT: the page for a station's week (hub/web/hours). */
+/* The path, after COUNTER_ROOT, of the page for a station's weekly opening hours
+ * (hub/web/hours). */
 #define HOURS_PAGE "/hours"
 
 #endif

@@ -8,7 +8,7 @@
   if (filter && rows.length > SHORT_LIST_MOST) {
     const box = filter.querySelector("input"), status = filter.querySelector("[role=status]");
     const lists = [...new Set(rows.map(row => row.parentNode))];
-    /* The browser knows the order of pinyin. */
+    /* The browser's collator sorts Chinese names by pinyin. */
     const {compare} = new Intl.Collator(document.documentElement.lang);
     for (const row of rows.sort((a, b) => compare(a.textContent.trim(), b.textContent.trim()))) row.parentNode.append(row);
     lists[0].before(filter);

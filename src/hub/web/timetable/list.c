@@ -226,7 +226,8 @@ static struct session_list list_untold(const struct timetable *page, const struc
     return list;
 }
 
-/* A session that a new timetable has removed has no row, but its people still have to be told. */
+/* Counts the people who must still be told about sessions that a new timetable has removed, and
+ * that therefore have no row. */
 static size_t count_untold_without_session(const struct timetable *page)
 {
     size_t n = 0, last = 0;
@@ -246,9 +247,9 @@ static size_t count_untold_without_session(const struct timetable *page)
 
 struct view {
     instant from;
-    const struct series *of; /* or NULL */
+    const struct series *of; /* the activity by which the list is filtered, or NULL */
     bool is_untold;
-    const char *problem; /* of the typed day, or NULL */
+    const char *problem; /* what is wrong with the typed date, or NULL */
 };
 
 static struct view read_view(struct timetable *page, instant now)
@@ -276,7 +277,8 @@ static struct view read_view(struct timetable *page, instant now)
     return view;
 }
 
-/* The list begins on the day of the open session if it would not have it otherwise. */
+/* Lists the upcoming sessions. If the session whose form is open would be missing, the list starts
+ * on that session's day instead. */
 static struct session_list list_coming(const struct timetable *page, const struct desk *desk,
                                        struct view *view)
 {
@@ -365,7 +367,8 @@ static void put_table(struct timetable *page, const struct session_list *list, e
     static const enum msg columns[] = {MSG_SESSIONS_DAY, MSG_SESSIONS_TIME, MSG_SESSIONS_ACTIVITY,
                                        MSG_SESSIONS_WHERE, MSG_SESSIONS_BOOKED};
     struct html *html = &page->html;
-    /* A refresh would replace what somebody is filling in. */
+    /* The table refreshes itself only while no form is open, because a refresh would replace what
+     * is being filled in. */
     html_write(html, "<div id=\"rows\"%a>", html_flag(page->opened[0] == '\0', "data-live"));
     if (unlisted > 0) {
         struct markup content = html_format(
@@ -379,7 +382,8 @@ static void put_table(struct timetable *page, const struct session_list *list, e
                              unlisted == 0 ? html_say(html, none) : nullptr));
         return;
     }
-    /* Most events have no status, and the tags of the others explain themselves. */
+    /* These two column headings are only for screen readers. Most events have no status, and the
+     * tags of the others explain themselves. */
     struct markup actions =
         html_format(html,
                     "<th scope=\"col\"><span class=\"unseen\">%s</span></th>"
@@ -409,7 +413,8 @@ static void put_later(struct timetable *page, const struct view *view, day_numbe
                residents_markup_link(html, "btn little", link, html_say(html, MSG_SESSIONS_LATER)));
 }
 
-/* Anybody can see that these take place, so their absence from the table needs a reason. */
+/* Names the confidential events that this member may not read. Anybody can see that they take
+ * place, so their absence from the table needs an explanation. */
 static void put_withheld(struct timetable *page)
 {
     struct html *html = &page->html;

@@ -6,9 +6,10 @@
 #include "hub/web/counter_private.h"
 #include "service/staff_api/participants.h"
 
-/* In characters. The content allows no longer reason. */
+/* The maximum lengths, in characters, of the reason for moving a session and of its new place. The
+ * content format allows no longer reason. */
 enum { MOVE_WHY_MAX = 28, MOVE_PLACE_MAX = 20 };
-/* The values of the field `place` that are no room's id. */
+/* The special values of the field `place`, which otherwise holds a room's id. */
 #define PLACE_USUAL "_usual"
 #define PLACE_NOW "_now"
 #define PLACE_TYPED "_typed"
@@ -27,11 +28,11 @@ enum timetable_sheet {
 struct move_form {
     day_number day;
     int32_t starts_s;
-    const char *unread_day; /* as it was typed, or NULL */
+    const char *unread_day; /* a date that could not be parsed, as it was typed; or NULL */
     const char *place;
     const char *own_place, *why;
     const char *error;
-    const char *clash; /* The member may overrule this one with a tick. */
+    const char *clash; /* A warning about a clash, which the member may overrule. */
 };
 
 struct timetable {
@@ -39,44 +40,48 @@ struct timetable {
     struct html html;
     const struct catalogue *catalogue;
     const char *station;
-    const char *filters; /* as a link's query: "" or "?…" */
+    const char *filters; /* the list's filters as a link's query: "" or "?…" */
     enum timetable_sheet sheet;
-    const char *opened;           /* the session whose sheet is open, or "" */
-    const struct move_form *sent; /* or NULL */
+    const char *opened; /* the session whose form is open in its row, or "" */
+    /* the posted values of a move form that is shown again, or NULL */
+    const struct move_form *sent;
     struct concerned_row *changed;
     size_t changed_n;
 };
 
-/* list.c: makes the page the answer. */
+/* Writes the list of sessions, with the form `sheet` open in the row of `session`, and sets it as
+ * the HTTP response (list.c). */
 enum counter_next timetable_answer(struct turn *turn, enum timetable_sheet sheet,
                                    const char *session, const struct move_form *sent);
-/* The same for SHEET_OFF or SHEET_TELL, with the reason why a form was not saved. */
+/* Like timetable_answer for SHEET_OFF or SHEET_TELL, with the reason why a form was not saved. */
 enum counter_next timetable_refuse(struct turn *turn, enum timetable_sheet sheet,
                                    const struct listed_session *session, enum msg why);
 
-/* sheet_move.c */
+/* Defined in sheet_move.c, the form that gives a session another time or place. */
 bool timetable_may_move(const struct turn *turn, const struct listed_session *session);
-/* Differs whenever the session's time or place does. */
+/* Returns a version string that changes whenever the session's time or place does. */
 const char *timetable_make_version(struct arena *arena, const struct session_plan *plan);
 void timetable_put_move(struct timetable *page, const struct listed_session *session);
 
-/* sheet_tell.c */
+/* How many people have and have not been told of a session's change (sheet_tell.c). */
 struct told_count {
     int32_t told, untold;
-    bool is_pending; /* The hub has yet to find out who is concerned. */
+    bool is_pending; /* The hub has not yet worked out who is affected. */
 };
 struct told_count timetable_count_told(const struct timetable *page, const char *session);
-/* Before a change: how each booking's holder would learn of it, by a text of this template. */
+/* Says, before a change, how the bookings' holders would learn of it, given the text message
+ * template `template_name`. */
 void timetable_put_reach(struct timetable *page, const struct listed_session *session,
                          const char *template_name);
 void timetable_put_call_off(struct timetable *page, const struct listed_session *session);
 void timetable_put_call_on(struct html *html, const char *session);
-/* Asks before a session takes its room back. Returns false if there is nothing to ask. */
+/* Asks for confirmation before restoring a session whose room has been taken meanwhile. Returns
+ * false if there is nothing to ask. */
 bool timetable_put_question_on(struct timetable *page, const struct listed_session *session);
 void timetable_put_calls(struct timetable *page, const struct listed_session *session);
-/* A page to print for the door. */
+/* Shows a printable notice of the change, for the door. */
 enum counter_next timetable_show_notice(struct turn *turn, const struct listed_session *session);
-/* The link that closes the sheet. */
+/* Returns the link that closes the form in the session's row. */
 struct markup timetable_markup_close(struct timetable *page, enum msg label);
 
 #endif

@@ -27,7 +27,7 @@ const char *timetable_make_version(struct arena *arena, const struct session_pla
                         text_in(plan->where, LANG_ZH));
 }
 
-/* The days around the session take one click, and any other is typed. */
+/* Writes the choice of day. The days around the session are buttons, and any other day is typed. */
 static void put_days(struct html *html, const struct session_plan *plan,
                      const struct move_form *form)
 {
@@ -79,7 +79,8 @@ static void put_place(struct html *html, const char *id, const char *name, const
         html, (struct web_choice){name, "place", id, "little", .is_chosen = str_equal(id, chosen)});
 }
 
-/* The box for another place is shown only while that is chosen, so the form names one place. */
+/* Writes the choice of place. The text box for another place is shown only while that option is
+ * chosen, so the form names only one place. */
 static void put_places(struct timetable *page, const struct session_plan *plan,
                        const struct move_form *form)
 {
@@ -114,7 +115,7 @@ static void put_problem(struct html *html, const struct move_form *form)
     html_outcome(html, "bad", form->error);
     html_outcome(html, "warn", form->clash);
     if (form->clash != nullptr) {
-        /* The focus scrolls the warning into view, however far down the list its session is. */
+        /* Autofocus scrolls the warning into view, however far down the list its session is. */
         html_write(html, "<div class=\"line\">");
         html_button(html, (struct web_button){html_say(html, MSG_SESSIONS_ANYWAY), "check",
                                               "primary", .name = "anyway", .value = form->clash,

@@ -54,7 +54,8 @@ void timetable_put_reach(struct timetable *page, const struct listed_session *se
     struct html *html = &page->html;
     struct participants list = {.n = 0};
     struct desk desk = *residents_make_desk(page->turn);
-    desk.access = arena_alloc(html->arena, sizeof *desk.access); /* Only numbers are shown. */
+    /* The access is not logged, because only counts are shown. */
+    desk.access = arena_alloc(html->arena, sizeof *desk.access);
     bool can_text =
         !session->plan.series->is_confidential &&
         notification_can_send(html->store, page->station, MESSAGING_TEXT, template_name);
@@ -89,8 +90,9 @@ void timetable_put_reach(struct timetable *page, const struct listed_session *se
     html_write(html, "</div>");
 }
 
-/* `turn` is when the page was made, so that a form that is sent twice is one op, and the same one
- * said anew later is another. */
+/* Writes the start of a form about a session. Its hidden field `turn` is the time at which the page
+ * was made, so that a form sent twice makes only one op, while the same action from a later page
+ * makes a new one. */
 static void begin_form(struct html *html, const char *session, const char *move,
                        const char *classes)
 {
@@ -106,7 +108,7 @@ void timetable_put_call_on(struct html *html, const char *session)
     html_submit(html, html_say(html, MSG_TIMETABLE_RESTORE), "plain little");
 }
 
-/* Says who has the room of a called-off session by now; NULL if nobody has. */
+/* Says who has taken the room of a called-off session meanwhile, or returns NULL if nobody has. */
 static const char *find_clash_on(struct turn *turn, const char *session)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
@@ -129,8 +131,8 @@ static const char *find_clash_on(struct turn *turn, const char *session)
                : nullptr;
 }
 
-/* The answer carries the warning that it was given for. */
-/* Only the form that calls a session off has a version. */
+/* Returns whether the session's time or place has changed since the posted form was shown. Only the
+ * form that calls a session off carries a version. */
 static bool has_changed_since(struct turn *turn, struct listed_session *session)
 {
     char id[CONTENT_ID_SIZE], seen[1024];
@@ -208,7 +210,7 @@ void timetable_put_call_off(struct timetable *page, const struct listed_session 
                timetable_markup_close(page, MSG_SESSIONS_LEAVE));
 }
 
-/* ---- after it ---- */
+/* ---- after a change ---- */
 
 struct told_count timetable_count_told(const struct timetable *page, const char *session)
 {
@@ -226,7 +228,9 @@ struct told_count timetable_count_told(const struct timetable *page, const char 
 static void put_results(struct html *html, const struct concerned_row *row, const char *to)
 {
     html_write(html, "<div class=\"line\">");
-    if (row->answer_hours != 0) { /* An offer of a place has more answers. */
+    /* An offer of a free place can be answered in more ways than the buttons below allow, so link
+     * to the full list of people to tell. */
+    if (row->answer_hours != 0) {
         residents_put_button(html, "little", "/tell", html_say(html, MSG_STAFF_TELL));
     } else {
         page_put_told(html, row->ticket, "told", nullptr, row->session, to);
@@ -276,7 +280,9 @@ static void put_call(struct timetable *page, const struct participants *list,
                          row->is_given_up ? html_say(html, MSG_UNTOLD_GIVEN_UP) : nullptr),
                format_news(page, row), html_some(html, " · %s", tried));
     const char *to = "";
-    bool has_request = false; /* Its words are only on the list of people to tell. */
+    /* Whether the person must also be told about one of their requests. That message is shown only
+     * on the full list of people to tell. */
+    bool has_request = false;
     for (size_t i = 0; i < page->changed_n; i++) {
         const struct concerned_row *other = &page->changed[i];
         if (other != row && !other->is_told && guest_is_same_call(row, other)) {
@@ -300,7 +306,8 @@ static bool needs_call(const struct concerned_row *row, const char *session)
     return !row->is_told && str_equal(row->session, session);
 }
 
-/* A long list is cut. People who were tried in vain then give way to those whom nobody has rung. */
+/* Lists the people who still have to be told. If the list is too long, those whom nobody has rung
+ * are preferred to those who were tried in vain. */
 static void put_untold(struct timetable *page, const char *session)
 {
     constexpr int CALLS_MAX = 50;
@@ -347,7 +354,7 @@ static const char *say_calls_title(const struct html *html, struct told_count co
     return html_say(html, MSG_SESSIONS_NOBODY_TO_TELL);
 }
 
-/* Paper stays on the door for days, so it never says "today". */
+/* Formats a date and time without "today", because the notice stays on the door for days. */
 static const char *say_date(struct html *html, instant at)
 {
     return arena_printf(html->arena, "%s %s", text_day(html->arena, html->lang, at),

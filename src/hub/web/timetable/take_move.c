@@ -1,5 +1,5 @@
 /* Checks the form of sheet_move.c, and publishes it as a change of the content. Kiosks of every
- * release follow such a change, and the studio's history can take it back. */
+ * release understand such a change, and it can be undone from the studio's history. */
 #include <stdlib.h>
 
 #include "base/scope.h"
@@ -67,7 +67,8 @@ static void read_form(struct move *move)
     }
 }
 
-/* A place that is typed goes before one that is chosen. */
+/* Builds the session's wanted time and place from the form. A typed place takes precedence over a
+ * chosen one. */
 static void make_plan(struct move *move)
 {
     const struct move_form *form = &move->form;
@@ -153,7 +154,8 @@ static const char *find_error(const struct move *move)
     return nullptr;
 }
 
-/* Another activity that needs the room then. The session's own present hours are left out. */
+/* Returns another activity that needs the room at the wanted time, or NULL. The session's own
+ * current hours do not count as a clash. */
 static const struct series *find_user(const struct move *move)
 {
     const struct session_plan *old = &move->session.plan, *plan = &move->wanted;
@@ -183,7 +185,7 @@ static const char *find_room_clash(const struct move *move)
                            : nullptr;
 }
 
-/* One press overrules all warnings, so they are shown together. */
+/* Returns all warnings about the move as one text, because one button overrules them all. */
 static const char *find_clash(const struct move *move)
 {
     const struct session_plan *plan = &move->wanted;
@@ -213,7 +215,8 @@ static const char *find_clash(const struct move *move)
     return clash;
 }
 
-/* The button carries the warning that it was given for. */
+/* Returns whether the member has accepted exactly this warning. The "anyway" button sends the text
+ * of the warning that it was shown for. */
 static bool is_overruled(const struct move *move, const char *clash)
 {
     char accepted[FIELD_SIZE];
@@ -229,8 +232,9 @@ static const char *write_clock(struct arena *arena, instant at)
     return arena_printf(arena, "%02d:%02d", (int)(second / HOUR_S), (int)(second / MINUTE_S % 60));
 }
 
-/* An event that takes place once has one place, so a new place becomes the event's own. That cannot
- * be done once it has begun, because a session follows the content of its beginning. */
+/* Returns whether to change the event's own place instead of one session's, which suits an event
+ * that takes place only once. That is impossible once it has begun, because a session uses the
+ * content as it was at its start. */
 static bool relocates_event(const struct move *move)
 {
     const struct series *series = move->wanted.series;
@@ -245,7 +249,8 @@ static bool relocates_event(const struct move *move)
            catalogue_find_series(move->catalogue, series->id) != nullptr;
 }
 
-/* Returns the edits that give the event, and a service that repeats it, the wanted place. */
+/* Returns the content edits that move the whole event, and any service that repeats the event's
+ * details, to the wanted place. */
 static json_t *make_event_edits(const struct move *move, const json_t *copy)
 {
     const struct session_plan *plan = &move->wanted;
@@ -258,7 +263,8 @@ static json_t *make_event_edits(const struct move *move, const json_t *copy)
     return edits_between(store_mechanisms(move->turn->store), copy, after);
 }
 
-/* NULL: the session is to be as its series says, and needs no change. */
+/* Returns the content object of kind "change" that overrides the session's time or place, or NULL
+ * if the wanted time and place are the event's usual ones. */
 static json_t *make_change(const struct move *move, const char *id)
 {
     struct arena *arena = move->turn->arena;
@@ -292,8 +298,9 @@ static json_t *make_change(const struct move *move, const char *id)
                      during_make_json(during));
 }
 
-/* An earlier change is replaced as a whole, because kiosks cannot edit a change's place. If two
- * members do that at once, the session would have two changes, and the hub refuses the second. */
+/* Returns the edits for the move. An earlier change of the session is replaced as a whole, because
+ * kiosks cannot edit a change's place. If two members do that at once, the session would have two
+ * changes, and the hub refuses the second. */
 static json_t *make_edits(const struct move *move)
 {
     struct turn *turn = move->turn;

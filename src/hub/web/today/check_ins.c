@@ -1,10 +1,12 @@
-/* Riders' check-ins on 今天: today, the last seven days, and the month beside the one before. */
+/* The card of riders' check-ins on 今天 (Today): today, the last seven days, and this month beside
+ * the previous one. */
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/riders.h"
 #include "features/stats/check_ins/tally.h"
 #include "hub/web/today/today.h"
 
-/* Vertical measures are pixels and horizontal ones percentages, so the text keeps its size. */
+/* The chart's vertical measures are pixels and its horizontal ones percentages, so that its text
+ * keeps its size when the chart stretches. */
 constexpr int DAYS = 7;
 constexpr int BAR_MOST = 80;
 constexpr int BASE = 100;

@@ -1,6 +1,7 @@
-/* The requests on 今天: those that are urgent, untaken, due soon or late, and then the member's
- * own. Visits that are on hold come first, and none of her own visits is left out. Her requests
- * with the mark 有补充 have room of their own. */
+/* The card of requests on the staff's start page 今天 (Today). It lists those that are urgent, not
+ * yet taken, due soon or late, and then those of the signed-in staff member. Home visits that are
+ * on hold come first, and none of this member's own home visits is left out. The member's requests
+ * marked 有补充 (the resident has added something) have a separate row limit. */
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/i18n/msg/counter.h"
@@ -24,7 +25,8 @@ static bool is_undone(const struct request_summary *summary, [[maybe_unused]] in
     return request_is_open(summary->status.state);
 }
 
-/* A request that is to be done soon, unless a colleague has it, or her own task for today. */
+/* Returns whether the request has the urgency "soon" and no colleague has taken it, or is a home
+ * visit of the signed-in staff member that is due by today. */
 static bool is_wanted_soon(const struct request_summary *summary, instant now)
 {
     if (summary->is_own && summary->status.role == REQUEST_ROLE_NEXT_VISIT &&
@@ -35,7 +37,8 @@ static bool is_wanted_soon(const struct request_summary *summary, instant now)
            (summary->is_own || summary->status.state == REQUEST_FILED);
 }
 
-/* `fits` may be NULL. Nothing is decrypted here, because most candidates are not shown. */
+/* Adds requests from the list to the card, up to `most` in all, if `fits` accepts them or is NULL.
+ * Nothing is decrypted here, because most candidates are not shown. */
 static void choose(struct pressing *pressing, const struct request_list *list, size_t most,
                    bool (*fits)(const struct request_summary *summary, instant now))
 {
@@ -71,7 +74,7 @@ static struct request_list list_open(const struct pressing *pressing,
     return list;
 }
 
-/* The jobs that have come back, the member's own first. */
+/* Adds the requests that an outside party has handed back, the member's own first. */
 static void choose_jobs(struct pressing *pressing, const struct request_list *open, size_t most)
 {
     for (size_t i = 0; i < 2 && open->counts[REQUEST_TAB_BACK].n > 0 && pressing->n < most; i++) {
@@ -133,7 +136,8 @@ size_t today_put_pressing(struct turn *turn, struct html *html)
     if (open.counts[REQUEST_TAB_WAITING].n > 0) {
         waiting = list_open(&pressing, &open, REQUEST_TAB_WAITING, false);
     }
-    /* Old requests that colleagues have taken must not push every new one off the card. */
+    /* Keep a row free for a waiting request, so that old ones that colleagues have taken cannot
+     * push every new one off the card. */
     choose_urgent(&pressing, waiting, PRESSING_MAX);
     choose_urgent(&pressing, open, PRESSING_MAX - (waiting.n > pressing.n ? 1 : 0));
     choose_jobs(&pressing, &open, PRESSING_MAX - 2);

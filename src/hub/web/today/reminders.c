@@ -1,4 +1,4 @@
-/* 今天别忘了: one row for each thing that waits on another page. */
+/* The card 今天别忘了 (don't forget today): one row for each task that waits on another page. */
 #include <jansson.h>
 
 #include "core/content/catalogue/catalogue.h"
@@ -18,7 +18,7 @@
 #include "service/staff_api/marked.h"
 
 struct reminder {
-    const char *kind; /* a class */
+    const char *kind; /* a CSS class */
     const char *icon, *link, *label;
     const char *line; /* may be NULL */
 };
@@ -113,7 +113,8 @@ void today_put_reminders(const struct turn *turn, struct html *html, const json_
     size_t before_drafts = html_mark(html);
     draft_put_list(html);
     size_t before_rows = html_mark(html);
-    /* Until the official holidays are published, visitors can book days that will be called off. */
+    /* Content updates come first if they include official holidays, and otherwise later. Until the
+     * holidays are published, visitors can book days that will be called off. */
     struct markup later_updates =
         updates_put_reminders(turn, html) ? MARKUP("") : html_cut(html, before_rows);
     put_count(html, "phone", COUNTER_ROOT "/tell", MSG_COUNTER_TO_TELL,

@@ -1,4 +1,5 @@
-/* The row of buttons on 今天 that leads to the changes which staff make most often. */
+/* The row of buttons on the staff's start page 今天 (Today) that leads to the content changes which
+ * staff make most often. */
 #include "core/content/catalogue/presence.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/counter.h"

@@ -1,4 +1,5 @@
-/* What 今天 says about the station: who is on duty, what takes place, and how the kiosks are. */
+/* The parts of the staff's start page 今天 (Today) about the station: who is on duty, today's
+ * sessions, and the state of the kiosks. */
 #include "hub/web/station.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
@@ -24,7 +25,8 @@ constexpr int SESSIONS_SHOWN_MAX = 6;
 constexpr int KIOSKS_SHOWN_MAX = 4;
 constexpr int TROUBLES_SHOWN_MAX = 12;
 
-/* Makes a list of the rows written since the mark. `rest` is the card's last line, or NULL. */
+/* Ends a card by wrapping the rows written since the output position `mark` in a <ul>. `rest` is
+ * the text of the card's footer, or NULL. If there are no rows, it is shown in their place. */
 static void end_card(struct html *html, size_t mark, const char *rest)
 {
     struct markup rows = html_cut(html, mark);
@@ -39,7 +41,7 @@ static void end_card(struct html *html, size_t mark, const char *rest)
 
 /* ---- duty ---- */
 
-/* The names of those whom the rota has on duty for certain, or "". */
+/* Returns the names of the people who are definitely on duty at this time, or "". */
 static const char *name_duties(const struct html *html, const char *station, instant at)
 {
     struct on_duty all[ON_DUTY_MAX];
@@ -53,7 +55,7 @@ static const char *name_duties(const struct html *html, const char *station, ins
     return n > 0 ? text_join(html->arena, html->lang, names, n) : "";
 }
 
-/* When other people are on duty than `names` within a day; 0: never. */
+/* Returns the next time within a day at which the people on duty differ from `names`, or 0. */
 static instant find_relief(const struct html *html, const char *station, const char *names)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
@@ -166,7 +168,8 @@ void today_put_sessions(const struct turn *turn, struct html *html, bool has_boo
         if (series == nullptr || rows++ >= SESSIONS_SHOWN_MAX) {
             continue;
         }
-        /* A confidential event has no list of participants. */
+        /* A confidential event has no list of participants, so link to the check-in page
+         * instead. */
         const char *list =
             series->is_confidential
                 ? COUNTER_ROOT "/guests"

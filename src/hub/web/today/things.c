@@ -1,4 +1,5 @@
-/* 站里的东西 on 今天: whether the amenities work, and what is in stock. */
+/* The card 站里的东西 (things at the station) on 今天: whether the amenities work, and what is in
+ * stock. */
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/lending.h"
 #include "core/i18n/msg/riders.h"
@@ -8,7 +9,8 @@
 #include "hub/web/today/today.h"
 #include "hub/web/usage.h"
 
-/* Each article costs a statement. The reminders tell of those that run low. */
+/* Only a few articles are shown, because each costs an SQL query. The reminders card reports those
+ * that run low. */
 constexpr int ARTICLES_SHOWN_MAX = 3;
 constexpr int AMENITIES_NAMED_MAX = 4;
 
@@ -18,7 +20,8 @@ static void put_row(struct html *html, const char *icon, const char *name, struc
                state);
 }
 
-/* Those that work share one row. */
+/* Writes the rows for the station's amenities. All amenities that are in working order share one
+ * row. */
 static void put_amenities(struct html *html, const struct catalogue *catalogue, const char *station)
 {
     size_t len = catalogue_len(catalogue, CONTENT_AMENITY), n = 0;

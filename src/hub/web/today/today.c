@@ -21,7 +21,8 @@
 #include "hub/web/station.h"
 #include "hub/web/usage.h"
 
-/* Only those who can set up a channel are warned. */
+/* Warns that a station's alarms would reach nobody. Only staff who can set up a channel see the
+ * warning. */
 static void put_unreachable(const struct turn *turn, struct html *html, struct health *health)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
@@ -71,7 +72,8 @@ static void put_head(const struct turn *turn, struct html *html, const json_t *o
     today_put_shortcuts(turn, html);
 }
 
-/* It has the id of the card that it replaces, so that the live page brings that one back. */
+/* Writes a placeholder for a card that cannot be shown now. It has that card's id, so that a live
+ * refresh brings the real card back. */
 static void put_withheld(struct html *html, enum msg title, const char *id)
 {
     html_card_begin(html, (struct web_card){html_say(html, title), id, .is_live = true});
@@ -94,7 +96,9 @@ enum counter_next today_show(struct turn *turn)
     struct health health = findings_judge(turn, &html, HEALTH_OF_ALL);
     put_head(turn, &html, overview, &health);
     html_write(&html, "<div class=\"split\"><div class=\"stack\">\n");
-    /* Showing requests is recorded first. The page that reports a fault must not wait for that. */
+    /* Leave the requests out while the hub has a fault. Showing them needs a write to the log of
+     * access to personal data first, and the page that reports the fault must not wait for that
+     * write. */
     if (health_find(&health, HEALTH_HUB, nullptr) == nullptr) {
         size_t to_ring = today_put_pressing(turn, &html);
         today_put_reminders(turn, &html, overview, to_ring);

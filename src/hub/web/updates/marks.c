@@ -1,4 +1,5 @@
-/* Finding the updates means reading all editions, so other pages use a cached summary. */
+/* Caches a summary (the marks) of the waiting content updates for other pages, because finding the
+ * updates means reading all shipped editions. */
 #include "base/hash.h"
 #include "base/scope.h"
 #include "base/str.h"
@@ -49,7 +50,8 @@ static json_t *summarise(const struct updates *updates)
     return marks;
 }
 
-/* If the editions cannot be read, the log and the page of updates say so, and nothing is marked. */
+/* Computes the station's summary of updates. If the editions cannot be read, the log and the page
+ * of updates say so, and the summary is empty. */
 static json_t *make_marks(const struct turn *turn, const char *station,
                           const struct content_row *rows, size_t n)
 {
@@ -66,7 +68,9 @@ static json_t *make_marks(const struct turn *turn, const char *station,
     return marks;
 }
 
-/* Takes the marks of an earlier revision, which may have changed only other stations. */
+/* Returns the station's summary of updates for the current content revision. It takes ownership of
+ * `marks`, the summary for an earlier revision or NULL, and reuses it if only other stations'
+ * content has changed. */
 static json_t *renew_marks(const struct turn *turn, const char *station, json_t *marks)
 {
     struct content_row *rows = nullptr;
@@ -83,7 +87,7 @@ static json_t *renew_marks(const struct turn *turn, const char *station, json_t 
     return marks;
 }
 
-/* Returns a copy, which may be of an earlier revision, or NULL. */
+/* Returns a copy of the station's cached summary, which may be of an earlier revision, or NULL. */
 static json_t *read_cached(const struct turn *turn, const char *station)
 {
     pthread_mutex_lock(&turn->counter->mutex);
@@ -92,8 +96,8 @@ static json_t *read_cached(const struct turn *turn, const char *station)
     return marks;
 }
 
-/* Like read_cached, but without the marks of single objects, which take long to copy for every
- * station. */
+/* Like read_cached, but copies only the summary's counts. Its entries for single content objects
+ * would take long to copy for every station. */
 static json_t *read_cached_counts(const struct turn *turn, const char *station)
 {
     pthread_mutex_lock(&turn->counter->mutex);
@@ -144,8 +148,8 @@ int64_t updates_count(const struct turn *turn, const json_t *marks)
 
 bool updates_put_reminders(const struct turn *turn, struct html *html)
 {
-    /* On a hub with many stations, a click waits only for one of the first few. Each refresh of
-     * the open page looks at a few more. */
+    /* Limits how many stations' updates one request works out, so that a hub with many stations
+     * answers quickly. Each refresh of the open page does a few more. */
     constexpr int STATIONS_MAX = 3;
     const struct catalogue *catalogue = store_catalogue(turn->store);
     if (catalogue == nullptr || turn->member.role != MEMBER_HEAD) {

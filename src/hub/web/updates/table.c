@@ -79,7 +79,7 @@ static struct markup make_value(struct html *html, const char *value, bool is_ne
     return is_new ? html_format(html, "<ins>%s</ins>", value) : html_format(html, "%s", value);
 }
 
-/* The rows share one outcome. */
+/* Writes table rows that share one outcome cell. */
 static void put_rows(struct html *html, const struct contrast *rows, const char *classes,
                      struct markup outcome)
 {
@@ -131,7 +131,7 @@ static void put_change(struct html *html, const struct updates *updates,
     }
 }
 
-/* These are the station's changes that stay whatever the manager chooses. */
+/* Lists the station's own changes that are kept whatever the manager chooses. */
 static void put_kept(struct html *html, const struct updates *updates,
                      const struct update_object *object)
 {
@@ -251,7 +251,8 @@ void update_table_put(struct html *html, const struct updates *updates, bool is_
         const struct update_change *change = one->step != 0 ? one->changes : nullptr;
         for (; change != nullptr; change = change->next) {
             settled += classify(change) == ROWS_SETTLED;
-            /* Search words are long lists that promise nothing. */
+            /* Use the brief table for search words, which are long lists and promise nothing to
+             * residents. */
             is_brief = is_brief ||
                        (one->of->own != nullptr && thing_kind(&change->thing) == CONTENT_SUBJECT);
         }

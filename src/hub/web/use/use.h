@@ -1,5 +1,6 @@
 /* The page 使用情况 (usage), which says whether the kiosks are used, and for what. It covers all
- * stations at which the reader works, and leads to no record. */
+ * stations at which the signed-in staff member works, and links to no individual request or
+ * booking. */
 #ifndef HUB_WEB_USE_USE_H
 #define HUB_WEB_USE_USE_H
 

@@ -1,5 +1,6 @@
-/* A warden's forms become a care entry, a report, or both. The entry is signed into job->heard and
- * the report into job->said, whose envelope is job->personal. */
+/* Turns the forms posted by a building rep (warden) into signed ops: an entry in an elder's care
+ * record, a report to staff, or both. The entry's op goes into job->heard and the report's into
+ * job->said, with the report's personal data in job->personal. */
 #include <stdlib.h>
 
 #include <jansson.h>
@@ -17,7 +18,7 @@
 #include "hub/web/warden/warden.h"
 #include "service/staff_api/desk.h"
 
-/* What job->form says. */
+/* The flags in job->form. */
 constexpr int ENTRY_IS_IN = 1;
 constexpr int REPORT_IS_IN = 2;
 constexpr int NEEDS_REPORT = 4;
@@ -30,7 +31,7 @@ static const char *take(const struct turn *turn, const char *name)
 
 /* ---- signing ---- */
 
-/* The report's id differs from the entry's in one bit. */
+/* Derives the report's op id from the care entry's by flipping one bit. */
 static struct op_id id_of_report(struct op_id id)
 {
     id.bytes[OP_ID_SIZE - 1] ^= 1;
@@ -60,7 +61,8 @@ static void sign(struct turn *turn, enum op_kind kind, json_t *body)
     job->kind = is_report ? job->kind : kind;
 }
 
-/* `shown` is the place for which the page's buttons were worded. */
+/* Signs the op that records a visit in the elder's care record. `shown` is the elder's whereabouts
+ * as the page showed them, on which the meaning of its buttons depends. */
 static void sign_entry(struct turn *turn, const struct warden_page *page, const char *person,
                        enum care_result result, enum care_place shown)
 {
@@ -82,7 +84,7 @@ static const char *describe(const struct turn *turn, const struct warden_page *p
                         elder != nullptr ? " " : "", elder != nullptr ? elder->door : "", by);
 }
 
-/* NULL: the station cannot take a report. */
+/* Returns the request form for a warden's report, or NULL if the station cannot take one. */
 static const struct request_kind *find_form(struct store *store, const char *station,
                                             char kiosk[KIOSK_ID_SIZE])
 {
@@ -99,7 +101,8 @@ bool warden_can_report(struct store *store, const char *station)
     return find_form(store, station, kiosk) != nullptr;
 }
 
-/* `elder` NULL: it is about the building. False: the station has no form for it, or no kiosk. */
+/* Signs the op for a building rep's report to staff, which is about the building if `elder` is
+ * NULL. Returns false if the station has no request form for it, or no kiosk. */
 static bool sign_report(struct turn *turn, const struct warden_page *page,
                         const struct warden_elder *elder, const struct warden_answers *answers)
 {
@@ -112,8 +115,8 @@ static bool sign_report(struct turn *turn, const struct warden_page *page,
     bool is_soon = !str_equal(answers->when, "later");
     const struct urgency *urgency =
         is_soon ? &kind->urgencies[0] : request_pick_urgency(kind, nullptr, 0);
-    /* She may say so with any content. An elder who is ill or unsafe, and needs somebody soon,
-     * counts too if the urgency for that means danger to life. */
+    /* The warden's answer "danger" always raises an alarm, whatever the content says. So does an
+     * ill or unsafe elder, if the chosen urgency means danger to life. */
     bool is_at_risk =
         str_equal(answers->finding, "unwell") || str_equal(answers->finding, "unsafe");
     turn->job->raises_alarm =
@@ -203,7 +206,9 @@ static const struct warden_elder *find_elder(const struct warden_page *page, con
     return file != nullptr ? &page->elders[file - page->charge.elders] : nullptr;
 }
 
-/* An unanswered door is also a report, unless she is away or today's report of it is still open. */
+/* Records a building rep's visit to an elder, or undoes such an entry. If nobody answered the door,
+ * it also files a report to staff, unless the elder is away or such a report from today is still
+ * open. */
 enum counter_next warden_take_visit(struct turn *turn)
 {
     const struct warden_page *page = warden_open_page(turn, LANG_ZH);

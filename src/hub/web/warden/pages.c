@@ -1,4 +1,4 @@
-/* 我的楼 and 报个情况. */
+/* A warden's pages 我的楼 (my building) and 报个情况 (report something). */
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
 #include "core/i18n/msg/alarms.h"
@@ -35,7 +35,8 @@ struct warden_page *warden_open_page(struct turn *turn, enum lang lang)
     return page;
 }
 
-/* The hidden field "turn" makes a form that is sent twice one op. */
+/* Writes the start of a form, with a random nonce in the hidden field "turn", so that a form sent
+ * twice makes only one op. */
 static void begin_form(const struct turn *turn, struct html *html, const char *path)
 {
     unsigned char random[8];
@@ -58,8 +59,8 @@ static const struct station *find_station(const struct turn *turn)
     return catalogue != nullptr ? catalogue_find_station(catalogue, turn->member.station) : nullptr;
 }
 
-/* It rings the grid's officer, as the content names her, or else the phone that the station answers
- * now. */
+/* Writes a button that calls the community worker of the estate's area (grid), if the content names
+ * one, or else the phone number at which the station can be reached now. */
 static void put_call(const struct turn *turn, struct html *html, const struct estate *estate)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
@@ -81,7 +82,7 @@ static void put_call(const struct turn *turn, struct html *html, const struct es
     }
 }
 
-/* ---- 我的楼 ---- */
+/* ---- 我的楼 (my building) ---- */
 
 static const char *say_place(struct html *html, const struct warden_visits *visits)
 {
@@ -126,7 +127,8 @@ static struct markup markup_standing(struct html *html, const struct warden_visi
                        html_some(html, " · %s", place));
 }
 
-/* During an absence each button says where the elder was seen. */
+/* Writes the buttons for a visit's result. While the elder is away from home, each button says
+ * where the elder was seen. */
 static void put_results(const struct turn *turn, struct html *html, const char *person,
                         enum care_place place)
 {
@@ -216,7 +218,8 @@ static struct markup markup_state(struct html *html, enum request_state state)
     return html_format(html, "<span class=\"tag %s\">%s</span>", tone, html_say(html, words));
 }
 
-/* A report about somebody who is no longer the warden's elder shows no name. */
+/* Writes a card of requests. A report about somebody who is no longer one of the warden's elders
+ * shows no name. */
 static void put_matters(struct html *html, const struct warden_page *page,
                         const struct warden_matters *matters, bool are_own)
 {
@@ -331,7 +334,7 @@ enum counter_next warden_show_home(struct turn *turn)
     return frame_end(turn, &html);
 }
 
-/* ---- 报个情况 ---- */
+/* ---- 报个情况 (report something) ---- */
 
 static void begin_choices(struct html *html, enum msg legend, const char *classes)
 {
