@@ -1,5 +1,5 @@
-/* migrate: moves a hub's data to the other engine. Afterwards the old place refuses to serve, so
- * two hubs can never go on from the same history. */
+/* yizhanctl migrate moves a hub's data between SQLite and PostgreSQL. Afterwards the old database
+ * refuses to serve, so two hubs can never go on from the same history. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -44,8 +44,8 @@ static const struct program program = {
 
 struct migration {
     const char *from, *to;
-    struct hub_place file; /* the SQLite file, whichever of the two that is */
-    char staged[PATH_MAX]; /* what will take that file's place */
+    struct hub_place file; /* the SQLite file, whether it is `from` or `to` */
+    char staged[PATH_MAX]; /* the new file that will take the SQLite file's place */
     int lock;
     struct lease *lease;
     struct ctl source;
@@ -77,7 +77,7 @@ static void remove_staged(const struct migration *self)
     }
 }
 
-/* Opens the source, and keeps hubs away from both sides. */
+/* Opens the source, and locks both databases so that no hub can use them. */
 static int begin(struct migration *self, const char *server)
 {
     char path[PATH_MAX];
@@ -98,7 +98,8 @@ static int begin(struct migration *self, const char *server)
     return ctl_postgres_lease(&program, server, &self->lease);
 }
 
-/* The source's transaction stays open, so that nothing is written there after the copy. */
+/* Copies the data and verifies the copy. The source's transaction stays open, so that nothing is
+ * written there afterwards. */
 static int copy_and_compare(struct migration *self, const char *last_sql)
 {
     char why[CTL_WHY_SIZE] = "the databases cannot be written", reason[DAMAGE_REASON_SIZE];
@@ -127,7 +128,8 @@ static int copy_and_compare(struct migration *self, const char *last_sql)
                         : ctl_fail(&program, "%s; the hub stays on %s", why, self->from);
 }
 
-/* A password that was given in the URL or in PGPASSWORD is kept, because the hub needs it too. */
+/* Writes the file with PostgreSQL's URL that will replace the SQLite file. A password that was
+ * given in the URL or in PGPASSWORD is included, because the hub needs it too. */
 static int stage_url_file(const struct migration *self)
 {
     const char *password = getenv("PGPASSWORD");
@@ -144,7 +146,8 @@ static int stage_url_file(const struct migration *self)
     return wrong;
 }
 
-/* The path never names nothing, for a hub would then create an empty database there. */
+/* Replaces the SQLite file by the URL file, and keeps the old one as `aside`. The path must exist
+ * at every moment, because a hub would otherwise create an empty database there. */
 static int replace_with_url_file(struct migration *self, const char *aside)
 {
     static const char *const endings[] = {".journal", ".journal-wal", ".journal-shm",
@@ -217,7 +220,8 @@ static int open_staged(struct migration *self)
 {
     char why[CTL_WHY_SIZE] = "";
     struct db_options file = {.path = self->staged, .synchronous = 2};
-    int wrong = place_write_file(&self->file, self->staged, ""); /* gives it the hub's owner */
+    /* creates the file empty, so that it belongs to the hub's user */
+    int wrong = place_write_file(&self->file, self->staged, "");
     if (wrong == 0 && db_open(&file, &self->target, why, sizeof why) != OK) {
         return ctl_fail(&program, "%s", why);
     }
@@ -234,7 +238,9 @@ static int move_to_sqlite(struct migration *self)
                         self->to);
     }
     int wrong = begin(self, self->from);
-    if (wrong == 0) { /* It waits while a large table is read from the file. */
+    /* PostgreSQL's idle timeout is turned off, because the transaction waits while a large table is
+     * read from the SQLite file. */
+    if (wrong == 0) {
         db_script(store_db(self->source.store), "SET idle_in_transaction_session_timeout = 0");
     }
     wrong = wrong != 0 ? wrong : open_staged(self);
@@ -243,7 +249,8 @@ static int move_to_sqlite(struct migration *self)
     if (wrong != 0) {
         return wrong;
     }
-    /* Closing the file moves its log into it, for which there may be no room. */
+    /* Closing the database merges its write-ahead log into the file, so a remaining log means that
+     * there was no room. */
     if (has_file(self->staged, "-wal") || file_move(self->staged, self->to) != OK) {
         return ctl_fail(&program, "%s cannot be written; make room on its disk", self->to);
     }

@@ -1,4 +1,4 @@
-/* offsite: the script yizhan-backup reports here, and people read its last report. */
+/* yizhanctl offsite records the reports of the script yizhan-backup, and prints the last one. */
 #include "core/fleet/offsite.h"
 
 #include <stdio.h>
@@ -10,7 +10,7 @@
 #include "ctl/backups/offsite_steps.h"
 #include "ctl/common/ctl.h"
 
-/* The options from PASSED on write to the database. */
+/* The command's options. PASSED and those after it write to the database. */
 enum { DB, KEY, FOLDER, TURN, MARK, PASSED, FAILED, UNUSED, PART, SENT, NOT_SENT, LEN };
 
 static const struct program_option options[LEN] = {
@@ -99,7 +99,8 @@ static int print_folder(struct ctl *ctl)
     return EXIT_SUCCESS;
 }
 
-/* A text that is too long or is not UTF-8 is cut, because a failure must always be recorded. */
+/* Records a report on the off-site backup. A text that is too long or is not UTF-8 is cut, because
+ * a failure must always be recorded. */
 static int record(struct ctl *ctl, int option, enum offsite_state state, const char *text)
 {
     struct offsite_report report = {.state = state, .at = ctl->env.wall(ctl->env.ctx)};

@@ -19,10 +19,10 @@
 #include "features/backup_copies/copy.h"
 #include "lib/postgres/turn.h"
 
-/* The receipt of the last part that has arrived. */
+/* The key in the table meta for the receipt of the last journal part that has arrived. */
 #define META_LAST_PART "journal_part"
 
-/* ---- taking turns ---- */
+/* ---- one backup job at a time ---- */
 
 static void hold_turn(void)
 {
@@ -49,7 +49,8 @@ static int take_turn_on_postgres(const struct program *program, const char *db, 
     return status == OK ? EXIT_SUCCESS : ctl_fail(program, "%s", why);
 }
 
-/* A disk that takes no lock file any more is the best reason to make a backup. */
+/* Waits for the job's lock file and holds it. If the file cannot be locked, the job goes ahead with
+ * a warning, because a failing disk is the best reason to make a backup. */
 static int take_turn_here(const struct program *program, const char *db, const char *ending)
 {
     char path[PATH_MAX];
@@ -170,8 +171,9 @@ static int write_part(struct ctl *ctl, const struct hub_place *place, const char
     return ctl_fail(place->program, "%s cannot be written: %s", path, status_text(status));
 }
 
-/* A part carries the sealed keys, because it may continue a backup from before the code was
- * replaced. The new code then opens both, even if no later backup has arrived. */
+/* Writes an encrypted journal part. It carries the hub's encrypted keys, because it may continue a
+ * backup from before the recovery code was replaced. The new recovery code then decrypts both the
+ * part and that backup, even if no later backup has arrived. */
 static int seal_part(struct ctl *ctl, const struct hub_place *place, const char *path,
                      const struct journal_mark *from, const struct journal_mark *to)
 {
@@ -192,7 +194,8 @@ static int seal_part(struct ctl *ctl, const struct hub_place *place, const char 
     return exit_status;
 }
 
-/* The first part is written even if it is empty, because it shows which backup is continued. */
+/* The first journal part after a backup is written even if it has no ops, because it shows which
+ * backup is continued. */
 int offsite_write_part(struct ctl *ctl, const struct hub_place *place, const char *path)
 {
     const struct program *program = place->program;
@@ -219,7 +222,8 @@ int offsite_write_part(struct ctl *ctl, const struct hub_place *place, const cha
     return EXIT_SUCCESS;
 }
 
-/* A part that was on its way while a new backup arrived belongs to the old one, and is ignored. */
+/* A journal part that was being sent while a new backup arrived off-site belongs to the old backup,
+ * and is ignored. */
 int offsite_record_part(struct ctl *ctl, const struct program *program, const char *receipt)
 {
     struct receipt last, sent;

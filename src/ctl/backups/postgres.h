@@ -1,5 +1,5 @@
-/* What backup, restore and migrate do on PostgreSQL. A function that returns an int gives 0, or the
- * exit status after it has printed a sentence. */
+/* The PostgreSQL side of the commands backup, restore and migrate. A function that returns an int
+ * gives 0, or else prints an error message and gives the exit status. */
 #ifndef CTL_BACKUPS_POSTGRES_H
 #define CTL_BACKUPS_POSTGRES_H
 
@@ -7,7 +7,8 @@
 #include "lib/db/db.h"
 #include "lib/postgres/lease.h"
 
-/* Keeps every hub away from the database. The caller destroys *out in any case. */
+/* Takes the database's lease, the lock that the leading hub holds, so that no hub can use the
+ * database. The caller destroys *out in any case. */
 int ctl_postgres_lease(const struct program *program, const char *db, struct lease **out);
 /* Opens a database that holds no hub's data, and refuses any other. The caller closes *out in any
  * case. */

@@ -86,7 +86,8 @@ static bool try_version(struct tools *tools, int version, const char *dump)
                            : tools->version >= tools->server_version;
 }
 
-/* Returns false if `db` is not on PostgreSQL. The tools will connect to the primary server. */
+/* Chooses the version of pg_dump and pg_restore, and sets them to connect to the primary server.
+ * Returns false if `db` is not on PostgreSQL. */
 static bool choose(struct tools *tools, const char *db, const char *dump)
 {
     if (!location_find_url(db, tools->url)) {
@@ -101,7 +102,9 @@ static bool choose(struct tools *tools, const char *db, const char *dump)
         fits = try_version(tools, tools->server_version + newer, dump);
     }
     if (!fits) {
-        (void)try_version(tools, 0, dump); /* Their complaint will name the cause. */
+        /* No version fits, so the tools on the PATH are used, whose error message will name the
+         * cause. */
+        (void)try_version(tools, 0, dump);
     }
     return true;
 }
@@ -118,7 +121,7 @@ int ctl_postgres_dump(const struct program *program, const char *db, const char 
         return ctl_fail(program, "%s no longer names a PostgreSQL database", db);
     }
     location_name_file(part, target, ".part");
-    unlink(part); /* of a backup that was cut off */
+    unlink(part); /* left over from a backup that was cut off */
     if (!RUN(&tools, tools.dump, "--no-password", "--format=custom", "--schema", POSTGRES_SCHEMA,
              "--file", part, "--dbname", tools.url)) {
         exit_status = report_failure(program, &tools, "pg_dump");
@@ -133,8 +136,9 @@ int ctl_postgres_dump(const struct program *program, const char *db, const char 
 
 int ctl_postgres_load(const struct program *program, const char *db, const char *dump)
 {
-    /* From version 17, pg_restore begins with a setting that older servers reject. Its script ends
-     * with the only COMMIT, so one that is cut off changes nothing. */
+    /* From version 17, pg_restore's script begins with a setting that older servers reject, so sed
+     * removes it. The script ends with its only COMMIT, so a script that is cut off changes
+     * nothing. */
     constexpr int TIMEOUT_VERSION = 17;
     static const char without_timeout[] =
         "\"$0\" --single-transaction --no-owner --no-acl --file=- -- \"$1\""
@@ -152,7 +156,8 @@ int ctl_postgres_load(const struct program *program, const char *db, const char 
     return is_done ? EXIT_SUCCESS : report_failure(program, &tools, "pg_restore");
 }
 
-/* pg_dump connects and locks every table as for a backup, but reads no rows. */
+/* Tests the tools by running pg_dump without data: it connects and locks every table as for a
+ * backup, but reads no rows. */
 void ctl_postgres_check_tools(struct health *health)
 {
     struct tools tools;

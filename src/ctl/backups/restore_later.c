@@ -32,8 +32,8 @@ struct later {
     bool has_parts;
     /* The backup contains every change that the previous restore reported as lost. */
     bool undoes_restore;
-    /* The backup was made before an earlier restore that may have lost changes, so it does not know
-     * which accounts have waited for confirmation since. */
+    /* The backup was made before an earlier restore that may have lost changes, so it lacks the
+     * record of which staff accounts that restore marked as unconfirmed. */
     bool predates_loss;
 };
 
@@ -68,7 +68,8 @@ static int replay_journal(struct restoring *r, struct store *store, const struct
     return exit_status;
 }
 
-/* Finds the files whose paths begin with the first `len` bytes of `path`. */
+/* Finds the files whose paths are the first `len` bytes of `path`, taken literally, followed by a
+ * match of the glob `ending_pattern`. */
 static void find_files(const char *path, size_t len, const char *ending_pattern, glob_t *out)
 {
     SCOPED_BUF pattern = {};
@@ -271,7 +272,8 @@ static void keep_earlier(struct restoring *r, instant whole_until, struct restor
     }
     loss->from = earlier.from < loss->from ? earlier.from : loss->from;
     loss->to = later_of(loss->to, earlier.to);
-    /* The two periods may overlap, so adding their counts could count an entry twice. */
+    /* The two periods of lost entries may overlap, so their counts are dropped: adding them could
+     * count an entry twice. */
     loss->is_counted = false;
     loss->bookings = loss->requests = loss->others = 0;
 }

@@ -1,4 +1,5 @@
-/* restore, into an empty PostgreSQL database. It replaces nothing, so it keeps nothing aside. */
+/* yizhanctl restore for an empty PostgreSQL database. It replaces nothing, so it sets nothing
+ * aside. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -7,7 +8,8 @@
 #include "ctl/backups/postgres_tools.h"
 #include "ctl/backups/restoring.h"
 
-/* pg_restore makes the schema itself, so one that is there without data is removed. */
+/* Checks that the database holds no hub's data, and drops its empty schema, because pg_restore
+ * creates the schema itself. */
 static int make_room(const struct hub_place *place, const struct lease *lease)
 {
     struct db *db = nullptr;
@@ -45,10 +47,12 @@ int restoring_run_on_postgres(struct restoring *r)
                         "file, and then run yizhanctl migrate",
                         r->copy);
     }
-    r->is_old = true; /* There is no journal on this machine. */
+    /* No later changes are replayed onto the backup, because there is no journal on this
+     * machine. */
+    r->is_old = true;
     char plain[PATH_MAX];
     place_name_file(plain, r->fresh, "");
-    unlink(plain); /* of a restore that was killed */
+    unlink(plain); /* left over from a restore that was killed */
     int wrong = r->is_sealed ? unseal_backup(&r->unsealing, r->copy, plain) : EXIT_SUCCESS;
     wrong = wrong != 0 ? wrong : ctl_postgres_lease(r->place.program, r->place.db, &lease);
     wrong = wrong != 0 ? wrong : make_room(&r->place, lease);

@@ -4,8 +4,9 @@
 #include "ctl/backups/restoring.h"
 #include "features/updates/offers.h"
 
-/* The copy may offer a bad version that was withdrawn since, and no kiosk could be taken back from
- * it. */
+/* Withdraws the kiosk software updates that the restored database offers. It may offer a bad
+ * version that was withdrawn after the backup, and a kiosk that installed it could not be
+ * downgraded. */
 int restoring_withdraw_updates(struct restoring *r, struct store *store)
 {
     SCOPED_ARENA arena = {};

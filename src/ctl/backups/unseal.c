@@ -41,8 +41,8 @@ void unseal_remove_parts(struct unsealing *unsealing)
     unsealing->parts = 0;
 }
 
-/* The backup keys are those that the code has opened, those beside the database, and those beside a
- * key file that was named with --key. */
+/* Loads the keys that may decrypt the backup: those that the recovery code has opened, those beside
+ * the database, and those beside a key file that was named with --key. */
 static enum status load_keys(const struct unsealing *unsealing, struct backup_opener *out)
 {
     static const char ending[] = ".key";
@@ -63,7 +63,8 @@ static enum status load_keys(const struct unsealing *unsealing, struct backup_op
                                          : hub_keys_load(place->key, &out->hub);
 }
 
-/* Whether the backup was made under a code of which no lock is at hand. */
+/* Returns whether the backup was made under a recovery code that matches none of the loaded
+ * keys. */
 static bool is_of_other_code(const struct backup_opener *keys, const struct backup_head *head)
 {
     char name[RECOVERY_NAME_SIZE];

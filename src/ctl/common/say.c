@@ -8,8 +8,9 @@
 
 #include "base/buf.h"
 
-/* The first that is set decides. Only its name is read, so it counts on a machine that has no such
- * locale installed. yizhan-backup, which sets LC_ALL for its tools, passes on YIZHAN_LANG. */
+/* The first of these environment variables that is set decides the language. Only the locale's name
+ * is read, so it works on a machine that has no such locale installed. The script yizhan-backup
+ * sets LC_ALL for its tools, and passes the user's language on in YIZHAN_LANG. */
 enum lang ctl_lang_of_locale(void)
 {
     static const char *const names[] = {"YIZHAN_LANG", "LC_ALL", "LC_MESSAGES", "LANG"};
@@ -46,8 +47,9 @@ static bool is_clause_end(const char *text)
     return (text[0] == ':' || text[0] == ';') && text[1] == ' ';
 }
 
-/* A value stays within its line. One that begins the sentence as its subject also stays within its
- * clause, so that "{1} cannot be read" does not swallow the clauses before it. */
+/* Matches a text against an English pattern, and collects the placeholders' values. A value stays
+ * within its line. A value that begins the sentence also stays within its clause, so that "{1}
+ * cannot be read" does not swallow the clauses before it. */
 static bool match(const char *pattern, const char *text, bool is_start, struct values *out)
 {
     for (; !is_hole(pattern); pattern++, text++, is_start = false) {
@@ -68,7 +70,9 @@ static bool match(const char *pattern, const char *text, bool is_start, struct v
     }
 }
 
-/* The table has the sentences with the most words first. */
+/* Returns the Chinese translation of the first English pattern that matches the text, or NULL.
+ * `out` gets the placeholders' values. The table has the sentences with the most words first, so
+ * the most specific one wins. */
 static const char *find_chinese(const char *english, struct values *out)
 {
     for (size_t i = 0; i < ctl_sentences_len; i++) {
@@ -93,7 +97,7 @@ static const char *fill(struct arena *arena, const char *chinese, const struct v
         } else if (chinese[0] == '{' && chinese[1] == '+') {
             const char *at = values->at[chinese[2] - '1'];
             size_t len = values->len[chinese[2] - '1'];
-            while (len > 0 && at[len - 1] == ' ') { /* a column's padding */
+            while (len > 0 && at[len - 1] == ' ') { /* skips the spaces that pad a column */
                 len--;
             }
             buf_puts(&out, translate(arena, arena_strndup(arena, at, len)));
@@ -116,7 +120,8 @@ static const char *translate_halves(struct arena *arena, const char *english, co
                         translate(arena, between + between_len));
 }
 
-/* A text that the table lacks as a whole is translated line by line, and then clause by clause. */
+/* Translates an English message into Chinese. A text that the translation table lacks as a whole is
+ * translated line by line, and then clause by clause. */
 static const char *translate(struct arena *arena, const char *english)
 {
     struct values values = {};
@@ -150,7 +155,7 @@ const char *ctl_translate(struct arena *arena, const char *english)
     struct arena arena = {};
     const char *english = arena_vprintf(&arena, format, args);
     fputs(lang == LANG_ZH ? translate(&arena, english) : english, to);
-    arena_wipe(&arena); /* It may hold a badge code or a secret. */
+    arena_wipe(&arena); /* The printed text may hold a badge code or a secret. */
     arena_fini(&arena);
 }
 

@@ -18,12 +18,13 @@ enum lang ctl_lang_of_output(void);
 /* Returns the text in the locale's language; that may be `english` itself. */
 const char *ctl_translate(struct arena *arena, const char *english);
 
-/* As printf. */
+/* Like printf, but translates the text into the locale's language. */
 void ctl_say(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* As fprintf to stderr. */
+/* Like ctl_say, but prints to stderr. */
 void ctl_tell(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
-/* The build makes this table from the catalogue. */
+/* An English sentence and its Chinese. The build makes the table of these from the translation
+ * catalogue. */
 struct ctl_sentence {
     const char *english, *chinese;
 };

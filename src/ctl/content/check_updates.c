@@ -33,7 +33,7 @@ static const char *say_key(const struct wording *wording, const struct update_ob
                         thing->key[0] != '\0' ? "." : "", thing->key);
 }
 
-/* As in "requests/home-repair (fields, urgencies)". */
+/* Names an object and its changed keys, as in "requests/home-repair (fields, urgencies)". */
 static const char *say_object(const struct wording *wording, const struct update_object *object)
 {
     struct arena *arena = wording->arena;

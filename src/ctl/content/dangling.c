@@ -1,4 +1,4 @@
-/* The records that a change of the content would leave dangling. */
+/* Reports the records whose references to the content a change would leave dangling. */
 #include "base/scope.h"
 #include "core/content/diff/copy_catalogue.h"
 #include "core/store/records/reference.h"

@@ -1,5 +1,6 @@
-/* A load keeps the stations that its directory leaves out, but replaces the shared content that
- * they use. This checks the result as export would write it, by the rules for files. */
+/* Checks that loading a content directory does not break the stations that it leaves out. A load
+ * keeps those stations, but replaces the shared content that they use. The combined content is
+ * checked as if it had been exported to files. */
 #include <string.h>
 
 #include "base/str.h"
@@ -68,7 +69,8 @@ static bool has_error_at(const struct content_report *report, const struct conte
     return false;
 }
 
-/* Errors that a station already has do not count, so that stations can be repaired one by one. */
+/* Prints the errors that the load would add, and returns their number. Errors that a station
+ * already has do not count, so that stations can be repaired one by one. */
 static size_t print_new_errors(struct publishing *publishing, struct rows before, struct rows after)
 {
     struct content_report found = check_rows(publishing, after);
@@ -97,7 +99,7 @@ int kept_check(struct publishing *publishing, const char *dir, const struct cont
         return ctl_fail(publishing->program, "the content cannot be read: %s", status_text(status));
     }
     struct rows after = add_kept(&publishing->arena, (struct rows){rows, n}, before, removed);
-    /* The store refuses a clash of ids, with a clearer message. */
+    /* A clash of ids is not reported here, because the store refuses it with a clearer message. */
     if (after.n == n || revision_find_clash(store, rows, n, removed, &clash) ||
         print_new_errors(publishing, before, after) == 0) {
         return 0;

@@ -1,4 +1,4 @@
-/* api: the keys with which other systems use the hub's API. */
+/* yizhanctl api manages the keys with which other systems use the hub's API. */
 #include "ctl/integrations/api.h"
 
 #include <stdio.h>
@@ -38,7 +38,8 @@ static const struct program program = {
     .arguments_max = 2,
 };
 
-/* Each function that returns an int returns 0, or the exit status after a sentence. */
+/* The state of one run of the command. Each function in this file that returns an int returns 0, or
+ * the exit status after it has printed an error. */
 struct command {
     const char *values[LEN];
     struct ctl ctl;
@@ -61,7 +62,7 @@ static int check_station(struct command *command, const char *word)
                : ctl_fail(&program, "the content has no station “%s”", word);
 }
 
-/* Checks each word of an option, and copies them with a space between them. */
+/* Checks each word of an option's list, and copies the words to `out` with a space between them. */
 static int take_list(struct command *command, int option,
                      int (*check)(struct command *command, const char *word), char *out,
                      size_t size)
@@ -113,7 +114,8 @@ static int take_key(struct command *command, struct api_key *key)
                : exit_status;
 }
 
-/* Standard output gets only the key, so that it can be sent to a file. */
+/* Creates an API key. Only the key is printed to standard output, so that it can be redirected to a
+ * file. */
 static int add(struct command *command)
 {
     struct api_key key = {.id = ""};

@@ -1,4 +1,5 @@
-/* channel: the robots, webhooks and providers through which the hub sends messages. */
+/* yizhanctl channel manages the chat robots, webhooks and providers through which the hub sends
+ * messages. */
 #include "ctl/integrations/channel.h"
 
 #include <stdio.h>
@@ -75,18 +76,20 @@ static const struct program program = {
     .arguments_max = 2,
 };
 
-/* Each function that returns an int returns 0, or the exit status after a sentence. */
+/* The state of one run of the command. Each function in this file that returns an int returns 0, or
+ * the exit status after it has printed an error. */
 struct command {
     const char *values[LEN];
     struct ctl ctl;
-    struct arena arena; /* it is wiped */
+    struct arena arena; /* wiped at the end, because it holds secrets */
     struct channel_setup setup;
     bool has_made_secret;
 };
 
 /* ---- reading the options ---- */
 
-/* Standard input gives one line to each option that asks for it, the URL first. */
+/* Reads an option's value from the file that `file_option` names. If several options read from
+ * standard input, each takes one line, the URL first. */
 static int read_from_file(struct command *command, int option, int file_option)
 {
     const char *path = command->values[file_option], *name = options[file_option].name;
@@ -169,7 +172,8 @@ static int read_templates(struct command *command)
 
 #define BIT(option) (1U << (unsigned)(option))
 
-/* An option that the service has no use for is refused, because its sender expects an effect. */
+/* Checks the options against the kind of channel. An option that this kind does not use is refused,
+ * because the user would expect it to have an effect. */
 static int check_options(const char *const *values, enum messaging_kind kind)
 {
     enum {
@@ -201,7 +205,8 @@ static int check_options(const char *const *values, enum messaging_kind kind)
             return options_complain(&program, "a channel of kind %s takes no %s", values[KIND],
                                     name);
         }
-        /* The list of templates is checked entry by entry, and may be longer. */
+        /* The list of templates is exempt from this check, because it is checked entry by entry and
+         * may be longer. */
         if (value != nullptr && i != TEMPLATES &&
             (!utf8_is_valid(value, strlen(value)) || strlen(value) > SECRET_MAX ||
              strpbrk(value, "\r\n\t") != nullptr)) {
@@ -307,7 +312,8 @@ static int check_place(struct command *command)
         }
         station = arena_strdup(&command->arena, partner->station);
     }
-    /* New keys must not silently open a station's channel to all stations. */
+    /* Without --station, an existing channel keeps its station. Replacing its keys must not
+     * silently open it to all stations. */
     command->setup.station =
         station == nullptr && exists ? arena_strdup(&command->arena, old.station) : station;
     return EXIT_SUCCESS;

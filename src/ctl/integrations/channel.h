@@ -8,8 +8,8 @@
 int ctl_channel(int argc, char **argv);
 /* Prints every channel with its state, and the remedy if it is failing. It prints no secret. */
 void ctl_print_channels(struct ctl *ctl, bool with_templates);
-/* Sends a test message and prints the answer. `phone` and `template_name` may be NULL. Returns the
- * exit status. */
+/* Sends a test message through the channel `id`, and prints the messaging service's response.
+ * `phone` and `template_name` may be NULL. Returns the exit status. */
 int ctl_test_channel(struct ctl *ctl, const struct program *program, const struct hub_keys *keys,
                      const char *id, const char *phone, const char *template_name);
 

@@ -1,4 +1,4 @@
-/* Showing and testing channels. */
+/* Shows and tests the hub's message channels, for yizhanctl. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -114,7 +114,9 @@ static int prepare_for_provider(struct test *test, const char *phone, const char
     return EXIT_SUCCESS;
 }
 
-/* The result is recorded for the channel, so the test must take the same way out as the hub. */
+/* Sets this process's proxy and certificate variables from the installed hub's settings. The result
+ * of a channel test is recorded for the channel, so the test must reach the network in the same way
+ * as the hub. */
 static void adopt_network_settings(struct arena *arena)
 {
     static const char *const names[] = {"https_proxy", "HTTPS_PROXY",  "http_proxy",
@@ -134,7 +136,8 @@ static void adopt_network_settings(struct arena *arena)
     }
 }
 
-/* The outcome is not known yet, but the reply shows whether the key may ask for it. */
+/* Asks the provider whether the test message reached the phone. That is not known yet, but the
+ * reply shows whether the account's key is allowed to make such queries. */
 static void try_question(struct test *test, const struct messaging_account *account,
                          const char *call_id)
 {
@@ -167,7 +170,8 @@ static int send_and_report(struct test *test, const struct hub_keys *keys)
     } else {
         str_copy(result.code, sizeof result.code, problem);
     }
-    /* A test has only one try, and a channel that has refused it must not look sound. */
+    /* A test message that the service refuses is recorded as a broken channel, because a test is
+     * tried only once and the channel must not look healthy afterwards. */
     result.outcome = result.outcome == MESSAGING_REFUSED ? MESSAGING_BROKEN : result.outcome;
     channel_note_result(test->ctl->store, test->channel.id, test->message.way, &result,
                         env->wall(env->ctx));

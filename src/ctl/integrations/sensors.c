@@ -1,4 +1,4 @@
-/* sensors: the platforms that push their devices' reports to the hub. */
+/* yizhanctl sensors manages the platforms that push their devices' reports to the hub. */
 #include "ctl/integrations/sensors.h"
 
 #include <stdio.h>
@@ -83,7 +83,8 @@ static int revoke_source(struct store *store, const char *name)
     return EXIT_SUCCESS;
 }
 
-/* Attaching the same device in the same way again changes nothing. */
+/* Attaches a platform's device to a station. Attaching the same device in the same way again
+ * changes nothing. */
 static int attach(struct store *store, const char *name, const char *const *values)
 {
     struct sensor_source source;

@@ -95,7 +95,8 @@ static int ask(struct job *job, enum remote_kind kind, int64_t *op)
     return reply.refusal == ADMIN_ALLOWED ? EXIT_SUCCESS : refuse(job, reply.refusal);
 }
 
-/* Returns when the command has ended or the time is over. False: it cannot be read. */
+/* Waits until the remote command has ended or the time is over. Returns false if the command's
+ * state cannot be read. */
 static bool wait_for_end(struct job *job, int64_t op, struct remote_command *command)
 {
     const struct env *env = &job->ctl.env;

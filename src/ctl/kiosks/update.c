@@ -43,7 +43,7 @@ struct job {
     enum lang lang;
     const char *values[OPTIONS_LEN];
     const char *argument; /* the file or the version, or NULL */
-    const char *warnings; /* are printed once the change is stored */
+    const char *warnings; /* printed once the change is stored */
 };
 
 #define FAIL(job, ...) ctl_fail(&program, "%s", say(job, __VA_ARGS__))
@@ -131,7 +131,8 @@ static int choose_first(struct job *job, const struct update *update)
     }
 }
 
-/* Orders releases by the first two numbers of their version. It is 0 for another form. */
+/* Returns a sort key made from the major and minor number of a version string, or 0 for a version
+ * of another form. */
 static int64_t rank_release(const char *version)
 {
     char *rest = nullptr;
@@ -139,7 +140,8 @@ static int64_t rank_release(const char *version)
     return *rest == '.' ? major << 16 | (uint16_t)strtol(rest + 1, nullptr, 10) : 0;
 }
 
-/* Within one release, a version ends with the time of its commit, which sorts as text. */
+/* Returns whether `version` is newer than `other`. If their major and minor numbers are equal, the
+ * commit times after the "+" decide, which sort as text. */
 static bool is_newer(const char *version, const char *other)
 {
     if (rank_release(version) != rank_release(other)) {
@@ -149,7 +151,7 @@ static bool is_newer(const char *version, const char *other)
     return its_time != nullptr && other_time != nullptr && strcmp(its_time, other_time) > 0;
 }
 
-/* Notes the newer offers that `update` is about to replace. */
+/* Adds a warning for each newer update on offer that `update` is about to replace. */
 static void note_newer_offers(struct job *job, const struct update *update)
 {
     struct update *offers = nullptr;
@@ -180,14 +182,16 @@ static int add(struct job *job)
         return status == ERR_PARSE ? FAIL(job, MSG_UPDATE_NOT_AN_UPDATE, job->argument)
                                    : FAIL(job, MSG_UPDATE_FILE_DAMAGED, job->argument);
     }
-    /* A kiosk of a later release would deliver only alarms to this hub (core/fleet/level.h). */
+    /* An update that is newer than the hub is refused, because a kiosk with newer software would
+     * deliver only alarms to this hub (core/fleet/level.h). */
     if (rank_release(update.version) > rank_release(version_text)) {
         return FAIL(job, MSG_UPDATE_HUB_OLDER, version_text);
     }
     note_newer_offers(job, &update);
     update_add(job->ctl.store, &update, bytes);
     if (store_failures(job->ctl.store) != 0) {
-        return EXIT_SUCCESS; /* The commit fails, and gives the reason. */
+        /* The error is left to the commit, which will fail and print the reason. */
+        return EXIT_SUCCESS;
     }
     if (job->values[FIRST] != nullptr) {
         return choose_first(job, &update);

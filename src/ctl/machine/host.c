@@ -7,7 +7,7 @@
 
 #include "base/str.h"
 
-/* Writes the address in its usual spelling, without brackets. */
+/* Writes an IP address in its canonical form, without brackets. */
 static bool normalise(const char *host, char out[INET6_ADDRSTRLEN])
 {
     struct in6_addr bytes;
@@ -43,7 +43,8 @@ static bool is_outward_ipv4(const char *address)
            !str_starts(address, "169.254.");
 }
 
-/* Finds the wanted address, or any outward one if `wanted` is NULL. */
+/* Looks for the address `wanted` among this machine's interfaces, or for any address that other
+ * machines can reach if `wanted` is NULL. */
 static bool find_interface(const char *wanted, char out[INET6_ADDRSTRLEN])
 {
     struct ifaddrs *all = nullptr;

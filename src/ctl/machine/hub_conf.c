@@ -11,7 +11,7 @@
 
 constexpr int FILE_MAX = 64 * 1024;
 
-/* A part of a text, and the value that it gives. */
+/* A stretch of the file's text, and the value that it assigns. */
 struct span {
     const char *begin, *end, *value;
 };
@@ -39,7 +39,7 @@ enum status hub_conf_write(const struct hub_conf *conf, const char *path)
     return status;
 }
 
-/* Returns NULL for a value that is not simple enough to be changed safely. */
+/* Returns a value without its quotes, or NULL if it is not simple enough to be changed safely. */
 static const char *unquote(struct arena *arena, const char *begin, const char *end)
 {
     begin += strspn(begin, BLANKS);
@@ -57,7 +57,8 @@ static const char *unquote(struct arena *arena, const char *begin, const char *e
     return strpbrk(value, "\\\"") == nullptr ? value : nullptr;
 }
 
-/* The last assignment counts. A missing variable is an empty span at the end of the text. */
+/* Returns the span of a variable's last assignment. A missing variable gives an empty span at the
+ * end of the text. */
 static struct span find_variable(const struct hub_conf *conf, const char *name)
 {
     const char *text_end = conf->text + strlen(conf->text);
@@ -75,7 +76,8 @@ static struct span find_variable(const struct hub_conf *conf, const char *name)
     return found;
 }
 
-/* The span includes the blanks before the option. A missing option is an empty span at the end. */
+/* Returns the span of a command-line option and its value within `words`, including the blanks
+ * before it. A missing option gives an empty span at the end. */
 static struct span find_option(struct arena *arena, const char *words, const char *option)
 {
     size_t len = strlen(option);

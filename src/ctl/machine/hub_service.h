@@ -11,11 +11,12 @@
 struct hub_service {
     const char *conf_path; /* NULL if the database is not that of an installed hub */
     struct hub_conf conf;
-    bool has_systemd; /* This machine's running systemd has the units. */
+    bool has_systemd; /* True if systemd is running on this machine and has the hub's units. */
     const char *key;  /* the hub's key file */
 };
 
-/* `key` is the value of --key, or NULL. It fails only if conf_path cannot be read. */
+/* Finds the installed service that runs this database. `key` is the value of --key, or NULL. It
+ * fails only if conf_path cannot be read. */
 enum status hub_service_find(const char *db, const char *key, struct arena *arena,
                              struct hub_service *out) MUST_CHECK;
 /* Runs "systemctl VERB UNIT", waits for it, and returns whether it succeeded. */

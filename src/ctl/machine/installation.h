@@ -12,8 +12,8 @@ struct installation {
     char db[PATH_MAX], settings[PATH_MAX], content[PATH_MAX], backups[PATH_MAX];
 };
 
-/* True if this program is in ROOT/usr/lib/yizhan-hub or ROOT/usr/local/lib/yizhan-hub, and
- * ROOT/etc/yizhan/hub.conf exists. */
+/* Finds the files of the installed hub. Returns true if this program is in ROOT/usr/lib/yizhan-hub
+ * or ROOT/usr/local/lib/yizhan-hub, and ROOT/etc/yizhan/hub.conf exists. */
 bool installation_find(struct installation *out);
 
 #endif

@@ -1,4 +1,5 @@
-/* doctor: prints the hub's health checks, and adds those that need root, systemd or the network. */
+/* yizhanctl doctor prints the hub's health checks, and adds those that need root, systemd or the
+ * network. */
 #include <dirent.h>
 #include <fnmatch.h>
 #include <stdio.h>
@@ -55,11 +56,12 @@ struct doctor {
     struct hub_service service;
     struct link_curl curl;
     struct health health;
-    enum health_check check; /* the one that is running */
+    enum health_check check; /* the check that is running */
     const char *subject;
 };
 
-/* Only this command shows these findings, so one language is enough. */
+/* Adds a finding to the running check. It is stored in one language only, because only this command
+ * shows it. */
 static void report(struct doctor *doctor, enum health_level level, const char *finding,
                    const char *remedy)
 {
@@ -109,7 +111,7 @@ static void check_keys(struct doctor *doctor)
     begin(doctor, HEALTH_KEYS, nullptr);
     if (!store_meta_get(doctor->ctl.store, "hub_key", recorded, sizeof recorded) ||
         recorded[0] == '\0') {
-        /* With systemd, setup also starts the hub. */
+        /* With systemd the remedy is to run setup, which also starts the hub. */
         bool needs_setup =
             doctor->service.has_systemd || member_list(doctor->ctl.store, "", nullptr, 0) == 0;
         report(doctor, HEALTH_PROBLEM, say(doctor, MSG_DOCTOR_KEYS_NONE),
@@ -146,7 +148,8 @@ static void check_unit(struct doctor *doctor, const char *unit)
 
 /* ---- backups ---- */
 
-/* A file's time in the future comes from a clock that has since been corrected. */
+/* Returns whether the recovery code was replaced after the last backup. A file time in the future
+ * is ignored, because it comes from a clock that has since been corrected. */
 static bool is_recovery_code_newer(const struct doctor *doctor, instant backed_up_at)
 {
     char path[PATH_MAX];
@@ -169,7 +172,8 @@ static bool has_backup_file(const char *path)
     return is_found;
 }
 
-/* A backup that is recent and has its keys may still be of no use. */
+/* Checks for problems that make even a recent backup useless: a failed backup job, a missing file,
+ * or a newer recovery code. */
 static void check_backup(struct doctor *doctor)
 {
     struct installation installation;
@@ -225,7 +229,8 @@ static void report_probe(struct doctor *doctor, const char *base, const struct p
     }
 }
 
-/* `path` is one that a proxy passes on, so that it answers with an error if the hub is away. */
+/* Checks that a URL whose certificate comes from a certificate authority responds. `path` must be
+ * one that a reverse proxy passes on to the hub, so that it gives an error if the hub is down. */
 static void check_ordinary_address(struct doctor *doctor, const char *base, const char *path)
 {
     struct probe probe = {join_url(doctor, base, path), true, getenv("SSL_CERT_FILE")};
@@ -233,8 +238,8 @@ static void check_ordinary_address(struct doctor *doctor, const char *base, cons
     report_probe(doctor, base, &result, MSG_DOCTOR_CERTIFICATE_PROXY_DO);
 }
 
-/* Like a kiosk, this first asks for the TLS key that the hub has signed. Without one, the address
- * needs an ordinary certificate. */
+/* Checks the hub's URL that kiosks use. Like a kiosk, it first asks for the TLS key that the hub
+ * has signed. Without one, the URL needs a certificate from a certificate authority. */
 static void check_kiosk_address(struct doctor *doctor)
 {
     struct addresses addresses;
@@ -251,7 +256,9 @@ static void check_kiosk_address(struct doctor *doctor)
         probe_run(&doctor->curl, &(struct probe){.url = join_url(doctor, base, LINE_PATH)});
     if (result.outcome != PROBE_ANSWERED && addresses.reserve[0] != '\0' &&
         location_is_postgres(doctor->db)) {
-        base = addresses.reserve; /* The other hub may lead. */
+        /* On PostgreSQL there may be two hubs, and the one at the reserve address may be the active
+         * one, so that is tried too. */
+        base = addresses.reserve;
         result =
             probe_run(&doctor->curl, &(struct probe){.url = join_url(doctor, base, LINE_PATH)});
     }
@@ -277,7 +284,8 @@ static void check_staff_page(struct doctor *doctor)
     ctl_read_staff_page(&doctor->ctl, &page);
     begin(doctor, HEALTH_STAFF_PAGE, nullptr);
     if (page.problem[0] == '\0' && page.url[0] != '\0') {
-        /* On PostgreSQL, the leader's certificate may be on another machine. */
+        /* On PostgreSQL the certificate is not verified, because the active hub, and its
+         * certificate, may be on another machine. */
         bool has_certificate = !location_is_postgres(doctor->db);
         struct probe_result result =
             probe_run(&doctor->curl, &(struct probe){page.url, has_certificate, page.certificate});
@@ -289,7 +297,8 @@ static void check_ports(struct doctor *doctor)
 {
     char url[META_VALUE_MAX];
     if (link_curl_open(&doctor->curl) != OK) {
-        doctor->curl = (struct link_curl){}; /* Each probe then reports this. */
+        /* If curl cannot be opened, each probe reports that. */
+        doctor->curl = (struct link_curl){};
     }
     check_kiosk_address(doctor);
     check_staff_page(doctor);

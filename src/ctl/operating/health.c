@@ -60,9 +60,10 @@ static void explain_closed(struct health *health, enum status status, const char
     }
 }
 
-/* ---- judging ---- */
+/* ---- running the checks ---- */
 
-/* A large database takes minutes to examine, so the hub's daily search has to do for it. */
+/* Only a small database is searched for damage here. A large one takes minutes, so the result of
+ * the hub's daily search is used for it. */
 struct health ctl_judge_health(struct ctl *ctl, const char *db, struct arena *arena)
 {
     char reason[DAMAGE_REASON_SIZE] = "";
@@ -81,7 +82,9 @@ struct health ctl_judge_health(struct ctl *ctl, const char *db, struct arena *ar
     if (health.store != nullptr) {
         ctl_postgres_check_tools(&health);
     } else if (health_find(&health, HEALTH_DATABASE, nullptr) == nullptr && examined == ERR_PARSE) {
-        add_damage(&health, reason); /* This user may not write the note. */
+        /* The damage is added as a finding here, because this user may be unable to write the
+         * marker file from which the health checks learn of it. */
+        add_damage(&health, reason);
     } else if (health_find(&health, HEALTH_DATABASE, nullptr) == nullptr) {
         explain_closed(&health, ctl->status,
                        ctl->store == nullptr ? ctl->why : status_text(examined));
@@ -91,7 +94,8 @@ struct health ctl_judge_health(struct ctl *ctl, const char *db, struct arena *ar
 
 /* ---- printing ---- */
 
-/* yizhan-backup stores the reason for a failure in English, and a finding quotes it. */
+/* Translates the reason for a failed backup inside a finding's text. yizhan-backup stores that
+ * reason in English. */
 static const char *translate_reason(const struct health *health, const char *says)
 {
     const struct offsite_report reports[] = {offsite_read(health->store, health->now),

@@ -1,5 +1,6 @@
-/* setup. All answers are checked before anything is written. Each later step does only what is
- * still missing, so the command can be repeated after any failure. */
+/* The command yizhanctl setup. The user's options and answers are all checked before anything is
+ * written. Each later step does only what is still missing, so the command can be repeated after
+ * any failure. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -78,7 +79,8 @@ static int fail(const char *sentence)
 
 /* ---- the answers ---- */
 
-/* An empty line takes the suggestion. */
+/* Asks for an option's value on the terminal, unless it was given. An empty line accepts the
+ * suggestion. */
 static int ask_if_missing(struct hub_setup *setup, int option, const char *question,
                           const char *suggestion)
 {
@@ -105,7 +107,8 @@ static int ask_if_missing(struct hub_setup *setup, int option, const char *quest
                : fail(text_get(setup->lang, MSG_HUB_SETUP_NO_ANSWER));
 }
 
-/* A missing database file is created only after the answers were found good. */
+/* Reads the hub's present settings. A missing database is not created here, but only after the
+ * user's options and answers have been checked. */
 static int read_present_state(struct hub_setup *setup)
 {
     const char *db = setup->values[DB];
@@ -126,7 +129,8 @@ static int read_present_state(struct hub_setup *setup)
     return exit_status;
 }
 
-/* Without a terminal nothing can be asked, so both missing answers are named at once. */
+/* Checks that the first manager's name and the hub's address are known or can be asked for. Without
+ * a terminal nothing can be asked, so if both options are missing, one error names both. */
 static int check_answers(struct hub_setup *setup)
 {
     bool lacks_name = !setup->has_staff && setup->values[NAME] == nullptr;
@@ -161,7 +165,8 @@ static int take_name(struct hub_setup *setup)
     return wrong;
 }
 
-/* A bare IP address gets the port of the hub's --tls. Returns NULL if there is no address. */
+/* Returns the hub's URL from the given value, or else the stored one, or NULL. A bare IP address
+ * gets the port of the hub's --tls. */
 static const char *choose_url(struct hub_setup *setup, const char *given, const char *stored)
 {
     if (given == nullptr) {
@@ -191,7 +196,8 @@ static int take_addresses(struct hub_setup *setup)
     int wrong = ctl_take_addresses(&program, urls, &setup->addresses);
     setup->has_new_addresses = !str_equal(stored.first, setup->addresses.first) ||
                                !str_equal(stored.reserve, setup->addresses.reserve);
-    /* An old command line from the shell's history must not send the kiosks elsewhere. */
+    /* A hub that is set up already refuses a new address here, so that an old command line from the
+     * shell's history cannot send the kiosks elsewhere. */
     return setup->has_new_addresses && setup->has_staff && stored.first[0] != '\0'
                ? fail(text_get(setup->lang, MSG_HUB_SETUP_OTHER_ADDRESS))
                : wrong;
@@ -256,7 +262,8 @@ static int take_backup_place(struct hub_setup *setup)
         return EXIT_SUCCESS;
     }
     bool is_off = str_equal(place, "off");
-    /* rclone also takes a remote's settings before the colon, but those can hold a password. */
+    /* Only a plain remote name is accepted before the colon. rclone also takes a remote's settings
+     * there, but those can hold a password. */
     size_t remote_len = strcspn(place, ":/,@");
     if (!is_off && (remote_len == 0 || place[remote_len] != ':' || place[0] == '-' ||
                     !utf8_is_valid(place, strlen(place)))) {
@@ -354,7 +361,8 @@ static int make_recovery_code(struct hub_setup *setup)
 
 static int control(struct hub_setup *setup, const char *verb, const char *unit)
 {
-    /* systemd refuses a unit that has failed several times in quick succession. */
+    /* The unit's failed state is reset first, because systemd refuses to start a unit that has
+     * failed several times in quick succession. */
     if (hub_service_control(&setup->service, "is-failed", unit)) {
         (void)hub_service_control(&setup->service, "reset-failed", unit);
     }
@@ -369,7 +377,8 @@ static int start_hub(struct hub_setup *setup)
     if (!hub_service_control(&setup->service, "is-enabled", UNIT_HUB)) {
         return fail(text_get(setup->lang, MSG_HUB_SETUP_DISABLED));
     }
-    /* A hub that was just restored still has the former machine's record of backups. */
+    /* A hub that is not running gets a new backup, because it may just have been restored and still
+     * have the former machine's record of backups. */
     if (!hub_service_control(&setup->service, "is-active", UNIT_HUB)) {
         setup->needs_backup = true;
     }

@@ -1,4 +1,5 @@
-/* person: a copy or an erasure without the staff web page, as at a kiosk without a hub. */
+/* yizhanctl person copies or erases a person's data without the staff web page, for example at a
+ * kiosk without a hub. */
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -87,7 +88,8 @@ static void print_list(struct ledger_call *call, const struct rights_found *foun
     }
 }
 
-/* False: a mark is not that of a record. */
+/* Selects the found records whose marks, the first MARK_LEN characters of their ids, are in the
+ * comma-separated list. Returns false if a mark belongs to no record. */
 static bool choose(struct rights_found *found, const char *marks)
 {
     size_t asked = 1, n = 0;
@@ -103,7 +105,8 @@ static bool choose(struct rights_found *found, const char *marks)
     return n == asked;
 }
 
-/* False: a number is not that of a device of the chosen resident, whose record is the first. */
+/* Marks the resident's devices whose codes are in the comma-separated list `numbers` as to be kept.
+ * Returns false if one is not a device of the chosen resident, whose record is `first`. */
 static bool keep_devices(struct ledger_call *call, struct rights_record *first, const char *numbers)
 {
     for (const char *at = numbers; at != nullptr && *at != '\0';) {
